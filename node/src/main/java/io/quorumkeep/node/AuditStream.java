@@ -1,14 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorumkeep.node;
 
-import io.quorumkeep.node.application.Submissions;
+import io.quorumkeep.node.application.NodeCommands;
 import io.quorumkeep.node.application.ThreadScheduler;
 import io.quorumkeep.node.codec.ClusterFacts;
 import io.quorumkeep.node.codec.JcaSha256;
 import io.quorumkeep.node.config.NodeConfig;
-import io.quorumkeep.node.crypto.Entropy;
-import io.quorumkeep.node.domain.Origin;
-import io.quorumkeep.node.domain.RequestId;
 import io.quorumkeep.node.domain.batch.CommandBody;
 import io.quorumkeep.node.export.AuditSink;
 import io.quorumkeep.node.export.ChainName;
@@ -20,12 +17,13 @@ import io.quorumkeep.node.export.PublisherSettings;
 import io.quorumkeep.node.export.RecordJson;
 import io.quorumkeep.node.export.kafka.KafkaAuditSink;
 import io.quorumkeep.node.export.kafka.KafkaSinkSettings;
-import java.nio.ByteBuffer;
+import io.quorumkeep.node.store.KeyValueStore;
 import java.time.Duration;
 import java.util.SplittableRandom;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -45,9 +43,9 @@ final class AuditStream implements AutoCloseable {
   private static final String RESUME_FILE = "audit.position";
 
   private final NodeConfig config;
-  private final Replica replica;
-  private final Origin self;
-  private final Entropy entropy;
+  private final KeyValueStore store;
+  private final Supplier<ClusterFacts> facts;
+  private final NodeCommands commands;
   private final PublisherListener listener;
   private final ThreadScheduler thread = new ThreadScheduler("publisher");
   private volatile @Nullable Publisher publisher;
@@ -57,14 +55,14 @@ final class AuditStream implements AutoCloseable {
 
   AuditStream(
       NodeConfig config,
-      Replica replica,
-      Origin self,
-      Entropy entropy,
+      KeyValueStore store,
+      Supplier<ClusterFacts> facts,
+      NodeCommands commands,
       PublisherListener listener) {
     this.config = config;
-    this.replica = replica;
-    this.self = self;
-    this.entropy = entropy;
+    this.store = store;
+    this.facts = facts;
+    this.commands = commands;
     this.listener = listener;
   }
 
@@ -73,7 +71,7 @@ final class AuditStream implements AutoCloseable {
     Publisher running = publisher;
     if (running != null) {
       running.wake();
-    } else if (!replica.stateMachine().facts().clusterId().isEmpty()) {
+    } else if (!facts.get().clusterId().isEmpty()) {
       create();
     }
   }
@@ -103,11 +101,10 @@ final class AuditStream implements AutoCloseable {
     if (publisher != null || closed) {
       return;
     }
-    ClusterFacts facts = replica.stateMachine().facts();
-    ChainName chain = new ChainName(facts.clusterId(), FIRST_GROUP);
+    ChainName chain = new ChainName(facts.get().clusterId(), FIRST_GROUP);
     Publisher made =
         new Publisher(
-            new Publisher.Source(replica.store(), new JcaSha256(), new RecordJson(chain)),
+            new Publisher.Source(store, new JcaSha256(), new RecordJson(chain)),
             sink(chain),
             new Publisher.Drive(
                 thread::execute,
@@ -153,14 +150,9 @@ final class AuditStream implements AutoCloseable {
     if (!leads) {
       return;
     }
-    ByteBuffer random = ByteBuffer.wrap(entropy.bytes(16));
-    RequestId id = new RequestId(random.getLong(), random.getLong());
     var unused =
-        replica
-            .ownSubmissions()
-            .submit(
-                new Submissions.Request(self, id, 0, CURSOR_TIMEOUT),
-                new CommandBody.AdvanceCursor(sequence))
+        commands
+            .submit(new CommandBody.AdvanceCursor(sequence), CURSOR_TIMEOUT)
             .exceptionally(
                 failure -> {
                   LOG.debug("the audit cursor was not moved this time", failure);

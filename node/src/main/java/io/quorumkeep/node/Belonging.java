@@ -3,14 +3,9 @@ package io.quorumkeep.node;
 
 import com.google.protobuf.ByteString;
 import io.quorumkeep.node.application.Arrival;
-import io.quorumkeep.node.application.Materials;
 import io.quorumkeep.node.application.MemberChanges;
 import io.quorumkeep.node.application.MemberCoordinator;
 import io.quorumkeep.node.application.MemberProgress;
-import io.quorumkeep.node.application.Submissions;
-import io.quorumkeep.node.application.ThreadScheduler;
-import io.quorumkeep.node.domain.Origin;
-import io.quorumkeep.node.replication.ClusterStateMachine;
 import io.quorumkeep.raft.Peer;
 import io.quorumkeep.raft.PeerChannel;
 import io.quorumkeep.raft.PeerId;
@@ -21,47 +16,16 @@ import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /** What a replica has to do with who belongs to the cluster, itself and others. */
-final class Belonging implements AutoCloseable {
+final class Belonging {
   private final PeerId self;
-  private final ThreadScheduler thread = new ThreadScheduler("members");
   private final MemberCoordinator coordinator;
   private final Arrival arrival;
   private volatile @Nullable RaftNode raft;
 
-  Belonging(
-      Replica.Parts parts,
-      Replica.Settings settings,
-      Submissions submissions,
-      ClusterStateMachine stateMachine,
-      Materials materials,
-      Runnable removed) {
-    Origin origin = new Origin(settings.identity().node(), "");
-    this.self = settings.raft().self().id();
-    this.coordinator =
-        new MemberCoordinator(
-            new MemberCoordinator.Parts(
-                origin,
-                thread,
-                parts.time(),
-                parts.entropy(),
-                submissions,
-                stateMachine::membership,
-                () -> stateMachine.erasure().run() == null,
-                materials::isSealed,
-                settings.scales()));
-    this.arrival =
-        new Arrival(
-            new Arrival.Parts(
-                origin,
-                self,
-                settings.contact(),
-                settings.raft().initialPeers(),
-                thread,
-                parts.entropy(),
-                submissions,
-                stateMachine::membership,
-                stateMachine::features,
-                removed));
+  Belonging(MemberCoordinator.Parts leading, Arrival.Parts arriving) {
+    this.self = arriving.self();
+    this.coordinator = new MemberCoordinator(leading);
+    this.arrival = new Arrival(arriving);
   }
 
   /** The methods by which the others ask for something about members. */
@@ -112,10 +76,8 @@ final class Belonging implements AutoCloseable {
     return arrival.problem();
   }
 
-  @Override
-  public void close() {
+  void stop() {
     arrival.stop();
     coordinator.stop();
-    thread.close();
   }
 }

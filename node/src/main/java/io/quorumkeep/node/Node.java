@@ -10,6 +10,7 @@ import io.quorumkeep.node.application.BatchSettings;
 import io.quorumkeep.node.application.ClusterFormation;
 import io.quorumkeep.node.application.ClusterView;
 import io.quorumkeep.node.application.Images;
+import io.quorumkeep.node.application.Opening;
 import io.quorumkeep.node.application.Queries;
 import io.quorumkeep.node.application.Retrieval;
 import io.quorumkeep.node.application.Scheduler;
@@ -29,7 +30,6 @@ import io.quorumkeep.node.crypto.algorithm.AlgorithmSelfTest;
 import io.quorumkeep.node.crypto.algorithm.Schemes;
 import io.quorumkeep.node.crypto.bc.CmsArchiveSealer;
 import io.quorumkeep.node.crypto.bc.RecoveryCertificates;
-import io.quorumkeep.node.domain.Origin;
 import io.quorumkeep.node.domain.Principal;
 import io.quorumkeep.node.domain.member.Contact;
 import io.quorumkeep.node.grpc.ApiLimits;
@@ -149,7 +149,13 @@ public final class Node implements AutoCloseable {
             replica.stateMachine()::facts,
             config.audit().outboxMaxRecords(),
             System::currentTimeMillis);
-    this.audit = new AuditStream(config, replica, new Origin(self, ""), entropy, auditMetrics);
+    this.audit =
+        new AuditStream(
+            config,
+            replica.store(),
+            replica.stateMachine()::facts,
+            replica.commands(),
+            auditMetrics);
     stream.set(audit);
     audit.role(replica.raft().log().status().isLeader(), replica.raft().log().status().term());
     this.reader = new ThreadScheduler("reader");
@@ -175,7 +181,8 @@ public final class Node implements AutoCloseable {
     for (PeerId member : identity(config, self).others()) {
       metrics.watchClock(member.value(), () -> replica.clocks().compare().secondsAheadOf(member));
     }
-    Opening opening = new Opening(api, replica, new Origin(self, ""), entropy, openingThread);
+    Opening opening =
+        new Opening(this::openClientPlane, replica.raft().log(), replica.commands(), openingThread);
     List<HealthCheck> ready = new ArrayList<>(readiness().checks(auditMetrics));
     ready.add(HealthCheck.required("open", opening::problem));
     this.operations =
@@ -224,6 +231,11 @@ public final class Node implements AutoCloseable {
     calculators.shutdownNow();
     metrics.close();
     LOG.info("the node has stopped");
+  }
+
+  private void openClientPlane() {
+    api.start();
+    api.setServing(true);
   }
 
   private void handOver() {

@@ -2,6 +2,7 @@
 package io.quorumkeep.node;
 
 import io.quorumkeep.node.api.Operations;
+import io.quorumkeep.node.application.Arrival;
 import io.quorumkeep.node.application.BackgroundSelfTest;
 import io.quorumkeep.node.application.BatchObserver;
 import io.quorumkeep.node.application.BatchSettings;
@@ -15,6 +16,8 @@ import io.quorumkeep.node.application.Images;
 import io.quorumkeep.node.application.LeaderFitness;
 import io.quorumkeep.node.application.Materials;
 import io.quorumkeep.node.application.MemberClocks;
+import io.quorumkeep.node.application.MemberCoordinator;
+import io.quorumkeep.node.application.NodeCommands;
 import io.quorumkeep.node.application.OutboxBound;
 import io.quorumkeep.node.application.PacedImages;
 import io.quorumkeep.node.application.SealOrders;
@@ -31,7 +34,6 @@ import io.quorumkeep.node.crypto.Entropy;
 import io.quorumkeep.node.crypto.MaterialWrapper;
 import io.quorumkeep.node.crypto.algorithm.AlgorithmSelfTest;
 import io.quorumkeep.node.domain.KeyName;
-import io.quorumkeep.node.domain.Origin;
 import io.quorumkeep.node.domain.batch.CommandBody;
 import io.quorumkeep.node.domain.key.Usage;
 import io.quorumkeep.node.domain.member.Contact;
@@ -64,7 +66,6 @@ import org.slf4j.LoggerFactory;
  */
 final class Replica implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(Replica.class);
-  private static final Duration FORMATION_PAUSE = Duration.ofMillis(250);
   private static final Duration SNAPSHOT_PATIENCE = Duration.ofMinutes(5);
   private static final Duration TRANSFER_PATIENCE = Duration.ofSeconds(5);
 
@@ -74,7 +75,7 @@ final class Replica implements AutoCloseable {
   private final ClusterStateMachine stateMachine;
   private final GroupCommit commit;
   private final Submissions submissions;
-  private final Submissions ownSubmissions;
+  private final NodeCommands commands;
   private final Materials materials;
   private final ThreadScheduler commitThread;
   private final ThreadScheduler responder;
@@ -96,7 +97,7 @@ final class Replica implements AutoCloseable {
   private final BackgroundSelfTest selfTest;
   private final Belonging belonging;
   private final Backups backups;
-  private volatile boolean closed;
+  private final ThreadScheduler memberThread = new ThreadScheduler("members");
 
   /**
    * What a replica is made of; all of it belongs to the replica and is closed with it.
@@ -182,7 +183,11 @@ final class Replica implements AutoCloseable {
             settings.capacity());
     Duration longest = settings.batches().requestTimeout();
     this.submissions = Submissions.ofCallers(commit, parts.time(), longest);
-    this.ownSubmissions = Submissions.ofSelf(commit, parts.time(), longest);
+    this.commands =
+        new NodeCommands(
+            Submissions.ofSelf(commit, parts.time(), longest),
+            settings.identity().node(),
+            parts.entropy());
     this.materials =
         new Materials(
             new MaterialWrapper(vault.secrets(), parts.entropy()),
@@ -197,28 +202,42 @@ final class Replica implements AutoCloseable {
                 node, vault, unsealingThread, materials, stateMachine::seal, shares::opened));
     this.formation =
         new ClusterFormation(
-            settings.identity(), vault, parts.entropy(), stateMachine::facts, ownSubmissions);
+            settings.identity(), vault, parts.entropy(), stateMachine::facts, commands);
     this.dueThread = new ThreadScheduler("due-work");
     this.imageThread = new ThreadScheduler("due-images");
     this.dueWork =
         new DueWork(
-            new Origin(settings.identity().node(), ""),
-            new DueWork.Ports(dueThread, parts.time(), parts.entropy(), images(parts)),
-            ownSubmissions,
+            new DueWork.Ports(dueThread, parts.time(), images(parts)),
+            commands,
             materials,
             new StateReader(store));
     this.announcement =
         new FeatureAnnouncement(
-            new Origin(settings.identity().node(), ""),
             () ->
                 new CommandBody.SupportFeatureLevel(
                     node, operations.highestLevel(), belonging().names()),
-            new FeatureAnnouncement.Ports(formationThread, parts.entropy()),
-            ownSubmissions,
+            formationThread,
+            commands,
             stateMachine::features);
     this.belonging =
         new Belonging(
-            parts, settings, ownSubmissions, stateMachine, materials, listeners.removed());
+            new MemberCoordinator.Parts(
+                memberThread,
+                parts.time(),
+                commands,
+                stateMachine::membership,
+                () -> stateMachine.erasure().run() == null,
+                materials::isSealed,
+                settings.scales()),
+            new Arrival.Parts(
+                settings.raft().self().id(),
+                settings.contact(),
+                settings.raft().initialPeers(),
+                memberThread,
+                commands,
+                stateMachine::membership,
+                stateMachine::features,
+                listeners.removed()));
     this.raft =
         RatisNode.start(
             settings.raft(),
@@ -237,11 +256,10 @@ final class Replica implements AutoCloseable {
             new ErasureParts(
                 erasureThread,
                 parts.time(),
-                parts.entropy(),
                 store,
                 vault,
                 materials,
-                ownSubmissions,
+                commands,
                 () -> raft.dropHistory(SNAPSHOT_PATIENCE),
                 stateMachine::facts,
                 stateMachine::erasure,
@@ -273,10 +291,7 @@ final class Replica implements AutoCloseable {
 
   private ErasureCoordinator.Identity erasureIdentity(Settings settings) {
     return new ErasureCoordinator.Identity(
-        settings.raft().self().id(),
-        settings.identity().node(),
-        belonging::members,
-        settings.erasesDaily());
+        settings.raft().self().id(), belonging::members, settings.erasesDaily());
   }
 
   /** Starts a replica. It serves when it has found, or become, a leader. */
@@ -287,7 +302,7 @@ final class Replica implements AutoCloseable {
     replica.seals.start(replica.raft.channel(), replica.belonging::others);
     replica.shares.start(replica.raft.channel(), replica.belonging::others);
     replica.belonging.start(replica.raft);
-    replica.formationThread.execute(replica::formSoon);
+    replica.formation.start(replica.raft, replica.formationThread, replica.announcement::start);
     replica.dueWork.start(replica.raft.log());
     replica.erasure.start(replica.raft.log(), replica.raft.channel());
     replica.backups.start(replica.raft.channel());
@@ -329,8 +344,8 @@ final class Replica implements AutoCloseable {
   }
 
   /** For what this node asks for by itself. */
-  Submissions ownSubmissions() {
-    return ownSubmissions;
+  NodeCommands commands() {
+    return commands;
   }
 
   Materials materials() {
@@ -425,29 +440,8 @@ final class Replica implements AutoCloseable {
     return handlers;
   }
 
-  private void formSoon() {
-    if (closed) {
-      return;
-    }
-    boolean formed = false;
-    try {
-      formed = formation.step(raft.log(), raft.channel());
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-      return;
-    } catch (RuntimeException e) {
-      LOG.error("cannot form the cluster yet", e);
-    }
-    if (formed) {
-      announcement.start();
-    } else {
-      formationThread.after(FORMATION_PAUSE, this::formSoon);
-    }
-  }
-
   @Override
   public void close() {
-    closed = true;
     selfTest.close();
     fitness.stop();
     clocks.stop();
@@ -461,7 +455,8 @@ final class Replica implements AutoCloseable {
     formationThread.close();
     erasureThread.close();
     unsealingThread.close();
-    belonging.close();
+    belonging.stop();
+    memberThread.close();
     raft.close();
     commitThread.close();
     responder.close();

@@ -150,7 +150,7 @@ class ClusterFormationTest {
               vault,
               new SystemEntropy(),
               () -> facts,
-              barriers.submissions());
+              barriers.commands());
     }
 
     /** Goes one step as the leader, with an other member that answers at once. */

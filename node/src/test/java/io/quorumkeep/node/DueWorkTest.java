@@ -5,8 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorumkeep.node.application.DueWork;
 import io.quorumkeep.node.application.Scheduler;
-import io.quorumkeep.node.crypto.SystemEntropy;
-import io.quorumkeep.node.domain.Origin;
 import io.quorumkeep.node.store.Rows;
 import io.quorumkeep.node.store.StateReader;
 import io.quorumkeep.node.store.StoreException;
@@ -14,6 +12,7 @@ import io.quorumkeep.node.store.Table;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Queue;
+import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
@@ -26,9 +25,8 @@ class DueWorkTest {
       Failing rows = new Failing(node.store());
       DueWork work =
           new DueWork(
-              new Origin(SingleNode.ADMIN, SingleNode.NODE),
-              new DueWork.Ports(steps, new AdjustableTime(), new SystemEntropy()),
-              node.submissions(),
+              new DueWork.Ports(steps, new AdjustableTime(), name -> new CompletableFuture<>()),
+              node.commands(),
               node.materials(),
               new StateReader(rows));
       work.start(node.log());

@@ -16,6 +16,7 @@ import io.quorumkeep.node.application.Failure;
 import io.quorumkeep.node.application.GroupCommit;
 import io.quorumkeep.node.application.Images;
 import io.quorumkeep.node.application.Materials;
+import io.quorumkeep.node.application.NodeCommands;
 import io.quorumkeep.node.application.PacedImages;
 import io.quorumkeep.node.application.Queries;
 import io.quorumkeep.node.application.Retrieval;
@@ -146,9 +147,8 @@ public final class SingleNode implements AutoCloseable {
             materials, new StateReader(store), new Images.Ports(sealer, entropy), time, reader);
     this.dueWork =
         new DueWork(
-            new Origin(ADMIN, NODE),
-            new DueWork.Ports(dueThread, time, entropy, images),
-            Submissions.ofSelf(commit, time, settings.requestTimeout()),
+            new DueWork.Ports(dueThread, time, images),
+            commands(),
             materials,
             new StateReader(store));
   }
@@ -248,6 +248,10 @@ public final class SingleNode implements AutoCloseable {
 
   public Submissions submissions() {
     return submissions;
+  }
+
+  NodeCommands commands() {
+    return new NodeCommands(Submissions.ofSelf(commit, time, PATIENCE), ADMIN, new SystemEntropy());
   }
 
   /** For who has a clock of his own, which is ahead of this one. */

@@ -33,8 +33,6 @@ import org.jspecify.annotations.Nullable;
  * and A5 records before answers, S1 and S2 rights and revocations.
  */
 final class Checker {
-  /** The source in records of what happens by itself. */
-  static final String DUE_SOURCE = "due";
 
   private final Journal journal;
   private final Truth truth;
@@ -151,7 +149,9 @@ final class Checker {
     if (call == null) {
       boolean known =
           Ledger.isFounding(record)
-              || (record.source().equals(DUE_SOURCE) && Ledger.isDue(record))
+              || (record.source().isEmpty()
+                  && record.principal().startsWith(Simulation.NODES)
+                  && Ledger.isDue(record))
               || isByNode(record);
       if (!known) {
         journal.violated("A1", "nobody asked for what is recorded: " + record);

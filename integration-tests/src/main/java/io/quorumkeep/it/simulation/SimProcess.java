@@ -14,6 +14,7 @@ import io.quorumkeep.node.application.GroupCommit;
 import io.quorumkeep.node.application.Images;
 import io.quorumkeep.node.application.LeaderFitness;
 import io.quorumkeep.node.application.MemberClocks;
+import io.quorumkeep.node.application.NodeCommands;
 import io.quorumkeep.node.application.OutboxBound;
 import io.quorumkeep.node.application.PacedImages;
 import io.quorumkeep.node.application.SealOrders;
@@ -21,7 +22,6 @@ import io.quorumkeep.node.application.StalledProgress;
 import io.quorumkeep.node.application.Submissions;
 import io.quorumkeep.node.application.Time;
 import io.quorumkeep.node.codec.ClusterFacts;
-import io.quorumkeep.node.domain.Origin;
 import io.quorumkeep.node.domain.Principal;
 import io.quorumkeep.node.domain.batch.CommandBody;
 import io.quorumkeep.node.replication.AuditRetention;
@@ -109,10 +109,13 @@ final class SimProcess {
                 new AuditRetention(
                     AuditRetention.FOREVER.age(), world.plan().retainedRecords(), this::readUpTo)));
     Duration longest = world.plan().batches().requestTimeout();
-    Submissions submissions = Submissions.ofSelf(commit, time, longest);
-    this.publisher = new SimPublisher(node, world, dice.split(), life, submissions);
+    NodeCommands commands =
+        new NodeCommands(
+            Submissions.ofSelf(commit, time, longest),
+            new Principal(Simulation.NODES + node.id()),
+            dice.split()::fill);
+    this.publisher = new SimPublisher(node, world, dice.split(), life, commands);
     this.vault = new EpochVault(node.epochStore(), dice.split()::fill);
-    Principal self = new Principal(Simulation.NODES + node.id());
     NodeLog log = new NodeLog();
     this.edge =
         new SimEdge(
@@ -129,46 +132,41 @@ final class SimProcess {
     this.nextEntry = world.log().countUpTo(machine.facts().appliedIndex());
     this.dueWork =
         new DueWork(
-            new Origin(self, Checker.DUE_SOURCE),
             new DueWork.Ports(
                 new InOrder(world.loop(), life, dice.split(), quick),
                 time,
-                dice.split()::fill,
                 new PacedImages(
                     edge.materials(),
                     new StateReader(node.store()),
                     new Images.Ports(world.safe(), dice.split()::fill),
                     time,
                     new InOrder(world.loop(), life, dice.split(), quick))),
-            submissions,
+            commands,
             edge.materials(),
             new StateReader(node.store()));
     this.erasure =
         new ErasureCoordinator(
             new ErasureCoordinator.Identity(
-                node.id(), self, world.plan()::members, world.plan().erasesDaily()),
+                node.id(), world.plan()::members, world.plan().erasesDaily()),
             new ErasureParts(
                 new InOrder(world.loop(), life, dice.split(), quick),
                 time,
-                dice.split()::fill,
                 node.store(),
                 vault,
                 edge.materials(),
-                submissions,
+                commands,
                 this::dropHistory,
                 machine::facts,
                 machine::erasure,
                 commit::held));
     new FeatureAnnouncement(
-            new Origin(self, ""),
             () ->
                 new CommandBody.SupportFeatureLevel(
                     node.id().value(),
                     operations.highestLevel(),
                     world.plan().members().stream().map(PeerId::value).toList()),
-            new FeatureAnnouncement.Ports(
-                new InOrder(world.loop(), life, dice.split(), quick), dice.split()::fill),
-            submissions,
+            new InOrder(world.loop(), life, dice.split(), quick),
+            commands,
             machine::features)
         .start();
     clocks.start(world.peers().of(life));

@@ -2,11 +2,8 @@
 package io.quorumkeep.it.simulation;
 
 import io.quorumkeep.it.simulation.EventLoop.Scope;
-import io.quorumkeep.node.application.Submissions;
+import io.quorumkeep.node.application.NodeCommands;
 import io.quorumkeep.node.codec.JcaSha256;
-import io.quorumkeep.node.domain.Origin;
-import io.quorumkeep.node.domain.Principal;
-import io.quorumkeep.node.domain.RequestId;
 import io.quorumkeep.node.domain.batch.CommandBody;
 import io.quorumkeep.node.export.ChainName;
 import io.quorumkeep.node.export.Publisher;
@@ -32,15 +29,13 @@ final class SimPublisher {
 
   private final SimNode node;
   private final World world;
-  private final Dice dice;
-  private final Submissions submissions;
+  private final NodeCommands commands;
   private final Publisher publisher;
 
-  SimPublisher(SimNode node, World world, Dice dice, Scope life, Submissions submissions) {
+  SimPublisher(SimNode node, World world, Dice dice, Scope life, NodeCommands commands) {
     this.node = node;
     this.world = world;
-    this.dice = dice;
-    this.submissions = submissions;
+    this.commands = commands;
     InOrder thread = new InOrder(world.loop(), life, dice.split(), 50_000);
     this.publisher =
         new Publisher(
@@ -75,13 +70,7 @@ final class SimPublisher {
   }
 
   private void advance(long sequence) {
-    Origin origin =
-        new Origin(new Principal("spiffe://example.org/nodes/" + node.id()), "publisher");
-    RequestId id = new RequestId(dice.any(), dice.any());
-    var unused =
-        submissions.submit(
-            new Submissions.Request(origin, id, 0, Duration.ofSeconds(1)),
-            new CommandBody.AdvanceCursor(sequence));
+    var unused = commands.submit(new CommandBody.AdvanceCursor(sequence), Duration.ofSeconds(1));
   }
 
   private final class Listener implements PublisherListener {

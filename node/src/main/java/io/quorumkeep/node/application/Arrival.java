@@ -3,11 +3,8 @@ package io.quorumkeep.node.application;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
-import io.quorumkeep.node.crypto.Entropy;
-import io.quorumkeep.node.domain.Origin;
 import io.quorumkeep.node.domain.Reason;
 import io.quorumkeep.node.domain.Rejection;
-import io.quorumkeep.node.domain.RequestId;
 import io.quorumkeep.node.domain.batch.CommandBody;
 import io.quorumkeep.node.domain.batch.Outcome;
 import io.quorumkeep.node.domain.feature.Features;
@@ -21,7 +18,6 @@ import io.quorumkeep.raft.PeerChannel;
 import io.quorumkeep.raft.PeerId;
 import io.quorumkeep.raft.RaftNode;
 import io.quorumkeep.raft.RaftStatus;
-import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -57,8 +53,8 @@ public final class Arrival {
   private static final Duration PROPOSAL_TIMEOUT = Duration.ofSeconds(4);
 
   private final Parts parts;
-  private final Underway underway;
-  private @Nullable RaftNode raft;
+  private final Loop loop;
+  private volatile @Nullable RaftNode raft;
 
   /** The members, as the last one that answered named them. */
   private List<Peer> learned = List.of();
@@ -67,7 +63,6 @@ public final class Arrival {
   private int unanswered;
   private boolean asksOthers;
   private volatile String problem = "";
-  private volatile boolean stopped;
 
   /**
    * What it works with.
@@ -80,13 +75,11 @@ public final class Arrival {
    * @param removed is told once that this node has left the cluster, and why it must stop
    */
   public record Parts(
-      Origin origin,
       PeerId self,
       Contact contact,
       List<Peer> known,
       Scheduler scheduler,
-      Entropy entropy,
-      Submissions submissions,
+      NodeCommands commands,
       Supplier<Membership> membership,
       Supplier<Features> features,
       Runnable removed) {}
@@ -94,21 +87,16 @@ public final class Arrival {
   /** Makes it; it does nothing until it is started. */
   public Arrival(Parts parts) {
     this.parts = parts;
-    this.underway = new Underway(parts.scheduler());
+    this.loop = new Loop(parts.scheduler(), TICK);
   }
 
   public void start(RaftNode node) {
-    parts
-        .scheduler()
-        .execute(
-            () -> {
-              raft = node;
-              look();
-            });
+    raft = node;
+    loop.start(() -> look(node));
   }
 
   public void stop() {
-    stopped = true;
+    loop.stop();
   }
 
   /** Why this node is not in the cluster yet; empty if it is. */
@@ -116,16 +104,7 @@ public final class Arrival {
     return problem;
   }
 
-  private void look() {
-    RaftNode known = raft;
-    if (stopped || known == null) {
-      return;
-    }
-    // First, so that there is a next look whatever this one throws.
-    parts.scheduler().after(TICK, this::look);
-    if (underway.isBusy()) {
-      return;
-    }
+  private void look(RaftNode known) {
     RaftStatus status = known.log().status();
     if (status.leader() == null || !has(status, parts.self()) || !hasCluster()) {
       askOthers(known, status);
@@ -173,13 +152,9 @@ public final class Arrival {
     if (change.rejection() != null || change.after().equals(before)) {
       return CompletableFuture.completedFuture(change.rejection());
     }
-    ByteBuffer random = ByteBuffer.wrap(parts.entropy().bytes(2 * Long.BYTES));
-    RequestId id = new RequestId(random.getLong(), random.getLong());
     return parts
-        .submissions()
-        .submit(
-            new Submissions.Request(parts.origin(), id, 0, PROPOSAL_TIMEOUT),
-            new CommandBody.EnterCluster(name.value(), contact, isMember))
+        .commands()
+        .submit(new CommandBody.EnterCluster(name.value(), contact, isMember), PROPOSAL_TIMEOUT)
         .thenApply(Outcome::rejection);
   }
 
@@ -289,13 +264,13 @@ public final class Arrival {
     known.introduce(others(known.log().status()));
     say(answer.getRefusal());
     if (answer.getRemoved()) {
-      stopped = true;
+      loop.stop();
       parts.removed().run();
     }
   }
 
   private void await(CompletableFuture<?> future) {
-    underway.begin(
+    loop.await(
         future, failure -> LOG.debug("a member did not answer; the next one is asked", failure));
   }
 

@@ -6,15 +6,14 @@ import com.google.protobuf.UnsafeByteOperations;
 import io.quorumkeep.node.codec.ClusterFacts;
 import io.quorumkeep.node.crypto.Entropy;
 import io.quorumkeep.node.crypto.EpochSecrets;
-import io.quorumkeep.node.domain.Origin;
 import io.quorumkeep.node.domain.Principal;
-import io.quorumkeep.node.domain.RequestId;
 import io.quorumkeep.node.domain.batch.CommandBody;
 import io.quorumkeep.node.domain.batch.Outcome;
 import io.quorumkeep.node.seal.EpochVault;
 import io.quorumkeep.node.seal.HandoverException;
 import io.quorumkeep.raft.PeerChannel;
 import io.quorumkeep.raft.PeerId;
+import io.quorumkeep.raft.RaftNode;
 import io.quorumkeep.raft.RaftStatus;
 import io.quorumkeep.raft.ReplicatedLog;
 import java.nio.ByteBuffer;
@@ -57,6 +56,7 @@ public final class ClusterFormation {
   public static final String OFFER_METHOD = "OfferFirstSecret";
 
   private static final Logger LOG = LoggerFactory.getLogger(ClusterFormation.class);
+  private static final Duration INTERVAL = Duration.ofMillis(250);
   private static final Duration PATIENCE = Duration.ofSeconds(3);
   private static final Duration BOOTSTRAP_TIMEOUT = Duration.ofSeconds(10);
 
@@ -64,7 +64,7 @@ public final class ClusterFormation {
   private final EpochVault vault;
   private final Entropy entropy;
   private final Supplier<ClusterFacts> facts;
-  private final Submissions submissions;
+  private final NodeCommands commands;
 
   /** The term for which this node made the secret that it offers; none before the first. */
   private long preparedTerm = -1;
@@ -88,12 +88,33 @@ public final class ClusterFormation {
       EpochVault vault,
       Entropy entropy,
       Supplier<ClusterFacts> facts,
-      Submissions submissions) {
+      NodeCommands commands) {
     this.identity = identity;
     this.vault = vault;
     this.entropy = entropy;
     this.facts = facts;
-    this.submissions = submissions;
+    this.commands = commands;
+  }
+
+  /**
+   * Takes steps until there is a cluster, or until the scheduler ends.
+   *
+   * @param formed is told once that there is one
+   */
+  public void start(RaftNode raft, Scheduler scheduler, Runnable formed) {
+    Loop loop = new Loop(scheduler, INTERVAL);
+    loop.start(
+        () -> {
+          try {
+            if (step(raft.log(), raft.channel())) {
+              loop.stop();
+              formed.run();
+            }
+          } catch (InterruptedException e) {
+            loop.stop();
+            Thread.currentThread().interrupt();
+          }
+        });
   }
 
   /**
@@ -157,7 +178,7 @@ public final class ClusterFormation {
       var unused = isFree(term);
       return false;
     }
-    if (await(submissions.barrier(new Origin(identity.node(), ""), randomId()), PATIENCE) == null) {
+    if (await(commands.barrier(), PATIENCE) == null) {
       return false;
     }
     RaftStatus now = log.status();
@@ -182,10 +203,8 @@ public final class ClusterFormation {
       return;
     }
     CompletableFuture<Outcome> done =
-        submissions.submit(
-            new Submissions.Request(
-                new Origin(identity.node(), ""), randomId(), 0, BOOTSTRAP_TIMEOUT),
-            new CommandBody.Bootstrap(clusterId, admin, fingerprint, term));
+        commands.submit(
+            new CommandBody.Bootstrap(clusterId, admin, fingerprint, term), BOOTSTRAP_TIMEOUT);
     Outcome outcome = await(done, BOOTSTRAP_TIMEOUT);
     if (outcome != null && outcome.rejection() == null) {
       LOG.info("bootstrapped cluster {} with administrator {}", clusterId, admin);
@@ -210,11 +229,6 @@ public final class ClusterFormation {
       have += answer != null && answer.toStringUtf8().equals(fingerprint) ? 1 : 0;
     }
     return have > (identity.others().size() + 1) / 2;
-  }
-
-  private RequestId randomId() {
-    ByteBuffer random = ByteBuffer.wrap(entropy.bytes(16));
-    return new RequestId(random.getLong(), random.getLong());
   }
 
   /** The value, or null if there is none in time: the next step tries again. */

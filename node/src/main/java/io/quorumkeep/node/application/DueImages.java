@@ -8,8 +8,6 @@ import org.jspecify.annotations.Nullable;
 
 /** Makes the images that versions of mirrored keys need when their time is over: a port. */
 public interface DueImages {
-  /** Makes none, so that such versions wait for an image from elsewhere. */
-  DueImages NONE = name -> CompletableFuture.completedFuture(null);
 
   /**
    * The image of a version that is there and lacks one, or null if none can be made for the time

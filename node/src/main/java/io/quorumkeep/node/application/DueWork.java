@@ -1,12 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorumkeep.node.application;
 
-import io.quorumkeep.node.application.Submissions.Request;
-import io.quorumkeep.node.crypto.Entropy;
 import io.quorumkeep.node.domain.KeyName;
 import io.quorumkeep.node.domain.KeyVersionName;
-import io.quorumkeep.node.domain.Origin;
-import io.quorumkeep.node.domain.RequestId;
 import io.quorumkeep.node.domain.batch.CommandBody;
 import io.quorumkeep.node.domain.batch.Outcome;
 import io.quorumkeep.node.domain.key.Deadline;
@@ -18,7 +14,6 @@ import io.quorumkeep.node.domain.key.KeyVersion;
 import io.quorumkeep.node.domain.key.WrappedMaterial;
 import io.quorumkeep.node.store.StateReader;
 import io.quorumkeep.raft.ReplicatedLog;
-import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -43,72 +38,52 @@ public final class DueWork {
   /** Few enough that requests go on beside ten thousand rotations. */
   private static final int AT_ONCE = 64;
 
-  private final Origin origin;
-  private final Scheduler scheduler;
+  private final Loop loop;
   private final Time time;
-  private final Entropy entropy;
-  private final Submissions submissions;
+  private final NodeCommands commands;
   private final Materials materials;
   private final StateReader state;
   private final DueImages images;
   private @Nullable Deadline last;
-  private volatile boolean stopped;
 
   /**
    * What it works with.
    *
    * @param images makes those that deactivations need
    */
-  public record Ports(Scheduler scheduler, Time time, Entropy entropy, DueImages images) {
-    /** Makes no images. */
-    public Ports(Scheduler scheduler, Time time, Entropy entropy) {
-      this(scheduler, time, entropy, DueImages.NONE);
-    }
-  }
+  public record Ports(Scheduler scheduler, Time time, DueImages images) {}
 
-  /**
-   * Makes it; it does nothing until it is started.
-   *
-   * @param origin this node
-   */
-  public DueWork(
-      Origin origin, Ports ports, Submissions submissions, Materials materials, StateReader state) {
-    this.origin = origin;
-    this.scheduler = ports.scheduler();
+  /** Makes it; it does nothing until it is started. */
+  public DueWork(Ports ports, NodeCommands commands, Materials materials, StateReader state) {
+    this.loop = new Loop(ports.scheduler(), INTERVAL);
     this.time = ports.time();
-    this.entropy = ports.entropy();
-    this.submissions = submissions;
+    this.commands = commands;
     this.materials = materials;
     this.state = state;
     this.images = ports.images();
   }
 
   public void start(ReplicatedLog log) {
-    scheduler.after(INTERVAL, () -> look(log));
+    loop.startLater(() -> look(log));
   }
 
   public void stop() {
-    stopped = true;
+    loop.stop();
   }
 
-  /** Whatever fails, the next look comes: nothing else sees to what is due. */
   private void look(ReplicatedLog log) {
-    if (stopped) {
-      return;
-    }
     try {
       if (log.status().isLeader() && !materials.isSealed()) {
-        workOff(log);
+        workOff();
         return;
       }
     } catch (RuntimeException e) {
       LOG.error("cannot see to what is due; trying again", e);
     }
     last = null;
-    start(log);
   }
 
-  private void workOff(ReplicatedLog log) {
+  private void workOff() {
     Instant logTime = state.cluster().logTime();
     Instant now = time.now();
     List<Deadline> due = state.dueAt(now.isAfter(logTime) ? now : logTime, last, AT_ONCE);
@@ -117,19 +92,14 @@ public final class DueWork {
     // behind it, and from the beginning when all were seen.
     boolean more = due.size() == AT_ONCE;
     last = more ? due.get(due.size() - 1) : null;
-    var unused =
-        CompletableFuture.allOf(asked)
-            .whenComplete(
-                (done, failure) -> {
-                  if (failure != null) {
-                    LOG.warn("what was due was not carried out and will be tried again", failure);
-                  }
-                  if (more) {
-                    scheduler.execute(() -> look(log));
-                  } else {
-                    start(log);
-                  }
-                });
+    if (!due.isEmpty()) {
+      loop.await(
+          CompletableFuture.allOf(asked),
+          failure -> LOG.warn("what was due was not carried out and will be tried again", failure));
+    }
+    if (more) {
+      loop.hurry();
+    }
   }
 
   private CompletableFuture<?> ask(Deadline deadline) {
@@ -172,8 +142,6 @@ public final class DueWork {
   }
 
   private CompletableFuture<Outcome> submit(KeyName key, DueDecider.Due due) {
-    ByteBuffer random = ByteBuffer.wrap(entropy.bytes(16));
-    RequestId id = new RequestId(random.getLong(), random.getLong());
-    return submissions.submit(new Request(origin, id, 0, TIMEOUT), new CommandBody.Due(key, due));
+    return commands.submit(new CommandBody.Due(key, due), TIMEOUT);
   }
 }

@@ -4,10 +4,7 @@ package io.quorumkeep.node.application;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.UnsafeByteOperations;
 import io.quorumkeep.node.crypto.EpochSecrets;
-import io.quorumkeep.node.domain.Origin;
-import io.quorumkeep.node.domain.Principal;
 import io.quorumkeep.node.domain.Rejection;
-import io.quorumkeep.node.domain.RequestId;
 import io.quorumkeep.node.domain.batch.CommandBody;
 import io.quorumkeep.node.domain.batch.Outcome;
 import io.quorumkeep.node.domain.erasure.EpochOffer;
@@ -23,7 +20,6 @@ import io.quorumkeep.raft.LogHistory;
 import io.quorumkeep.raft.PeerChannel;
 import io.quorumkeep.raft.PeerId;
 import io.quorumkeep.raft.ReplicatedLog;
-import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -73,13 +69,13 @@ public final class ErasureCoordinator {
 
   private final Identity identity;
   private final ErasureParts parts;
+  private final Loop loop;
   private final EpochFetch missing;
   private final Rewrapping rewrapping;
   private @Nullable ReplicatedLog log;
   private @Nullable PeerChannel channel;
   private boolean current;
   private boolean busy;
-  private boolean stopped;
   private boolean pausing;
   private int rewrapsInFlight;
   private int majorityTicks;
@@ -92,36 +88,29 @@ public final class ErasureCoordinator {
    * Who this node is.
    *
    * @param name as a member
-   * @param node the principal that its commands come from
    * @param members all members at the moment, this one among them
    * @param scheduled whether to begin an erasure each day that versions were destroyed
    */
-  public record Identity(
-      PeerId name, Principal node, Supplier<List<PeerId>> members, boolean scheduled) {}
+  public record Identity(PeerId name, Supplier<List<PeerId>> members, boolean scheduled) {}
 
   public ErasureCoordinator(Identity identity, ErasureParts parts) {
     this.identity = identity;
     this.parts = parts;
+    this.loop = new Loop(parts.scheduler(), TICK);
     this.missing = new EpochFetch(parts);
-    this.rewrapping =
-        new Rewrapping(parts.store(), parts.materials(), parts.submissions().largest());
+    this.rewrapping = new Rewrapping(parts.store(), parts.materials(), parts.commands().largest());
   }
 
   /** Begins to look. */
   public void start(ReplicatedLog replicatedLog, PeerChannel peers) {
-    parts
-        .scheduler()
-        .execute(
-            () -> {
-              log = replicatedLog;
-              channel = peers;
-              tick();
-            });
+    log = replicatedLog;
+    channel = peers;
+    loop.start(this::tick);
   }
 
   /** Ends. What is under way comes to nothing here, and goes on elsewhere or after a restart. */
   public void stop() {
-    parts.scheduler().execute(() -> stopped = true);
+    loop.stop();
   }
 
   /**
@@ -133,12 +122,7 @@ public final class ErasureCoordinator {
     return UnsafeByteOperations.unsafeWrap(parts.vault().answer(request.toByteArray()));
   }
 
-  /** Asks for the next tick first, so that it comes even if this one fails. */
   private void tick() {
-    if (stopped) {
-      return;
-    }
-    parts.scheduler().after(TICK, this::tick);
     pausing = false;
     countTicks();
     look();
@@ -157,7 +141,7 @@ public final class ErasureCoordinator {
 
   /** Takes the step that is missing, if there is one. */
   private void look() {
-    if (stopped || busy || fileRestTicks > 0 || !mayHaveSecrets()) {
+    if (loop.isStopped() || busy || fileRestTicks > 0 || !mayHaveSecrets()) {
       return;
     }
     try {
@@ -209,7 +193,7 @@ public final class ErasureCoordinator {
 
   private void catchUp() {
     await(
-        parts.submissions().barrier(origin(), randomId()),
+        parts.commands().barrier(),
         (outcome, failure) -> {
           current = failure == null;
           pausing = failure != null;
@@ -436,11 +420,7 @@ public final class ErasureCoordinator {
   }
 
   private CompletableFuture<Outcome> submit(ErasureCommand step) {
-    return parts
-        .submissions()
-        .submit(
-            new Submissions.Request(origin(), randomId(), 0, PROPOSAL_TIMEOUT),
-            new CommandBody.Erase(step));
+    return parts.commands().submit(new CommandBody.Erase(step), PROPOSAL_TIMEOUT);
   }
 
   /** Looks at nothing else until {@code future} is done and {@code then} was run, here. */
@@ -455,7 +435,7 @@ public final class ErasureCoordinator {
                     .execute(
                         () -> {
                           busy = false;
-                          if (!stopped) {
+                          if (!loop.isStopped()) {
                             accept(then, value, failure);
                             look();
                           }
@@ -476,10 +456,6 @@ public final class ErasureCoordinator {
     }
   }
 
-  private Origin origin() {
-    return new Origin(identity.node(), "");
-  }
-
   private String self() {
     return identity.name().value();
   }
@@ -490,10 +466,5 @@ public final class ErasureCoordinator {
 
   private List<PeerId> others() {
     return identity.members().get().stream().filter(peer -> !peer.equals(identity.name())).toList();
-  }
-
-  private RequestId randomId() {
-    ByteBuffer random = ByteBuffer.wrap(parts.entropy().bytes(16));
-    return new RequestId(random.getLong(), random.getLong());
   }
 }

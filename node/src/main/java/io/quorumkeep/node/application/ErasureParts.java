@@ -2,7 +2,6 @@
 package io.quorumkeep.node.application;
 
 import io.quorumkeep.node.codec.ClusterFacts;
-import io.quorumkeep.node.crypto.Entropy;
 import io.quorumkeep.node.domain.erasure.ErasureState;
 import io.quorumkeep.node.seal.EpochVault;
 import io.quorumkeep.node.store.KeyValueStore;
@@ -20,11 +19,10 @@ import java.util.function.Supplier;
 public record ErasureParts(
     Scheduler scheduler,
     Time time,
-    Entropy entropy,
     KeyValueStore store,
     EpochVault vault,
     Materials materials,
-    Submissions submissions,
+    NodeCommands commands,
     LocalHistory history,
     Supplier<ClusterFacts> facts,
     Supplier<ErasureState> epochs,

@@ -27,12 +27,11 @@ public final class LeaderFitness {
 
   private static final Logger LOG = LoggerFactory.getLogger(LeaderFitness.class);
 
-  private final Scheduler scheduler;
+  private final Loop loop;
   private final List<Concern> concerns;
   private int pause;
   private @Nullable Concern known;
   private volatile @Nullable String problem;
-  private volatile boolean stopped;
 
   /**
    * A reason why a node may not be fit to lead.
@@ -44,7 +43,7 @@ public final class LeaderFitness {
   public record Concern(String name, Supplier<@Nullable String> problem) {}
 
   public LeaderFitness(Scheduler scheduler, List<Concern> concerns) {
-    this.scheduler = scheduler;
+    this.loop = new Loop(scheduler, INTERVAL);
     this.concerns = List.copyOf(concerns);
   }
 
@@ -54,11 +53,11 @@ public final class LeaderFitness {
    * @param handOver asks that another member leads, and returns at once
    */
   public void start(ReplicatedLog log, Runnable handOver) {
-    scheduler.after(INTERVAL, () -> look(log, handOver));
+    loop.startLater(() -> look(log, handOver));
   }
 
   public void stop() {
-    stopped = true;
+    loop.stop();
   }
 
   /** Why this node should not lead, while it does; else null. */
@@ -67,11 +66,6 @@ public final class LeaderFitness {
   }
 
   private void look(ReplicatedLog log, Runnable handOver) {
-    if (stopped) {
-      return;
-    }
-    // First, so that there is a next look whatever this one throws.
-    start(log, handOver);
     pause = Math.max(0, pause - 1);
     RaftStatus status = log.status();
     String found = status.isLeader() ? ask() : null;

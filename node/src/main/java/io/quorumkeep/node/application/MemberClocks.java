@@ -46,11 +46,10 @@ public final class MemberClocks implements LogClock {
 
   private final Supplier<List<PeerId>> others;
   private final Duration bound;
-  private final Scheduler scheduler;
+  private final Loop loop;
   private final Time time;
   private final Map<PeerId, ClockReading> readings = new ConcurrentHashMap<>();
   private int looksInDispute;
-  private volatile boolean stopped;
 
   /**
    * Makes it; it knows no other clock until it is started.
@@ -62,17 +61,17 @@ public final class MemberClocks implements LogClock {
       Supplier<List<PeerId>> others, Duration bound, Scheduler scheduler, Time time) {
     this.others = others;
     this.bound = bound;
-    this.scheduler = scheduler;
+    this.loop = new Loop(scheduler, () -> compare().isReached() ? PAUSE : SHORT_PAUSE);
     this.time = time;
   }
 
   /** Begins to ask the others. */
   public void start(PeerChannel channel) {
-    scheduler.execute(() -> look(channel));
+    loop.start(() -> look(channel));
   }
 
   public void stop() {
-    stopped = true;
+    loop.stop();
   }
 
   /** Answers {@link #METHOD}: this node's wall clock, in milliseconds since 1970. */
@@ -130,13 +129,7 @@ public final class MemberClocks implements LogClock {
   }
 
   private void look(PeerChannel channel) {
-    if (stopped) {
-      return;
-    }
-    ClockAgreement now = compare();
-    // First, so that there is a next look whatever this one throws.
-    scheduler.after(now.isReached() ? PAUSE : SHORT_PAUSE, () -> look(channel));
-    follow(now);
+    follow(compare());
     others.get().forEach(member -> ask(channel, member));
   }
 

@@ -2,9 +2,6 @@
 package io.quorumkeep.node.application;
 
 import com.google.protobuf.ByteString;
-import io.quorumkeep.node.crypto.Entropy;
-import io.quorumkeep.node.domain.Origin;
-import io.quorumkeep.node.domain.RequestId;
 import io.quorumkeep.node.domain.batch.CommandBody;
 import io.quorumkeep.node.domain.member.Contact;
 import io.quorumkeep.node.domain.member.Member;
@@ -18,7 +15,6 @@ import io.quorumkeep.raft.Peer;
 import io.quorumkeep.raft.PeerId;
 import io.quorumkeep.raft.RaftNode;
 import io.quorumkeep.raft.RaftStatus;
-import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -47,15 +43,13 @@ public final class MemberCoordinator implements MemberChanges {
 
   private final Parts parts;
   private final MemberProgress progress;
-  private final Underway underway;
+  private final Loop loop;
   private volatile @Nullable RaftNode raft;
   private volatile String waiting = "";
-  private volatile boolean stopped;
 
   /**
    * What it works with.
    *
-   * @param origin this node, as its commands name it
    * @param membership as of the last entry applied here
    * @param mayAdd whether nodes may come in now
    * @param sealed whether this node lacks secrets
@@ -63,11 +57,9 @@ public final class MemberCoordinator implements MemberChanges {
    *     that
    */
   public record Parts(
-      Origin origin,
       Scheduler scheduler,
       Time time,
-      Entropy entropy,
-      Submissions submissions,
+      NodeCommands commands,
       Supplier<Membership> membership,
       BooleanSupplier mayAdd,
       BooleanSupplier sealed,
@@ -77,17 +69,17 @@ public final class MemberCoordinator implements MemberChanges {
   public MemberCoordinator(Parts parts) {
     this.parts = parts;
     this.progress = new MemberProgress(parts.scheduler(), parts.time());
-    this.underway = new Underway(parts.scheduler());
+    this.loop = new Loop(parts.scheduler(), TICK);
   }
 
   /** Begins to look whether this node leads, and whether there is something to do. */
   public void start(RaftNode node) {
     raft = node;
-    parts.scheduler().after(TICK, this::look);
+    loop.startLater(() -> look(node));
   }
 
   public void stop() {
-    stopped = true;
+    loop.stop();
   }
 
   @Override
@@ -124,18 +116,12 @@ public final class MemberCoordinator implements MemberChanges {
         .thenApply(done -> null);
   }
 
-  private void look() {
-    RaftNode known = raft;
-    if (stopped || known == null) {
-      return;
-    }
-    // First, so that there is a next look whatever this one throws.
-    parts.scheduler().after(TICK, this::look);
+  private void look(RaftNode known) {
     RaftStatus status = known.log().status();
     if (!status.isLeader()) {
       progress.forget();
       waiting = "";
-    } else if (!underway.isBusy()) {
+    } else {
       lead(known, status);
     }
   }
@@ -199,20 +185,13 @@ public final class MemberCoordinator implements MemberChanges {
   }
 
   private void settle(CommandBody.SettleMember settle) {
-    ByteBuffer random = ByteBuffer.wrap(parts.entropy().bytes(2 * Long.BYTES));
-    RequestId id = new RequestId(random.getLong(), random.getLong());
     LOG.info("{} is {} now", settle.node(), settle.reached());
-    await(
-        "record the state of a member",
-        parts
-            .submissions()
-            .submit(new Submissions.Request(parts.origin(), id, 0, PROPOSAL_TIMEOUT), settle));
+    await("record the state of a member", parts.commands().submit(settle, PROPOSAL_TIMEOUT));
   }
 
   /** Looks at nothing else until it is done. A failure is no harm: the next look tries again. */
   private void await(String what, CompletableFuture<?> future) {
-    underway.begin(
-        future, failure -> LOG.warn("cannot {} yet; it will be tried again", what, failure));
+    loop.await(future, failure -> LOG.warn("cannot {} yet; it will be tried again", what, failure));
   }
 
   private static List<String> names(List<Peer> peers) {

@@ -59,14 +59,9 @@ public final class Submissions {
     return answer;
   }
 
-  /**
-   * Completes when this node has applied everything that was committed before it was called. Has no
-   * effect and leaves no record: it moves the audit cursor by nothing.
-   *
-   * @param origin this node
-   */
-  public CompletableFuture<Outcome> barrier(Origin origin, RequestId id) {
-    return submit(new Request(origin, id, 0, longest), new CommandBody.AdvanceCursor(0));
+  /** Nobody waits longer than this. */
+  Duration longest() {
+    return longest;
   }
 
   void submit(Pending pending) {

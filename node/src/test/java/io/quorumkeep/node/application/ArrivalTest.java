@@ -3,7 +3,6 @@ package io.quorumkeep.node.application;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorumkeep.node.domain.Origin;
 import io.quorumkeep.node.domain.feature.Features;
 import io.quorumkeep.node.domain.member.Contact;
 import io.quorumkeep.node.domain.member.Membership;
@@ -38,13 +37,14 @@ class ArrivalTest {
   private final Arrival arrival =
       new Arrival(
           new Arrival.Parts(
-              new Origin(CommitFixture.CALLER, ""),
               CommitFixture.SELF,
               new Contact("disk-1", "n1:7500", "n1:7400"),
               List.of(N2, N3),
               fixture.scheduler,
-              bytes -> {},
-              Submissions.ofSelf(fixture.commit, fixture.scheduler, SECOND),
+              new NodeCommands(
+                  Submissions.ofSelf(fixture.commit, fixture.scheduler, SECOND),
+                  CommitFixture.CALLER,
+                  bytes -> {}),
               () -> Membership.EMPTY,
               () -> Features.START,
               () -> timesRemoved++));

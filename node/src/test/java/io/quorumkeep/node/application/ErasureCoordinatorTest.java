@@ -107,12 +107,10 @@ class ErasureCoordinatorTest {
             () -> null,
             BatchObserver.NONE);
     return new ErasureCoordinator(
-        new ErasureCoordinator.Identity(
-            SELF, new Principal("spiffe://test/node/n1"), () -> List.of(SELF), false),
+        new ErasureCoordinator.Identity(SELF, () -> List.of(SELF), false),
         new ErasureParts(
             scheduler,
             scheduler,
-            entropy,
             new InMemoryKeyValueStore(),
             vault,
             new Materials(
@@ -121,7 +119,10 @@ class ErasureCoordinatorTest {
                 () -> "",
                 epochs,
                 label -> true),
-            Submissions.ofSelf(commit, scheduler, Duration.ofSeconds(1)),
+            new NodeCommands(
+                Submissions.ofSelf(commit, scheduler, Duration.ofSeconds(1)),
+                new Principal("spiffe://test/node/n1"),
+                entropy),
             () -> new CompletableFuture<>(),
             () -> facts,
             epochs,

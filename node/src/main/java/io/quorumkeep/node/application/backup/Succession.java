@@ -1,13 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorumkeep.node.application.backup;
 
+import io.quorumkeep.node.application.NodeCommands;
 import io.quorumkeep.node.codec.ClusterFacts;
 import io.quorumkeep.node.codec.Stored;
 import io.quorumkeep.node.crypto.Entropy;
 import io.quorumkeep.node.crypto.EpochSecrets;
 import io.quorumkeep.node.domain.Ancestors;
 import io.quorumkeep.node.domain.Principal;
-import io.quorumkeep.node.domain.RequestId;
 import io.quorumkeep.node.domain.Sha256;
 import io.quorumkeep.node.domain.audit.AuditDecision;
 import io.quorumkeep.node.domain.audit.AuditRecord;
@@ -140,7 +140,6 @@ public final class Succession {
     details.add(new AuditRecord.Detail("former_cluster_id", before.clusterId()));
     details.add(new AuditRecord.Detail("former_index", Long.toString(before.appliedIndex())));
     details.addAll(cause.details());
-    ByteBuffer random = ByteBuffer.wrap(entropy.bytes(2 * Long.BYTES));
     return new AuditRecord(
         before.auditHead().sequence() + 1,
         before.logTime().toEpochMilli(),
@@ -152,7 +151,7 @@ public final class Succession {
         cause.operation(),
         "*",
         0,
-        new RequestId(random.getLong(), random.getLong()),
+        NodeCommands.newId(entropy),
         AuditDecision.ALLOWED,
         "",
         details);
