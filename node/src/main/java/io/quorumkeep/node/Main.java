@@ -1,6 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorumkeep.node;
 
+import io.quorumkeep.node.command.DebugCommand;
+import io.quorumkeep.node.command.DoctorCommand;
+import io.quorumkeep.node.command.InitCommand;
+import io.quorumkeep.node.command.RecoverCommand;
+import io.quorumkeep.node.command.RestoreCommand;
+import io.quorumkeep.node.command.ServerCommand;
+import io.quorumkeep.node.command.UnsealKeyCommand;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -47,7 +54,7 @@ public final class Main implements Runnable {
   }
 
   /** The version of this build. */
-  static String version() {
+  public static String version() {
     @Nullable String version = Main.class.getPackage().getImplementationVersion();
     return version == null ? "development" : version;
   }

@@ -5,21 +5,7 @@ import io.quorumkeep.node.api.Api;
 import io.quorumkeep.node.api.Computations;
 import io.quorumkeep.node.api.KeysInUse;
 import io.quorumkeep.node.api.Workshop;
-import io.quorumkeep.node.application.ArchiveQueries;
-import io.quorumkeep.node.application.BatchSettings;
-import io.quorumkeep.node.application.ClusterFormation;
-import io.quorumkeep.node.application.ClusterView;
-import io.quorumkeep.node.application.Images;
-import io.quorumkeep.node.application.Opening;
-import io.quorumkeep.node.application.Queries;
-import io.quorumkeep.node.application.Retrieval;
-import io.quorumkeep.node.application.Scheduler;
-import io.quorumkeep.node.application.SystemTime;
-import io.quorumkeep.node.application.ThreadScheduler;
-import io.quorumkeep.node.application.Uses;
-import io.quorumkeep.node.application.backup.Backups;
-import io.quorumkeep.node.application.history.HistoryQueries;
-import io.quorumkeep.node.application.history.ScanLimits;
+import io.quorumkeep.node.backup.Backups;
 import io.quorumkeep.node.config.HostAndPort;
 import io.quorumkeep.node.config.NodeConfig;
 import io.quorumkeep.node.crypto.ArchiveSealer;
@@ -31,47 +17,51 @@ import io.quorumkeep.node.crypto.algorithm.Schemes;
 import io.quorumkeep.node.crypto.bc.CmsArchiveSealer;
 import io.quorumkeep.node.crypto.bc.RecoveryCertificates;
 import io.quorumkeep.node.domain.Principal;
-import io.quorumkeep.node.domain.member.Contact;
 import io.quorumkeep.node.grpc.ApiLimits;
 import io.quorumkeep.node.grpc.ApiServer;
 import io.quorumkeep.node.grpc.ApiServerSettings;
 import io.quorumkeep.node.grpc.ApiServices;
 import io.quorumkeep.node.grpc.Traces;
+import io.quorumkeep.node.kubernetes.StatefulSets;
 import io.quorumkeep.node.observability.AuditMetrics;
 import io.quorumkeep.node.observability.HealthCheck;
 import io.quorumkeep.node.observability.LogGuard;
 import io.quorumkeep.node.observability.Metrics;
 import io.quorumkeep.node.observability.OperationsServer;
 import io.quorumkeep.node.observability.Readiness;
+import io.quorumkeep.node.query.ArchiveQueries;
+import io.quorumkeep.node.query.ClusterView;
+import io.quorumkeep.node.query.Queries;
+import io.quorumkeep.node.query.history.HistoryQueries;
+import io.quorumkeep.node.query.history.ScanLimits;
 import io.quorumkeep.node.replication.AuditRetention;
-import io.quorumkeep.node.replication.ClusterStateMachine;
 import io.quorumkeep.node.replication.StateDigest;
 import io.quorumkeep.node.seal.EpochVault;
+import io.quorumkeep.node.setup.AuditStream;
+import io.quorumkeep.node.setup.DiskName;
+import io.quorumkeep.node.setup.NodeSettings;
+import io.quorumkeep.node.setup.RootOfTrust;
 import io.quorumkeep.node.store.KeyValueStore;
 import io.quorumkeep.node.store.StateReader;
 import io.quorumkeep.node.store.rocksdb.RocksKeyValueStore;
 import io.quorumkeep.node.store.rocksdb.RocksTuning;
+import io.quorumkeep.node.time.Scheduler;
+import io.quorumkeep.node.time.SystemTime;
+import io.quorumkeep.node.time.ThreadScheduler;
+import io.quorumkeep.node.upkeep.Opening;
+import io.quorumkeep.node.use.Images;
+import io.quorumkeep.node.use.Retrieval;
+import io.quorumkeep.node.use.Uses;
 import io.quorumkeep.raft.HaltPolicy;
-import io.quorumkeep.raft.Peer;
 import io.quorumkeep.raft.PeerId;
 import io.quorumkeep.raft.ReplicatedStateMachine;
-import io.quorumkeep.raft.config.ElectionTimeouts;
-import io.quorumkeep.raft.config.LogLimits;
-import io.quorumkeep.raft.config.PeerTls;
-import io.quorumkeep.raft.config.RaftSettings;
 import io.quorumkeep.tls.TlsFiles;
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.net.InetSocketAddress;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.UUID;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -90,7 +80,6 @@ import org.slf4j.LoggerFactory;
 public final class Node implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(Node.class);
 
-  private static final int MAX_OUTSTANDING_ENTRIES = 1024;
   private static final Duration TRANSFER_PATIENCE = Duration.ofSeconds(5);
 
   private final Metrics metrics;
@@ -118,9 +107,9 @@ public final class Node implements AutoCloseable {
             RecoveryCertificates.read(config.archive().recipients(), Instant.now()));
     this.metrics = new Metrics(Main.version());
     AtomicReference<@Nullable AuditStream> stream = new AtomicReference<>();
-    Principal self = nodePrincipal(config);
+    Principal self = NodeSettings.nodePrincipal(config);
     this.statefulSets = StatefulSets.of(config.kubernetes(), System.getenv());
-    DiskName disk = DiskName.of(privateDirectory(config.dataDirectory()), entropy);
+    DiskName disk = DiskName.of(NodeSettings.privateDirectory(config.dataDirectory()), entropy);
     this.backupThread = new ThreadScheduler("backup");
     Replica.Parts parts = parts(config, entropy, sealer, backupThread);
     this.backups = parts.backups();
@@ -128,15 +117,15 @@ public final class Node implements AutoCloseable {
         Replica.start(
             parts,
             new Replica.Settings(
-                raftSettings(config),
-                identity(config, self),
-                contact(config.self(), disk),
+                NodeSettings.raftSettings(config),
+                NodeSettings.identity(config, self),
+                NodeSettings.contact(config.self(), disk),
                 statefulSets,
-                batchSettings(config),
+                NodeSettings.batchSettings(config),
                 config.audit().outboxMaxRecords(),
                 config.erasure().daily(),
                 config.raft().maxClockOffset(),
-                capacity(config.store(), retention(config.audit(), stream))),
+                NodeSettings.capacity(config.store(), retention(config.audit(), stream))),
             new Replica.Listeners(
                 metrics.batches()::closed,
                 (role, term) -> role(stream.get(), role, term),
@@ -178,7 +167,7 @@ public final class Node implements AutoCloseable {
           member.node(),
           () -> replica.stateMachine().features().supported().getOrDefault(member.node(), 0));
     }
-    for (PeerId member : identity(config, self).others()) {
+    for (PeerId member : NodeSettings.identity(config, self).others()) {
       metrics.watchClock(member.value(), () -> replica.clocks().compare().secondsAheadOf(member));
     }
     Opening opening =
@@ -346,7 +335,7 @@ public final class Node implements AutoCloseable {
 
   private static Replica.Parts parts(
       NodeConfig config, SystemEntropy entropy, ArchiveSealer sealer, Scheduler backupThread) {
-    Path data = privateDirectory(config.dataDirectory());
+    Path data = NodeSettings.privateDirectory(config.dataDirectory());
     RootOfTrust root = RootOfTrust.open(config.seal(), entropy);
     EpochVault vault = EpochVault.open(data.resolve("epoch"), root.seal(), entropy);
     KeyValueStore store =
@@ -377,83 +366,6 @@ public final class Node implements AutoCloseable {
         Schemes.all(), entropy, failure -> vault.lockUntilRestart(failure + " on this node"));
   }
 
-  private static ClusterStateMachine.Capacity capacity(
-      NodeConfig.Store store, AuditRetention retention) {
-    // What lies beside the heap in direct buffers has the limit of the heap; others need it too.
-    long most = Runtime.getRuntime().maxMemory() / 2;
-    if (store.rowCacheBytes() > most) {
-      LOG.info(
-          "store.rowCacheBytes is {}; {}, half of the heap's limit, are used",
-          store.rowCacheBytes(),
-          most);
-    }
-    return new ClusterStateMachine.Capacity(
-        store.cachedKeys(), Math.min(store.rowCacheBytes(), most), retention);
-  }
-
-  static RaftSettings raftSettings(NodeConfig config) {
-    NodeConfig.Cluster cluster = config.cluster();
-    NodeConfig.PeerPlane plane = config.peer();
-    NodeConfig.Raft raft = config.raft();
-    UUID group = UUID.nameUUIDFromBytes(cluster.fullName().getBytes(StandardCharsets.UTF_8));
-    return RaftSettings.builder(
-            group,
-            peer(config.self()),
-            config.dataDirectory().resolve("raft").toAbsolutePath(),
-            new PeerTls(
-                plane.certificate(), plane.privateKey(), plane.clusterCa(), cluster.trustDomain()))
-        .initialPeers(config.members().stream().map(Node::peer).toList())
-        .bindHost(plane.listen().host())
-        .electionTimeouts(
-            new ElectionTimeouts(raft.electionTimeoutMin(), raft.electionTimeoutMax()))
-        .limits(
-            new LogLimits(
-                raft.snapshotThreshold(),
-                Math.toIntExact(raft.segmentSizeBytes()),
-                MAX_OUTSTANDING_ENTRIES))
-        .allowNonDurableDirectories(raft.allowNonDurableDirectories())
-        .build();
-  }
-
-  private static Peer peer(NodeConfig.Member member) {
-    return new Peer(
-        new PeerId(member.node()),
-        member.peerAddress().toString(),
-        member.clientAddress().toString(),
-        true);
-  }
-
-  private static ClusterFormation.Identity identity(NodeConfig config, Principal self) {
-    String admin = config.bootstrap().admin();
-    return new ClusterFormation.Identity(
-        self,
-        admin == null ? null : new Principal(admin),
-        config.members().stream()
-            .map(NodeConfig.Member::node)
-            .filter(node -> !node.equals(config.node()))
-            .map(PeerId::new)
-            .toList());
-  }
-
-  private static Contact contact(NodeConfig.Member self, DiskName disk) {
-    return new Contact(
-        disk.toString(), self.peerAddress().toString(), self.clientAddress().toString());
-  }
-
-  private static BatchSettings batchSettings(NodeConfig config) {
-    NodeConfig.Limits limits = config.limits();
-    return new BatchSettings(
-        limits.maxBatchCommands(),
-        LogLimits.MAX_ENTRY_BYTES,
-        limits.maxBatchesInFlight(),
-        limits.maxPendingCommands(),
-        limits.requestTimeout());
-  }
-
-  static Principal nodePrincipal(NodeConfig config) {
-    return new Principal("spiffe://" + config.cluster().trustDomain() + "/node/" + config.node());
-  }
-
   private static void role(
       @Nullable AuditStream stream, ReplicatedStateMachine.Role role, long term) {
     if (stream != null) {
@@ -479,15 +391,5 @@ public final class Node implements AutoCloseable {
 
   private static InetSocketAddress address(HostAndPort listen) {
     return new InetSocketAddress(listen.host(), listen.port());
-  }
-
-  static Path privateDirectory(Path directory) {
-    try {
-      Files.createDirectories(directory);
-      Files.setPosixFilePermissions(directory, PosixFilePermissions.fromString("rwx------"));
-      return directory;
-    } catch (IOException e) {
-      throw new UncheckedIOException("cannot make the data directory " + directory, e);
-    }
   }
 }

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.protobuf.ByteString;
-import io.quorumkeep.node.application.ClusterFormation;
 import io.quorumkeep.node.codec.ClusterFacts;
 import io.quorumkeep.node.crypto.Argon2Cost;
 import io.quorumkeep.node.crypto.EpochSecrets;
@@ -16,6 +15,7 @@ import io.quorumkeep.node.seal.EpochVault;
 import io.quorumkeep.node.seal.HandoverException;
 import io.quorumkeep.node.seal.PassphraseSeal;
 import io.quorumkeep.node.store.StateReader;
+import io.quorumkeep.node.upkeep.ClusterFormation;
 import io.quorumkeep.raft.LogPosition;
 import io.quorumkeep.raft.PeerChannel;
 import io.quorumkeep.raft.PeerId;

@@ -3,12 +3,12 @@ package io.quorumkeep.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorumkeep.node.application.DueWork;
-import io.quorumkeep.node.application.Scheduler;
 import io.quorumkeep.node.store.Rows;
 import io.quorumkeep.node.store.StateReader;
 import io.quorumkeep.node.store.StoreException;
 import io.quorumkeep.node.store.Table;
+import io.quorumkeep.node.time.Scheduler;
+import io.quorumkeep.node.upkeep.DueWork;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Queue;

@@ -2,11 +2,9 @@
 package io.quorumkeep.node;
 
 import io.quorumkeep.node.api.ApiClient;
-import io.quorumkeep.node.application.BatchObserver;
-import io.quorumkeep.node.application.BatchSettings;
-import io.quorumkeep.node.application.ClusterFormation;
-import io.quorumkeep.node.application.Images;
-import io.quorumkeep.node.application.backup.Backups;
+import io.quorumkeep.node.backup.Backups;
+import io.quorumkeep.node.commit.BatchObserver;
+import io.quorumkeep.node.commit.BatchSettings;
 import io.quorumkeep.node.crypto.Argon2Cost;
 import io.quorumkeep.node.crypto.SystemEntropy;
 import io.quorumkeep.node.crypto.algorithm.AlgorithmSelfTest;
@@ -25,6 +23,8 @@ import io.quorumkeep.node.seal.PassphraseSeal;
 import io.quorumkeep.node.seal.SwitchedSeal;
 import io.quorumkeep.node.store.rocksdb.RocksKeyValueStore;
 import io.quorumkeep.node.store.rocksdb.RocksTuning;
+import io.quorumkeep.node.upkeep.ClusterFormation;
+import io.quorumkeep.node.use.Images;
 import io.quorumkeep.raft.HaltPolicy;
 import io.quorumkeep.raft.Peer;
 import io.quorumkeep.raft.PeerId;

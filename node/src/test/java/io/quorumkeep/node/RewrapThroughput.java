@@ -2,7 +2,7 @@
 package io.quorumkeep.node;
 
 import io.quorumkeep.node.api.ApiClient;
-import io.quorumkeep.node.application.Submissions;
+import io.quorumkeep.node.commit.Submissions;
 import io.quorumkeep.node.domain.KeyName;
 import io.quorumkeep.node.domain.Origin;
 import io.quorumkeep.node.domain.RequestId;

@@ -2,7 +2,7 @@
 package io.quorumkeep.it.simulation;
 
 import io.quorumkeep.it.simulation.EventLoop.Scope;
-import io.quorumkeep.node.application.Scheduler;
+import io.quorumkeep.node.time.Scheduler;
 import java.time.Duration;
 import java.util.concurrent.Executor;
 

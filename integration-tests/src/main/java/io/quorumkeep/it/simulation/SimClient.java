@@ -2,7 +2,7 @@
 package io.quorumkeep.it.simulation;
 
 import io.quorumkeep.it.simulation.EventLoop.Scope;
-import io.quorumkeep.node.application.Failure;
+import io.quorumkeep.node.commit.Failure;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

@@ -2,11 +2,11 @@
 package io.quorumkeep.it.simulation;
 
 import com.google.protobuf.ByteString;
-import io.quorumkeep.node.application.LeaderFitness;
-import io.quorumkeep.node.application.LogClock;
-import io.quorumkeep.node.application.MemberClocks;
-import io.quorumkeep.node.application.Scheduler;
-import io.quorumkeep.node.application.Time;
+import io.quorumkeep.node.commit.LogClock;
+import io.quorumkeep.node.time.Scheduler;
+import io.quorumkeep.node.time.Time;
+import io.quorumkeep.node.upkeep.LeaderFitness;
+import io.quorumkeep.node.upkeep.MemberClocks;
 import io.quorumkeep.raft.PeerChannel;
 import io.quorumkeep.raft.PeerId;
 import java.time.Duration;

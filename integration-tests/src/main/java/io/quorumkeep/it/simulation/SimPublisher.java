@@ -2,8 +2,8 @@
 package io.quorumkeep.it.simulation;
 
 import io.quorumkeep.it.simulation.EventLoop.Scope;
-import io.quorumkeep.node.application.NodeCommands;
 import io.quorumkeep.node.codec.JcaSha256;
+import io.quorumkeep.node.commit.NodeCommands;
 import io.quorumkeep.node.domain.batch.CommandBody;
 import io.quorumkeep.node.export.ChainName;
 import io.quorumkeep.node.export.Publisher;

@@ -2,10 +2,10 @@
 package io.quorumkeep.node.api;
 
 import com.google.protobuf.Message;
-import io.quorumkeep.node.application.Failure;
-import io.quorumkeep.node.application.Payloads;
-import io.quorumkeep.node.application.RequestFailedException;
-import io.quorumkeep.node.application.Submissions;
+import io.quorumkeep.node.commit.Failure;
+import io.quorumkeep.node.commit.Payloads;
+import io.quorumkeep.node.commit.RequestFailedException;
+import io.quorumkeep.node.commit.Submissions;
 import io.quorumkeep.node.domain.Origin;
 import io.quorumkeep.node.domain.Reason;
 import io.quorumkeep.node.domain.Rejection;
@@ -27,7 +27,7 @@ import org.slf4j.LoggerFactory;
  * in here. Each request goes the same way: it is checked, what is random or secret is settled, the
  * log judges it, and the answer is made of what the log says.
  *
- * <p>Uses of keys have a shorter way of their own: {@code application.Retrieval}.
+ * <p>Uses of keys have a shorter way of their own: {@code use.Retrieval}.
  */
 public final class Api {
   private static final Logger LOG = LoggerFactory.getLogger(Api.class);

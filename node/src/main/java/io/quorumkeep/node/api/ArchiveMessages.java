@@ -3,9 +3,9 @@ package io.quorumkeep.node.api;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.UnsafeByteOperations;
-import io.quorumkeep.node.application.ArchiveQueries;
 import io.quorumkeep.node.domain.KeyVersionName;
 import io.quorumkeep.node.domain.key.StoredImage;
+import io.quorumkeep.node.query.ArchiveQueries;
 import io.quorumkeep.v1.ArchiveImage;
 import io.quorumkeep.v1.ArchiveRecipient;
 import io.quorumkeep.v1.VerifyImageResponse;

@@ -2,7 +2,7 @@
 package io.quorumkeep.node.api;
 
 import com.google.protobuf.UnsafeByteOperations;
-import io.quorumkeep.node.application.backup.Backups;
+import io.quorumkeep.node.backup.Backups;
 import io.quorumkeep.v1.CreateBackupRequest;
 import io.quorumkeep.v1.CreateBackupResponse;
 import io.quorumkeep.v1.ReadBackupRequest;

@@ -2,9 +2,6 @@
 package io.quorumkeep.node.api;
 
 import com.google.protobuf.UnsafeByteOperations;
-import io.quorumkeep.node.application.AuditPage;
-import io.quorumkeep.node.application.ClusterSummary;
-import io.quorumkeep.node.application.ClusterView;
 import io.quorumkeep.node.domain.Reason;
 import io.quorumkeep.node.domain.audit.AuditDecision;
 import io.quorumkeep.node.domain.audit.AuditRecord;
@@ -12,6 +9,9 @@ import io.quorumkeep.node.domain.audit.RecordEncoding;
 import io.quorumkeep.node.domain.batch.Asked;
 import io.quorumkeep.node.domain.batch.Outcome;
 import io.quorumkeep.node.domain.batch.Settled;
+import io.quorumkeep.node.query.AuditPage;
+import io.quorumkeep.node.query.ClusterSummary;
+import io.quorumkeep.node.query.ClusterView;
 import io.quorumkeep.v1.AuditDetail;
 import io.quorumkeep.v1.Decision;
 import io.quorumkeep.v1.GetClusterStatusRequest;

@@ -3,13 +3,13 @@ package io.quorumkeep.node.api;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.UnsafeByteOperations;
-import io.quorumkeep.node.application.Materials;
 import io.quorumkeep.node.crypto.SecretBytes;
 import io.quorumkeep.node.crypto.algorithm.KeyKind;
 import io.quorumkeep.node.crypto.algorithm.KeyKinds;
 import io.quorumkeep.node.domain.batch.CommandBody;
 import io.quorumkeep.node.domain.key.KeyAlgorithm;
 import io.quorumkeep.node.domain.key.UseKind;
+import io.quorumkeep.node.use.Materials;
 import io.quorumkeep.v1.GenerateDataKeyPairRequest;
 import io.quorumkeep.v1.GenerateDataKeyPairResponse;
 import java.util.Arrays;

@@ -2,7 +2,7 @@
 package io.quorumkeep.node.api;
 
 import com.google.rpc.Code;
-import io.quorumkeep.node.application.Failure;
+import io.quorumkeep.node.commit.Failure;
 import io.quorumkeep.node.domain.Reason;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;

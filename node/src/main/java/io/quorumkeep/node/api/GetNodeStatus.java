@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorumkeep.node.api;
 
-import io.quorumkeep.node.application.ClusterView;
+import io.quorumkeep.node.query.ClusterView;
 import io.quorumkeep.v1.GetNodeStatusRequest;
 import io.quorumkeep.v1.GetNodeStatusResponse;
 import io.quorumkeep.v1.MemberContact;

@@ -1,13 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorumkeep.node.api;
 
-import io.quorumkeep.node.application.Queries;
 import io.quorumkeep.node.domain.governance.GuardedAction;
 import io.quorumkeep.node.domain.governance.GuardedOperation;
 import io.quorumkeep.node.domain.governance.NamespacePolicy;
 import io.quorumkeep.node.domain.governance.Proposal;
 import io.quorumkeep.node.domain.governance.SecurityStrength;
 import io.quorumkeep.node.domain.key.KeyAlgorithm;
+import io.quorumkeep.node.query.Queries;
 import io.quorumkeep.v1.Approval;
 import io.quorumkeep.v1.ProposalState;
 import io.quorumkeep.v1.RequiredApprovals;

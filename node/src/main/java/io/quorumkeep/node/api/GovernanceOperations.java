@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorumkeep.node.api;
 
-import io.quorumkeep.node.application.Queries.ProposalAnswer;
 import io.quorumkeep.node.domain.batch.Asked;
 import io.quorumkeep.node.domain.governance.GovernanceCommand;
 import io.quorumkeep.node.domain.governance.NamespacePolicy;
 import io.quorumkeep.node.domain.governance.Proposal;
+import io.quorumkeep.node.query.Queries.ProposalAnswer;
 import io.quorumkeep.v1.ApproveProposalRequest;
 import io.quorumkeep.v1.ApproveProposalResponse;
 import io.quorumkeep.v1.CreateProposalRequest;

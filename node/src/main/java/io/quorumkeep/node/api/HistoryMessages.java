@@ -1,17 +1,17 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorumkeep.node.api;
 
-import io.quorumkeep.node.application.Queries;
-import io.quorumkeep.node.application.history.DryRun;
-import io.quorumkeep.node.application.history.HistoryQueries.AccessThen;
-import io.quorumkeep.node.application.history.HistoryQueries.KeyThen;
-import io.quorumkeep.node.application.history.KeyEvents;
-import io.quorumkeep.node.application.history.Recipients;
-import io.quorumkeep.node.application.history.TrailPage;
 import io.quorumkeep.node.domain.Rejection;
 import io.quorumkeep.node.domain.audit.AuditRecord;
 import io.quorumkeep.node.domain.key.Usage;
 import io.quorumkeep.node.domain.policy.Grant;
+import io.quorumkeep.node.query.Queries;
+import io.quorumkeep.node.query.history.DryRun;
+import io.quorumkeep.node.query.history.HistoryQueries.AccessThen;
+import io.quorumkeep.node.query.history.HistoryQueries.KeyThen;
+import io.quorumkeep.node.query.history.KeyEvents;
+import io.quorumkeep.node.query.history.Recipients;
+import io.quorumkeep.node.query.history.TrailPage;
 import io.quorumkeep.v1.AuditDetail;
 import io.quorumkeep.v1.CheckAccessResponse;
 import io.quorumkeep.v1.DryRunExample;

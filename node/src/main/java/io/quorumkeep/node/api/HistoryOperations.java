@@ -1,16 +1,16 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorumkeep.node.api;
 
-import io.quorumkeep.node.application.Queries;
-import io.quorumkeep.node.application.history.HistoryQueries.Past;
-import io.quorumkeep.node.application.history.HistoryQueries.Range;
-import io.quorumkeep.node.application.history.KeyEvents;
-import io.quorumkeep.node.application.history.Moment;
-import io.quorumkeep.node.application.history.TrailPage;
 import io.quorumkeep.node.domain.KeyName;
 import io.quorumkeep.node.domain.KeyVersionName;
 import io.quorumkeep.node.domain.history.Access;
 import io.quorumkeep.node.domain.policy.PolicyCommand;
+import io.quorumkeep.node.query.Queries;
+import io.quorumkeep.node.query.history.HistoryQueries.Past;
+import io.quorumkeep.node.query.history.HistoryQueries.Range;
+import io.quorumkeep.node.query.history.KeyEvents;
+import io.quorumkeep.node.query.history.Moment;
+import io.quorumkeep.node.query.history.TrailPage;
 import io.quorumkeep.v1.CheckAccessRequest;
 import io.quorumkeep.v1.CheckAccessResponse;
 import io.quorumkeep.v1.DryRunGrantRequest;

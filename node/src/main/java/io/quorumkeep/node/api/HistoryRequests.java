@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorumkeep.node.api;
 
-import io.quorumkeep.node.application.history.HistoryQueries.Range;
-import io.quorumkeep.node.application.history.Moment;
 import io.quorumkeep.node.domain.KeyVersionName;
 import io.quorumkeep.node.domain.Permission;
 import io.quorumkeep.node.domain.history.Access;
 import io.quorumkeep.node.domain.policy.PolicyCommand;
+import io.quorumkeep.node.query.history.HistoryQueries.Range;
+import io.quorumkeep.node.query.history.Moment;
 import io.quorumkeep.v1.CheckAccessRequest;
 import io.quorumkeep.v1.CreateGrantRequest;
 import io.quorumkeep.v1.DryRunGrantRequest;

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorumkeep.node.api;
 
-import io.quorumkeep.node.application.KeySearch;
 import io.quorumkeep.node.domain.key.Key;
+import io.quorumkeep.node.query.KeySearch;
 import io.quorumkeep.v1.ListKeysRequest;
 import io.quorumkeep.v1.ListKeysResponse;
 

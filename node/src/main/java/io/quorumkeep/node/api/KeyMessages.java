@@ -2,7 +2,6 @@
 package io.quorumkeep.node.api;
 
 import com.google.protobuf.Timestamp;
-import io.quorumkeep.node.application.Queries;
 import io.quorumkeep.node.domain.KeyVersionName;
 import io.quorumkeep.node.domain.key.Cryptoperiod;
 import io.quorumkeep.node.domain.key.Key;
@@ -16,6 +15,7 @@ import io.quorumkeep.node.domain.key.RotationPolicy;
 import io.quorumkeep.node.domain.key.Usage;
 import io.quorumkeep.node.domain.key.UsageBudget;
 import io.quorumkeep.node.domain.key.UsagePeriods;
+import io.quorumkeep.node.query.Queries;
 import java.time.Duration;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;

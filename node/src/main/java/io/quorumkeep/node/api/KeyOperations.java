@@ -2,8 +2,6 @@
 package io.quorumkeep.node.api;
 
 import com.google.protobuf.ByteString;
-import io.quorumkeep.node.application.Materials;
-import io.quorumkeep.node.application.Queries;
 import io.quorumkeep.node.domain.KeyName;
 import io.quorumkeep.node.domain.KeyVersionName;
 import io.quorumkeep.node.domain.Reason;
@@ -16,6 +14,8 @@ import io.quorumkeep.node.domain.key.KeyCommand;
 import io.quorumkeep.node.domain.key.KeyUsages;
 import io.quorumkeep.node.domain.key.RevocationReason;
 import io.quorumkeep.node.domain.key.WrappedMaterial;
+import io.quorumkeep.node.query.Queries;
+import io.quorumkeep.node.use.Materials;
 import io.quorumkeep.v1.ActivateKeyRequest;
 import io.quorumkeep.v1.ActivateKeyResponse;
 import io.quorumkeep.v1.CancelDestructionRequest;

@@ -1,13 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorumkeep.node.api;
 
-import io.quorumkeep.node.application.ExpandedKeys;
-import io.quorumkeep.node.application.Materials;
-import io.quorumkeep.node.application.RequestFailedException;
-import io.quorumkeep.node.application.UseResult;
+import io.quorumkeep.node.commit.RequestFailedException;
 import io.quorumkeep.node.crypto.Entropy;
 import io.quorumkeep.node.crypto.SecretBytes;
 import io.quorumkeep.node.crypto.algorithm.OpenKey;
+import io.quorumkeep.node.use.ExpandedKeys;
+import io.quorumkeep.node.use.Materials;
+import io.quorumkeep.node.use.UseResult;
 import java.util.List;
 import java.util.function.Function;
 import java.util.function.Supplier;

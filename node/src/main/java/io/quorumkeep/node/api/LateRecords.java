@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorumkeep.node.api;
 
-import io.quorumkeep.node.application.Failure;
-import io.quorumkeep.node.application.Payloads;
-import io.quorumkeep.node.application.RequestFailedException;
-import io.quorumkeep.node.application.Submissions;
+import io.quorumkeep.node.commit.Failure;
+import io.quorumkeep.node.commit.Payloads;
+import io.quorumkeep.node.commit.RequestFailedException;
+import io.quorumkeep.node.commit.Submissions;
 import io.quorumkeep.node.domain.Principal;
 import io.quorumkeep.node.domain.batch.CommandBody;
 import java.util.concurrent.CompletableFuture;

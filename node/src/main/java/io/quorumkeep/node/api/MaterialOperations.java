@@ -3,7 +3,6 @@ package io.quorumkeep.node.api;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.UnsafeByteOperations;
-import io.quorumkeep.node.application.Materials;
 import io.quorumkeep.node.crypto.InvalidMaterialException;
 import io.quorumkeep.node.crypto.SecretBytes;
 import io.quorumkeep.node.crypto.algorithm.KeyKind;
@@ -13,6 +12,7 @@ import io.quorumkeep.node.domain.KeyName;
 import io.quorumkeep.node.domain.key.KeyAlgorithm;
 import io.quorumkeep.node.domain.key.KeyUsages;
 import io.quorumkeep.node.domain.key.UseKind;
+import io.quorumkeep.node.use.Materials;
 import io.quorumkeep.v1.ExportKeyRequest;
 import io.quorumkeep.v1.ExportKeyResponse;
 import io.quorumkeep.v1.GenerateDataKeyPairRequest;

@@ -2,12 +2,12 @@
 package io.quorumkeep.node.api;
 
 import com.google.protobuf.Message;
-import io.quorumkeep.node.application.ClusterView;
 import io.quorumkeep.node.domain.Reason;
 import io.quorumkeep.node.domain.batch.Asked;
 import io.quorumkeep.node.domain.batch.Outcome;
 import io.quorumkeep.node.domain.batch.Settled;
 import io.quorumkeep.node.domain.member.Member;
+import io.quorumkeep.node.query.ClusterView;
 import io.quorumkeep.v1.AddMemberRequest;
 import io.quorumkeep.v1.AddMemberResponse;
 import io.quorumkeep.v1.MemberState;

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorumkeep.node.api;
 
-import io.quorumkeep.node.application.Failure;
-import io.quorumkeep.node.application.RequestFailedException;
-import io.quorumkeep.node.application.Submissions;
+import io.quorumkeep.node.commit.Failure;
+import io.quorumkeep.node.commit.RequestFailedException;
+import io.quorumkeep.node.commit.Submissions;
 import io.quorumkeep.node.domain.KeyVersionName;
 import io.quorumkeep.node.domain.Permission;
 import io.quorumkeep.node.domain.batch.Asked;

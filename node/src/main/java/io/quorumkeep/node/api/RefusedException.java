@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorumkeep.node.api;
 
-import io.quorumkeep.node.application.Queries;
 import io.quorumkeep.node.domain.Rejection;
+import io.quorumkeep.node.query.Queries;
 import java.util.Collections;
 import java.util.Objects;
 import java.util.SortedMap;

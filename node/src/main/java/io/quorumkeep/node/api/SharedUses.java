@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorumkeep.node.api;
 
-import io.quorumkeep.node.application.Uses;
 import io.quorumkeep.node.domain.KeyName;
 import io.quorumkeep.node.domain.RequestId;
 import io.quorumkeep.node.domain.batch.CommandBody;
 import io.quorumkeep.node.domain.key.UseKind;
+import io.quorumkeep.node.use.Uses;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;

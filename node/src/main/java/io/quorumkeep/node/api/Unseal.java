@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorumkeep.node.api;
 
-import io.quorumkeep.node.application.ShareEntry;
-import io.quorumkeep.node.application.ShareRefusedException;
 import io.quorumkeep.node.domain.batch.Asked;
 import io.quorumkeep.node.domain.batch.Settled;
+import io.quorumkeep.node.upkeep.ShareEntry;
+import io.quorumkeep.node.upkeep.ShareRefusedException;
 import io.quorumkeep.v1.SealStatus;
 import io.quorumkeep.v1.UnsealRequest;
 import io.quorumkeep.v1.UnsealResponse;

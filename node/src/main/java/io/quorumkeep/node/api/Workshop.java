@@ -1,16 +1,16 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorumkeep.node.api;
 
-import io.quorumkeep.node.application.ArchiveQueries;
-import io.quorumkeep.node.application.ClusterView;
-import io.quorumkeep.node.application.Images;
-import io.quorumkeep.node.application.Materials;
-import io.quorumkeep.node.application.MemberChanges;
-import io.quorumkeep.node.application.Queries;
-import io.quorumkeep.node.application.SealOrders;
-import io.quorumkeep.node.application.ShareEntry;
-import io.quorumkeep.node.application.backup.Backups;
-import io.quorumkeep.node.application.history.HistoryQueries;
+import io.quorumkeep.node.backup.Backups;
+import io.quorumkeep.node.query.ArchiveQueries;
+import io.quorumkeep.node.query.ClusterView;
+import io.quorumkeep.node.query.Queries;
+import io.quorumkeep.node.query.history.HistoryQueries;
+import io.quorumkeep.node.upkeep.MemberChanges;
+import io.quorumkeep.node.upkeep.SealOrders;
+import io.quorumkeep.node.upkeep.ShareEntry;
+import io.quorumkeep.node.use.Images;
+import io.quorumkeep.node.use.Materials;
 
 /**
  * What a node settles requests with, and what it answers from.

@@ -12,7 +12,7 @@
  * nothing here reads a clock, draws a random number, or iterates what has no order, and no limit
  * changes without a new feature level.
  *
- * <p>May use {@code application} and {@code domain}. Knows no transport: gRPC is one front of it.
+ * <p>Knows no transport: gRPC is one front of it.
  */
 @NullMarked
 package io.quorumkeep.node.api;

@@ -3,8 +3,8 @@ package io.quorumkeep.node.doctor;
 
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import com.google.protobuf.ByteString;
-import io.quorumkeep.node.application.MemberClocks;
 import io.quorumkeep.node.config.NodeConfig;
+import io.quorumkeep.node.upkeep.MemberClocks;
 import io.quorumkeep.raft.Peer;
 import io.quorumkeep.raft.PeerId;
 import io.quorumkeep.raft.config.PeerTls;

@@ -11,7 +11,7 @@ import io.grpc.stub.ServerCalls;
 import io.grpc.stub.StreamObserver;
 import io.quorumkeep.node.api.Api;
 import io.quorumkeep.node.api.Computations;
-import io.quorumkeep.node.application.Retrieval;
+import io.quorumkeep.node.use.Retrieval;
 import io.quorumkeep.v1.ArchiveServiceGrpc;
 import io.quorumkeep.v1.AuditServiceGrpc;
 import io.quorumkeep.v1.BackupServiceGrpc;

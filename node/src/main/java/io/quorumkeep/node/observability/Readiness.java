@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorumkeep.node.observability;
 
-import io.quorumkeep.node.application.LeaderFitness;
-import io.quorumkeep.node.application.MemberClocks;
+import io.quorumkeep.node.upkeep.LeaderFitness;
+import io.quorumkeep.node.upkeep.MemberClocks;
 import io.quorumkeep.raft.RaftStatus;
 import java.util.ArrayList;
 import java.util.List;

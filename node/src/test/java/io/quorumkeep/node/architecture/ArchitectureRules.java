@@ -5,7 +5,6 @@ import static com.tngtech.archunit.base.DescribedPredicate.describe;
 import static com.tngtech.archunit.base.DescribedPredicate.not;
 import static com.tngtech.archunit.core.domain.JavaCall.Predicates.target;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.belongToAnyOf;
-import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAPackage;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
 import static com.tngtech.archunit.core.domain.properties.HasName.Predicates.nameMatching;
 import static com.tngtech.archunit.core.domain.properties.HasOwner.Predicates.With.owner;
@@ -54,6 +53,11 @@ record ArchitectureRules(String root) {
     rules.addAll(new Libraries(root).rules());
     addForms(rules);
     return rules;
+  }
+
+  /** What starts a node and puts it together. */
+  static DescribedPredicate<JavaClass> areCompositionRoot(String root) {
+    return resideInAnyPackage(root, root + ".command", root + ".setup");
   }
 
   private ArchRule domain() {
@@ -177,10 +181,10 @@ record ArchitectureRules(String root) {
         ArchitectureRule.of(
             "nobody depends on the composition root",
             noClasses()
-                .that(not(resideInAPackage(root)))
+                .that(not(areCompositionRoot(root)))
                 .should()
-                .dependOnClassesThat(resideInAPackage(root)),
-            "application.UsesRoot"));
+                .dependOnClassesThat(areCompositionRoot(root)),
+            "commit.UsesRoot"));
     rules.add(
         ArchitectureRule.of(
             "secrets are never state",
@@ -224,7 +228,7 @@ record ArchitectureRules(String root) {
                         "an annotation of an injector",
                         annotation ->
                             annotation.getRawType().getSimpleName().matches("Inject|Autowired"))),
-            "application.IsInjected"));
+            "commit.IsInjected"));
     rules.add(
         ArchitectureRule.of(
             "no static field can change",
@@ -234,32 +238,32 @@ record ArchitectureRules(String root) {
                 .and(describe("are written by hand", field -> !isGenerated(field.getModifiers())))
                 .should()
                 .beFinal(),
-            "application.KeepsStaticState"));
+            "commit.KeepsStaticState"));
     rules.add(
         ArchitectureRule.of(
             "only entry points write to the standard streams",
             noClasses()
-                .that(not(resideInAPackage(root)))
+                .that(not(areCompositionRoot(root)))
                 .should()
                 .accessField(System.class, "out")
                 .orShould()
                 .accessField(System.class, "err")
                 .orShould()
                 .callMethod(Throwable.class, "printStackTrace"),
-            "application.Prints"));
+            "commit.Prints"));
     rules.add(
         ArchitectureRule.of(
             "there is one way to log",
             noClasses().should().dependOnClassesThat().resideInAPackage("java.util.logging.."),
-            "application.LogsElsewhere"));
+            "commit.LogsElsewhere"));
     rules.add(
         ArchitectureRule.of(
             "names say what a class is",
             noClasses().should().haveNameMatching(".*(Utils?|Helper|Manager|Impl)"),
-            "application.Names$KeyUtil",
-            "application.Names$KeyHelper",
-            "application.Names$KeyManager",
-            "application.Names$KeyImpl"));
+            "commit.Names$KeyUtil",
+            "commit.Names$KeyHelper",
+            "commit.Names$KeyManager",
+            "commit.Names$KeyImpl"));
   }
 
   private boolean isClosed(JavaClass type) {

@@ -19,10 +19,16 @@ record Layers(String root) {
   private static final Map<String, List<String>> MAY_USE = new LinkedHashMap<>();
 
   static {
-    MAY_USE.put("grpc", List.of("api", "application", "auth", "domain"));
-    MAY_USE.put("api", List.of("application", "domain", "crypto"));
+    MAY_USE.put("grpc", List.of("api", "commit", "use", "auth", "domain"));
+    MAY_USE.put("api", List.of("commit", "use", "query", "upkeep", "backup", "domain", "crypto"));
     MAY_USE.put("auth", List.of("domain"));
-    MAY_USE.put("application", List.of("domain", "codec", "store", "seal", "crypto"));
+    MAY_USE.put(
+        "upkeep", List.of("commit", "use", "time", "domain", "codec", "store", "seal", "crypto"));
+    MAY_USE.put("backup", List.of("commit", "time", "domain", "codec", "store", "seal", "crypto"));
+    MAY_USE.put("query", List.of("domain", "codec", "store", "crypto"));
+    MAY_USE.put("use", List.of("commit", "domain", "store", "crypto"));
+    MAY_USE.put("commit", List.of("time", "domain", "codec", "crypto"));
+    MAY_USE.put("time", List.of());
     MAY_USE.put("replication", List.of("domain", "codec", "store"));
     MAY_USE.put("export", List.of("domain", "codec", "store"));
     MAY_USE.put("store", List.of("domain", "codec"));
@@ -34,7 +40,7 @@ record Layers(String root) {
     // It watches; nobody but the composition root knows that it does.
     MAY_USE.put(
         "observability",
-        List.of("application", "codec", "domain", "export", "grpc", "replication", "store"));
+        List.of("commit", "upkeep", "codec", "domain", "export", "grpc", "replication", "store"));
   }
 
   /** One rule for each layer, found broken by the class Part of that layer among the violators. */

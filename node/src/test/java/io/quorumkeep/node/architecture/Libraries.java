@@ -32,14 +32,20 @@ record Libraries(String root) {
         only("org.apache.ratis.."),
         only(
             "io.quorumkeep.raft..",
-            "application..",
+            "backup..",
+            "commit..",
+            "query..",
+            "upkeep..",
             "doctor..",
             "observability..",
             "replication.."),
         ArchitectureRule.of(
             "only the composition root and the doctor use the engine behind the ports of the log",
             noClasses()
-                .that(not(resideInAnyPackage(root, root + ".doctor..")))
+                .that(
+                    not(
+                        ArchitectureRules.areCompositionRoot(root)
+                            .or(resideInAPackage(root + ".doctor.."))))
                 .should()
                 .dependOnClassesThat()
                 .resideInAnyPackage("io.quorumkeep.raft.*.."),
@@ -48,12 +54,10 @@ record Libraries(String root) {
 
   /** The composition root may use what it puts together. */
   private ArchitectureRule only(String library, String... packages) {
-    String[] allowed =
-        Stream.concat(Stream.of(packages).map(name -> root + "." + name), Stream.of(root))
-            .toArray(String[]::new);
+    String[] allowed = Stream.of(packages).map(name -> root + "." + name).toArray(String[]::new);
     ArchRule rule =
         noClasses()
-            .that(not(resideInAnyPackage(allowed)))
+            .that(not(ArchitectureRules.areCompositionRoot(root).or(resideInAnyPackage(allowed))))
             .should()
             .dependOnClassesThat(resideInAPackage(library));
     return ArchitectureRule.of(library + " is used only by " + List.of(packages), rule, VIOLATOR);

@@ -2,4 +2,4 @@
 package io.quorumkeep.node.architecture.violators.auth;
 
 /** Uses a layer that auth may not use. */
-public record Part(io.quorumkeep.node.architecture.violators.application.Part other) {}
+public record Part(io.quorumkeep.node.architecture.violators.commit.Part other) {}

@@ -2,4 +2,4 @@
 package io.quorumkeep.node.architecture.violators.replication;
 
 /** Uses a layer that replication may not use. */
-public record Part(io.quorumkeep.node.architecture.violators.application.Part other) {}
+public record Part(io.quorumkeep.node.architecture.violators.commit.Part other) {}

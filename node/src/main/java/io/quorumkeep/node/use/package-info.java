@@ -1,0 +1,13 @@
+// SPDX-License-Identifier: Apache-2.0
+/**
+ * Keys in use: their material is opened after the log has allowed and recorded the use.
+ *
+ * <p>{@link io.quorumkeep.node.use.Uses} sends uses through the log. {@link
+ * io.quorumkeep.node.use.Materials} makes, wraps and opens material, and {@link
+ * io.quorumkeep.node.use.Retrieval} hands it out. Nothing here decides who may use a key.
+ * ARCHITECTURE.md lists the caches on this way.
+ */
+@NullMarked
+package io.quorumkeep.node.use;
+
+import org.jspecify.annotations.NullMarked;
