@@ -312,7 +312,7 @@ public final class BenchMain implements Callable<Integer> {
     boolean good = true;
     runner().forgetWarmth();
     try (LocalCluster cluster = LocalCluster.create(directory, options)) {
-      Requests requests = new Requests(keys, many);
+      BenchRequests requests = new BenchRequests(keys, many);
       for (Shape shape : shapes.stream().map(BenchMain::shape).toList()) {
         if (wanted.contains(Workload.ECHO)) {
           runner().forgetWarmth();
@@ -339,7 +339,7 @@ public final class BenchMain implements Callable<Integer> {
     return good;
   }
 
-  private void createKeys(LocalCluster cluster, Requests requests, boolean withVersions)
+  private void createKeys(LocalCluster cluster, BenchRequests requests, boolean withVersions)
       throws InterruptedException {
     try (ClusterTarget setUp = target(cluster, requests, Workload.CREATE, Shape.UNARY)) {
       setUp.createKeys(keys);
@@ -349,7 +349,8 @@ public final class BenchMain implements Callable<Integer> {
     }
   }
 
-  private boolean computed(LocalCluster cluster, Requests requests, List<CryptoWorkload> computed)
+  private boolean computed(
+      LocalCluster cluster, BenchRequests requests, List<CryptoWorkload> computed)
       throws InterruptedException {
     CryptoRuns.Plan plan =
         new CryptoRuns.Plan(
@@ -363,7 +364,7 @@ public final class BenchMain implements Callable<Integer> {
         .run();
   }
 
-  private boolean logged(LocalCluster cluster, Requests requests, List<Workload> wanted)
+  private boolean logged(LocalCluster cluster, BenchRequests requests, List<Workload> wanted)
       throws InterruptedException {
     boolean good = true;
     ManyKeyRuns amongMany =
@@ -402,7 +403,7 @@ public final class BenchMain implements Callable<Integer> {
   }
 
   private ClusterTarget target(
-      LocalCluster cluster, Requests requests, Workload workload, Shape shape) {
+      LocalCluster cluster, BenchRequests requests, Workload workload, Shape shape) {
     return new ClusterTarget(cluster, allNodes().get(0), requests, versions, workload, shape);
   }
 

@@ -47,7 +47,7 @@ final class ClusterTarget implements Target {
 
   private final LocalCluster cluster;
   private final Channels channels = new Channels();
-  private final Requests requests;
+  private final BenchRequests requests;
   private final List<Channel> connections = new ArrayList<>();
   private final KeyTarget keys;
   private final AuditServiceGrpc.AuditServiceBlockingStub audit;
@@ -76,7 +76,7 @@ final class ClusterTarget implements Target {
   ClusterTarget(
       LocalCluster cluster,
       Nodes to,
-      Requests requests,
+      BenchRequests requests,
       int versions,
       Workload workload,
       Shape shape) {
@@ -196,8 +196,8 @@ final class ClusterTarget implements Target {
         CryptoServiceGrpc.newBlockingStub(connections.get(0))
             .withDeadlineAfter(SETUP_SECONDS, TimeUnit.SECONDS);
     ByteString data = ByteString.copyFrom(new byte[workload.bytes()]);
-    CryptoCalls computing =
-        new CryptoCalls(
+    CryptoLoad computing =
+        new CryptoLoad(
             connections,
             keysFor(workload.algorithm()).stream()
                 .map(key -> workload.request().make(service, key, data))
@@ -210,7 +210,7 @@ final class ClusterTarget implements Target {
 
   private List<String> keysFor(KeyAlgorithm algorithm) {
     if (algorithm == KeyAlgorithm.AES_256) {
-      return IntStream.range(0, COMPUTING_KEYS).mapToObj(Requests::keyName).toList();
+      return IntStream.range(0, COMPUTING_KEYS).mapToObj(BenchRequests::keyName).toList();
     }
     CreateKeyRequest request = requests.create(algorithm);
     try {

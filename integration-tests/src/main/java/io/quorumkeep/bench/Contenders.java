@@ -67,7 +67,7 @@ final class Contenders implements AutoCloseable {
     LocalCluster cluster = LocalCluster.create(directory.resolve("cluster-" + all.size()), options);
     open.push(cluster::close);
     cluster.start();
-    Requests requests = new Requests(loads.keys(), loads.keys());
+    BenchRequests requests = new BenchRequests(loads.keys(), loads.keys());
     try (ClusterTarget setUp = target(cluster, to.get(0), requests, Workload.CREATE, Shape.UNARY)) {
       setUp.createKeys(loads.keys());
     }
@@ -91,7 +91,7 @@ final class Contenders implements AutoCloseable {
   private static ClusterTarget target(
       LocalCluster cluster,
       ClusterTarget.Nodes nodes,
-      Requests requests,
+      BenchRequests requests,
       Workload workload,
       Shape shape) {
     return new ClusterTarget(cluster, nodes, requests, 1, workload, shape);

@@ -40,7 +40,7 @@ final class CryptoRuns {
   /**
    * Measures as planned.
    *
-   * @param targets makes connections to a cluster that has the keys of {@link Requests}
+   * @param targets makes connections to a cluster that has the keys of {@link BenchRequests}
    */
   CryptoRuns(Runner runner, Plan plan, BiFunction<Workload, Shape, ClusterTarget> targets) {
     this.runner = runner;

@@ -22,7 +22,7 @@ final class EchoTarget implements Target {
   private final KeyTarget keys;
   private final ErrorLog errors = new ErrorLog();
 
-  EchoTarget(LocalCluster certificates, Path pki, Requests requests, Shape shape) {
+  EchoTarget(LocalCluster certificates, Path pki, BenchRequests requests, Shape shape) {
     int port = Ports.free(1).get(0);
     Path node = pki.resolve("nodes").resolve("node-1");
     ProcessBuilder builder =

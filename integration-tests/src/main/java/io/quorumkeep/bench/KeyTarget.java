@@ -30,7 +30,7 @@ final class KeyTarget {
   private final List<RetrievalServiceGrpc.RetrievalServiceStub> retrievals = new ArrayList<>();
   private final List<KeyServiceGrpc.KeyServiceStub> keys = new ArrayList<>();
   private final List<Stream> streams = new ArrayList<>();
-  private final Requests requests;
+  private final BenchRequests requests;
   private final int versions;
   private final Workload workload;
   private final Shape shape;
@@ -39,7 +39,7 @@ final class KeyTarget {
 
   KeyTarget(
       List<Channel> channels,
-      Requests requests,
+      BenchRequests requests,
       int versions,
       Workload workload,
       Shape shape,
@@ -96,7 +96,7 @@ final class KeyTarget {
   /** Creates the keys that are retrieved. */
   void create(int index, Target.Call call) {
     keys.get(index % keys.size())
-        .createKey(requests.create(Requests.keyId(index)), new Create(call));
+        .createKey(requests.create(BenchRequests.keyId(index)), new Create(call));
   }
 
   private static boolean isGood(RetrieveKeyResponse response) {

@@ -281,7 +281,7 @@ public final class Node implements AutoCloseable {
             clusterView(),
             replica.shares(),
             replica.seals(),
-            replica.belonging().changes(),
+            replica.roster().changes(),
             backups);
     Api api =
         new Api(

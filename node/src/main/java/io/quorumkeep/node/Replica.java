@@ -22,7 +22,7 @@ import io.quorumkeep.node.domain.member.Contact;
 import io.quorumkeep.node.domain.member.Scale;
 import io.quorumkeep.node.replication.BatchOwner;
 import io.quorumkeep.node.replication.ClusterStateMachine;
-import io.quorumkeep.node.replication.Observed;
+import io.quorumkeep.node.replication.NotifyingStateMachine;
 import io.quorumkeep.node.seal.EpochVault;
 import io.quorumkeep.node.seal.SharesSeal;
 import io.quorumkeep.node.store.KeyValueStore;
@@ -31,7 +31,6 @@ import io.quorumkeep.node.time.ThreadScheduler;
 import io.quorumkeep.node.time.Time;
 import io.quorumkeep.node.upkeep.Arrival;
 import io.quorumkeep.node.upkeep.BackgroundSelfTest;
-import io.quorumkeep.node.upkeep.Belonging;
 import io.quorumkeep.node.upkeep.ClusterFormation;
 import io.quorumkeep.node.upkeep.DueWork;
 import io.quorumkeep.node.upkeep.ErasureCoordinator;
@@ -41,6 +40,7 @@ import io.quorumkeep.node.upkeep.LeaderFitness;
 import io.quorumkeep.node.upkeep.MemberClocks;
 import io.quorumkeep.node.upkeep.MemberCoordinator;
 import io.quorumkeep.node.upkeep.PacedImages;
+import io.quorumkeep.node.upkeep.Roster;
 import io.quorumkeep.node.upkeep.SealOrders;
 import io.quorumkeep.node.upkeep.ShareEntry;
 import io.quorumkeep.node.upkeep.StalledProgress;
@@ -97,7 +97,7 @@ final class Replica implements AutoCloseable {
   private final LeaderFitness fitness;
   private final MemberClocks clocks;
   private final BackgroundSelfTest selfTest;
-  private final Belonging belonging;
+  private final Roster roster;
   private final Backups backups;
   private final ThreadScheduler memberThread = new ThreadScheduler("members");
 
@@ -163,7 +163,7 @@ final class Replica implements AutoCloseable {
     this.fitnessThread = new ThreadScheduler("leader-fitness");
     this.clocks =
         new MemberClocks(
-            () -> belonging().others(), settings.maxClockOffset(), fitnessThread, parts.time());
+            () -> roster().others(), settings.maxClockOffset(), fitnessThread, parts.time());
     String node = settings.raft().self().id().value();
     long incarnation = ByteBuffer.wrap(parts.entropy().bytes(Long.BYTES)).getLong();
     this.commit =
@@ -217,12 +217,12 @@ final class Replica implements AutoCloseable {
         new FeatureAnnouncement(
             () ->
                 new CommandBody.SupportFeatureLevel(
-                    node, operations.highestLevel(), belonging().names()),
+                    node, operations.highestLevel(), roster().names()),
             formationThread,
             commands,
             stateMachine::features);
-    this.belonging =
-        new Belonging(
+    this.roster =
+        new Roster(
             new MemberCoordinator.Parts(
                 memberThread,
                 parts.time(),
@@ -243,7 +243,7 @@ final class Replica implements AutoCloseable {
     this.raft =
         RatisNode.start(
             settings.raft(),
-            new Observed(
+            new NotifyingStateMachine(
                 stateMachine,
                 () -> {
                   seals.look();
@@ -251,7 +251,7 @@ final class Replica implements AutoCloseable {
                 }),
             handlers(),
             listeners.halt());
-    belonging.follow(raft);
+    roster.follow(raft);
     this.erasure =
         new ErasureCoordinator(
             erasureIdentity(settings),
@@ -293,7 +293,7 @@ final class Replica implements AutoCloseable {
 
   private ErasureCoordinator.Identity erasureIdentity(Settings settings) {
     return new ErasureCoordinator.Identity(
-        settings.raft().self().id(), belonging::members, settings.erasesDaily());
+        settings.raft().self().id(), roster::members, settings.erasesDaily());
   }
 
   /** Starts a replica. It serves when it has found, or become, a leader. */
@@ -301,9 +301,9 @@ final class Replica implements AutoCloseable {
     Replica replica = new Replica(parts, settings, listeners);
     replica.clocks.start(replica.raft.channel());
     replica.commit.start(replica.raft.log(), replica.raft.channel(), replica.clocks);
-    replica.seals.start(replica.raft.channel(), replica.belonging::others);
-    replica.shares.start(replica.raft.channel(), replica.belonging::others);
-    replica.belonging.start(replica.raft);
+    replica.seals.start(replica.raft.channel(), replica.roster::others);
+    replica.shares.start(replica.raft.channel(), replica.roster::others);
+    replica.roster.start(replica.raft);
     replica.formation.start(replica.raft, replica.formationThread, replica.announcement::start);
     replica.dueWork.start(replica.raft.log());
     replica.erasure.start(replica.raft.log(), replica.raft.channel());
@@ -362,8 +362,8 @@ final class Replica implements AutoCloseable {
     return seals;
   }
 
-  Belonging belonging() {
-    return belonging;
+  Roster roster() {
+    return roster;
   }
 
   LeaderFitness fitness() {
@@ -376,8 +376,8 @@ final class Replica implements AutoCloseable {
 
   /** Why this node is no working member of a cluster yet; empty if it is one. */
   String whyNotFormed() {
-    if (!belonging.problem().isEmpty()) {
-      return belonging.problem();
+    if (!roster.problem().isEmpty()) {
+      return roster.problem();
     }
     if (stateMachine.facts().clusterId().isEmpty()) {
       return "the cluster is not bootstrapped yet";
@@ -425,7 +425,7 @@ final class Replica implements AutoCloseable {
         (caller, request) ->
             CompletableFuture.supplyAsync(
                 () -> erasure.onRequest(request), erasureThread::execute));
-    handlers.putAll(belonging.handlers());
+    handlers.putAll(roster.handlers());
     handlers.put(Backups.METHOD, (caller, request) -> backups.onRead(request));
     handlers.put(ShareEntry.METHOD, (caller, share) -> shares.onShare(share));
     handlers.put(SealOrders.CONFIRM_METHOD, (caller, order) -> seals.onConfirm(order));
@@ -457,7 +457,7 @@ final class Replica implements AutoCloseable {
     formationThread.close();
     erasureThread.close();
     unsealingThread.close();
-    belonging.stop();
+    roster.stop();
     memberThread.close();
     raft.close();
     commitThread.close();

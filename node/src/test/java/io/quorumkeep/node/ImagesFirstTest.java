@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.quorumkeep.node.api.ApiClient;
-import io.quorumkeep.node.commit.Failure;
 import io.quorumkeep.node.commit.RequestFailedException;
+import io.quorumkeep.node.commit.RequestFailure;
 import io.quorumkeep.node.commit.Submissions;
 import io.quorumkeep.node.crypto.ArchiveSealer;
 import io.quorumkeep.node.crypto.SecretBytes;
@@ -68,7 +68,7 @@ class ImagesFirstTest {
         .cause()
         .isInstanceOfSatisfying(
             RequestFailedException.class,
-            refused -> assertThat(refused.failure()).isEqualTo(Failure.IMAGES_INCOMPLETE));
+            refused -> assertThat(refused.failure()).isEqualTo(RequestFailure.IMAGES_INCOMPLETE));
     return false;
   }
 

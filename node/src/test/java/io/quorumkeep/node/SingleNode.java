@@ -11,9 +11,9 @@ import io.quorumkeep.node.backup.Backups;
 import io.quorumkeep.node.codec.JcaSha256;
 import io.quorumkeep.node.commit.BatchObserver;
 import io.quorumkeep.node.commit.BatchSettings;
-import io.quorumkeep.node.commit.Failure;
 import io.quorumkeep.node.commit.GroupCommit;
 import io.quorumkeep.node.commit.NodeCommands;
+import io.quorumkeep.node.commit.RequestFailure;
 import io.quorumkeep.node.commit.Submissions;
 import io.quorumkeep.node.crypto.EpochSecrets;
 import io.quorumkeep.node.crypto.MaterialWrapper;
@@ -33,7 +33,7 @@ import io.quorumkeep.node.query.history.HistoryQueries;
 import io.quorumkeep.node.query.history.ScanLimits;
 import io.quorumkeep.node.replication.BatchOwner;
 import io.quorumkeep.node.replication.ClusterStateMachine;
-import io.quorumkeep.node.replication.Observed;
+import io.quorumkeep.node.replication.NotifyingStateMachine;
 import io.quorumkeep.node.replication.StateDigest;
 import io.quorumkeep.node.seal.EpochVault;
 import io.quorumkeep.node.seal.NoEpochs;
@@ -88,7 +88,7 @@ public final class SingleNode implements AutoCloseable {
   private final InMemoryKeyValueStore store = new InMemoryKeyValueStore();
   private final EpochSecrets secrets = new EpochSecrets();
   private final AdjustableTime time = new AdjustableTime();
-  private final AtomicReference<@Nullable Failure> refusal = new AtomicReference<>();
+  private final AtomicReference<@Nullable RequestFailure> refusal = new AtomicReference<>();
   private final ThreadScheduler scheduler = new ThreadScheduler("commit-test");
   private final ExecutorService responder = Executors.newFixedThreadPool(2);
   private final ExecutorService reader = Executors.newFixedThreadPool(2);
@@ -123,7 +123,8 @@ public final class SingleNode implements AutoCloseable {
             new ClusterStateMachine.Rules(new JcaSha256(), operations, operations.highestLevel()),
             (role, term) -> {},
             new ClusterStateMachine.Capacity(20_000, 64 << 20));
-    this.log = new ImmediateLog(new PeerId(NODE), new Observed(machine, this::applied));
+    this.log =
+        new ImmediateLog(new PeerId(NODE), new NotifyingStateMachine(machine, this::applied));
     this.submissions = Submissions.ofCallers(commit, time, settings.requestTimeout());
     secrets.add(1, SecretBytes.takeOwnership(entropy.bytes(EpochSecrets.SECRET_BYTES)));
     this.materials =
@@ -305,7 +306,7 @@ public final class SingleNode implements AutoCloseable {
   }
 
   /** Requests are refused from now on; null ends it. */
-  public void refuse(@Nullable Failure failure) {
+  public void refuse(@Nullable RequestFailure failure) {
     refusal.set(failure);
   }
 

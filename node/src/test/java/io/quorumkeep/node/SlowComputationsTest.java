@@ -9,8 +9,8 @@ import com.google.protobuf.ByteString;
 import com.google.protobuf.Message;
 import io.quorumkeep.node.api.Api;
 import io.quorumkeep.node.api.Computations;
-import io.quorumkeep.node.commit.Failure;
 import io.quorumkeep.node.commit.RequestFailedException;
+import io.quorumkeep.node.commit.RequestFailure;
 import io.quorumkeep.node.domain.Origin;
 import io.quorumkeep.node.domain.RequestId;
 import io.quorumkeep.v1.CreateKeyRequest;
@@ -66,7 +66,7 @@ class SlowComputationsTest {
         .thenCompose(answers -> answers.get(0));
   }
 
-  private static void assertFailed(CompletableFuture<Message> answer, Failure failure) {
+  private static void assertFailed(CompletableFuture<Message> answer, RequestFailure failure) {
     assertThatThrownBy(answer::join)
         .cause()
         .isInstanceOfSatisfying(
@@ -92,7 +92,7 @@ class SlowComputationsTest {
 
     waiting.remove().run();
 
-    assertFailed(answer, Failure.OVERLOADED);
+    assertFailed(answer, RequestFailure.OVERLOADED);
   }
 
   @Test
@@ -104,6 +104,6 @@ class SlowComputationsTest {
             },
             PATIENCE);
 
-    assertFailed(answer, Failure.SHUTTING_DOWN);
+    assertFailed(answer, RequestFailure.SHUTTING_DOWN);
   }
 }

@@ -244,7 +244,7 @@ final class AuthorityModel {
         String operation = details.text("proposed_operation");
         String resource = details.text("proposed_resource");
         PolicyModel policy = policyOf(resource);
-        long lifetimeMs = Math.min(Workload.lifetimeOf(id).toMillis(), policy.lifetimeMs());
+        long lifetimeMs = Math.min(SimWorkload.lifetimeOf(id).toMillis(), policy.lifetimeMs());
         proposals.put(
             id,
             new ProposalModel(

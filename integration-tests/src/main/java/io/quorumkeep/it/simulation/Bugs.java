@@ -10,11 +10,11 @@ import io.quorumkeep.node.crypto.EpochSecrets;
 import io.quorumkeep.node.domain.Origin;
 import io.quorumkeep.node.domain.Principal;
 import io.quorumkeep.node.domain.audit.ChainHead;
-import io.quorumkeep.node.domain.batch.Asked;
 import io.quorumkeep.node.domain.batch.Batch;
 import io.quorumkeep.node.domain.batch.Command;
 import io.quorumkeep.node.domain.batch.CommandBody;
 import io.quorumkeep.node.domain.batch.Entry;
+import io.quorumkeep.node.domain.batch.Intent;
 import io.quorumkeep.node.domain.erasure.ErasureCommand;
 import io.quorumkeep.node.domain.erasure.ErasureState;
 import io.quorumkeep.node.domain.erasure.RewrapItem;
@@ -110,7 +110,7 @@ final class Bugs {
   }
 
   /** What a command asks for, if it is a request of the public API. */
-  private static Asked.@Nullable Change askedBy(Command command) {
+  private static Intent.@Nullable Change askedBy(Command command) {
     return command.body() instanceof CommandBody.Request request
         ? OPERATIONS.read(request, OPERATIONS.highestLevel()).change()
         : null;
@@ -143,7 +143,7 @@ final class Bugs {
   }
 
   private static Command approvedByOther(Command command, StateReader state) {
-    if (askedBy(command) instanceof Asked.Govern govern
+    if (askedBy(command) instanceof Intent.Govern govern
         && govern.command() instanceof GovernanceCommand.ApproveProposal approve) {
       Proposal proposal = state.proposal(approve.id());
       Principal who = command.origin().principal();
@@ -155,7 +155,7 @@ final class Bugs {
   }
 
   private static Command withLongLife(Command command) {
-    return askedBy(command) instanceof Asked.Govern govern
+    return askedBy(command) instanceof Intent.Govern govern
             && govern.command() instanceof GovernanceCommand.CreateProposal create
         ? with(
             ApiRequests.of(
@@ -281,7 +281,7 @@ final class Bugs {
   }
 
   private static Command withNextVersion(Command command, StateReader state) {
-    if (askedBy(command) instanceof Asked.ChangeKey change
+    if (askedBy(command) instanceof Intent.ChangeKey change
         && change.command() instanceof KeyCommand.Rotate rotate) {
       Key key = state.key(rotate.name());
       if (key != null) {

@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  * @param request as it is sent; null for a use of a key, which has a way of its own
  */
 record Call(
-    Operation operation,
+    SimOperation operation,
     Principal principal,
     RequestId id,
     KeyVersionName name,

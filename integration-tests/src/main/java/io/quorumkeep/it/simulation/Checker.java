@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorumkeep.it.simulation;
 
-import io.quorumkeep.node.commit.Failure;
+import io.quorumkeep.node.commit.RequestFailure;
 import io.quorumkeep.node.domain.KeyName;
 import io.quorumkeep.node.domain.KeyVersionName;
 import io.quorumkeep.node.domain.Reason;
@@ -117,7 +117,7 @@ final class Checker {
     if (refusedSources.contains(record.source()) && !image) {
       journal.violated("R5", "attempt " + record.source() + " failed for good, yet: " + record);
     }
-    if (Operation.isUse(record.operation()) && recordedSources.contains(record.source())) {
+    if (SimOperation.isUse(record.operation()) && recordedSources.contains(record.source())) {
       journal.violated("R5", "attempt " + record.source() + " is recorded twice: " + record);
     }
     ofId.add(record);
@@ -303,8 +303,8 @@ final class Checker {
     acknowledged = Math.max(acknowledged, record.sequence());
   }
 
-  private void failed(Call.Attempt attempt, Failure failure) {
-    if (failure == Failure.MATERIAL_UNREADABLE && attempt.call().operation().isUse()) {
+  private void failed(Call.Attempt attempt, RequestFailure failure) {
+    if (failure == RequestFailure.MATERIAL_UNREADABLE && attempt.call().operation().isUse()) {
       journal.violated("R5", attempt.source() + " got material that cannot be opened");
     }
     if (failure.outcomeUnknown()) {
@@ -345,7 +345,7 @@ final class Checker {
   private void checkRepeated(Call.Attempt attempt, Reply.Decided answer) {
     // A seal is confirmed anew each time, by those nodes that answer then.
     if (!attempt.call().operation().isRemembered()
-        || attempt.call().operation() == Operation.SEAL) {
+        || attempt.call().operation() == SimOperation.SEAL) {
       return;
     }
     Reply.Decided first = decided.putIfAbsent(attempt.call().id(), answer);

@@ -407,7 +407,7 @@ final class Ledger {
    */
   static boolean isEffect(AuditRecord record) {
     return record.decision() == AuditDecision.ALLOWED
-        && Operation.isRemembered(record.operation())
+        && SimOperation.isRemembered(record.operation())
         && !record.operation().equals("REWRAP_MATERIALS")
         && !isNeededImage(record)
         && !(isDue(record) && record.operation().equals("ARCHIVE_KEY"));

@@ -37,7 +37,7 @@ record Plan(
     long retainedRecords,
     Set<Fault> faults,
     boolean erasesDaily,
-    Map<Operation, Integer> weights) {
+    Map<SimOperation, Integer> weights) {
   private static final int MIN_OPERATIONS = 300;
   private static final int MIN_FAULT_KINDS = 6;
 
@@ -91,13 +91,13 @@ record Plan(
     return faults;
   }
 
-  private static Map<Operation, Integer> weights(Dice dice) {
-    Map<Operation, Integer> weights = new EnumMap<>(Operation.class);
-    for (Operation operation : Operation.values()) {
+  private static Map<SimOperation, Integer> weights(Dice dice) {
+    Map<SimOperation, Integer> weights = new EnumMap<>(SimOperation.class);
+    for (SimOperation operation : SimOperation.values()) {
       weights.put(operation, dice.chance(150) ? 0 : 1 + dice.below(2 * operation.weight()));
     }
-    weights.merge(Operation.CREATE, 3, Integer::sum);
-    weights.merge(Operation.RETRIEVE, 20, Integer::sum);
+    weights.merge(SimOperation.CREATE, 3, Integer::sum);
+    weights.merge(SimOperation.RETRIEVE, 20, Integer::sum);
     return weights;
   }
 }

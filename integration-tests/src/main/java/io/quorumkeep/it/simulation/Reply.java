@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorumkeep.it.simulation;
 
-import io.quorumkeep.node.commit.Failure;
+import io.quorumkeep.node.commit.RequestFailure;
 import io.quorumkeep.node.domain.Reason;
 import io.quorumkeep.node.domain.Rejection;
 import io.quorumkeep.node.domain.batch.Outcome;
@@ -53,7 +53,7 @@ sealed interface Reply {
   record SeenKey(String name, String state, int currentVersion) {}
 
   /** It was not. */
-  record Failed(Failure failure) implements Reply {
+  record Failed(RequestFailure failure) implements Reply {
     @Override
     public String toString() {
       return "failed " + failure;

@@ -2,7 +2,7 @@
 package io.quorumkeep.it.simulation;
 
 import io.quorumkeep.it.simulation.EventLoop.Scope;
-import io.quorumkeep.node.commit.Failure;
+import io.quorumkeep.node.commit.RequestFailure;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -17,7 +17,7 @@ final class SimClient {
 
   private final String name;
   private final World world;
-  private final Workload workload;
+  private final SimWorkload workload;
   private final List<SimNode> nodes;
   private final Dice dice;
   private final Scope life = new Scope();
@@ -26,7 +26,7 @@ final class SimClient {
   private boolean finished;
   private boolean onWatch;
 
-  SimClient(String name, World world, Workload workload, List<SimNode> nodes, Dice dice) {
+  SimClient(String name, World world, SimWorkload workload, List<SimNode> nodes, Dice dice) {
     this.name = name;
     this.world = world;
     this.workload = workload;
@@ -154,7 +154,7 @@ final class SimClient {
         return;
       }
       if (reply instanceof Reply.Failed failed) {
-        if (failed.failure() == Failure.MESSAGE_TOO_LARGE) {
+        if (failed.failure() == RequestFailure.MESSAGE_TOO_LARGE) {
           // So it is at every node, whatever became of other attempts.
           end();
           return;

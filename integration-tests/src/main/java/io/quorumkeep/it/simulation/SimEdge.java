@@ -8,8 +8,8 @@ import io.quorumkeep.node.api.Operations;
 import io.quorumkeep.node.api.RefusedException;
 import io.quorumkeep.node.api.Workshop;
 import io.quorumkeep.node.codec.JcaSha256;
-import io.quorumkeep.node.commit.Failure;
 import io.quorumkeep.node.commit.RequestFailedException;
+import io.quorumkeep.node.commit.RequestFailure;
 import io.quorumkeep.node.commit.Submissions;
 import io.quorumkeep.node.crypto.EpochSecrets;
 import io.quorumkeep.node.crypto.MaterialContext;
@@ -133,7 +133,7 @@ final class SimEdge {
       retrieve(attempt, answered);
     } else if (bug == SeededBug.READ_WITHOUT_BARRIER && request instanceof GetKeyRequest) {
       answered.accept(withoutBarrier(call.name().key()));
-    } else if (call.operation() == Operation.SEAL) {
+    } else if (call.operation() == SimOperation.SEAL) {
       answer(api.answer(caller(attempt), request), SimEdge::sealed, answered);
     } else if (call.operation().isRead()) {
       answer(api.answer(caller(attempt), request), shown -> read(call.name(), shown), answered);
@@ -210,13 +210,13 @@ final class SimEdge {
     if (cause instanceof RefusedException early
         && early.error() == ErrorCatalog.FEATURE_NOT_ENABLED) {
       // Not every node has said yet what it supports. Later the same request may do.
-      return new Reply.Failed(Failure.REFUSED_BY_LEADER);
+      return new Reply.Failed(RequestFailure.REFUSED_BY_LEADER);
     }
     if (cause instanceof RefusedException refused) {
       return Reply.Decided.refused(0, Reason.valueOf(refused.error().name()));
     }
     journal.violated("R5", "production code failed with " + failure);
-    return new Reply.Failed(Failure.OUTCOME_UNKNOWN);
+    return new Reply.Failed(RequestFailure.OUTCOME_UNKNOWN);
   }
 
   private void retrieve(Call.Attempt attempt, Consumer<Reply> answered) {

@@ -49,7 +49,7 @@ public final class Simulation {
   private final Journal journal;
   private final Truth truth;
   private final World world;
-  private final Workload workload;
+  private final SimWorkload workload;
   private final List<SimNode> nodes = new ArrayList<>();
   private final List<SimClient> clients = new ArrayList<>();
   private int events;
@@ -132,7 +132,7 @@ public final class Simulation {
     log.join(nodes);
     peers.join(nodes);
     checker.join(nodes);
-    this.workload = new Workload(plan, calendar, new Targets(checker, safe), dice.split());
+    this.workload = new SimWorkload(plan, calendar, new Targets(checker, safe), dice.split());
     for (int i = 1; i <= plan.clients(); i++) {
       clients.add(new SimClient("c" + i, world, workload, nodes, dice.split()));
     }

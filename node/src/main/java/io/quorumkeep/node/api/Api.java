@@ -2,16 +2,16 @@
 package io.quorumkeep.node.api;
 
 import com.google.protobuf.Message;
-import io.quorumkeep.node.commit.Failure;
 import io.quorumkeep.node.commit.Payloads;
 import io.quorumkeep.node.commit.RequestFailedException;
+import io.quorumkeep.node.commit.RequestFailure;
 import io.quorumkeep.node.commit.Submissions;
 import io.quorumkeep.node.domain.Origin;
 import io.quorumkeep.node.domain.Reason;
 import io.quorumkeep.node.domain.Rejection;
 import io.quorumkeep.node.domain.RequestId;
-import io.quorumkeep.node.domain.batch.Asked;
 import io.quorumkeep.node.domain.batch.CommandBody;
+import io.quorumkeep.node.domain.batch.Intent;
 import io.quorumkeep.node.domain.batch.Outcome;
 import io.quorumkeep.node.domain.batch.Settled;
 import java.time.Duration;
@@ -195,7 +195,7 @@ public final class Api {
       Asking<Q, A> asking, @Nullable Reason refused, int attempts) {
     if (attempts == 0) {
       return CompletableFuture.failedFuture(
-          new RequestFailedException(Failure.TOO_MUCH_CONTENTION));
+          new RequestFailedException(RequestFailure.TOO_MUCH_CONTENTION));
     }
     Operation<Q, A> operation = asking.entry().operation();
     if (!operation.settlesSlowly(asking.request(), workshop)) {
@@ -203,7 +203,7 @@ public final class Api {
     }
     Payloads.Held held = slow.take(asking.submission().origin().principal(), 0);
     if (held == null) {
-      return CompletableFuture.failedFuture(new RequestFailedException(Failure.OVERLOADED));
+      return CompletableFuture.failedFuture(new RequestFailedException(RequestFailure.OVERLOADED));
     }
     return CompletableFuture.supplyAsync(
             () -> operation.settle(asking.request(), workshop, refused), worker)
@@ -214,7 +214,7 @@ public final class Api {
   private <Q extends Message, A extends Message> CompletableFuture<Outcome> propose(
       Asking<Q, A> asking, Settled settled, int attempts) {
     Operation<Q, A> operation = asking.entry().operation();
-    Asked.Change change = operation.read(asking.logged(), settled);
+    Intent.Change change = operation.read(asking.logged(), settled);
     return submissions
         .submit(
             asking.submission(),

@@ -19,7 +19,7 @@ final class ArchiveMessages {
         .setName(new KeyVersionName(stored.name(), stored.version()).toString())
         .setImageDigest(bytes(stored.image().digest().bytes()))
         .setCommitment(bytes(stored.image().commitment().bytes()))
-        .setArchiveTime(Times.of(stored.archivedAt()))
+        .setArchiveTime(TimeMessages.of(stored.archivedAt()))
         .setSizeBytes(stored.image().content().length)
         .build();
   }

@@ -6,7 +6,7 @@ import io.quorumkeep.node.domain.KeyName;
 import io.quorumkeep.node.domain.KeyVersionName;
 import io.quorumkeep.node.domain.Permission;
 import io.quorumkeep.node.domain.Reason;
-import io.quorumkeep.node.domain.batch.Asked;
+import io.quorumkeep.node.domain.batch.Intent;
 import io.quorumkeep.node.domain.batch.Outcome;
 import io.quorumkeep.node.domain.batch.Settled;
 import io.quorumkeep.node.domain.key.KeyCommand;
@@ -49,17 +49,17 @@ final class ArchiveOperations {
         DeleteImageRequest.getDefaultInstance(),
         DeleteImageResponse.getDefaultInstance(),
         request -> {
-          KeyVersionName name = Replicated.version(request.getName());
-          String proposal = Replicated.optionalProposal(request.getProposal());
-          String reason = Replicated.reason(request.getReason());
-          return new Asked.ChangeKey(
+          KeyVersionName name = ReplicatedFields.version(request.getName());
+          String proposal = ReplicatedFields.optionalProposal(request.getProposal());
+          String reason = ReplicatedFields.reason(request.getReason());
+          return new Intent.ChangeKey(
               new KeyCommand.DeleteImage(name.key(), name.version(), proposal, reason));
         });
     to.question(
         VerifyImageRequest.getDefaultInstance(),
         VerifyImageResponse.getDefaultInstance(),
         request -> {
-          KeyVersionName name = Replicated.version(request.getName());
+          KeyVersionName name = ReplicatedFields.version(request.getName());
           return (sight, workshop) ->
               ArchiveMessages.verified(RefusedException.valueOf(workshop.archive().verify(name)));
         });
@@ -72,7 +72,8 @@ final class ArchiveOperations {
   private static Operations.Reply<ListImagesResponse> list(ListImagesRequest request) {
     PageRequest page = PageRequest.of(request, request.getPageSize(), request.getPageToken());
     KeyName key = parentKey(request.getParent());
-    String namespace = key == null ? Replicated.namespace(request.getParent()) : key.namespace();
+    String namespace =
+        key == null ? ReplicatedFields.namespace(request.getParent()) : key.namespace();
     KeyVersionName after = after(namespace, page.afterText());
     return (sight, workshop) -> {
       Page<StoredImage, ArchiveImage> found =
@@ -91,7 +92,7 @@ final class ArchiveOperations {
     if (!parent.contains("/keys/")) {
       return null;
     }
-    KeyVersionName key = Replicated.keyVersionName("parent", parent);
+    KeyVersionName key = ReplicatedFields.keyVersionName("parent", parent);
     if (key.version() != 0) {
       throw RefusedException.ofField(
           ErrorCatalog.INVALID_NAME, "parent", "a parent is a namespace or a key, not a version");
@@ -119,15 +120,16 @@ final class ArchiveOperations {
     public Settled settle(
         ArchiveKeyVersionRequest request, Workshop workshop, @Nullable Reason refused) {
       return refused == Reason.ARCHIVE_IMAGE_REQUIRED
-          ? Settled.ofImage(workshop.images().make(Replicated.version(request.getName())), null)
+          ? Settled.ofImage(
+              workshop.images().make(ReplicatedFields.version(request.getName())), null)
           : Settled.NOTHING;
     }
 
     @Override
-    public Asked.Change read(ArchiveKeyVersionRequest request, Settled settled) {
-      KeyVersionName name = Replicated.version(request.getName());
+    public Intent.Change read(ArchiveKeyVersionRequest request, Settled settled) {
+      KeyVersionName name = ReplicatedFields.version(request.getName());
       Permission permission = settled.imageFor();
-      return new Asked.ChangeKey(
+      return new Intent.ChangeKey(
           new KeyCommand.Archive(
               name.key(),
               name.version(),
@@ -149,7 +151,7 @@ final class ArchiveOperations {
   }
 
   private static StoredImage image(String name, Workshop workshop) {
-    return RefusedException.valueOf(workshop.archive().image(Replicated.version(name)));
+    return RefusedException.valueOf(workshop.archive().image(ReplicatedFields.version(name)));
   }
 
   /** Wraps the material in the payload for its version again. The payload never enters the log. */
@@ -158,25 +160,25 @@ final class ArchiveOperations {
     @Override
     public Settled settle(
         RecoverKeyVersionRequest request, Workshop workshop, @Nullable Reason refused) {
-      KeyVersionName name = Replicated.version(request.getName());
+      KeyVersionName name = ReplicatedFields.version(request.getName());
       if (request.getPayload().isEmpty()) {
-        throw Replicated.unset("payload");
+        throw ReplicatedFields.unset("payload");
       }
-      return Replicated.value(
+      return ReplicatedFields.value(
           "payload", () -> workshop.materials().recover(name, request.getPayload().toByteArray()));
     }
 
     @Override
-    public Asked.Change read(RecoverKeyVersionRequest request, Settled settled) {
-      KeyVersionName name = Replicated.version(request.getName());
-      return new Asked.ChangeKey(
+    public Intent.Change read(RecoverKeyVersionRequest request, Settled settled) {
+      KeyVersionName name = ReplicatedFields.version(request.getName());
+      return new Intent.ChangeKey(
           new KeyCommand.Recover(
               name.key(),
               name.version(),
-              Replicated.settled(settled.commitment()),
+              ReplicatedFields.settled(settled.commitment()),
               settled.material(),
-              Replicated.optionalProposal(request.getProposal()),
-              Replicated.reason(request.getReason())));
+              ReplicatedFields.optionalProposal(request.getProposal()),
+              ReplicatedFields.reason(request.getReason())));
     }
 
     @Override
@@ -190,9 +192,9 @@ final class ArchiveOperations {
   /** Changes nothing, but may need a proposal that others approved. */
   private static final class Export implements Operation<GetImageRequest, GetImageResponse> {
     @Override
-    public Asked.Change read(GetImageRequest request, Settled settled) {
-      var unused = Replicated.version(request.getName());
-      return new Asked.Read(Replicated.optionalProposal(request.getProposal()));
+    public Intent.Change read(GetImageRequest request, Settled settled) {
+      var unused = ReplicatedFields.version(request.getName());
+      return new Intent.Read(ReplicatedFields.optionalProposal(request.getProposal()));
     }
 
     @Override

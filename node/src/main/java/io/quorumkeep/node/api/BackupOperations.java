@@ -21,7 +21,7 @@ final class BackupOperations {
         CreateBackupRequest.getDefaultInstance(),
         CreateBackupResponse.getDefaultInstance(),
         request -> {
-          var unused = Replicated.reason(request.getReason());
+          var unused = ReplicatedFields.reason(request.getReason());
           return (sight, workshop) ->
               workshop.backups().begin().thenApply(BackupOperations::message);
         });

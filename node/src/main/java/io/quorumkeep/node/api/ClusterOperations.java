@@ -6,7 +6,7 @@ import io.quorumkeep.node.domain.Reason;
 import io.quorumkeep.node.domain.audit.AuditDecision;
 import io.quorumkeep.node.domain.audit.AuditRecord;
 import io.quorumkeep.node.domain.audit.RecordEncoding;
-import io.quorumkeep.node.domain.batch.Asked;
+import io.quorumkeep.node.domain.batch.Intent;
 import io.quorumkeep.node.domain.batch.Outcome;
 import io.quorumkeep.node.domain.batch.Settled;
 import io.quorumkeep.node.query.AuditPage;
@@ -49,7 +49,7 @@ final class ClusterOperations {
         RaiseFeatureLevelRequest.getDefaultInstance(),
         RaiseFeatureLevelResponse.getDefaultInstance(),
         new RaiseFeatureLevel());
-    to.add(SealRequest.getDefaultInstance(), SealResponse.getDefaultInstance(), new Seal());
+    to.add(SealRequest.getDefaultInstance(), SealResponse.getDefaultInstance(), new SealCluster());
     to.add(
         LiftSealRequest.getDefaultInstance(),
         LiftSealResponse.getDefaultInstance(),
@@ -58,7 +58,7 @@ final class ClusterOperations {
         RotateRootKeysRequest.getDefaultInstance(),
         RotateRootKeysResponse.getDefaultInstance(),
         request -> {
-          var unused = Replicated.reason(request.getReason());
+          var unused = ReplicatedFields.reason(request.getReason());
           return (sight, workshop) -> rotateRootKeys(workshop);
         });
     to.add(UnsealRequest.getDefaultInstance(), UnsealResponse.getDefaultInstance(), new Unseal());
@@ -169,7 +169,7 @@ final class ClusterOperations {
     io.quorumkeep.v1.AuditRecord.Builder out =
         io.quorumkeep.v1.AuditRecord.newBuilder()
             .setSequence(record.sequence())
-            .setTime(Times.of(Instant.ofEpochMilli(record.timeMs())))
+            .setTime(TimeMessages.of(Instant.ofEpochMilli(record.timeMs())))
             .setRaftTerm(record.raftTerm())
             .setRaftIndex(record.raftIndex())
             .setNode(record.node())
@@ -209,13 +209,13 @@ final class ClusterOperations {
     }
 
     @Override
-    public Asked.Change read(RaiseFeatureLevelRequest request, Settled settled) {
-      var unused = Replicated.reason(request.getReason());
+    public Intent.Change read(RaiseFeatureLevelRequest request, Settled settled) {
+      var unused = ReplicatedFields.reason(request.getReason());
       if (request.getLevel() < 0) {
         throw RefusedException.ofField(
             ErrorCatalog.INVALID_ARGUMENT, "level", "feature levels are numbered from 1");
       }
-      return new Asked.RaiseFeatureLevel(request.getLevel(), settled.members());
+      return new Intent.RaiseFeatureLevel(request.getLevel(), settled.members());
     }
 
     @Override

@@ -5,9 +5,9 @@ import com.google.protobuf.Descriptors.Descriptor;
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Descriptors.MethodDescriptor;
 import com.google.protobuf.Message;
-import io.quorumkeep.node.commit.Failure;
 import io.quorumkeep.node.commit.Payloads;
 import io.quorumkeep.node.commit.RequestFailedException;
+import io.quorumkeep.node.commit.RequestFailure;
 import io.quorumkeep.node.commit.Submissions;
 import io.quorumkeep.node.crypto.RefusedInputException;
 import io.quorumkeep.node.domain.Origin;
@@ -193,7 +193,7 @@ public final class Computations {
     try {
       slow.execute(() -> compute(sent, results, deadline));
     } catch (RejectedExecutionException e) {
-      sent.forEach(each -> each.fail(new RequestFailedException(Failure.SHUTTING_DOWN)));
+      sent.forEach(each -> each.fail(new RequestFailedException(RequestFailure.SHUTTING_DOWN)));
     }
   }
 
@@ -236,7 +236,7 @@ public final class Computations {
 
     /** There is no room or no time for it. Nothing was computed, so it had no effect. */
     void shed() {
-      fail(new RequestFailedException(Failure.OVERLOADED));
+      fail(new RequestFailedException(RequestFailure.OVERLOADED));
     }
 
     void wipe() {

@@ -240,12 +240,12 @@ final class CryptoOperations {
 
   /** The current version of a key protects so many bytes. */
   static CommandBody.Use protect(UseKind kind, String name, int bytes) {
-    return new CommandBody.Use(Replicated.keyName(name), 0, kind, 1, bytes);
+    return new CommandBody.Use(ReplicatedFields.keyName(name), 0, kind, 1, bytes);
   }
 
   /** A version processes what was made with it; without a number the current one. */
   static CommandBody.Use process(UseKind kind, String text) {
-    KeyVersionName name = Replicated.keyVersionName(text);
+    KeyVersionName name = ReplicatedFields.keyVersionName(text);
     return new CommandBody.Use(name.key(), name.version(), kind, 0, 0);
   }
 

@@ -70,7 +70,7 @@ final class Encrypting {
     KeyVersionName name =
         asked.isEmpty()
             ? Ciphertext.read(ciphertext).name()
-            : version(Replicated.keyVersionName(asked), Ciphertext.readOrNull(ciphertext));
+            : version(ReplicatedFields.keyVersionName(asked), Ciphertext.readOrNull(ciphertext));
     return new CommandBody.Use(name.key(), name.version(), kind, 0, 0);
   }
 

@@ -24,7 +24,7 @@ final class ErasureMessages {
             .setCertificates(state.certificates());
     Instant last = state.lastErasedAt();
     if (last != null) {
-      out.setLastCompleteTime(Times.of(last));
+      out.setLastCompleteTime(TimeMessages.of(last));
     }
     ErasureRun run = state.run();
     if (run != null) {
@@ -37,7 +37,7 @@ final class ErasureMessages {
     out.setPhase(phase(run.phase()))
         .setFromEpoch(run.toEpoch() - 1)
         .setToEpoch(run.toEpoch())
-        .setStartTime(Times.of(run.startedAt()))
+        .setStartTime(TimeMessages.of(run.startedAt()))
         .setStartedBy(run.startedBy())
         .setReason(run.reason())
         .setTotal(run.total())
@@ -59,9 +59,9 @@ final class ErasureMessages {
         io.quorumkeep.v1.ErasureCertificate.newBuilder()
             .setNumber(certificate.number())
             .setEpoch(certificate.epoch())
-            .setStartTime(Times.of(certificate.startedAt()))
-            .setTurnTime(Times.of(certificate.turnedAt()))
-            .setCompleteTime(Times.of(certificate.completedAt()))
+            .setStartTime(TimeMessages.of(certificate.startedAt()))
+            .setTurnTime(TimeMessages.of(certificate.turnedAt()))
+            .setCompleteTime(TimeMessages.of(certificate.completedAt()))
             .setStartedBy(certificate.startedBy())
             .setReason(certificate.reason())
             .setDestroyedVersions(certificate.destroyedVersions())
@@ -73,7 +73,7 @@ final class ErasureMessages {
   private static io.quorumkeep.v1.Attestation attestation(Attestation attestation) {
     return io.quorumkeep.v1.Attestation.newBuilder()
         .setNode(attestation.member())
-        .setTime(Times.of(attestation.attestedAt()))
+        .setTime(TimeMessages.of(attestation.attestedAt()))
         .setSnapshotIndex(attestation.snapshotIndex())
         .setFirstLogIndex(attestation.firstLogIndex())
         .build();

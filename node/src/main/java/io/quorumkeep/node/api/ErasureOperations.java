@@ -2,7 +2,7 @@
 package io.quorumkeep.node.api;
 
 import io.quorumkeep.node.domain.Reason;
-import io.quorumkeep.node.domain.batch.Asked;
+import io.quorumkeep.node.domain.batch.Intent;
 import io.quorumkeep.node.domain.batch.Outcome;
 import io.quorumkeep.node.domain.batch.Settled;
 import io.quorumkeep.node.domain.erasure.ErasureCertificate;
@@ -62,10 +62,10 @@ final class ErasureOperations {
     }
 
     @Override
-    public Asked.Change read(FinalizeDestructionRequest request, Settled settled) {
-      String reason = Replicated.reason(request.getReason());
-      return new Asked.StartErasure(
-          Replicated.value(
+    public Intent.Change read(FinalizeDestructionRequest request, Settled settled) {
+      String reason = ReplicatedFields.reason(request.getReason());
+      return new Intent.StartErasure(
+          ReplicatedFields.value(
               "reason", () -> new ErasureCommand.Start(settled.members(), reason, false)));
     }
 

@@ -2,7 +2,7 @@
 package io.quorumkeep.node.api;
 
 import com.google.rpc.Code;
-import io.quorumkeep.node.commit.Failure;
+import io.quorumkeep.node.commit.RequestFailure;
 import io.quorumkeep.node.domain.Reason;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
@@ -399,7 +399,7 @@ public enum ErrorCatalog {
   }
 
   /** The entry of a failure; there is one of the same name for each. */
-  public static ErrorCatalog of(Failure failure) {
+  public static ErrorCatalog of(RequestFailure failure) {
     return valueOf(failure.name());
   }
 

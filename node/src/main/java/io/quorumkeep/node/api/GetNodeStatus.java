@@ -33,7 +33,7 @@ final class GetNodeStatus implements LocalOperation<GetNodeStatusRequest, GetNod
               .setVoter(member.voter());
       Instant heard = lastHeard.get(member.node());
       if (heard != null) {
-        contact.setLastHeardTime(Times.of(heard));
+        contact.setLastHeardTime(TimeMessages.of(heard));
       }
       answer.addMembers(contact);
     }

@@ -26,7 +26,7 @@ final class GovernanceMessages {
     var out =
         io.quorumkeep.v1.NamespacePolicy.newBuilder()
             .setMinimumStrengthBits(policy.minimumStrengthBits())
-            .setProposalLifetime(Times.of(policy.proposalLifetime()));
+            .setProposalLifetime(TimeMessages.of(policy.proposalLifetime()));
     policy.algorithms().forEach(algorithm -> out.addAlgorithmsValue(algorithm.number()));
     for (GuardedOperation operation : GuardedOperation.values()) {
       if (operation.isInNamespace()) {
@@ -53,7 +53,7 @@ final class GovernanceMessages {
     int strength = policy.getMinimumStrengthBits();
     Duration lifetime =
         policy.hasProposalLifetime()
-            ? Replicated.duration(field + ".proposal_lifetime", policy.getProposalLifetime())
+            ? ReplicatedFields.duration(field + ".proposal_lifetime", policy.getProposalLifetime())
             : NamespacePolicy.DEFAULT_LIFETIME;
     try {
       return new NamespacePolicy(
@@ -83,11 +83,11 @@ final class GovernanceMessages {
 
   private static GuardedOperation operation(String field, int number) {
     if (number == io.quorumkeep.v1.GuardedOperation.GUARDED_OPERATION_UNSPECIFIED_VALUE) {
-      throw Replicated.unset(field);
+      throw ReplicatedFields.unset(field);
     }
     GuardedOperation operation = GuardedOperation.ofNumber(number);
     if (operation == null) {
-      throw Replicated.unknownEnum(field, number);
+      throw ReplicatedFields.unknownEnum(field, number);
     }
     return operation;
   }
@@ -140,8 +140,8 @@ final class GovernanceMessages {
             .setAction(action(proposal.action()))
             .setReason(proposal.reason())
             .setProposer(proposal.proposer().uri())
-            .setCreateTime(Times.of(proposal.createdAt()))
-            .setExpireTime(Times.of(proposal.expiresAt()))
+            .setCreateTime(TimeMessages.of(proposal.createdAt()))
+            .setExpireTime(TimeMessages.of(proposal.expiresAt()))
             .setRequiredApprovals(Math.max(proposal.required(), answer.needed()))
             .setState(state(answer.status()));
     proposal
@@ -151,10 +151,10 @@ final class GovernanceMessages {
                 out.addApprovals(
                     Approval.newBuilder()
                         .setPrincipal(approval.principal().uri())
-                        .setTime(Times.of(approval.at()))));
+                        .setTime(TimeMessages.of(approval.at()))));
     Proposal.Closing closing = proposal.closing();
     if (closing != null) {
-      out.setCloseTime(Times.of(closing.at())).setCloser(closing.principal().uri());
+      out.setCloseTime(TimeMessages.of(closing.at())).setCloser(closing.principal().uri());
     }
     return out.build();
   }
@@ -179,7 +179,7 @@ final class GovernanceMessages {
     if (number == ProposalState.PROPOSAL_STATE_UNSPECIFIED_VALUE) {
       return null;
     }
-    throw Replicated.unknownEnum("state", number);
+    throw ReplicatedFields.unknownEnum("state", number);
   }
 
   /** How long a proposal is to live, or null for as long as it may. */
@@ -187,7 +187,7 @@ final class GovernanceMessages {
     if (!request.hasLifetime()) {
       return null;
     }
-    Duration lifetime = Replicated.duration("lifetime", request.getLifetime());
+    Duration lifetime = ReplicatedFields.duration("lifetime", request.getLifetime());
     if (lifetime.compareTo(NamespacePolicy.MIN_LIFETIME) < 0
         || lifetime.compareTo(NamespacePolicy.MAX_LIFETIME) > 0) {
       throw RefusedException.ofField(

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorumkeep.node.api;
 
-import io.quorumkeep.node.domain.batch.Asked;
+import io.quorumkeep.node.domain.batch.Intent;
 import io.quorumkeep.node.domain.governance.GovernanceCommand;
 import io.quorumkeep.node.domain.governance.NamespacePolicy;
 import io.quorumkeep.node.domain.governance.Proposal;
@@ -32,46 +32,47 @@ final class GovernanceOperations {
         SetNamespacePolicyResponse.getDefaultInstance(),
         request -> {
           if (!request.hasPolicy()) {
-            throw Replicated.unset("policy");
+            throw ReplicatedFields.unset("policy");
           }
-          return new Asked.Govern(
+          return new Intent.Govern(
               new GovernanceCommand.SetNamespacePolicy(
-                  Replicated.namespaceName(request.getName()),
+                  ReplicatedFields.namespaceName(request.getName()),
                   GovernanceMessages.policy("policy", request.getPolicy()),
-                  Replicated.optionalProposal(request.getProposal()),
-                  Replicated.reason(request.getReason())));
+                  ReplicatedFields.optionalProposal(request.getProposal()),
+                  ReplicatedFields.reason(request.getReason())));
         });
     to.change(
         CreateProposalRequest.getDefaultInstance(),
         CreateProposalResponse.getDefaultInstance(),
         request ->
-            new Asked.Govern(
+            new Intent.Govern(
                 new GovernanceCommand.CreateProposal(
-                    Replicated.resourceId("proposal_id", request.getProposalId(), "a proposal"),
+                    ReplicatedFields.resourceId(
+                        "proposal_id", request.getProposalId(), "a proposal"),
                     GovernanceMessages.action(request.getAction()),
-                    Replicated.reason(request.getReason()),
+                    ReplicatedFields.reason(request.getReason()),
                     GovernanceMessages.lifetime(request))));
     to.change(
         ApproveProposalRequest.getDefaultInstance(),
         ApproveProposalResponse.getDefaultInstance(),
         request ->
-            new Asked.Govern(
+            new Intent.Govern(
                 new GovernanceCommand.ApproveProposal(
-                    Replicated.proposalName("name", request.getName()),
-                    Replicated.reason(request.getReason()))));
+                    ReplicatedFields.proposalName("name", request.getName()),
+                    ReplicatedFields.reason(request.getReason()))));
     to.change(
         WithdrawProposalRequest.getDefaultInstance(),
         WithdrawProposalResponse.getDefaultInstance(),
         request ->
-            new Asked.Govern(
+            new Intent.Govern(
                 new GovernanceCommand.WithdrawProposal(
-                    Replicated.proposalName("name", request.getName()),
-                    Replicated.reason(request.getReason()))));
+                    ReplicatedFields.proposalName("name", request.getName()),
+                    ReplicatedFields.reason(request.getReason()))));
     to.question(
         GetNamespacePolicyRequest.getDefaultInstance(),
         GetNamespacePolicyResponse.getDefaultInstance(),
         request -> {
-          String namespace = Replicated.namespaceName(request.getName());
+          String namespace = ReplicatedFields.namespaceName(request.getName());
           return (sight, workshop) -> {
             NamespacePolicy policy = workshop.queries().namespacePolicy(namespace);
             return GetNamespacePolicyResponse.newBuilder()
@@ -85,7 +86,7 @@ final class GovernanceOperations {
         GetProposalRequest.getDefaultInstance(),
         GetProposalResponse.getDefaultInstance(),
         request -> {
-          String id = Replicated.proposalName("name", request.getName());
+          String id = ReplicatedFields.proposalName("name", request.getName());
           return (sight, workshop) ->
               GetProposalResponse.newBuilder()
                   .setProposal(

@@ -22,7 +22,7 @@ final class GrantMessages {
             .setPrincipal(grant.principal().text())
             .setResource(grant.resource().text())
             .setEffect(effect(grant.effect()))
-            .setCreateTime(Times.of(grant.createdAt()))
+            .setCreateTime(TimeMessages.of(grant.createdAt()))
             .setCreator(grant.creator());
     grant.permissions().forEach(permission -> out.addPermissionsValue(permission.number()));
     return out.build();
@@ -35,7 +35,7 @@ final class GrantMessages {
    */
   static PolicyCommand.Create create(CreateGrantRequest request) {
     return new PolicyCommand.Create(
-        Replicated.resourceId("grant_id", request.getGrantId(), "a grant"),
+        ReplicatedFields.resourceId("grant_id", request.getGrantId(), "a grant"),
         principal(request.getPrincipal()),
         resource(request.getResource()),
         permissions(request.getPermissionsValueList()),
@@ -60,16 +60,16 @@ final class GrantMessages {
 
   static List<Permission> permissions(List<Integer> numbers) {
     if (numbers.isEmpty()) {
-      throw Replicated.unset("permissions");
+      throw ReplicatedFields.unset("permissions");
     }
     EnumSet<Permission> permissions = EnumSet.noneOf(Permission.class);
     for (int number : numbers) {
       if (number == io.quorumkeep.v1.Permission.PERMISSION_UNSPECIFIED_VALUE) {
-        throw Replicated.unset("permissions");
+        throw ReplicatedFields.unset("permissions");
       }
       Permission permission = Permission.ofNumber(number);
       if (permission == null) {
-        throw Replicated.unknownEnum("permissions", number);
+        throw ReplicatedFields.unknownEnum("permissions", number);
       }
       permissions.add(permission);
     }
@@ -80,8 +80,9 @@ final class GrantMessages {
     return switch (number) {
       case io.quorumkeep.v1.Effect.EFFECT_ALLOW_VALUE -> Effect.ALLOW;
       case io.quorumkeep.v1.Effect.EFFECT_DENY_VALUE -> Effect.DENY;
-      case io.quorumkeep.v1.Effect.EFFECT_UNSPECIFIED_VALUE -> throw Replicated.unset("effect");
-      default -> throw Replicated.unknownEnum("effect", number);
+      case io.quorumkeep.v1.Effect.EFFECT_UNSPECIFIED_VALUE ->
+          throw ReplicatedFields.unset("effect");
+      default -> throw ReplicatedFields.unknownEnum("effect", number);
     };
   }
 

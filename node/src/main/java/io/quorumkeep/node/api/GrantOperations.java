@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorumkeep.node.api;
 
-import io.quorumkeep.node.domain.batch.Asked;
+import io.quorumkeep.node.domain.batch.Intent;
 import io.quorumkeep.node.domain.policy.Grant;
 import io.quorumkeep.node.domain.policy.PolicyCommand;
 import io.quorumkeep.v1.CreateGrantRequest;
@@ -19,15 +19,15 @@ final class GrantOperations {
     to.change(
         CreateGrantRequest.getDefaultInstance(),
         CreateGrantResponse.getDefaultInstance(),
-        request -> new Asked.ChangeGrants(GrantMessages.create(request)));
+        request -> new Intent.ChangeGrants(GrantMessages.create(request)));
     to.change(
         RevokeGrantRequest.getDefaultInstance(),
         RevokeGrantResponse.getDefaultInstance(),
         request ->
-            new Asked.ChangeGrants(
+            new Intent.ChangeGrants(
                 new PolicyCommand.Revoke(
-                    Replicated.grantName(request.getName()),
-                    Replicated.optionalProposal(request.getProposal()))));
+                    ReplicatedFields.grantName(request.getName()),
+                    ReplicatedFields.optionalProposal(request.getProposal()))));
     to.question(
         ListGrantsRequest.getDefaultInstance(),
         ListGrantsResponse.getDefaultInstance(),

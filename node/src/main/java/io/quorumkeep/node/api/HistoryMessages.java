@@ -40,7 +40,7 @@ final class HistoryMessages {
                 new Queries.KeyAnswer(then.key(), then.version(), Usage.NONE, null)))
         .addAllGrants(grants.stream().limit(MAX_GRANTS).map(GrantMessages::grant).toList())
         .setGrantsTruncated(grants.size() > MAX_GRANTS)
-        .setTime(Times.of(then.time()))
+        .setTime(TimeMessages.of(then.time()))
         .setLastEventSequence(then.lastEvent())
         .build();
   }
@@ -58,7 +58,7 @@ final class HistoryMessages {
     KeyEvent.Builder out =
         KeyEvent.newBuilder()
             .setType(recorded.event().type())
-            .setTime(Times.of(recorded.event().occurredAt()))
+            .setTime(TimeMessages.of(recorded.event().occurredAt()))
             .setSequence(recorded.position().sequence())
             .setVersion(recorded.event().version());
     AuditRecord record = recorded.record();
@@ -76,7 +76,7 @@ final class HistoryMessages {
 
   static CheckAccessResponse access(AccessThen then) {
     CheckAccessResponse.Builder out =
-        CheckAccessResponse.newBuilder().setTime(Times.of(then.time()));
+        CheckAccessResponse.newBuilder().setTime(TimeMessages.of(then.time()));
     then.grants().stream()
         .limit(MAX_DECIDING_GRANTS)
         .map(GrantMessages::grant)
@@ -103,8 +103,8 @@ final class HistoryMessages {
     return Recipient.newBuilder()
         .setPrincipal(recipient.principal())
         .setCount(recipient.count())
-        .setFirstTime(Times.of(recipient.firstTime()))
-        .setLastTime(Times.of(recipient.lastTime()))
+        .setFirstTime(TimeMessages.of(recipient.firstTime()))
+        .setLastTime(TimeMessages.of(recipient.lastTime()))
         .setFirstSequence(recipient.firstSequence())
         .setLastSequence(recipient.lastSequence())
         .build();
@@ -129,7 +129,7 @@ final class HistoryMessages {
     AuditRecord record = example.record();
     return DryRunExample.newBuilder()
         .setSequence(record.sequence())
-        .setTime(Times.of(Instant.ofEpochMilli(record.timeMs())))
+        .setTime(TimeMessages.of(Instant.ofEpochMilli(record.timeMs())))
         .setPrincipal(record.principal())
         .setOperation(record.operation())
         .setResource(record.resource())

@@ -33,7 +33,7 @@ final class HistoryOperations {
         GetKeyAtRequest.getDefaultInstance(),
         GetKeyAtResponse.getDefaultInstance(),
         request -> {
-          KeyVersionName name = Replicated.keyVersionName(request.getName());
+          KeyVersionName name = ReplicatedFields.keyVersionName(request.getName());
           Moment moment = HistoryRequests.moment(request.getAt());
           return (sight, workshop) ->
               workshop
@@ -45,7 +45,7 @@ final class HistoryOperations {
         ListKeyEventsRequest.getDefaultInstance(),
         ListKeyEventsResponse.getDefaultInstance(),
         request -> {
-          KeyName name = Replicated.keyName(request.getName());
+          KeyName name = ReplicatedFields.keyName(request.getName());
           PageRequest page = PageRequest.of(request, request.getPageSize(), request.getPageToken());
           KeyEvents.Position after = position(page);
           return (sight, workshop) ->
@@ -59,7 +59,7 @@ final class HistoryOperations {
         CheckAccessRequest.getDefaultInstance(),
         CheckAccessResponse.getDefaultInstance(),
         request -> {
-          KeyVersionName name = Replicated.keyVersionName(request.getName());
+          KeyVersionName name = ReplicatedFields.keyVersionName(request.getName());
           Access access = HistoryRequests.access(request, name);
           Moment moment = HistoryRequests.moment(request.getAt());
           return (sight, workshop) ->
@@ -72,7 +72,7 @@ final class HistoryOperations {
         ListRecipientsRequest.getDefaultInstance(),
         ListRecipientsResponse.getDefaultInstance(),
         request -> {
-          KeyVersionName version = Replicated.version(request.getName());
+          KeyVersionName version = ReplicatedFields.version(request.getName());
           PageRequest page = PageRequest.of(request, 0, request.getPageToken());
           Range range = range(page, new Range(0, 0));
           return (sight, workshop) ->

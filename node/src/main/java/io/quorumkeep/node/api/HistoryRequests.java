@@ -24,7 +24,7 @@ final class HistoryRequests {
 
   static Moment moment(io.quorumkeep.v1.Moment moment) {
     return switch (moment.getAtCase()) {
-      case TIME -> new Moment.AtTime(Replicated.timestamp("at", moment.getTime()));
+      case TIME -> new Moment.AtTime(ReplicatedFields.timestamp("at", moment.getTime()));
       case SEQUENCE -> {
         if (moment.getSequence() < 1) {
           throw RefusedException.ofField(
@@ -32,7 +32,7 @@ final class HistoryRequests {
         }
         yield new Moment.AtSequence(moment.getSequence());
       }
-      case AT_NOT_SET -> throw Replicated.unset("at");
+      case AT_NOT_SET -> throw ReplicatedFields.unset("at");
     };
   }
 
@@ -46,7 +46,9 @@ final class HistoryRequests {
           "RETRIEVE_KEY is for the name of a key, RETRIEVE_KEY_VERSION for that of a version");
     }
     return new Access(
-        Replicated.principal("principal", request.getPrincipal()), asked, name.key().toString());
+        ReplicatedFields.principal("principal", request.getPrincipal()),
+        asked,
+        name.key().toString());
   }
 
   private static Permission permission(int number, KeyVersionName name) {
@@ -60,13 +62,13 @@ final class HistoryRequests {
   static PolicyCommand change(DryRunGrantRequest request) {
     return switch (request.getChangeCase()) {
       case CREATE -> create(request.getCreate(), "dry-run");
-      case REVOKE -> new PolicyCommand.Revoke(Replicated.grantName(request.getRevoke()));
-      case CHANGE_NOT_SET -> throw Replicated.unset("change");
+      case REVOKE -> new PolicyCommand.Revoke(ReplicatedFields.grantName(request.getRevoke()));
+      case CHANGE_NOT_SET -> throw ReplicatedFields.unset("change");
     };
   }
 
   private static PolicyCommand create(Grant grant, String otherwise) {
-    String id = grant.getName().isEmpty() ? otherwise : Replicated.grantName(grant.getName());
+    String id = grant.getName().isEmpty() ? otherwise : ReplicatedFields.grantName(grant.getName());
     return GrantMessages.create(
         CreateGrantRequest.newBuilder()
             .setGrantId(id)

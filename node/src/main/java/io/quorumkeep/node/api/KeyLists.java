@@ -14,14 +14,14 @@ record KeyLists(PageRequest page, KeySearch search) {
    * @throws RefusedException if a field is not as it must be
    */
   static KeyLists of(ListKeysRequest request) {
-    String namespace = Replicated.namespace(request.getParent());
+    String namespace = ReplicatedFields.namespace(request.getParent());
     PageRequest page = PageRequest.of(request, request.getPageSize(), request.getPageToken());
     return new KeyLists(
         page,
         new KeySearch(
             namespace,
-            Replicated.filter(request.getFilter(), namespace),
-            Replicated.isDescending(request.getOrderBy()),
+            ReplicatedFields.filter(request.getFilter(), namespace),
+            ReplicatedFields.isDescending(request.getOrderBy()),
             page.afterId()));
   }
 

@@ -31,17 +31,17 @@ final class KeyMessages {
             .setAlgorithmValue(key.algorithm().number())
             .setStateValue(key.state().number())
             .setCurrentVersion(key.currentVersion())
-            .setCreateTime(Times.of(key.createdAt()))
+            .setCreateTime(TimeMessages.of(key.createdAt()))
             .setCreator(key.creator())
             .setEtag(Long.toString(key.revision()));
     UsagePeriods periods = key.usagePeriods();
     Duration originator = periods.originatorUsage();
     if (originator != null) {
-      out.setOriginatorUsagePeriod(Times.of(originator));
+      out.setOriginatorUsagePeriod(TimeMessages.of(originator));
     }
     Duration recipient = periods.recipientUsage();
     if (recipient != null) {
-      out.setRecipientUsagePeriod(Times.of(recipient));
+      out.setRecipientUsagePeriod(TimeMessages.of(recipient));
     }
     key.labels().forEach(label -> out.putLabels(label.name(), label.value()));
     attributes(out, key);
@@ -67,9 +67,9 @@ final class KeyMessages {
   }
 
   private static void schedule(io.quorumkeep.v1.Key.Builder out, KeySchedule schedule) {
-    Times.ifAny(schedule.activation(), out::setScheduledActivationTime);
-    Times.ifAny(schedule.rotation(), out::setNextRotationTime);
-    Times.ifAny(schedule.destruction(), out::setScheduledDestructionTime);
+    TimeMessages.ifAny(schedule.activation(), out::setScheduledActivationTime);
+    TimeMessages.ifAny(schedule.rotation(), out::setNextRotationTime);
+    TimeMessages.ifAny(schedule.destruction(), out::setScheduledDestructionTime);
   }
 
   private static void revocation(
@@ -78,7 +78,7 @@ final class KeyMessages {
       Consumer<Timestamp> compromiseTime) {
     if (revocation != null) {
       reason.accept(reason(revocation.reason()));
-      Times.ifAny(revocation.compromisedAt(), compromiseTime);
+      TimeMessages.ifAny(revocation.compromisedAt(), compromiseTime);
     }
   }
 
@@ -89,24 +89,24 @@ final class KeyMessages {
         io.quorumkeep.v1.KeyVersion.newBuilder()
             .setName(new KeyVersionName(found.key().name(), version.number()).toString())
             .setStateValue(version.state().number())
-            .setCreateTime(Times.of(version.createdAt()))
+            .setCreateTime(TimeMessages.of(version.createdAt()))
             .setUseCount(usage.count())
             .setProtectOperations(usage.operations())
             .setProtectBytes(usage.bytes());
     Queries.LastUse lastUse = found.lastUse();
     if (lastUse != null) {
-      out.setLastUseTime(Times.of(usage.lastUsedAt()))
+      out.setLastUseTime(TimeMessages.of(usage.lastUsedAt()))
           .setLastUseSequence(usage.lastSequence())
           .setLastUsePrincipal(lastUse.principal())
           .setLastUseOperation(lastUse.operation());
     }
     Cryptoperiod period = version.cryptoperiod();
     if (period != null) {
-      out.setActivationTime(Times.of(period.activation()));
-      Times.ifAny(period.protectStop(), out::setProtectStopTime);
-      Times.ifAny(period.deactivation(), out::setDeactivationTime);
+      out.setActivationTime(TimeMessages.of(period.activation()));
+      TimeMessages.ifAny(period.protectStop(), out::setProtectStopTime);
+      TimeMessages.ifAny(period.deactivation(), out::setDeactivationTime);
     }
-    Times.ifAny(version.destruction(), out::setScheduledDestructionTime);
+    TimeMessages.ifAny(version.destruction(), out::setScheduledDestructionTime);
     revocation(version.revocation(), out::setRevocationReason, out::setCompromiseTime);
     return out.build();
   }
@@ -118,14 +118,14 @@ final class KeyMessages {
    */
   static KeyAlgorithm algorithm(String field, int number) {
     if (number == io.quorumkeep.v1.KeyAlgorithm.KEY_ALGORITHM_UNSPECIFIED_VALUE) {
-      throw Replicated.unset(field);
+      throw ReplicatedFields.unset(field);
     }
     for (KeyAlgorithm algorithm : KeyAlgorithm.values()) {
       if (algorithm.number() == number) {
         return algorithm;
       }
     }
-    throw Replicated.unknownEnum(field, number);
+    throw ReplicatedFields.unknownEnum(field, number);
   }
 
   /**
@@ -142,7 +142,7 @@ final class KeyMessages {
         return reason;
       }
     }
-    throw Replicated.unknownEnum(field, number);
+    throw ReplicatedFields.unknownEnum(field, number);
   }
 
   private static io.quorumkeep.v1.RevocationReason reason(RevocationReason reason) {

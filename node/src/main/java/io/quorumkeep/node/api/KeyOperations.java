@@ -5,7 +5,7 @@ import com.google.protobuf.ByteString;
 import io.quorumkeep.node.domain.KeyName;
 import io.quorumkeep.node.domain.KeyVersionName;
 import io.quorumkeep.node.domain.Reason;
-import io.quorumkeep.node.domain.batch.Asked;
+import io.quorumkeep.node.domain.batch.Intent;
 import io.quorumkeep.node.domain.batch.Outcome;
 import io.quorumkeep.node.domain.batch.Settled;
 import io.quorumkeep.node.domain.key.Key;
@@ -68,8 +68,8 @@ final class KeyOperations {
         ActivateKeyResponse.getDefaultInstance(),
         key(
             request -> {
-              var unused = Replicated.reason(request.getReason());
-              return new KeyCommand.Activate(Replicated.keyName(request.getName()));
+              var unused = ReplicatedFields.reason(request.getReason());
+              return new KeyCommand.Activate(ReplicatedFields.keyName(request.getName()));
             }));
     to.change(
         SuspendKeyRequest.getDefaultInstance(),
@@ -102,9 +102,9 @@ final class KeyOperations {
         DestroyKeyResponse.getDefaultInstance(),
         key(
             request -> {
-              KeyVersionName name = Replicated.keyVersionName(request.getName());
-              String proposal = Replicated.optionalProposal(request.getProposal());
-              String reason = Replicated.reason(request.getReason());
+              KeyVersionName name = ReplicatedFields.keyVersionName(request.getName());
+              String proposal = ReplicatedFields.optionalProposal(request.getProposal());
+              String reason = ReplicatedFields.reason(request.getReason());
               return new KeyCommand.Destroy(name.key(), name.version(), proposal, reason);
             }));
     // An answer that may lag is allowed to be up to date.
@@ -112,7 +112,7 @@ final class KeyOperations {
         GetKeyRequest.getDefaultInstance(),
         GetKeyResponse.getDefaultInstance(),
         request -> {
-          KeyVersionName name = Replicated.keyVersionName(request.getName());
+          KeyVersionName name = ReplicatedFields.keyVersionName(request.getName());
           return (sight, workshop) -> {
             Queries.KeyAnswer found = RefusedException.valueOf(workshop.queries().key(name));
             return GetKeyResponse.newBuilder()
@@ -148,14 +148,14 @@ final class KeyOperations {
             .build();
   }
 
-  private static <Q> Function<Q, Asked.Change> key(Function<Q, KeyCommand> read) {
-    return request -> new Asked.ChangeKey(read.apply(request));
+  private static <Q> Function<Q, Intent.Change> key(Function<Q, KeyCommand> read) {
+    return request -> new Intent.ChangeKey(read.apply(request));
   }
 
   /** Makes a command that says no more than which key or version is meant, and why. */
   private static KeyCommand named(String text, String reason, Named command) {
-    KeyVersionName name = Replicated.keyVersionName(text);
-    return command.of(name.key(), name.version(), Replicated.reason(reason));
+    KeyVersionName name = ReplicatedFields.keyVersionName(text);
+    return command.of(name.key(), name.version(), ReplicatedFields.reason(reason));
   }
 
   @FunctionalInterface
@@ -164,11 +164,11 @@ final class KeyOperations {
   }
 
   private static KeyCommand revoke(RevokeKeyRequest request) {
-    KeyVersionName name = Replicated.keyVersionName(request.getName());
+    KeyVersionName name = ReplicatedFields.keyVersionName(request.getName());
     RevocationReason reason = KeyMessages.reason("reason", request.getReasonValue());
     Instant compromisedAt =
         request.hasCompromiseTime()
-            ? Replicated.timestamp("compromise_time", request.getCompromiseTime())
+            ? ReplicatedFields.timestamp("compromise_time", request.getCompromiseTime())
             : null;
     if (compromisedAt != null && !reason.isCompromise()) {
       throw RefusedException.ofField(
@@ -202,14 +202,15 @@ final class KeyOperations {
       WrappedMaterial material =
           sealed.length == 0
               ? materials.generate(name, 1, algorithm, usages)
-              : Replicated.value(
+              : ReplicatedFields.value(
                   "sealed_material", () -> materials.adopt(name, algorithm, usages, sealed));
       return Settled.ofMaterial(material, 0);
     }
 
     @Override
-    public Asked.Change read(CreateKeyRequest request, Settled settled) {
-      return new Asked.ChangeKey(NewKeys.of(request, Replicated.settled(settled.material())));
+    public Intent.Change read(CreateKeyRequest request, Settled settled) {
+      return new Intent.ChangeKey(
+          NewKeys.of(request, ReplicatedFields.settled(settled.material())));
     }
 
     @Override
@@ -227,13 +228,13 @@ final class KeyOperations {
   private static final class Rotate implements Operation<RotateKeyRequest, RotateKeyResponse> {
     @Override
     public boolean settlesSlowly(RotateKeyRequest request, Workshop workshop) {
-      Key key = workshop.queries().stored(Replicated.keyName(request.getName()));
+      Key key = workshop.queries().stored(ReplicatedFields.keyName(request.getName()));
       return key != null && !key.algorithm().isSecretKey();
     }
 
     @Override
     public Settled settle(RotateKeyRequest request, Workshop workshop, @Nullable Reason refused) {
-      KeyName name = Replicated.keyName(request.getName());
+      KeyName name = ReplicatedFields.keyName(request.getName());
       Key key = workshop.queries().stored(name);
       // If there is no such key, the log says so, after it has judged the permission.
       return key == null
@@ -246,13 +247,13 @@ final class KeyOperations {
     }
 
     @Override
-    public Asked.Change read(RotateKeyRequest request, Settled settled) {
-      return new Asked.ChangeKey(
+    public Intent.Change read(RotateKeyRequest request, Settled settled) {
+      return new Intent.ChangeKey(
           new KeyCommand.Rotate(
-              Replicated.keyName(request.getName()),
+              ReplicatedFields.keyName(request.getName()),
               settled.newVersion(),
-              Replicated.settled(settled.material()),
-              Replicated.reason(request.getReason())));
+              ReplicatedFields.settled(settled.material()),
+              ReplicatedFields.reason(request.getReason())));
     }
 
     @Override
@@ -270,21 +271,23 @@ final class KeyOperations {
     public ScheduleDestructionRequest complete(ScheduleDestructionRequest request) {
       return request.hasAfter()
           ? request
-          : request.toBuilder().setAfter(Times.of(KeyCommand.ScheduleDestruction.DEFAULT)).build();
+          : request.toBuilder()
+              .setAfter(TimeMessages.of(KeyCommand.ScheduleDestruction.DEFAULT))
+              .build();
     }
 
     @Override
-    public Asked.Change read(ScheduleDestructionRequest request, Settled settled) {
-      KeyVersionName name = Replicated.keyVersionName(request.getName());
-      String reason = Replicated.reason(request.getReason());
-      return new Asked.ChangeKey(
-          Replicated.value(
+    public Intent.Change read(ScheduleDestructionRequest request, Settled settled) {
+      KeyVersionName name = ReplicatedFields.keyVersionName(request.getName());
+      String reason = ReplicatedFields.reason(request.getReason());
+      return new Intent.ChangeKey(
+          ReplicatedFields.value(
               "after",
               () ->
                   new KeyCommand.ScheduleDestruction(
                       name.key(),
                       name.version(),
-                      Replicated.duration("after", request.getAfter()),
+                      ReplicatedFields.duration("after", request.getAfter()),
                       reason)));
     }
 
@@ -303,7 +306,7 @@ final class KeyOperations {
                               RefusedException.valueOf(
                                   workshop
                                       .queries()
-                                      .key(Replicated.keyVersionName(request.getName())))))
+                                      .key(ReplicatedFields.keyVersionName(request.getName())))))
                       .build());
     }
   }

@@ -53,10 +53,10 @@ final class KeyUpdates {
     Key key = request.getKey();
     Set<String> paths = paths(request);
     return new KeyCommand.Update(
-        Replicated.keyName(key.getName()),
+        ReplicatedFields.keyName(key.getName()),
         edit(key, paths),
         revision(key.getEtag()),
-        Replicated.text("reason", request.getReason(), KeyCommand.MAX_REASON_LENGTH));
+        ReplicatedFields.text("reason", request.getReason(), KeyCommand.MAX_REASON_LENGTH));
   }
 
   private static KeyEdit edit(Key key, Set<String> paths) {
@@ -66,19 +66,19 @@ final class KeyUpdates {
 
   private static @Nullable Instant activation(Key key) {
     return key.hasScheduledActivationTime()
-        ? Replicated.timestamp("key." + ACTIVATION, key.getScheduledActivationTime())
+        ? ReplicatedFields.timestamp("key." + ACTIVATION, key.getScheduledActivationTime())
         : null;
   }
 
   private static KeyEdit attributes(Key key, Set<String> paths) {
     return new KeyEdit(
         paths.contains(ORIGINATOR) ? periods(key) : null,
-        paths.contains(LABELS) ? Replicated.labels(key.getLabelsMap()) : null,
+        paths.contains(LABELS) ? ReplicatedFields.labels(key.getLabelsMap()) : null,
         paths.contains(OWNER)
-            ? Replicated.text(OWNER, key.getOwner(), KeyAttributes.MAX_OWNER_LENGTH)
+            ? ReplicatedFields.text(OWNER, key.getOwner(), KeyAttributes.MAX_OWNER_LENGTH)
             : null,
         paths.contains(DESCRIPTION)
-            ? Replicated.text(
+            ? ReplicatedFields.text(
                 DESCRIPTION, key.getDescription(), KeyAttributes.MAX_DESCRIPTION_LENGTH)
             : null,
         paths.contains(DELETABLE) ? (Boolean) key.getDeletable() : null,
@@ -111,7 +111,7 @@ final class KeyUpdates {
   }
 
   private static UsagePeriods periods(Key key) {
-    return Replicated.usagePeriods(
+    return ReplicatedFields.usagePeriods(
         key.hasOriginatorUsagePeriod() ? key.getOriginatorUsagePeriod() : null,
         key.hasRecipientUsagePeriod() ? key.getRecipientUsagePeriod() : null);
   }

@@ -52,7 +52,9 @@ final class KeyUsageMessages {
       KeyUsage usage = KeyUsage.forNumber(number);
       int bit = usage == null ? 0 : bitOf(usage);
       if (bit == 0) {
-        throw number == 0 ? Replicated.unset("usages") : Replicated.unknownEnum("usages", number);
+        throw number == 0
+            ? ReplicatedFields.unset("usages")
+            : ReplicatedFields.unknownEnum("usages", number);
       }
       mask |= bit;
     }
@@ -77,7 +79,7 @@ final class KeyUsageMessages {
   static RotationPolicy rotation(io.quorumkeep.v1.RotationPolicy policy) {
     java.time.Duration period =
         policy.hasPeriod()
-            ? Replicated.duration("rotation_policy.period", policy.getPeriod())
+            ? ReplicatedFields.duration("rotation_policy.period", policy.getPeriod())
             : null;
     try {
       return new RotationPolicy(period, policy.getMaxOperations(), policy.getMaxBytes());
@@ -93,7 +95,7 @@ final class KeyUsageMessages {
             .setMaxBytes(policy.bytes());
     java.time.Duration period = policy.period();
     if (period != null) {
-      Duration message = Times.of(period);
+      Duration message = TimeMessages.of(period);
       out.setPeriod(message);
     }
     return out.build();

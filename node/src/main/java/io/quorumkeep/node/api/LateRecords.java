@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorumkeep.node.api;
 
-import io.quorumkeep.node.commit.Failure;
 import io.quorumkeep.node.commit.Payloads;
 import io.quorumkeep.node.commit.RequestFailedException;
+import io.quorumkeep.node.commit.RequestFailure;
 import io.quorumkeep.node.commit.Submissions;
 import io.quorumkeep.node.domain.Principal;
 import io.quorumkeep.node.domain.batch.CommandBody;
@@ -46,7 +46,7 @@ final class LateRecords {
   Payloads.Held reserve(Principal caller, int bytes) {
     Payloads.Held held = room.take(caller, bytes);
     if (held == null) {
-      throw new RequestFailedException(Failure.OVERLOADED);
+      throw new RequestFailedException(RequestFailure.OVERLOADED);
     }
     return held;
   }

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorumkeep.node.api;
 
-import io.quorumkeep.node.domain.batch.Asked;
+import io.quorumkeep.node.domain.batch.Intent;
 import io.quorumkeep.node.domain.batch.Outcome;
 import io.quorumkeep.node.domain.batch.Settled;
 import io.quorumkeep.v1.LiftSealRequest;
@@ -11,9 +11,9 @@ import java.util.concurrent.CompletableFuture;
 /** Lets the nodes ask for their root keys again after the cluster was sealed by command. */
 final class LiftSeal implements Operation<LiftSealRequest, LiftSealResponse> {
   @Override
-  public Asked.Change read(LiftSealRequest request, Settled settled) {
-    var unused = Replicated.reason(request.getReason());
-    return new Asked.LiftSeal(0);
+  public Intent.Change read(LiftSealRequest request, Settled settled) {
+    var unused = ReplicatedFields.reason(request.getReason());
+    return new Intent.LiftSeal(0);
   }
 
   @Override

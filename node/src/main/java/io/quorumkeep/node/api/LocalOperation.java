@@ -2,7 +2,7 @@
 package io.quorumkeep.node.api;
 
 import com.google.protobuf.Message;
-import io.quorumkeep.node.domain.batch.Asked;
+import io.quorumkeep.node.domain.batch.Intent;
 import io.quorumkeep.node.domain.batch.Outcome;
 import io.quorumkeep.node.domain.batch.Settled;
 import java.util.concurrent.CompletableFuture;
@@ -24,8 +24,8 @@ interface LocalOperation<Q extends Message, A extends Message> extends Operation
   CompletableFuture<Done<Q, A>> answerHere(Q request, Workshop workshop);
 
   @Override
-  default Asked.Change read(Q request, Settled settled) {
-    return new Asked.Happened();
+  default Intent.Change read(Q request, Settled settled) {
+    return new Intent.Happened();
   }
 
   @Override

@@ -48,7 +48,7 @@ final class MaterialOperations {
     static NewKey of(ImportMaterialRequest request) {
       KeyAlgorithm algorithm = KeyMessages.algorithm("algorithm", request.getAlgorithmValue());
       return new NewKey(
-          Replicated.value("key", () -> KeyName.parse(request.getKey())),
+          ReplicatedFields.value("key", () -> KeyName.parse(request.getKey())),
           algorithm,
           KeyUsageMessages.usages(algorithm, request.getUsagesValueList()));
     }

@@ -3,7 +3,7 @@ package io.quorumkeep.node.api;
 
 import com.google.protobuf.Message;
 import io.quorumkeep.node.domain.Reason;
-import io.quorumkeep.node.domain.batch.Asked;
+import io.quorumkeep.node.domain.batch.Intent;
 import io.quorumkeep.node.domain.batch.Outcome;
 import io.quorumkeep.node.domain.batch.Settled;
 import io.quorumkeep.node.domain.member.Member;
@@ -37,7 +37,7 @@ final class MemberOperations {
         TransferLeadershipRequest.getDefaultInstance(),
         TransferLeadershipResponse.getDefaultInstance(),
         request -> {
-          var unused = Replicated.reason(request.getReason());
+          var unused = ReplicatedFields.reason(request.getReason());
           String next = request.getNode().isEmpty() ? "" : name("node", request.getNode());
           return (sight, workshop) ->
               workshop.members().transferLeadership(next).thenApply(done -> leader(workshop));
@@ -51,22 +51,22 @@ final class MemberOperations {
         : MemberState.forNumber(member.state().number());
   }
 
-  private static Asked.Change add(AddMemberRequest request, List<String> members) {
-    var unused = Replicated.reason(request.getReason());
-    return new Asked.AddMember(
+  private static Intent.Change add(AddMemberRequest request, List<String> members) {
+    var unused = ReplicatedFields.reason(request.getReason());
+    return new Intent.AddMember(
         name("name", request.getName()),
         request.getListener(),
         request.getReplaces().isEmpty() ? "" : name("replaces", request.getReplaces()),
         members);
   }
 
-  private static Asked.Change remove(RemoveMemberRequest request, List<String> members) {
-    var unused = Replicated.reason(request.getReason());
-    return new Asked.RemoveMember(name("name", request.getName()), members);
+  private static Intent.Change remove(RemoveMemberRequest request, List<String> members) {
+    var unused = ReplicatedFields.reason(request.getReason());
+    return new Intent.RemoveMember(name("name", request.getName()), members);
   }
 
   private static String name(String field, String name) {
-    return Replicated.value(field, () -> ClusterView.nodeName(name));
+    return ReplicatedFields.value(field, () -> ClusterView.nodeName(name));
   }
 
   private static TransferLeadershipResponse leader(Workshop workshop) {
@@ -77,14 +77,14 @@ final class MemberOperations {
 
   /** A change of the members, which is judged by who they are when it is asked for. */
   private record Change<Q extends Message, A extends Message>(
-      A answer, BiFunction<Q, List<String>, Asked.Change> read) implements Operation<Q, A> {
+      A answer, BiFunction<Q, List<String>, Intent.Change> read) implements Operation<Q, A> {
     @Override
     public Settled settle(Q request, Workshop workshop, @Nullable Reason refused) {
       return Settled.ofMembers(workshop.cluster().memberNames());
     }
 
     @Override
-    public Asked.Change read(Q request, Settled settled) {
+    public Intent.Change read(Q request, Settled settled) {
       return read.apply(request, settled.members());
     }
 

@@ -1,13 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorumkeep.node.api;
 
-import io.quorumkeep.node.commit.Failure;
 import io.quorumkeep.node.commit.RequestFailedException;
+import io.quorumkeep.node.commit.RequestFailure;
 import io.quorumkeep.node.commit.Submissions;
 import io.quorumkeep.node.domain.KeyVersionName;
 import io.quorumkeep.node.domain.Permission;
-import io.quorumkeep.node.domain.batch.Asked;
 import io.quorumkeep.node.domain.batch.CommandBody;
+import io.quorumkeep.node.domain.batch.Intent;
 import io.quorumkeep.node.domain.batch.Outcome;
 import io.quorumkeep.node.domain.batch.Settled;
 import io.quorumkeep.node.domain.key.KeyCommand;
@@ -39,8 +39,8 @@ final class MissingImages {
 
   /** Makes them, and archives them. What fails is for the change to find out. */
   CompletableFuture<Void> make(
-      Submissions.Request request, Asked.Change change, Permission permission) {
-    if (!(change instanceof Asked.ChangeKey of) || of.command() instanceof KeyCommand.Archive) {
+      Submissions.Request request, Intent.Change change, Permission permission) {
+    if (!(change instanceof Intent.ChangeKey of) || of.command() instanceof KeyCommand.Archive) {
       return CompletableFuture.completedFuture(null);
     }
     long deadline = submissions.deadline(submissions.nanos(), request.timeout());
@@ -68,7 +68,7 @@ final class MissingImages {
   private CompletableFuture<Outcome> archive(Work work, KeyVersionName name) {
     long left = work.deadline() - submissions.nanos();
     if (left <= 0) {
-      throw new RequestFailedException(Failure.IMAGES_INCOMPLETE);
+      throw new RequestFailedException(RequestFailure.IMAGES_INCOMPLETE);
     }
     ArchiveKeyVersionRequest request =
         ArchiveKeyVersionRequest.newBuilder().setName(name.toString()).build();

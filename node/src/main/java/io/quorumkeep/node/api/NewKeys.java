@@ -17,8 +17,8 @@ final class NewKeys {
 
   static KeyName name(CreateKeyRequest request) {
     return new KeyName(
-        Replicated.namespace(request.getParent()),
-        Replicated.resourceId("key_id", request.getKeyId(), "a key"));
+        ReplicatedFields.namespace(request.getParent()),
+        ReplicatedFields.resourceId("key_id", request.getKeyId(), "a key"));
   }
 
   /** A key that names no usage period gets those that NIST suggests for its purpose. */
@@ -32,11 +32,11 @@ final class NewKeys {
     CreateKeyRequest.Builder complete = request.toBuilder();
     Duration originator = periods.originatorUsage();
     if (originator != null) {
-      complete.setOriginatorUsagePeriod(Times.of(originator));
+      complete.setOriginatorUsagePeriod(TimeMessages.of(originator));
     }
     Duration recipient = periods.recipientUsage();
     if (recipient != null) {
-      complete.setRecipientUsagePeriod(Times.of(recipient));
+      complete.setRecipientUsagePeriod(TimeMessages.of(recipient));
     }
     return complete.build();
   }
@@ -47,7 +47,7 @@ final class NewKeys {
    * @throws RefusedException naming the field that is wrong
    */
   static KeyCommand of(CreateKeyRequest request, WrappedMaterial material) {
-    var unused = Replicated.reason(request.getReason());
+    var unused = ReplicatedFields.reason(request.getReason());
     return new KeyCommand.Create(
         name(request),
         KeyMessages.algorithm("algorithm", request.getAlgorithmValue()),
@@ -68,15 +68,15 @@ final class NewKeys {
           "activation_time",
           "a key is left pre-active, or activated at a time: set one of the two");
     }
-    return Replicated.timestamp("activation_time", request.getActivationTime());
+    return ReplicatedFields.timestamp("activation_time", request.getActivationTime());
   }
 
   private static KeyAttributes attributes(CreateKeyRequest request) {
     return new KeyAttributes(
         periods(request),
-        Replicated.labels(request.getLabelsMap()),
-        Replicated.text("owner", request.getOwner(), KeyAttributes.MAX_OWNER_LENGTH),
-        Replicated.text(
+        ReplicatedFields.labels(request.getLabelsMap()),
+        ReplicatedFields.text("owner", request.getOwner(), KeyAttributes.MAX_OWNER_LENGTH),
+        ReplicatedFields.text(
             "description", request.getDescription(), KeyAttributes.MAX_DESCRIPTION_LENGTH),
         !request.hasDeletable() || request.getDeletable(),
         !request.hasExportable() || request.getExportable(),
@@ -93,7 +93,7 @@ final class NewKeys {
           "without_end",
           "a key has usage periods or is without end: set one of the two");
     }
-    return Replicated.usagePeriods(
+    return ReplicatedFields.usagePeriods(
         request.hasOriginatorUsagePeriod() ? request.getOriginatorUsagePeriod() : null,
         request.hasRecipientUsagePeriod() ? request.getRecipientUsagePeriod() : null);
   }

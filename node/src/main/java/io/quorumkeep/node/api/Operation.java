@@ -3,7 +3,7 @@ package io.quorumkeep.node.api;
 
 import com.google.protobuf.Message;
 import io.quorumkeep.node.domain.Reason;
-import io.quorumkeep.node.domain.batch.Asked;
+import io.quorumkeep.node.domain.batch.Intent;
 import io.quorumkeep.node.domain.batch.Outcome;
 import io.quorumkeep.node.domain.batch.Settled;
 import java.util.concurrent.CompletableFuture;
@@ -49,7 +49,7 @@ interface Operation<Q extends Message, A extends Message> {
    *
    * @throws RefusedException if a field is not as it must be
    */
-  Asked.Change read(Q request, Settled settled);
+  Intent.Change read(Q request, Settled settled);
 
   /** Makes the answer to a request that was accepted. */
   CompletableFuture<A> answer(Q request, Outcome outcome, Workshop workshop);

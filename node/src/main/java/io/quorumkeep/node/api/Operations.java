@@ -14,8 +14,8 @@ import io.quorumkeep.node.domain.Reason;
 import io.quorumkeep.node.domain.Rejection;
 import io.quorumkeep.node.domain.Resource;
 import io.quorumkeep.node.domain.audit.AuditRecord.Detail;
-import io.quorumkeep.node.domain.batch.Asked;
 import io.quorumkeep.node.domain.batch.CommandBody;
+import io.quorumkeep.node.domain.batch.Intent;
 import io.quorumkeep.node.domain.batch.Outcome;
 import io.quorumkeep.node.domain.batch.RequestReader;
 import io.quorumkeep.node.domain.batch.Settled;
@@ -98,7 +98,7 @@ public final class Operations implements RequestReader {
 
   /** Declares a change whose answer shows what was changed. */
   <Q extends Message, A extends Message> void change(
-      Q request, A answer, Function<Q, Asked.Change> read) {
+      Q request, A answer, Function<Q, Intent.Change> read) {
     add(request, answer, new Change<>(answer, read));
   }
 
@@ -132,10 +132,10 @@ public final class Operations implements RequestReader {
   }
 
   /** A change that needs nothing but its request. */
-  record Change<Q extends Message, A extends Message>(A answer, Function<Q, Asked.Change> read)
+  record Change<Q extends Message, A extends Message>(A answer, Function<Q, Intent.Change> read)
       implements Operation<Q, A> {
     @Override
-    public Asked.Change read(Q request, Settled settled) {
+    public Intent.Change read(Q request, Settled settled) {
       return read.apply(request);
     }
 
@@ -148,9 +148,9 @@ public final class Operations implements RequestReader {
   private record Question<Q extends Message, A extends Message>(
       Function<Q, Reply<CompletableFuture<A>>> read) implements Operation<Q, A> {
     @Override
-    public Asked.Change read(Q request, Settled settled) {
+    public Intent.Change read(Q request, Settled settled) {
       var unused = read.apply(request);
-      return Asked.Read.FREE;
+      return Intent.Read.FREE;
     }
 
     @Override
@@ -204,14 +204,14 @@ public final class Operations implements RequestReader {
    * for it and by one that knows that the feature level is too low.
    */
   @Override
-  public Asked read(CommandBody.Request request, int featureLevel) {
+  public Intent read(CommandBody.Request request, int featureLevel) {
     Entry<?, ?> entry = byNumber.get(request.operation());
     return entry == null || entry.schema().since() > featureLevel
         ? unreadable(Reason.FEATURE_NOT_ENABLED)
         : read(entry, request, featureLevel);
   }
 
-  private static <Q extends Message> Asked read(
+  private static <Q extends Message> Intent read(
       Entry<Q, ?> entry, CommandBody.Request request, int featureLevel) {
     Q message;
     try {
@@ -224,20 +224,20 @@ public final class Operations implements RequestReader {
     } catch (RefusedException e) {
       return unreadable(Reason.FEATURE_NOT_ENABLED);
     }
-    Asked.Subject subject = entry.schema().subject(message, details(request.settled()));
+    Intent.Subject subject = entry.schema().subject(message, details(request.settled()));
     try {
       LongPrincipals.check(message, featureLevel);
-      return new Asked(subject, entry.operation().read(message, request.settled()));
+      return new Intent(subject, entry.operation().read(message, request.settled()));
     } catch (RefusedException e) {
-      return new Asked(
-          subject, new Asked.Unreadable(new Rejection(Reason.INVALID_ARGUMENT, e.description())));
+      return new Intent(
+          subject, new Intent.Unreadable(new Rejection(Reason.INVALID_ARGUMENT, e.description())));
     }
   }
 
-  private static Asked unreadable(Reason reason) {
-    return new Asked(
-        new Asked.Subject(Permission.READ_CLUSTER, "*", 0, List.of()),
-        new Asked.Unreadable(new Rejection(reason, "")));
+  private static Intent unreadable(Reason reason) {
+    return new Intent(
+        new Intent.Subject(Permission.READ_CLUSTER, "*", 0, List.of()),
+        new Intent.Unreadable(new Rejection(reason, "")));
   }
 
   private static List<Detail> details(Settled settled) {

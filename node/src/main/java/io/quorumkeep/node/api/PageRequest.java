@@ -36,7 +36,7 @@ record PageRequest(String list, String afterText, int size) {
   static PageRequest of(Message request, int size, String token) {
     String type = FORMAT + request.getDescriptorForType().getName() + "~";
     String list = type + Long.toHexString(Canonical.hashOf(request)) + "/";
-    int asked = Replicated.pageSize(size);
+    int asked = ReplicatedFields.pageSize(size);
     return new PageRequest(
         list, after(type, list, token), asked == 0 ? DEFAULT_SIZE : Math.min(asked, MAX_SIZE));
   }

@@ -8,7 +8,7 @@ import com.google.protobuf.Message;
 import io.quorumkeep.node.domain.KeyVersionName;
 import io.quorumkeep.node.domain.Permission;
 import io.quorumkeep.node.domain.audit.AuditRecord.Detail;
-import io.quorumkeep.node.domain.batch.Asked;
+import io.quorumkeep.node.domain.batch.Intent;
 import io.quorumkeep.v1.FeatureLevelProto;
 import io.quorumkeep.v1.OptionsProto;
 import java.util.ArrayList;
@@ -122,7 +122,7 @@ final class Schema {
   }
 
   /** What a request is about, and what the audit record shows of it. */
-  Asked.Subject subject(Message request, List<Detail> settled) {
+  Intent.Subject subject(Message request, List<Detail> settled) {
     StringBuilder name = new StringBuilder();
     for (Part part : resource) {
       name.append(part.text());
@@ -141,18 +141,18 @@ final class Schema {
     return subject(name.isEmpty() ? "*" : name.toString(), details);
   }
 
-  private Asked.Subject subject(String name, List<Detail> details) {
+  private Intent.Subject subject(String name, List<Detail> details) {
     if (name.contains("/versions/")) {
       try {
         KeyVersionName version = KeyVersionName.parse(name);
-        return new Asked.Subject(
+        return new Intent.Subject(
             permissions.get(0), version.key().toString(), version.version(), details);
       } catch (IllegalArgumentException e) {
         // Then it is the name of a key in a namespace that is called "versions", or no name at all.
-        return new Asked.Subject(permissions.get(0), name, 0, details);
+        return new Intent.Subject(permissions.get(0), name, 0, details);
       }
     }
-    return new Asked.Subject(permissions.get(0), name, 0, details);
+    return new Intent.Subject(permissions.get(0), name, 0, details);
   }
 
   /** The request as the log carries it: without its id, which the command has, and its secrets. */

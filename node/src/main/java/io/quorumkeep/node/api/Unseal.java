@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorumkeep.node.api;
 
-import io.quorumkeep.node.domain.batch.Asked;
+import io.quorumkeep.node.domain.batch.Intent;
 import io.quorumkeep.node.domain.batch.Settled;
 import io.quorumkeep.node.upkeep.ShareEntry;
 import io.quorumkeep.node.upkeep.ShareRefusedException;
@@ -39,10 +39,10 @@ final class Unseal implements LocalOperation<UnsealRequest, UnsealResponse> {
 
   /** Enough shares are a right of their own, so they also lift a seal by command. */
   @Override
-  public Asked.Change read(UnsealRequest request, Settled settled) {
+  public Intent.Change read(UnsealRequest request, Settled settled) {
     return request.getLiftedSeal() == 0
-        ? new Asked.Happened()
-        : new Asked.LiftSeal(request.getLiftedSeal());
+        ? new Intent.Happened()
+        : new Intent.LiftSeal(request.getLiftedSeal());
   }
 
   private static RuntimeException refusal(Throwable failure) {

@@ -8,8 +8,8 @@
  * shows) is read from the options in {@code quorumkeep/v1/*.proto}.
  *
  * <p>Requests are read here a second time when the log is applied, on every node: {@code
- * Operation.read} and all that it calls, above all {@link io.quorumkeep.node.api.Replicated}. So
- * nothing here reads a clock, draws a random number, or iterates what has no order, and no limit
+ * Operation.read} and all that it calls, above all {@link io.quorumkeep.node.api.ReplicatedFields}.
+ * So nothing here reads a clock, draws a random number, or iterates what has no order, and no limit
  * changes without a new feature level.
  *
  * <p>Knows no transport: gRPC is one front of it.

@@ -5,8 +5,8 @@ import com.google.protobuf.ByteString;
 import com.google.protobuf.UnsafeByteOperations;
 import io.quorumkeep.backup.BackupDescription;
 import io.quorumkeep.node.codec.ClusterFacts;
-import io.quorumkeep.node.commit.Failure;
 import io.quorumkeep.node.commit.RequestFailedException;
+import io.quorumkeep.node.commit.RequestFailure;
 import io.quorumkeep.node.crypto.ArchiveSealer;
 import io.quorumkeep.node.crypto.BackupKey;
 import io.quorumkeep.node.crypto.Entropy;
@@ -134,14 +134,15 @@ public final class Backups {
   public CompletableFuture<Begun> begin() {
     Parts known = parts;
     return known == null || !known.sealer().isConfigured()
-        ? CompletableFuture.failedFuture(new RequestFailedException(Failure.ARCHIVE_NOT_CONFIGURED))
+        ? CompletableFuture.failedFuture(
+            new RequestFailedException(RequestFailure.ARCHIVE_NOT_CONFIGURED))
         : CompletableFuture.supplyAsync(() -> begin(known), known.scheduler()::execute);
   }
 
   private Begun begin(Parts known) {
     if (open.values().stream().filter(backup -> !backup.isOver()).count() >= MAX_OPEN
         || open.size() >= MAX_REMEMBERED) {
-      throw new RequestFailedException(Failure.OVERLOADED);
+      throw new RequestFailedException(RequestFailure.OVERLOADED);
     }
     KeyValueStore.View view = known.store().view();
     BackupKey key = BackupKey.generate(known.entropy());
@@ -175,7 +176,7 @@ public final class Backups {
             (epoch, fingerprint) -> {
               if (epoch == erasure.epoch() || erasure.materials().byEpoch().containsKey(epoch)) {
                 if (!known.secrets().has(epoch, facts.clusterId(), fingerprint)) {
-                  throw new RequestFailedException(Failure.SEALED);
+                  throw new RequestFailedException(RequestFailure.SEALED);
                 }
                 epochs.add(epoch);
               }
@@ -234,14 +235,14 @@ public final class Backups {
     }
     PeerChannel peers = channel;
     return peers == null
-        ? CompletableFuture.failedFuture(new RequestFailedException(Failure.SHUTTING_DOWN))
+        ? CompletableFuture.failedFuture(new RequestFailedException(RequestFailure.SHUTTING_DOWN))
         : peers
             .call(new PeerId(owner), METHOD, ByteString.copyFromUtf8(name + " " + part), PATIENCE)
             .handle(
                 (answer, failure) -> {
                   if (failure != null) {
                     LOG.debug("{} did not give a part of its backup", owner, failure);
-                    throw new RequestFailedException(Failure.OUTCOME_UNKNOWN);
+                    throw new RequestFailedException(RequestFailure.OUTCOME_UNKNOWN);
                   }
                   return Piece.decode(answer);
                 });

@@ -7,5 +7,5 @@ import org.jspecify.annotations.Nullable;
 @FunctionalInterface
 public interface Admission {
   /** Returns why not, or null. */
-  @Nullable Failure check();
+  @Nullable RequestFailure check();
 }

@@ -122,7 +122,7 @@ public final class GroupCommit implements BatchListener {
 
   /** Takes a request of a caller. It is told how it ended, perhaps before this returns. */
   void submit(Pending pending) {
-    Failure refusal = admission.check();
+    RequestFailure refusal = admission.check();
     if (refusal == null) {
       submit(pending, callers);
     } else {
@@ -145,12 +145,12 @@ public final class GroupCommit implements BatchListener {
 
   private void submit(Pending pending, Room room) {
     if (pending.command().size() > maxCommandBytes()) {
-      pending.failed(Failure.MESSAGE_TOO_LARGE);
+      pending.failed(RequestFailure.MESSAGE_TOO_LARGE);
     } else if (pending.enter(room)) {
       inbox.add(pending);
       wake();
     } else {
-      pending.failed(Failure.OVERLOADED);
+      pending.failed(RequestFailure.OVERLOADED);
     }
   }
 
@@ -200,7 +200,7 @@ public final class GroupCommit implements BatchListener {
   private void takeIn() {
     for (Pending next = inbox.poll(); next != null; next = inbox.poll()) {
       if (stopped) {
-        fail(next, Failure.SHUTTING_DOWN);
+        fail(next, RequestFailure.SHUTTING_DOWN);
       } else {
         own.add(next);
       }
@@ -266,7 +266,7 @@ public final class GroupCommit implements BatchListener {
     }
   }
 
-  private void fail(Pending pending, Failure failure) {
+  private void fail(Pending pending, RequestFailure failure) {
     if (pending.end()) {
       responder.execute(() -> tell(pending, () -> pending.failed(failure)));
     }

@@ -12,9 +12,9 @@ import org.jspecify.annotations.Nullable;
  */
 public record OutboxBound(Supplier<ClusterFacts> facts, long maxRecords) implements Admission {
   @Override
-  public @Nullable Failure check() {
+  public @Nullable RequestFailure check() {
     ClusterFacts now = facts.get();
     long waiting = now.auditHead().sequence() - now.publishedSequence();
-    return waiting > maxRecords ? Failure.AUDIT_OUTBOX_FULL : null;
+    return waiting > maxRecords ? RequestFailure.AUDIT_OUTBOX_FULL : null;
   }
 }

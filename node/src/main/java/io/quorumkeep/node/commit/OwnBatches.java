@@ -21,7 +21,7 @@ final class OwnBatches {
   private final long incarnation;
   private final BatchSettings settings;
   private final BatchObserver observer;
-  private final BiConsumer<Pending, Failure> fail;
+  private final BiConsumer<Pending, RequestFailure> fail;
 
   private final Turns open = new Turns();
   private final Deque<OwnBatch> again = new ArrayDeque<>();
@@ -38,7 +38,7 @@ final class OwnBatches {
       long incarnation,
       BatchSettings settings,
       BatchObserver observer,
-      BiConsumer<Pending, Failure> fail) {
+      BiConsumer<Pending, RequestFailure> fail) {
     this.node = node;
     this.incarnation = incarnation;
     this.settings = settings;
@@ -99,7 +99,7 @@ final class OwnBatches {
       }
       open.remove();
       if (late) {
-        fail.accept(next, Failure.NO_LEADER);
+        fail.accept(next, RequestFailure.NO_LEADER);
       } else {
         commands.add(next);
       }
@@ -149,7 +149,8 @@ final class OwnBatches {
     awaiting.remove(batch.number());
     List<Pending> waiting = batch.waiting();
     if (waiting.size() <= 1 || batch.isProposed()) {
-      Failure failure = batch.isProposed() ? Failure.OUTCOME_UNKNOWN : Failure.REFUSED_BY_LEADER;
+      RequestFailure failure =
+          batch.isProposed() ? RequestFailure.OUTCOME_UNKNOWN : RequestFailure.REFUSED_BY_LEADER;
       waiting.forEach(refused -> fail.accept(refused, failure));
       return;
     }
@@ -171,7 +172,7 @@ final class OwnBatches {
   void forget(long number) {
     OwnBatch batch = awaiting.remove(number);
     if (batch != null) {
-      batch.waiting().forEach(each -> fail.accept(each, Failure.OUTCOME_UNKNOWN));
+      batch.waiting().forEach(each -> fail.accept(each, RequestFailure.OUTCOME_UNKNOWN));
     }
   }
 
@@ -181,7 +182,7 @@ final class OwnBatches {
         pending -> {
           boolean late = pending.isLate(nowNanos);
           if (late) {
-            fail.accept(pending, Failure.NO_LEADER);
+            fail.accept(pending, RequestFailure.NO_LEADER);
           }
           return late;
         });
@@ -202,23 +203,26 @@ final class OwnBatches {
   }
 
   /** A batch that waits for its next try, and was never under way unnoticed, had no effect. */
-  private Failure lateFailure(OwnBatch batch, Pending pending) {
+  private RequestFailure lateFailure(OwnBatch batch, Pending pending) {
     return again.contains(batch) && !pending.isProposed()
-        ? Failure.NO_LEADER
-        : Failure.OUTCOME_UNKNOWN;
+        ? RequestFailure.NO_LEADER
+        : RequestFailure.OUTCOME_UNKNOWN;
   }
 
   /** Fails everything. */
   void stop() {
     open.removeIf(
         pending -> {
-          fail.accept(pending, Failure.SHUTTING_DOWN);
+          fail.accept(pending, RequestFailure.SHUTTING_DOWN);
           return true;
         });
     awaiting
         .values()
         .forEach(
-            batch -> batch.commands().forEach(each -> fail.accept(each, Failure.OUTCOME_UNKNOWN)));
+            batch ->
+                batch
+                    .commands()
+                    .forEach(each -> fail.accept(each, RequestFailure.OUTCOME_UNKNOWN)));
     awaiting.clear();
     again.clear();
   }

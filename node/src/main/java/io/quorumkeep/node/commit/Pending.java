@@ -88,5 +88,5 @@ public abstract class Pending {
 
   protected abstract void completed(Outcome outcome);
 
-  protected abstract void failed(Failure failure);
+  protected abstract void failed(RequestFailure failure);
 }

@@ -5,15 +5,15 @@ package io.quorumkeep.node.commit;
 public final class RequestFailedException extends RuntimeException {
   private static final long serialVersionUID = 1L;
 
-  private final Failure failure;
+  private final RequestFailure failure;
 
-  public RequestFailedException(Failure failure) {
+  public RequestFailedException(RequestFailure failure) {
     // No stack trace: these are values, and there are many of them when a node is overloaded.
     super(failure.name(), null, false, false);
     this.failure = failure;
   }
 
-  public Failure failure() {
+  public RequestFailure failure() {
     return failure;
   }
 }

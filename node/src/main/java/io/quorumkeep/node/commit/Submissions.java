@@ -53,7 +53,7 @@ public final class Submissions {
           }
 
           @Override
-          protected void failed(Failure failure) {
+          protected void failed(RequestFailure failure) {
             answer.completeExceptionally(new RequestFailedException(failure));
           }
         });

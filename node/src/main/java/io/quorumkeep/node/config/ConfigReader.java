@@ -95,7 +95,7 @@ public final class ConfigReader {
   }
 
   private static NodeConfig nodeConfig(Section root) {
-    String node = root.text("node", Form.NODE_NAME);
+    String node = root.text("node", TextPattern.NODE_NAME);
     NodeConfig.Cluster cluster = root.section("cluster", ConfigReader::cluster);
     Path data = root.path("dataDirectory", "data/<node>", "data/" + node);
     List<NodeConfig.Member> members = root.sections("members", ConfigReader::member);
@@ -114,7 +114,8 @@ public final class ConfigReader {
         root.section("seal", section -> SealReader.seal(section, node)),
         root.section(
             "bootstrap",
-            section -> new NodeConfig.Bootstrap(section.optionalText("admin", Form.SPIFFE_ID))),
+            section ->
+                new NodeConfig.Bootstrap(section.optionalText("admin", TextPattern.SPIFFE_ID))),
         root.section("audit", section -> audit(section, data)),
         root.section("limits", ConfigReader::limits),
         root.section("raft", ConfigReader::raft),
@@ -125,19 +126,19 @@ public final class ConfigReader {
             "kubernetes",
             section ->
                 new NodeConfig.Kubernetes(
-                    section.optionalText("statefulSet", Form.NODE_NAME),
-                    section.optionalText("listeners", Form.NODE_NAME))));
+                    section.optionalText("statefulSet", TextPattern.NODE_NAME),
+                    section.optionalText("listeners", TextPattern.NODE_NAME))));
   }
 
   private static NodeConfig.Cluster cluster(Section section) {
     return new NodeConfig.Cluster(
-        section.text("name", "quorumkeep", Form.CLUSTER_NAME),
-        section.text("trustDomain", Form.TRUST_DOMAIN));
+        section.text("name", "quorumkeep", TextPattern.CLUSTER_NAME),
+        section.text("trustDomain", TextPattern.TRUST_DOMAIN));
   }
 
   private static NodeConfig.Member member(Section section) {
     return new NodeConfig.Member(
-        section.text("node", Form.NODE_NAME),
+        section.text("node", TextPattern.NODE_NAME),
         section.address("peerAddress"),
         section.address("clientAddress"));
   }
@@ -210,13 +211,13 @@ public final class ConfigReader {
 
   private static NodeConfig.Erasure erasure(Section section) {
     return new NodeConfig.Erasure(
-        section.text("schedule", "off", Form.ERASURE_SCHEDULE).equals("daily"));
+        section.text("schedule", "off", TextPattern.ERASURE_SCHEDULE).equals("daily"));
   }
 
   private static NodeConfig.Kafka kafka(Section section) {
     return new NodeConfig.Kafka(
-        section.text("bootstrapServers", Form.SERVERS),
-        section.text("topic", TOPIC, Form.TOPIC),
+        section.text("bootstrapServers", TextPattern.SERVERS),
+        section.text("topic", TOPIC, TextPattern.TOPIC),
         clientProperties(section),
         section.optionalSection("createTopic", ConfigReader::newTopic));
   }

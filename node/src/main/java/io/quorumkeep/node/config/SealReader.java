@@ -28,7 +28,7 @@ final class SealReader {
 
   /** Each node has a key of its own, so that two of them never make the same one at once. */
   private static NodeConfig.Token token(Section section, String node) {
-    String key = section.optionalText("key", "quorumkeep-<node>", Form.TOKEN_KEY);
+    String key = section.optionalText("key", "quorumkeep-<node>", TextPattern.TOKEN_KEY);
     return new NodeConfig.Token(
         section.file("library"),
         section.whole("slot", 0L, 0L, Long.MAX_VALUE),

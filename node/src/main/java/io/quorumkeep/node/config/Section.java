@@ -56,17 +56,17 @@ final class Section implements AutoCloseable {
   }
 
   /** A text that must be there and must match {@code form}. */
-  String text(String key, Form form) {
+  String text(String key, TextPattern form) {
     return orMissing(key, form.expected(), optionalText(key, REQUIRED, form), "");
   }
 
   /** A text that may be absent. */
-  @Nullable String optionalText(String key, Form form) {
+  @Nullable String optionalText(String key, TextPattern form) {
     return optionalText(key, NONE, form);
   }
 
   /** A text with a default. */
-  String text(String key, String fallback, Form form) {
+  String text(String key, String fallback, TextPattern form) {
     String text = optionalText(key, fallback, form);
     return text == null ? fallback : text;
   }
@@ -286,7 +286,7 @@ final class Section implements AutoCloseable {
   }
 
   /** A text that may be absent, with a description of what is taken in its place. */
-  @Nullable String optionalText(String key, String defaultText, Form form) {
+  @Nullable String optionalText(String key, String defaultText, TextPattern form) {
     return scalar(
         key,
         defaultText,

@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Answers unary calls: each exactly once, with a response or an error, whatever happens. */
 final class Calls {
-  private final RequestIds ids = new RequestIds();
+  private final RequestIdReader ids = new RequestIdReader();
   private final Deadlines deadlines;
   private final IntSupplier featureLevel;
 
@@ -44,7 +44,7 @@ final class Calls {
     return origin;
   }
 
-  RequestIds ids() {
+  RequestIdReader ids() {
     return ids;
   }
 

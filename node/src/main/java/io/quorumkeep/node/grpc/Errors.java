@@ -11,8 +11,8 @@ import com.google.rpc.Status;
 import io.grpc.Metadata;
 import io.quorumkeep.node.api.ErrorCatalog;
 import io.quorumkeep.node.api.RefusedException;
-import io.quorumkeep.node.commit.Failure;
 import io.quorumkeep.node.commit.RequestFailedException;
+import io.quorumkeep.node.commit.RequestFailure;
 import io.quorumkeep.node.domain.Rejection;
 import io.quorumkeep.node.domain.RequestId;
 import java.util.concurrent.CompletionException;
@@ -43,7 +43,7 @@ final class Errors {
     return of(RefusedException.of(rejection), requestId);
   }
 
-  static Status of(Failure failure, @Nullable RequestId requestId) {
+  static Status of(RequestFailure failure, @Nullable RequestId requestId) {
     return of(ErrorCatalog.of(failure), requestId);
   }
 

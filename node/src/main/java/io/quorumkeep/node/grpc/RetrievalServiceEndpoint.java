@@ -142,8 +142,8 @@ final class RetrievalServiceEndpoint extends RetrievalServiceImplBase {
   public StreamObserver<StreamRetrieveKeysRequest> streamRetrieveKeys(
       StreamObserver<StreamRetrieveKeysResponse> observer) {
     Origin origin = calls.origin();
-    RetrievalStream stream =
-        new RetrievalStream(
+    RetrievalStreamCall stream =
+        new RetrievalStreamCall(
             (ServerCallStreamObserver<StreamRetrieveKeysResponse>) observer,
             calls,
             (item, timeout, receiver) ->

@@ -6,7 +6,7 @@ import com.google.protobuf.UnsafeByteOperations;
 import com.google.rpc.Status;
 import io.quorumkeep.node.api.ErrorCatalog;
 import io.quorumkeep.node.api.RefusedException;
-import io.quorumkeep.node.api.Replicated;
+import io.quorumkeep.node.api.ReplicatedFields;
 import io.quorumkeep.node.domain.KeyVersionName;
 import io.quorumkeep.node.domain.RequestId;
 import io.quorumkeep.node.domain.key.Key;
@@ -32,8 +32,8 @@ final class Retrievals {
    *
    * @throws RefusedException if a field is not as it must be
    */
-  static Retrieval.Item item(RetrieveKeyRequest request, RequestIds ids) {
-    KeyVersionName name = Replicated.keyVersionName(request.getName());
+  static Retrieval.Item item(RetrieveKeyRequest request, RequestIdReader ids) {
+    KeyVersionName name = ReplicatedFields.keyVersionName(request.getName());
     RequestId id = ids.of(request.getRequestId());
     long operations = request.getProtectOperations();
     long bytes = request.getProtectBytes();

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorumkeep.node.observability;
 
-import io.quorumkeep.node.observability.http.Page;
+import io.quorumkeep.node.observability.http.HttpPage;
 import io.quorumkeep.node.observability.http.PageServer;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -95,23 +95,23 @@ public final class OperationsServer implements AutoCloseable {
     server.close();
   }
 
-  private static Page health(String name, List<HealthCheck> checks, boolean verbose) {
+  private static HttpPage health(String name, List<HealthCheck> checks, boolean verbose) {
     HealthReport report = HealthReport.of(name, checks, verbose);
-    return Page.text(report.healthy() ? Page.OK : Page.UNAVAILABLE, report.text());
+    return HttpPage.text(report.healthy() ? HttpPage.OK : HttpPage.UNAVAILABLE, report.text());
   }
 
-  private Page scrape() {
+  private HttpPage scrape() {
     ByteArrayOutputStream body = new ByteArrayOutputStream();
     try {
       metrics.scrape(body);
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
-    return new Page(Page.OK, Metrics.CONTENT_TYPE, body.toByteArray());
+    return new HttpPage(HttpPage.OK, Metrics.CONTENT_TYPE, body.toByteArray());
   }
 
   /** What every thread does: the JVM of a node answers no tool that would ask from outside. */
-  private static Page threads() {
+  private static HttpPage threads() {
     StringBuilder text = new StringBuilder();
     for (ThreadInfo thread : ManagementFactory.getThreadMXBean().dumpAllThreads(true, true)) {
       text.append('"').append(thread.getThreadName()).append("\" ").append(thread.getThreadState());
@@ -124,12 +124,12 @@ public final class OperationsServer implements AutoCloseable {
       }
       text.append("\n\n");
     }
-    return Page.text(Page.OK, text.toString());
+    return HttpPage.text(HttpPage.OK, text.toString());
   }
 
-  private Page digest() {
+  private HttpPage digest() {
     Supplier<String> source = digest;
-    return source == null ? Page.notFound() : Page.text(Page.OK, source.get());
+    return source == null ? HttpPage.notFound() : HttpPage.text(HttpPage.OK, source.get());
   }
 
   private static HealthCheck noDeadlock() {

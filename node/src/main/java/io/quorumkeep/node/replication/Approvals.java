@@ -6,7 +6,7 @@ import io.quorumkeep.node.domain.Permission;
 import io.quorumkeep.node.domain.Principal;
 import io.quorumkeep.node.domain.Rejection;
 import io.quorumkeep.node.domain.audit.AuditRecord.Detail;
-import io.quorumkeep.node.domain.batch.Asked;
+import io.quorumkeep.node.domain.batch.Intent;
 import io.quorumkeep.node.domain.governance.ApprovalRules;
 import io.quorumkeep.node.domain.governance.Clearance;
 import io.quorumkeep.node.domain.governance.GovernanceCommand;
@@ -60,7 +60,7 @@ final class Approvals {
    * Whether a read may go on; most need nobody's approval. If the image that is to be exported is
    * missing, the proposal stays valid.
    */
-  Clearance clear(Asked.Read read, Asked.Subject subject, Principal principal) {
+  Clearance clear(Intent.Read read, Intent.Subject subject, Principal principal) {
     if (subject.permission() != Permission.EXPORT_ARCHIVE) {
       return Clearance.Cleared.FREE;
     }

@@ -7,7 +7,7 @@ import io.quorumkeep.node.domain.Principal;
 import io.quorumkeep.node.domain.Reason;
 import io.quorumkeep.node.domain.Rejection;
 import io.quorumkeep.node.domain.audit.AuditRecord.Detail;
-import io.quorumkeep.node.domain.batch.Asked;
+import io.quorumkeep.node.domain.batch.Intent;
 import io.quorumkeep.node.domain.erasure.ErasureDecision;
 import io.quorumkeep.node.domain.feature.Features;
 import io.quorumkeep.node.domain.governance.Clearance;
@@ -35,15 +35,15 @@ record Changes(
     LiveState state,
     EntryWork work,
     Approvals approvals,
-    Asked.Subject subject,
+    Intent.Subject subject,
     Principal principal,
     boolean isRepeated)
-    implements Asked.Cases<Judgement> {
+    implements Intent.Cases<Judgement> {
   static final Rejection EPOCH_STALE =
       new Rejection(Reason.EPOCH_STALE, "the epoch turned while the material was wrapped");
 
   @Override
-  public Judgement changeKey(Asked.ChangeKey change) {
+  public Judgement changeKey(Intent.ChangeKey change) {
     KeyCommand asked = change.command();
     if (!mayI(asked)) {
       return Judgement.notPermitted();
@@ -85,7 +85,7 @@ record Changes(
   }
 
   @Override
-  public Judgement changeGrants(Asked.ChangeGrants change) {
+  public Judgement changeGrants(Intent.ChangeGrants change) {
     PolicyCommand asked = change.command();
     Clearance clearance = approvals.clear(asked, principal);
     if (clearance instanceof Clearance.Refused refused) {
@@ -110,16 +110,16 @@ record Changes(
   }
 
   @Override
-  public Judgement govern(Asked.Govern change) {
+  public Judgement govern(Intent.Govern change) {
     return new GovernanceJudge(state, work, approvals, principal).judge(change.command());
   }
 
   @Override
-  public Judgement startErasure(Asked.StartErasure start) {
+  public Judgement startErasure(Intent.StartErasure start) {
     if (!mayI()) {
       return Judgement.notPermitted();
     }
-    LookedAt seen = work.versionsFor(start.command());
+    StepVersions seen = work.versionsFor(start.command());
     ErasureDecision decision = work.decide(start.command(), principal, seen);
     return decision instanceof ErasureDecision.Accepted accepted
         ? Judgement.accepted(
@@ -133,7 +133,7 @@ record Changes(
   }
 
   @Override
-  public Judgement raiseFeatureLevel(Asked.RaiseFeatureLevel raise) {
+  public Judgement raiseFeatureLevel(Intent.RaiseFeatureLevel raise) {
     if (!mayI()) {
       return Judgement.notPermitted();
     }
@@ -152,13 +152,13 @@ record Changes(
   }
 
   @Override
-  public Judgement addMember(Asked.AddMember add) {
+  public Judgement addMember(Intent.AddMember add) {
     return change(
         state.membership().invite(add.node(), add.listener(), add.replaces(), add.members()));
   }
 
   @Override
-  public Judgement removeMember(Asked.RemoveMember remove) {
+  public Judgement removeMember(Intent.RemoveMember remove) {
     return change(state.membership().dismiss(remove.node(), remove.members()));
   }
 
@@ -179,7 +179,7 @@ record Changes(
   }
 
   @Override
-  public Judgement seal(Asked.Seal seal) {
+  public Judgement seal(Intent.Seal seal) {
     return mayI()
         ? sealing(
             sequence ->
@@ -191,7 +191,7 @@ record Changes(
 
   /** Shares lift the seal that was in force when the last was entered, and none that came later. */
   @Override
-  public Judgement liftSeal(Asked.LiftSeal lift) {
+  public Judgement liftSeal(Intent.LiftSeal lift) {
     boolean lifts = lift.byShares() == 0 || lift.byShares() == state.seal().order();
     return lift.byShares() == 0 && !mayI()
         ? Judgement.notPermitted()
@@ -209,7 +209,7 @@ record Changes(
   }
 
   @Override
-  public Judgement read(Asked.Read read) {
+  public Judgement read(Intent.Read read) {
     if (!new Sight(state.grants(), principal).mayRead(subject.permission(), subject.scope())) {
       return Judgement.notPermitted();
     }
@@ -221,12 +221,12 @@ record Changes(
   }
 
   @Override
-  public Judgement happened(Asked.Happened happened) {
+  public Judgement happened(Intent.Happened happened) {
     return Judgement.allowed(Clearance.Cleared.FREE);
   }
 
   @Override
-  public Judgement unreadable(Asked.Unreadable unreadable) {
+  public Judgement unreadable(Intent.Unreadable unreadable) {
     return Judgement.refused(unreadable.rejection());
   }
 

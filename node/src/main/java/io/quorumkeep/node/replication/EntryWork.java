@@ -251,20 +251,20 @@ final class EntryWork {
   }
 
   /** The versions as they are now, for one step of an erasure. */
-  LookedAt versionsFor(ErasureCommand step) {
-    LookedAt seen = new LookedAt(state);
+  StepVersions versionsFor(ErasureCommand step) {
+    StepVersions seen = new StepVersions(state);
     seen.readAhead(step);
     return seen;
   }
 
   /** Decides a step of an erasure. */
-  ErasureDecision decide(ErasureCommand step, Principal principal, LookedAt seen) {
+  ErasureDecision decide(ErasureCommand step, Principal principal, StepVersions seen) {
     return ErasureDecider.decide(
         state.erasure(), step, seen, new ErasureDecider.Position(now, position.index(), principal));
   }
 
   /** Folds the events of one step of an erasure, whose audit record has {@code sequence}. */
-  void evolveErasure(long sequence, List<ErasureEvent> happened, LookedAt seen) {
+  void evolveErasure(long sequence, List<ErasureEvent> happened, StepVersions seen) {
     int ordinal = 0;
     for (ErasureEvent event : happened) {
       state.put(ErasureEvolution.evolve(state.erasure(), event, seen));
@@ -284,10 +284,10 @@ final class EntryWork {
         sequence,
         ErasureDecider.left(
             state.erasure(), member, new ErasureDecider.Position(now, position.index(), principal)),
-        new LookedAt(state));
+        new StepVersions(state));
   }
 
-  private void move(ErasureEvent.Moved moved, LookedAt seen) {
+  private void move(ErasureEvent.Moved moved, StepVersions seen) {
     VersionId id = new VersionId(moved.name(), moved.version());
     KeyVersion version = Objects.requireNonNull(seen.version(id)).withMaterial(moved.material());
     seen.put(id, version);

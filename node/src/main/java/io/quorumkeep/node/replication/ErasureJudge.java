@@ -26,7 +26,7 @@ final class ErasureJudge {
   }
 
   Outcome judge(Command command, ErasureCommand step) {
-    LookedAt seen = work.versionsFor(step);
+    StepVersions seen = work.versionsFor(step);
     ErasureDecision decision = work.decide(step, command.origin().principal(), seen);
     if (decision instanceof ErasureDecision.Accepted accepted) {
       long sequence = record(command, step, null);

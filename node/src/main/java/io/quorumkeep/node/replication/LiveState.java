@@ -37,11 +37,11 @@ import org.jspecify.annotations.Nullable;
 final class LiveState {
   private final CachedRows rows;
   private final StateReader reader;
-  private final Recent<KeyName, Key> keys;
-  private final Recent<VersionId, KeyVersion> versions;
+  private final ObjectCache<KeyName, Key> keys;
+  private final ObjectCache<VersionId, KeyVersion> versions;
   private final UseCounts uses;
-  private final Recent<String, NamespacePolicy> policies;
-  private final Recent<String, Proposal> proposals;
+  private final ObjectCache<String, NamespacePolicy> policies;
+  private final ObjectCache<String, Proposal> proposals;
   private final OpenProposals open;
   private final Map<VersionId, KeyVersion> untilCommitted = new LinkedHashMap<>();
   private Grants grants;
@@ -60,10 +60,10 @@ final class LiveState {
   LiveState(KeyValueStore store, CachedRows rows, ClusterStateMachine.Rules rules, int capacity) {
     this.rows = rows;
     this.reader = new StateReader(rows);
-    this.keys = new Recent<>(capacity, reader::key);
-    this.versions = new Recent<>(capacity, this::passing);
-    this.policies = new Recent<>(capacity, reader::namespacePolicy);
-    this.proposals = new Recent<>(capacity, reader::proposal);
+    this.keys = new ObjectCache<>(capacity, reader::key);
+    this.versions = new ObjectCache<>(capacity, this::passing);
+    this.policies = new ObjectCache<>(capacity, reader::namespacePolicy);
+    this.proposals = new ObjectCache<>(capacity, reader::proposal);
     this.grants = Grants.of(reader.grants("", Grants.MAX_GRANTS + 1));
     this.facts = reader.cluster();
     this.uses =

@@ -13,7 +13,7 @@ final class PrincipalHashes {
   private static final byte[] NOTHING = new byte[0];
 
   private final Sha256 sha256;
-  private final Recent<Principal, Long> known = new Recent<>(CAPACITY, this::hash);
+  private final ObjectCache<Principal, Long> known = new ObjectCache<>(CAPACITY, this::hash);
 
   PrincipalHashes(Sha256 sha256) {
     this.sha256 = sha256;

@@ -6,9 +6,9 @@ import io.quorumkeep.node.domain.Principal;
 import io.quorumkeep.node.domain.Reason;
 import io.quorumkeep.node.domain.Rejection;
 import io.quorumkeep.node.domain.audit.AuditRecord.Detail;
-import io.quorumkeep.node.domain.batch.Asked;
 import io.quorumkeep.node.domain.batch.Command;
 import io.quorumkeep.node.domain.batch.CommandBody;
+import io.quorumkeep.node.domain.batch.Intent;
 import io.quorumkeep.node.domain.batch.Outcome;
 import io.quorumkeep.node.domain.batch.RequestReader;
 import io.quorumkeep.node.domain.governance.Sight;
@@ -53,11 +53,11 @@ final class RequestJudge {
             ? null
             : RequestKey.of(hashes.of(principal), command.requestId());
     RequestResult earlier = key == null ? null : work.request(key);
-    Asked asked = reader.read(request, state.features().rules());
+    Intent asked = reader.read(request, state.features().rules());
     if (earlier != null && earlier.requestHash() != command.requestHash()) {
       return Outcome.rejected(record(command, asked.subject(), Judgement.refused(REUSED)), REUSED);
     }
-    boolean isRead = asked.change() instanceof Asked.Read;
+    boolean isRead = asked.change() instanceof Intent.Read;
     if (earlier != null && !isRead) {
       return again(earlier);
     }
@@ -91,7 +91,7 @@ final class RequestJudge {
         : Outcome.rejected(earlier.sequence(), new Rejection(reason, ""));
   }
 
-  private long record(Command command, Asked.Subject subject, Judgement judgement) {
+  private long record(Command command, Intent.Subject subject, Judgement judgement) {
     List<Detail> details = new ArrayList<>(subject.details());
     details.addAll(judgement.details());
     Detail approvers = approvals.approvers(judgement.clearance());

@@ -5,13 +5,13 @@ import com.google.protobuf.ByteString;
 import io.quorumkeep.node.commit.NodeCommands;
 import io.quorumkeep.node.domain.batch.CommandBody;
 import io.quorumkeep.node.domain.member.Contact;
+import io.quorumkeep.node.domain.member.LeaderView;
 import io.quorumkeep.node.domain.member.Member;
 import io.quorumkeep.node.domain.member.MemberState;
 import io.quorumkeep.node.domain.member.Membership;
 import io.quorumkeep.node.domain.member.NextStep;
 import io.quorumkeep.node.domain.member.Scale;
 import io.quorumkeep.node.domain.member.Seat;
-import io.quorumkeep.node.domain.member.Sight;
 import io.quorumkeep.node.time.Scheduler;
 import io.quorumkeep.node.time.Time;
 import io.quorumkeep.raft.Peer;
@@ -136,7 +136,8 @@ public final class MemberCoordinator implements MemberChanges {
     NextStep step =
         NextStep.of(
             membership,
-            new Sight(status.self().value(), seats, progress.present(known), progress.ready()));
+            new LeaderView(
+                status.self().value(), seats, progress.present(known), progress.ready()));
     waiting = step instanceof NextStep.Wait wait ? wait.why() : "";
     if (step instanceof NextStep.Nothing || step instanceof NextStep.Wait) {
       step = scale(membership, seats.stream().map(Seat::name).toList());

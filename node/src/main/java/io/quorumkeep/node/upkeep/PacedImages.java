@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorumkeep.node.upkeep;
 
-import io.quorumkeep.node.commit.Failure;
 import io.quorumkeep.node.commit.RequestFailedException;
+import io.quorumkeep.node.commit.RequestFailure;
 import io.quorumkeep.node.domain.KeyVersionName;
 import io.quorumkeep.node.domain.key.KeyImage;
 import io.quorumkeep.node.domain.key.KeyVersion;
@@ -86,10 +86,10 @@ public final class PacedImages implements DueImages {
     return null;
   }
 
-  private void say(KeyVersionName name, Failure failure) {
-    if (failure == Failure.ARCHIVE_NOT_CONFIGURED) {
+  private void say(KeyVersionName name, RequestFailure failure) {
+    if (failure == RequestFailure.ARCHIVE_NOT_CONFIGURED) {
       complain(name);
-    } else if (failure != Failure.MATERIAL_UNREADABLE) {
+    } else if (failure != RequestFailure.MATERIAL_UNREADABLE) {
       LOG.warn("no image of {} can be made for the time being: {}", name, failure);
     } else if (hasMaterial(name)) {
       LOG.error(

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorumkeep.node.use;
 
-import io.quorumkeep.node.commit.Failure;
 import io.quorumkeep.node.commit.RequestFailedException;
+import io.quorumkeep.node.commit.RequestFailure;
 import io.quorumkeep.node.crypto.ArchiveSealer;
 import io.quorumkeep.node.crypto.Entropy;
 import io.quorumkeep.node.crypto.ImagePayload;
@@ -47,10 +47,10 @@ public final class Images {
     Key key = state.key(name.key());
     KeyVersion version = state.version(name.key(), name.version());
     if (!sealer.isConfigured()) {
-      throw new RequestFailedException(Failure.ARCHIVE_NOT_CONFIGURED);
+      throw new RequestFailedException(RequestFailure.ARCHIVE_NOT_CONFIGURED);
     }
     if (materials.isSealed()) {
-      throw new RequestFailedException(Failure.SEALED);
+      throw new RequestFailedException(RequestFailure.SEALED);
     }
     if (key == null || version == null) {
       throw new IllegalStateException("a version that was just looked at is not there");
@@ -62,7 +62,7 @@ public final class Images {
           new Digest(ImagePayload.sha256(content)),
           new Digest(ImagePayload.commitment(payload)));
     } catch (UnwrapException e) {
-      throw new RequestFailedException(Failure.MATERIAL_UNREADABLE);
+      throw new RequestFailedException(RequestFailure.MATERIAL_UNREADABLE);
     }
   }
 

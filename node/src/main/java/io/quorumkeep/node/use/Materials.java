@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorumkeep.node.use;
 
-import io.quorumkeep.node.commit.Failure;
 import io.quorumkeep.node.commit.RequestFailedException;
+import io.quorumkeep.node.commit.RequestFailure;
 import io.quorumkeep.node.crypto.CryptoException;
 import io.quorumkeep.node.crypto.Entropy;
 import io.quorumkeep.node.crypto.EpochSecrets;
@@ -106,7 +106,7 @@ public final class Materials {
    */
   public void requireTested(KeyAlgorithm algorithm) {
     if (!algorithms.test(algorithm.label())) {
-      throw new RequestFailedException(Failure.SEALED);
+      throw new RequestFailedException(RequestFailure.SEALED);
     }
   }
 
@@ -133,7 +133,7 @@ public final class Materials {
   private int currentEpoch() {
     ErasureState now = epochs.get();
     if (!isHeld(now.epoch(), now)) {
-      throw new RequestFailedException(Failure.SEALED);
+      throw new RequestFailedException(RequestFailure.SEALED);
     }
     return now.epoch();
   }
@@ -143,11 +143,11 @@ public final class Materials {
    * the decision and now, and taken the epoch's secret with it; or this node was late and has not
    * the new one yet. Then the next answer comes from the row as it is then, or from another node.
    */
-  public Failure unopened(KeyVersion version) {
+  public RequestFailure unopened(KeyVersion version) {
     WrappedMaterial material = version.material();
     return material != null && isHeld(material.epoch(), epochs.get())
-        ? Failure.MATERIAL_UNREADABLE
-        : Failure.OUTCOME_UNKNOWN;
+        ? RequestFailure.MATERIAL_UNREADABLE
+        : RequestFailure.OUTCOME_UNKNOWN;
   }
 
   /**

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorumkeep.node.use;
 
-import io.quorumkeep.node.commit.Failure;
+import io.quorumkeep.node.commit.RequestFailure;
 import io.quorumkeep.node.domain.Rejection;
 import io.quorumkeep.node.domain.key.Key;
 import io.quorumkeep.node.domain.key.KeyVersion;
@@ -18,5 +18,5 @@ public sealed interface UseResult {
   record Refused(Rejection rejection) implements UseResult {}
 
   /** It got no decision. */
-  record Failed(Failure failure) implements UseResult {}
+  record Failed(RequestFailure failure) implements UseResult {}
 }

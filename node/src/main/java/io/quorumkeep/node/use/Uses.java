@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorumkeep.node.use;
 
-import io.quorumkeep.node.commit.Failure;
 import io.quorumkeep.node.commit.Pending;
+import io.quorumkeep.node.commit.RequestFailure;
 import io.quorumkeep.node.commit.Submissions;
 import io.quorumkeep.node.domain.Origin;
 import io.quorumkeep.node.domain.Rejection;
@@ -44,7 +44,7 @@ public final class Uses {
   public void send(
       Origin origin, List<Item> items, Duration timeout, Consumer<List<UseResult>> receiver) {
     if (materials.isSealed()) {
-      UseResult sealed = new UseResult.Failed(Failure.SEALED);
+      UseResult sealed = new UseResult.Failed(RequestFailure.SEALED);
       receiver.accept(items.stream().map(item -> sealed).toList());
       return;
     }
@@ -74,7 +74,7 @@ public final class Uses {
     }
 
     @Override
-    protected void failed(Failure failure) {
+    protected void failed(RequestFailure failure) {
       call.end(index, new UseResult.Failed(failure));
     }
 
@@ -83,7 +83,7 @@ public final class Uses {
       KeyVersion version = outcome.version();
       if (rejection != null || version == null || !(outcome.resource() instanceof Key key)) {
         return rejection == null
-            ? new UseResult.Failed(Failure.OUTCOME_UNKNOWN)
+            ? new UseResult.Failed(RequestFailure.OUTCOME_UNKNOWN)
             : new UseResult.Refused(rejection);
       }
       return new UseResult.Allowed(outcome.sequence(), key, version);

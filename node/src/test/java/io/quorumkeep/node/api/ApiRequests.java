@@ -156,15 +156,15 @@ public final class ApiRequests {
       attributes.labels().forEach(label -> request.putLabels(label.name(), label.value()));
       Instant activation = command.activation();
       if (activation != null) {
-        request.setActivationTime(Times.of(activation));
+        request.setActivationTime(TimeMessages.of(activation));
       }
       Duration originator = periods.originatorUsage();
       if (originator != null) {
-        request.setOriginatorUsagePeriod(Times.of(originator));
+        request.setOriginatorUsagePeriod(TimeMessages.of(originator));
       }
       Duration recipient = periods.recipientUsage();
       if (recipient != null) {
-        request.setRecipientUsagePeriod(Times.of(recipient));
+        request.setRecipientUsagePeriod(TimeMessages.of(recipient));
       }
       return request.build();
     }
@@ -205,7 +205,7 @@ public final class ApiRequests {
         request.setReasonValue(command.reason().number());
       }
       Instant since = command.compromisedAt();
-      return (since == null ? request : request.setCompromiseTime(Times.of(since))).build();
+      return (since == null ? request : request.setCompromiseTime(TimeMessages.of(since))).build();
     }
 
     @Override
@@ -232,10 +232,10 @@ public final class ApiRequests {
       UsagePeriods periods = edit.usagePeriods();
       if (periods != null) {
         if (periods.originatorUsage() != null) {
-          key.setOriginatorUsagePeriod(Times.of(periods.originatorUsage()));
+          key.setOriginatorUsagePeriod(TimeMessages.of(periods.originatorUsage()));
         }
         if (periods.recipientUsage() != null) {
-          key.setRecipientUsagePeriod(Times.of(periods.recipientUsage()));
+          key.setRecipientUsagePeriod(TimeMessages.of(periods.recipientUsage()));
         }
         mask.addPaths("originator_usage_period").addPaths("recipient_usage_period");
       }
@@ -258,7 +258,7 @@ public final class ApiRequests {
       if (activation != null) {
         mask.addPaths("scheduled_activation_time");
         if (activation.at() != null) {
-          key.setScheduledActivationTime(Times.of(activation.at()));
+          key.setScheduledActivationTime(TimeMessages.of(activation.at()));
         }
       }
       return mask.build();
@@ -279,7 +279,7 @@ public final class ApiRequests {
     public Message scheduleDestruction(KeyCommand.ScheduleDestruction command) {
       return ScheduleDestructionRequest.newBuilder()
           .setName(name(command))
-          .setAfter(Times.of(command.after()))
+          .setAfter(TimeMessages.of(command.after()))
           .setReason(command.reason())
           .build();
     }
@@ -355,7 +355,7 @@ public final class ApiRequests {
               .setAction(proposed)
               .setReason(command.reason());
       Duration lifetime = command.lifetime();
-      return (lifetime == null ? request : request.setLifetime(Times.of(lifetime))).build();
+      return (lifetime == null ? request : request.setLifetime(TimeMessages.of(lifetime))).build();
     }
 
     @Override

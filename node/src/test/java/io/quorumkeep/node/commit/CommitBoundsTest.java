@@ -44,7 +44,7 @@ class CommitBoundsTest {
 
     node.runFor(A_WHILE);
 
-    assertThat(tooLarge.failure).isEqualTo(Failure.MESSAGE_TOO_LARGE);
+    assertThat(tooLarge.failure).isEqualTo(RequestFailure.MESSAGE_TOO_LARGE);
     assertThat(largest.outcome).isNotNull();
     assertThat(small.outcome).isNotNull();
   }
@@ -55,20 +55,20 @@ class CommitBoundsTest {
 
     List<Told> all = node.submit(CALLER, MAX_ENTRY_BYTES / 2, 100);
 
-    assertThat(all.stream().filter(told -> told.failure == Failure.OVERLOADED).count())
+    assertThat(all.stream().filter(told -> told.failure == RequestFailure.OVERLOADED).count())
         .isGreaterThan(60);
   }
 
   @Test
   void givenCallersAreRefused_whenTheNodeAsksForSomethingItself_thenItIsTaken() {
-    node.admission = Failure.AUDIT_OUTBOX_FULL;
+    node.admission = RequestFailure.AUDIT_OUTBOX_FULL;
     Told refused = node.submit(CALLER, 10);
     Told taken = node.new Told(node.command(CALLER, 10));
 
     node.commit.submitOfSelf(taken);
     node.runFor(A_WHILE);
 
-    assertThat(refused.failure).isEqualTo(Failure.AUDIT_OUTBOX_FULL);
+    assertThat(refused.failure).isEqualTo(RequestFailure.AUDIT_OUTBOX_FULL);
     assertThat(taken.outcome).isNotNull();
   }
 
@@ -125,7 +125,7 @@ class CommitBoundsTest {
       }
     }
 
-    assertThat(refused.failure).isEqualTo(Failure.REFUSED_BY_LEADER);
+    assertThat(refused.failure).isEqualTo(RequestFailure.REFUSED_BY_LEADER);
     assertThat(all).allMatch(told -> told.outcome != null);
     assertThat(node.commit.held()).isZero();
   }

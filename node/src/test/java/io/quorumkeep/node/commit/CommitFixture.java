@@ -38,7 +38,7 @@ public final class CommitFixture {
   public final Channel channel = new Channel();
   final BatchSettings settings;
   public final GroupCommit commit;
-  @Nullable Failure admission;
+  @Nullable RequestFailure admission;
   boolean mayTellTime = true;
   private long requests;
 
@@ -94,7 +94,7 @@ public final class CommitFixture {
   class Told extends Pending {
     int times;
     @Nullable Outcome outcome;
-    @Nullable Failure failure;
+    @Nullable RequestFailure failure;
 
     Told(Command command) {
       super(command, scheduler.nanos(), scheduler.nanos() + settings.requestTimeout().toNanos());
@@ -107,7 +107,7 @@ public final class CommitFixture {
     }
 
     @Override
-    protected void failed(Failure why) {
+    protected void failed(RequestFailure why) {
       times++;
       failure = why;
     }

@@ -93,7 +93,7 @@ class GroupCommitTest {
     node.commit.skipped(1);
     node.runFor(Duration.ofMillis(1));
 
-    assertThat(told.failure).isEqualTo(Failure.OUTCOME_UNKNOWN);
+    assertThat(told.failure).isEqualTo(RequestFailure.OUTCOME_UNKNOWN);
     assertThat(node.commit.held()).isZero();
   }
 
@@ -106,7 +106,7 @@ class GroupCommitTest {
     node.runFor(node.settings.requestTimeout().plusSeconds(1));
 
     assertThat(node.log.entries).isEmpty();
-    assertThat(told.failure).isEqualTo(Failure.NO_LEADER);
+    assertThat(told.failure).isEqualTo(RequestFailure.NO_LEADER);
     assertThat(forwarded).isCompletedWithValue(Forwarding.answer(Fate.NOT_PROPOSED));
   }
 

@@ -8,8 +8,8 @@ import com.google.rpc.RequestInfo;
 import com.google.rpc.RetryInfo;
 import io.grpc.Status;
 import io.quorumkeep.node.api.ErrorCatalog;
-import io.quorumkeep.node.commit.Failure;
 import io.quorumkeep.node.commit.RequestFailedException;
+import io.quorumkeep.node.commit.RequestFailure;
 import io.quorumkeep.node.domain.Reason;
 import io.quorumkeep.node.domain.RequestId;
 import java.io.IOException;
@@ -30,14 +30,14 @@ class ErrorCatalogTest {
   }
 
   @ParameterizedTest
-  @EnumSource(Failure.class)
-  void givenFailureOfTheApplication_whenLookedUp_thenTheEntryHasItsName(Failure failure) {
+  @EnumSource(RequestFailure.class)
+  void givenFailureOfTheApplication_whenLookedUp_thenTheEntryHasItsName(RequestFailure failure) {
     assertThat(ErrorCatalog.of(failure).name()).isEqualTo(failure.name());
   }
 
   @ParameterizedTest
-  @EnumSource(Failure.class)
-  void givenFailureWithUnknownOutcome_whenSent_thenTheMetadataSaysSo(Failure failure)
+  @EnumSource(RequestFailure.class)
+  void givenFailureWithUnknownOutcome_whenSent_thenTheMetadataSaysSo(RequestFailure failure)
       throws IOException {
     ErrorInfo info = Errors.of(failure, REQUEST).getDetails(0).unpack(ErrorInfo.class);
 
@@ -79,7 +79,7 @@ class ErrorCatalogTest {
   void givenFailureWithinFailures_whenSent_thenItIsFound() {
     Throwable wrapped =
         new CompletionException(
-            new CompletionException(new RequestFailedException(Failure.SEALED)));
+            new CompletionException(new RequestFailedException(RequestFailure.SEALED)));
 
     assertThat(ApiFixture.refusal(Errors.of(wrapped, REQUEST)).reason()).isEqualTo("SEALED");
   }

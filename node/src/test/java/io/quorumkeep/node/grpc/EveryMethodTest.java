@@ -165,7 +165,7 @@ class EveryMethodTest {
   @MethodSource("methodsThatTheLogJudges")
   void givenNodeThatIsStopping_whenCalled_thenUnavailable(String name) {
     MethodDescriptor<?, ?> method = method(name);
-    api.node().refuse(io.quorumkeep.node.commit.Failure.SHUTTING_DOWN);
+    api.node().refuse(io.quorumkeep.node.commit.RequestFailure.SHUTTING_DOWN);
     try {
       ApiFixture.Refusal refusal = denial(method, ApiMethods.wellFormed(method));
 

@@ -11,7 +11,7 @@ import com.google.rpc.ErrorInfo;
 import com.google.rpc.RequestInfo;
 import com.google.rpc.RetryInfo;
 import io.grpc.Status;
-import io.quorumkeep.node.commit.Failure;
+import io.quorumkeep.node.commit.RequestFailure;
 import io.quorumkeep.v1.BatchRetrieveKeysRequest;
 import io.quorumkeep.v1.BatchRetrieveKeysResponse;
 import io.quorumkeep.v1.CreateKeyRequest;
@@ -212,7 +212,7 @@ class RetrievalTest {
   @ParameterizedTest
   @ValueSource(strings = {"OVERLOADED", "AUDIT_OUTBOX_FULL", "NO_LEADER"})
   void givenNodeThatRefuses_whenRetrieved_thenReasonAndWhenToTryAgain(String reason) {
-    api.node().refuse(Failure.valueOf(reason));
+    api.node().refuse(RequestFailure.valueOf(reason));
 
     ApiFixture.Refusal refusal = refusal(() -> retrieve(NAME, ""));
 

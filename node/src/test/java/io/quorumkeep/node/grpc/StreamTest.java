@@ -103,11 +103,11 @@ class StreamTest {
     sendMany(answers);
     answers.requests().onCompleted();
 
-    Awaitility.await().until(() -> api.node().held() == RetrievalStream.MAX_UNANSWERED);
+    Awaitility.await().until(() -> api.node().held() == RetrievalStreamCall.MAX_UNANSWERED);
     Awaitility.await()
         .during(Duration.ofMillis(300))
         .atMost(Duration.ofSeconds(5))
-        .until(() -> api.node().held() == RetrievalStream.MAX_UNANSWERED);
+        .until(() -> api.node().held() == RetrievalStreamCall.MAX_UNANSWERED);
     api.node().releaseLog();
     answers.awaitEnd();
     assertThat(answers.tags().cardinality()).isEqualTo(MANY);
@@ -128,7 +128,7 @@ class StreamTest {
         .until(
             () -> {
               long read = api.node().auditSequence() - before;
-              return read >= RetrievalStream.MAX_UNANSWERED && read < MANY;
+              return read >= RetrievalStreamCall.MAX_UNANSWERED && read < MANY;
             });
     answers.requests().request(2 * MANY);
     answers.awaitEnd();

@@ -22,7 +22,7 @@ class AuditRetentionTest {
   /** Uses are counted again from the last 20 records, and some more. */
   private static final long NEEDED = 60;
 
-  private final Replica replica = new Replica();
+  private final StateMachineFixture replica = new StateMachineFixture();
   private final Requests requests = new Requests();
   private final AtomicLong readUpTo = new AtomicLong(Long.MAX_VALUE);
 
@@ -60,7 +60,7 @@ class AuditRetentionTest {
     use(2);
     assertThat(AuditRows.firstSequence(replica.store)).isEqualTo(1);
 
-    replica.setClock(Replica.START.plus(Duration.ofHours(2)));
+    replica.setClock(StateMachineFixture.START.plus(Duration.ofHours(2)));
     use(2);
 
     long head = replica.machine().facts().auditHead().sequence();

@@ -32,7 +32,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 class BatchAppliedTwiceTest {
   private static final Duration PERIOD = Duration.ofDays(100);
 
-  private final Replica replica = new Replica();
+  private final StateMachineFixture replica = new StateMachineFixture();
   private final Requests requests = new Requests();
 
   /** What becomes of the node between the two. */
@@ -57,11 +57,11 @@ class BatchAppliedTwiceTest {
             100,
             requests.of(
                 ADMIN, new CommandBody.Due(KEY, new DueDecider.Due(DueKind.WARN, 1, 0, null))));
-    replica.apply(Replica.START.plus(PERIOD).minus(Duration.ofDays(7)), warn);
+    replica.apply(StateMachineFixture.START.plus(PERIOD).minus(Duration.ofDays(7)), warn);
     List<AuditRecord> records = replica.audit();
     pass(meanwhile);
 
-    replica.apply(Replica.START.plus(PERIOD).minus(Duration.ofDays(1)), warn);
+    replica.apply(StateMachineFixture.START.plus(PERIOD).minus(Duration.ofDays(1)), warn);
 
     assertThat(replica.lastRecord().operation()).isEqualTo("WARN_OF_EXPIRY");
     assertThat(replica.audit()).isEqualTo(records);
@@ -71,7 +71,7 @@ class BatchAppliedTwiceTest {
   @Test
   void givenRefusalWithoutTrace_whenItsBatchComesAgainAndWouldBeAccepted_thenItHasNoEffect() {
     Batch rotate = batch(100, requests.rotate(KEY, 3));
-    replica.apply(Replica.START, rotate);
+    replica.apply(StateMachineFixture.START, rotate);
     assertThat(replica.outcomes.get(100L))
         .extracting(Outcome::rejection)
         .extracting(Rejection::reason)
@@ -79,7 +79,7 @@ class BatchAppliedTwiceTest {
     replica.apply(requests.rotate(KEY, 2));
     List<AuditRecord> records = replica.audit();
 
-    replica.apply(Replica.START, rotate);
+    replica.apply(StateMachineFixture.START, rotate);
 
     assertThat(replica.audit()).isEqualTo(records);
     assertThat(replica.state().key(KEY)).extracting(Key::currentVersion).isEqualTo(2);
@@ -91,8 +91,8 @@ class BatchAppliedTwiceTest {
     Batch second = batch(102, requests.rotate(KEY, 2));
     Batch first = batch(101, requests.rotate(KEY, 3));
 
-    replica.apply(Replica.START, second, first, second);
-    replica.apply(Replica.START, first, second);
+    replica.apply(StateMachineFixture.START, second, first, second);
+    replica.apply(StateMachineFixture.START, first, second);
 
     assertThat(replica.audit()).hasSize(before + 2);
   }
@@ -101,10 +101,10 @@ class BatchAppliedTwiceTest {
   void givenBatchThatItsNodeGaveUp_whenItComesAfterALaterOne_thenItHasNoEffect() {
     Batch late = batch(101, requests.rotate(KEY, 2));
     Batch next = new Batch("n1", 7, 102, /* settledBelow= */ 102, List.of(requests.rotate(KEY, 2)));
-    replica.apply(Replica.START, next);
+    replica.apply(StateMachineFixture.START, next);
     List<AuditRecord> records = replica.audit();
 
-    replica.apply(Replica.START, late);
+    replica.apply(StateMachineFixture.START, late);
 
     assertThat(replica.audit()).isEqualTo(records);
   }
@@ -112,7 +112,8 @@ class BatchAppliedTwiceTest {
   @Test
   void givenVeryManyProcessesOfANode_whenAnotherStarts_thenTheOldestIsForgotten() {
     for (int process = 1; process <= 2 * SeenBatches.PROCESSES_OF_A_NODE; process++) {
-      replica.apply(Replica.START, new Batch("n2", process, 1, List.of(requests.rotate(KEY, 9))));
+      replica.apply(
+          StateMachineFixture.START, new Batch("n2", process, 1, List.of(requests.rotate(KEY, 9))));
     }
     replica.reopen();
 

@@ -39,7 +39,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 class ClusterStateMachineTest {
-  private final Replica replica = new Replica();
+  private final StateMachineFixture replica = new StateMachineFixture();
   private final Requests requests = new Requests();
 
   @BeforeEach
@@ -270,12 +270,12 @@ class ClusterStateMachineTest {
   void givenClockRunsBackwards_whenApplied_thenLogTimeStays() {
     UsagePeriods hour = new UsagePeriods(Duration.ofHours(1), null);
     replica.one(requests.create(KEY, hour, false));
-    replica.setClock(Replica.START.plus(Duration.ofHours(2)));
+    replica.setClock(StateMachineFixture.START.plus(Duration.ofHours(2)));
     assertThat(reason(replica.one(requests.use(ADMIN, KEY, 0))))
         .isEqualTo(Reason.OUTSIDE_CRYPTOPERIOD);
     Instant later = replica.machine().facts().logTime();
 
-    replica.setClock(Replica.START.minus(Duration.ofDays(3650)));
+    replica.setClock(StateMachineFixture.START.minus(Duration.ofDays(3650)));
     Outcome used = replica.one(requests.use(ADMIN, KEY, 0));
 
     assertThat(reason(used)).isEqualTo(Reason.OUTSIDE_CRYPTOPERIOD);
@@ -329,7 +329,7 @@ class ClusterStateMachineTest {
     replica.outcomes.clear();
 
     replica.apply(
-        Replica.START,
+        StateMachineFixture.START,
         new Batch("n2", 7, 50, List.of(theirs)),
         new Batch("n1", 6, 51, List.of(before)),
         new Batch("n1", 7, 52, List.of(mine)),
@@ -360,7 +360,7 @@ class ClusterStateMachineTest {
 
   @Test
   void givenBootstrapOfAnEarlierTerm_whenItComesLate_thenWithoutEffect() {
-    Replica empty = new Replica();
+    StateMachineFixture empty = new StateMachineFixture();
     Command late =
         requests.of(ADMIN, new CommandBody.Bootstrap(Requests.CLUSTER, ADMIN, Requests.SECRET, 0));
 

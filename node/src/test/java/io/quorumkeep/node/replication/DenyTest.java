@@ -48,7 +48,7 @@ class DenyTest {
   private static final ResourcePattern CARD = new ResourcePattern(KEY.toString());
   private static final ResourcePattern ALL = ResourcePattern.EVERYTHING;
 
-  private final Replica replica = new Replica();
+  private final StateMachineFixture replica = new StateMachineFixture();
   private final Requests requests = new Requests();
 
   @BeforeEach

@@ -99,12 +99,12 @@ class DualControlModelTest {
   /** One history. */
   private static final class Run {
     private final Random random;
-    private final Replica replica = new Replica();
+    private final StateMachineFixture replica = new StateMachineFixture();
     private final Requests requests = new Requests();
     private final DualControlModel model = new DualControlModel();
     private final List<Proposed> proposed = new ArrayList<>();
     private final Set<String> reasons = new TreeSet<>();
-    private Instant now = Replica.START;
+    private Instant now = StateMachineFixture.START;
     private int keys;
     private int consumed;
     private int deniesEndedTogether;

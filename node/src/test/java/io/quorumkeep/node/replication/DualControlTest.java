@@ -45,7 +45,7 @@ class DualControlTest {
   private static final ResourcePattern ALL = ResourcePattern.EVERYTHING;
   private static final NamespacePolicy LOWER = policy(0, 128);
 
-  private final Replica replica = new Replica();
+  private final StateMachineFixture replica = new StateMachineFixture();
   private final Requests requests = new Requests();
 
   @BeforeEach
@@ -293,12 +293,12 @@ class DualControlTest {
   @Test
   void givenExpiredProposal_whenUsedOrApproved_thenRefusedByLogTime() {
     assertDone(propose("p", setting(LOWER)), approve(APPROVER, "p"));
-    replica.setClock(Replica.START.plus(Duration.ofHours(24)));
+    replica.setClock(StateMachineFixture.START.plus(Duration.ofHours(24)));
 
     assertThat(reason(replica.one(set(LOWER, "p")))).isEqualTo(Reason.PROPOSAL_EXPIRED);
     assertThat(reason(replica.one(approve(SECOND, "p")))).isEqualTo(Reason.PROPOSAL_EXPIRED);
     // A leader whose clock is behind does not bring it back.
-    replica.setClock(Replica.START);
+    replica.setClock(StateMachineFixture.START);
     assertThat(reason(replica.one(set(LOWER, "p")))).isEqualTo(Reason.PROPOSAL_EXPIRED);
   }
 
@@ -449,7 +449,7 @@ class DualControlTest {
     assertDone(withdraw(ADMIN, "p7"), propose("room", setting(LOWER)));
     assertThat(reason(replica.one(propose("full", setting(LOWER)))))
         .isEqualTo(Reason.TOO_MANY_PROPOSALS);
-    replica.setClock(Replica.START.plus(Duration.ofHours(24)));
+    replica.setClock(StateMachineFixture.START.plus(Duration.ofHours(24)));
     assertDone(propose("later", setting(LOWER)));
     assertThat(reason(replica.one(propose("p9", setting(LOWER)))))
         .isEqualTo(Reason.PROPOSAL_ALREADY_EXISTS);

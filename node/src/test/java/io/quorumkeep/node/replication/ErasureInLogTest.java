@@ -30,7 +30,7 @@ class ErasureInLogTest {
   private static final String FINGERPRINT = "ab".repeat(32);
   private static final byte[] BLOB = {7, 7, 7};
 
-  private final Replica replica = new Replica();
+  private final StateMachineFixture replica = new StateMachineFixture();
   private final Requests requests = new Requests();
 
   @BeforeEach

@@ -14,7 +14,7 @@ final class FreshProcess {
 
   /** Reads the log named first and writes the digest of the state to the file named second. */
   public static void main(String[] args) throws IOException {
-    Replica replica = new Replica();
+    StateMachineFixture replica = new StateMachineFixture();
     LogFile.read(Path.of(args[0])).forEach(replica::apply);
     Files.writeString(Path.of(args[1]), replica.digest());
   }

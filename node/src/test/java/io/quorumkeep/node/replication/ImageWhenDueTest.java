@@ -34,10 +34,10 @@ import org.junit.jupiter.api.Test;
 class ImageWhenDueTest {
   private static final KeyName KEY = new KeyName("payments", "mirrored");
   private static final Duration HOUR = Duration.ofHours(1);
-  private static final Instant END = Replica.START.plus(HOUR);
+  private static final Instant END = StateMachineFixture.START.plus(HOUR);
   private static final KeyImage IMAGE = image(5);
 
-  private final Replica replica = new Replica();
+  private final StateMachineFixture replica = new StateMachineFixture();
   private final Requests requests = new Requests();
 
   @BeforeEach

@@ -163,7 +163,7 @@ class JudgedRequestsTest {
 
   /** A state in which each request is judged as if it were the only one. */
   private static final class Court {
-    private final Replica replica = new Replica(NODE, 7, 3);
+    private final StateMachineFixture replica = new StateMachineFixture(NODE, 7, 3);
     private final Path before = Path.of("before");
     private long index;
 
@@ -184,7 +184,7 @@ class JudgedRequestsTest {
     }
 
     private void apply(ByteString entry) {
-      replica.apply(new Replica.LogEntry(new LogPosition(1, ++index), entry));
+      replica.apply(new StateMachineFixture.LogEntry(new LogPosition(1, ++index), entry));
     }
 
     String judge(ByteString entry) {
@@ -242,7 +242,8 @@ class JudgedRequestsTest {
 
   private static ByteString entry(int number, Command command) {
     return LogCodec.encodeEntry(
-        Replica.START, List.of(LogCodec.encodeBatch(new Batch(NODE, 7, number, List.of(command)))));
+        StateMachineFixture.START,
+        List.of(LogCodec.encodeBatch(new Batch(NODE, 7, number, List.of(command)))));
   }
 
   private static List<Row> read(Path file) throws IOException {

@@ -24,7 +24,7 @@ class LargeKeyTest {
   private static final Duration WEEK = Duration.ofDays(7);
 
   private final List<MeasuredStore> stores = new ArrayList<>();
-  private final Replica replica = new Replica("n1", 7, 100, this::measured);
+  private final StateMachineFixture replica = new StateMachineFixture("n1", 7, 100, this::measured);
   private final Requests requests = new Requests();
 
   private MeasuredStore measured(io.quorumkeep.node.store.KeyValueStore store) {
@@ -45,7 +45,7 @@ class LargeKeyTest {
       }
     }
     replica.one(requests.change(new KeyCommand.ScheduleDestruction(Requests.KEY, 0, WEEK, "")));
-    replica.setClock(Replica.START.plus(WEEK));
+    replica.setClock(StateMachineFixture.START.plus(WEEK));
   }
 
   @Test
@@ -85,7 +85,7 @@ class LargeKeyTest {
   }
 
   private List<Deadline> due() {
-    return replica.state().dueAt(Replica.START.plus(WEEK), null, 64);
+    return replica.state().dueAt(StateMachineFixture.START.plus(WEEK), null, 64);
   }
 
   private Command ask(Deadline deadline) {

@@ -27,7 +27,7 @@ import org.junit.jupiter.api.Test;
 
 /** Corners of the life of a key in which a node once stopped, or did what nobody wanted. */
 class LifeEdgesTest {
-  private final Replica replica = new Replica();
+  private final StateMachineFixture replica = new StateMachineFixture();
   private final Requests requests = new Requests();
 
   @BeforeEach
@@ -64,7 +64,7 @@ class LifeEdgesTest {
         requests.change(
             new KeyCommand.ScheduleDestruction(Requests.KEY, 0, Duration.ofDays(7), "")));
     update(false, null);
-    replica.setClock(Replica.START.plus(Duration.ofDays(8)));
+    replica.setClock(StateMachineFixture.START.plus(Duration.ofDays(8)));
 
     DueDecider.Due due = new DueDecider.Due(DueKind.DESTROY, 0, 0, null);
     replica.one(requests.of(Requests.ADMIN, new CommandBody.Due(Requests.KEY, due)));
@@ -83,7 +83,7 @@ class LifeEdgesTest {
     UsagePeriods hour = new UsagePeriods(Duration.ofHours(1), Duration.ofHours(1));
     replica.one(requests.create(name, hour, false));
     replica.one(requests.suspend(name, 1));
-    replica.setClock(Replica.START.plus(Duration.ofHours(1)));
+    replica.setClock(StateMachineFixture.START.plus(Duration.ofHours(1)));
 
     Outcome outcome = replica.one(requests.reactivate(name, 1));
 
@@ -97,7 +97,8 @@ class LifeEdgesTest {
     replica.one(requests.create(name, UsagePeriods.WITHOUT_END, true));
     CommandBody now =
         ApiRequests.of(
-            new KeyCommand.Update(name, KeyEdit.NOTHING.withActivation(Replica.START), 0, ""));
+            new KeyCommand.Update(
+                name, KeyEdit.NOTHING.withActivation(StateMachineFixture.START), 0, ""));
     replica.one(
         requests.grant("edit", Requests.APP, ResourcePattern.EVERYTHING, Permission.UPDATE_KEY));
 

@@ -50,14 +50,14 @@ class LifeOnReplicaTest {
   private static final class Life {
     private final Random random;
     private final String what;
-    private final Replica replica = new Replica();
+    private final StateMachineFixture replica = new StateMachineFixture();
     private final Requests requests = new Requests();
     private final List<KeyName> names =
         List.of(new KeyName("pay", "card"), new KeyName("pay", "cards"));
     private final List<LifeModel> models = List.of(new LifeModel(), new LifeModel());
     private final List<RandomLife> lives;
     private final List<String> steps = new ArrayList<>();
-    private long now = Replica.START.toEpochMilli();
+    private long now = StateMachineFixture.START.toEpochMilli();
 
     Life(Random random, String what) {
       this.random = random;

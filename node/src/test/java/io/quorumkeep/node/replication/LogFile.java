@@ -2,7 +2,7 @@
 package io.quorumkeep.node.replication;
 
 import com.google.protobuf.ByteString;
-import io.quorumkeep.node.replication.Replica.LogEntry;
+import io.quorumkeep.node.replication.StateMachineFixture.LogEntry;
 import io.quorumkeep.raft.LogPosition;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;

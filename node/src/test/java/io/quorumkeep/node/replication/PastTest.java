@@ -49,13 +49,13 @@ class PastTest {
 
   /** A history, and the state after each audit record. */
   private static final class History {
-    final Replica replica = new Replica();
+    final StateMachineFixture replica = new StateMachineFixture();
     final NavigableMap<Long, KeyValueStore.View> after = new TreeMap<>();
     final NavigableMap<Instant, KeyValueStore.View> at = new TreeMap<>();
 
     History(long seed) {
       long number = 0;
-      for (Replica.LogEntry logged : RandomHistory.of(seed, ENTRIES)) {
+      for (StateMachineFixture.LogEntry logged : RandomHistory.of(seed, ENTRIES)) {
         Entry entry = LogCodec.decodeEntry(logged.bytes());
         for (Batch batch : entry.batches()) {
           for (Command command : batch.commands()) {

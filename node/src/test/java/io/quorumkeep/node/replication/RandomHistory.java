@@ -34,7 +34,7 @@ import io.quorumkeep.node.domain.policy.Effect;
 import io.quorumkeep.node.domain.policy.PolicyCommand;
 import io.quorumkeep.node.domain.policy.PrincipalPattern;
 import io.quorumkeep.node.domain.policy.ResourcePattern;
-import io.quorumkeep.node.replication.Replica.LogEntry;
+import io.quorumkeep.node.replication.StateMachineFixture.LogEntry;
 import io.quorumkeep.raft.LogPosition;
 import io.quorumkeep.v1.GetKeyRequest;
 import java.time.Duration;
@@ -62,7 +62,7 @@ final class RandomHistory {
   private final RandomDualControl dualControl;
   private final List<Command> sent = new ArrayList<>();
   private final long[] batches = new long[3];
-  private Instant clock = Replica.START;
+  private Instant clock = StateMachineFixture.START;
   private long term = 1;
   private long index;
   private long ids;

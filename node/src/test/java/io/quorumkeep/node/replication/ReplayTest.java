@@ -3,7 +3,7 @@ package io.quorumkeep.node.replication;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorumkeep.node.replication.Replica.LogEntry;
+import io.quorumkeep.node.replication.StateMachineFixture.LogEntry;
 import io.quorumkeep.node.store.Table;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -35,8 +35,8 @@ class ReplayTest {
   @ParameterizedTest
   @MethodSource("seeds")
   void givenHistory_whenReopenedAfterEveryEntry_thenEqualToOneThatNeverWas(long seed) {
-    Replica steady = new Replica();
-    Replica reopened = new Replica();
+    StateMachineFixture steady = new StateMachineFixture();
+    StateMachineFixture reopened = new StateMachineFixture();
     for (LogEntry entry : RandomHistory.of(seed, ENTRIES)) {
       steady.apply(entry);
       reopened.apply(entry);
@@ -52,18 +52,18 @@ class ReplayTest {
   @ParameterizedTest
   @MethodSource("seeds")
   void givenNodesWithOtherCachesAndBatches_whenTheyApplyTheSame_thenEqual(long seed) {
-    List<Replica> nodes =
+    List<StateMachineFixture> nodes =
         List.of(
-            new Replica("n1", 70, 1),
-            new Replica("n2", 71, 1_000),
-            new Replica("n3", 72, 2),
-            new Replica("elsewhere", 0, 100));
+            new StateMachineFixture("n1", 70, 1),
+            new StateMachineFixture("n2", 71, 1_000),
+            new StateMachineFixture("n3", 72, 2),
+            new StateMachineFixture("elsewhere", 0, 100));
     for (LogEntry entry : RandomHistory.of(seed, ENTRIES)) {
       nodes.forEach(node -> node.apply(entry));
     }
     assertThat(nodes)
         .as("seed %s", seed)
-        .extracting(Replica::digest)
+        .extracting(StateMachineFixture::digest)
         .containsOnly(nodes.get(0).digest());
     assertThat(nodes.get(0).outcomes).isNotEmpty();
     assertThat(nodes.get(3).outcomes).isEmpty();
@@ -74,8 +74,8 @@ class ReplayTest {
   void givenCrashesBetweenEntries_whenReplayedFromWhatIsLeft_thenEqual(long seed) {
     Random random = new Random(seed);
     List<LogEntry> log = RandomHistory.of(seed, ENTRIES);
-    Replica steady = new Replica();
-    Replica crashing = new Replica();
+    StateMachineFixture steady = new StateMachineFixture();
+    StateMachineFixture crashing = new StateMachineFixture();
     int at = 0;
     int crashes = 0;
     for (LogEntry entry : log) {
@@ -99,7 +99,7 @@ class ReplayTest {
     assertThat(crashing.digest()).as("seed %s", seed).isEqualTo(steady.digest());
   }
 
-  private static void replay(Replica replica, List<LogEntry> log) {
+  private static void replay(StateMachineFixture replica, List<LogEntry> log) {
     for (LogEntry entry : log) {
       if (entry.position().compareTo(replica.machine().applied()) > 0) {
         replica.apply(entry);
@@ -110,7 +110,7 @@ class ReplayTest {
   @ParameterizedTest
   @MethodSource("seeds")
   void givenHistory_whenEventsAreReplayed_thenSameKeysVersionsUsesAndGrants(long seed) {
-    Replica replica = new Replica();
+    StateMachineFixture replica = new StateMachineFixture();
     RandomHistory.of(seed, ENTRIES * 2).forEach(replica::apply);
 
     var unused = EventReplay.check(replica.store);
@@ -121,7 +121,7 @@ class ReplayTest {
     Map<Table, Integer> rows = new EnumMap<>(Table.class);
     Set<String> decisions = new TreeSet<>();
     for (long seed = 1; seed <= 5; seed++) {
-      Replica replica = new Replica();
+      StateMachineFixture replica = new StateMachineFixture();
       RandomHistory.of(seed, ENTRIES).forEach(replica::apply);
       for (Table table : Table.values()) {
         replica.store.scan(
@@ -146,7 +146,7 @@ class ReplayTest {
     List<LogEntry> log = RandomHistory.of(seed, ENTRIES);
     Path history = directory.resolve("history");
     LogFile.write(log, history);
-    Replica here = new Replica();
+    StateMachineFixture here = new StateMachineFixture();
     log.forEach(here::apply);
     List<String> digests = new ArrayList<>();
 

@@ -23,9 +23,9 @@ class RequestExpiryTest {
   private static final Duration STEP = Duration.ofSeconds(59);
   private static final int STEPS_IN_A_DAY = (int) (Duration.ofHours(24).toMillis() / 59_000);
 
-  private final Replica replica = new Replica();
+  private final StateMachineFixture replica = new StateMachineFixture();
   private final Requests requests = new Requests();
-  private Instant now = Replica.START;
+  private Instant now = StateMachineFixture.START;
 
   @BeforeEach
   void bootstrap() {

@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Test;
 
 /** A cluster that is sealed by command, as the log judges it. */
 class SealInLogTest {
-  private final Replica replica = new Replica();
+  private final StateMachineFixture replica = new StateMachineFixture();
   private final Requests requests = new Requests();
 
   @BeforeEach

@@ -10,7 +10,7 @@ import io.quorumkeep.node.domain.batch.Batch;
 import io.quorumkeep.node.domain.batch.Command;
 import io.quorumkeep.node.domain.batch.CommandBody;
 import io.quorumkeep.node.domain.batch.Settled;
-import io.quorumkeep.node.replication.Replica.LogEntry;
+import io.quorumkeep.node.replication.StateMachineFixture.LogEntry;
 import io.quorumkeep.raft.LogPosition;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -54,7 +54,7 @@ class StoredHistoryTest {
   }
 
   private static List<String> digests(List<LogEntry> log) {
-    Replica replica = new Replica();
+    StateMachineFixture replica = new StateMachineFixture();
     List<String> digests = new ArrayList<>();
     for (int i = 1; i <= log.size(); i++) {
       replica.apply(log.get(i - 1));
@@ -82,7 +82,8 @@ class StoredHistoryTest {
         new LogEntry(
             new LogPosition(last.term(), last.index() + 1),
             LogCodec.encodeEntry(
-                Replica.START, List.of(LogCodec.encodeBatch(new Batch("n1", 1, 1, empty))))));
+                StateMachineFixture.START,
+                List.of(LogCodec.encodeBatch(new Batch("n1", 1, 1, empty))))));
     return log;
   }
 }

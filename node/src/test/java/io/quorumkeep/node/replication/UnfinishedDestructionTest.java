@@ -34,7 +34,7 @@ class UnfinishedDestructionTest {
   private static final Duration WEEK = Duration.ofDays(7);
   private static final Digest DIGEST = new Digest(new byte[Digest.LENGTH]);
 
-  private final Replica replica = new Replica();
+  private final StateMachineFixture replica = new StateMachineFixture();
   private final Requests requests = new Requests();
 
   @BeforeEach
@@ -96,7 +96,7 @@ class UnfinishedDestructionTest {
     assertThat(erasure().materials().total()).isZero();
     assertThat(erasure().destroyed().total()).isEqualTo(VERSIONS);
     assertThat(reason(due(DueKind.DESTROY, 0))).isEqualTo(Reason.NOT_DUE);
-    assertThat(replica.state().dueAt(Replica.START.plus(WEEK), null, 1)).isEmpty();
+    assertThat(replica.state().dueAt(StateMachineFixture.START.plus(WEEK), null, 1)).isEmpty();
     assertReplays();
   }
 
@@ -152,7 +152,7 @@ class UnfinishedDestructionTest {
   }
 
   private void destroy() {
-    replica.setClock(Replica.START.plus(WEEK));
+    replica.setClock(StateMachineFixture.START.plus(WEEK));
     replica.one(due(DueKind.DESTROY, 0));
     Key key = Objects.requireNonNull(replica.state().key(Requests.KEY));
     assertThat(key.isUnfinished()).isTrue();

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 class UseCountsTest {
   private static final KeyName KEY = new KeyName("pay", "card");
 
-  private final Replica replica = new Replica();
+  private final StateMachineFixture replica = new StateMachineFixture();
   private final Requests requests = new Requests();
 
   @BeforeEach

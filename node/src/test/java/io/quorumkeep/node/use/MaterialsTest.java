@@ -4,8 +4,8 @@ package io.quorumkeep.node.use;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.quorumkeep.node.commit.Failure;
 import io.quorumkeep.node.commit.RequestFailedException;
+import io.quorumkeep.node.commit.RequestFailure;
 import io.quorumkeep.node.crypto.EpochSecrets;
 import io.quorumkeep.node.crypto.MaterialWrapper;
 import io.quorumkeep.node.crypto.SecretBytes;
@@ -60,8 +60,9 @@ class MaterialsTest {
     assertThat(materials.isSealed()).isTrue();
     assertThatThrownBy(() -> generate(materials))
         .isInstanceOfSatisfying(
-            RequestFailedException.class, e -> assertThat(e.failure()).isEqualTo(Failure.SEALED));
-    assertThat(materials.unopened(versionIn(2))).isEqualTo(Failure.OUTCOME_UNKNOWN);
+            RequestFailedException.class,
+            e -> assertThat(e.failure()).isEqualTo(RequestFailure.SEALED));
+    assertThat(materials.unopened(versionIn(2))).isEqualTo(RequestFailure.OUTCOME_UNKNOWN);
   }
 
   @Test
@@ -72,8 +73,9 @@ class MaterialsTest {
     assertThat(materials.isSealed()).isTrue();
     assertThatThrownBy(() -> generate(materials))
         .isInstanceOfSatisfying(
-            RequestFailedException.class, e -> assertThat(e.failure()).isEqualTo(Failure.SEALED));
-    assertThat(materials.unopened(versionIn(1))).isEqualTo(Failure.OUTCOME_UNKNOWN);
+            RequestFailedException.class,
+            e -> assertThat(e.failure()).isEqualTo(RequestFailure.SEALED));
+    assertThat(materials.unopened(versionIn(1))).isEqualTo(RequestFailure.OUTCOME_UNKNOWN);
   }
 
   @Test

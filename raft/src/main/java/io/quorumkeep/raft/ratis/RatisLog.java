@@ -64,7 +64,7 @@ final class RatisLog implements ReplicatedLog {
     if (!admission.tryAcquire(size)) {
       return refused("too many proposals are waiting");
     }
-    Proposal proposal = new Proposal(ByteStrings.toRatis(entry), admission);
+    EntryProposal proposal = new EntryProposal(ByteStrings.toRatis(entry), admission);
     RaftClientRequest request =
         RaftClientRequest.newBuilder()
             .setClientId(clientId)

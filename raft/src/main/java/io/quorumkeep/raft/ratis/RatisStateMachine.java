@@ -108,7 +108,7 @@ final class RatisStateMachine extends BaseStateMachine {
   @Override
   public TransactionContext preAppendTransaction(TransactionContext transaction) {
     RaftClientRequest request = transaction.getClientRequest();
-    if (request != null && request.getMessage() instanceof Proposal proposal) {
+    if (request != null && request.getMessage() instanceof EntryProposal proposal) {
       proposal.appending();
     }
     return transaction;
@@ -134,7 +134,7 @@ final class RatisStateMachine extends BaseStateMachine {
       throw halt("applying the entry at " + position, t);
     }
     RaftClientRequest request = transaction.getClientRequest();
-    if (request != null && request.getMessage() instanceof Proposal proposal) {
+    if (request != null && request.getMessage() instanceof EntryProposal proposal) {
       proposal.applied(position);
     }
     return DONE;

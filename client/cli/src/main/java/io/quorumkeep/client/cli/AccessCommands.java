@@ -13,9 +13,9 @@ final class AccessCommands {
 
   private AccessCommands() {}
 
-  static List<Command> all() {
+  static List<CliCommand> all() {
     return List.of(
-        Command.of(
+        CliCommand.of(
                 "check",
                 "Says whether a principal could do something to a key at a moment.",
                 "Done in either case: look at the answer, not at the exit code.")
@@ -28,7 +28,7 @@ final class AccessCommands {
             .field("--permission", "retrieve-key, rotate-key, … Default: to retrieve it.")
             .does(AccessCommands::check),
         GrantCommands.grant(
-                Command.of(
+                CliCommand.of(
                         "dry-run",
                         "Counts the uses on record that would end otherwise if the grants were"
                             + " changed.",

@@ -16,29 +16,29 @@ import java.util.Map;
 final class ArchiveCommands {
   private ArchiveCommands() {}
 
-  static List<Command> all() {
+  static List<CliCommand> all() {
     return List.of(
-        Command.calling(
+        CliCommand.calling(
                 "list",
                 ArchiveServiceGrpc.getListImagesMethod(),
                 "Lists the images of a key, or of a namespace.")
             .about("PARENT", Names::parent, "pay, pay/card, or a full name."),
-        Command.of("get", "Exports an image to a new file. It opens only with a recovery key.")
+        CliCommand.of("get", "Exports an image to a new file. It opens only with a recovery key.")
             .filling(GetImageRequest.getDefaultInstance())
             .about("VERSION", Names::version, KeyCommands.VERSION)
             .flag("--out", "FILE", "A new file that only you can read.")
             .last(Flag::required)
             .guardedAs("export-archive")
             .does(ArchiveCommands::get),
-        Command.of("verify", "Has a node check an image, and says who can open it.")
+        CliCommand.of("verify", "Has a node check an image, and says who can open it.")
             .about("VERSION", Names::version, KeyCommands.VERSION)
             .does(ArchiveCommands::verify),
-        Command.calling(
+        CliCommand.calling(
                 "create",
                 ArchiveServiceGrpc.getArchiveKeyVersionMethod(),
                 "Makes an image of a version now, or anew for the recipients of now.")
             .about("VERSION", Names::version, KeyCommands.VERSION),
-        Command.calling(
+        CliCommand.calling(
                 "delete",
                 ArchiveServiceGrpc.getDeleteImageMethod(),
                 "Removes the image of a destroyed version, which nothing brings back then.")
@@ -47,7 +47,7 @@ final class ArchiveCommands {
             .guardedAs("destroy-key")
             .asking("Without its image %s can never be recovered."),
         RecoveryKeyFlags.addTo(
-            Command.of(
+            CliCommand.of(
                     "open",
                     "Opens an image here, to see that it opens and what it is of. Asks no cluster,"
                         + " and prints",

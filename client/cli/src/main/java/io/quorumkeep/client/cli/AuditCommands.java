@@ -25,15 +25,15 @@ final class AuditCommands {
 
   private AuditCommands() {}
 
-  static List<Command> all() {
+  static List<CliCommand> all() {
     return List.of(
-        Command.of("tail", "Shows the last records, or those from a number on.")
+        CliCommand.of("tail", "Shows the last records, or those from a number on.")
             .flag("--from", "N", "The first record to show.")
             .flag("--lines,-n", "N", "How many of the last ones. Default: 20.")
             .last(flag -> flag.defaultsTo("20"))
             .flag("--follow,-f", "", "Go on as records are written.")
             .does(AuditCommands::tail),
-        Command.of(
+        CliCommand.of(
                 "verify",
                 "Verifies that no audit record was changed, removed, added or moved.",
                 "Reads from --file, from Kafka with --bootstrap-servers, or else from the cluster.")

@@ -21,9 +21,9 @@ final class BackupCommands {
 
   private BackupCommands() {}
 
-  static List<Command> all() {
+  static List<CliCommand> all() {
     return List.of(
-        Command.of(
+        CliCommand.of(
                 "create",
                 "Writes a backup of all state, as it is now, to a new place, and checks it.",
                 "Nobody can read it without a recovery key: docs/backup.md.")
@@ -34,33 +34,33 @@ final class BackupCommands {
             .field("--reason", KeyCommands.WHY)
             .does(invocation -> new NewBackup(invocation).write()),
         RecoveryKeyFlags.addTo(
-            Command.of(
+            CliCommand.of(
                     "verify",
                     "Checks that a backup is whole. With the recovery key, opens all of it, too.",
                     "Asks no cluster.")
                 .argument("BACKUP", BACKUP)
                 .does(BackupCommands::verify)),
         RecoveryKeyFlags.addTo(
-            Command.of(
+            CliCommand.of(
                     "unlock",
                     "Opens the keys of a backup, for 'quorumkeep restore'. Asks no cluster.",
                     "Whoever has them and the backup has every key of the cluster.")
                 .argument("BACKUP", BACKUP)
                 .flag("--out", "FILE", "A new file that only you can read. Default: a pipe.")
                 .does(BackupCommands::unlock)),
-        Command.of(
+        CliCommand.of(
                 "copy", "Copies a backup to a new place, and checks the copy.", "Asks no cluster.")
             .argument("FROM", BACKUP)
             .argument("TO", Places.NEW)
             .does(BackupCommands::copy),
-        Command.of(
+        CliCommand.of(
                 "expire",
                 "Destroys the keys of backups that could bring back what an erasure has erased.",
                 "Nobody can read these backups afterwards. At least one other backup must be left.")
             .argument("PLACE", BACKUPS)
             .flag("--yes", "", "Do not ask.")
             .does(invocation -> new BackupExpiry(invocation).run()),
-        Command.of(
+        CliCommand.of(
                 "prune", "Deletes all but the newest backups of each cluster.", "Asks no cluster.")
             .argument("PLACE", BACKUPS)
             .flag("--keep", "NUMBER", "How many stay.")
@@ -69,7 +69,10 @@ final class BackupCommands {
                 "--unfinished",
                 "",
                 "Delete what interrupted backups left, too. Only if no backup is made now.")
-            .flag(Backups.SKIP_DAMAGED, "", "End well although a backup is damaged. It stays.")
+            .flag(
+                BackupInventory.SKIP_DAMAGED,
+                "",
+                "End well although a backup is damaged. It stays.")
             .flag("--yes", "", "Do not ask.")
             .does(invocation -> new OldBackups(invocation).delete()));
   }

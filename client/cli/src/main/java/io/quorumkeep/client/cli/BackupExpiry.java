@@ -17,11 +17,11 @@ import java.util.List;
  */
 final class BackupExpiry {
   private final Invocation invocation;
-  private final Backups backups;
+  private final BackupInventory backups;
 
   BackupExpiry(Invocation invocation) {
     this.invocation = invocation;
-    this.backups = new Backups(invocation);
+    this.backups = new BackupInventory(invocation);
   }
 
   ExitCode run() throws IOException {
@@ -37,7 +37,7 @@ final class BackupExpiry {
     }
     List<Folder> expired = new ArrayList<>();
     int left = 0;
-    for (Backups.Backup backup : backups.kept()) {
+    for (BackupInventory.Backup backup : backups.kept()) {
       if (backup.hasKeys() && backup.description().clusterId().equals(clusterId)) {
         if (backup.description().epochs().stream().anyMatch(epoch -> epoch <= erased)) {
           expired.add(backup.folder());

@@ -12,10 +12,10 @@ final class CryptoCommands {
 
   private CryptoCommands() {}
 
-  static List<Command> all() {
+  static List<CliCommand> all() {
     return List.of(
         input(
-                Command.computing(
+                CliCommand.computing(
                         "encrypt",
                         CryptoServiceGrpc.getEncryptMethod(),
                         "ciphertext",
@@ -29,7 +29,7 @@ final class CryptoCommands {
                 "true",
                 "The same data gives the same ciphertext, which whoever sees both can notice."),
         input(
-                Command.computing(
+                CliCommand.computing(
                     "decrypt",
                     CryptoServiceGrpc.getDecryptMethod(),
                     "plaintext",
@@ -40,7 +40,7 @@ final class CryptoCommands {
                     .named(Names::keyOrVersion))
             .field("--associated-data", CONTEXT),
         input(
-            Command.computing(
+            CliCommand.computing(
                     "sign",
                     CryptoServiceGrpc.getSignMethod(),
                     "signature",
@@ -48,14 +48,14 @@ final class CryptoCommands {
                 .about("KEY", Names::key, KeyCommands.KEY),
             "message"),
         input(
-                Command.calling(
+                CliCommand.calling(
                         "verify",
                         CryptoServiceGrpc.getVerifyMethod(),
                         "Verifies a signature. Fails if it is not valid.")
                     .about("KEY", Names::keyOrVersion, KeyCommands.KEY_OR_VERSION),
                 "message")
             .with(file("--signature", "signature", "The file with the signature.").required()),
-        Command.computing(
+        CliCommand.computing(
                 "export",
                 CryptoServiceGrpc.getExportKeyMethod(),
                 "wrapped_material",
@@ -71,7 +71,7 @@ final class CryptoCommands {
         KeyPairCommands.certificateRequest());
   }
 
-  private static Command input(Command command, String field) {
+  private static CliCommand input(CliCommand command, String field) {
     return command.with(file("--in", field, INPUT).defaultsTo(Inputs.STANDARD));
   }
 

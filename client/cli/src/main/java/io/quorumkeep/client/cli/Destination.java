@@ -98,7 +98,7 @@ final class Destination {
     }
     terminal
         .err()
-        .println(Table.printable("wrote " + (what.isEmpty() ? "" : what + " to ") + name));
+        .println(TextTable.printable("wrote " + (what.isEmpty() ? "" : what + " to ") + name));
     terminal.err().flush();
     return ExitCode.OK;
   }

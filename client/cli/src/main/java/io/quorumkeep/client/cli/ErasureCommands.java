@@ -17,9 +17,9 @@ final class ErasureCommands {
 
   private ErasureCommands() {}
 
-  static List<Command> all() {
+  static List<CliCommand> all() {
     return List.of(
-        Command.calling(
+        CliCommand.calling(
                 "finalize",
                 ErasureServiceGrpc.getFinalizeDestructionMethod(),
                 "Begins to erase the material of all versions destroyed so far.")
@@ -27,10 +27,10 @@ final class ErasureCommands {
             .flag("--dry-run", "", "Only tell what it would cover.")
             .flag("--yes", "", "Do not ask.")
             .does(ErasureCommands::finalizeDestruction),
-        Command.of("status", "Shows how far the erasure is.")
+        CliCommand.of("status", "Shows how far the erasure is.")
             .flag("--watch,-w", "", "Go on until none is under way.")
             .does(ErasureCommands::status),
-        Command.calling(
+        CliCommand.calling(
             "list",
             ErasureServiceGrpc.getListErasuresMethod(),
             "Lists the certificates, the newest first."));

@@ -61,7 +61,7 @@ final class ErrorReport {
   }
 
   ExitCode local(Exception failure) {
-    err.println("error: " + Table.printable(String.valueOf(failure.getMessage())));
+    err.println("error: " + TextTable.printable(String.valueOf(failure.getMessage())));
     return ExitCode.USAGE;
   }
 
@@ -86,7 +86,7 @@ final class ErrorReport {
 
   private ExitCode remote(QuorumkeepException failure, Invocation invocation) {
     int attempts = failure.failure().attempts();
-    err.println("error: " + Table.printable(failure.failure().description()));
+    err.println("error: " + TextTable.printable(failure.failure().description()));
     err.println(
         "why:   "
             + failure.reason()

@@ -14,9 +14,9 @@ final class FileCommands {
 
   private FileCommands() {}
 
-  static List<Command> all() {
+  static List<CliCommand> all() {
     return List.of(
-        Command.of(
+        CliCommand.of(
                 "encrypt",
                 "Encrypts a file of any size.",
                 "With the key pair of another service, only that service can decrypt it.")
@@ -24,7 +24,7 @@ final class FileCommands {
             .argument("FILE", "The file to encrypt, or - for standard input.")
             .flag("--out", "FILE", "Default: the name of the file with " + SUFFIX + " added.")
             .does(FileCommands::encrypt),
-        Command.of(
+        CliCommand.of(
                 "decrypt",
                 "Decrypts a file that 'file encrypt' made.",
                 "With --out -, the content goes to standard output as it comes. If the file was"

@@ -18,23 +18,23 @@ final class GovernanceCommands {
 
   private GovernanceCommands() {}
 
-  static List<Command> ofNamespaces() {
+  static List<CliCommand> ofNamespaces() {
     return List.of(
-        Command.group(
+        CliCommand.group(
             "policy",
             "Shows or sets the policy: how strong keys are, and what needs approval.",
             GovernanceCommands::ofPolicies));
   }
 
-  private static List<Command> ofPolicies() {
+  private static List<CliCommand> ofPolicies() {
     return List.of(
-        Command.calling(
+        CliCommand.calling(
                 "get",
                 GovernanceServiceGrpc.getGetNamespacePolicyMethod(),
                 "Shows the policy in force.")
             .about("NAMESPACE", Names::namespace, NAMESPACE),
         Policies.addTo(
-                Command.of(
+                CliCommand.of(
                         "set",
                         "Changes the policy; what is not named stays as it is.",
                         "To ask for less than now needs a proposal that others approved: with"
@@ -48,10 +48,10 @@ final class GovernanceCommands {
             .does(GovernanceCommands::setPolicy));
   }
 
-  static List<Command> ofProposals() {
+  static List<CliCommand> ofProposals() {
     return List.of(
         create(),
-        Command.calling(
+        CliCommand.calling(
                 "approve",
                 GovernanceServiceGrpc.getApproveProposalMethod(),
                 "Shows a proposal, asks, and approves of it.")
@@ -59,17 +59,17 @@ final class GovernanceCommands {
             .field("--reason", KeyCommands.WHY)
             .flag("--yes", "", "Neither show nor ask.")
             .does(GovernanceCommands::approve),
-        Command.calling(
+        CliCommand.calling(
                 "withdraw",
                 GovernanceServiceGrpc.getWithdrawProposalMethod(),
                 "Ends a proposal without effect: your own, or one you might approve of.")
             .about("PROPOSAL", Names::proposal, PROPOSAL)
             .field("--reason", KeyCommands.WHY)
             .asking("Withdrawing %s ends it."),
-        Command.calling(
+        CliCommand.calling(
                 "get", GovernanceServiceGrpc.getGetProposalMethod(), "Shows all of a proposal.")
             .about("PROPOSAL", Names::proposal, PROPOSAL),
-        Command.calling(
+        CliCommand.calling(
                 "list", GovernanceServiceGrpc.getListProposalsMethod(), "Lists proposals by name.")
             .field("--state", "Only pending, approved, expired, withdrawn or consumed ones."));
   }
@@ -95,9 +95,9 @@ final class GovernanceCommands {
     return invocation.call(GovernanceServiceGrpc.getSetNamespacePolicyMethod(), request.build());
   }
 
-  private static Command create() {
+  private static CliCommand create() {
     return Policies.addTo(
-            Command.of(
+            CliCommand.of(
                     "create",
                     "Asks others to approve of one operation on one thing. Once they did, carry it"
                         + " out with the --proposal option of that operation.",

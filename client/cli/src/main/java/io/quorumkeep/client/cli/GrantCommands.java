@@ -8,25 +8,26 @@ import java.util.List;
 final class GrantCommands {
   private GrantCommands() {}
 
-  static List<Command> all() {
+  static List<CliCommand> all() {
     return List.of(
         grant(
-            Command.calling(
+            CliCommand.calling(
                     "create",
                     GrantServiceGrpc.getCreateGrantMethod(),
                     "Allows, or with --deny forbids, something.")
                 .about("GRANT", Names::grant, "Its name, such as payments-read."),
             "",
             Flag::required),
-        Command.calling("list", GrantServiceGrpc.getListGrantsMethod(), "Lists all grants."),
-        Command.calling("revoke", GrantServiceGrpc.getRevokeGrantMethod(), "Takes a grant back.")
+        CliCommand.calling("list", GrantServiceGrpc.getListGrantsMethod(), "Lists all grants."),
+        CliCommand.calling("revoke", GrantServiceGrpc.getRevokeGrantMethod(), "Takes a grant back.")
             .about("GRANT", Names::grant, "payments-read, or grants/payments-read.")
             .guardedAs("revoke-grant")
             .asking("Revoking %s takes effect at once."));
   }
 
   /** The flags that describe a grant, which is in the request at {@code path}. */
-  static Command grant(Command command, String path, java.util.function.UnaryOperator<Flag> each) {
+  static CliCommand grant(
+      CliCommand command, String path, java.util.function.UnaryOperator<Flag> each) {
     return command
         .field("--principal", path + "principal", "Who; a path may end with /*.")
         .last(each)

@@ -20,14 +20,14 @@ import picocli.CommandLine.ParseResult;
 final class Invocation implements AutoCloseable {
   private static final String NEXT_PAGE = "next_page_token";
 
-  private final Command command;
+  private final CliCommand command;
   private final ParseResult given;
   private final Settings settings;
   private final Output output;
   private final Inputs inputs;
   private @Nullable QuorumkeepClient client;
 
-  Invocation(Command command, ParseResult given, Settings settings, Output output) {
+  Invocation(CliCommand command, ParseResult given, Settings settings, Output output) {
     this.command = command;
     this.given = given;
     this.settings = settings;
@@ -35,7 +35,7 @@ final class Invocation implements AutoCloseable {
     this.inputs = new Inputs(settings.terminal());
   }
 
-  Command command() {
+  CliCommand command() {
     return command;
   }
 
@@ -113,7 +113,7 @@ final class Invocation implements AutoCloseable {
   }
 
   void message(String text) {
-    terminal().err().println(Table.printable(text));
+    terminal().err().println(TextTable.printable(text));
     terminal().err().flush();
   }
 

@@ -28,40 +28,40 @@ final class KeyCommands {
 
   private KeyCommands() {}
 
-  static List<Command> all() {
+  static List<CliCommand> all() {
     return List.of(
         create(),
-        Command.of("get", "Shows a key and its current version, or the one named.")
+        CliCommand.of("get", "Shows a key and its current version, or the one named.")
             .filling(GetKeyRequest.getDefaultInstance())
             .about("KEY", Names::keyOrVersion, KEY_OR_VERSION)
             .sets("--stale", "allow_stale", "true", "Ask one node, which may lag, and no quorum.")
             .flag("--at", "MOMENT", "As it was. " + Moments.FORM)
             .does(KeyCommands::get),
-        Command.calling(
+        CliCommand.calling(
                 "list",
                 KeyServiceGrpc.getListKeysMethod(),
                 "Lists the keys of a namespace by name.")
             .about("NAMESPACE", Names::namespace, "pay, or namespaces/pay.")
             .field("--filter", "Such as 'state = ACTIVE AND labels.team = \"pay\"'; see find.md.")
             .sets("--reverse", "order_by", "name desc", "From the last name to the first."),
-        Command.calling(
+        CliCommand.calling(
                 "activate", KeyServiceGrpc.getActivateKeyMethod(), "Makes a pre-active key usable.")
             .about("KEY", Names::key, KEY)
             .field("--reason", WHY),
-        Command.calling(
+        CliCommand.calling(
                 "rotate",
                 KeyServiceGrpc.getRotateKeyMethod(),
                 "Makes a new version, and makes it the current one.")
             .about("KEY", Names::key, KEY)
             .field("--reason", WHY),
-        Command.calling(
+        CliCommand.calling(
                 "suspend",
                 KeyServiceGrpc.getSuspendKeyMethod(),
                 "Revokes a key or version, reversibly.")
             .about("KEY", Names::keyOrVersion, KEY_OR_VERSION)
             .field("--reason", WHY)
             .reporting("suspended"),
-        Command.calling(
+        CliCommand.calling(
                 "reactivate",
                 KeyServiceGrpc.getReactivateKeyMethod(),
                 "Makes a suspended or deactivated one usable again.")
@@ -69,7 +69,7 @@ final class KeyCommands {
             .field("--reason", WHY)
             .reporting("reactivated"),
         KeyUpdate.command(),
-        Command.calling(
+        CliCommand.calling(
                 "revoke",
                 KeyServiceGrpc.getRevokeKeyMethod(),
                 "Deactivates a key or version; for a compromise, for ever.")
@@ -88,33 +88,33 @@ final class KeyCommands {
         KeyRetrieval.command(),
         KeyRecovery.command(),
         KeyDestruction.command(),
-        Command.calling(
+        CliCommand.calling(
                 "keep",
                 KeyServiceGrpc.getCancelDestructionMethod(),
                 "Takes the planned destruction of a key or version back.")
             .about("KEY", Names::keyOrVersion, KEY_OR_VERSION)
             .field("--reason", WHY)
             .reporting("kept"),
-        Command.calling(
+        CliCommand.calling(
                 "history",
                 HistoryServiceGrpc.getListKeyEventsMethod(),
                 "Shows what happened to a key, oldest first.")
             .about("KEY", Names::key, KEY),
-        Command.calling(
+        CliCommand.calling(
                 "random-bytes",
                 KeyServiceGrpc.getGenerateRandomBytesMethod(),
                 "Prints random bytes of a node, in base64.")
             .field("--length", "How many bytes, 1 to 1,024. Default: 32.")
             .last(flag -> flag.defaultsTo("32")),
-        Command.of(
+        CliCommand.of(
                 "recipients", "Shows who received a version, how often, and when first and last.")
             .about("VERSION", Names::version, VERSION)
             .does(KeyCommands::recipients));
   }
 
-  private static Command create() {
-    Command command =
-        Command.calling(
+  private static CliCommand create() {
+    CliCommand command =
+        CliCommand.calling(
                 "create",
                 KeyServiceGrpc.getCreateKeyMethod(),
                 "Creates a key with its first version.")
@@ -197,7 +197,7 @@ final class KeyCommands {
   }
 
   /** The attributes that can be given to a new key and changed later. */
-  static Command attributes(Command command) {
+  static CliCommand attributes(CliCommand command) {
     return command
         .field(
             "--protect-for",

@@ -21,8 +21,8 @@ final class KeyDestruction {
 
   private KeyDestruction() {}
 
-  static Command command() {
-    return Command.of(
+  static CliCommand command() {
+    return CliCommand.of(
             "destroy",
             "Plans the destruction of a key with all its versions, or of one version.",
             "Until then it is not dispensed, and key keep takes it back. With --now it is gone at",

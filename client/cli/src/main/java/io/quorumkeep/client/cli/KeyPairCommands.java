@@ -21,8 +21,8 @@ final class KeyPairCommands {
 
   private KeyPairCommands() {}
 
-  static Command publicKey() {
-    return Command.computing(
+  static CliCommand publicKey() {
+    return CliCommand.computing(
             "public-key",
             CryptoServiceGrpc.getGetPublicKeyMethod(),
             PUBLIC_KEY,
@@ -44,8 +44,8 @@ final class KeyPairCommands {
     };
   }
 
-  static Command certificateRequest() {
-    return Command.of(
+  static CliCommand certificateRequest() {
+    return CliCommand.of(
             "certificate-request",
             "Asks an authority for a certificate of a key pair (PKCS #10, as PEM).",
             "The private key signs the request, and stays in the cluster.")

@@ -16,9 +16,9 @@ import io.quorumkeep.v1.VerifyImageRequest;
 final class KeyRecovery {
   private KeyRecovery() {}
 
-  static Command command() {
-    Command command =
-        Command.of(
+  static CliCommand command() {
+    CliCommand command =
+        CliCommand.of(
                 "recover",
                 "Brings a destroyed version back from its image, which is opened on this machine.",
                 "It comes back deactivated, or compromised if it ever was.")

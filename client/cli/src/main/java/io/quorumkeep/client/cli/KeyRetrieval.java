@@ -16,8 +16,8 @@ import java.util.Base64;
 final class KeyRetrieval {
   private KeyRetrieval() {}
 
-  static Command command() {
-    return Command.of(
+  static CliCommand command() {
+    return CliCommand.of(
             "retrieve",
             "Retrieves the material of a key or version.",
             "Raw bytes go to --out, or to standard output if that is not a terminal.")
@@ -68,7 +68,7 @@ final class KeyRetrieval {
       invocation
           .output()
           .print(
-              new Table("NAME", "ALGORITHM", "STATE", "AUDIT SEQUENCE", "MATERIAL (BASE64)")
+              new TextTable("NAME", "ALGORITHM", "STATE", "AUDIT SEQUENCE", "MATERIAL (BASE64)")
                   .row(
                       key.name(),
                       key.algorithm(),

@@ -14,9 +14,9 @@ import java.util.TreeSet;
 final class KeyUpdate {
   private KeyUpdate() {}
 
-  static Command command() {
+  static CliCommand command() {
     return KeyCommands.attributes(
-            Command.of(
+            CliCommand.of(
                     "update",
                     "Edits attributes; what is not named stays.",
                     "Refused if somebody else changes the key meanwhile.")

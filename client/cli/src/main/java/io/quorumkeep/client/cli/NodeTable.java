@@ -13,14 +13,14 @@ import java.util.TreeMap;
 
 /** One row for each member that any node knows, whether it answers or not. */
 record NodeTable(List<GetNodeStatusResponse> answers) {
-  Table table() {
+  TextTable table() {
     Map<String, String> addresses = new TreeMap<>();
     for (GetNodeStatusResponse answer : answers) {
       for (MemberContact member : answer.getMembersList()) {
         addresses.put(member.getNode(), member.getClientAddress());
       }
     }
-    Table table = new Table("NODE", "ADDRESS", "STATE", "LEADER", "TERM", "APPLIED");
+    TextTable table = new TextTable("NODE", "ADDRESS", "STATE", "LEADER", "TERM", "APPLIED");
     addresses.forEach(
         (node, address) ->
             answers.stream()

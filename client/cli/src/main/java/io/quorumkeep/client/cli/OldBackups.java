@@ -15,12 +15,12 @@ import java.util.Set;
 /** Deletes all but the newest backups of each cluster in a directory. */
 final class OldBackups {
   private final Invocation invocation;
-  private final Backups backups;
+  private final BackupInventory backups;
   private final int keep;
 
   OldBackups(Invocation invocation) {
     this.invocation = invocation;
-    this.backups = new Backups(invocation);
+    this.backups = new BackupInventory(invocation);
     this.keep = keep(invocation.text("--keep").orElseThrow());
   }
 
@@ -57,12 +57,13 @@ final class OldBackups {
     return backups.result();
   }
 
-  private List<Folder> beyondThoseKept(List<Backups.Backup> whole) {
+  private List<Folder> beyondThoseKept(List<BackupInventory.Backup> whole) {
     whole.sort(
-        Comparator.comparing((Backups.Backup backup) -> backup.description().takenAt()).reversed());
+        Comparator.comparing((BackupInventory.Backup backup) -> backup.description().takenAt())
+            .reversed());
     List<Folder> old = new ArrayList<>();
     Map<String, Integer> kept = new HashMap<>();
-    for (Backups.Backup backup : whole) {
+    for (BackupInventory.Backup backup : whole) {
       String cluster = backup.description().clusterId();
       if (kept.getOrDefault(cluster, 0) >= keep) {
         old.add(backup.folder());

@@ -103,7 +103,7 @@ final class Output {
       out.println(jsonOf(object.build(), false));
       return;
     }
-    Table table = new Table("FIELD", "VALUE");
+    TextTable table = new TextTable("FIELD", "VALUE");
     values.forEach(
         (name, value) ->
             table.row(
@@ -117,23 +117,24 @@ final class Output {
         : Value.newBuilder().setStringValue(String.valueOf(value)).build();
   }
 
-  void print(Table table) {
+  void print(TextTable table) {
     table.print(out, headers);
   }
 
   /** Prints one field a line, and what is repeated as a table of its own. */
   void printFields(Message message) {
-    Table fields = new Table("FIELD", "VALUE");
-    List<Table> lists = new ArrayList<>();
+    TextTable fields = new TextTable("FIELD", "VALUE");
+    List<TextTable> lists = new ArrayList<>();
     addFields(message, "", fields, lists);
     fields.print(out, headers);
-    for (Table list : lists) {
+    for (TextTable list : lists) {
       out.println();
       list.print(out, headers);
     }
   }
 
-  private static void addFields(Message message, String before, Table fields, List<Table> lists) {
+  private static void addFields(
+      Message message, String before, TextTable fields, List<TextTable> lists) {
     for (FieldDescriptor field : message.getDescriptorForType().getFields()) {
       Object value = message.getField(field);
       String name = before + field.getName().replace('_', ' ');
@@ -152,7 +153,7 @@ final class Output {
     }
   }
 
-  private static Table rows(Descriptor type, List<? extends Message> messages) {
+  private static TextTable rows(Descriptor type, List<? extends Message> messages) {
     List<String> paths =
         COLUMNS.containsKey(type.getName())
             ? List.of(COLUMNS.getOrDefault(type.getName(), "").split(" ", -1))
@@ -160,8 +161,8 @@ final class Output {
                 .filter(field -> !isMessage(field) || Values.isText(field))
                 .map(FieldDescriptor::getName)
                 .toList();
-    Table table =
-        new Table(
+    TextTable table =
+        new TextTable(
             paths.stream()
                 .map(path -> path.replaceAll("[_.]", " ").toUpperCase(Locale.ROOT))
                 .toArray(String[]::new));

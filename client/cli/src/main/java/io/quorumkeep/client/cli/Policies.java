@@ -20,7 +20,7 @@ final class Policies {
   private Policies() {}
 
   /** Adds the flags that say what is to change. The request has the policy at {@code path}. */
-  static Command addTo(Command command, String path) {
+  static CliCommand addTo(CliCommand command, String path) {
     return command
         .field(
             "--algorithms", path + ".algorithms", "What new keys may be, such as AES_256; or all.")

@@ -47,54 +47,56 @@ public final class QuorumkeepCli {
               "--config,--context", "FILE", "Where settings are kept (QUORUMKEEP_CONFIG).", null),
           new Flag("--debug", "", "Show where an error came from.", null));
 
-  private static final Command ROOT =
-      Command.group(
+  private static final CliCommand ROOT =
+      CliCommand.group(
           "quorumkeep",
           "Manages and retrieves keys of a Quorumkeep cluster.",
           () ->
               List.of(
-                  Command.group(
+                  CliCommand.group(
                       "key",
                       "Creates, shows, changes, revokes and retrieves keys.",
                       KeyCommands::all),
-                  Command.group(
+                  CliCommand.group(
                       "grant", "Says who may do what with which keys.", GrantCommands::all),
-                  Command.group(
+                  CliCommand.group(
                       "namespace",
                       "Says what holds for all keys of a namespace.",
                       GovernanceCommands::ofNamespaces),
-                  Command.group(
+                  CliCommand.group(
                       "proposal",
                       "Proposes operations that others must approve, and approves them.",
                       GovernanceCommands::ofProposals),
-                  Command.group(
+                  CliCommand.group(
                       "crypto",
                       "Encrypts, signs and so on with keys that stay in the cluster.",
                       CryptoCommands::all),
-                  Command.group("file", "Encrypts and signs files of any size.", FileCommands::all),
-                  Command.group("audit", "Reads and verifies the audit trail.", AuditCommands::all),
-                  Command.group("cluster", "Shows how the cluster is.", ClusterCommands::all),
-                  Command.group(
+                  CliCommand.group(
+                      "file", "Encrypts and signs files of any size.", FileCommands::all),
+                  CliCommand.group(
+                      "audit", "Reads and verifies the audit trail.", AuditCommands::all),
+                  CliCommand.group("cluster", "Shows how the cluster is.", ClusterCommands::all),
+                  CliCommand.group(
                       "access",
                       "Says who could do what, and what a change would mean.",
                       AccessCommands::all),
-                  Command.group(
+                  CliCommand.group(
                       "archive",
                       "Lists, checks, makes and exports images of versions.",
                       ArchiveCommands::all),
-                  Command.group(
+                  CliCommand.group(
                       "backup",
                       "Copies all state of a cluster, encrypted, and checks such copies.",
                       BackupCommands::all),
-                  Command.group(
+                  CliCommand.group(
                       "recovery-key",
                       "Makes the key that opens images of the archive. Talks to no cluster.",
                       RecoveryKeyCommands::all),
-                  Command.group(
+                  CliCommand.group(
                       "erasure",
                       "Makes the destruction of key versions final.",
                       ErasureCommands::all),
-                  Command.of(
+                  CliCommand.of(
                           "completion", "Prints a script by which bash or zsh complete commands.")
                       .argument("SHELL", "bash or zsh.")
                       .does(QuorumkeepCli::complete)));
@@ -190,7 +192,7 @@ public final class QuorumkeepCli {
   }
 
   private static ExitCode run(Terminal terminal, ParseResult all, ErrorReport errors) {
-    Command command = (Command) last(all).commandSpec().userObject();
+    CliCommand command = (CliCommand) last(all).commandSpec().userObject();
     try {
       Settings settings = Settings.load(terminal, flag -> common(all, flag));
       Output output = new Output(terminal.out(), settings.isJson(), !isCommon(all, "--no-headers"));

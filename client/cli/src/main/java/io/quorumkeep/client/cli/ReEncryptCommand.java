@@ -56,8 +56,8 @@ final class ReEncryptCommand {
     this.key = invocation.text("--to").map(Names::key).orElse("");
   }
 
-  static Command command() {
-    return Command.of(
+  static CliCommand command() {
+    return CliCommand.of(
             "re-encrypt",
             "Encrypts many ciphertexts anew. Nobody sees what is in them.",
             "Each line of the file is a JSON object with a \"ciphertext\" and, if there is one, its"

@@ -22,9 +22,9 @@ final class RecoveryKeyCommands {
 
   private RecoveryKeyCommands() {}
 
-  static List<Command> all() {
+  static List<CliCommand> all() {
     return List.of(
-        Command.of(
+        CliCommand.of(
                 "init",
                 "Makes a recovery key: a certificate for archive.recipients of the nodes, and the"
                     + " private",

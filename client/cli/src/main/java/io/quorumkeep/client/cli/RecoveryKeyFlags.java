@@ -24,7 +24,7 @@ final class RecoveryKeyFlags {
 
   private RecoveryKeyFlags() {}
 
-  static Command addTo(Command command) {
+  static CliCommand addTo(CliCommand command) {
     return command
         .flag("--recovery-key", "FILE", "PEM: the recovery key, PKCS #8, encrypted or not.")
         .flag("--share", "FILE", "A share of the recovery key, in its place; once for each share.")

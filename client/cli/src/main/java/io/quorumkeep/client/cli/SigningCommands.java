@@ -15,8 +15,8 @@ final class SigningCommands {
 
   private SigningCommands() {}
 
-  static Command sign() {
-    return Command.of(
+  static CliCommand sign() {
+    return CliCommand.of(
             "sign",
             "Signs a file of any size, with a private key that stays in the cluster.",
             "The file itself is not sent, only its digest.")
@@ -26,8 +26,8 @@ final class SigningCommands {
         .does(SigningCommands::sign);
   }
 
-  static Command verify() {
-    return Command.of(
+  static CliCommand verify() {
+    return CliCommand.of(
             "verify",
             "Verifies what 'file sign' made, and says who signed.",
             "Whoever may use some key to sign can make a valid signature: look at the name, or give"

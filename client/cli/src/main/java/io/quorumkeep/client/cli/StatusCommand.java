@@ -31,8 +31,8 @@ final class StatusCommand {
 
   private StatusCommand() {}
 
-  static Command command() {
-    return Command.of(
+  static CliCommand command() {
+    return CliCommand.of(
             "status",
             "Shows each node, and the cluster as one of them sees it.",
             "Works without a quorum too: it says who is missing since when, and what to do.")

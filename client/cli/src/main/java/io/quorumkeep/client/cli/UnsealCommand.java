@@ -20,8 +20,8 @@ final class UnsealCommand {
 
   private UnsealCommand() {}
 
-  static Command command() {
-    return Command.of(
+  static CliCommand command() {
+    return CliCommand.of(
             "unseal",
             "Enters your share of the unseal key. Type it when asked, or send it to standard"
                 + " input.",

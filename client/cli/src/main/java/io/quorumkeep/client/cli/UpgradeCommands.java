@@ -12,14 +12,14 @@ import java.util.stream.Collectors;
 final class UpgradeCommands {
   private UpgradeCommands() {}
 
-  static List<Command> all() {
+  static List<CliCommand> all() {
     return List.of(
-        Command.of(
+        CliCommand.of(
                 "status",
                 "Says what the build of each node supports, and whether to finalize the upgrade.")
             .filling(Invocation.prototype(ClusterServiceGrpc.getGetClusterStatusMethod()))
             .does(UpgradeCommands::status),
-        Command.calling(
+        CliCommand.calling(
                 "finalize",
                 ClusterServiceGrpc.getRaiseFeatureLevelMethod(),
                 "Lets the cluster use what all of its nodes have learnt. There is no way back.")
@@ -34,7 +34,7 @@ final class UpgradeCommands {
       invocation.output().print(cluster);
       return ExitCode.OK;
     }
-    Table table = new Table("NODE", "SUPPORTS LEVEL");
+    TextTable table = new TextTable("NODE", "SUPPORTS LEVEL");
     for (Member member : cluster.getMembersList()) {
       int level = member.getSupportedFeatureLevel();
       table.row(member.getNode(), level == 0 ? "unknown" : Integer.toString(level));

@@ -228,7 +228,7 @@ final class Verification {
                 summary.firstSequence(),
                 summary.lastSequence(),
                 summary.head());
-    invocation.terminal().out().println(Table.printable(line));
+    invocation.terminal().out().println(TextTable.printable(line));
   }
 
   /** Gives JSON records to a reader until it says no. */

@@ -16,29 +16,29 @@ final class Lexer {
   }
 
   /**
-   * The tokens of {@code text}, the last of which is {@link Token.Kind#END}.
+   * The tokens of {@code text}, the last of which is {@link FilterToken.Kind#END}.
    *
    * @throws IllegalArgumentException if there is a character that begins none, or a string does not
    *     end
    */
-  static List<Token> tokens(String text) {
+  static List<FilterToken> tokens(String text) {
     Lexer lexer = new Lexer(text);
-    List<Token> tokens = new ArrayList<>();
+    List<FilterToken> tokens = new ArrayList<>();
     while (true) {
-      Token token = lexer.next();
+      FilterToken token = lexer.next();
       tokens.add(token);
-      if (token.kind() == Token.Kind.END) {
+      if (token.kind() == FilterToken.Kind.END) {
         return tokens;
       }
     }
   }
 
-  private Token next() {
+  private FilterToken next() {
     while (at < text.length() && text.charAt(at) == ' ') {
       at++;
     }
     if (at == text.length()) {
-      return new Token(Token.Kind.END, "", at + 1);
+      return new FilterToken(FilterToken.Kind.END, "", at + 1);
     }
     char c = text.charAt(at);
     if (c == '"') {
@@ -50,44 +50,44 @@ final class Lexer {
     if (isOfWord(c)) {
       return word();
     }
-    throw Token.error(at + 1, "\"" + c + "\" has no meaning outside of a string");
+    throw FilterToken.error(at + 1, "\"" + c + "\" has no meaning outside of a string");
   }
 
-  private Token word() {
+  private FilterToken word() {
     int start = at;
     while (at < text.length() && isOfWord(text.charAt(at))) {
       at++;
     }
-    return new Token(Token.Kind.WORD, text.substring(start, at), start + 1);
+    return new FilterToken(FilterToken.Kind.WORD, text.substring(start, at), start + 1);
   }
 
-  private Token operator() {
+  private FilterToken operator() {
     int start = at++;
     char first = text.charAt(start);
     boolean mayGoOn = first == '!' || first == '<' || first == '>';
     if (mayGoOn && at < text.length() && text.charAt(at) == '=') {
       at++;
     }
-    return new Token(Token.Kind.OPERATOR, text.substring(start, at), start + 1);
+    return new FilterToken(FilterToken.Kind.OPERATOR, text.substring(start, at), start + 1);
   }
 
-  private Token string() {
+  private FilterToken string() {
     int start = at++;
     StringBuilder value = new StringBuilder();
     while (at < text.length() && text.charAt(at) != '"') {
       if (text.charAt(at) == '\\') {
         at++;
         if (at == text.length() || (text.charAt(at) != '"' && text.charAt(at) != '\\')) {
-          throw Token.error(at, "in a string, \\ stands before \" or \\ only");
+          throw FilterToken.error(at, "in a string, \\ stands before \" or \\ only");
         }
       }
       value.append(text.charAt(at++));
     }
     if (at == text.length()) {
-      throw Token.error(start + 1, "the string that begins here has no end");
+      throw FilterToken.error(start + 1, "the string that begins here has no end");
     }
     at++;
-    return new Token(Token.Kind.STRING, value.toString(), start + 1);
+    return new FilterToken(FilterToken.Kind.STRING, value.toString(), start + 1);
   }
 
   private static boolean isOfWord(char c) {

@@ -20,11 +20,11 @@ final class Parser {
   private static final String LABELS = "labels.";
   private static final List<String> ELSEWHERE = List.of("OR", "NOT");
 
-  private final List<Token> tokens;
+  private final List<FilterToken> tokens;
   private final String namespace;
   private int at;
 
-  private Parser(List<Token> tokens, String namespace) {
+  private Parser(List<FilterToken> tokens, String namespace) {
     this.tokens = tokens;
     this.namespace = namespace;
   }
@@ -38,43 +38,43 @@ final class Parser {
   static List<KeyTerm> terms(String text, String namespace) {
     Parser parser = new Parser(Lexer.tokens(text), namespace);
     List<KeyTerm> terms = new ArrayList<>();
-    if (parser.peek().kind() == Token.Kind.END) {
+    if (parser.peek().kind() == FilterToken.Kind.END) {
       return terms;
     }
     terms.add(parser.term());
-    while (parser.peek().kind() != Token.Kind.END) {
-      Token and = parser.take();
+    while (parser.peek().kind() != FilterToken.Kind.END) {
+      FilterToken and = parser.take();
       if (!and.isWord(AND)) {
         throw and.expected("AND, or the end,");
       }
       if (terms.size() == MAX_TERMS) {
-        throw Token.error(and.position(), "a filter has at most " + MAX_TERMS + " terms");
+        throw FilterToken.error(and.position(), "a filter has at most " + MAX_TERMS + " terms");
       }
       terms.add(parser.term());
     }
     return terms;
   }
 
-  private Token peek() {
+  private FilterToken peek() {
     return tokens.get(at);
   }
 
-  private Token take() {
-    Token token = tokens.get(at);
+  private FilterToken take() {
+    FilterToken token = tokens.get(at);
     at = Math.min(at + 1, tokens.size() - 1);
     return token;
   }
 
   private KeyTerm term() {
-    Token field = take();
-    if (field.kind() == Token.Kind.WORD && ELSEWHERE.contains(field.text())) {
-      throw Token.error(
+    FilterToken field = take();
+    if (field.kind() == FilterToken.Kind.WORD && ELSEWHERE.contains(field.text())) {
+      throw FilterToken.error(
           field.position(), field.text() + " is not understood here: terms are joined by AND only");
     }
-    if (field.kind() == Token.Kind.WORD && field.text().startsWith(LABELS)) {
+    if (field.kind() == FilterToken.Kind.WORD && field.text().startsWith(LABELS)) {
       return label(field);
     }
-    return switch (field.kind() == Token.Kind.WORD ? field.text() : "") {
+    return switch (field.kind() == FilterToken.Kind.WORD ? field.text() : "") {
       case "state" -> state();
       case "algorithm" -> algorithm();
       case "owner" -> owner();
@@ -89,7 +89,7 @@ final class Parser {
 
   private KeyTerm state() {
     boolean not = isNot();
-    Token value = word("a state");
+    FilterToken value = word("a state");
     for (KeyState state : KeyState.values()) {
       if (state.name().equals(value.text())) {
         return orNot(not, new KeyTerm.InState(state));
@@ -100,7 +100,7 @@ final class Parser {
 
   private KeyTerm algorithm() {
     boolean not = isNot();
-    Token value = word("an algorithm");
+    FilterToken value = word("an algorithm");
     for (KeyAlgorithm algorithm : KeyAlgorithm.values()) {
       if (algorithm.name().equals(value.text())) {
         return orNot(not, new KeyTerm.OfAlgorithm(algorithm));
@@ -119,16 +119,16 @@ final class Parser {
     return orNot(not, new KeyTerm.OwnedBy(value("an owner").text()));
   }
 
-  private KeyTerm label(Token field) {
+  private KeyTerm label(FilterToken field) {
     String name = field.text().substring(LABELS.length());
     try {
       ResourceId.check(name, "the name of a label");
     } catch (IllegalArgumentException e) {
-      throw Token.error(field.position() + LABELS.length(), String.valueOf(e.getMessage()));
+      throw FilterToken.error(field.position() + LABELS.length(), String.valueOf(e.getMessage()));
     }
     if (peek().isOperator(":")) {
       take();
-      Token star = take();
+      FilterToken star = take();
       if (!star.isOperator("*")) {
         throw star.expected("*");
       }
@@ -139,8 +139,8 @@ final class Parser {
   }
 
   private KeyTerm createTime() {
-    Token operator = take();
-    if (operator.kind() != Token.Kind.OPERATOR
+    FilterToken operator = take();
+    if (operator.kind() != FilterToken.Kind.OPERATOR
         || !List.of("<", "<=", ">", ">=").contains(operator.text())) {
       throw operator.expected("<, <=, > or >=");
     }
@@ -153,7 +153,7 @@ final class Parser {
     };
   }
 
-  private static Instant time(Token value) {
+  private static Instant time(FilterToken value) {
     try {
       return OffsetDateTime.parse(value.text()).toInstant();
     } catch (DateTimeException e) {
@@ -162,11 +162,11 @@ final class Parser {
   }
 
   private KeyTerm name() {
-    Token operator = take();
+    FilterToken operator = take();
     if (!operator.isOperator("=")) {
       throw operator.expected("=");
     }
-    Token value = value("the name of a key");
+    FilterToken value = value("the name of a key");
     String own = "namespaces/" + namespace + "/keys/";
     String id = value.text().startsWith(own) ? value.text().substring(own.length()) : value.text();
     boolean begins = id.endsWith("*");
@@ -175,7 +175,7 @@ final class Parser {
       try {
         ResourceId.check(start, "the name of a key, before its *,");
       } catch (IllegalArgumentException e) {
-        throw Token.error(value.position(), String.valueOf(e.getMessage()));
+        throw FilterToken.error(value.position(), String.valueOf(e.getMessage()));
       }
     }
     return begins ? new KeyTerm.NameBegins(start) : new KeyTerm.Named(start);
@@ -187,7 +187,7 @@ final class Parser {
 
   /** Takes an operator, which is = or !=. */
   private boolean isNot(String expected) {
-    Token operator = take();
+    FilterToken operator = take();
     if (!operator.isOperator("=") && !operator.isOperator("!=")) {
       throw operator.expected(expected);
     }
@@ -198,26 +198,27 @@ final class Parser {
     return not ? new KeyTerm.Not(term) : term;
   }
 
-  private Token word(String what) {
-    Token value = take();
-    if (value.kind() != Token.Kind.WORD) {
+  private FilterToken word(String what) {
+    FilterToken value = take();
+    if (value.kind() != FilterToken.Kind.WORD) {
       throw value.expected(what);
     }
     return value;
   }
 
-  private Token string(String what) {
-    Token value = take();
-    if (value.kind() != Token.Kind.STRING) {
+  private FilterToken string(String what) {
+    FilterToken value = take();
+    if (value.kind() != FilterToken.Kind.STRING) {
       throw value.expected(what + " in quotes");
     }
     return value;
   }
 
-  private Token value(String what) {
-    Token value = take();
+  private FilterToken value(String what) {
+    FilterToken value = take();
     boolean keyword = value.isWord(AND) || ELSEWHERE.contains(value.text());
-    if (value.kind() == Token.Kind.STRING || (value.kind() == Token.Kind.WORD && !keyword)) {
+    if (value.kind() == FilterToken.Kind.STRING
+        || (value.kind() == FilterToken.Kind.WORD && !keyword)) {
       return value;
     }
     throw value.expected(what);

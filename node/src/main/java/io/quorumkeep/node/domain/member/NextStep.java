@@ -41,7 +41,7 @@ public sealed interface NextStep {
   record HandOver() implements NextStep {}
 
   /** Finds the next step. Who comes in does so before anybody leaves. */
-  static NextStep of(Membership membership, Sight sight) {
+  static NextStep of(Membership membership, LeaderView sight) {
     List<NextStep> steps = new ArrayList<>();
     List<NextStep> ofLeaving = new ArrayList<>();
     for (Map.Entry<String, Member> each : membership.members().entrySet()) {
@@ -56,7 +56,7 @@ public sealed interface NextStep {
         .orElseGet(Nothing::new);
   }
 
-  private static NextStep of(String name, Member member, Membership membership, Sight sight) {
+  private static NextStep of(String name, Member member, Membership membership, LeaderView sight) {
     return switch (member.state()) {
       case INVITED, REMOVED -> new Nothing();
       case JOINING -> joining(name, member, sight);
@@ -65,7 +65,7 @@ public sealed interface NextStep {
     };
   }
 
-  private static NextStep joining(String name, Member member, Sight sight) {
+  private static NextStep joining(String name, Member member, LeaderView sight) {
     if (!sight.present().contains(name)) {
       return new Wait(name + " is to come in, and does not answer");
     }
@@ -77,7 +77,8 @@ public sealed interface NextStep {
         : new Wait(name + " does not have all of the log and the secrets yet");
   }
 
-  private static NextStep active(String name, Member member, Membership membership, Sight sight) {
+  private static NextStep active(
+      String name, Member member, Membership membership, LeaderView sight) {
     boolean votes = sight.votes(name);
     if (hasMoved(name, member, sight)) {
       return sight.change(sight.with(seat(name, member, votes)));
@@ -91,7 +92,7 @@ public sealed interface NextStep {
         : new Nothing();
   }
 
-  private static boolean hasMoved(String name, Member member, Sight sight) {
+  private static boolean hasMoved(String name, Member member, LeaderView sight) {
     return !member.contact().equals(Contact.NONE)
         && sight.has(name)
         && !sight.seats().contains(seat(name, member, sight.votes(name)));
@@ -101,7 +102,7 @@ public sealed interface NextStep {
    * An even number of votes would need more of them, and bear no more failures. Who is to leave
    * does not count, so that another votes before that.
    */
-  private static boolean isWanted(Member member, Membership membership, Sight sight) {
+  private static boolean isWanted(Member member, Membership membership, LeaderView sight) {
     long staying =
         membership.members().entrySet().stream()
             .filter(each -> sight.votes(each.getKey()))
@@ -124,7 +125,7 @@ public sealed interface NextStep {
         : new Nothing();
   }
 
-  private static NextStep leaving(String name, Sight sight) {
+  private static NextStep leaving(String name, LeaderView sight) {
     if (!sight.has(name)) {
       return new Settle(name, MemberState.REMOVED);
     }

@@ -43,7 +43,7 @@ public final class KafkaAuditSink implements AuditSink {
   private static final Duration ORDERLY_CLOSE = Duration.ofSeconds(5);
 
   private final KafkaSinkSettings settings;
-  private final AuditTopic topic;
+  private final TopicAdmin topic;
   private final String transactionalId;
   private final byte[] key;
   private final RecordHeaders headers;
@@ -55,7 +55,7 @@ public final class KafkaAuditSink implements AuditSink {
 
   public KafkaAuditSink(KafkaSinkSettings settings, ChainName chain) {
     this.settings = settings;
-    this.topic = new AuditTopic(settings, chain);
+    this.topic = new TopicAdmin(settings, chain);
     this.transactionalId = "quorumkeep-audit-" + chain.clusterId() + "-" + chain.group();
     this.key = chain.uid().getBytes(StandardCharsets.UTF_8);
     this.headers = new RecordHeaders(chain);

@@ -52,14 +52,14 @@ final class Exchange extends SimpleChannelInboundHandler<FullHttpRequest> {
     client.config().setAutoRead(false);
     stayOpen();
     if (request.decoderResult().isFailure()) {
-      answer(Page.text(Page.MALFORMED, "not an HTTP request\n"));
+      answer(HttpPage.text(HttpPage.MALFORMED, "not an HTTP request\n"));
       return;
     }
     SharedPage page = find(request.uri());
     if (page == null) {
-      answer(Page.notFound());
+      answer(HttpPage.notFound());
     } else if (!request.method().equals(HttpMethod.GET)) {
-      answer(Page.text(Page.NOT_ALLOWED, "only GET\n"));
+      answer(HttpPage.text(HttpPage.NOT_ALLOWED, "only GET\n"));
     } else {
       asked = page;
       page.ask(this);
@@ -74,12 +74,12 @@ final class Exchange extends SimpleChannelInboundHandler<FullHttpRequest> {
     return verbose == null ? pages.get(address.path()) : verbose;
   }
 
-  private void answer(Page page) {
+  private void answer(HttpPage page) {
     answer(page, Unpooled.wrappedBuffer(page.body()));
   }
 
   /** Sends the answer, if the client is still there, and ends the connection. */
-  void answer(Page page, ByteBuf body) {
+  void answer(HttpPage page, ByteBuf body) {
     DefaultFullHttpResponse response =
         new DefaultFullHttpResponse(
             HttpVersion.HTTP_1_1, HttpResponseStatus.valueOf(page.status()), body);
@@ -90,7 +90,7 @@ final class Exchange extends SimpleChannelInboundHandler<FullHttpRequest> {
         .set(HttpHeaderNames.CACHE_CONTROL, "no-store")
         .set("X-Content-Type-Options", "nosniff")
         .set(HttpHeaderNames.CONNECTION, "close");
-    if (page.status() == Page.NOT_ALLOWED) {
+    if (page.status() == HttpPage.NOT_ALLOWED) {
       response.headers().set(HttpHeaderNames.ALLOW, "GET");
     }
     endSoon();

@@ -57,7 +57,7 @@ public final class PageServer implements AutoCloseable {
    */
   public PageServer(
       InetSocketAddress address,
-      Map<String, Supplier<Page>> sources,
+      Map<String, Supplier<HttpPage>> sources,
       Set<String> local,
       Duration patience) {
     this.patience = patience;

@@ -25,13 +25,13 @@ final class SharedPage {
   private static final int IDLE_SECONDS = 30;
 
   private final String name;
-  private final Supplier<Page> source;
+  private final Supplier<HttpPage> source;
   private final Executor connections;
   private final ThreadPoolExecutor maker;
   private Set<Exchange> waiting = new LinkedHashSet<>();
   private boolean inTheMaking;
 
-  SharedPage(String name, Supplier<Page> source, Executor connections) {
+  SharedPage(String name, Supplier<HttpPage> source, Executor connections) {
     this.name = name;
     this.source = source;
     this.connections = connections;
@@ -75,7 +75,7 @@ final class SharedPage {
             .thenAcceptAsync(page -> made(page, served), connections);
   }
 
-  private void made(Page page, Set<Exchange> served) {
+  private void made(HttpPage page, Set<Exchange> served) {
     // One copy for all, however slowly they read it.
     ByteBuf body = Unpooled.directBuffer(page.body().length).writeBytes(page.body());
     served.forEach(exchange -> exchange.answer(page, body.retainedDuplicate()));
@@ -86,8 +86,9 @@ final class SharedPage {
     }
   }
 
-  private Page broken(Throwable failure) {
+  private HttpPage broken(Throwable failure) {
     LOG.warn("The page {} cannot be made", name, failure);
-    return Page.text(Page.BROKEN, "this page cannot be made; the log of the node says why\n");
+    return HttpPage.text(
+        HttpPage.BROKEN, "this page cannot be made; the log of the node says why\n");
   }
 }

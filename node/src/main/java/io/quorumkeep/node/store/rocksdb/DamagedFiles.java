@@ -27,7 +27,7 @@ final class DamagedFiles {
           .sorted()
           .toList();
     } catch (IOException e) {
-      throw Failures.during("list " + directory, e);
+      throw RocksFailures.during("list " + directory, e);
     }
   }
 

@@ -42,7 +42,7 @@ final class Manifest {
         check(manifest, ByteBuffer.wrap(Files.readAllBytes(manifest)));
       }
     } catch (IOException e) {
-      throw Failures.during("read the manifest of " + directory, e);
+      throw RocksFailures.during("read the manifest of " + directory, e);
     }
   }
 

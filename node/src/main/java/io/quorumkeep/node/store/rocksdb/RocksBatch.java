@@ -26,7 +26,7 @@ final class RocksBatch implements Batch {
     try {
       changes.put(database.family(table), key, value);
     } catch (RocksDBException e) {
-      throw Failures.during("add a row of " + table + " to a batch", e);
+      throw RocksFailures.during("add a row of " + table + " to a batch", e);
     }
   }
 
@@ -36,7 +36,7 @@ final class RocksBatch implements Batch {
     try {
       changes.delete(database.family(table), key);
     } catch (RocksDBException e) {
-      throw Failures.during("add a deletion from " + table + " to a batch", e);
+      throw RocksFailures.during("add a deletion from " + table + " to a batch", e);
     }
   }
 
@@ -46,7 +46,7 @@ final class RocksBatch implements Batch {
     try {
       changes.deleteRange(database.family(table), new byte[0], key);
     } catch (RocksDBException e) {
-      throw Failures.during("add a deletion of many rows from " + table + " to a batch", e);
+      throw RocksFailures.during("add a deletion of many rows from " + table + " to a batch", e);
     }
   }
 

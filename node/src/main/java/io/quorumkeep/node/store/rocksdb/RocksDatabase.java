@@ -86,7 +86,7 @@ final class RocksDatabase implements AutoCloseable {
       natives.close();
       List<String> damaged = DamagedFiles.in(directory);
       String blame = damaged.isEmpty() ? "" : " with the damaged files " + damaged;
-      throw Failures.during("open " + directory + blame, e);
+      throw RocksFailures.during("open " + directory + blame, e);
     }
   }
 
@@ -167,7 +167,7 @@ final class RocksDatabase implements AutoCloseable {
         present.add(new String(name, UTF_8));
       }
     } catch (RocksDBException e) {
-      throw Failures.during("read the manifest of " + directory, e);
+      throw RocksFailures.during("read the manifest of " + directory, e);
     }
     Set<String> unknown = new TreeSet<>(present);
     unknown.removeAll(known);

@@ -193,7 +193,7 @@ public final class RocksKeyValueStore implements KeyValueStore {
         }
         database.checkBackground();
       } catch (RocksDBException e) {
-        throw failures.fail(Failures.during("commit to " + database.directory(), e));
+        throw failures.fail(RocksFailures.during("commit to " + database.directory(), e));
       }
     }
   }
@@ -217,7 +217,7 @@ public final class RocksKeyValueStore implements KeyValueStore {
         }
         StoreDirectory.forceCheckpoint(target);
       } catch (RocksDBException e) {
-        throw failures.fail(Failures.during("write the checkpoint " + target, e));
+        throw failures.fail(RocksFailures.during("write the checkpoint " + target, e));
       } catch (StoreException e) {
         throw failures.fail(e);
       } finally {
@@ -285,7 +285,7 @@ public final class RocksKeyValueStore implements KeyValueStore {
     try {
       database.db().verifyChecksum();
     } catch (RocksDBException e) {
-      throw failures.fail(Failures.during("verify " + database.directory(), e));
+      throw failures.fail(RocksFailures.during("verify " + database.directory(), e));
     } finally {
       database.leave();
     }
@@ -309,7 +309,7 @@ public final class RocksKeyValueStore implements KeyValueStore {
         flush(current);
       }
     } catch (RocksDBException e) {
-      throw failures.fail(Failures.during("flush " + current.directory(), e));
+      throw failures.fail(RocksFailures.during("flush " + current.directory(), e));
     } finally {
       current.close();
       changes.close();

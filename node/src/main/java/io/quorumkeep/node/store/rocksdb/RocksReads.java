@@ -21,7 +21,7 @@ final class RocksReads {
     try {
       return database.db().get(database.family(table), options, key);
     } catch (RocksDBException e) {
-      throw Failures.during("read " + table + " in " + database.directory(), e);
+      throw RocksFailures.during("read " + table + " in " + database.directory(), e);
     }
   }
 
@@ -48,7 +48,7 @@ final class RocksReads {
       }
       return values;
     } catch (RocksDBException e) {
-      throw Failures.during("read rows of " + table + " in " + database.directory(), e);
+      throw RocksFailures.during("read rows of " + table + " in " + database.directory(), e);
     }
   }
 
@@ -61,7 +61,7 @@ final class RocksReads {
       rows.status();
       return null;
     } catch (RocksDBException e) {
-      throw Failures.during("search " + table + " in " + database.directory(), e);
+      throw RocksFailures.during("search " + table + " in " + database.directory(), e);
     }
   }
 
@@ -77,7 +77,7 @@ final class RocksReads {
       }
       rows.status(); // an iterator ends at damage as it does at the last row
     } catch (RocksDBException e) {
-      throw Failures.during("scan " + table + " in " + database.directory(), e);
+      throw RocksFailures.during("scan " + table + " in " + database.directory(), e);
     }
   }
 
@@ -97,7 +97,7 @@ final class RocksReads {
       }
       rows.status();
     } catch (RocksDBException e) {
-      throw Failures.during("scan back " + table + " in " + database.directory(), e);
+      throw RocksFailures.during("scan back " + table + " in " + database.directory(), e);
     }
   }
 }

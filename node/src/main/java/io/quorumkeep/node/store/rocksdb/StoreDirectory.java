@@ -56,7 +56,7 @@ final class StoreDirectory implements AutoCloseable {
       }
       return new StoreDirectory(root, channel);
     } catch (IOException e) {
-      throw Failures.during("lock " + root, e);
+      throw RocksFailures.during("lock " + root, e);
     }
   }
 
@@ -81,7 +81,7 @@ final class StoreDirectory implements AutoCloseable {
       }
       return null;
     } catch (IOException e) {
-      throw Failures.during("read " + file, e);
+      throw RocksFailures.during("read " + file, e);
     }
   }
 
@@ -108,7 +108,7 @@ final class StoreDirectory implements AutoCloseable {
           StandardCopyOption.REPLACE_EXISTING);
       force(root);
     } catch (IOException e) {
-      throw Failures.during("write " + root.resolve(LIVE), e);
+      throw RocksFailures.during("write " + root.resolve(LIVE), e);
     }
   }
 
@@ -136,7 +136,7 @@ final class StoreDirectory implements AutoCloseable {
       }
       force(root);
     } catch (IOException e) {
-      throw Failures.during("remove " + directory, e);
+      throw RocksFailures.during("remove " + directory, e);
     }
   }
 
@@ -159,7 +159,7 @@ final class StoreDirectory implements AutoCloseable {
       force(target);
       force(root);
     } catch (IOException e) {
-      throw Failures.during("copy the checkpoint " + source + " to " + target, e);
+      throw RocksFailures.during("copy the checkpoint " + source + " to " + target, e);
     }
   }
 
@@ -202,7 +202,7 @@ final class StoreDirectory implements AutoCloseable {
         force(parent);
       }
     } catch (IOException e) {
-      throw Failures.during("force " + directory + " to disk", e);
+      throw RocksFailures.during("force " + directory + " to disk", e);
     }
   }
 
@@ -226,7 +226,7 @@ final class StoreDirectory implements AutoCloseable {
           .sorted()
           .toList();
     } catch (IOException e) {
-      throw Failures.during("list " + root, e);
+      throw RocksFailures.during("list " + root, e);
     }
   }
 
@@ -235,7 +235,7 @@ final class StoreDirectory implements AutoCloseable {
     try {
       lockChannel.close();
     } catch (IOException e) {
-      throw Failures.during("unlock " + root, e);
+      throw RocksFailures.during("unlock " + root, e);
     }
   }
 }

@@ -290,7 +290,7 @@ class NextStepTest {
     SortedSet<String> up = new TreeSet<>(membership.members().keySet());
     up.addAll(names());
     up.removeAll(down);
-    return NextStep.of(membership, new Sight(leader, seats, up, up));
+    return NextStep.of(membership, new LeaderView(leader, seats, up, up));
   }
 
   private void accept(Membership.Change change) {

@@ -29,9 +29,9 @@ class PageServerTest {
         new InetSocketAddress(InetAddress.getLoopbackAddress(), 0),
         Map.of(
             "/page",
-            () -> Page.text(Page.OK, "here\n"),
+            () -> HttpPage.text(HttpPage.OK, "here\n"),
             "/large",
-            () -> Page.text(Page.OK, "0".repeat(16 << 20)),
+            () -> HttpPage.text(HttpPage.OK, "0".repeat(16 << 20)),
             "/broken",
             () -> {
               throw new IllegalStateException("detail");

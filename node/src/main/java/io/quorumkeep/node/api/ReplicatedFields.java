@@ -29,7 +29,7 @@ import org.jspecify.annotations.Nullable;
  * FeatureGate}). {@code JudgedRequestsTest} refuses the change without one. What only the node at
  * the edge does is elsewhere, such as the size of a page in {@link PageRequest}.
  */
-public final class Replicated {
+public final class ReplicatedFields {
   private static final int MAX_LABELS = 32;
   private static final String NAMESPACES = "namespaces/";
   private static final String GRANTS = "grants/";
@@ -38,7 +38,7 @@ public final class Replicated {
   private static final long MAX_TIMESTAMP_SECONDS = 253_402_300_799L;
   private static final int NANOS_IN_SECOND = 1_000_000_000;
 
-  private Replicated() {}
+  private ReplicatedFields() {}
 
   static KeyName keyName(String text) {
     try {

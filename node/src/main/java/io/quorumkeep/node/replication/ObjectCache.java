@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  * remembered until then too, and no longer: else callers could displace values with names that they
  * made up.
  */
-final class Recent<K, V> {
+final class ObjectCache<K, V> {
   private static final int INITIAL_CAPACITY = 1024;
   private static final float LOAD_FACTOR = 0.75f;
 
@@ -29,7 +29,7 @@ final class Recent<K, V> {
    *
    * @param source finds what is not remembered; null if there is none
    */
-  Recent(int capacity, Function<K, @Nullable V> source) {
+  ObjectCache(int capacity, Function<K, @Nullable V> source) {
     this.capacity = capacity;
     this.source = source;
   }

@@ -18,13 +18,13 @@ import org.jspecify.annotations.Nullable;
  * what moving a version costs. They are not remembered beyond the step: an erasure looks at every
  * version, but once.
  */
-final class LookedAt implements Versions {
+final class StepVersions implements Versions {
   private static final int ITEMS_EXPECTED = 512;
 
   private final LiveState state;
   private final Map<VersionId, KeyVersion> found = new LinkedHashMap<>(ITEMS_EXPECTED);
 
-  LookedAt(LiveState state) {
+  StepVersions(LiveState state) {
     this.state = state;
   }
 

@@ -33,8 +33,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** The topic as a thing: that it is there, and how it ends. */
-final class AuditTopic {
-  private static final Logger LOG = LoggerFactory.getLogger(AuditTopic.class);
+final class TopicAdmin {
+  private static final Logger LOG = LoggerFactory.getLogger(TopicAdmin.class);
   private static final Duration SETTLE_PAUSE = Duration.ofMillis(20);
   private static final Duration SETTLE_PATIENCE = Duration.ofSeconds(10);
 
@@ -43,7 +43,7 @@ final class AuditTopic {
   private final TopicPartition partition;
   private List<String> warned = List.of();
 
-  AuditTopic(KafkaSinkSettings settings, ChainName chain) {
+  TopicAdmin(KafkaSinkSettings settings, ChainName chain) {
     this.settings = settings;
     this.chain = chain;
     this.partition = new TopicPartition(settings.topic(), 0);

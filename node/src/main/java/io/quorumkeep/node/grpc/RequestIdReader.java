@@ -12,7 +12,7 @@ import java.util.concurrent.atomic.AtomicLong;
  * and a counter, in the form of a UUID of version 8 (RFC 9562, section 5.8). They need to be unique
  * and not to be secret, since each principal's ids are apart from all others'.
  */
-final class RequestIds {
+final class RequestIdReader {
   private static final String FIELD = "request_id";
   private static final long VERSION_MASK = 0xf000L;
   private static final long VERSION = 0x8000L;
@@ -22,7 +22,7 @@ final class RequestIds {
   private final long high;
   private final AtomicLong counter;
 
-  RequestIds() {
+  RequestIdReader() {
     SecureRandom random = new SecureRandom();
     this.high = (random.nextLong() & ~VERSION_MASK) | VERSION;
     this.counter = new AtomicLong(random.nextLong());

@@ -7,8 +7,8 @@ import org.rocksdb.RocksDBException;
 import org.rocksdb.Status;
 
 /** Words for what went wrong below: what was being done, and what RocksDB or the system said. */
-final class Failures {
-  private Failures() {}
+final class RocksFailures {
+  private RocksFailures() {}
 
   static StoreException during(String action, RocksDBException e) {
     Status status = e.getStatus();

@@ -19,14 +19,14 @@ import org.jspecify.annotations.Nullable;
  * with the entry in its log. Only the first is definite, so the entry notes that it is about to be
  * appended, which Ratis announces under the lock of its log.
  */
-final class Proposal implements Message {
+final class EntryProposal implements Message {
   private final ByteString content;
   private final RatisLog.Admission admission;
   private final CompletableFuture<LogPosition> result = new CompletableFuture<>();
   private final AtomicBoolean finished = new AtomicBoolean();
   private volatile boolean appending;
 
-  Proposal(ByteString content, RatisLog.Admission admission) {
+  EntryProposal(ByteString content, RatisLog.Admission admission) {
     this.content = content;
     this.admission = admission;
   }

@@ -15,7 +15,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 
 /** Makes requests: keys in turn, a request id of its own for each. */
-final class Requests {
+final class BenchRequests {
   static final String NAMESPACE = "bench";
 
   private static final String MANY_VERSIONS = "namespaces/" + NAMESPACE + "/keys/many-versions";
@@ -34,7 +34,7 @@ final class Requests {
    * @param keys that are retrieved in turn
    * @param many all keys of the workloads that have very many, those among them
    */
-  Requests(int keys, int many) {
+  BenchRequests(int keys, int many) {
     this.keys = keys;
     this.many = many;
   }

@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
  * beyond those answered, and none while the client does not take its answers. A client that goes on
  * sending fills its own window and waits.
  */
-final class RetrievalStream implements StreamObserver<StreamRetrieveKeysRequest> {
+final class RetrievalStreamCall implements StreamObserver<StreamRetrieveKeysRequest> {
   /** Requests that were read and not answered. */
   static final int MAX_UNANSWERED = 4_096;
 
@@ -48,7 +48,7 @@ final class RetrievalStream implements StreamObserver<StreamRetrieveKeysRequest>
     void send(Retrieval.Item item, Duration timeout, RetrievalReceiver receiver);
   }
 
-  RetrievalStream(
+  RetrievalStreamCall(
       ServerCallStreamObserver<StreamRetrieveKeysResponse> answers, Calls calls, Sender sender) {
     this.answers = answers;
     this.calls = calls;

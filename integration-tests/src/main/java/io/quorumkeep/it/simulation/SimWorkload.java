@@ -37,7 +37,7 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** What the clients of a run ask for, in an order that the seed decides. */
-final class Workload {
+final class SimWorkload {
   private static final String APPS = "spiffe://example.org/apps/";
   private static final String OFFICERS = "spiffe://example.org/officers/";
   private static final List<Permission> RELEASES =
@@ -66,7 +66,7 @@ final class Workload {
   private final Targets targets;
   private final Wishes wishes;
   private final Dice dice;
-  private final List<Operation> bag = new ArrayList<>();
+  private final List<SimOperation> bag = new ArrayList<>();
   private final List<Proposed> proposed = new ArrayList<>();
   private final Deque<Supplier<Call>> soon = new ArrayDeque<>();
   private int made;
@@ -75,12 +75,12 @@ final class Workload {
   /** A proposal that somebody was told to make. */
   private record Proposed(String id, GuardedAction action, Principal proposer) {}
 
-  Workload(Plan plan, Calendar calendar, Targets targets, Dice dice) {
+  SimWorkload(Plan plan, Calendar calendar, Targets targets, Dice dice) {
     this.plan = plan;
     this.targets = targets;
     this.wishes = new Wishes(calendar, dice);
     this.dice = dice;
-    for (Map.Entry<Operation, Integer> weight : plan.weights().entrySet()) {
+    for (Map.Entry<SimOperation, Integer> weight : plan.weights().entrySet()) {
       for (int i = 0; i < weight.getValue(); i++) {
         bag.add(weight.getKey());
       }
@@ -106,8 +106,8 @@ final class Workload {
     if (made > FIRST && !soon.isEmpty() && dice.chance(SOON_PERMILLE)) {
       return soon.remove().get();
     }
-    Operation operation = made <= FIRST ? first(made) : dice.pick(bag);
-    if (operation == Operation.ROTATE && dice.chance(WORN_OUT_PERMILLE)) {
+    SimOperation operation = made <= FIRST ? first(made) : dice.pick(bag);
+    if (operation == SimOperation.ROTATE && dice.chance(WORN_OUT_PERMILLE)) {
       wearOut(key());
     }
     return switch (operation) {
@@ -130,7 +130,7 @@ final class Workload {
   }
 
   Call liftSeal() {
-    return call(Operation.LIFT_SEAL, Simulation.ADMIN, LiftSealRequest.getDefaultInstance());
+    return call(SimOperation.LIFT_SEAL, Simulation.ADMIN, LiftSealRequest.getDefaultInstance());
   }
 
   /** Gives a key so many versions that it is destroyed in steps, and destroys it. */
@@ -138,20 +138,24 @@ final class Workload {
     for (int i = 0; i < MANY_VERSIONS; i++) {
       soon.add(
           () ->
-              call(Operation.ROTATE, Simulation.ADMIN, new KeyVersionName(key, 0), rotation(key)));
+              call(
+                  SimOperation.ROTATE,
+                  Simulation.ADMIN,
+                  new KeyVersionName(key, 0),
+                  rotation(key)));
     }
     soon.add(() -> propose(GuardedAction.ofKey(GuardedOperation.DESTROY_KEY, key, 0)));
   }
 
   /** So that there is something to work with. */
-  private static Operation first(int number) {
-    return number <= 2 ? Operation.GRANT : Operation.CREATE;
+  private static SimOperation first(int number) {
+    return number <= 2 ? SimOperation.GRANT : SimOperation.CREATE;
   }
 
   private Call create(KeyName key) {
     return call(
-        Operation.CREATE,
-        principal(Operation.CREATE),
+        SimOperation.CREATE,
+        principal(SimOperation.CREATE),
         new KeyVersionName(key, 0),
         wishes.newKey(key));
   }
@@ -161,7 +165,7 @@ final class Workload {
     return ApiRequests.message(new KeyCommand.Rotate(key, 1, NO_MATERIAL));
   }
 
-  private Call keyCall(Operation operation) {
+  private Call keyCall(SimOperation operation) {
     int version =
         switch (operation) {
           case RETRIEVE_VERSION -> dice.between(1, 4);
@@ -172,8 +176,8 @@ final class Workload {
           default -> 0;
         };
     if (version == 0
-        && (operation == Operation.REVOKE
-            || (operation == Operation.SCHEDULE_DESTRUCTION && dice.chance(500)))) {
+        && (operation == SimOperation.REVOKE
+            || (operation == SimOperation.SCHEDULE_DESTRUCTION && dice.chance(500)))) {
       // That key will not be of much use any more.
       oldestKey++;
     }
@@ -181,7 +185,7 @@ final class Workload {
     if (!operation.isUse()) {
       return call(operation, principal(operation), name, request(operation, name));
     }
-    boolean protects = operation == Operation.RETRIEVE;
+    boolean protects = operation == SimOperation.RETRIEVE;
     return new Call(
         operation,
         principal(operation),
@@ -192,7 +196,7 @@ final class Workload {
         null);
   }
 
-  private Message request(Operation operation, KeyVersionName name) {
+  private Message request(SimOperation operation, KeyVersionName name) {
     KeyName key = name.key();
     int version = name.version();
     return switch (operation) {
@@ -218,12 +222,12 @@ final class Workload {
     };
   }
 
-  private Call call(Operation operation, Principal principal, Message request) {
+  private Call call(SimOperation operation, Principal principal, Message request) {
     return call(operation, principal, new KeyVersionName(key(), 0), request);
   }
 
   private Call call(
-      Operation operation, Principal principal, KeyVersionName name, Message request) {
+      SimOperation operation, Principal principal, KeyVersionName name, Message request) {
     return new Call(operation, principal, new RequestId(dice.any(), made), name, 0, 0, request);
   }
 
@@ -249,7 +253,7 @@ final class Workload {
     }
     GovernanceCommand command =
         new GovernanceCommand.CreateProposal(id, action, "", lifetimeOf(id));
-    return call(Operation.PROPOSE, next.proposer(), ApiRequests.message(command));
+    return call(SimOperation.PROPOSE, next.proposer(), ApiRequests.message(command));
   }
 
   private GuardedAction action() {
@@ -282,11 +286,11 @@ final class Workload {
     return known == null ? new KeyVersionName(key(), dice.between(1, 2)) : known;
   }
 
-  private Call escrow(Operation operation, KeyVersionName name, String proposal, Principal who) {
-    byte[] payload = operation == Operation.RECOVER ? targets.payload(name, dice) : new byte[0];
-    if (operation == Operation.RECOVER && payload.length == 0) {
+  private Call escrow(SimOperation operation, KeyVersionName name, String proposal, Principal who) {
+    byte[] payload = operation == SimOperation.RECOVER ? targets.payload(name, dice) : new byte[0];
+    if (operation == SimOperation.RECOVER && payload.length == 0) {
       // Without a payload nobody can ask for a recovery, but for an image.
-      return call(Operation.ARCHIVE, who, name, request(Operation.ARCHIVE, name));
+      return call(SimOperation.ARCHIVE, who, name, request(SimOperation.ARCHIVE, name));
     }
     String approved = proposal.isEmpty() ? "" : "proposals/" + proposal;
     Message request =
@@ -310,7 +314,7 @@ final class Workload {
 
   private Call setPolicy(String namespace, NamespacePolicy policy, String proposal) {
     return call(
-        Operation.SET_POLICY,
+        SimOperation.SET_POLICY,
         anybody(),
         ApiRequests.message(
             new GovernanceCommand.SetNamespacePolicy(namespace, policy, proposal, "")));
@@ -327,18 +331,18 @@ final class Workload {
       who = officer();
     }
     GovernanceCommand command = new GovernanceCommand.ApproveProposal(one.id(), "");
-    return call(Operation.APPROVE, who, ApiRequests.message(command));
+    return call(SimOperation.APPROVE, who, ApiRequests.message(command));
   }
 
-  private Call judgeProposal(Operation operation) {
+  private Call judgeProposal(SimOperation operation) {
     Proposed one = anyProposed();
     String id = one == null ? "p0-5" : one.id();
     Principal who =
-        one != null && dice.chance(operation == Operation.APPROVE ? 100 : 500)
+        one != null && dice.chance(operation == SimOperation.APPROVE ? 100 : 500)
             ? one.proposer()
             : officer();
     GovernanceCommand command =
-        operation == Operation.APPROVE
+        operation == SimOperation.APPROVE
             ? new GovernanceCommand.ApproveProposal(id, "")
             : new GovernanceCommand.WithdrawProposal(id, "");
     return call(operation, who, ApiRequests.message(command));
@@ -358,7 +362,8 @@ final class Workload {
     String id = one == null || dice.chance(60) ? "" : one.id();
     if (action.operation() == GuardedOperation.REVOKE_GRANT) {
       String grant = action.resource().substring("grants/".length());
-      return call(Operation.UNGRANT, who, ApiRequests.message(new PolicyCommand.Revoke(grant, id)));
+      return call(
+          SimOperation.UNGRANT, who, ApiRequests.message(new PolicyCommand.Revoke(grant, id)));
     }
     NamespacePolicy policy = action.policy();
     if (policy != null) {
@@ -366,8 +371,10 @@ final class Workload {
     }
     KeyName key = KeyName.parse(action.resource());
     if (action.operation() != GuardedOperation.DESTROY_KEY) {
-      Operation operation =
-          action.operation() == GuardedOperation.RECOVER_KEY ? Operation.RECOVER : Operation.EXPORT;
+      SimOperation operation =
+          action.operation() == GuardedOperation.RECOVER_KEY
+              ? SimOperation.RECOVER
+              : SimOperation.EXPORT;
       return escrow(operation, new KeyVersionName(key, action.version()), id, who);
     }
     if (action.version() == 0 && dice.chance(300)) {
@@ -381,10 +388,10 @@ final class Workload {
                   GuardedAction.ofKey(GuardedOperation.RECOVER_KEY, lost.key(), lost.version())));
     }
     if (action.version() > 0 && dice.chance(50)) {
-      return escrow(Operation.DELETE_IMAGE, new KeyVersionName(key, action.version()), id, who);
+      return escrow(SimOperation.DELETE_IMAGE, new KeyVersionName(key, action.version()), id, who);
     }
     return call(
-        Operation.CARRY_OUT,
+        SimOperation.CARRY_OUT,
         who,
         ApiRequests.message(new KeyCommand.Destroy(key, action.version(), id, "")));
   }
@@ -400,7 +407,7 @@ final class Workload {
     return new KeyName("ns" + number % 2, "key-" + number);
   }
 
-  private Principal principal(Operation operation) {
+  private Principal principal(SimOperation operation) {
     boolean anybody =
         switch (operation) {
           case RETRIEVE, RETRIEVE_VERSION -> dice.chance(750);

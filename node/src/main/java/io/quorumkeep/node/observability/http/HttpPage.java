@@ -4,7 +4,7 @@ package io.quorumkeep.node.observability.http;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 /** An answer, complete before its first byte is sent. */
-public record Page(int status, String contentType, byte[] body) {
+public record HttpPage(int status, String contentType, byte[] body) {
   public static final int OK = 200;
   public static final int UNAVAILABLE = 503;
   static final int MALFORMED = 400;
@@ -13,11 +13,11 @@ public record Page(int status, String contentType, byte[] body) {
   static final int BROKEN = 500;
 
   /** A page of plain text. */
-  public static Page text(int status, String text) {
-    return new Page(status, "text/plain; charset=utf-8", text.getBytes(UTF_8));
+  public static HttpPage text(int status, String text) {
+    return new HttpPage(status, "text/plain; charset=utf-8", text.getBytes(UTF_8));
   }
 
-  public static Page notFound() {
+  public static HttpPage notFound() {
     return text(NOT_FOUND, "not found\n");
   }
 }

@@ -7,7 +7,7 @@ import io.quorumkeep.raft.ReplicatedStateMachine;
 import java.nio.file.Path;
 
 /** A state machine that says after each entry that there is something new. */
-public record Observed(ReplicatedStateMachine inner, Runnable listener)
+public record NotifyingStateMachine(ReplicatedStateMachine inner, Runnable listener)
     implements ReplicatedStateMachine {
   @Override
   public LogPosition applied() {

@@ -12,13 +12,13 @@ import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /** What a replica has to do with who belongs to the cluster, itself and others. */
-public final class Belonging {
+public final class Roster {
   private final PeerId self;
   private final MemberCoordinator coordinator;
   private final Arrival arrival;
   private volatile @Nullable RaftNode raft;
 
-  public Belonging(MemberCoordinator.Parts leading, Arrival.Parts arriving) {
+  public Roster(MemberCoordinator.Parts leading, Arrival.Parts arriving) {
     this.self = arriving.self();
     this.coordinator = new MemberCoordinator(leading);
     this.arrival = new Arrival(arriving);

@@ -22,46 +22,46 @@ import picocli.CommandLine.Model.PositionalParamSpec;
  * <p>A command that {@link #calling calls} a method of the API needs no code of its own: its flags
  * fill in the request, and the answer is printed.
  */
-final class Command {
+final class CliCommand {
   private final String name;
   private final List<String> description;
   private final List<Flag> flags = new ArrayList<>();
   private final List<PositionalParamSpec> arguments = new ArrayList<>();
   private UnaryOperator<String> subjectForm = text -> text;
-  private Supplier<List<Command>> subcommands = List::of;
+  private Supplier<List<CliCommand>> subcommands = List::of;
   private @Nullable Descriptor request;
   private @Nullable Action action;
   private @Nullable String question;
   private @Nullable String guardedOperation;
   private @Nullable String done;
 
-  private Command(String name, String... description) {
+  private CliCommand(String name, String... description) {
     this.name = name;
     this.description = List.of(description);
   }
 
   /** A group of commands. They are made only if the group is used. */
-  static Command group(String name, String description, Supplier<List<Command>> subcommands) {
-    Command group = new Command(name, description);
+  static CliCommand group(String name, String description, Supplier<List<CliCommand>> subcommands) {
+    CliCommand group = new CliCommand(name, description);
     group.subcommands = subcommands;
     return group;
   }
 
   /** A command with code of its own, which {@link #does} names. */
-  static Command of(String name, String... description) {
-    return new Command(name, description);
+  static CliCommand of(String name, String... description) {
+    return new CliCommand(name, description);
   }
 
   /** Sends a request to one method of the API, and prints the answer. */
-  static <Q extends Message, A extends Message> Command calling(
+  static <Q extends Message, A extends Message> CliCommand calling(
       String name, MethodDescriptor<Q, A> method, String... description) {
-    return new Command(name, description)
+    return new CliCommand(name, description)
         .filling(Invocation.prototype(method))
         .does(invocation -> invocation.call(method));
   }
 
   /** As {@link #calling}; writes one field of the answer as it is, and not the answer. */
-  static <Q extends Message, A extends Message> Command computing(
+  static <Q extends Message, A extends Message> CliCommand computing(
       String name, MethodDescriptor<Q, A> method, String field, String... description) {
     return calling(name, method, description)
         .flag("--out", "FILE", "Write to a new file that only you can read. Default: the output.")
@@ -69,18 +69,18 @@ final class Command {
   }
 
   /** The message whose fields the flags fill in. */
-  Command filling(Message prototype) {
+  CliCommand filling(Message prototype) {
     request = prototype.getDescriptorForType();
     return this;
   }
 
-  Command does(Action what) {
+  CliCommand does(Action what) {
     action = what;
     return this;
   }
 
   /** Has to be given, in this order. */
-  Command argument(String label, String text) {
+  CliCommand argument(String label, String text) {
     arguments.add(
         PositionalParamSpec.builder()
             .index(Integer.toString(arguments.size()))
@@ -94,23 +94,23 @@ final class Command {
   }
 
   /** The first argument: what the command is about. {@code form} turns a short name into a full. */
-  Command about(String label, UnaryOperator<String> form, String text) {
+  CliCommand about(String label, UnaryOperator<String> form, String text) {
     subjectForm = form;
     return argument(label, text);
   }
 
-  Command with(Flag flag) {
+  CliCommand with(Flag flag) {
     flags.add(flag);
     return this;
   }
 
   /** A flag that fills in the field of the same name: {@code --reason} fills in {@code reason}. */
-  Command field(String names, String text) {
+  CliCommand field(String names, String text) {
     return field(names, names.split(",", -1)[0].substring(2).replace('-', '_'), text);
   }
 
   /** A flag that fills in the field at {@code path}. */
-  Command field(String names, String path, String text) {
+  CliCommand field(String names, String path, String text) {
     if (request == null) {
       throw new IllegalStateException(name + " fills in no request");
     }
@@ -120,35 +120,35 @@ final class Command {
   }
 
   /** A flag without a value that writes {@code text} into a field. */
-  Command sets(String names, String path, String value, String text) {
+  CliCommand sets(String names, String path, String value, String text) {
     return with(new Flag(names, "", text, path).writes(value));
   }
 
   /** A flag that code asks for. Without a label it has no value. */
-  Command flag(String names, String label, String text) {
+  CliCommand flag(String names, String label, String text) {
     return with(new Flag(names, label, text, null));
   }
 
   /** The last flag that was declared. */
-  Command last(UnaryOperator<Flag> change) {
+  CliCommand last(UnaryOperator<Flag> change) {
     flags.set(flags.size() - 1, change.apply(flags.get(flags.size() - 1)));
     return this;
   }
 
   /** Asks for the name of its subject, unless there is {@code --yes}. */
-  Command asking(String text) {
+  CliCommand asking(String text) {
     question = text;
     return flag("--yes", "", "Do not ask.");
   }
 
   /** Says what became of a version: the answer of the API is only about its key. */
-  Command reporting(String participle) {
+  CliCommand reporting(String participle) {
     done = participle;
     return this;
   }
 
   /** May need a proposal of this operation that others approved. */
-  Command guardedAs(String operation) {
+  CliCommand guardedAs(String operation) {
     guardedOperation = operation;
     String text = "A proposal of just this that others approved, if the cluster asks for one.";
     return with(new Flag("--proposal", "PROPOSAL", text, "proposal").named(Names::proposal));

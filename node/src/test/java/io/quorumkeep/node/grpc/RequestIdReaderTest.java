@@ -9,10 +9,10 @@ import java.util.Set;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
 
-class RequestIdsTest {
+class RequestIdReaderTest {
   @Test
   void givenNoRequestId_whenMadeUp_thenUniqueUuidsOfVersion8() {
-    RequestIds ids = new RequestIds();
+    RequestIdReader ids = new RequestIdReader();
     Set<RequestId> made = new HashSet<>();
     for (int i = 0; i < 10_000; i++) {
       RequestId id = ids.of("");
@@ -22,6 +22,6 @@ class RequestIdsTest {
       assertThat(uuid.variant()).isEqualTo(2);
     }
 
-    assertThat(made).hasSize(10_000).doesNotContain(new RequestIds().next());
+    assertThat(made).hasSize(10_000).doesNotContain(new RequestIdReader().next());
   }
 }

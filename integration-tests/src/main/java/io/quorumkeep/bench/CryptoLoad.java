@@ -16,7 +16,7 @@ import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
 
 /** Calls of the crypto service: the same requests again and again, in turn. */
-final class CryptoCalls {
+final class CryptoLoad {
   private final List<Channel> channels;
   private final List<? extends Message> requests;
   private final MethodDescriptor<Message, Message> method;
@@ -29,7 +29,7 @@ final class CryptoCalls {
    *
    * @param requests all of one kind; many of them go in a call, if the shape says so
    */
-  CryptoCalls(List<Channel> channels, List<Message> requests, Shape shape, ErrorLog errors) {
+  CryptoLoad(List<Channel> channels, List<Message> requests, Shape shape, ErrorLog errors) {
     this.channels = channels;
     this.items = shape.keysPerCall();
     this.requests =

@@ -8,8 +8,8 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** Times as messages have them. */
-final class Times {
-  private Times() {}
+final class TimeMessages {
+  private TimeMessages() {}
 
   static Timestamp of(Instant time) {
     return Timestamp.newBuilder()

@@ -15,9 +15,9 @@ import java.util.TreeSet;
  * @param present who answers at the moment; the leader too
  * @param ready who has had all that the leader has for a while; the leader too
  */
-public record Sight(
+public record LeaderView(
     String self, List<Seat> seats, SortedSet<String> present, SortedSet<String> ready) {
-  public Sight {
+  public LeaderView {
     seats = List.copyOf(seats);
     present = Collections.unmodifiableSortedSet(new TreeSet<>(present));
     ready = Collections.unmodifiableSortedSet(new TreeSet<>(ready));

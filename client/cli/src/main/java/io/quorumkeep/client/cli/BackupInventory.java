@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.Set;
 
 /** The backups in one place. One that is damaged is named, and does not hold up the others. */
-final class Backups {
+final class BackupInventory {
   static final String SKIP_DAMAGED = "--skip-damaged";
 
   private final Invocation invocation;
@@ -21,7 +21,7 @@ final class Backups {
   private int damaged;
   private int failures;
 
-  Backups(Invocation invocation) {
+  BackupInventory(Invocation invocation) {
     this.invocation = invocation;
     this.place = Places.at(invocation.argument(0));
   }

@@ -7,7 +7,7 @@ package io.quorumkeep.node.domain.find;
  * @param text a word or operator as it stands there, a string without its quotes and escapes
  * @param position of its first character, from 1
  */
-record Token(Kind kind, String text, int position) {
+record FilterToken(Kind kind, String text, int position) {
   enum Kind {
     WORD,
     STRING,

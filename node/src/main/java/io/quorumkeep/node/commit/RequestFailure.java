@@ -5,7 +5,7 @@ package io.quorumkeep.node.commit;
  * Why a request got no decision. With the reasons of a rejection these are the catalogue that
  * programs branch on (docs/errors.md).
  */
-public enum Failure {
+public enum RequestFailure {
   /** No leader took the request in time. It had no effect and will have none. */
   NO_LEADER(false),
   /**
@@ -41,7 +41,7 @@ public enum Failure {
 
   private final boolean outcomeUnknown;
 
-  Failure(boolean outcomeUnknown) {
+  RequestFailure(boolean outcomeUnknown) {
     this.outcomeUnknown = outcomeUnknown;
   }
 

@@ -23,7 +23,7 @@ import java.util.TreeMap;
 import java.util.function.UnaryOperator;
 
 /** A node's copy of the state and nothing else, given one entry after the other. */
-final class Replica {
+final class StateMachineFixture {
   private static final Operations OPERATIONS = Operations.all();
   static final Instant START = Instant.parse("2026-03-01T12:00:00Z");
 
@@ -47,19 +47,20 @@ final class Replica {
   private long index;
   private long batches;
 
-  Replica() {
+  StateMachineFixture() {
     this("n1", 7, FEW);
   }
 
   /** So small that rows leave it again. */
   private static final long SMALLEST_ROW_CACHE = 64 << 10;
 
-  Replica(String node, long incarnation, int cacheCapacity) {
+  StateMachineFixture(String node, long incarnation, int cacheCapacity) {
     this(node, incarnation, cacheCapacity, store -> store);
   }
 
   /** With something between the state machine and the store. */
-  Replica(String node, long incarnation, int cacheCapacity, UnaryOperator<KeyValueStore> asSeen) {
+  StateMachineFixture(
+      String node, long incarnation, int cacheCapacity, UnaryOperator<KeyValueStore> asSeen) {
     this.node = node;
     this.incarnation = incarnation;
     this.cacheCapacity = cacheCapacity;

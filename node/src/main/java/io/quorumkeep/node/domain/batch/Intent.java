@@ -16,7 +16,7 @@ import java.util.List;
  * @param subject what the schema says of every request
  * @param change what the request wants
  */
-public record Asked(Subject subject, Change change) {
+public record Intent(Subject subject, Change change) {
 
   /**
    * What a request is about.

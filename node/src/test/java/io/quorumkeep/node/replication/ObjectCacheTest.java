@@ -8,9 +8,9 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
-class RecentTest {
+class ObjectCacheTest {
   private final List<String> asked = new ArrayList<>();
-  private final Recent<String, String> recent = new Recent<>(2, this::find);
+  private final ObjectCache<String, String> recent = new ObjectCache<>(2, this::find);
 
   private @Nullable String find(String key) {
     asked.add(key);

@@ -4,7 +4,7 @@ package io.quorumkeep.node.config;
 import java.util.regex.Pattern;
 
 /** What a text must look like, and how to say so. */
-enum Form {
+enum TextPattern {
   NODE_NAME("1 to 63 characters of a-z, 0-9 and \"-\"", "[a-z0-9][a-z0-9-]{0,62}"),
   CLUSTER_NAME("1 to 63 characters of a-z, 0-9, \".\" and \"-\"", "[a-z0-9][a-z0-9.-]{0,62}"),
   TRUST_DOMAIN("a SPIFFE trust domain, such as quorumkeep.local", "[a-z0-9._-]{1,255}"),
@@ -23,7 +23,7 @@ enum Form {
   private final String expected;
   private final Pattern pattern;
 
-  Form(String expected, String pattern) {
+  TextPattern(String expected, String pattern) {
     this.expected = expected;
     this.pattern = Pattern.compile(pattern);
   }

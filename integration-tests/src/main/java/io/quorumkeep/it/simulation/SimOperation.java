@@ -4,7 +4,7 @@ package io.quorumkeep.it.simulation;
 import java.util.Set;
 
 /** What clients do. */
-enum Operation {
+enum SimOperation {
   CREATE(14),
   RETRIEVE(45),
   RETRIEVE_VERSION(12),
@@ -42,7 +42,7 @@ enum Operation {
 
   private final int weight;
 
-  Operation(int weight) {
+  SimOperation(int weight) {
     this.weight = weight;
   }
 

@@ -6,17 +6,17 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** Columns of text, as wide as they need to be, two spaces apart. */
-final class Table {
+final class TextTable {
   private static final String GAP = "  ";
 
   private final List<String> headers;
   private final List<List<String>> rows = new ArrayList<>();
 
-  Table(String... headers) {
+  TextTable(String... headers) {
     this.headers = List.of(headers);
   }
 
-  Table row(String... cells) {
+  TextTable row(String... cells) {
     rows.add(List.of(cells));
     return this;
   }

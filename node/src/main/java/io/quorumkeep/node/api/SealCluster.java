@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorumkeep.node.api;
 
-import io.quorumkeep.node.domain.batch.Asked;
+import io.quorumkeep.node.domain.batch.Intent;
 import io.quorumkeep.node.domain.batch.Outcome;
 import io.quorumkeep.node.domain.batch.Settled;
 import io.quorumkeep.v1.SealRequest;
@@ -9,11 +9,11 @@ import io.quorumkeep.v1.SealResponse;
 import java.util.concurrent.CompletableFuture;
 
 /** Seals the whole cluster, and says which members have carried it out. */
-final class Seal implements Operation<SealRequest, SealResponse> {
+final class SealCluster implements Operation<SealRequest, SealResponse> {
   @Override
-  public Asked.Change read(SealRequest request, Settled settled) {
-    var unused = Replicated.reason(request.getReason());
-    return new Asked.Seal();
+  public Intent.Change read(SealRequest request, Settled settled) {
+    var unused = ReplicatedFields.reason(request.getReason());
+    return new Intent.Seal();
   }
 
   @Override
