@@ -2,6 +2,7 @@
 package io.quorumkeep.node;
 
 import io.quorumkeep.node.time.Time;
+import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 
@@ -9,13 +10,23 @@ import java.time.Instant;
 final class AdjustableTime implements Time {
   private volatile Duration ahead = Duration.ZERO;
 
+  private final Clock clock;
+
+  AdjustableTime() {
+    this(Clock.systemUTC());
+  }
+
+  AdjustableTime(Clock clock) {
+    this.clock = clock;
+  }
+
   void advance(Duration by) {
     ahead = ahead.plus(by);
   }
 
   @Override
   public Instant now() {
-    return Instant.now().plus(ahead);
+    return clock.instant().plus(ahead);
   }
 
   @Override

@@ -53,7 +53,10 @@ import io.quorumkeep.node.use.Uses;
 import io.quorumkeep.raft.PeerCallException;
 import io.quorumkeep.raft.PeerId;
 import io.quorumkeep.raft.ReplicatedLog;
+import java.time.Clock;
 import java.time.Duration;
+import java.time.Instant;
+import java.time.ZoneOffset;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
@@ -62,6 +65,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicReference;
+import org.awaitility.Awaitility;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -81,13 +85,15 @@ public final class SingleNode implements AutoCloseable {
   /** Opens the images of all nodes, until they forget it. */
   public static final RecoveryFixture RECOVERY = RecoveryFixture.ec("secp256r1");
 
+  private static final BatchSettings USUAL =
+      new BatchSettings(256, 1 << 20, 4, 20_000, Duration.ofSeconds(10));
   private static final int INCARNATION = 1;
   private static final Duration PATIENCE = Duration.ofSeconds(10);
 
   private final Operations operations = Operations.all();
   private final InMemoryKeyValueStore store = new InMemoryKeyValueStore();
   private final EpochSecrets secrets = new EpochSecrets();
-  private final AdjustableTime time = new AdjustableTime();
+  private final AdjustableTime time;
   private final AtomicReference<@Nullable RequestFailure> refusal = new AtomicReference<>();
   private final ThreadScheduler scheduler = new ThreadScheduler("commit-test");
   private final ExecutorService responder = Executors.newFixedThreadPool(2);
@@ -100,11 +106,16 @@ public final class SingleNode implements AutoCloseable {
   private final Materials materials;
   private final SealOrders seals;
   private final ThreadScheduler dueThread = new ThreadScheduler("due-test");
+  private final HeldTimers dueTimers = new HeldTimers(dueThread);
   private final DueWork dueWork;
 
   private volatile boolean replaced;
 
-  private SingleNode(BatchSettings settings) {
+  private SingleNode(BatchSettings settings, @Nullable Instant standing) {
+    this.time =
+        standing == null
+            ? new AdjustableTime()
+            : new AdjustableTime(Clock.fixed(standing, ZoneOffset.UTC));
     SystemEntropy entropy = new SystemEntropy();
     this.commit =
         new GroupCommit(
@@ -149,7 +160,7 @@ public final class SingleNode implements AutoCloseable {
             materials, new StateReader(store), new Images.Ports(sealer, entropy), time, reader);
     this.dueWork =
         new DueWork(
-            new DueWork.Ports(dueThread, time, images),
+            new DueWork.Ports(standing == null ? dueThread : dueTimers, time, images),
             commands(),
             materials,
             new StateReader(store));
@@ -161,20 +172,24 @@ public final class SingleNode implements AutoCloseable {
 
   /** A node that has {@link #ADMIN} and room for 20,000 requests. */
   public static SingleNode start() {
-    return start(new BatchSettings(256, 1 << 20, 4, 20_000, Duration.ofSeconds(10)));
+    return start(USUAL);
   }
 
   public static SingleNode start(BatchSettings settings) {
-    return start(settings, Operations.all().highestLevel());
+    return start(new SingleNode(settings, null), Operations.all().highestLevel());
   }
 
   /** A node whose cluster is at this feature level. */
   public static SingleNode startAt(int featureLevel) {
-    return start(new BatchSettings(256, 1 << 20, 4, 20_000, Duration.ofSeconds(10)), featureLevel);
+    return start(new SingleNode(USUAL, null), featureLevel);
   }
 
-  private static SingleNode start(BatchSettings settings, int featureLevel) {
-    SingleNode node = new SingleNode(settings);
+  /** A node whose clock stands still. Nothing happens by itself there but in {@link #pass}. */
+  public static SingleNode standingAt(Instant now) {
+    return start(new SingleNode(USUAL, now), Operations.all().highestLevel());
+  }
+
+  private static SingleNode start(SingleNode node, int featureLevel) {
     node.commit.start(
         node.log,
         (peer, method, request, timeout) ->
@@ -336,6 +351,19 @@ public final class SingleNode implements AutoCloseable {
   /** Moves the wall clock. */
   public void advance(Duration by) {
     time.advance(by);
+  }
+
+  /** Moves a clock that stands still, and returns when all that is due has been done. */
+  public void pass(Duration by) {
+    time.advance(by);
+    Awaitility.await()
+        .pollInterval(Duration.ofMillis(5))
+        .atMost(PATIENCE)
+        .until(
+            () -> {
+              dueTimers.fire();
+              return new StateReader(store).dueAt(time.now(), null, 1).isEmpty();
+            });
   }
 
   @Override

@@ -9,6 +9,8 @@ import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.rpc.ErrorInfo;
 import com.google.rpc.Status;
 import io.grpc.ManagedChannel;
+import io.grpc.MethodDescriptor;
+import io.grpc.ServerServiceDefinition;
 import io.grpc.StatusRuntimeException;
 import io.grpc.netty.shaded.io.grpc.netty.GrpcSslContexts;
 import io.grpc.netty.shaded.io.grpc.netty.NettyChannelBuilder;
@@ -34,13 +36,14 @@ import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.jspecify.annotations.Nullable;
 
 /** A node with its client plane on a loopback port, and clients of it. */
-final class ApiFixture implements AutoCloseable {
+public final class ApiFixture implements AutoCloseable {
   private static final int SMALL_WINDOW = 64 << 10;
   static final Duration LONGEST_CALL = Duration.ofSeconds(10);
 
   private final TestPki pki = new TestPki();
   private final Path directory;
   private final SingleNode node;
+  private final List<ServerServiceDefinition> services;
   private final ApiServer server;
   private final Map<String, ManagedChannel> channels = new HashMap<>();
   private final List<ManagedChannel> others = new ArrayList<>();
@@ -52,6 +55,7 @@ final class ApiFixture implements AutoCloseable {
       throw new java.io.UncheckedIOException(e);
     }
     this.node = node;
+    this.services = ApiServices.of(node.api(), node.computations(), node.retrieval(), LONGEST_CALL);
     this.server =
         new ApiServer(
             ApiServerSettings.of(
@@ -59,7 +63,7 @@ final class ApiFixture implements AutoCloseable {
                     TestPki.DOMAIN,
                     pki.serverFiles(directory))
                 .with(limits),
-            ApiServices.of(node.api(), node.computations(), node.retrieval(), LONGEST_CALL),
+            services,
             observer);
     server.start();
     server.setServing(true);
@@ -75,6 +79,40 @@ final class ApiFixture implements AutoCloseable {
 
   static ApiFixture start(ApiLimits limits, CallObserver observer) {
     return new ApiFixture(SingleNode.start(), limits, observer);
+  }
+
+  /** Serves a node, and closes it in the end. */
+  public static ApiFixture of(SingleNode node) {
+    return new ApiFixture(node, ApiLimits.DEFAULTS, CallObserver.NONE);
+  }
+
+  /** The method that has this name, such as {@code GetKey}. */
+  public MethodDescriptor<?, ?> method(String name) {
+    return services.stream()
+        .flatMap(service -> service.getServiceDescriptor().getMethods().stream())
+        .filter(method -> name.equals(method.getBareMethodName()))
+        .findFirst()
+        .orElseThrow(() -> new IllegalArgumentException("no method is called " + name));
+  }
+
+  /** The variables with which the command line comes here as this client. */
+  public Map<String, String> environment(String client) throws IOException {
+    Path certificate = directory.resolve(client.replace('/', '-') + ".client.pem");
+    Path key = Path.of(certificate + ".key");
+    if (!Files.exists(certificate)) {
+      CertifiedKey identity = pki.client(client);
+      Files.copy(TestPki.certificate(identity), certificate);
+      Files.copy(TestPki.privateKey(identity), key);
+    }
+    return Map.of(
+        "QUORUMKEEP_NODES",
+        "127.0.0.1:" + server.port(),
+        "QUORUMKEEP_CA",
+        directory.resolve("client-ca.pem").toString(),
+        "QUORUMKEEP_CERT",
+        certificate.toString(),
+        "QUORUMKEEP_KEY",
+        key.toString());
   }
 
   SingleNode node() {
@@ -95,7 +133,7 @@ final class ApiFixture implements AutoCloseable {
   }
 
   /** The channel of a client: one for each path. */
-  synchronized ManagedChannel client(String path) {
+  public synchronized ManagedChannel client(String path) {
     return channels.computeIfAbsent(path, name -> open(pki.client(name), "TLSv1.3"));
   }
 
@@ -136,7 +174,7 @@ final class ApiFixture implements AutoCloseable {
     return refusal(failure);
   }
 
-  static Refusal refusal(Throwable failure) {
+  public static Refusal refusal(Throwable failure) {
     Status status = StatusProto.fromThrowable(failure);
     assertThat(status).as("no google.rpc.Status: %s", failure).isNotNull();
     assertThat(status.getCode()).isEqualTo(io.grpc.Status.fromThrowable(failure).getCode().value());
@@ -160,8 +198,8 @@ final class ApiFixture implements AutoCloseable {
   }
 
   /** An error that a program can act on. */
-  record Refusal(io.grpc.Status.Code code, String reason, Status status) {
-    <T extends com.google.protobuf.Message> T detail(Class<T> type) {
+  public record Refusal(io.grpc.Status.Code code, String reason, Status status) {
+    public <T extends com.google.protobuf.Message> T detail(Class<T> type) {
       for (Any detail : status.getDetailsList()) {
         if (detail.is(type)) {
           try {
@@ -174,7 +212,7 @@ final class ApiFixture implements AutoCloseable {
       throw new AssertionError("no " + type.getSimpleName() + " in " + status);
     }
 
-    boolean has(Class<? extends com.google.protobuf.Message> type) {
+    public boolean has(Class<? extends com.google.protobuf.Message> type) {
       return status.getDetailsList().stream().anyMatch(detail -> detail.is(type));
     }
   }

@@ -22,6 +22,7 @@ import io.quorumkeep.v1.Permission;
 import io.quorumkeep.v1.RevocationReason;
 import io.quorumkeep.v1.RevokeGrantRequest;
 import io.quorumkeep.v1.RevokeKeyRequest;
+import io.quorumkeep.v1.UpdateKeyRequest;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -78,6 +79,24 @@ class ArgumentsTest {
   private static void assertGrantRefused(
       String reason, String field, CreateGrantRequest.Builder request) {
     assertRefused(reason, field, () -> grants.createGrant(request.build()));
+  }
+
+  /** JSON cannot say all of these, so they are in no script. */
+  @Test
+  void givenEditThatCannotBe_whenSent_thenRefused() {
+    UpdateKeyRequest.Builder request = UpdateKeyRequest.newBuilder();
+    request.getKeyBuilder().setName("namespaces/a/keys/b");
+    request.getUpdateMaskBuilder().addPaths("Labels");
+    assertRefused("INVALID_ARGUMENT", "update_mask", () -> keys.updateKey(request.build()));
+
+    request.getUpdateMaskBuilder().setPaths(0, "scheduled_activation_time");
+    for (long seconds : new long[] {0, -1, 253_402_300_800L}) {
+      request.getKeyBuilder().getScheduledActivationTimeBuilder().setSeconds(seconds);
+      assertRefused(
+          "INVALID_ARGUMENT",
+          "key.scheduled_activation_time",
+          () -> keys.updateKey(request.build()));
+    }
   }
 
   @Test

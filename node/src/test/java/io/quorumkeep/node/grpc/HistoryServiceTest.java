@@ -4,7 +4,6 @@ package io.quorumkeep.node.grpc;
 import static io.quorumkeep.node.grpc.ApiFixture.refusal;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.google.protobuf.Timestamp;
 import io.grpc.StatusRuntimeException;
 import io.quorumkeep.node.SingleNode;
 import io.quorumkeep.v1.AuditRecord;
@@ -44,8 +43,6 @@ import io.quorumkeep.v1.RevokeGrantRequest;
 import io.quorumkeep.v1.RevokeKeyRequest;
 import io.quorumkeep.v1.RotateKeyRequest;
 import io.quorumkeep.v1.SuspendKeyRequest;
-import java.time.Duration;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -55,7 +52,6 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Questions about the past, over the wire. */
@@ -166,31 +162,6 @@ class HistoryServiceTest {
         .isEqualTo("KEY_VERSION_NOT_FOUND");
   }
 
-  @Test
-  void givenMomentsThatAreNone_whenAsked_thenRefusedNamingTheField() {
-    String name = create("moments");
-    Instant later = Instant.now().plus(Duration.ofDays(400));
-
-    for (Moment wrong :
-        List.of(
-            Moment.getDefaultInstance(),
-            at(0),
-            at(-1),
-            at(now() + 1_000),
-            Moment.newBuilder()
-                .setTime(Timestamp.newBuilder().setSeconds(later.getEpochSecond()))
-                .build())) {
-      ApiFixture.Refusal refusal =
-          refusal(
-              () ->
-                  history.getKeyAt(
-                      GetKeyAtRequest.newBuilder().setName(name).setAt(wrong).build()));
-      assertThat(refusal.reason()).isEqualTo("INVALID_ARGUMENT");
-      assertThat(refusal.detail(com.google.rpc.BadRequest.class).getFieldViolations(0).getField())
-          .isEqualTo("at");
-    }
-  }
-
   @ParameterizedTest
   @ValueSource(ints = {1, 2, 50})
   void givenKey_whenItsEventsArePaged_thenEachOnceWithWhoDidIt(int size) {
@@ -248,55 +219,6 @@ class HistoryServiceTest {
             .setPermission(permission)
             .setAt(at(sequence))
             .build());
-  }
-
-  @Test
-  void givenGrantsAndStatesThatCameAndWent_whenAccessIsChecked_thenAsItWasThen() {
-    String name = create("access");
-    long unable = now();
-    grant(
-        "past-access",
-        "app/a",
-        name,
-        Permission.PERMISSION_RETRIEVE_KEY,
-        Permission.PERMISSION_GET_KEY);
-    long able = now();
-    var unused = keys.suspendKey(SuspendKeyRequest.newBuilder().setName(name).build());
-    long suspended = now();
-    var gone =
-        grants.revokeGrant(RevokeGrantRequest.newBuilder().setName("grants/past-access").build());
-    long revoked = now();
-    Permission whichever = Permission.PERMISSION_UNSPECIFIED;
-
-    assertThat(check("app/a", name, whichever, unable).getReason()).isEqualTo("PERMISSION_DENIED");
-    assertThat(check("app/a", name, whichever, able).getAllowed()).isTrue();
-    assertThat(check("app/b", name, whichever, able).getReason()).isEqualTo("PERMISSION_DENIED");
-    CheckAccessResponse stopped = check("app/a", name, whichever, suspended);
-    assertThat(stopped.getReason()).isEqualTo("KEY_STATE_FORBIDS");
-    assertThat(stopped.getDetail()).contains("SUSPENDED");
-    assertThat(stopped.getGrantsList())
-        .extracting(Grant::getName)
-        .containsExactly(gone.getGrant().getName());
-    assertThat(check("app/a", name, Permission.PERMISSION_GET_KEY, suspended).getAllowed())
-        .isTrue();
-    assertThat(check("app/a", name, whichever, revoked).getReason()).isEqualTo("PERMISSION_DENIED");
-    assertThat(check("app/a", name + "/versions/1", whichever, able).getReason())
-        .isEqualTo("PERMISSION_DENIED");
-    assertThat(check("admin", name + "/versions/1", whichever, able).getAllowed()).isTrue();
-    assertThat(check("admin", name + "/versions/9", whichever, able).getReason())
-        .isEqualTo("KEY_VERSION_NOT_FOUND");
-  }
-
-  @ParameterizedTest
-  @CsvSource({
-    "app/a, namespaces/past/keys/x, PERMISSION_RETRIEVE_KEY_VERSION, INVALID_ARGUMENT",
-    "app/a, namespaces/past/keys/x/versions/1, PERMISSION_RETRIEVE_KEY, INVALID_ARGUMENT",
-    "A B, namespaces/past/keys/x, PERMISSION_RETRIEVE_KEY, INVALID_NAME",
-    "app/a, past/x, PERMISSION_RETRIEVE_KEY, INVALID_NAME",
-  })
-  void givenQuestionsThatMakeNoSense_whenChecked_thenRefused(
-      String client, String name, Permission permission, String reason) {
-    assertThat(refusal(() -> check(client, name, permission, 1)).reason()).isEqualTo(reason);
   }
 
   private static List<AuditRecord> trail() {
@@ -560,72 +482,5 @@ class HistoryServiceTest {
     } while (!change.getPageToken().isEmpty());
     assertThat(next).isEqualTo(to + 1);
     return totals;
-  }
-
-  @Test
-  void givenCompromisedVersion_whenTheRightToItIsTried_thenTheRefusedUsesAreCounted() {
-    String name = create("compromised");
-    grant("past-compromised", "app/x", name, Permission.PERMISSION_RETRIEVE_KEY_VERSION);
-    rotate(name);
-    long from = now() + 1;
-    assertThat(use("app/x", name + "/versions/1")).isTrue();
-    var unused =
-        keys.revokeKey(
-            RevokeKeyRequest.newBuilder()
-                .setName(name + "/versions/1")
-                .setReason(RevocationReason.REVOCATION_REASON_KEY_COMPROMISE)
-                .build());
-    assertThat(use("app/x", name + "/versions/1")).isFalse();
-    assertThat(use("app/x", name + "/versions/1")).isFalse();
-
-    Totals totals =
-        dryRun(
-            DryRunGrantRequest.newBuilder()
-                .setCreate(
-                    candidate(
-                        "app/x",
-                        name,
-                        Effect.EFFECT_ALLOW,
-                        Permission.PERMISSION_RETRIEVE_COMPROMISED_KEY)),
-            from,
-            now());
-
-    assertThat(totals.uses).isEqualTo(3);
-    assertThat(totals.wouldBeAllowed).isEqualTo(2);
-    assertThat(totals.wouldBeDenied).isZero();
-    assertThat(totals.examples)
-        .extracting(DryRunExample::getRecorded)
-        .containsOnly(Decision.DECISION_REJECTED);
-  }
-
-  @Test
-  void givenChangesThatCannotBe_whenTried_thenRefusedAsTheRealOneWouldBe() {
-    DryRunGrantRequest.Builder revoke = DryRunGrantRequest.newBuilder();
-    Grant all = candidate("app/x", "*", Effect.EFFECT_ALLOW, Permission.PERMISSION_GET_KEY);
-
-    assertThat(refusal(() -> run(revoke.setRevoke("grants/none"))).reason())
-        .isEqualTo("GRANT_NOT_FOUND");
-    assertThat(
-            refusal(
-                    () ->
-                        run(
-                            DryRunGrantRequest.newBuilder()
-                                .setCreate(all.toBuilder().setName("grants/bootstrap-admin"))))
-                .reason())
-        .isEqualTo("GRANT_ALREADY_EXISTS");
-    assertThat(refusal(() -> run(DryRunGrantRequest.newBuilder())).reason())
-        .isEqualTo("INVALID_ARGUMENT");
-    for (DryRunGrantRequest.Builder wrong :
-        List.of(
-            DryRunGrantRequest.newBuilder().setFromSequence(-1),
-            DryRunGrantRequest.newBuilder().setFromSequence(5).setToSequence(4),
-            DryRunGrantRequest.newBuilder().setToSequence(now() + 1_000),
-            DryRunGrantRequest.newBuilder().setMaxExamples(101))) {
-      assertThat(refusal(() -> run(wrong.setCreate(all))).reason()).isEqualTo("INVALID_ARGUMENT");
-    }
-  }
-
-  private static DryRunGrantResponse run(DryRunGrantRequest.Builder request) {
-    return history.dryRunGrant(request.build());
   }
 }
