@@ -20,8 +20,7 @@ import io.quorumkeep.node.domain.key.KeyEvent;
 import io.quorumkeep.node.domain.key.KeyVersion;
 import io.quorumkeep.node.domain.member.Membership;
 import io.quorumkeep.node.domain.policy.PolicyCommand;
-import io.quorumkeep.node.domain.policy.PolicyDecider;
-import io.quorumkeep.node.domain.policy.PolicyDecision;
+import io.quorumkeep.node.domain.policy.PolicyRules;
 import java.util.List;
 import java.util.function.LongFunction;
 
@@ -91,11 +90,12 @@ record Changes(
     if (clearance instanceof Clearance.Refused refused) {
       return Judgement.refused(refused.rejection());
     }
-    PolicyDecision decision = PolicyDecider.decide(state.grants(), asked, work.now(), principal);
-    if (decision instanceof PolicyDecision.Rejected rejected) {
+    PolicyRules.Decision decision =
+        PolicyRules.decide(state.grants(), asked, work.now(), principal);
+    if (decision instanceof PolicyRules.Decision.Rejected rejected) {
       return Judgement.refused(rejected.rejection());
     }
-    PolicyDecision.Accepted accepted = (PolicyDecision.Accepted) decision;
+    PolicyRules.Decision.Accepted accepted = (PolicyRules.Decision.Accepted) decision;
     List<Detail> details =
         asked instanceof PolicyCommand.Revoke
             ? StateDetails.ofRevoked(accepted.grant())

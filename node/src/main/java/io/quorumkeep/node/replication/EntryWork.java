@@ -21,7 +21,7 @@ import io.quorumkeep.node.domain.erasure.ErasureEvolution;
 import io.quorumkeep.node.domain.erasure.ErasureState;
 import io.quorumkeep.node.domain.feature.Features;
 import io.quorumkeep.node.domain.governance.GovernanceEvent;
-import io.quorumkeep.node.domain.governance.GovernanceEvolution;
+import io.quorumkeep.node.domain.governance.GovernanceRules;
 import io.quorumkeep.node.domain.governance.NamespacePolicy;
 import io.quorumkeep.node.domain.governance.Proposal;
 import io.quorumkeep.node.domain.key.Deadline;
@@ -38,7 +38,7 @@ import io.quorumkeep.node.domain.member.Membership;
 import io.quorumkeep.node.domain.policy.Grant;
 import io.quorumkeep.node.domain.policy.Grants;
 import io.quorumkeep.node.domain.policy.PolicyEvent;
-import io.quorumkeep.node.domain.policy.PolicyEvolution;
+import io.quorumkeep.node.domain.policy.PolicyRules;
 import io.quorumkeep.node.store.AuditRows;
 import io.quorumkeep.node.store.CachedRows;
 import io.quorumkeep.node.store.KeyValueStore;
@@ -217,7 +217,7 @@ final class EntryWork {
    * @param ordinal events that the same command had before it
    */
   void evolve(long sequence, int ordinal, PolicyEvent event) {
-    Grants grants = PolicyEvolution.evolve(state.grants(), event);
+    Grants grants = PolicyRules.evolve(state.grants(), event);
     state.put(grants);
     if (event instanceof PolicyEvent.GrantCreated created) {
       grantsMade.put(created.grant().id(), created.grant());
@@ -238,12 +238,12 @@ final class EntryWork {
    */
   void evolve(long sequence, int ordinal, GovernanceEvent event) {
     if (event instanceof GovernanceEvent.NamespacePolicySet set) {
-      NamespacePolicy policy = GovernanceEvolution.evolve(state.policy(set.namespace()), set);
+      NamespacePolicy policy = GovernanceRules.evolve(state.policy(set.namespace()), set);
       state.put(set.namespace(), policy);
       policies.put(set.namespace(), policy);
     } else {
       GovernanceEvent.OfProposal happened = (GovernanceEvent.OfProposal) event;
-      Proposal proposal = GovernanceEvolution.evolve(state.proposal(happened.id()), happened);
+      Proposal proposal = GovernanceRules.evolve(state.proposal(happened.id()), happened);
       state.put(proposal, now);
       proposals.put(proposal.id(), proposal);
     }

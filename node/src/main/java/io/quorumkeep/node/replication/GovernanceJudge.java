@@ -6,10 +6,9 @@ import io.quorumkeep.node.domain.Principal;
 import io.quorumkeep.node.domain.audit.AuditRecord.Detail;
 import io.quorumkeep.node.domain.governance.Clearance;
 import io.quorumkeep.node.domain.governance.GovernanceCommand;
-import io.quorumkeep.node.domain.governance.GovernanceDecider;
-import io.quorumkeep.node.domain.governance.GovernanceDecider.Situation;
-import io.quorumkeep.node.domain.governance.GovernanceDecision;
 import io.quorumkeep.node.domain.governance.GovernanceEvent;
+import io.quorumkeep.node.domain.governance.GovernanceRules;
+import io.quorumkeep.node.domain.governance.GovernanceRules.Situation;
 import io.quorumkeep.node.domain.governance.GuardedAction;
 import io.quorumkeep.node.domain.governance.NamespacePolicy;
 import io.quorumkeep.node.domain.governance.Proposal;
@@ -100,12 +99,12 @@ record GovernanceJudge(LiveState state, EntryWork work, Approvals approvals, Pri
 
   private Judgement decide(
       GovernanceCommand command, Situation situation, Clearance clearance, List<Detail> details) {
-    GovernanceDecision decision =
-        GovernanceDecider.decide(situation, command, work.now(), principal);
-    if (decision instanceof GovernanceDecision.Rejected rejected) {
+    GovernanceRules.Decision decision =
+        GovernanceRules.decide(situation, command, work.now(), principal);
+    if (decision instanceof GovernanceRules.Decision.Rejected rejected) {
       return Judgement.refused(rejected.rejection(), details);
     }
-    GovernanceEvent event = ((GovernanceDecision.Accepted) decision).event();
+    GovernanceEvent event = ((GovernanceRules.Decision.Accepted) decision).event();
     return Judgement.accepted(
         clearance,
         details,

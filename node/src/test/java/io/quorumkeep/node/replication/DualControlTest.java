@@ -15,7 +15,7 @@ import io.quorumkeep.node.domain.audit.AuditRecord;
 import io.quorumkeep.node.domain.batch.Command;
 import io.quorumkeep.node.domain.batch.Outcome;
 import io.quorumkeep.node.domain.governance.GovernanceCommand;
-import io.quorumkeep.node.domain.governance.GovernanceDecider;
+import io.quorumkeep.node.domain.governance.GovernanceRules;
 import io.quorumkeep.node.domain.governance.GuardedAction;
 import io.quorumkeep.node.domain.governance.GuardedOperation;
 import io.quorumkeep.node.domain.governance.NamespacePolicy;
@@ -420,8 +420,8 @@ class DualControlTest {
 
   @Test
   void givenAsManyOpenProposalsAsMayBe_whenOneIsClosedOrExpires_thenThereIsRoom() {
-    int ofOne = GovernanceDecider.MAX_OPEN_OF_ONE;
-    int people = GovernanceDecider.MAX_OPEN_PROPOSALS / ofOne;
+    int ofOne = GovernanceRules.MAX_OPEN_OF_ONE;
+    int people = GovernanceRules.MAX_OPEN_PROPOSALS / ofOne;
     List<Command> many = new ArrayList<>();
     for (int i = 0; i < people; i++) {
       Principal other = new Principal("spiffe://example.org/people/" + i);

@@ -12,7 +12,7 @@ import io.quorumkeep.node.domain.erasure.ErasureEvent;
 import io.quorumkeep.node.domain.erasure.ErasureEvolution;
 import io.quorumkeep.node.domain.erasure.ErasureState;
 import io.quorumkeep.node.domain.governance.GovernanceEvent;
-import io.quorumkeep.node.domain.governance.GovernanceEvolution;
+import io.quorumkeep.node.domain.governance.GovernanceRules;
 import io.quorumkeep.node.domain.governance.NamespacePolicy;
 import io.quorumkeep.node.domain.governance.Proposal;
 import io.quorumkeep.node.domain.key.Key;
@@ -25,7 +25,7 @@ import io.quorumkeep.node.domain.key.WrappedMaterial;
 import io.quorumkeep.node.domain.policy.Grant;
 import io.quorumkeep.node.domain.policy.Grants;
 import io.quorumkeep.node.domain.policy.PolicyEvent;
-import io.quorumkeep.node.domain.policy.PolicyEvolution;
+import io.quorumkeep.node.domain.policy.PolicyRules;
 import io.quorumkeep.node.store.AuditRows;
 import io.quorumkeep.node.store.CachedRows;
 import io.quorumkeep.node.store.InMemoryKeyValueStore;
@@ -160,7 +160,7 @@ public final class EventReplay {
       evolve(row, ofKey);
     } else if (event instanceof PolicyEvent ofGrants) {
       history.add(RowKeys.grantEvent(row));
-      grants = PolicyEvolution.evolve(grants, ofGrants);
+      grants = PolicyRules.evolve(grants, ofGrants);
     } else if (event instanceof GovernanceEvent ofGovernance) {
       evolve(ofGovernance);
     } else {
@@ -217,13 +217,13 @@ public final class EventReplay {
 
   private void evolve(GovernanceEvent event) {
     if (event instanceof GovernanceEvent.NamespacePolicySet set) {
-      policies.put(set.namespace(), GovernanceEvolution.evolve(policy(set.namespace()), set));
+      policies.put(set.namespace(), GovernanceRules.evolve(policy(set.namespace()), set));
     } else {
       GovernanceEvent.OfProposal happened = (GovernanceEvent.OfProposal) event;
       Proposal before = proposals.get(happened.id());
       proposals.put(
           happened.id(),
-          GovernanceEvolution.evolve(
+          GovernanceRules.evolve(
               before == null ? written.proposal(happened.id()) : before, happened));
     }
   }

@@ -26,7 +26,7 @@ final class WayBack {
     return takesAway
         && changed.resource().equals(ResourcePattern.EVERYTHING)
         && isOpen(before)
-        && !isOpen(PolicyEvolution.evolve(before, event));
+        && !isOpen(PolicyRules.evolve(before, event));
   }
 
   private static boolean isOpen(Grants grants) {

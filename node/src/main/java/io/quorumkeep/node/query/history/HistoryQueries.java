@@ -13,9 +13,7 @@ import io.quorumkeep.node.domain.key.KeyVersion;
 import io.quorumkeep.node.domain.policy.Grant;
 import io.quorumkeep.node.domain.policy.Grants;
 import io.quorumkeep.node.domain.policy.PolicyCommand;
-import io.quorumkeep.node.domain.policy.PolicyDecider;
-import io.quorumkeep.node.domain.policy.PolicyDecision;
-import io.quorumkeep.node.domain.policy.PolicyEvolution;
+import io.quorumkeep.node.domain.policy.PolicyRules;
 import io.quorumkeep.node.query.Queries.Answer;
 import io.quorumkeep.node.store.KeyValueStore;
 import io.quorumkeep.node.store.RowKeys;
@@ -207,11 +205,11 @@ public final class HistoryQueries {
     StateReader state = new StateReader(rows);
     Grants grants = Grants.of(state.grants("", Grants.MAX_GRANTS + 1));
     Instant now = state.cluster().logTime();
-    PolicyDecision decision = PolicyDecider.decide(grants, change, now, sight.principal());
-    if (decision instanceof PolicyDecision.Rejected rejected) {
+    PolicyRules.Decision decision = PolicyRules.decide(grants, change, now, sight.principal());
+    if (decision instanceof PolicyRules.Decision.Rejected rejected) {
       return Answer.refused(rejected.rejection());
     }
-    PolicyDecision.Accepted accepted = (PolicyDecision.Accepted) decision;
+    PolicyRules.Decision.Accepted accepted = (PolicyRules.Decision.Accepted) decision;
     long last = state.cluster().auditHead().sequence();
     if (range.next() > last || range.end() > last) {
       return Past.complaint("the audit trail ends with record " + last);
@@ -221,7 +219,7 @@ public final class HistoryQueries {
             rows,
             limits,
             new DryRun.Change(
-                grants, PolicyEvolution.evolve(grants, accepted.event()), accepted.grant(), sight),
+                grants, PolicyRules.evolve(grants, accepted.event()), accepted.grant(), sight),
             Math.max(1, range.next()),
             range.end() == 0 ? last : range.end(),
             maxExamples));

@@ -41,12 +41,11 @@ class GovernanceEvolutionTest {
 
   @Test
   void givenEvents_whenFolded_thenTheProposalIsWhatTheySay() {
-    Proposal made =
-        GovernanceEvolution.evolve(null, new GovernanceEvent.ProposalCreated(proposal(2)));
-    Proposal once = GovernanceEvolution.evolve(made, approved(BOB, SOON));
-    Proposal twice = GovernanceEvolution.evolve(once, approved(CAROL, SOON.plusMillis(1)));
-    Proposal used = GovernanceEvolution.evolve(twice, consumed(ALICE, SOON.plusMillis(2)));
-    Proposal left = GovernanceEvolution.evolve(once, withdrawn(SOON));
+    Proposal made = GovernanceRules.evolve(null, new GovernanceEvent.ProposalCreated(proposal(2)));
+    Proposal once = GovernanceRules.evolve(made, approved(BOB, SOON));
+    Proposal twice = GovernanceRules.evolve(once, approved(CAROL, SOON.plusMillis(1)));
+    Proposal used = GovernanceRules.evolve(twice, consumed(ALICE, SOON.plusMillis(2)));
+    Proposal left = GovernanceRules.evolve(once, withdrawn(SOON));
 
     assertThat(made).isEqualTo(proposal(2));
     assertThat(twice.approvals())
@@ -83,7 +82,7 @@ class GovernanceEvolutionTest {
   @MethodSource("impossible")
   void givenEventThatCannotFollow_whenFolded_thenCorrupt(
       @Nullable Proposal before, GovernanceEvent.OfProposal event) {
-    assertThatThrownBy(() -> GovernanceEvolution.evolve(before, event))
+    assertThatThrownBy(() -> GovernanceRules.evolve(before, event))
         .isInstanceOf(CorruptLogException.class);
   }
 
@@ -92,8 +91,8 @@ class GovernanceEvolutionTest {
     NamespacePolicy two = policy(Map.of(GuardedOperation.DESTROY_KEY, 2));
     var set = new GovernanceEvent.NamespacePolicySet("pay", NOON, NamespacePolicy.DEFAULT, two, "");
 
-    assertThat(GovernanceEvolution.evolve(NamespacePolicy.DEFAULT, set)).isEqualTo(two);
-    assertThatThrownBy(() -> GovernanceEvolution.evolve(two, set))
+    assertThat(GovernanceRules.evolve(NamespacePolicy.DEFAULT, set)).isEqualTo(two);
+    assertThatThrownBy(() -> GovernanceRules.evolve(two, set))
         .isInstanceOf(CorruptLogException.class);
   }
 }

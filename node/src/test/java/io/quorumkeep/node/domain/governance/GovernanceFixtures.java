@@ -47,7 +47,7 @@ final class GovernanceFixtures {
     return policy(List.of(), 128, approvals);
   }
 
-  static GovernanceDecider.Situation situation(@Nullable Proposal proposal) {
-    return new GovernanceDecider.Situation(NamespacePolicy.DEFAULT, proposal, 0, 0);
+  static GovernanceRules.Situation situation(@Nullable Proposal proposal) {
+    return new GovernanceRules.Situation(NamespacePolicy.DEFAULT, proposal, 0, 0);
   }
 }

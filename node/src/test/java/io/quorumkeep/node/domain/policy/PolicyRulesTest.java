@@ -14,14 +14,14 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-class PolicyDeciderTest {
+class PolicyRulesTest {
   private static final String APP = "spiffe://a/app";
   private static final Grant GRANT = allow("g", APP, "*", Permission.GET_KEY);
   private static final Grants WITH_GRANT = Grants.of(List.of(GRANT));
 
   @Test
   void givenNoSuchGrant_whenCreated_thenItHoldsAllThatWasAsked() {
-    PolicyDecision decision = PolicyDecider.decide(Grants.NONE, create("g"), NOON, ALICE);
+    PolicyRules.Decision decision = PolicyRules.decide(Grants.NONE, create("g"), NOON, ALICE);
 
     Grant expected =
         new Grant(
@@ -33,27 +33,29 @@ class PolicyDeciderTest {
             NOON,
             ALICE.uri());
     assertThat(decision)
-        .isEqualTo(new PolicyDecision.Accepted(new PolicyEvent.GrantCreated(expected), expected));
+        .isEqualTo(
+            new PolicyRules.Decision.Accepted(new PolicyEvent.GrantCreated(expected), expected));
     assertThat(evolve(Grants.NONE, decision).find("g")).isEqualTo(expected);
   }
 
   @Test
   void givenGrant_whenCreatedAgain_thenExists() {
-    assertThat(reason(PolicyDecider.decide(WITH_GRANT, create("g"), NOON, ALICE)))
+    assertThat(reason(PolicyRules.decide(WITH_GRANT, create("g"), NOON, ALICE)))
         .isEqualTo(Reason.GRANT_ALREADY_EXISTS);
   }
 
   @Test
   void givenGrant_whenRevoked_thenGoneAndItsNameFree() {
-    PolicyDecision decision =
-        PolicyDecider.decide(WITH_GRANT, new PolicyCommand.Revoke("g"), NOON, ALICE);
+    PolicyRules.Decision decision =
+        PolicyRules.decide(WITH_GRANT, new PolicyCommand.Revoke("g"), NOON, ALICE);
 
     assertThat(decision)
-        .isEqualTo(new PolicyDecision.Accepted(new PolicyEvent.GrantRevoked("g", NOON), GRANT));
+        .isEqualTo(
+            new PolicyRules.Decision.Accepted(new PolicyEvent.GrantRevoked("g", NOON), GRANT));
     Grants after = evolve(WITH_GRANT, decision);
     assertThat(after.size()).isZero();
-    assertThat(PolicyDecider.decide(after, create("g"), NOON, ALICE))
-        .isInstanceOf(PolicyDecision.Accepted.class);
+    assertThat(PolicyRules.decide(after, create("g"), NOON, ALICE))
+        .isInstanceOf(PolicyRules.Decision.Accepted.class);
   }
 
   @Test
@@ -62,13 +64,13 @@ class PolicyDeciderTest {
     Grant longest = allow("long", path + "/*", "*", Permission.GET_KEY);
     Grants both = Grants.of(List.of(GRANT, longest));
 
-    assertThat(PolicyDecider.decide(both, new PolicyCommand.Revoke("g"), NOON, ALICE))
-        .isInstanceOf(PolicyDecision.Accepted.class);
+    assertThat(PolicyRules.decide(both, new PolicyCommand.Revoke("g"), NOON, ALICE))
+        .isInstanceOf(PolicyRules.Decision.Accepted.class);
   }
 
   @Test
   void givenNoSuchGrant_whenRevoked_thenNotFound() {
-    assertThat(reason(PolicyDecider.decide(WITH_GRANT, new PolicyCommand.Revoke("h"), NOON, ALICE)))
+    assertThat(reason(PolicyRules.decide(WITH_GRANT, new PolicyCommand.Revoke("h"), NOON, ALICE)))
         .isEqualTo(Reason.GRANT_NOT_FOUND);
   }
 
@@ -80,10 +82,10 @@ class PolicyDeciderTest {
     }
     Grants full = Grants.of(all);
 
-    assertThat(reason(PolicyDecider.decide(full, create("one-more"), NOON, ALICE)))
+    assertThat(reason(PolicyRules.decide(full, create("one-more"), NOON, ALICE)))
         .isEqualTo(Reason.TOO_MANY_GRANTS);
-    assertThat(PolicyDecider.decide(full.without("g0"), create("one-more"), NOON, ALICE))
-        .isInstanceOf(PolicyDecision.Accepted.class);
+    assertThat(PolicyRules.decide(full.without("g0"), create("one-more"), NOON, ALICE))
+        .isInstanceOf(PolicyRules.Decision.Accepted.class);
   }
 
   @Test
@@ -95,21 +97,21 @@ class PolicyDeciderTest {
     PolicyCommand revoke = new PolicyCommand.Revoke("first");
 
     for (PolicyCommand last : List.of(deny, revoke)) {
-      assertThat(reason(PolicyDecider.decide(Grants.of(List.of(first)), last, NOON, ALICE)))
+      assertThat(reason(PolicyRules.decide(Grants.of(List.of(first)), last, NOON, ALICE)))
           .isEqualTo(Reason.LAST_ADMINISTRATOR);
-      assertThat(PolicyDecider.decide(Grants.of(List.of(first, second)), last, NOON, ALICE))
-          .isInstanceOf(PolicyDecision.Accepted.class);
+      assertThat(PolicyRules.decide(Grants.of(List.of(first, second)), last, NOON, ALICE))
+          .isInstanceOf(PolicyRules.Decision.Accepted.class);
     }
     // Two can take the deny back; without the allow, nobody is left who could ask the other.
     Grants two = Grants.of(List.of(first, approver));
-    assertThat(PolicyDecider.decide(two, deny, NOON, ALICE))
-        .isInstanceOf(PolicyDecision.Accepted.class);
-    assertThat(reason(PolicyDecider.decide(two, revoke, NOON, ALICE)))
+    assertThat(PolicyRules.decide(two, deny, NOON, ALICE))
+        .isInstanceOf(PolicyRules.Decision.Accepted.class);
+    assertThat(reason(PolicyRules.decide(two, revoke, NOON, ALICE)))
         .isEqualTo(Reason.LAST_ADMINISTRATOR);
     assertThat(
-            PolicyDecider.decide(
+            PolicyRules.decide(
                 Grants.of(List.of(first)), denyEverything(Permission.RETRIEVE_KEY), NOON, ALICE))
-        .isInstanceOf(PolicyDecision.Accepted.class);
+        .isInstanceOf(PolicyRules.Decision.Accepted.class);
   }
 
   private static PolicyCommand denyEverything(Permission... permissions) {
@@ -123,11 +125,10 @@ class PolicyDeciderTest {
 
   @Test
   void givenEventsThatCannotFollow_whenFolded_thenCorrupt() {
-    assertThatThrownBy(
-            () -> PolicyEvolution.evolve(WITH_GRANT, new PolicyEvent.GrantCreated(GRANT)))
+    assertThatThrownBy(() -> PolicyRules.evolve(WITH_GRANT, new PolicyEvent.GrantCreated(GRANT)))
         .isInstanceOf(CorruptLogException.class);
     assertThatThrownBy(
-            () -> PolicyEvolution.evolve(Grants.NONE, new PolicyEvent.GrantRevoked("g", NOON)))
+            () -> PolicyRules.evolve(Grants.NONE, new PolicyEvent.GrantRevoked("g", NOON)))
         .isInstanceOf(CorruptLogException.class);
   }
 
@@ -156,11 +157,11 @@ class PolicyDeciderTest {
         Effect.DENY);
   }
 
-  private static Grants evolve(Grants before, PolicyDecision decision) {
-    return PolicyEvolution.evolve(before, ((PolicyDecision.Accepted) decision).event());
+  private static Grants evolve(Grants before, PolicyRules.Decision decision) {
+    return PolicyRules.evolve(before, ((PolicyRules.Decision.Accepted) decision).event());
   }
 
-  private static Reason reason(PolicyDecision decision) {
-    return ((PolicyDecision.Rejected) decision).rejection().reason();
+  private static Reason reason(PolicyRules.Decision decision) {
+    return ((PolicyRules.Decision.Rejected) decision).rejection().reason();
   }
 }

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorumkeep.node.domain.governance;
 
+import io.quorumkeep.node.domain.CorruptLogException;
 import io.quorumkeep.node.domain.Principal;
 import io.quorumkeep.node.domain.Reason;
 import io.quorumkeep.node.domain.Rejection;
@@ -9,15 +10,22 @@ import java.time.Instant;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Decides commands about policies and proposals. Changes nothing. */
-public final class GovernanceDecider {
+/** The rules of policies and proposals: which event a command gives, and what follows from it. */
+public final class GovernanceRules {
   /** Proposals that are open at a time in a cluster. */
   public static final int MAX_OPEN_PROPOSALS = 10_000;
 
   /** How many of them one principal may have made, so that nobody takes up all the room. */
   public static final int MAX_OPEN_OF_ONE = 1_000;
 
-  private GovernanceDecider() {}
+  private GovernanceRules() {}
+
+  /** What would come of a command about policies and proposals. */
+  public sealed interface Decision {
+    record Accepted(GovernanceEvent event) implements Decision {}
+
+    record Rejected(Rejection rejection) implements Decision {}
+  }
 
   /**
    * What a command is judged by.
@@ -31,22 +39,22 @@ public final class GovernanceDecider {
       NamespacePolicy policy, @Nullable Proposal proposal, int openProposals, int openOfCaller) {}
 
   /** Decides a command that was authorised, at log time {@code now}. */
-  public static GovernanceDecision decide(
+  public static Decision decide(
       Situation situation, GovernanceCommand command, Instant now, Principal principal) {
     return command.match(new Cases(situation, now, principal));
   }
 
   private record Cases(Situation situation, Instant now, Principal principal)
-      implements GovernanceCommand.Cases<GovernanceDecision> {
+      implements GovernanceCommand.Cases<Decision> {
     @Override
-    public GovernanceDecision setNamespacePolicy(GovernanceCommand.SetNamespacePolicy command) {
-      return new GovernanceDecision.Accepted(
+    public Decision setNamespacePolicy(GovernanceCommand.SetNamespacePolicy command) {
+      return new Decision.Accepted(
           new GovernanceEvent.NamespacePolicySet(
               command.namespace(), now, situation.policy(), command.policy(), command.reason()));
     }
 
     @Override
-    public GovernanceDecision createProposal(GovernanceCommand.CreateProposal command) {
+    public Decision createProposal(GovernanceCommand.CreateProposal command) {
       if (situation.proposal() != null) {
         return rejected(
             Reason.PROPOSAL_ALREADY_EXISTS, "there is or was a proposal with this name");
@@ -63,7 +71,7 @@ public final class GovernanceDecider {
       Duration longest = policy.proposalLifetime();
       Duration asked = command.lifetime();
       Duration lifetime = asked == null || asked.compareTo(longest) > 0 ? longest : asked;
-      return new GovernanceDecision.Accepted(
+      return new Decision.Accepted(
           new GovernanceEvent.ProposalCreated(
               new Proposal(
                   command.id(),
@@ -78,14 +86,14 @@ public final class GovernanceDecider {
     }
 
     @Override
-    public GovernanceDecision approveProposal(GovernanceCommand.ApproveProposal command) {
+    public Decision approveProposal(GovernanceCommand.ApproveProposal command) {
       Proposal proposal = situation.proposal();
       if (proposal == null) {
         return notFound();
       }
       Rejection useless = ApprovalRules.uselessness(proposal, now);
       if (useless != null) {
-        return new GovernanceDecision.Rejected(useless);
+        return new Decision.Rejected(useless);
       }
       if (proposal.proposer().equals(principal)) {
         return rejected(Reason.SELF_APPROVAL, "nobody approves of a proposal of his own");
@@ -98,30 +106,94 @@ public final class GovernanceDecider {
             Reason.PROPOSAL_CLOSED,
             "the proposal has " + Proposal.MAX_APPROVALS + " approvals and takes no more");
       }
-      return new GovernanceDecision.Accepted(
+      return new Decision.Accepted(
           new GovernanceEvent.ProposalApproved(command.id(), now, principal, command.reason()));
     }
 
     @Override
-    public GovernanceDecision withdrawProposal(GovernanceCommand.WithdrawProposal command) {
+    public Decision withdrawProposal(GovernanceCommand.WithdrawProposal command) {
       Proposal proposal = situation.proposal();
       if (proposal == null) {
         return notFound();
       }
       Rejection useless = ApprovalRules.uselessness(proposal, now);
       return useless != null
-          ? new GovernanceDecision.Rejected(useless)
-          : new GovernanceDecision.Accepted(
+          ? new Decision.Rejected(useless)
+          : new Decision.Accepted(
               new GovernanceEvent.ProposalWithdrawn(
                   command.id(), now, principal, command.reason()));
     }
   }
 
-  private static GovernanceDecision notFound() {
+  private static Decision notFound() {
     return rejected(Reason.PROPOSAL_NOT_FOUND, "no proposal has this name");
   }
 
-  private static GovernanceDecision rejected(Reason reason, String detail) {
-    return new GovernanceDecision.Rejected(new Rejection(reason, detail));
+  private static Decision rejected(Reason reason, String detail) {
+    return new Decision.Rejected(new Rejection(reason, detail));
+  }
+
+  /**
+   * Returns the policy of the namespace as it is after {@code event}.
+   *
+   * @param before the default if it had none
+   * @throws CorruptLogException if the event cannot follow
+   */
+  public static NamespacePolicy evolve(
+      NamespacePolicy before, GovernanceEvent.NamespacePolicySet event) {
+    if (!before.equals(event.before())) {
+      throw new CorruptLogException(
+          "the policy of " + event.namespace() + " was set over another than there was");
+    }
+    return event.after();
+  }
+
+  /**
+   * Returns the proposal as it is after {@code event}.
+   *
+   * @param before null if there was none
+   * @throws CorruptLogException if the event cannot follow
+   */
+  public static Proposal evolve(@Nullable Proposal before, GovernanceEvent.OfProposal event) {
+    if (event instanceof GovernanceEvent.ProposalCreated created) {
+      return created(before, created);
+    }
+    if (before == null || !before.id().equals(event.id()) || !before.isOpenAt(event.occurredAt())) {
+      throw impossible(event);
+    }
+    if (event instanceof GovernanceEvent.ProposalApproved approved) {
+      return approved(before, approved);
+    }
+    if (event instanceof GovernanceEvent.ProposalWithdrawn withdrawn) {
+      return before.closed(
+          new Proposal.Closing(false, withdrawn.principal(), withdrawn.occurredAt()));
+    }
+    GovernanceEvent.ProposalConsumed consumed = (GovernanceEvent.ProposalConsumed) event;
+    if (!before.proposer().equals(consumed.principal())
+        || before.approvals().size() < before.required()) {
+      throw impossible(event);
+    }
+    return before.closed(new Proposal.Closing(true, consumed.principal(), consumed.occurredAt()));
+  }
+
+  private static Proposal created(
+      @Nullable Proposal before, GovernanceEvent.ProposalCreated event) {
+    Proposal proposal = event.proposal();
+    if (before != null || !proposal.approvals().isEmpty() || proposal.closing() != null) {
+      throw impossible(event);
+    }
+    return proposal;
+  }
+
+  private static Proposal approved(Proposal before, GovernanceEvent.ProposalApproved event) {
+    if (before.proposer().equals(event.principal()) || before.isApprovedBy(event.principal())) {
+      throw impossible(event);
+    }
+    return before.withApproval(new Approval(event.principal(), event.occurredAt()));
+  }
+
+  private static CorruptLogException impossible(GovernanceEvent.OfProposal event) {
+    return new CorruptLogException(
+        event.getClass().getSimpleName() + " of proposal " + event.id() + " cannot follow");
   }
 }

@@ -1,17 +1,30 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorumkeep.node.domain.policy;
 
+import io.quorumkeep.node.domain.CorruptLogException;
 import io.quorumkeep.node.domain.Principal;
 import io.quorumkeep.node.domain.Reason;
 import io.quorumkeep.node.domain.Rejection;
 import java.time.Instant;
 
-/** Decides policy commands. Changes nothing. */
-public final class PolicyDecider {
-  private PolicyDecider() {}
+/** The rules of grants: which event a command gives, and what the grants are after it. */
+public final class PolicyRules {
+  private PolicyRules() {}
+
+  /** What would come of a policy command. */
+  public sealed interface Decision {
+    /**
+     * It happens.
+     *
+     * @param grant the grant created or revoked
+     */
+    record Accepted(PolicyEvent event, Grant grant) implements Decision {}
+
+    record Rejected(Rejection rejection) implements Decision {}
+  }
 
   /** Decides a command that was authorised, at log time {@code now}. */
-  public static PolicyDecision decide(
+  public static Decision decide(
       Grants grants, PolicyCommand command, Instant now, Principal principal) {
     if (command instanceof PolicyCommand.Create create) {
       return create(grants, create, now, principal);
@@ -23,7 +36,7 @@ public final class PolicyDecider {
     return accepted(grants, new PolicyEvent.GrantRevoked(grant.id(), now), grant);
   }
 
-  private static PolicyDecision create(
+  private static Decision create(
       Grants grants, PolicyCommand.Create command, Instant now, Principal principal) {
     if (grants.find(command.grantId()) != null) {
       return rejected(Reason.GRANT_ALREADY_EXISTS, "there is a grant with this name");
@@ -43,15 +56,34 @@ public final class PolicyDecider {
     return accepted(grants, new PolicyEvent.GrantCreated(grant), grant);
   }
 
-  private static PolicyDecision accepted(Grants grants, PolicyEvent event, Grant grant) {
+  private static Decision accepted(Grants grants, PolicyEvent event, Grant grant) {
     return WayBack.isClosed(grants, grant, event)
         ? rejected(
             Reason.LAST_ADMINISTRATOR,
             "after this nobody could change grants about everything any more")
-        : new PolicyDecision.Accepted(event, grant);
+        : new Decision.Accepted(event, grant);
   }
 
-  private static PolicyDecision rejected(Reason reason, String detail) {
-    return new PolicyDecision.Rejected(new Rejection(reason, detail));
+  private static Decision rejected(Reason reason, String detail) {
+    return new Decision.Rejected(new Rejection(reason, detail));
+  }
+
+  /**
+   * Returns the grants as they are after {@code event}.
+   *
+   * @throws CorruptLogException if the event cannot follow
+   */
+  public static Grants evolve(Grants before, PolicyEvent event) {
+    if (event instanceof PolicyEvent.GrantCreated created) {
+      if (before.find(created.grant().id()) != null) {
+        throw new CorruptLogException("grant " + created.grant().id() + " was created twice");
+      }
+      return before.with(created.grant());
+    }
+    String id = ((PolicyEvent.GrantRevoked) event).grantId();
+    if (before.find(id) == null) {
+      throw new CorruptLogException("grant " + id + " was revoked but does not exist");
+    }
+    return before.without(id);
   }
 }

@@ -29,7 +29,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
-class GovernanceDeciderTest {
+class GovernanceRulesTest {
   private static final Instant SOON = NOON.plusSeconds(60);
   private static final Instant TOMORROW = NOON.plus(DAY);
   private static final GovernanceCommand CREATE =
@@ -100,15 +100,16 @@ class GovernanceDeciderTest {
 
   private static @Nullable Reason reason(
       @Nullable Proposal proposal, GovernanceCommand command, Instant now, Principal who) {
-    GovernanceDecision decision = GovernanceDecider.decide(situation(proposal), command, now, who);
-    return decision instanceof GovernanceDecision.Rejected rejected
+    GovernanceRules.Decision decision =
+        GovernanceRules.decide(situation(proposal), command, now, who);
+    return decision instanceof GovernanceRules.Decision.Rejected rejected
         ? rejected.rejection().reason()
         : null;
   }
 
-  private static GovernanceEvent event(GovernanceDecision decision) {
-    assertThat(decision).isInstanceOf(GovernanceDecision.Accepted.class);
-    return ((GovernanceDecision.Accepted) decision).event();
+  private static GovernanceEvent event(GovernanceRules.Decision decision) {
+    assertThat(decision).isInstanceOf(GovernanceRules.Decision.Accepted.class);
+    return ((GovernanceRules.Decision.Accepted) decision).event();
   }
 
   @Test
@@ -124,19 +125,19 @@ class GovernanceDeciderTest {
 
   @Test
   void givenAnother_whenApproving_thenItIsWrittenDown() {
-    assertThat(event(GovernanceDecider.decide(situation(proposal(1)), APPROVE, SOON, BOB)))
+    assertThat(event(GovernanceRules.decide(situation(proposal(1)), APPROVE, SOON, BOB)))
         .isEqualTo(new GovernanceEvent.ProposalApproved("p", SOON, BOB, "checked"));
   }
 
   @Test
   void givenProposer_whenWithdrawing_thenItIsWrittenDown() {
-    assertThat(event(GovernanceDecider.decide(situation(proposal(1)), WITHDRAW, SOON, ALICE)))
+    assertThat(event(GovernanceRules.decide(situation(proposal(1)), WITHDRAW, SOON, ALICE)))
         .isEqualTo(new GovernanceEvent.ProposalWithdrawn("p", SOON, ALICE, "no"));
   }
 
   @Test
   void givenNoPolicy_whenProposed_thenOneApprovalWithinADay() {
-    assertThat(event(GovernanceDecider.decide(situation(null), CREATE, NOON, ALICE)))
+    assertThat(event(GovernanceRules.decide(situation(null), CREATE, NOON, ALICE)))
         .isEqualTo(new GovernanceEvent.ProposalCreated(proposal(1)));
   }
 
@@ -148,7 +149,7 @@ class GovernanceDeciderTest {
             128,
             new TreeMap<>(Map.of(GuardedOperation.DESTROY_KEY, 3)),
             Duration.ofHours(2));
-    GovernanceDecider.Situation situation = new GovernanceDecider.Situation(policy, null, 0, 0);
+    GovernanceRules.Situation situation = new GovernanceRules.Situation(policy, null, 0, 0);
 
     Proposal whole = created(situation, null);
     Proposal shorter = created(situation, Duration.ofMinutes(5));
@@ -161,10 +162,10 @@ class GovernanceDeciderTest {
   }
 
   private static Proposal created(
-      GovernanceDecider.Situation situation, @Nullable Duration lifetime) {
+      GovernanceRules.Situation situation, @Nullable Duration lifetime) {
     GovernanceEvent event =
         event(
-            GovernanceDecider.decide(
+            GovernanceRules.decide(
                 situation,
                 new GovernanceCommand.CreateProposal("p", DESTROY, "", lifetime),
                 NOON,
@@ -175,14 +176,14 @@ class GovernanceDeciderTest {
   @Test
   void givenAsManyOpenProposalsAsMayBe_whenProposed_thenRefused() {
     for (int[] open : new int[][] {{9_999, 999}, {10_000, 0}, {1_000, 1_000}}) {
-      GovernanceDecision decision =
-          GovernanceDecider.decide(
-              new GovernanceDecider.Situation(NamespacePolicy.DEFAULT, null, open[0], open[1]),
+      GovernanceRules.Decision decision =
+          GovernanceRules.decide(
+              new GovernanceRules.Situation(NamespacePolicy.DEFAULT, null, open[0], open[1]),
               CREATE,
               NOON,
               ALICE);
-      assertThat(decision instanceof GovernanceDecision.Accepted).isEqualTo(open[0] == 9_999);
-      if (decision instanceof GovernanceDecision.Rejected rejected) {
+      assertThat(decision instanceof GovernanceRules.Decision.Accepted).isEqualTo(open[0] == 9_999);
+      if (decision instanceof GovernanceRules.Decision.Rejected rejected) {
         assertThat(rejected.rejection().reason()).isEqualTo(Reason.TOO_MANY_PROPOSALS);
       }
     }
@@ -194,7 +195,7 @@ class GovernanceDeciderTest {
 
     assertThat(
             event(
-                GovernanceDecider.decide(
+                GovernanceRules.decide(
                     situation(null),
                     new GovernanceCommand.SetNamespacePolicy("pay", next, "", "audit"),
                     NOON,
