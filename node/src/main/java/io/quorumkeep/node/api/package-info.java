@@ -13,6 +13,19 @@
  * changes without a new feature level.
  *
  * <p>Knows no transport: gRPC is one front of it.
+ *
+ * <p><b>Nonces are made of audit sequences.</b> The cluster gives each number once, so no nonce
+ * comes twice under any key, and nobody has to count or to trust a random generator with that. Four
+ * bytes of the cluster's id keep a restored cluster apart.
+ *
+ * <p><b>Items of a call share a record</b> if they use a key in the same way ({@code SharedUses}).
+ * The record says how many they are. To judge and record the same thing a hundred times would tell
+ * nobody more, and cost more than the cryptography.
+ *
+ * <p><b>A missing image is made only when the log asks for it.</b> A revocation or destruction of a
+ * mirrored key is proposed as it is. If an image is missing, the log says so, and the node makes it
+ * and proposes again. So permission is judged first, and keys that are not mirrored cost nothing
+ * more.
  */
 @NullMarked
 package io.quorumkeep.node.api;

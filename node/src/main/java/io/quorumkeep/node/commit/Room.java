@@ -11,8 +11,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * How many requests, of how many bytes, may be held at once, and whose they are.
  *
- * <p>A caller may hold as much as would still be free beside it. So one alone gets a half, two get
- * a third each, and there is always something left for whoever comes next, without any setting.
+ * <p>A caller gets at most half of the room that the others leave. So one alone gets a half, two
+ * get a third each, and there is always something left for whoever comes next, without any setting.
  * Safe for use by many threads.
  */
 final class Room {

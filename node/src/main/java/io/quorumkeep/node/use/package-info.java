@@ -6,6 +6,10 @@
  * io.quorumkeep.node.use.Materials} makes, wraps and opens material, and {@link
  * io.quorumkeep.node.use.Retrieval} hands it out. Nothing here decides who may use a key.
  * ARCHITECTURE.md lists the caches on this way.
+ *
+ * <p><b>New material is bound to its version before the log gives out the number.</b> If another
+ * rotation comes first, the node wraps new material and tries again. Such a lost race leaves no
+ * audit record, because the request of the caller goes on.
  */
 @NullMarked
 package io.quorumkeep.node.use;
