@@ -91,6 +91,13 @@ final class SizeTrial implements Callable<Integer> {
       description = "Uses the keys until there are so many audit records more. Default: 0")
   private long records;
 
+  @Option(
+      names = "--wait-factor",
+      paramLabel = "N",
+      description =
+          "Allows waits N times as long, on a machine with other work. Default: ${DEFAULT-VALUE}")
+  private int waitFactor = 1;
+
   @Spec private CommandSpec spec = CommandSpec.create();
 
   @Override
@@ -106,7 +113,7 @@ final class SizeTrial implements Callable<Integer> {
             Map.of("QUORUMKEEP_RAFT_SNAPSHOT_THRESHOLD", Integer.toString(SNAPSHOT_EVERY)));
     try (Arena arena = Arena.open(RESERVES, REST, options);
         Peaks peaks = Peaks.watch(arena.cluster())) {
-      Steps steps = new Steps(arena.traffic(), peaks, spec.commandLine().getErr());
+      Steps steps = new Steps(arena.traffic(), peaks, waitFactor, spec.commandLine().getErr());
       fill(arena, steps, bytes);
       change(arena, steps);
       ask(arena, steps);

@@ -13,12 +13,14 @@ final class Steps {
 
   private final Traffic traffic;
   private final Peaks peaks;
+  private final int waitFactor;
   private final PrintWriter news;
   private final List<Step> done = new ArrayList<>();
 
-  Steps(Traffic traffic, Peaks peaks, PrintWriter news) {
+  Steps(Traffic traffic, Peaks peaks, int waitFactor, PrintWriter news) {
     this.traffic = traffic;
     this.peaks = peaks;
+    this.waitFactor = waitFactor;
     this.news = news;
   }
 
@@ -44,7 +46,7 @@ final class Steps {
     peaks.callOthers(name);
     long from = System.nanoTime();
     action.run();
-    Step step = new Step(name, longestWait, from, System.nanoTime());
+    Step step = new Step(name, longestWait.multipliedBy(waitFactor), from, System.nanoTime());
     done.add(step);
     say(line(step));
   }

@@ -122,6 +122,8 @@ class UnsealIT {
         cluster.awaitReady();
 
         assertThat(retrieve(admin)).isEqualTo(before);
+
+        replaceUnsealKey(cluster, admin, file, shares.get(0));
       }
       cluster.nodes().forEach(NodeProcess::stop);
       assertThat(filesWith(directory, shares.get(2))).isEmpty();
@@ -129,36 +131,27 @@ class UnsealIT {
     }
   }
 
-  @Test
-  void givenNewUnsealKey_whenTheRootKeysAreRotated_thenTheOldSharesOpenNothing() throws Exception {
-    Path file = directory.resolve("unseal-key.pem");
-    List<ByteString> old = newUnsealKey(file);
-    try (LocalCluster cluster =
-        LocalCluster.create(directory.resolve("cluster"), ClusterOptions.threeNodes())) {
-      PEOPLE.forEach(cluster::addClient);
-      configure(cluster, "seal: {unsealKey: " + file + "}");
-      cluster.start();
-      try (QuorumkeepClient admin = cluster.client(LocalCluster.ADMIN)) {
-        admin.admin().createKey(Requests.createKey(CARD));
-        String before = retrieve(admin);
+  /** After the root keys were rotated, the old shares open nothing. */
+  private static void replaceUnsealKey(
+      LocalCluster cluster, QuorumkeepClient admin, Path file, ByteString oldShare)
+      throws IOException {
+    String before = retrieve(admin);
 
-        List<ByteString> shares = newUnsealKey(file);
-        RotateRootKeysResponse rotated =
-            admin.admin().rotateRootKeys(RotateRootKeysRequest.getDefaultInstance());
-        assertThat(rotated.getRotatedNodesList()).hasSize(3);
-        assertThat(retrieve(admin)).isEqualTo(before);
-        restartAll(cluster);
-        cluster.nodes().forEach(node -> awaitSealed(node, "3 more shares have to be entered"));
+    List<ByteString> shares = newUnsealKey(file);
+    RotateRootKeysResponse rotated =
+        admin.admin().rotateRootKeys(RotateRootKeysRequest.getDefaultInstance());
+    assertThat(rotated.getRotatedNodesList()).hasSize(3);
+    assertThat(retrieve(admin)).isEqualTo(before);
+    restartAll(cluster);
+    cluster.nodes().forEach(node -> awaitSealed(node, "3 more shares have to be entered"));
 
-        assertThat(catchThrowable(() -> enter(cluster, 0, old.get(0))))
-            .hasMessageContaining("another unseal key");
-        for (int person = 0; person < PEOPLE.size(); person++) {
-          enter(cluster, person, shares.get(person));
-        }
-        cluster.awaitReady();
-        assertThat(retrieve(admin)).isEqualTo(before);
-      }
+    assertThat(catchThrowable(() -> enter(cluster, 0, oldShare)))
+        .hasMessageContaining("another unseal key");
+    for (int person = 0; person < PEOPLE.size(); person++) {
+      enter(cluster, person, shares.get(person));
     }
+    cluster.awaitReady();
+    assertThat(retrieve(admin)).isEqualTo(before);
   }
 
   /** Makes a key of five shares, of which three are needed. */
