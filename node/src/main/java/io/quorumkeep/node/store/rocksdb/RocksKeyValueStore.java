@@ -211,6 +211,7 @@ public final class RocksKeyValueStore implements KeyValueStore {
     synchronized (files) {
       RocksDatabase database = enter();
       try {
+        SmallFiles.merge(database);
         flush(database);
         try (Checkpoint checkpoint = Checkpoint.create(database.db())) {
           checkpoint.createCheckpoint(target.toString());

@@ -49,13 +49,35 @@ class RocksKeyValueStoreTest extends KeyValueStoreContract {
         }
       }
 
-      await().until(() -> hasTables(root));
+      await().until(() -> tables(root) > 0);
     }
   }
 
-  private static boolean hasTables(Path root) throws IOException {
+  @Test
+  void givenTableThatOnlyGrowsAtItsEnd_whenManySnapshotsAreTaken_thenItsFilesStayFew()
+      throws IOException {
+    Path root = temporary.resolve("old");
+    try (KeyValueStore old = RocksKeyValueStore.open(root, RocksTuning.DEFAULT)) {
+      for (byte i = 0; i < 60; i++) {
+        try (KeyValueStore.Batch batch = old.begin()) {
+          batch.put(Table.EVENTS, new byte[] {i}, new byte[] {i});
+          batch.commit();
+        }
+        old.checkpoint(temporary.resolve("snapshot-" + i));
+      }
+    }
+
+    assertThat(tables(root)).isLessThan(20);
+    try (KeyValueStore again = RocksKeyValueStore.open(root, RocksTuning.DEFAULT)) {
+      for (byte i = 0; i < 60; i++) {
+        assertThat(again.get(Table.EVENTS, new byte[] {i})).containsExactly(i);
+      }
+    }
+  }
+
+  private static long tables(Path root) throws IOException {
     try (Stream<Path> files = Files.walk(root)) {
-      return files.anyMatch(file -> file.toString().endsWith(".sst"));
+      return files.filter(file -> file.toString().endsWith(".sst")).count();
     }
   }
 
