@@ -15,6 +15,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -41,13 +42,17 @@ final class AgeTrial implements Callable<Integer> {
   private static final int SAMPLES = 60;
   private static final int SAMPLES_FOR_EACH_VISIT = 4;
   private static final String KEY = "namespaces/pay/keys/card";
-  private static final Duration REST = Duration.ofMillis(40);
+  private static final Duration REST = Duration.ofMillis(100);
 
-  /** So few that the oldest go within the first third of an hour. */
+  private static final int RETAINED_RECORDS = 100_000;
+  private static final int KEYS_PER_CALL = 250;
+
   private static final Map<String, String> SHORT_MEMORY =
       Map.of(
-          "QUORUMKEEP_AUDIT_RETENTION_MAX_RECORDS", "100000",
-          "QUORUMKEEP_RAFT_SNAPSHOT_THRESHOLD", "5000");
+          "QUORUMKEEP_AUDIT_RETENTION_MAX_RECORDS",
+          Integer.toString(RETAINED_RECORDS),
+          "QUORUMKEEP_RAFT_SNAPSHOT_THRESHOLD",
+          "2000");
 
   /** All of the heap is collected every few seconds, or garbage would hide what stays. */
   private static final List<String> WITHOUT_GARBAGE =
@@ -109,6 +114,7 @@ final class AgeTrial implements Callable<Integer> {
     Map<String, List<Vitals>> lives = new LinkedHashMap<>();
     try (QuorumkeepClient client = cluster.client(LocalCluster.ADMIN, Checks.PATIENCE)) {
       client.admin().createKey(Requests.createKey(KEY));
+      fillTrail(client);
       MemberDrill drill = new MemberDrill(cluster, client.admin());
       try (Traffic traffic =
               Traffic.trickle(List.of(client, client, client, client), List.of(KEY), REST);
@@ -132,6 +138,15 @@ final class AgeTrial implements Callable<Integer> {
       }
     }
     return lives;
+  }
+
+  /** From then on, an old record expires for each new one. */
+  private static void fillTrail(QuorumkeepClient client) {
+    for (int records = 0; records < RETAINED_RECORDS; records += KEYS_PER_CALL) {
+      client
+          .retrieveAll(Collections.nCopies(KEYS_PER_CALL, KEY))
+          .forEach(result -> result.orElseThrow().close());
+    }
   }
 
   /** Comes in with an empty disk, or leaves. */
