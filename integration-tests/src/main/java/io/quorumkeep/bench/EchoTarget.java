@@ -2,7 +2,7 @@
 package io.quorumkeep.bench;
 
 import io.quorumkeep.it.cluster.LocalCluster;
-import io.quorumkeep.it.cluster.Ports;
+import io.quorumkeep.raft.testing.Ports;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;

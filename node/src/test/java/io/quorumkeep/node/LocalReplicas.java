@@ -30,8 +30,8 @@ import io.quorumkeep.raft.Peer;
 import io.quorumkeep.raft.PeerId;
 import io.quorumkeep.raft.config.PeerTls;
 import io.quorumkeep.raft.config.RaftSettings;
+import io.quorumkeep.raft.testing.Ports;
 import java.io.IOException;
-import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
@@ -76,7 +76,8 @@ final class LocalReplicas implements AutoCloseable {
     replicas.writePki();
     for (int i = 1; i <= SIZE; i++) {
       replicas.peers.add(
-          new Peer(new PeerId("node-" + i), "127.0.0.1:" + freePort(), "127.0.0.1:1", true));
+          new Peer(
+              new PeerId("node-" + i), "127.0.0.1:" + Ports.free(1).get(0), "127.0.0.1:1", true));
     }
     for (Peer peer : replicas.peers) {
       replicas.replicas.add(replicas.startOne(peer));
@@ -197,12 +198,6 @@ final class LocalReplicas implements AutoCloseable {
         PassphraseSeal.open(
             directory.resolve("passphrase"), new Argon2Kdf(), entropy, new Argon2Cost(8192, 1, 1));
     return EpochVault.open(data.resolve("epoch"), new SwitchedSeal(seal, rootInReach), entropy);
-  }
-
-  private static int freePort() throws IOException {
-    try (ServerSocket socket = new ServerSocket(0)) {
-      return socket.getLocalPort();
-    }
   }
 
   @Override

@@ -7,6 +7,7 @@ import io.quorumkeep.node.config.ConfigReader;
 import io.quorumkeep.node.config.NodeConfig;
 import io.quorumkeep.node.crypto.bc.DevelopmentPki;
 import io.quorumkeep.node.crypto.bc.PkiWriter;
+import io.quorumkeep.raft.testing.Ports;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;

@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.quorumkeep.node.config.ConfigReader;
 import io.quorumkeep.node.config.NodeConfig;
+import io.quorumkeep.raft.testing.Ports;
 import io.quorumkeep.v1.Member;
 import java.io.IOException;
 import java.io.InputStream;

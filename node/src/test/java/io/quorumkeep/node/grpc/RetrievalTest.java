@@ -273,7 +273,8 @@ class RetrievalTest {
 
     api.node().releaseLog();
 
-    assertThat(code).isEqualTo(Status.Code.DEADLINE_EXCEEDED);
+    // The node knows the deadline too, and may be the first to say that the outcome is unknown.
+    assertThat(code).isIn(Status.Code.DEADLINE_EXCEEDED, Status.Code.UNAVAILABLE);
     assertThat(retrieve(NAME, "").getMaterial().size()).isEqualTo(32);
   }
 }

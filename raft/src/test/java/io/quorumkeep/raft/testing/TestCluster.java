@@ -13,10 +13,6 @@ import io.quorumkeep.raft.config.ElectionTimeouts;
 import io.quorumkeep.raft.config.LogLimits;
 import io.quorumkeep.raft.config.RaftSettings;
 import io.quorumkeep.raft.ratis.RatisNode;
-import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -130,7 +126,7 @@ public final class TestCluster implements AutoCloseable {
     Peer after =
         new Peer(
             before.id(),
-            "127.0.0.1:" + freePorts(1).get(0),
+            "127.0.0.1:" + Ports.free(1).get(0),
             before.clientAddress(),
             before.voter());
     moved.put(node, after);
@@ -294,27 +290,11 @@ public final class TestCluster implements AutoCloseable {
   private static List<Peer> newPeers(int size) {
     List<Peer> members = new ArrayList<>();
     int number = 1;
-    for (int port : freePorts(size)) {
+    for (int port : Ports.free(size)) {
       members.add(
           new Peer(new PeerId("n" + number), "127.0.0.1:" + port, "127.0.0.1:" + number, true));
       number++;
     }
     return List.copyOf(members);
-  }
-
-  private static List<Integer> freePorts(int count) {
-    List<ServerSocket> sockets = new ArrayList<>();
-    try {
-      for (int i = 0; i < count; i++) {
-        sockets.add(new ServerSocket(0, 1, InetAddress.getLoopbackAddress()));
-      }
-      List<Integer> ports = sockets.stream().map(ServerSocket::getLocalPort).toList();
-      for (ServerSocket socket : sockets) {
-        socket.close();
-      }
-      return ports;
-    } catch (IOException e) {
-      throw new UncheckedIOException("no free ports", e);
-    }
   }
 }
