@@ -145,8 +145,6 @@
         <configuration>
           <!-- The tests with Kafka wait for the broker, and the simulation never waits. -->
           <forkCount>2</forkCount>
-          <!-- The simulation runs long enough for the second compiler. -->
-          <argLine>@{argLine} -XX:TieredStopAtLevel=4</argLine>
         </configuration>
       </plugin>
       <plugin>
