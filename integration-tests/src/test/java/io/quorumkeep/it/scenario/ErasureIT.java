@@ -122,6 +122,12 @@ class ErasureIT {
       assertThat(certificate.getAttestationsList())
           .extracting(Attestation::getNode)
           .containsExactlyInAnyOrder("node-1", "node-2", "node-3");
+      for (Attestation attestation : certificate.getAttestationsList()) {
+        // The node's turn for another snapshot may have come since.
+        assertThat(Forensics.snapshots(cluster.node(attestation.getNode()).data()))
+            .isNotEmpty()
+            .allMatch(snapshot -> indexOf(snapshot) >= attestation.getSnapshotIndex());
+      }
       try (Forensics after = new Forensics(clusterId, NAMESPACE)) {
         cluster.nodes().forEach(node -> after.unseal(node));
         assertThat(after.epochs()).containsExactly(2);
@@ -135,7 +141,6 @@ class ErasureIT {
               .as("rows of %s", node.name())
               .isEqualTo(alive);
           assertThat(after.openFiles(node.data())).as("files of %s", node.name()).isSubsetOf(alive);
-          assertThat(Forensics.snapshots(node.data())).hasSize(1);
         }
       }
 
@@ -151,6 +156,11 @@ class ErasureIT {
           });
       second.close();
     }
+  }
+
+  private static long indexOf(Path snapshot) {
+    String name = snapshot.toString();
+    return Long.parseLong(name.substring(name.lastIndexOf('-') + 1));
   }
 
   /** Several at a time: each waits for the log and not for the processors. */
