@@ -89,6 +89,11 @@ final class Arena implements AutoCloseable {
         records);
   }
 
+  /** Keeps what the nodes wrote, although callers got all that they should. */
+  void keepLogs() {
+    isProven = false;
+  }
+
   /** Ends all processes. If something was wrong, what they wrote stays for a look. */
   @Override
   public void close() throws IOException {

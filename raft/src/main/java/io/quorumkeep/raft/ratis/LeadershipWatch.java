@@ -55,7 +55,7 @@ final class LeadershipWatch implements Runnable {
       boolean alone = division.getInfo().isLeader() && isAlone();
       if (alone && wasAlone) {
         LOG.warn("{} has not heard from a majority, and steps down", division.getId());
-        CompletableFuture<RaftClientReply> unused = resignation.stepDown(timeouts.max());
+        var unused = resignation.stepDown(timeouts.max());
       } else if (isStuck()) {
         LOG.error(
             "{} was elected but applies nothing after entry {}, and steps down. Restart it if"
@@ -63,10 +63,10 @@ final class LeadershipWatch implements Runnable {
             division.getId(),
             appliedIndex);
         stuckLooks = 0;
-        CompletableFuture<RaftClientReply> unused = resignation.stepDown(timeouts.max());
+        var unused = resignation.stepDown(timeouts.max());
       }
       wasAlone = alone;
-    } catch (IOException | RuntimeException e) {
+    } catch ( RuntimeException e) {
       LOG.warn("cannot tell whether {} still leads", division.getId(), e);
     }
   }

@@ -107,7 +107,7 @@ public final class RatisNode implements RaftNode {
     }
     this.log = new RatisLog(proposals, requests, settings.limits(), this::status, parts.news());
     this.background = newBackground(self);
-    this.resignation = new Resignation(division, requests);
+    this.resignation = new Resignation(division, requests, settings.electionTimeouts());
     this.life = new LifeWatch(division, haltPolicy);
     List<Peer> otherFirst =
         settings.joins()
@@ -194,25 +194,20 @@ public final class RatisNode implements RaftNode {
 
   @Override
   public CompletableFuture<Void> transferLeadership(@Nullable PeerId to, Duration timeout) {
-    return submit(
-            () ->
-                to == null
-                    ? resignation.handOver(timeout)
-                    : resignation.ask(RaftPeerId.valueOf(to.value()), timeout))
-        .thenApply(reply -> null);
+    return resignation.handOver(to == null ? null : RaftPeerId.valueOf(to.value()), timeout);
   }
 
   @Override
   public CompletableFuture<Void> changeMembers(
       List<Peer> before, List<Peer> after, Duration timeout) {
     MemberChange change = new MemberChange(before, after);
-    return submit(
+    return AdminRequest.send(
             () ->
                 division
                     .getRaftServer()
                     .setConfigurationAsync(change.request(requests, priority())))
         .orTimeout(timeout.toMillis(), TimeUnit.MILLISECONDS)
-        .thenApply(reply -> null);
+        ;
   }
 
   private int priority() {
@@ -323,29 +318,7 @@ public final class RatisNode implements RaftNode {
         || role.getFollowerInfo().getLeaderInfo().getLastRpcElapsedTimeMs() > longestSilenceMillis;
   }
 
-  private static CompletableFuture<RaftClientReply> submit(Submission submission) {
-    CompletableFuture<RaftClientReply> reply;
-    try {
-      reply = submission.submit();
-    } catch (IOException e) {
-      reply = CompletableFuture.failedFuture(e);
-    }
-    return reply.handle(
-        (answer, failure) -> {
-          Throwable cause = failure == null ? answer.getException() : failure;
-          if (cause != null) {
-            throw new CompletionException(
-                new ProposalException(Outcome.UNKNOWN, "the request failed", cause));
-          }
-          return answer;
-        });
-  }
-
-  @FunctionalInterface
-  private interface Submission {
-    CompletableFuture<RaftClientReply> submit() throws IOException;
-  }
-
+  
   /** Two threads, because closing a dead connection can take seconds. */
   private static ScheduledExecutorService newBackground(PeerId self) {
     return Executors.newScheduledThreadPool(

@@ -1,76 +1,112 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorumkeep.raft.ratis;
 
-import java.io.IOException;
-import java.time.Duration;
-import java.util.Comparator;
-import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
-import org.apache.ratis.proto.RaftProtos.ServerRpcProto;
-import org.apache.ratis.protocol.RaftClientReply;
-import org.apache.ratis.protocol.RaftPeerId;
-import org.apache.ratis.protocol.TransferLeadershipRequest;
-import org.apache.ratis.server.RaftServer;
+import io.quorumkeep.raft.config.ElectionTimeouts;
+import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
+import java.util.List;
+import org.apache.ratis.server.DivisionInfo;
 import org.jspecify.annotations.Nullable;
-
-/** Ends the leadership of this member. */
+import org.apache.ratis.server.RaftServer;
+import org.apache.ratis.protocol.RaftPeerId;
+import java.util.concurrent.CompletableFuture;
+import java.util.Comparator;
+import java.time.Duration;
+import org.apache.ratis.protocol.TransferLeadershipRequest;
+import org.apache.ratis.proto.RaftProtos.ServerRpcProto;
+/**
+ * Ends the leadership of this member.
+ *
+ * <p>Ratis takes no entries while it waits for a successor, and it asks that successor only once.
+ * A member that has just got its vote lets the request pass, and one that is down never hears it.
+ * So each attempt lasts one election timeout at most, and entries pass between two attempts.
+ */
 final class Resignation {
   private final RaftServer.Division division;
   private final RatisLog.Requests requests;
+  private final ElectionTimeouts timeouts;
+  private final Executor afterPause;
 
-  Resignation(RaftServer.Division division, RatisLog.Requests requests) {
+  Resignation(RaftServer.Division division, RatisLog.Requests requests, ElectionTimeouts timeouts) {
     this.division = division;
     this.requests = requests;
+    this.timeouts = timeouts;
+    this.afterPause = CompletableFuture.delayedExecutor(timeouts.min().toMillis() / 2, TimeUnit.MILLISECONDS);
   }
 
   /**
-   * In favour of a follower that answers, which is elected at once. After a mere {@link #stepDown}
-   * all wait for an election timeout, and this member may be elected again; that is what is left if
-   * the follower does not take over.
+   * Has a follower elected at once.
+   *
+   * @param to the successor. If this is null, the voters that answer are asked in turn, and this
+   *     member steps down if none of them takes over.
    */
-  CompletableFuture<RaftClientReply> handOver(Duration patience) throws IOException {
-    Optional<RaftPeerId> successor =
-        division.getInfo().getRoleInfoProto().getLeaderInfo().getFollowerInfoList().stream()
-            .filter(this::isVoter)
-            .min(Comparator.comparingLong(ServerRpcProto::getLastRpcElapsedTimeMs))
-            .map(follower -> RaftPeerId.valueOf(follower.getId().getId()));
-    if (successor.isEmpty()) {
+  CompletableFuture<Void> handOver(@Nullable RaftPeerId to, Duration patience) {
+    if (!division.getInfo().isLeaderReady()) {
+      return ask(to, patience);
+    }
+    List<RaftPeerId> successors = to == null ? votersThatAnswer() : List.of(to);
+    if (successors.isEmpty()) {
       return stepDown(patience);
     }
-    return ask(successor.get(), patience)
-        .thenCompose(
-            reply -> {
-              try {
-                return reply.isSuccess()
-                    ? CompletableFuture.completedFuture(reply)
-                    : stepDown(patience);
-              } catch (IOException e) {
-                return CompletableFuture.failedFuture(e);
-              }
-            });
+    CompletableFuture<Void> transfer = new Transfer(successors, patience).attempt(0);
+    return to != null ? transfer : transfer.exceptionallyCompose(failure -> stepDown(patience));
   }
 
-  private boolean isVoter(ServerRpcProto follower) {
-    return division.getRaftConf().getPeer(RaftPeerId.valueOf(follower.getId().getId())) != null;
-  }
-
-  /** Whoever is elected next. Works for a leader that does not serve yet, too. */
-  CompletableFuture<RaftClientReply> stepDown(Duration patience) throws IOException {
+  /**
+   * Leaves the choice to the next election, which this member may win again. This also works for a
+   * leader that does not serve yet.
+   */
+  CompletableFuture<Void> stepDown(Duration patience) {
     return ask(null, patience);
   }
 
-  /** In favour of one follower, or of nobody. */
-  CompletableFuture<RaftClientReply> ask(@Nullable RaftPeerId successor, Duration patience)
-      throws IOException {
-    return division
-        .getRaftServer()
-        .transferLeadershipAsync(
-            new TransferLeadershipRequest(
-                requests.clientId(),
-                requests.self(),
-                requests.groupId(),
-                requests.callIds().incrementAndGet(),
-                successor,
-                patience.toMillis()));
+  /** The one that answered last comes first. */
+  private List<RaftPeerId> votersThatAnswer() {
+    return division.getInfo().getRoleInfoProto().getLeaderInfo().getFollowerInfoList().stream()
+        .filter(follower -> follower.getLastRpcElapsedTimeMs() <= 2 * timeouts.max().toMillis())
+        .sorted(Comparator.comparingLong(ServerRpcProto::getLastRpcElapsedTimeMs))
+        .map(follower -> RaftPeerId.valueOf(follower.getId().getId()))
+        .filter(this::isVoter)
+        .toList();
+  }
+
+  private boolean isVoter(RaftPeerId member) {
+    return division.getRaftConf().getPeer(member) != null;
+  }
+
+  private CompletableFuture<Void> ask(@Nullable RaftPeerId successor, Duration patience) {
+    TransferLeadershipRequest request = new TransferLeadershipRequest(requests.clientId(), requests.self(), requests.groupId(),
+        requests.callIds().incrementAndGet(), successor, patience.toMillis());
+    return AdminRequest.send(() -> division.getRaftServer().transferLeadershipAsync(request));
+  }
+
+  /** The attempts to have one of some followers elected. */
+  private final class Transfer {
+    private final List<RaftPeerId> successors;
+    private final long deadlineNanos;
+    private final long term = division.getInfo().getCurrentTerm();
+
+    Transfer(List<RaftPeerId> successors, Duration patience) {
+      this.successors = successors;
+      this.deadlineNanos = System.nanoTime() + patience.toNanos();
+    }
+
+    CompletableFuture<Void> attempt(int number) {
+      return ask(successors.get(number % successors.size()), timeouts.min())
+          .exceptionallyComposeAsync(failure -> goOn(number + 1, failure), afterPause);
+    }
+
+    /** An election can outlast the attempt that began it. */
+    private CompletableFuture<Void> goOn(int number, Throwable failure) {
+      DivisionInfo info = division.getInfo();
+      RaftPeerId leader = info.getLeaderId();
+      if (leader != null && successors.contains(leader)) {
+        return CompletableFuture.completedFuture(null);
+      }
+      boolean isOpen = info.isLeader() || (leader == null && info.getCurrentTerm() > term);
+      boolean hasTime = deadlineNanos - System.nanoTime() > 0;
+      return isOpen && hasTime && info.isAlive() && successors.stream().anyMatch(Resignation.this::isVoter)
+          ? attempt(number) : CompletableFuture.failedFuture(failure);
+    }
   }
 }

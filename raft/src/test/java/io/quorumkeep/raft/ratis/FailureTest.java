@@ -172,6 +172,20 @@ class FailureTest {
   }
 
   @Test
+  void givenSuccessorThatIsDown_whenTheLeaderTriesToHandOver_thenEntriesDoNotWaitForThat() {
+    String down = cluster.aFollower();
+    cluster.stop(down);
+    var unused =
+        cluster
+            .node(cluster.awaitLeader())
+            .transferLeadership(new PeerId(down), TestCluster.PATIENCE.multipliedBy(2));
+
+    LogPosition position = cluster.propose("meanwhile");
+
+    cluster.awaitApplied(cluster.aFollower(), position);
+  }
+
+  @Test
   void givenFailingApply_whenTheEntryIsCommitted_thenTheNodeHaltsOnceAndAppliesNothingMore() {
     ByteString poison = ByteString.copyFromUtf8("poison");
     String follower = cluster.aFollower();

@@ -58,6 +58,23 @@ class MembershipTest {
   }
 
   @Test
+  void givenMemberThatHasJustGotItsVote_whenTheLeaderHandsOver_thenItLeads() {
+    try (TestCluster cluster = TestCluster.growing(directory, 1, 2)) {
+      RaftNode first = cluster.start("n1");
+      comeIn(cluster, "n2");
+      cluster.awaitApplied("n2", cluster.propose("before"));
+      Awaitility.await()
+          .atMost(PATIENCE)
+          .until(() -> !Files.exists(cluster.directory("n2").resolve("new-disk")));
+
+      first.changeMembers(known(cluster), cluster.peers(), PATIENCE).join();
+      first.transferLeadership(cluster.peer("n2").id(), PATIENCE).join();
+
+      assertThat(first.log().status().leader()).isEqualTo(cluster.peer("n2").id());
+    }
+  }
+
+  @Test
   void givenMemberThatCameIn_whenItRestarts_thenItIsStillOne() {
     try (TestCluster cluster = TestCluster.growing(directory, 1, 2)) {
       cluster.start("n1");
