@@ -1,11 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorumkeep.node;
 
-import io.quorumkeep.node.api.Api;
-import io.quorumkeep.node.api.Computations;
-import io.quorumkeep.node.api.KeysInUse;
-import io.quorumkeep.node.api.Workshop;
-import io.quorumkeep.node.backup.Backups;
+import io.quorumkeep.node.commit.OutboxBound;
 import io.quorumkeep.node.config.HostAndPort;
 import io.quorumkeep.node.config.NodeConfig;
 import io.quorumkeep.node.crypto.ArchiveSealer;
@@ -16,7 +12,6 @@ import io.quorumkeep.node.crypto.algorithm.AlgorithmSelfTest;
 import io.quorumkeep.node.crypto.algorithm.Schemes;
 import io.quorumkeep.node.crypto.bc.CmsArchiveSealer;
 import io.quorumkeep.node.crypto.bc.RecoveryCertificates;
-import io.quorumkeep.node.domain.Principal;
 import io.quorumkeep.node.grpc.ApiLimits;
 import io.quorumkeep.node.grpc.ApiServer;
 import io.quorumkeep.node.grpc.ApiServerSettings;
@@ -28,41 +23,33 @@ import io.quorumkeep.node.observability.HealthCheck;
 import io.quorumkeep.node.observability.LogGuard;
 import io.quorumkeep.node.observability.Metrics;
 import io.quorumkeep.node.observability.OperationsServer;
-import io.quorumkeep.node.observability.Readiness;
-import io.quorumkeep.node.query.ArchiveQueries;
-import io.quorumkeep.node.query.ClusterView;
-import io.quorumkeep.node.query.Queries;
-import io.quorumkeep.node.query.history.HistoryQueries;
 import io.quorumkeep.node.query.history.ScanLimits;
 import io.quorumkeep.node.replication.AuditRetention;
-import io.quorumkeep.node.replication.StateDigest;
 import io.quorumkeep.node.seal.EpochVault;
 import io.quorumkeep.node.setup.AuditStream;
 import io.quorumkeep.node.setup.DiskName;
 import io.quorumkeep.node.setup.NodeSettings;
+import io.quorumkeep.node.setup.ReplicaPorts;
+import io.quorumkeep.node.setup.ReplicaSettings;
 import io.quorumkeep.node.setup.RootOfTrust;
-import io.quorumkeep.node.store.KeyValueStore;
-import io.quorumkeep.node.store.StateReader;
 import io.quorumkeep.node.store.rocksdb.RocksKeyValueStore;
 import io.quorumkeep.node.store.rocksdb.RocksTuning;
-import io.quorumkeep.node.time.Scheduler;
+import io.quorumkeep.node.time.SystemThreads;
 import io.quorumkeep.node.time.SystemTime;
 import io.quorumkeep.node.time.ThreadScheduler;
+import io.quorumkeep.node.upkeep.BackgroundSelfTest;
 import io.quorumkeep.node.upkeep.Opening;
-import io.quorumkeep.node.use.Images;
-import io.quorumkeep.node.use.Retrieval;
-import io.quorumkeep.node.use.Uses;
 import io.quorumkeep.raft.HaltPolicy;
 import io.quorumkeep.raft.PeerId;
 import io.quorumkeep.raft.ReplicatedStateMachine;
+import io.quorumkeep.raft.config.RaftSettings;
+import io.quorumkeep.raft.ratis.RatisNode;
 import io.quorumkeep.tls.TlsFiles;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -80,18 +67,11 @@ import org.slf4j.LoggerFactory;
 public final class Node implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(Node.class);
 
-  private static final Duration TRANSFER_PATIENCE = Duration.ofSeconds(5);
-
   private final Metrics metrics;
   private final Replica replica;
   private final AuditStream audit;
-  private final ThreadScheduler reader;
-  private final ThreadScheduler historian;
-  private final ThreadScheduler archivist;
+  private final BackgroundSelfTest selfTest;
   private final ExecutorService calculators;
-  private final ArchiveSealer sealer;
-  private final ThreadScheduler backupThread;
-  private final Backups backups;
   private final Traces traces;
   private final ApiServer api;
   private final ThreadScheduler openingThread;
@@ -102,36 +82,39 @@ public final class Node implements AutoCloseable {
     LogGuard guard = LogGuard.install();
     SystemEntropy entropy = new SystemEntropy();
     SelfTest.run(entropy);
-    this.sealer =
+    ArchiveSealer sealer =
         new CmsArchiveSealer(
             RecoveryCertificates.read(config.archive().recipients(), Instant.now()));
     this.metrics = new Metrics(Main.version());
     AtomicReference<@Nullable AuditStream> stream = new AtomicReference<>();
-    Principal self = NodeSettings.nodePrincipal(config);
     this.statefulSets = StatefulSets.of(config.kubernetes(), System.getenv());
-    DiskName disk = DiskName.of(NodeSettings.privateDirectory(config.dataDirectory()), entropy);
-    this.backupThread = new ThreadScheduler("backup");
-    Replica.Parts parts = parts(config, entropy, sealer, backupThread);
-    this.backups = parts.backups();
+    Path data = NodeSettings.privateDirectory(config.dataDirectory());
+    DiskName disk = DiskName.of(data, entropy);
+    RootOfTrust root = RootOfTrust.open(config.seal(), entropy);
+    EpochVault vault = EpochVault.open(data.resolve("epoch"), root.seal(), entropy);
+    AlgorithmSelfTest algorithms = selfTest(vault, entropy);
+    RaftSettings raft = NodeSettings.raftSettings(config);
     this.replica =
         Replica.start(
-            parts,
-            new Replica.Settings(
-                NodeSettings.raftSettings(config),
-                NodeSettings.identity(config, self),
-                NodeSettings.contact(config.self(), disk),
-                statefulSets,
-                NodeSettings.batchSettings(config),
-                config.audit().outboxMaxRecords(),
-                config.erasure().daily(),
-                config.raft().maxClockOffset(),
-                NodeSettings.capacity(config.store(), retention(config.audit(), stream))),
+            new ReplicaPorts(
+                (machine, handlers) -> RatisNode.start(raft, machine, handlers, halt),
+                RocksKeyValueStore.open(
+                    data.resolve("store"),
+                    RocksTuning.DEFAULT.withBlockCache(config.store().blockCacheBytes())),
+                vault,
+                root.shares(),
+                algorithms::passes,
+                sealer,
+                new SystemThreads(),
+                new SystemTime(),
+                entropy),
+            settings(config, raft, disk, retention(config.audit(), stream)),
             new Replica.Listeners(
                 metrics.batches()::closed,
                 (role, term) -> role(stream.get(), role, term),
                 () -> applied(stream.get()),
-                () -> halt.halt("being a member of the cluster", disk.retire()),
-                halt));
+                () -> halt.halt("being a member of the cluster", disk.retire())));
+    this.selfTest = BackgroundSelfTest.start(algorithms);
     AuditMetrics auditMetrics =
         metrics.watchAudit(
             replica.store(),
@@ -147,32 +130,15 @@ public final class Node implements AutoCloseable {
             auditMetrics);
     stream.set(audit);
     audit.role(replica.raft().log().status().isLeader(), replica.raft().log().status().term());
-    this.reader = new ThreadScheduler("reader");
-    this.historian = new ThreadScheduler("historian");
-    this.archivist = new ThreadScheduler("archive");
     this.calculators = calculators();
     this.traces = Traces.of(System.getenv());
     this.api = apiServer(config);
     this.openingThread = new ThreadScheduler("opening");
     metrics.watchLog(guard);
-    metrics.watchRaft(replica.raft().log()::status);
-    metrics.watchErasure(replica.stateMachine()::erasure);
-    metrics.watchSeal(replica.materials()::isSealed);
-    metrics.watchIdentity("client", api::identity);
-    metrics.watchIdentity("peer", replica.raft()::identity);
-    metrics.watchRecipients(config.archive().recipients());
-    metrics.watchDisk(config.dataDirectory());
-    for (NodeConfig.Member member : config.members()) {
-      metrics.watchBuild(
-          member.node(),
-          () -> replica.stateMachine().features().supported().getOrDefault(member.node(), 0));
-    }
-    for (PeerId member : NodeSettings.identity(config, self).others()) {
-      metrics.watchClock(member.value(), () -> replica.clocks().compare().secondsAheadOf(member));
-    }
+    watch(config);
     Opening opening =
         new Opening(this::openClientPlane, replica.raft().log(), replica.commands(), openingThread);
-    List<HealthCheck> ready = new ArrayList<>(readiness().checks(auditMetrics));
+    List<HealthCheck> ready = new ArrayList<>(replica.readiness().checks(auditMetrics));
     ready.add(HealthCheck.required("open", opening::problem));
     this.operations =
         OperationsServer.start(
@@ -180,7 +146,7 @@ public final class Node implements AutoCloseable {
             metrics,
             List.of(HealthCheck.required("log", replica.raft()::problem)),
             ready);
-    operations.serveDigest(() -> clusterView().digest().line());
+    operations.serveDigest(() -> replica.clusterView().digest().line());
     opening.start();
   }
 
@@ -206,17 +172,15 @@ public final class Node implements AutoCloseable {
     openingThread.close();
     statefulSets.close();
     api.setServing(false);
-    handOver();
+    if (replica.raft().log().status().isLeader()) {
+      replica.handOver().join();
+    }
     api.close();
     traces.close();
     audit.close();
     operations.close();
-    backups.stop();
-    backupThread.close();
+    selfTest.close();
     replica.close();
-    reader.close();
-    historian.close();
-    archivist.close();
     calculators.shutdownNow();
     metrics.close();
     LOG.info("the node has stopped");
@@ -227,31 +191,24 @@ public final class Node implements AutoCloseable {
     api.setServing(true);
   }
 
-  private void handOver() {
-    if (replica.raft().log().status().isLeader()) {
-      try {
-        replica.raft().transferLeadership(null, TRANSFER_PATIENCE).join();
-      } catch (CompletionException e) {
-        LOG.info("leadership was not handed over; the others will elect", e);
-      }
+  /** Gives each metric its source. */
+  private void watch(NodeConfig config) {
+    metrics.watchRaft(replica.raft().log()::status);
+    metrics.watchErasure(replica.stateMachine()::erasure);
+    metrics.watchSeal(replica.materials()::isSealed);
+    metrics.watchIdentity("client", api::identity);
+    metrics.watchIdentity("peer", replica.raft()::identity);
+    metrics.watchRecipients(config.archive().recipients());
+    metrics.watchDisk(config.dataDirectory());
+    for (NodeConfig.Member member : config.members()) {
+      metrics.watchBuild(
+          member.node(),
+          () -> replica.stateMachine().features().supported().getOrDefault(member.node(), 0));
     }
-  }
-
-  private ClusterView clusterView() {
-    return new ClusterView(
-        replica.raft().log(),
-        replica.store(),
-        StateDigest::ofReplica,
-        new ClusterView.News(replica.clocks()::lastHeard, readiness()::problems));
-  }
-
-  private Readiness readiness() {
-    return new Readiness(
-        replica.raft().log()::status,
-        replica::whyNotFormed,
-        () -> replica.materials().isSealed() ? replica.whySealed() : "",
-        replica.clocks(),
-        replica.fitness());
+    for (PeerId member :
+        NodeSettings.identity(config, NodeSettings.nodePrincipal(config)).others()) {
+      metrics.watchClock(member.value(), () -> replica.clocks().compare().secondsAheadOf(member));
+    }
   }
 
   private ApiServer apiServer(NodeConfig config) {
@@ -268,28 +225,6 @@ public final class Node implements AutoCloseable {
             ApiLimits.DEFAULTS.resetWindow(),
             limits.permitKeepAliveTime(),
             limits.handshakeTimeout());
-    Workshop workshop =
-        new Workshop(
-            replica.materials(),
-            new Images(
-                replica.materials(),
-                new StateReader(replica.store()),
-                new Images.Ports(sealer, new SystemEntropy())),
-            new Queries(replica.store(), replica::usage, reader::execute),
-            new ArchiveQueries(replica.store(), sealer),
-            new HistoryQueries(replica.store(), historian::execute, ScanLimits.DEFAULT),
-            clusterView(),
-            replica.shares(),
-            replica.seals(),
-            replica.roster().changes(),
-            backups);
-    Api api =
-        new Api(
-            replica.operations(),
-            replica.submissions(),
-            workshop,
-            () -> replica.stateMachine().features().rules(),
-            archivist::execute);
     return new ApiServer(
         new ApiServerSettings(
             address(plane.listen()),
@@ -301,17 +236,9 @@ public final class Node implements AutoCloseable {
             apiLimits,
             traces.tracers()),
         ApiServices.of(
-            api,
-            new Computations(
-                new Uses(replica.submissions(), replica.materials()),
-                replica.submissions(),
-                new KeysInUse(
-                    replica.materials(),
-                    new SystemEntropy(),
-                    () -> replica.stateMachine().facts().clusterId()),
-                calculators,
-                () -> replica.stateMachine().features().rules()),
-            new Retrieval(replica.submissions(), replica.materials()),
+            replica.api(),
+            replica.computations(calculators),
+            replica.retrieval(),
             limits.requestTimeout()),
         metrics.requests());
   }
@@ -333,32 +260,23 @@ public final class Node implements AutoCloseable {
         });
   }
 
-  private static Replica.Parts parts(
-      NodeConfig config, SystemEntropy entropy, ArchiveSealer sealer, Scheduler backupThread) {
-    Path data = NodeSettings.privateDirectory(config.dataDirectory());
-    RootOfTrust root = RootOfTrust.open(config.seal(), entropy);
-    EpochVault vault = EpochVault.open(data.resolve("epoch"), root.seal(), entropy);
-    KeyValueStore store =
-        RocksKeyValueStore.open(
-            data.resolve("store"),
-            RocksTuning.DEFAULT.withBlockCache(config.store().blockCacheBytes()));
-    return new Replica.Parts(
-        store,
-        vault,
-        root.shares(),
-        selfTest(vault, entropy),
-        entropy,
-        new SystemTime(),
-        sealer,
-        Backups.of(
-            new Backups.Parts(
-                config.node(),
-                config.cluster().fullName(),
-                store,
-                vault.secrets(),
-                sealer,
-                entropy,
-                backupThread)));
+  private ReplicaSettings settings(
+      NodeConfig config, RaftSettings raft, DiskName disk, AuditRetention retention) {
+    return new ReplicaSettings(
+        new ReplicaSettings.Place(
+            config.cluster().fullName(),
+            raft.self().id(),
+            NodeSettings.identity(config, NodeSettings.nodePrincipal(config)),
+            NodeSettings.contact(config.self(), disk),
+            raft.initialPeers(),
+            statefulSets),
+        ReplicaSettings.rulesOfThisBuild(),
+        NodeSettings.capacity(config.store(), retention),
+        NodeSettings.batchSettings(config),
+        facts -> new OutboxBound(facts, config.audit().outboxMaxRecords()),
+        ScanLimits.DEFAULT,
+        config.erasure().daily(),
+        config.raft().maxClockOffset());
   }
 
   private static AlgorithmSelfTest selfTest(EpochVault vault, Entropy entropy) {

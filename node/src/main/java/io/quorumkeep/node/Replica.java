@@ -1,36 +1,37 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorumkeep.node;
 
+import io.quorumkeep.node.api.Api;
+import io.quorumkeep.node.api.Computations;
+import io.quorumkeep.node.api.KeysInUse;
 import io.quorumkeep.node.api.Operations;
+import io.quorumkeep.node.api.Workshop;
 import io.quorumkeep.node.backup.Backups;
-import io.quorumkeep.node.codec.ClusterFacts;
-import io.quorumkeep.node.codec.JcaSha256;
 import io.quorumkeep.node.commit.BatchObserver;
-import io.quorumkeep.node.commit.BatchSettings;
 import io.quorumkeep.node.commit.GroupCommit;
 import io.quorumkeep.node.commit.NodeCommands;
-import io.quorumkeep.node.commit.OutboxBound;
 import io.quorumkeep.node.commit.Submissions;
-import io.quorumkeep.node.crypto.ArchiveSealer;
 import io.quorumkeep.node.crypto.Entropy;
 import io.quorumkeep.node.crypto.MaterialWrapper;
-import io.quorumkeep.node.crypto.algorithm.AlgorithmSelfTest;
-import io.quorumkeep.node.domain.KeyName;
 import io.quorumkeep.node.domain.batch.CommandBody;
-import io.quorumkeep.node.domain.key.Usage;
-import io.quorumkeep.node.domain.member.Contact;
-import io.quorumkeep.node.domain.member.Scale;
+import io.quorumkeep.node.observability.Readiness;
+import io.quorumkeep.node.query.ArchiveQueries;
+import io.quorumkeep.node.query.ClusterView;
+import io.quorumkeep.node.query.Queries;
+import io.quorumkeep.node.query.history.HistoryQueries;
 import io.quorumkeep.node.replication.BatchOwner;
 import io.quorumkeep.node.replication.ClusterStateMachine;
 import io.quorumkeep.node.replication.NotifyingStateMachine;
+import io.quorumkeep.node.replication.StateDigest;
 import io.quorumkeep.node.seal.EpochVault;
-import io.quorumkeep.node.seal.SharesSeal;
+import io.quorumkeep.node.setup.ReplicaPorts;
+import io.quorumkeep.node.setup.ReplicaSettings;
 import io.quorumkeep.node.store.KeyValueStore;
 import io.quorumkeep.node.store.StateReader;
-import io.quorumkeep.node.time.ThreadScheduler;
+import io.quorumkeep.node.time.Job;
+import io.quorumkeep.node.time.Scheduler;
 import io.quorumkeep.node.time.Time;
 import io.quorumkeep.node.upkeep.Arrival;
-import io.quorumkeep.node.upkeep.BackgroundSelfTest;
 import io.quorumkeep.node.upkeep.ClusterFormation;
 import io.quorumkeep.node.upkeep.DueWork;
 import io.quorumkeep.node.upkeep.ErasureCoordinator;
@@ -46,96 +47,55 @@ import io.quorumkeep.node.upkeep.ShareEntry;
 import io.quorumkeep.node.upkeep.StalledProgress;
 import io.quorumkeep.node.use.Images;
 import io.quorumkeep.node.use.Materials;
-import io.quorumkeep.raft.HaltPolicy;
+import io.quorumkeep.node.use.Retrieval;
+import io.quorumkeep.node.use.Uses;
 import io.quorumkeep.raft.PeerChannel;
 import io.quorumkeep.raft.RaftNode;
-import io.quorumkeep.raft.config.RaftSettings;
-import io.quorumkeep.raft.ratis.RatisNode;
 import java.nio.ByteBuffer;
 import java.time.Duration;
+import java.util.EnumSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.Supplier;
-import org.jspecify.annotations.Nullable;
+import java.util.concurrent.Executor;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A node without its outer planes: its copy of the state, its part in the log, and the road that
- * requests take through both.
+ * A node without its outer planes: its copy of the state, its part in the log, and the way that
+ * requests take through both. Real nodes, the tests of the API and the simulation all run this
+ * class.
  */
-final class Replica implements AutoCloseable {
+public final class Replica implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(Replica.class);
   private static final Duration SNAPSHOT_PATIENCE = Duration.ofMinutes(5);
   private static final Duration TRANSFER_PATIENCE = Duration.ofSeconds(5);
 
-  private final Operations operations = Operations.all();
+  private final ReplicaPorts ports;
+  private final ReplicaSettings settings;
   private final KeyValueStore store;
   private final EpochVault vault;
-  private final ClusterStateMachine stateMachine;
+
+  // The way of a request.
   private final GroupCommit commit;
+  private final ClusterStateMachine stateMachine;
   private final Submissions submissions;
-  private final NodeCommands commands;
   private final Materials materials;
-  private final ThreadScheduler commitThread;
-  private final ThreadScheduler responder;
-  private final ThreadScheduler formationThread;
-  private final ThreadScheduler erasureThread;
-  private final ThreadScheduler unsealingThread;
+  private final Backups backups;
+  private final RaftNode raft;
+
+  // What a node does by itself.
+  private final NodeCommands commands;
+  private final Roster roster;
+  private final MemberClocks clocks;
   private final ShareEntry shares;
   private final SealOrders seals;
   private final ClusterFormation formation;
-  private final ErasureCoordinator erasure;
-  private final RaftNode raft;
-  private final ThreadScheduler dueThread;
-  private final ThreadScheduler imageThread;
-  private final DueWork dueWork;
   private final FeatureAnnouncement announcement;
-  private final ThreadScheduler fitnessThread;
+  private final DueWork dueWork;
+  private final ErasureCoordinator erasure;
   private final LeaderFitness fitness;
-  private final MemberClocks clocks;
-  private final BackgroundSelfTest selfTest;
-  private final Roster roster;
-  private final Backups backups;
-  private final ThreadScheduler memberThread = new ThreadScheduler("members");
-
-  /**
-   * What a replica is made of; all of it belongs to the replica and is closed with it.
-   *
-   * @param shares takes the shares of people who open the vault; null if there is no unseal key
-   * @param algorithms locks the vault if one of them is broken
-   */
-  record Parts(
-      KeyValueStore store,
-      EpochVault vault,
-      @Nullable SharesSeal shares,
-      AlgorithmSelfTest algorithms,
-      Entropy entropy,
-      Time time,
-      ArchiveSealer sealer,
-      Backups backups) {}
-
-  /**
-   * What a replica is told.
-   *
-   * @param contact how this node is reached
-   * @param scales how many members there are to be, where somebody else than administrators says so
-   * @param outboxMaxRecords audit records that may wait for the sink
-   * @param erasesDaily whether to begin an erasure each day that versions were destroyed
-   * @param maxClockOffset how far the clocks of two members may be apart and still agree
-   */
-  record Settings(
-      RaftSettings raft,
-      ClusterFormation.Identity identity,
-      Contact contact,
-      Supplier<List<Scale>> scales,
-      BatchSettings batches,
-      long outboxMaxRecords,
-      boolean erasesDaily,
-      Duration maxClockOffset,
-      ClusterStateMachine.Capacity capacity) {}
 
   /**
    * Who is told what a replica does.
@@ -143,235 +103,138 @@ final class Replica implements AutoCloseable {
    * @param applied after each entry, by the thread that applies
    * @param removed when this node has left the cluster for good
    */
-  record Listeners(
+  public record Listeners(
       BatchObserver batches,
       ClusterStateMachine.RoleListener roles,
       Runnable applied,
-      Runnable removed,
-      HaltPolicy halt) {}
+      Runnable removed) {}
 
-  private Replica(Parts parts, Settings settings, Listeners listeners) {
-    this.store = parts.store();
-    this.vault = parts.vault();
-    this.backups = parts.backups();
-    this.commitThread = new ThreadScheduler("group-commit");
-    this.responder = new ThreadScheduler("responder");
-    this.formationThread = new ThreadScheduler("formation");
-    this.erasureThread = new ThreadScheduler("erasure");
-    this.unsealingThread = new ThreadScheduler("unsealing");
-    this.shares = ShareEntry.of(vault, parts.shares(), unsealingThread);
-    this.fitnessThread = new ThreadScheduler("leader-fitness");
-    this.clocks =
-        new MemberClocks(
-            () -> roster().others(), settings.maxClockOffset(), fitnessThread, parts.time());
-    String node = settings.raft().self().id().value();
-    long incarnation = ByteBuffer.wrap(parts.entropy().bytes(Long.BYTES)).getLong();
-    this.commit =
-        new GroupCommit(
-            node,
-            incarnation,
-            settings.batches(),
-            commitThread,
-            responder::execute,
-            parts.time(),
-            new OutboxBound(this::facts, settings.outboxMaxRecords()),
-            listeners.batches());
+  private Replica(ReplicaPorts ports, ReplicaSettings settings, Listeners listeners) {
+    this.ports = ports;
+    this.settings = settings;
+    this.store = ports.store();
+    this.vault = ports.vault();
+    String node = settings.node();
+    Time time = ports.time();
+    Entropy entropy = ports.entropy();
+    ClusterFormation.Identity identity = settings.place().identity();
+    Duration longest = settings.batches().requestTimeout();
+    long incarnation = ByteBuffer.wrap(entropy.bytes(Long.BYTES)).getLong();
+
+    this.commit = newCommit(incarnation, listeners.batches());
+    BatchOwner owner = new BatchOwner(node, incarnation, commit);
     this.stateMachine =
         new ClusterStateMachine(
-            store,
-            new BatchOwner(node, incarnation, commit),
-            new ClusterStateMachine.Rules(new JcaSha256(), operations, operations.highestLevel()),
-            listeners.roles(),
-            settings.capacity());
-    Duration longest = settings.batches().requestTimeout();
-    this.submissions = Submissions.ofCallers(commit, parts.time(), longest);
+            store, owner, settings.rules(), listeners.roles(), settings.capacity());
+    this.submissions = Submissions.ofCallers(commit, time, longest);
+    this.materials = newMaterials();
+    this.backups = newBackups();
+
     this.commands =
-        new NodeCommands(
-            Submissions.ofSelf(commit, parts.time(), longest),
-            settings.identity().node(),
-            parts.entropy());
-    this.materials =
-        new Materials(
-            new MaterialWrapper(vault.secrets(), parts.entropy()),
-            vault.secrets(),
-            () -> stateMachine.facts().clusterId(),
-            stateMachine::origin,
-            stateMachine::erasure,
-            parts.algorithms()::passes);
+        new NodeCommands(Submissions.ofSelf(commit, time, longest), identity.node(), entropy);
+    this.roster = newRoster(listeners.removed());
+    this.clocks =
+        new MemberClocks(
+            roster::others, settings.maxClockOffset(), thread(Job.LEADER_FITNESS), time);
+    this.shares = new ShareEntry(vault, ports.shares(), thread(Job.UNSEALING));
     this.seals =
         new SealOrders(
             new SealOrders.Parts(
-                node, vault, unsealingThread, materials, stateMachine::seal, shares::opened));
-    this.formation =
-        new ClusterFormation(
-            settings.identity(), vault, parts.entropy(), stateMachine::facts, commands);
-    this.dueThread = new ThreadScheduler("due-work");
-    this.imageThread = new ThreadScheduler("due-images");
-    this.dueWork =
-        new DueWork(
-            new DueWork.Ports(dueThread, parts.time(), images(parts)),
-            commands,
-            materials,
-            new StateReader(store));
+                node, vault, thread(Job.UNSEALING), materials, stateMachine::seal, shares::opened));
+    this.formation = new ClusterFormation(identity, vault, entropy, stateMachine::facts, commands);
     this.announcement =
         new FeatureAnnouncement(
             () ->
                 new CommandBody.SupportFeatureLevel(
-                    node, operations.highestLevel(), roster().names()),
-            formationThread,
+                    node, settings.rules().featureLevel(), roster.names()),
+            thread(Job.FORMATION),
             commands,
             stateMachine::features);
-    this.roster =
-        new Roster(
-            new MemberCoordinator.Parts(
-                memberThread,
-                parts.time(),
-                commands,
-                stateMachine::membership,
-                () -> stateMachine.erasure().run() == null,
-                materials::isSealed,
-                settings.scales()),
-            new Arrival.Parts(
-                settings.raft().self().id(),
-                settings.contact(),
-                settings.raft().initialPeers(),
-                memberThread,
-                commands,
-                stateMachine::membership,
-                stateMachine::features,
-                listeners.removed()));
-    this.raft =
-        RatisNode.start(
-            settings.raft(),
-            new NotifyingStateMachine(
-                stateMachine,
-                () -> {
-                  seals.look();
-                  listeners.applied().run();
-                }),
-            handlers(),
-            listeners.halt());
-    roster.follow(raft);
-    this.erasure =
-        new ErasureCoordinator(
-            erasureIdentity(settings),
-            new ErasureParts(
-                erasureThread,
-                parts.time(),
-                store,
-                vault,
-                materials,
-                commands,
-                () -> raft.dropHistory(SNAPSHOT_PATIENCE),
-                stateMachine::facts,
-                stateMachine::erasure,
-                commit::held));
-    this.fitness =
-        new LeaderFitness(
-            fitnessThread,
-            List.of(
-                new LeaderFitness.Concern("clock", clocks::reasonNotToLead),
-                new LeaderFitness.Concern(
-                    "self-test", () -> vault.lock().isUntilRestart() ? vault.whySealed() : null),
-                new LeaderFitness.Concern(
-                    "progress", new StalledProgress(raft.log(), commit::hasWaiting))));
-    this.selfTest = BackgroundSelfTest.start(parts.algorithms());
-  }
+    this.dueWork = newDueWork();
+    this.erasure = newErasure();
 
-  private ClusterFacts facts() {
-    return stateMachine.facts();
-  }
-
-  private PacedImages images(Parts parts) {
-    return new PacedImages(
-        materials,
-        new StateReader(store),
-        new Images.Ports(parts.sealer(), parts.entropy()),
-        parts.time(),
-        imageThread::execute);
-  }
-
-  private ErasureCoordinator.Identity erasureIdentity(Settings settings) {
-    return new ErasureCoordinator.Identity(
-        settings.raft().self().id(), roster::members, settings.erasesDaily());
+    Runnable applied =
+        () -> {
+          seals.look();
+          listeners.applied().run();
+        };
+    this.raft = ports.log().start(new NotifyingStateMachine(stateMachine, applied), handlers());
+    this.fitness = newFitness();
   }
 
   /** Starts a replica. It serves when it has found, or become, a leader. */
-  static Replica start(Parts parts, Settings settings, Listeners listeners) {
-    Replica replica = new Replica(parts, settings, listeners);
-    replica.clocks.start(replica.raft.channel());
-    replica.commit.start(replica.raft.log(), replica.raft.channel(), replica.clocks);
-    replica.seals.start(replica.raft.channel(), replica.roster::others);
-    replica.shares.start(replica.raft.channel(), replica.roster::others);
-    replica.roster.start(replica.raft);
-    replica.formation.start(replica.raft, replica.formationThread, replica.announcement::start);
-    replica.dueWork.start(replica.raft.log());
-    replica.erasure.start(replica.raft.log(), replica.raft.channel());
-    replica.backups.start(replica.raft.channel());
-    replica.fitness.start(replica.raft.log(), replica::handOver);
+  public static Replica start(ReplicaPorts ports, ReplicaSettings settings, Listeners listeners) {
+    Replica replica = new Replica(ports, settings, listeners);
+    replica.startParts();
     return replica;
   }
 
-  private void handOver() {
-    var unused =
-        raft.transferLeadership(null, TRANSFER_PATIENCE)
-            .exceptionally(
-                failure -> {
-                  LOG.warn("leadership was not given up; it will be tried again", failure);
-                  return null;
-                });
+  private void startParts() {
+    roster.start(raft);
+    clocks.start(raft.channel());
+    commit.start(raft.log(), raft.channel(), clocks);
+    seals.start(raft.channel(), roster::others);
+    shares.start(raft.channel(), roster::others);
+    formation.start(raft, thread(Job.FORMATION), announcement::start);
+    dueWork.start(raft.log());
+    erasure.start(raft.log(), raft.channel());
+    backups.start(raft.channel());
+    fitness.start(
+        raft.log(),
+        () -> {
+          var unused = handOver();
+        });
   }
 
-  /** How a version was used, as of the last entry applied here. */
-  Usage usage(KeyName name, int version) {
-    return stateMachine.usage(name, version);
+  /** The door for retrieving keys. */
+  public Retrieval retrieval() {
+    return new Retrieval(submissions, materials);
   }
 
-  /** The operations of the public API that this build knows. */
-  Operations operations() {
-    return operations;
+  /** The door for computing with keys. Public-key cryptography runs on {@code calculators}. */
+  Computations computations(Executor calculators) {
+    return new Computations(
+        new Uses(submissions, materials),
+        submissions,
+        new KeysInUse(materials, ports.entropy(), this::clusterId),
+        calculators,
+        () -> stateMachine.features().rules());
   }
 
-  KeyValueStore store() {
-    return store;
+  /** The door for all other operations. */
+  public Api api() {
+    Workshop workshop =
+        new Workshop(
+            materials,
+            new Images(materials, new StateReader(store), imagePorts()),
+            new Queries(store, stateMachine::usage, thread(Job.READER)),
+            new ArchiveQueries(store, ports.sealer()),
+            new HistoryQueries(store, thread(Job.HISTORIAN), settings.scans()),
+            clusterView(),
+            shares,
+            seals,
+            roster.changes(),
+            backups);
+    return new Api(
+        Operations.all(),
+        submissions,
+        workshop,
+        () -> stateMachine.features().rules(),
+        thread(Job.ARCHIVE));
   }
 
-  ClusterStateMachine stateMachine() {
-    return stateMachine;
+  ClusterView clusterView() {
+    ClusterView.News news = new ClusterView.News(clocks::lastHeard, readiness()::problems);
+    return new ClusterView(raft.log(), store, StateDigest::ofReplica, news);
   }
 
-  /** For what callers ask for. */
-  Submissions submissions() {
-    return submissions;
-  }
-
-  /** For what this node asks for by itself. */
-  NodeCommands commands() {
-    return commands;
-  }
-
-  Materials materials() {
-    return materials;
-  }
-
-  ShareEntry shares() {
-    return shares;
-  }
-
-  SealOrders seals() {
-    return seals;
-  }
-
-  Roster roster() {
-    return roster;
-  }
-
-  LeaderFitness fitness() {
-    return fitness;
-  }
-
-  MemberClocks clocks() {
-    return clocks;
+  Readiness readiness() {
+    return new Readiness(
+        raft.log()::status,
+        this::whyNotFormed,
+        () -> materials.isSealed() ? whySealed() : "",
+        clocks,
+        fitness);
   }
 
   /** Why this node is no working member of a cluster yet; empty if it is one. */
@@ -379,7 +242,7 @@ final class Replica implements AutoCloseable {
     if (!roster.problem().isEmpty()) {
       return roster.problem();
     }
-    if (stateMachine.facts().clusterId().isEmpty()) {
+    if (clusterId().isEmpty()) {
       return "the cluster is not bootstrapped yet";
     }
     return announcement.isKnown()
@@ -389,7 +252,7 @@ final class Replica implements AutoCloseable {
 
   /** Why this node is sealed, if it is. */
   String whySealed() {
-    String clusterId = stateMachine.facts().clusterId();
+    String clusterId = clusterId();
     if (vault.isSealed()) {
       return vault.whySealed();
     }
@@ -407,12 +270,168 @@ final class Replica implements AutoCloseable {
     return vault.secrets().epochs();
   }
 
+  /** Lets another member lead. If that fails, the log of this node says why. */
+  CompletableFuture<Void> handOver() {
+    return raft.transferLeadership(null, TRANSFER_PATIENCE)
+        .exceptionally(
+            failure -> {
+              LOG.info("leadership was not handed over", failure);
+              return null;
+            });
+  }
+
+  public ClusterStateMachine stateMachine() {
+    return stateMachine;
+  }
+
+  public Materials materials() {
+    return materials;
+  }
+
+  /** For what this node asks for by itself. */
+  public NodeCommands commands() {
+    return commands;
+  }
+
+  /** For what callers ask for. */
+  Submissions submissions() {
+    return submissions;
+  }
+
+  KeyValueStore store() {
+    return store;
+  }
+
+  SealOrders seals() {
+    return seals;
+  }
+
+  MemberClocks clocks() {
+    return clocks;
+  }
+
   GroupCommit commit() {
     return commit;
   }
 
-  RaftNode raft() {
+  public RaftNode raft() {
     return raft;
+  }
+
+  /** Takes no more requests, and begins nothing more by itself. */
+  public void stop() {
+    fitness.stop();
+    clocks.stop();
+    dueWork.stop();
+    announcement.stop();
+    erasure.stop();
+    roster.stop();
+    backups.stop();
+    commit.stop();
+  }
+
+  @Override
+  public void close() {
+    stop();
+    // These two hear from the log until it is closed.
+    EnumSet<Job> last = EnumSet.of(Job.GROUP_COMMIT, Job.RESPONDER);
+    EnumSet.complementOf(last).forEach(ports.threads()::end);
+    raft.close();
+    last.forEach(ports.threads()::end);
+    store.close();
+    vault.close();
+  }
+
+  private GroupCommit newCommit(long incarnation, BatchObserver observer) {
+    return new GroupCommit(
+        settings.node(),
+        incarnation,
+        settings.batches(),
+        thread(Job.GROUP_COMMIT),
+        thread(Job.RESPONDER),
+        ports.time(),
+        settings.admission().apply(() -> stateMachine.facts()),
+        observer);
+  }
+
+  private Materials newMaterials() {
+    return new Materials(
+        new MaterialWrapper(vault.secrets(), ports.entropy()),
+        vault.secrets(),
+        this::clusterId,
+        stateMachine::origin,
+        stateMachine::erasure,
+        ports.algorithms());
+  }
+
+  private Backups newBackups() {
+    return new Backups(
+        new Backups.Parts(
+            settings.node(),
+            settings.place().cluster(),
+            store,
+            vault.secrets(),
+            ports.sealer(),
+            ports.entropy(),
+            thread(Job.BACKUP)));
+  }
+
+  private Roster newRoster(Runnable removed) {
+    ReplicaSettings.Place place = settings.place();
+    return new Roster(
+        new MemberCoordinator.Parts(
+            thread(Job.MEMBERS),
+            ports.time(),
+            commands,
+            stateMachine::membership,
+            () -> stateMachine.erasure().run() == null,
+            materials::isSealed,
+            place.scales()),
+        new Arrival.Parts(
+            place.self(),
+            place.contact(),
+            place.known(),
+            thread(Job.MEMBERS),
+            commands,
+            stateMachine::membership,
+            stateMachine::features,
+            removed));
+  }
+
+  private DueWork newDueWork() {
+    StateReader state = new StateReader(store);
+    PacedImages images =
+        new PacedImages(materials, state, imagePorts(), ports.time(), thread(Job.DUE_IMAGES));
+    return new DueWork(
+        new DueWork.Ports(thread(Job.DUE_WORK), ports.time(), images), commands, materials, state);
+  }
+
+  private ErasureCoordinator newErasure() {
+    return new ErasureCoordinator(
+        new ErasureCoordinator.Identity(
+            settings.place().self(), roster::members, settings.erasesDaily()),
+        new ErasureParts(
+            thread(Job.ERASURE),
+            ports.time(),
+            store,
+            vault,
+            materials,
+            commands,
+            () -> raft.dropHistory(SNAPSHOT_PATIENCE),
+            stateMachine::facts,
+            stateMachine::erasure,
+            commit::held));
+  }
+
+  private LeaderFitness newFitness() {
+    return new LeaderFitness(
+        thread(Job.LEADER_FITNESS),
+        List.of(
+            new LeaderFitness.Concern("clock", clocks::reasonNotToLead),
+            new LeaderFitness.Concern(
+                "self-test", () -> vault.lock().isUntilRestart() ? vault.whySealed() : null),
+            new LeaderFitness.Concern(
+                "progress", new StalledProgress(raft.log(), commit::hasWaiting))));
   }
 
   private Map<String, PeerChannel.Handler> handlers() {
@@ -423,8 +442,7 @@ final class Replica implements AutoCloseable {
     handlers.put(
         ErasureCoordinator.REQUEST_METHOD,
         (caller, request) ->
-            CompletableFuture.supplyAsync(
-                () -> erasure.onRequest(request), erasureThread::execute));
+            CompletableFuture.supplyAsync(() -> erasure.onRequest(request), thread(Job.ERASURE)));
     handlers.putAll(roster.handlers());
     handlers.put(Backups.METHOD, (caller, request) -> backups.onRead(request));
     handlers.put(ShareEntry.METHOD, (caller, share) -> shares.onShare(share));
@@ -433,36 +451,24 @@ final class Replica implements AutoCloseable {
     handlers.put(
         ClusterFormation.KEY_METHOD,
         (caller, nothing) ->
-            CompletableFuture.supplyAsync(formation::onKey, formationThread::execute));
+            CompletableFuture.supplyAsync(formation::onKey, thread(Job.FORMATION)));
     handlers.put(
         ClusterFormation.OFFER_METHOD,
         (caller, offer) ->
             CompletableFuture.supplyAsync(
-                () -> formation.onOffer(offer, raft.log()), formationThread::execute));
+                () -> formation.onOffer(offer, raft.log()), thread(Job.FORMATION)));
     return handlers;
   }
 
-  @Override
-  public void close() {
-    selfTest.close();
-    fitness.stop();
-    clocks.stop();
-    fitnessThread.close();
-    dueWork.stop();
-    announcement.stop();
-    erasure.stop();
-    commit.stop();
-    dueThread.close();
-    imageThread.close();
-    formationThread.close();
-    erasureThread.close();
-    unsealingThread.close();
-    roster.stop();
-    memberThread.close();
-    raft.close();
-    commitThread.close();
-    responder.close();
-    store.close();
-    vault.close();
+  private Images.Ports imagePorts() {
+    return new Images.Ports(ports.sealer(), ports.entropy());
+  }
+
+  private String clusterId() {
+    return stateMachine.facts().clusterId();
+  }
+
+  private Scheduler thread(Job job) {
+    return ports.threads().of(job);
   }
 }

@@ -5,11 +5,13 @@ import io.quorumkeep.node.time.Time;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.concurrent.atomic.AtomicLong;
 
-/** The machine's clocks, of which the wall clock can be moved. */
+/** The machine's clocks, which a test can move. */
 final class AdjustableTime implements Time {
   private volatile Duration ahead = Duration.ZERO;
 
+  private final AtomicLong spentNanos = new AtomicLong();
   private final Clock clock;
 
   AdjustableTime() {
@@ -24,6 +26,11 @@ final class AdjustableTime implements Time {
     ahead = ahead.plus(by);
   }
 
+  /** Moves the clock of time-outs. */
+  void spend(Duration time) {
+    spentNanos.addAndGet(time.toNanos());
+  }
+
   @Override
   public Instant now() {
     return clock.instant().plus(ahead);
@@ -31,6 +38,6 @@ final class AdjustableTime implements Time {
 
   @Override
   public long nanos() {
-    return System.nanoTime();
+    return System.nanoTime() + spentNanos.get();
   }
 }

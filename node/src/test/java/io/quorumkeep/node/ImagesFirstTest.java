@@ -8,9 +8,6 @@ import io.quorumkeep.node.api.ApiClient;
 import io.quorumkeep.node.commit.RequestFailedException;
 import io.quorumkeep.node.commit.RequestFailure;
 import io.quorumkeep.node.commit.Submissions;
-import io.quorumkeep.node.crypto.ArchiveSealer;
-import io.quorumkeep.node.crypto.SecretBytes;
-import io.quorumkeep.node.crypto.SystemEntropy;
 import io.quorumkeep.node.domain.KeyName;
 import io.quorumkeep.node.domain.Origin;
 import io.quorumkeep.node.domain.RequestId;
@@ -23,10 +20,7 @@ import io.quorumkeep.node.domain.key.RotationPolicy;
 import io.quorumkeep.node.domain.key.UsageBudget;
 import io.quorumkeep.node.domain.key.UsagePeriods;
 import io.quorumkeep.node.store.StateReader;
-import io.quorumkeep.node.time.Time;
-import io.quorumkeep.node.use.Images;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
@@ -42,8 +36,8 @@ class ImagesFirstTest {
   @Test
   void givenLessTimeThanTheImagesTake_whenAskedAgainAndAgain_thenItGoesOnAndIsDoneInTheEnd() {
     try (SingleNode node = SingleNode.start()) {
-      SlowSealer sealer = new SlowSealer(node.sealer());
-      ApiClient keys = lifecycle(node, sealer);
+      node.slowImages(Duration.ofSeconds(2));
+      ApiClient keys = node.client();
       createMirrored(keys);
       KeyCommand.ScheduleDestruction plan =
           new KeyCommand.ScheduleDestruction(NAME, 0, Duration.ofDays(7), "");
@@ -96,54 +90,11 @@ class ImagesFirstTest {
     }
   }
 
-  private static ApiClient lifecycle(SingleNode node, SlowSealer sealer) {
-    return ApiClient.of(
-        node.submissions(sealer),
-        node.materials(),
-        node.store(),
-        new Images.Ports(sealer, new SystemEntropy()),
-        node.log(),
-        node.seals());
-  }
-
   private Submissions.Request request() {
     return new Submissions.Request(
         new Origin(SingleNode.ADMIN, "127.0.0.1:1"),
         new RequestId(9, ++ids),
         1,
         Duration.ofSeconds(10));
-  }
-
-  /** Two seconds pass with each image, by its own clock. */
-  private record SlowSealer(ArchiveSealer sealer, long[] passed) implements ArchiveSealer, Time {
-    SlowSealer(ArchiveSealer sealer) {
-      this(sealer, new long[1]);
-    }
-
-    @Override
-    public boolean isConfigured() {
-      return true;
-    }
-
-    @Override
-    public byte[] seal(SecretBytes payload) {
-      passed[0] += Duration.ofSeconds(2).toNanos();
-      return sealer.seal(payload);
-    }
-
-    @Override
-    public List<Recipient> recipients(byte[] image) {
-      return sealer.recipients(image);
-    }
-
-    @Override
-    public Instant now() {
-      return Instant.now();
-    }
-
-    @Override
-    public long nanos() {
-      return System.nanoTime() + passed[0];
-    }
   }
 }

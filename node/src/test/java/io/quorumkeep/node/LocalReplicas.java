@@ -2,34 +2,38 @@
 package io.quorumkeep.node;
 
 import io.quorumkeep.node.api.ApiClient;
-import io.quorumkeep.node.backup.Backups;
 import io.quorumkeep.node.commit.BatchObserver;
 import io.quorumkeep.node.commit.BatchSettings;
+import io.quorumkeep.node.commit.OutboxBound;
 import io.quorumkeep.node.crypto.Argon2Cost;
 import io.quorumkeep.node.crypto.SystemEntropy;
 import io.quorumkeep.node.crypto.algorithm.AlgorithmSelfTest;
 import io.quorumkeep.node.crypto.algorithm.Scheme;
 import io.quorumkeep.node.crypto.bc.Argon2Kdf;
-import io.quorumkeep.node.crypto.bc.CmsArchiveSealer;
 import io.quorumkeep.node.crypto.bc.DevelopmentPki;
 import io.quorumkeep.node.crypto.bc.PkiWriter;
 import io.quorumkeep.node.crypto.bc.RecoveryFixture;
 import io.quorumkeep.node.crypto.bc.TestSealer;
 import io.quorumkeep.node.domain.Principal;
 import io.quorumkeep.node.domain.member.Contact;
+import io.quorumkeep.node.query.history.ScanLimits;
 import io.quorumkeep.node.replication.ClusterStateMachine;
 import io.quorumkeep.node.seal.EpochVault;
 import io.quorumkeep.node.seal.PassphraseSeal;
 import io.quorumkeep.node.seal.SwitchedSeal;
+import io.quorumkeep.node.setup.ReplicaPorts;
+import io.quorumkeep.node.setup.ReplicaSettings;
 import io.quorumkeep.node.store.rocksdb.RocksKeyValueStore;
 import io.quorumkeep.node.store.rocksdb.RocksTuning;
+import io.quorumkeep.node.time.SystemThreads;
+import io.quorumkeep.node.upkeep.BackgroundSelfTest;
 import io.quorumkeep.node.upkeep.ClusterFormation;
-import io.quorumkeep.node.use.Images;
 import io.quorumkeep.raft.HaltPolicy;
 import io.quorumkeep.raft.Peer;
 import io.quorumkeep.raft.PeerId;
 import io.quorumkeep.raft.config.PeerTls;
 import io.quorumkeep.raft.config.RaftSettings;
+import io.quorumkeep.raft.ratis.RatisNode;
 import io.quorumkeep.raft.testing.Ports;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -56,6 +60,7 @@ final class LocalReplicas implements AutoCloseable {
   private final AdjustableTime time = new AdjustableTime();
   private final List<Peer> peers = new ArrayList<>();
   private final List<Replica> replicas = new ArrayList<>();
+  private final List<BackgroundSelfTest> selfTests = new ArrayList<>();
   private final Set<Integer> stopped = new TreeSet<>();
   private final TestSealer sealer = new TestSealer();
   private final AtomicBoolean rootInReach = new AtomicBoolean(true);
@@ -153,16 +158,9 @@ final class LocalReplicas implements AutoCloseable {
     Path pki = directory.resolve("pki");
     SystemEntropy entropy = new SystemEntropy();
     EpochVault vault = vault(data);
-    Replica.Parts parts =
-        new Replica.Parts(
-            RocksKeyValueStore.open(data.resolve("store"), RocksTuning.DEFAULT),
-            vault,
-            null,
-            new AlgorithmSelfTest(algorithms, entropy, vault::lockUntilRestart),
-            entropy,
-            time,
-            sealer,
-            Backups.none());
+    AlgorithmSelfTest selfTest =
+        new AlgorithmSelfTest(algorithms, entropy, vault::lockUntilRestart);
+    selfTests.add(BackgroundSelfTest.start(selfTest));
     PeerTls tls =
         new PeerTls(
             pki.resolve("nodes/" + name + "/peer.pem"),
@@ -176,20 +174,33 @@ final class LocalReplicas implements AutoCloseable {
             .build();
     List<PeerId> others = peers.stream().map(Peer::id).filter(id -> !id.equals(self.id())).toList();
     return Replica.start(
-        parts,
-        new Replica.Settings(
-            raft,
-            new ClusterFormation.Identity(
-                new Principal("spiffe://" + TRUST_DOMAIN + "/node/" + name), ADMIN, others),
-            new Contact(name, self.peerAddress(), self.clientAddress()),
-            List::of,
+        new ReplicaPorts(
+            (machine, handlers) -> RatisNode.start(raft, machine, handlers, HaltPolicy.process()),
+            RocksKeyValueStore.open(data.resolve("store"), RocksTuning.DEFAULT),
+            vault,
+            null,
+            selfTest::passes,
+            sealer,
+            new SystemThreads(),
+            time,
+            entropy),
+        new ReplicaSettings(
+            new ReplicaSettings.Place(
+                TRUST_DOMAIN + "/test",
+                self.id(),
+                new ClusterFormation.Identity(
+                    new Principal("spiffe://" + TRUST_DOMAIN + "/node/" + name), ADMIN, others),
+                new Contact(name, self.peerAddress(), self.clientAddress()),
+                peers,
+                List::of),
+            ReplicaSettings.rulesOfThisBuild(),
+            new ClusterStateMachine.Capacity(20_000, 64 << 20),
             new BatchSettings(1024, 2 << 20, 2, 16_384, Duration.ofSeconds(10)),
-            Long.MAX_VALUE,
+            facts -> new OutboxBound(facts, Long.MAX_VALUE),
+            ScanLimits.DEFAULT,
             erasesDaily,
-            Duration.ofSeconds(10),
-            new ClusterStateMachine.Capacity(20_000, 64 << 20)),
-        new Replica.Listeners(
-            BatchObserver.NONE, (role, term) -> {}, () -> {}, () -> {}, HaltPolicy.process()));
+            Duration.ofSeconds(10)),
+        new Replica.Listeners(BatchObserver.NONE, (role, term) -> {}, () -> {}, () -> {}));
   }
 
   private EpochVault vault(Path data) {
@@ -202,6 +213,7 @@ final class LocalReplicas implements AutoCloseable {
 
   @Override
   public void close() {
+    selfTests.forEach(BackgroundSelfTest::close);
     for (int i = 0; i < replicas.size(); i++) {
       if (!stopped.contains(i)) {
         replicas.get(i).close();
@@ -209,14 +221,8 @@ final class LocalReplicas implements AutoCloseable {
     }
   }
 
-  /** Changes keys by way of a replica; there is no archive. */
+  /** Changes keys by way of a replica. */
   static ApiClient client(Replica replica) {
-    return ApiClient.of(
-        replica.submissions(),
-        replica.materials(),
-        replica.store(),
-        new Images.Ports(new CmsArchiveSealer(List.of()), new SystemEntropy()),
-        replica.raft().log(),
-        replica.seals());
+    return new ApiClient(replica.api());
   }
 }

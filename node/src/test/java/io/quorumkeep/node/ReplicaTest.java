@@ -53,7 +53,7 @@ class ReplicaTest {
               () ->
                   assertThat(replicas.all().stream().map(ReplicaTest::digest).distinct())
                       .hasSize(1));
-      assertThat(replicas.get(0).usage(name, 1).count()).isEqualTo(3);
+      assertThat(replicas.get(0).stateMachine().usage(name, 1).count()).isEqualTo(3);
     }
   }
 

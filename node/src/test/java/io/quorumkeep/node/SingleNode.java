@@ -4,19 +4,15 @@ package io.quorumkeep.node;
 import io.quorumkeep.node.api.Api;
 import io.quorumkeep.node.api.ApiClient;
 import io.quorumkeep.node.api.Computations;
-import io.quorumkeep.node.api.KeysInUse;
 import io.quorumkeep.node.api.Operations;
-import io.quorumkeep.node.api.Workshop;
-import io.quorumkeep.node.backup.Backups;
-import io.quorumkeep.node.codec.JcaSha256;
+import io.quorumkeep.node.codec.Stored;
 import io.quorumkeep.node.commit.BatchObserver;
 import io.quorumkeep.node.commit.BatchSettings;
-import io.quorumkeep.node.commit.GroupCommit;
 import io.quorumkeep.node.commit.NodeCommands;
 import io.quorumkeep.node.commit.RequestFailure;
 import io.quorumkeep.node.commit.Submissions;
+import io.quorumkeep.node.crypto.Entropy;
 import io.quorumkeep.node.crypto.EpochSecrets;
-import io.quorumkeep.node.crypto.MaterialWrapper;
 import io.quorumkeep.node.crypto.SecretBytes;
 import io.quorumkeep.node.crypto.SystemEntropy;
 import io.quorumkeep.node.crypto.bc.RecoveryFixture;
@@ -26,33 +22,28 @@ import io.quorumkeep.node.domain.Principal;
 import io.quorumkeep.node.domain.RequestId;
 import io.quorumkeep.node.domain.batch.CommandBody;
 import io.quorumkeep.node.domain.erasure.ErasureState;
-import io.quorumkeep.node.query.ArchiveQueries;
-import io.quorumkeep.node.query.ClusterView;
-import io.quorumkeep.node.query.Queries;
-import io.quorumkeep.node.query.history.HistoryQueries;
 import io.quorumkeep.node.query.history.ScanLimits;
-import io.quorumkeep.node.replication.BatchOwner;
 import io.quorumkeep.node.replication.ClusterStateMachine;
-import io.quorumkeep.node.replication.NotifyingStateMachine;
-import io.quorumkeep.node.replication.StateDigest;
 import io.quorumkeep.node.seal.EpochVault;
 import io.quorumkeep.node.seal.NoEpochs;
+import io.quorumkeep.node.setup.ReplicaPorts;
+import io.quorumkeep.node.setup.ReplicaSettings;
 import io.quorumkeep.node.store.InMemoryKeyValueStore;
 import io.quorumkeep.node.store.KeyValueStore;
+import io.quorumkeep.node.store.RowKeys;
 import io.quorumkeep.node.store.StateReader;
-import io.quorumkeep.node.time.ThreadScheduler;
-import io.quorumkeep.node.time.Time;
-import io.quorumkeep.node.upkeep.DueWork;
-import io.quorumkeep.node.upkeep.PacedImages;
-import io.quorumkeep.node.upkeep.SealOrders;
-import io.quorumkeep.node.upkeep.ShareEntry;
-import io.quorumkeep.node.use.Images;
+import io.quorumkeep.node.store.Table;
+import io.quorumkeep.node.time.Job;
+import io.quorumkeep.node.time.Scheduler;
+import io.quorumkeep.node.time.SystemThreads;
+import io.quorumkeep.node.time.Threads;
 import io.quorumkeep.node.use.Materials;
 import io.quorumkeep.node.use.Retrieval;
-import io.quorumkeep.node.use.Uses;
 import io.quorumkeep.raft.PeerCallException;
+import io.quorumkeep.raft.PeerChannel;
 import io.quorumkeep.raft.PeerId;
 import io.quorumkeep.raft.ReplicatedLog;
+import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
@@ -69,8 +60,8 @@ import org.awaitility.Awaitility;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A whole node of a cluster of one, in memory: everything between the edge and the log is the real
- * thing; only the log ({@link ImmediateLog}) and the store are replaced. For tests of the edge.
+ * The {@link Replica} of a cluster of one, with its log and its store in memory. For tests of the
+ * API.
  */
 public final class SingleNode implements AutoCloseable {
   /** May do everything. */
@@ -87,87 +78,88 @@ public final class SingleNode implements AutoCloseable {
 
   private static final BatchSettings USUAL =
       new BatchSettings(256, 1 << 20, 4, 20_000, Duration.ofSeconds(10));
-  private static final int INCARNATION = 1;
   private static final Duration PATIENCE = Duration.ofSeconds(10);
 
-  private final Operations operations = Operations.all();
+  private static final PeerChannel NO_PEERS =
+      (peer, method, request, timeout) ->
+          CompletableFuture.failedFuture(
+              new PeerCallException(PeerCallException.Outcome.NOT_DELIVERED, "there is no peer"));
+
   private final InMemoryKeyValueStore store = new InMemoryKeyValueStore();
-  private final EpochSecrets secrets = new EpochSecrets();
+  private final SystemEntropy entropy = new SystemEntropy();
+  private final EpochVault vault = new EpochVault(new OneEpoch(entropy), entropy);
+  private final EpochSecrets secrets = vault.secrets();
   private final AdjustableTime time;
   private final AtomicReference<@Nullable RequestFailure> refusal = new AtomicReference<>();
-  private final ThreadScheduler scheduler = new ThreadScheduler("commit-test");
-  private final ExecutorService responder = Executors.newFixedThreadPool(2);
-  private final ExecutorService reader = Executors.newFixedThreadPool(2);
-  private final GroupCommit commit;
-  private final ClusterStateMachine machine;
-  private final ImmediateLog log;
+  private final SystemThreads threads = new SystemThreads();
+  private final HeldTimers dueTimers = new HeldTimers(threads.of(Job.DUE_WORK));
+  private final ExecutorService calculators = Executors.newFixedThreadPool(2);
   private final TestSealer sealer = new TestSealer(RECOVERY);
-  private final Submissions submissions;
-  private final Materials materials;
-  private final SealOrders seals;
-  private final ThreadScheduler dueThread = new ThreadScheduler("due-test");
-  private final HeldTimers dueTimers = new HeldTimers(dueThread);
-  private final DueWork dueWork;
-
-  private volatile boolean replaced;
+  private final Replica replica;
+  private final ImmediateLog log;
 
   private SingleNode(BatchSettings settings, @Nullable Instant standing) {
     this.time =
         standing == null
             ? new AdjustableTime()
             : new AdjustableTime(Clock.fixed(standing, ZoneOffset.UTC));
-    SystemEntropy entropy = new SystemEntropy();
-    this.commit =
-        new GroupCommit(
-            NODE,
-            INCARNATION,
-            settings,
-            scheduler,
-            responder,
-            time,
-            refusal::get,
-            BatchObserver.NONE);
-    this.machine =
-        new ClusterStateMachine(
-            store,
-            new BatchOwner(NODE, INCARNATION, commit),
-            new ClusterStateMachine.Rules(new JcaSha256(), operations, operations.highestLevel()),
-            (role, term) -> {},
-            new ClusterStateMachine.Capacity(20_000, 64 << 20));
-    this.log =
-        new ImmediateLog(new PeerId(NODE), new NotifyingStateMachine(machine, this::applied));
-    this.submissions = Submissions.ofCallers(commit, time, settings.requestTimeout());
-    secrets.add(1, SecretBytes.takeOwnership(entropy.bytes(EpochSecrets.SECRET_BYTES)));
-    this.materials =
-        new Materials(
-            new MaterialWrapper(secrets, entropy),
-            secrets,
-            () -> machine.facts().clusterId(),
-            this::epochs,
-            label -> true);
-    this.seals =
-        new SealOrders(
-            new SealOrders.Parts(
-                NODE,
-                // Secrets cannot come back here, so a seal takes none away; the log refuses uses.
-                new EpochVault(new NoEpochs(), entropy),
-                scheduler,
-                materials,
-                machine::seal,
-                () -> {}));
-    PacedImages images =
-        new PacedImages(
-            materials, new StateReader(store), new Images.Ports(sealer, entropy), time, reader);
-    this.dueWork =
-        new DueWork(
-            new DueWork.Ports(standing == null ? dueThread : dueTimers, time, images),
-            commands(),
-            materials,
-            new StateReader(store));
+    PeerId self = new PeerId(NODE);
+    this.replica =
+        Replica.start(
+            new ReplicaPorts(
+                (machine, handlers) -> new FixedMember(new ImmediateLog(self, machine), NO_PEERS),
+                store,
+                vault,
+                null,
+                label -> true,
+                sealer,
+                new SomeThreads(threads, standing == null ? threads.of(Job.DUE_WORK) : dueTimers),
+                time,
+                entropy),
+            new ReplicaSettings(
+                FixedMember.place(self, ADMIN),
+                ReplicaSettings.rulesOfThisBuild(),
+                new ClusterStateMachine.Capacity(20_000, 64 << 20),
+                settings,
+                facts -> refusal::get,
+                SMALL_PAGES,
+                /* erasesDaily= */ false,
+                PATIENCE),
+            new Replica.Listeners(BatchObserver.NONE, (role, term) -> {}, () -> {}, () -> {}));
+    this.log = (ImmediateLog) replica.raft().log();
   }
 
-  private void applied() {
-    seals.look();
+  /** Leaves out the jobs that would write to the log when no test expects it. */
+  private record SomeThreads(Threads all, Scheduler dueWork) implements Threads {
+    @Override
+    public Scheduler of(Job job) {
+      return switch (job) {
+        case FORMATION, MEMBERS, LEADER_FITNESS, ERASURE -> new IdleScheduler();
+        case DUE_WORK -> dueWork;
+        default -> all.of(job);
+      };
+    }
+
+    @Override
+    public void end(Job job) {
+      all.end(job);
+    }
+  }
+
+  /** An epoch file that has the first secret from the beginning. */
+  private static final class OneEpoch extends NoEpochs {
+    private final byte[] secret;
+
+    OneEpoch(Entropy entropy) {
+      this.secret = entropy.bytes(EpochSecrets.SECRET_BYTES);
+    }
+
+    @Override
+    public EpochSecrets load() {
+      EpochSecrets loaded = new EpochSecrets();
+      loaded.add(EpochSecrets.FIRST, SecretBytes.takeOwnership(secret.clone()));
+      return loaded;
+    }
   }
 
   /** A node that has {@link #ADMIN} and room for 20,000 requests. */
@@ -190,15 +182,8 @@ public final class SingleNode implements AutoCloseable {
   }
 
   private static SingleNode start(SingleNode node, int featureLevel) {
-    node.commit.start(
-        node.log,
-        (peer, method, request, timeout) ->
-            CompletableFuture.failedFuture(
-                new PeerCallException(PeerCallException.Outcome.NOT_DELIVERED, "there is no peer")),
-        node.time::now);
     node.bootstrap();
     node.support(featureLevel);
-    node.dueWork.start(node.log);
     return node;
   }
 
@@ -207,55 +192,38 @@ public final class SingleNode implements AutoCloseable {
         new Submissions.Request(new Origin(ADMIN, NODE), new RequestId(0, 1), 0, PATIENCE);
     String fingerprint = secrets.fingerprint(EpochSecrets.FIRST, CLUSTER_ID);
     await(
-        submissions.submit(
-            request, new CommandBody.Bootstrap(CLUSTER_ID, ADMIN, fingerprint, ImmediateLog.TERM)));
+        submissions()
+            .submit(
+                request,
+                new CommandBody.Bootstrap(CLUSTER_ID, ADMIN, fingerprint, ImmediateLog.TERM)));
   }
 
   /** Says what its build supports, as after a restart with a newer one. */
   public void support(int featureLevel) {
     await(
-        submissions.submit(
-            new Submissions.Request(new Origin(ADMIN, NODE), new RequestId(0, 2), 0, PATIENCE),
-            new CommandBody.SupportFeatureLevel(NODE, featureLevel, List.of(NODE))));
+        submissions()
+            .submit(
+                new Submissions.Request(new Origin(ADMIN, NODE), new RequestId(0, 2), 0, PATIENCE),
+                new CommandBody.SupportFeatureLevel(NODE, featureLevel, List.of(NODE))));
   }
 
   /** The door to the API. */
   public Api api() {
-    Workshop workshop =
-        new Workshop(
-            materials,
-            new Images(
-                materials, new StateReader(store), new Images.Ports(sealer, new SystemEntropy())),
-            new Queries(store, machine::usage, reader),
-            new ArchiveQueries(store, sealer),
-            new HistoryQueries(store, reader, SMALL_PAGES),
-            new ClusterView(log, store, StateDigest::ofReplica, ClusterView.News.NONE),
-            ShareEntry.none(),
-            seals,
-            to -> CompletableFuture.completedFuture(null),
-            Backups.of(
-                new Backups.Parts(
-                    NODE, "test/test", store, secrets, sealer, new SystemEntropy(), scheduler)));
-    return new Api(operations, submissions, workshop, () -> machine.features().rules(), reader);
+    return replica.api();
   }
 
   public Retrieval retrieval() {
-    return new Retrieval(submissions, materials);
+    return replica.retrieval();
   }
 
   /** The door to the crypto service. */
   public Computations computations() {
-    return computations(reader);
+    return computations(calculators);
   }
 
   /** The same, with a place of one's own for what takes long. */
   Computations computations(Executor slow) {
-    return new Computations(
-        new Uses(submissions, materials),
-        submissions,
-        new KeysInUse(materials, new SystemEntropy(), () -> machine.facts().clusterId()),
-        slow,
-        () -> machine.features().rules());
+    return replica.computations(slow);
   }
 
   /** Asks without a front. */
@@ -264,24 +232,28 @@ public final class SingleNode implements AutoCloseable {
   }
 
   public Submissions submissions() {
-    return submissions;
+    return replica.submissions();
   }
 
   NodeCommands commands() {
-    return new NodeCommands(Submissions.ofSelf(commit, time, PATIENCE), ADMIN, new SystemEntropy());
+    return replica.commands();
   }
 
-  /** For who has a clock of his own, which is ahead of this one. */
-  Submissions submissions(Time ahead) {
-    return Submissions.ofCallers(commit, ahead, PATIENCE);
+  /** From now on, so much time seems to pass while an image is made. */
+  void slowImages(Duration each) {
+    sealer.beforeEach(
+        () -> {
+          // In so much time, the log has taken what came before.
+          Awaitility.await()
+              .pollInterval(Duration.ofMillis(1))
+              .atMost(PATIENCE)
+              .until(() -> held() == 0);
+          time.spend(each);
+        });
   }
 
   Materials materials() {
-    return materials;
-  }
-
-  SealOrders seals() {
-    return seals;
+    return replica.materials();
   }
 
   TestSealer sealer() {
@@ -298,12 +270,12 @@ public final class SingleNode implements AutoCloseable {
 
   /** Requests that wait for their outcome. */
   public int held() {
-    return commit.held();
+    return replica.commit().held();
   }
 
   /** The last audit record there is. */
   public long auditSequence() {
-    return machine.facts().auditHead().sequence();
+    return replica.stateMachine().facts().auditHead().sequence();
   }
 
   /** Entries wait from now on, as if no quorum answered. */
@@ -313,7 +285,7 @@ public final class SingleNode implements AutoCloseable {
 
   /** Ends {@link #holdLog}. */
   public void releaseLog() {
-    scheduler.execute(log::release);
+    threads.of(Job.GROUP_COMMIT).execute(log::release);
   }
 
   public void leaderless(boolean none) {
@@ -330,17 +302,23 @@ public final class SingleNode implements AutoCloseable {
     secrets.remove(1);
   }
 
-  /** After {@link #replaceSecret} the cluster seems to have begun with the other secret. */
-  private ErasureState epochs() {
-    ErasureState now = machine.erasure();
-    return replaced ? now.founded(secrets.fingerprint(EpochSecrets.FIRST, CLUSTER_ID)) : now;
-  }
-
   /** Gives the node another epoch secret: it opens nothing that was wrapped before. */
   public void replaceSecret() {
-    replaced = true;
     secrets.remove(1);
-    secrets.add(1, SecretBytes.takeOwnership(new SystemEntropy().bytes(EpochSecrets.SECRET_BYTES)));
+    secrets.add(1, SecretBytes.takeOwnership(entropy.bytes(EpochSecrets.SECRET_BYTES)));
+    // A snapshot makes it believe that the cluster began with that one.
+    ClusterStateMachine machine = replica.stateMachine();
+    ErasureState epochs =
+        machine.erasure().founded(secrets.fingerprint(EpochSecrets.FIRST, CLUSTER_ID));
+    Path snapshot = Path.of("/replaced");
+    synchronized (log) {
+      try (KeyValueStore.Batch batch = store.begin()) {
+        batch.put(Table.ERASURE, RowKeys.single(), Stored.ERASURE.encode(epochs));
+        batch.commit();
+      }
+      machine.checkpoint(snapshot);
+      machine.restore(snapshot);
+    }
   }
 
   /** Images are sealed to these from now on; to nobody, and so none are made, without any. */
@@ -368,13 +346,8 @@ public final class SingleNode implements AutoCloseable {
 
   @Override
   public void close() {
-    dueWork.stop();
-    dueThread.close();
-    commit.stop();
-    scheduler.close();
-    responder.shutdown();
-    reader.shutdown();
-    secrets.close();
+    calculators.shutdown();
+    replica.close();
   }
 
   private static <T> T await(CompletableFuture<T> future) {

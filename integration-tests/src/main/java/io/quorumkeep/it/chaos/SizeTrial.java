@@ -122,7 +122,11 @@ final class SizeTrial implements Callable<Integer> {
       steps.take("check all records and states", ANY_WAIT, () -> out.println(arena.prove()));
       steps.lines().forEach(out::println);
       peaks.lines().forEach(out::println);
-      if (steps.areGood() && peaks.areGood()) { return 0; } arena.keepLogs(); return 1;
+      if (steps.areGood() && peaks.areGood()) {
+        return 0;
+      }
+      arena.keepLogs();
+      return 1;
     }
   }
 

@@ -16,7 +16,6 @@ import io.quorumkeep.node.domain.batch.CommandBody;
 import io.quorumkeep.node.domain.batch.Entry;
 import io.quorumkeep.node.domain.batch.Intent;
 import io.quorumkeep.node.domain.erasure.ErasureCommand;
-import io.quorumkeep.node.domain.erasure.ErasureState;
 import io.quorumkeep.node.domain.erasure.RewrapItem;
 import io.quorumkeep.node.domain.governance.GovernanceCommand;
 import io.quorumkeep.node.domain.governance.Proposal;
@@ -65,13 +64,6 @@ final class Bugs {
     }
   }
 
-  /** The epochs as a node sees them that wraps material. */
-  static ErasureState epochsAsSeen(SeededBug bug, EpochSecrets secrets, ErasureState right) {
-    return bug == SeededBug.LEFT_OVER_SECRET_USED && secrets.has(EpochSecrets.FIRST)
-        ? right.founded(secrets.fingerprint(EpochSecrets.FIRST, Simulation.CLUSTER))
-        : right;
-  }
-
   /** The first entry that a restarted node applies. */
   static int firstEntry(SeededBug bug, SimLog log, long appliedIndex, long believedIndex) {
     int right = log.countUpTo(appliedIndex);
@@ -90,7 +82,16 @@ final class Bugs {
   }
 
   /** An entry as one node applies it. */
-  static ByteString entryAsApplied(SeededBug bug, ByteString bytes, SimNode node) {
+  static ByteString entryAsApplied(
+      SeededBug bug, ByteString bytes, SimNode node, EpochSecrets secrets) {
+    if (bug == SeededBug.LEFT_OVER_SECRET_USED
+        && node.facts().clusterId().isEmpty()
+        && secrets.has(EpochSecrets.FIRST)) {
+      String own = secrets.fingerprint(EpochSecrets.FIRST, Simulation.CLUSTER);
+      CommandBody bootstrap =
+          new CommandBody.Bootstrap(Simulation.CLUSTER, Simulation.ADMIN, own, SimLog.FIRST_TERM);
+      return rewrite(bytes, null, command -> with(bootstrap, command));
+    }
     return bug == SeededBug.WALL_CLOCK_IN_APPLY
         ? rewrite(bytes, node.now(), command -> command)
         : bytes;

@@ -4,10 +4,9 @@ package io.quorumkeep.it.simulation;
 import io.quorumkeep.it.simulation.EventLoop.Scope;
 import io.quorumkeep.node.time.Scheduler;
 import java.time.Duration;
-import java.util.concurrent.Executor;
 
 /** A thread of a process: runs what it is given in order, each a little later. */
-final class InOrder implements Scheduler, Executor {
+final class InOrder implements Scheduler {
   private final EventLoop loop;
   private final Scope life;
   private final Dice dice;

@@ -2,16 +2,13 @@
 package io.quorumkeep.it.simulation;
 
 import com.google.protobuf.Message;
+import io.quorumkeep.node.Replica;
 import io.quorumkeep.node.api.Api;
 import io.quorumkeep.node.api.ErrorCatalog;
-import io.quorumkeep.node.api.Operations;
 import io.quorumkeep.node.api.RefusedException;
-import io.quorumkeep.node.api.Workshop;
 import io.quorumkeep.node.codec.JcaSha256;
 import io.quorumkeep.node.commit.RequestFailedException;
 import io.quorumkeep.node.commit.RequestFailure;
-import io.quorumkeep.node.commit.Submissions;
-import io.quorumkeep.node.crypto.EpochSecrets;
 import io.quorumkeep.node.crypto.MaterialContext;
 import io.quorumkeep.node.crypto.MaterialWrapper;
 import io.quorumkeep.node.crypto.SecretBytes;
@@ -27,18 +24,7 @@ import io.quorumkeep.node.domain.key.Key;
 import io.quorumkeep.node.domain.key.KeyVersion;
 import io.quorumkeep.node.domain.key.WrappedMaterial;
 import io.quorumkeep.node.domain.policy.Grants;
-import io.quorumkeep.node.query.ArchiveQueries;
-import io.quorumkeep.node.query.ClusterView;
-import io.quorumkeep.node.query.Queries;
-import io.quorumkeep.node.query.history.HistoryQueries;
-import io.quorumkeep.node.query.history.ScanLimits;
-import io.quorumkeep.node.replication.ClusterStateMachine;
-import io.quorumkeep.node.seal.EpochVault;
 import io.quorumkeep.node.store.StateReader;
-import io.quorumkeep.node.upkeep.SealOrders;
-import io.quorumkeep.node.upkeep.ShareEntry;
-import io.quorumkeep.node.use.Images;
-import io.quorumkeep.node.use.Materials;
 import io.quorumkeep.node.use.Retrieval;
 import io.quorumkeep.node.use.RetrievalReceiver;
 import io.quorumkeep.node.use.UseResult;
@@ -67,8 +53,6 @@ final class SimEdge {
   private final Journal journal;
   private final SimSafe safe;
   private final MaterialWrapper wrapper;
-  private final Materials materials;
-  private final SealOrders seals;
   private final Retrieval retrieval;
   private final Api api;
   private final StateReader state;
@@ -77,52 +61,15 @@ final class SimEdge {
   private final Map<RequestId, Reply> remembered = new HashMap<>();
   private final Set<String> believed = new HashSet<>();
 
-  /**
-   * Where requests go from here.
-   *
-   * @param reader the thread on which rows are read
-   * @param sealing the thread on which the vault is locked and opened
-   */
-  record Ways(Submissions submissions, InOrder reader, InOrder sealing, ClusterView cluster) {}
-
-  SimEdge(SimNode node, World world, ClusterStateMachine machine, Ways ways, EpochVault vault) {
-    EpochSecrets secrets = vault.secrets();
-    Submissions submissions = ways.submissions();
+  SimEdge(SimNode node, World world, Replica replica, MaterialWrapper wrapper) {
     this.node = node;
     this.bug = world.bug();
     this.journal = world.journal();
     this.safe = world.safe();
-    Dice entropy = node.newEntropy();
-    this.wrapper = new MaterialWrapper(secrets, entropy::fill);
-    this.materials =
-        new Materials(
-            wrapper,
-            secrets,
-            () -> machine.facts().clusterId(),
-            () -> Bugs.epochsAsSeen(bug, secrets, machine.erasure()),
-            label -> true);
-    this.seals =
-        new SealOrders(
-            new SealOrders.Parts(
-                node.id().value(), vault, ways.sealing(), materials, machine::seal, () -> {}));
+    this.wrapper = wrapper;
     this.state = new StateReader(node.store());
-    this.retrieval = new Retrieval(submissions, materials);
-    this.api =
-        new Api(
-            Operations.all(),
-            submissions,
-            new Workshop(
-                materials,
-                new Images(materials, state, new Images.Ports(safe, entropy::fill)),
-                new Queries(node.store(), machine::usage, ways.reader()),
-                new ArchiveQueries(node.store(), safe),
-                new HistoryQueries(node.store(), ways.reader(), ScanLimits.DEFAULT),
-                ways.cluster(),
-                ShareEntry.none(),
-                seals,
-                to -> CompletableFuture.failedFuture(new IllegalStateException("not simulated"))),
-            () -> machine.features().rules(),
-            ways.reader());
+    this.retrieval = replica.retrieval();
+    this.api = replica.api();
   }
 
   /** Sends a request through production code. The answer comes once, or never if this ends. */
@@ -189,14 +136,6 @@ final class SimEdge {
         key == null
             ? null
             : new Reply.SeenKey(name.toString(), key.state().name(), key.currentVersion()));
-  }
-
-  Materials materials() {
-    return materials;
-  }
-
-  SealOrders seals() {
-    return seals;
   }
 
   private Reply failed(Throwable failure) {

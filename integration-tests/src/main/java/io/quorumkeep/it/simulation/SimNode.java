@@ -69,7 +69,7 @@ final class SimNode {
 
   /** Whether its process lacks a secret. */
   boolean isSealed() {
-    return process.edge().materials().isSealed();
+    return process.isSealed();
   }
 
   /** The epochs whose secrets its process has, or none while it is down. */
@@ -117,8 +117,8 @@ final class SimNode {
   }
 
   /** Answers another node. */
-  CompletableFuture<ByteString> answer(String method, ByteString request) {
-    return process.answer(method, request);
+  CompletableFuture<ByteString> answer(PeerId caller, String method, ByteString request) {
+    return process.answer(caller, method, request);
   }
 
   void send(Call.Attempt attempt, Consumer<Reply> answered) {

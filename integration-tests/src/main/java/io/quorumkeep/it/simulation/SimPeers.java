@@ -31,13 +31,13 @@ final class SimPeers {
   }
 
   /** The channel of one process. */
-  PeerChannel of(Scope life) {
+  PeerChannel of(PeerId self, Scope life) {
     return (peer, method, request, timeout) ->
-        call(life, peer, new Message(method, request), timeout);
+        call(life, peer, new Message(self, method, request), timeout);
   }
 
   /** What one node says to another. */
-  private record Message(String method, ByteString request) {}
+  private record Message(PeerId from, String method, ByteString request) {}
 
   private CompletableFuture<ByteString> call(
       Scope caller, PeerId peer, Message message, Duration timeout) {
@@ -70,7 +70,7 @@ final class SimPeers {
           }
           var unused =
               target
-                  .answer(message.method(), message.request())
+                  .answer(message.from(), message.method(), message.request())
                   .thenAccept(
                       bytes -> {
                         if (!journal.strikes(Fault.PEER_ANSWER_LOST, 30)) {

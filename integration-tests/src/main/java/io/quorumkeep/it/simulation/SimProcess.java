@@ -3,53 +3,56 @@ package io.quorumkeep.it.simulation;
 
 import com.google.protobuf.ByteString;
 import io.quorumkeep.it.simulation.EventLoop.Scope;
+import io.quorumkeep.node.FixedMember;
+import io.quorumkeep.node.IdleScheduler;
+import io.quorumkeep.node.Replica;
 import io.quorumkeep.node.api.Operations;
 import io.quorumkeep.node.codec.ClusterFacts;
 import io.quorumkeep.node.commit.BatchObserver;
-import io.quorumkeep.node.commit.GroupCommit;
-import io.quorumkeep.node.commit.NodeCommands;
 import io.quorumkeep.node.commit.OutboxBound;
-import io.quorumkeep.node.commit.Submissions;
+import io.quorumkeep.node.crypto.Entropy;
+import io.quorumkeep.node.crypto.EpochSecrets;
+import io.quorumkeep.node.crypto.MaterialWrapper;
 import io.quorumkeep.node.domain.Principal;
-import io.quorumkeep.node.domain.batch.CommandBody;
-import io.quorumkeep.node.query.ClusterView;
+import io.quorumkeep.node.query.history.ScanLimits;
 import io.quorumkeep.node.replication.AuditRetention;
-import io.quorumkeep.node.replication.BatchOwner;
 import io.quorumkeep.node.replication.ClusterStateMachine;
-import io.quorumkeep.node.replication.StateDigest;
 import io.quorumkeep.node.seal.EpochVault;
-import io.quorumkeep.node.seal.HandoverException;
-import io.quorumkeep.node.store.StateReader;
+import io.quorumkeep.node.setup.ReplicaPorts;
+import io.quorumkeep.node.setup.ReplicaSettings;
 import io.quorumkeep.node.store.StoreException;
+import io.quorumkeep.node.time.Job;
+import io.quorumkeep.node.time.Scheduler;
+import io.quorumkeep.node.time.Threads;
 import io.quorumkeep.node.time.Time;
-import io.quorumkeep.node.upkeep.DueWork;
-import io.quorumkeep.node.upkeep.ErasureCoordinator;
-import io.quorumkeep.node.upkeep.ErasureParts;
-import io.quorumkeep.node.upkeep.FeatureAnnouncement;
-import io.quorumkeep.node.upkeep.LeaderFitness;
-import io.quorumkeep.node.upkeep.MemberClocks;
-import io.quorumkeep.node.upkeep.PacedImages;
 import io.quorumkeep.node.upkeep.SealOrders;
-import io.quorumkeep.node.upkeep.StalledProgress;
-import io.quorumkeep.node.use.Images;
 import io.quorumkeep.raft.LogHistory;
 import io.quorumkeep.raft.LogPosition;
 import io.quorumkeep.raft.Peer;
+import io.quorumkeep.raft.PeerChannel;
 import io.quorumkeep.raft.PeerId;
 import io.quorumkeep.raft.RaftStatus;
 import io.quorumkeep.raft.ReplicatedLog;
+import io.quorumkeep.raft.ReplicatedStateMachine;
 import io.quorumkeep.raft.ReplicatedStateMachine.Role;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.EnumMap;
 import java.util.List;
+import java.util.Map;
 import java.util.NavigableMap;
+import java.util.Objects;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
-/** One process of a node: production code, put together as a node does it, until it crashes. */
+/** One process of a node: a {@link Replica} on simulated ports, until it crashes. */
 final class SimProcess {
+  /** How far the clocks of two nodes may be apart and still agree. */
+  static final Duration MAX_CLOCK_OFFSET = Duration.ofSeconds(10);
+
+  private static final long MOST_NANOS_FOR_A_TASK = 50_000;
   private static final int MOST_ENTRIES_AT_ONCE = 8;
   private static final long MILLISECOND = 1_000_000;
 
@@ -60,15 +63,13 @@ final class SimProcess {
   private final World world;
   private final Dice dice;
   private final Scope life = new Scope();
-  private final ClusterStateMachine machine;
-  private final SimClocks clocks;
-  private final GroupCommit commit;
+  private final Map<Job, Scheduler> threads = new EnumMap<>(Job.class);
+  private final Scope dueLife = new Scope();
+  private final EpochVault vault;
+  private final Replica replica;
+  private final NodeMember member;
   private final SimEdge edge;
   private final SimPublisher publisher;
-  private final DueWork dueWork;
-  private final EpochVault vault;
-  private final ErasureCoordinator erasure;
-  private final SealOrders seals;
   private final InOrder roleThread;
   private final NavigableMap<Long, Runnable> whenApplied = new TreeMap<>();
   private @Nullable PeerId leader;
@@ -81,111 +82,56 @@ final class SimProcess {
     this.node = node;
     this.world = world;
     this.dice = dice;
-    long quick = 50_000;
-    Operations operations = Operations.all();
-    this.roleThread = new InOrder(world.loop(), life, dice.split(), quick);
-    Time time = new NodeTime();
-    this.clocks = new SimClocks(node, world, new InOrder(world.loop(), life, dice.split(), quick));
-    long incarnation = dice.any();
-    this.commit =
-        new GroupCommit(
-            node.id().value(),
-            incarnation,
-            world.plan().batches(),
-            new InOrder(world.loop(), life, dice.split(), quick),
-            new InOrder(world.loop(), life, dice.split(), quick),
-            time,
-            new OutboxBound(this::facts, world.plan().outboxMaxRecords()),
-            BatchObserver.NONE);
-    this.machine =
-        new ClusterStateMachine(
-            Bugs.store(world.bug(), node.id().value(), node.store()),
-            new BatchOwner(node.id().value(), incarnation, commit),
-            Simulation.rules(operations),
-            this::roleChanged,
-            new ClusterStateMachine.Capacity(
-                world.plan().cacheCapacity(),
-                ROW_CACHE_BYTES,
-                new AuditRetention(
-                    AuditRetention.FOREVER.age(), world.plan().retainedRecords(), this::readUpTo)));
-    Duration longest = world.plan().batches().requestTimeout();
-    NodeCommands commands =
-        new NodeCommands(
-            Submissions.ofSelf(commit, time, longest),
-            new Principal(Simulation.NODES + node.id()),
-            dice.split()::fill);
-    this.publisher = new SimPublisher(node, world, dice.split(), life, commands);
+    this.roleThread = newThread(life);
     this.vault = new EpochVault(node.epochStore(), dice.split()::fill);
-    NodeLog log = new NodeLog();
+    this.replica =
+        Replica.start(
+            ports(),
+            settings(),
+            new Replica.Listeners(BatchObserver.NONE, this::roleChanged, () -> {}, () -> {}));
+    this.member = (NodeMember) replica.raft();
+    this.publisher = new SimPublisher(node, world, dice.split(), life, replica.commands());
     this.edge =
-        new SimEdge(
-            node,
-            world,
-            machine,
-            new SimEdge.Ways(
-                Submissions.ofCallers(commit, time, longest),
-                new InOrder(world.loop(), life, dice, quick),
-                new InOrder(world.loop(), life, dice.split(), quick),
-                new ClusterView(log, node.store(), StateDigest::ofReplica, ClusterView.News.NONE)),
-            vault);
-    this.seals = edge.seals();
-    this.nextEntry = world.log().countUpTo(machine.facts().appliedIndex());
-    this.dueWork =
-        new DueWork(
-            new DueWork.Ports(
-                new InOrder(world.loop(), life, dice.split(), quick),
-                time,
-                new PacedImages(
-                    edge.materials(),
-                    new StateReader(node.store()),
-                    new Images.Ports(world.safe(), dice.split()::fill),
-                    time,
-                    new InOrder(world.loop(), life, dice.split(), quick))),
-            commands,
-            edge.materials(),
-            new StateReader(node.store()));
-    this.erasure =
-        new ErasureCoordinator(
-            new ErasureCoordinator.Identity(
-                node.id(), world.plan()::members, world.plan().erasesDaily()),
-            new ErasureParts(
-                new InOrder(world.loop(), life, dice.split(), quick),
-                time,
-                node.store(),
-                vault,
-                edge.materials(),
-                commands,
-                this::dropHistory,
-                machine::facts,
-                machine::erasure,
-                commit::held));
-    new FeatureAnnouncement(
-            () ->
-                new CommandBody.SupportFeatureLevel(
-                    node.id().value(),
-                    operations.highestLevel(),
-                    world.plan().members().stream().map(PeerId::value).toList()),
-            new InOrder(world.loop(), life, dice.split(), quick),
-            commands,
-            machine::features)
-        .start();
-    clocks.start(world.peers().of(life));
-    commit.start(log, world.peers().of(life), clocks);
-    dueWork.start(log);
-    LeaderFitness fitness =
-        new LeaderFitness(
-            new InOrder(world.loop(), life, dice.split(), quick),
-            List.of(
-                clocks.concern(),
-                new LeaderFitness.Concern(
-                    "progress", new StalledProgress(log, commit::hasWaiting))));
-    if (world.bug() != SeededBug.USELESS_LEADER_STAYS) {
-      fitness.start(log, () -> world.log().handOver(node));
-    }
-    erasure.start(log, world.peers().of(life));
-    seals.start(
-        world.peers().of(life),
-        () -> world.plan().members().stream().filter(member -> !member.equals(node.id())).toList());
+        new SimEdge(node, world, replica, new MaterialWrapper(vault.secrets(), dice.split()::fill));
+    this.nextEntry = world.log().countUpTo(facts().appliedIndex());
+  }
+
+  private ReplicaPorts ports() {
+    Dice secrets = node.newEntropy();
+    Dice ids = dice.split();
+    // Ids have dice of their own, so that only material repeats when a seeded bug repeats the
+    // others.
+    Entropy entropy =
+        bytes -> (bytes.length < EpochSecrets.SECRET_BYTES ? ids : secrets).fill(bytes);
+    return new ReplicaPorts(
+        NodeMember::new,
+        Bugs.store(world.bug(), node.id().value(), node.store()),
+        vault,
+        null,
+        label -> true,
+        world.safe(),
+        new NodeThreads(),
+        new NodeTime(),
+        entropy);
+  }
+
+  private ReplicaSettings settings() {
+    Plan plan = world.plan();
+    AuditRetention retention =
+        new AuditRetention(AuditRetention.FOREVER.age(), plan.retainedRecords(), this::readUpTo);
+    return new ReplicaSettings(
+        FixedMember.place(node.id(), new Principal(Simulation.NODES + node.id())),
+        Simulation.rules(Operations.all()),
+        new ClusterStateMachine.Capacity(plan.cacheCapacity(), ROW_CACHE_BYTES, retention),
+        plan.batches(),
+        facts -> new OutboxBound(facts, plan.outboxMaxRecords()),
+        ScanLimits.DEFAULT,
+        plan.erasesDaily(),
+        world.bug() == SeededBug.TIME_NOT_AGREED ? Duration.ofDays(36_500) : MAX_CLOCK_OFFSET);
+  }
+
+  private InOrder newThread(Scope scope) {
+    return new InOrder(world.loop(), scope, dice.split(), MOST_NANOS_FOR_A_TASK);
   }
 
   private long readUpTo() {
@@ -201,29 +147,14 @@ final class SimProcess {
   }
 
   /** Answers another node. */
-  CompletableFuture<ByteString> answer(String method, ByteString request) {
-    if (method.equals(GroupCommit.forwardingMethod())) {
-      return commit.accept(request);
+  CompletableFuture<ByteString> answer(PeerId caller, String method, ByteString request) {
+    if (world.bug() == SeededBug.SEAL_CONFIRMED_EARLY && method.equals(SealOrders.CONFIRM_METHOD)) {
+      return CompletableFuture.completedFuture(ByteString.EMPTY);
     }
-    if (method.equals(MemberClocks.METHOD)) {
-      return CompletableFuture.completedFuture(clocks.read());
-    }
-    if (method.equals(SealOrders.CONFIRM_METHOD)) {
-      return world.bug() == SeededBug.SEAL_CONFIRMED_EARLY
-          ? CompletableFuture.completedFuture(ByteString.EMPTY)
-          : seals.onConfirm(request);
-    }
-    if (!method.equals(ErasureCoordinator.REQUEST_METHOD)) {
-      throw new IllegalArgumentException("no node answers " + method + " here");
-    }
-    try {
-      return CompletableFuture.completedFuture(erasure.onRequest(request));
-    } catch (HandoverException e) {
-      return CompletableFuture.failedFuture(e);
-    }
+    return Objects.requireNonNull(member.handlers.get(method)).handle(caller, request);
   }
 
-  private CompletableFuture<LogHistory> dropHistory() {
+  private CompletableFuture<LogHistory> dropHistoryLater() {
     CompletableFuture<LogHistory> dropped = new CompletableFuture<>();
     boolean fails = world.journal().strikes(Fault.HISTORY_STAYS, 100);
     world
@@ -243,15 +174,13 @@ final class SimProcess {
 
   /** Takes no more requests, and looks for nothing that is due. */
   void stop() {
-    clocks.stop();
-    commit.stop();
-    stopDueWork();
-    erasure.stop();
+    replica.stop();
   }
 
   /** The process ends, in the middle of whatever it does. */
   void end() {
     life.end();
+    dueLife.end();
     // What is on the stack now may still have its hands on them.
     world.loop().after(0, node.world(), this::close);
   }
@@ -261,7 +190,11 @@ final class SimProcess {
   }
 
   void stopDueWork() {
-    dueWork.stop();
+    dueLife.end();
+  }
+
+  boolean isSealed() {
+    return replica.materials().isSealed();
   }
 
   SimEdge edge() {
@@ -269,7 +202,7 @@ final class SimProcess {
   }
 
   ClusterFacts facts() {
-    return machine.facts();
+    return replica.stateMachine().facts();
   }
 
   boolean believesToLead() {
@@ -298,7 +231,7 @@ final class SimProcess {
           world.journal().strikes(Fault.ROLE_DELAYED, 400)
               ? dice.between(MILLISECOND, 800 * MILLISECOND)
               : 0;
-      roleThread.after(delay, () -> machine.role(next, inTerm));
+      roleThread.after(delay, () -> member.machine.role(next, inTerm));
     }
   }
 
@@ -346,7 +279,8 @@ final class SimProcess {
 
   private void apply(LogPosition position, ByteString bytes) {
     try {
-      machine.apply(position, Bugs.entryAsApplied(world.bug(), bytes, node));
+      member.machine.apply(
+          position, Bugs.entryAsApplied(world.bug(), bytes, node, vault.secrets()));
     } catch (StoreException e) {
       node.crash(false);
       return;
@@ -358,8 +292,7 @@ final class SimProcess {
   }
 
   private void applied() {
-    seals.look();
-    world.truth().compare(node, machine.facts(), node.store());
+    world.truth().compare(node, facts(), node.store());
     publisher.wake();
     var done = whenApplied.headMap(facts().appliedIndex(), true);
     List<Runnable> told = List.copyOf(done.values());
@@ -369,25 +302,86 @@ final class SimProcess {
 
   void applyUncommitted(LogPosition position, ByteString bytes) {
     if (position.index() > facts().appliedIndex()) {
-      machine.apply(position, bytes);
+      member.machine.apply(position, bytes);
       nextEntry = Math.max(nextEntry, world.log().countUpTo(position.index()));
     }
   }
 
   void checkpoint(Path directory) {
-    machine.checkpoint(directory);
+    member.machine.checkpoint(directory);
   }
 
   void restore(Path directory) {
-    machine.restore(directory);
+    member.machine.restore(directory);
     nextEntry = Bugs.entryAfterSnapshot(world.bug(), world.log(), facts().appliedIndex());
     applied();
+  }
+
+  private final class NodeThreads implements Threads {
+    @Override
+    public Scheduler of(Job job) {
+      return threads.computeIfAbsent(
+          job,
+          first ->
+              switch (job) {
+                case MEMBERS -> new IdleScheduler();
+                case FORMATION -> new AfterBootstrap();
+                case DUE_WORK -> newThread(dueLife);
+                default -> newThread(life);
+              });
+    }
+
+    @Override
+    public void end(Job job) {
+      throw new UnsupportedOperationException("a simulated process ends with a crash");
+    }
+  }
+
+  /**
+   * Forming a cluster blocks its thread. So the log begins with a bootstrap, and this waits for it.
+   */
+  private final class AfterBootstrap implements Scheduler {
+    private final InOrder thread = newThread(life);
+
+    @Override
+    public void execute(Runnable task) {
+      after(Duration.ZERO, task);
+    }
+
+    @Override
+    public void after(Duration delay, Runnable task) {
+      thread.after(delay, () -> whenApplied(world.log().at(0).position(), task));
+    }
+  }
+
+  private final class NodeMember extends FixedMember {
+    private final ReplicatedStateMachine machine;
+    private final Map<String, PeerChannel.Handler> handlers;
+
+    NodeMember(ReplicatedStateMachine machine, Map<String, PeerChannel.Handler> handlers) {
+      super(new NodeLog(), world.peers().of(node.id(), life));
+      this.machine = machine;
+      this.handlers = handlers;
+    }
+
+    @Override
+    public CompletableFuture<Void> transferLeadership(@Nullable PeerId to, Duration timeout) {
+      if (world.bug() != SeededBug.USELESS_LEADER_STAYS) {
+        world.log().handOver(node);
+      }
+      return CompletableFuture.completedFuture(null);
+    }
+
+    @Override
+    public CompletableFuture<LogHistory> dropHistory(Duration timeout) {
+      return dropHistoryLater();
+    }
   }
 
   private final class NodeLog implements ReplicatedLog {
     private final List<Peer> members =
         world.plan().members().stream()
-            .map(member -> new Peer(member, "peer:1", "client:1", true))
+            .map(id -> new Peer(id, "peer:1", "client:1", true))
             .toList();
 
     @Override
@@ -416,6 +410,11 @@ final class SimProcess {
     @Override
     public long nanos() {
       return world.loop().nowNanos();
+    }
+
+    @Override
+    public Duration skipped() {
+      return world.calendar().leapt();
     }
   }
 }

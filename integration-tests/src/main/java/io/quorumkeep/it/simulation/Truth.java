@@ -38,7 +38,7 @@ final class Truth {
   private static final int ENTRIES_BETWEEN_DIGESTS = 64;
 
   /** How far log time may be from the true time, however wrong the clocks of a minority are. */
-  private static final Duration MOST_OFF = SimClocks.BOUND.plus(Nemesis.OFF_AT_MOST);
+  private static final Duration MOST_OFF = SimProcess.MAX_CLOCK_OFFSET.plus(Nemesis.OFF_AT_MOST);
 
   private final InMemoryKeyValueStore store = new InMemoryKeyValueStore();
   private final ClusterStateMachine machine;

@@ -27,28 +27,4 @@ public record Workshop(
     ShareEntry shares,
     SealOrders seals,
     MemberChanges members,
-    Backups backups) {
-  /** Of a node that gives out no backups. */
-  public Workshop(
-      Materials materials,
-      Images images,
-      Queries queries,
-      ArchiveQueries archive,
-      HistoryQueries history,
-      ClusterView cluster,
-      ShareEntry shares,
-      SealOrders seals,
-      MemberChanges members) {
-    this(
-        materials,
-        images,
-        queries,
-        archive,
-        history,
-        cluster,
-        shares,
-        seals,
-        members,
-        Backups.none());
-  }
-}
+    Backups backups) {}

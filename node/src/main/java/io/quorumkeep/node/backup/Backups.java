@@ -53,7 +53,7 @@ public final class Backups {
   private static final Duration IDLE = Duration.ofMinutes(1);
   private static final Duration PATIENCE = Duration.ofSeconds(10);
 
-  private final @Nullable Parts parts;
+  private final Parts parts;
   private final Map<String, OpenBackup> open = new LinkedHashMap<>();
   private volatile @Nullable PeerChannel channel;
 
@@ -109,17 +109,8 @@ public final class Backups {
     }
   }
 
-  private Backups(@Nullable Parts parts) {
+  public Backups(Parts parts) {
     this.parts = parts;
-  }
-
-  public static Backups of(Parts parts) {
-    return new Backups(parts);
-  }
-
-  /** Of a node that gives out none. */
-  public static Backups none() {
-    return new Backups(null);
   }
 
   /** Begins to ask other members. */
@@ -132,32 +123,31 @@ public final class Backups {
    * if that cannot be.
    */
   public CompletableFuture<Begun> begin() {
-    Parts known = parts;
-    return known == null || !known.sealer().isConfigured()
+    return !parts.sealer().isConfigured()
         ? CompletableFuture.failedFuture(
             new RequestFailedException(RequestFailure.ARCHIVE_NOT_CONFIGURED))
-        : CompletableFuture.supplyAsync(() -> begin(known), known.scheduler()::execute);
+        : CompletableFuture.supplyAsync(this::openBackup, parts.scheduler());
   }
 
-  private Begun begin(Parts known) {
+  private Begun openBackup() {
     if (open.values().stream().filter(backup -> !backup.isOver()).count() >= MAX_OPEN
         || open.size() >= MAX_REMEMBERED) {
       throw new RequestFailedException(RequestFailure.OVERLOADED);
     }
-    KeyValueStore.View view = known.store().view();
-    BackupKey key = BackupKey.generate(known.entropy());
+    KeyValueStore.View view = parts.store().view();
+    BackupKey key = BackupKey.generate(parts.entropy());
     try {
-      BackupDescription description = describe(new StateReader(view), known);
+      BackupDescription description = describe(new StateReader(view));
       byte[] sealed;
-      try (SecretBytes secrets = key.with(known.secrets(), description.epochs())) {
-        sealed = known.sealer().seal(secrets);
+      try (SecretBytes secrets = key.with(parts.secrets(), description.epochs())) {
+        sealed = parts.sealer().seal(secrets);
       }
-      String name = HexFormat.of().formatHex(known.entropy().bytes(NAME_BYTES));
+      String name = HexFormat.of().formatHex(parts.entropy().bytes(NAME_BYTES));
       OpenBackup begun = new OpenBackup(description, view, key);
       open.put(name, begun);
-      known.scheduler().after(IDLE, () -> closeIfIdle(known, name, 0));
+      parts.scheduler().after(IDLE, () -> closeIfIdle(name, 0));
       LOG.info("a backup begins, of the state at index {}", description.index());
-      return new Begun(known.node() + "/" + name, description, sealed);
+      return new Begun(parts.node() + "/" + name, description, sealed);
     } catch (RuntimeException e) {
       key.close();
       view.close();
@@ -166,7 +156,7 @@ public final class Backups {
   }
 
   /** Only the secrets that living material needs: what was destroyed and erased stays so. */
-  private static BackupDescription describe(StateReader state, Parts known) {
+  private BackupDescription describe(StateReader state) {
     ClusterFacts facts = state.cluster();
     ErasureState erasure = state.erasure();
     List<Integer> epochs = new ArrayList<>();
@@ -175,7 +165,7 @@ public final class Backups {
         .forEach(
             (epoch, fingerprint) -> {
               if (epoch == erasure.epoch() || erasure.materials().byEpoch().containsKey(epoch)) {
-                if (!known.secrets().has(epoch, facts.clusterId(), fingerprint)) {
+                if (!parts.secrets().has(epoch, facts.clusterId(), fingerprint)) {
                   throw new RequestFailedException(RequestFailure.SEALED);
                 }
                 epochs.add(epoch);
@@ -183,7 +173,7 @@ public final class Backups {
             });
     return new BackupDescription(
         facts.clusterId(),
-        known.cluster(),
+        parts.cluster(),
         facts.logTime(),
         facts.appliedTerm(),
         facts.appliedIndex(),
@@ -193,7 +183,7 @@ public final class Backups {
         epochs);
   }
 
-  private void closeIfIdle(Parts known, String name, long readings) {
+  private void closeIfIdle(String name, long readings) {
     OpenBackup backup = open.get(name);
     if (backup == null) {
       return;
@@ -205,7 +195,7 @@ public final class Backups {
       close(name);
     } else {
       long now = backup.readings();
-      known.scheduler().after(IDLE, () -> closeIfIdle(known, name, now));
+      parts.scheduler().after(IDLE, () -> closeIfIdle(name, now));
     }
   }
 
@@ -223,15 +213,14 @@ public final class Backups {
    * @return null if there is no such backup or part
    */
   public CompletableFuture<@Nullable Piece> read(String backup, long part) {
-    Parts known = parts;
     int slash = backup.indexOf('/');
-    if (known == null || slash < 1) {
+    if (slash < 1) {
       return CompletableFuture.completedFuture(null);
     }
     String owner = backup.substring(0, slash);
     String name = backup.substring(slash + 1);
-    if (owner.equals(known.node())) {
-      return here(known, name, part);
+    if (owner.equals(parts.node())) {
+      return here(name, part);
     }
     PeerChannel peers = channel;
     return peers == null
@@ -250,29 +239,26 @@ public final class Backups {
 
   /** Answers {@link #METHOD}. */
   public CompletableFuture<ByteString> onRead(ByteString request) {
-    Parts known = parts;
     String[] asked = request.toStringUtf8().split(" ", -1);
-    if (known == null || asked.length != 2) {
+    if (asked.length != 2) {
       return CompletableFuture.completedFuture(ByteString.EMPTY);
     }
-    return here(known, asked[0], Long.parseLong(asked[1]))
+    return here(asked[0], Long.parseLong(asked[1]))
         .thenApply(piece -> piece == null ? ByteString.EMPTY : piece.encode());
   }
 
-  private CompletableFuture<@Nullable Piece> here(Parts known, String name, long number) {
+  private CompletableFuture<@Nullable Piece> here(String name, long number) {
     return CompletableFuture.supplyAsync(
         () -> {
           OpenBackup backup = open.get(name);
           OpenBackup.Part part = backup == null ? null : backup.read(number);
           return part == null ? null : Piece.of(part);
         },
-        known.scheduler()::execute);
+        parts.scheduler());
   }
 
   /** Closes all, before the store is closed. */
   public void stop() {
-    if (parts != null) {
-      parts.scheduler().execute(() -> List.copyOf(open.keySet()).forEach(this::close));
-    }
+    parts.scheduler().execute(() -> List.copyOf(open.keySet()).forEach(this::close));
   }
 }

@@ -79,9 +79,7 @@ public final class ClusterView {
    * @param lastHeard when other members last gave a sign of life, by their names
    * @param problems what keeps the node from serving requests
    */
-  public record News(Supplier<Map<String, Instant>> lastHeard, Supplier<List<String>> problems) {
-    public static final News NONE = new News(Map::of, List::of);
-  }
+  public record News(Supplier<Map<String, Instant>> lastHeard, Supplier<List<String>> problems) {}
 
   /**
    * The cluster as this node sees it.

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorumkeep.node.time;
 
+import java.time.Duration;
 import java.time.Instant;
 
 /** The two clocks of a node. */
@@ -10,4 +11,12 @@ public interface Time {
 
   /** Nanoseconds since some moment; never runs backwards. For time-outs. */
   long nanos();
+
+  /**
+   * How much time the wall clocks of all members have skipped together. Only a simulation does
+   * that, to leave out months in which nothing happens.
+   */
+  default Duration skipped() {
+    return Duration.ZERO;
+  }
 }

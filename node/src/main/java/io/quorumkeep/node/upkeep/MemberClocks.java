@@ -79,8 +79,9 @@ public final class MemberClocks implements LogClock {
 
   /** Answers {@link #METHOD}: this node's wall clock, in milliseconds since 1970. */
   public ByteString read() {
+    Instant shown = time.now().minus(time.skipped());
     return ByteString.copyFrom(
-        ByteBuffer.allocate(Long.BYTES).putLong(time.now().toEpochMilli()).flip());
+        ByteBuffer.allocate(Long.BYTES).putLong(shown.toEpochMilli()).flip());
   }
 
   /** What is judged is what is given: the clock may jump at any time. */
@@ -119,6 +120,7 @@ public final class MemberClocks implements LogClock {
   }
 
   private ClockAgreement compare(Instant now, long nanos) {
+    Instant shown = now.minus(time.skipped());
     List<PeerId> members = others.get();
     List<ClockAgreement.Other> compared = new ArrayList<>(members.size());
     for (PeerId member : members) {
@@ -126,7 +128,7 @@ public final class MemberClocks implements LogClock {
       compared.add(
           reading == null || nanos - reading.atNanos() > KEPT.toNanos()
               ? new ClockAgreement.Other(member, null, Duration.ZERO)
-              : new ClockAgreement.Other(member, reading.ahead(now, nanos), reading.doubt()));
+              : new ClockAgreement.Other(member, reading.ahead(shown, nanos), reading.doubt()));
     }
     return new ClockAgreement(compared, bound);
   }

@@ -38,11 +38,8 @@ public final class Roster {
   }
 
   /** From now on the log says who belongs to the cluster. */
-  public void follow(RaftNode node) {
-    raft = node;
-  }
-
   public void start(RaftNode node) {
+    raft = node;
     coordinator.start(node);
     arrival.start(node);
   }

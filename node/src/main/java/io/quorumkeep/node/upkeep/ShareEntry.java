@@ -34,7 +34,7 @@ public final class ShareEntry {
   private static final Duration PATIENCE = Duration.ofSeconds(3);
   private static final Duration MEMORY = Duration.ofMinutes(15);
 
-  private final @Nullable EpochVault vault;
+  private final EpochVault vault;
   private final @Nullable Parts parts;
   private @Nullable PeerChannel channel;
   private Supplier<List<PeerId>> others = List::of;
@@ -43,23 +43,14 @@ public final class ShareEntry {
   /** What it works with, if the node has an unseal key. */
   private record Parts(EpochVault vault, SharesSeal shares, Scheduler scheduler) {}
 
-  private ShareEntry(@Nullable EpochVault vault, @Nullable Parts parts) {
-    this.vault = vault;
-    this.parts = parts;
-  }
-
   /**
    * Takes shares for a vault.
    *
    * @param shares null if the node has no unseal key
    */
-  public static ShareEntry of(EpochVault vault, @Nullable SharesSeal shares, Scheduler scheduler) {
-    return new ShareEntry(vault, shares == null ? null : new Parts(vault, shares, scheduler));
-  }
-
-  /** Of a node that is always open, and takes no shares. */
-  public static ShareEntry none() {
-    return new ShareEntry(null, null);
+  public ShareEntry(EpochVault vault, @Nullable SharesSeal shares, Scheduler scheduler) {
+    this.vault = vault;
+    this.parts = shares == null ? null : new Parts(vault, shares, scheduler);
   }
 
   /**
@@ -94,7 +85,7 @@ public final class ShareEntry {
   }
 
   public Status status() {
-    String whySealed = vault == null ? "" : vault.whySealed();
+    String whySealed = vault.whySealed();
     return parts == null
         ? new Status(whySealed, "", 0, List.of())
         : new Status(

@@ -6,28 +6,13 @@ import io.quorumkeep.node.commit.Submissions;
 import io.quorumkeep.node.domain.KeyName;
 import io.quorumkeep.node.domain.KeyVersionName;
 import io.quorumkeep.node.domain.batch.Outcome;
-import io.quorumkeep.node.domain.feature.Features;
 import io.quorumkeep.node.domain.key.KeyAlgorithm;
 import io.quorumkeep.node.domain.key.KeyAttributes;
 import io.quorumkeep.node.domain.key.KeyCommand;
 import io.quorumkeep.node.domain.key.KeyUsages;
 import io.quorumkeep.node.domain.key.WrappedMaterial;
-import io.quorumkeep.node.query.ArchiveQueries;
-import io.quorumkeep.node.query.ClusterView;
-import io.quorumkeep.node.query.Queries;
-import io.quorumkeep.node.query.history.HistoryQueries;
-import io.quorumkeep.node.query.history.ScanLimits;
-import io.quorumkeep.node.replication.StateDigest;
-import io.quorumkeep.node.store.KeyValueStore;
-import io.quorumkeep.node.store.StateReader;
-import io.quorumkeep.node.upkeep.SealOrders;
-import io.quorumkeep.node.upkeep.ShareEntry;
-import io.quorumkeep.node.use.Images;
-import io.quorumkeep.node.use.Materials;
-import io.quorumkeep.raft.ReplicatedLog;
 import java.time.Instant;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
 
 /** Asks for changes as a front of the API would, and hears what became of them in the log. */
@@ -36,30 +21,6 @@ public final class ApiClient {
 
   public ApiClient(Api api) {
     this.api = api;
-  }
-
-  /** The door of a node, at the first feature level. */
-  public static ApiClient of(
-      Submissions submissions,
-      Materials materials,
-      KeyValueStore store,
-      Images.Ports ports,
-      ReplicatedLog log,
-      SealOrders seals) {
-    Executor here = Runnable::run;
-    Workshop workshop =
-        new Workshop(
-            materials,
-            new Images(materials, new StateReader(store), ports),
-            new Queries(store, new StateReader(store)::usage, here),
-            new ArchiveQueries(store, ports.sealer()),
-            new HistoryQueries(store, here, ScanLimits.DEFAULT),
-            new ClusterView(log, store, StateDigest::ofReplica, ClusterView.News.NONE),
-            ShareEntry.none(),
-            seals,
-            to -> CompletableFuture.completedFuture(null));
-    return new ApiClient(
-        new Api(Operations.all(), submissions, workshop, () -> Features.FIRST, here));
   }
 
   /** What a new key is to be. */

@@ -186,7 +186,7 @@ class BackupsTest {
   }
 
   private Backups backupsOf(String node) {
-    return Backups.of(
+    return new Backups(
         new Backups.Parts(
             node,
             "example.org/test",

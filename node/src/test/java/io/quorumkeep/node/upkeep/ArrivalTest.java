@@ -3,6 +3,7 @@ package io.quorumkeep.node.upkeep;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorumkeep.node.FixedMember;
 import io.quorumkeep.node.commit.CommitFixture;
 import io.quorumkeep.node.commit.NodeCommands;
 import io.quorumkeep.node.commit.Submissions;
@@ -11,19 +12,11 @@ import io.quorumkeep.node.domain.member.Contact;
 import io.quorumkeep.node.domain.member.Membership;
 import io.quorumkeep.peer.v1.EnterClusterResponse;
 import io.quorumkeep.peer.v1.PeerAddress;
-import io.quorumkeep.raft.LogHistory;
 import io.quorumkeep.raft.Peer;
-import io.quorumkeep.raft.PeerChannel;
 import io.quorumkeep.raft.PeerId;
-import io.quorumkeep.raft.RaftNode;
-import io.quorumkeep.raft.ReplicatedLog;
-import io.quorumkeep.tls.TlsIdentity;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
-import java.util.concurrent.CompletableFuture;
-import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -131,68 +124,16 @@ class ArrivalTest {
   }
 
   /** Knows no member and no leader. */
-  private final class NewNode implements RaftNode {
+  private final class NewNode extends FixedMember {
     private List<Peer> strangers = new ArrayList<>();
 
-    @Override
-    public ReplicatedLog log() {
-      return fixture.log;
-    }
-
-    @Override
-    public PeerChannel channel() {
-      return fixture.channel;
+    NewNode() {
+      super(fixture.log, fixture.channel);
     }
 
     @Override
     public void introduce(List<Peer> now) {
       strangers = now;
-    }
-
-    @Override
-    public void moved(PeerId member, String peerAddress) {
-      throw new UnsupportedOperationException();
-    }
-
-    @Override
-    public TlsIdentity identity() {
-      throw new UnsupportedOperationException();
-    }
-
-    @Override
-    public CompletableFuture<Void> transferLeadership(@Nullable PeerId to, Duration timeout) {
-      throw new UnsupportedOperationException();
-    }
-
-    @Override
-    public CompletableFuture<Void> changeMembers(
-        List<Peer> before, List<Peer> after, Duration timeout) {
-      throw new UnsupportedOperationException();
-    }
-
-    @Override
-    public Map<PeerId, Duration> silence() {
-      return Map.of();
-    }
-
-    @Override
-    public CompletableFuture<Long> snapshot(Duration timeout) {
-      throw new UnsupportedOperationException();
-    }
-
-    @Override
-    public CompletableFuture<LogHistory> dropHistory(Duration timeout) {
-      throw new UnsupportedOperationException();
-    }
-
-    @Override
-    public String problem() {
-      return "";
-    }
-
-    @Override
-    public void close() {
-      // Nothing is open.
     }
   }
 }

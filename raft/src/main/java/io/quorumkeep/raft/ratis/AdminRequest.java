@@ -1,19 +1,20 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorumkeep.raft.ratis;
 
-import java.util.concurrent.CompletionException;
-import org.apache.ratis.protocol.RaftClientReply;
-import java.util.concurrent.CompletableFuture;
 import io.quorumkeep.raft.ProposalException;
 import java.io.IOException;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import org.apache.ratis.protocol.RaftClientReply;
+
 /** Asks the Ratis server of this process to change its leader or its members. */
 @FunctionalInterface
 interface AdminRequest {
   CompletableFuture<RaftClientReply> submit() throws IOException;
 
   /**
-   * Ratis may throw, fail the future, or answer with an exception. Each of them becomes a future that
-   * fails with {@link ProposalException}.
+   * Ratis may throw, fail the future, or answer with an exception. Each of them becomes a future
+   * that fails with {@link ProposalException}.
    */
   static CompletableFuture<Void> send(AdminRequest request) {
     CompletableFuture<RaftClientReply> reply;
@@ -22,10 +23,13 @@ interface AdminRequest {
     } catch (IOException e) {
       reply = CompletableFuture.failedFuture(e);
     }
-    return reply.handle((answer, failure) -> {
+    return reply.handle(
+        (answer, failure) -> {
           Throwable cause = failure == null ? answer.getException() : failure;
           if (cause != null) {
-            throw new CompletionException(new ProposalException(ProposalException.Outcome.UNKNOWN, "the request failed", cause));
+            throw new CompletionException(
+                new ProposalException(
+                    ProposalException.Outcome.UNKNOWN, "the request failed", cause));
           }
           return null;
         });

@@ -2,14 +2,11 @@
 package io.quorumkeep.raft.ratis;
 
 import io.quorumkeep.raft.config.ElectionTimeouts;
-import java.io.IOException;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.Set;
-import java.util.concurrent.CompletableFuture;
 import org.apache.ratis.proto.RaftProtos.RoleInfoProto;
 import org.apache.ratis.proto.RaftProtos.ServerRpcProto;
-import org.apache.ratis.protocol.RaftClientReply;
 import org.apache.ratis.protocol.RaftPeer;
 import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.server.DivisionInfo;
@@ -66,7 +63,7 @@ final class LeadershipWatch implements Runnable {
         var unused = resignation.stepDown(timeouts.max());
       }
       wasAlone = alone;
-    } catch ( RuntimeException e) {
+    } catch (RuntimeException e) {
       LOG.warn("cannot tell whether {} still leads", division.getId(), e);
     }
   }

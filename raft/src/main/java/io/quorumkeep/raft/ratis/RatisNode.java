@@ -8,8 +8,6 @@ import io.quorumkeep.raft.LogPosition;
 import io.quorumkeep.raft.Peer;
 import io.quorumkeep.raft.PeerChannel;
 import io.quorumkeep.raft.PeerId;
-import io.quorumkeep.raft.ProposalException;
-import io.quorumkeep.raft.ProposalException.Outcome;
 import io.quorumkeep.raft.RaftNode;
 import io.quorumkeep.raft.RaftStatus;
 import io.quorumkeep.raft.ReplicatedLog;
@@ -29,7 +27,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ScheduledFuture;
@@ -43,7 +40,6 @@ import org.apache.ratis.proto.RaftProtos.RoleInfoProto;
 import org.apache.ratis.proto.RaftProtos.ServerRpcProto;
 import org.apache.ratis.protocol.ClientId;
 import org.apache.ratis.protocol.RaftClientAsynchronousProtocol;
-import org.apache.ratis.protocol.RaftClientReply;
 import org.apache.ratis.protocol.RaftGroup;
 import org.apache.ratis.protocol.RaftGroupId;
 import org.apache.ratis.protocol.RaftPeer;
@@ -206,8 +202,7 @@ public final class RatisNode implements RaftNode {
                 division
                     .getRaftServer()
                     .setConfigurationAsync(change.request(requests, priority())))
-        .orTimeout(timeout.toMillis(), TimeUnit.MILLISECONDS)
-        ;
+        .orTimeout(timeout.toMillis(), TimeUnit.MILLISECONDS);
   }
 
   private int priority() {
@@ -318,7 +313,6 @@ public final class RatisNode implements RaftNode {
         || role.getFollowerInfo().getLeaderInfo().getLastRpcElapsedTimeMs() > longestSilenceMillis;
   }
 
-  
   /** Two threads, because closing a dead connection can take seconds. */
   private static ScheduledExecutorService newBackground(PeerId self) {
     return Executors.newScheduledThreadPool(

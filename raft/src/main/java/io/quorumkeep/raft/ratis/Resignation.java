@@ -2,24 +2,25 @@
 package io.quorumkeep.raft.ratis;
 
 import io.quorumkeep.raft.config.ElectionTimeouts;
+import java.time.Duration;
+import java.util.Comparator;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
-import java.util.List;
-import org.apache.ratis.server.DivisionInfo;
-import org.jspecify.annotations.Nullable;
-import org.apache.ratis.server.RaftServer;
-import org.apache.ratis.protocol.RaftPeerId;
-import java.util.concurrent.CompletableFuture;
-import java.util.Comparator;
-import java.time.Duration;
-import org.apache.ratis.protocol.TransferLeadershipRequest;
 import org.apache.ratis.proto.RaftProtos.ServerRpcProto;
+import org.apache.ratis.protocol.RaftPeerId;
+import org.apache.ratis.protocol.TransferLeadershipRequest;
+import org.apache.ratis.server.DivisionInfo;
+import org.apache.ratis.server.RaftServer;
+import org.jspecify.annotations.Nullable;
+
 /**
  * Ends the leadership of this member.
  *
- * <p>Ratis takes no entries while it waits for a successor, and it asks that successor only once.
- * A member that has just got its vote lets the request pass, and one that is down never hears it.
- * So each attempt lasts one election timeout at most, and entries pass between two attempts.
+ * <p>Ratis takes no entries while it waits for a successor, and it asks that successor only once. A
+ * member that has just got its vote lets the request pass, and one that is down never hears it. So
+ * each attempt lasts one election timeout at most, and entries pass between two attempts.
  */
 final class Resignation {
   private final RaftServer.Division division;
@@ -31,7 +32,8 @@ final class Resignation {
     this.division = division;
     this.requests = requests;
     this.timeouts = timeouts;
-    this.afterPause = CompletableFuture.delayedExecutor(timeouts.min().toMillis() / 2, TimeUnit.MILLISECONDS);
+    this.afterPause =
+        CompletableFuture.delayedExecutor(timeouts.min().toMillis() / 2, TimeUnit.MILLISECONDS);
   }
 
   /**
@@ -75,8 +77,14 @@ final class Resignation {
   }
 
   private CompletableFuture<Void> ask(@Nullable RaftPeerId successor, Duration patience) {
-    TransferLeadershipRequest request = new TransferLeadershipRequest(requests.clientId(), requests.self(), requests.groupId(),
-        requests.callIds().incrementAndGet(), successor, patience.toMillis());
+    TransferLeadershipRequest request =
+        new TransferLeadershipRequest(
+            requests.clientId(),
+            requests.self(),
+            requests.groupId(),
+            requests.callIds().incrementAndGet(),
+            successor,
+            patience.toMillis());
     return AdminRequest.send(() -> division.getRaftServer().transferLeadershipAsync(request));
   }
 
@@ -105,8 +113,12 @@ final class Resignation {
       }
       boolean isOpen = info.isLeader() || (leader == null && info.getCurrentTerm() > term);
       boolean hasTime = deadlineNanos - System.nanoTime() > 0;
-      return isOpen && hasTime && info.isAlive() && successors.stream().anyMatch(Resignation.this::isVoter)
-          ? attempt(number) : CompletableFuture.failedFuture(failure);
+      return isOpen
+              && hasTime
+              && info.isAlive()
+              && successors.stream().anyMatch(Resignation.this::isVoter)
+          ? attempt(number)
+          : CompletableFuture.failedFuture(failure);
     }
   }
 }

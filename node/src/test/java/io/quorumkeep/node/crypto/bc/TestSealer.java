@@ -9,6 +9,7 @@ import java.util.stream.Stream;
 /** The real sealer, to recipients that a test may change. */
 public final class TestSealer implements ArchiveSealer {
   private volatile CmsArchiveSealer sealer;
+  private volatile Runnable beforeEach = () -> {};
 
   public TestSealer(RecoveryFixture... recipients) {
     this.sealer = sealer(recipients);
@@ -17,6 +18,11 @@ public final class TestSealer implements ArchiveSealer {
   /** Seals to these from now on. */
   public void to(RecoveryFixture... recipients) {
     sealer = sealer(recipients);
+  }
+
+  /** From now on, this happens before each image. */
+  public void beforeEach(Runnable action) {
+    beforeEach = action;
   }
 
   private static CmsArchiveSealer sealer(RecoveryFixture... recipients) {
@@ -30,6 +36,7 @@ public final class TestSealer implements ArchiveSealer {
 
   @Override
   public byte[] seal(SecretBytes payload) {
+    beforeEach.run();
     return sealer.seal(payload);
   }
 
