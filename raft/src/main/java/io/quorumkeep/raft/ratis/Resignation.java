@@ -5,9 +5,12 @@ import io.quorumkeep.raft.config.ElectionTimeouts;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.apache.ratis.proto.RaftProtos.ServerRpcProto;
 import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.protocol.TransferLeadershipRequest;
@@ -23,6 +26,10 @@ import org.jspecify.annotations.Nullable;
  * each attempt lasts one election timeout at most, and entries pass between two attempts.
  */
 final class Resignation {
+  /** How Ratis 3.3.0 says that an attempt failed before it had set the timer that ends it. */
+  private static final Pattern WITHOUT_TIMER =
+      Pattern.compile("COMPLETED_EXCEPTIONALLY|NULL_LOG_APPENDER");
+
   private final RaftServer.Division division;
   private final RatisLog.Requests requests;
   private final ElectionTimeouts timeouts;
@@ -88,6 +95,12 @@ final class Resignation {
     return AdminRequest.send(() -> division.getRaftServer().transferLeadershipAsync(request));
   }
 
+  /** After such a failure, Ratis takes no entries until the next election. */
+  private static boolean blocksForGood(Throwable failure) {
+    return Stream.iterate(failure, Objects::nonNull, Throwable::getCause)
+        .anyMatch(cause -> WITHOUT_TIMER.matcher(String.valueOf(cause.getMessage())).find());
+  }
+
   /** The attempts to have one of some followers elected. */
   private final class Transfer {
     private final List<RaftPeerId> successors;
@@ -110,6 +123,10 @@ final class Resignation {
       RaftPeerId leader = info.getLeaderId();
       if (leader != null && successors.contains(leader)) {
         return CompletableFuture.completedFuture(null);
+      }
+      if (info.isLeader() && blocksForGood(failure)) {
+        return stepDown(timeouts.max())
+            .thenCompose(done -> CompletableFuture.failedFuture(failure));
       }
       boolean isOpen = info.isLeader() || (leader == null && info.getCurrentTerm() > term);
       boolean hasTime = deadlineNanos - System.nanoTime() > 0;
