@@ -28,6 +28,6 @@ final class HeldTimers implements Scheduler {
 
   /** Runs the oldest timer, and waits for its end. */
   void fire() {
-    CompletableFuture.runAsync(timers.remove(), thread::execute).join();
+    CompletableFuture.runAsync(timers.remove(), thread).join();
   }
 }

@@ -9,12 +9,16 @@ import java.util.regex.Pattern;
 
 /** Names for what differs from run to run. The same value always has the same name. */
 final class Masks {
+  /** A value in JSON that is no name of a resource. */
+  private static final Pattern BASE64 =
+      Pattern.compile("(?<=: \")(?!namespaces/|grants/)[A-Za-z0-9+/]{22,}={0,2}(?=\")");
+
   private static final List<Kind> KINDS =
       List.of(
           new Kind("token", Pattern.compile("(?<=\"nextPageToken\": \")[^\"]+")),
           new Kind("id", Pattern.compile("\\p{XDigit}{8}(-\\p{XDigit}{4}){3}-\\p{XDigit}{12}")),
           new Kind("hash", Pattern.compile("\\b\\p{XDigit}{32,}\\b")),
-          new Kind("bytes", Pattern.compile("(?<=\")[A-Za-z0-9+/]{22,}={1,2}(?=\")")));
+          new Kind("bytes", BASE64));
   private static final Pattern REPETITION = Pattern.compile("\\{(\\w)\\*(\\d+)}");
   private static final Pattern LONG_RUN = Pattern.compile("(\\w)\\1{99,}");
 

@@ -107,10 +107,7 @@ public final class AuditStream implements AutoCloseable {
             new Publisher.Source(store, new JcaSha256(), new RecordJson(chain)),
             sink(chain),
             new Publisher.Drive(
-                thread::execute,
-                thread::after,
-                new SplittableRandom(),
-                PublisherSettings.standard()),
+                thread, thread::after, new SplittableRandom(), PublisherSettings.standard()),
             this::advance,
             listener);
     publisher = made;

@@ -163,7 +163,7 @@ public final class Arrival {
   /** Answers {@link #METHOD}. */
   public CompletableFuture<ByteString> onEnter(PeerId caller, ByteString request) {
     return CompletableFuture.completedFuture(0)
-        .thenComposeAsync(now -> answer(caller, request), parts.scheduler()::execute);
+        .thenComposeAsync(now -> answer(caller, request), parts.scheduler());
   }
 
   private CompletableFuture<ByteString> answer(PeerId caller, ByteString request) {
@@ -217,9 +217,8 @@ public final class Arrival {
     await(
         channel
             .call(asked, METHOD, request, CALL)
-            .thenAcceptAsync(answer -> learn(known, answer), parts.scheduler()::execute)
-            .whenCompleteAsync(
-                (done, failure) -> count(failure, others), parts.scheduler()::execute));
+            .thenAcceptAsync(answer -> learn(known, answer), parts.scheduler())
+            .whenCompleteAsync((done, failure) -> count(failure, others), parts.scheduler()));
   }
 
   /** All that this node knows but itself; what was heard last counts. */

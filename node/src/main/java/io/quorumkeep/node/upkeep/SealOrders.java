@@ -199,7 +199,7 @@ public final class SealOrders {
           parts.vault().rotateRootKey();
           return ByteString.EMPTY;
         },
-        parts.scheduler()::execute);
+        parts.scheduler());
   }
 
   /** Done when the secrets are overwritten, also on disk, and no answer is made with a key. */

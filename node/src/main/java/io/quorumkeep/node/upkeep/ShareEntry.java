@@ -133,7 +133,7 @@ public final class ShareEntry {
           new ShareRefusedException("this node has no unseal key, so it takes no shares"));
     }
     return CompletableFuture.completedFuture(0)
-        .thenComposeAsync(now -> work.get(), parts.scheduler()::execute);
+        .thenComposeAsync(now -> work.get(), parts.scheduler());
   }
 
   private Entered take(byte[] text) {

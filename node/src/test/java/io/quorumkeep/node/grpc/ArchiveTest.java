@@ -41,7 +41,6 @@ import io.quorumkeep.v1.UpdateKeyRequest;
 import io.quorumkeep.v1.VerifyImageRequest;
 import io.quorumkeep.v1.VerifyImageResponse;
 import java.security.MessageDigest;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
 import org.junit.jupiter.api.AfterAll;
@@ -100,30 +99,6 @@ class ArchiveTest {
   }
 
   @Test
-  void givenOneVersion_whenDeactivated_thenItAloneGetsAnImage() {
-    String name = create("one", true);
-    rotate(name);
-
-    revoke(name + "/versions/1");
-
-    assertThat(names(name)).containsExactly(name + "/versions/1");
-    assertThat(revoke(name).getState()).isEqualTo(KeyState.KEY_STATE_DEACTIVATED);
-    assertThat(names(name)).containsExactly(name + "/versions/1", name + "/versions/2");
-  }
-
-  @Test
-  void givenKeyThatIsNotMirrored_whenDeactivated_thenThereIsNoImage() {
-    String name = create("plain", false);
-
-    revoke(name);
-
-    assertThat(names(name)).isEmpty();
-    ApiFixture.Refusal refusal = refusal(() -> export(name + "/versions/1"));
-    assertThat(refusal.reason()).isEqualTo("IMAGE_NOT_FOUND");
-    assertThat(refusal.code()).isEqualTo(Status.Code.NOT_FOUND);
-  }
-
-  @Test
   void givenNoRecipient_whenAMirroredKeyIsDeactivated_thenItIsNotAndTheReasonSaysWhatToDo() {
     String name = create("unconfigured", true);
     api.node().recipients();
@@ -142,37 +117,6 @@ class ArchiveTest {
                 .getKey()
                 .getState())
         .isEqualTo(KeyState.KEY_STATE_COMPROMISED);
-  }
-
-  @Test
-  void givenNobody_whenAMirroredKeyIsRevoked_thenDeniedBeforeAnyImageIsMade() {
-    String name = create("foreign", true);
-    KeyServiceGrpc.KeyServiceBlockingStub others =
-        KeyServiceGrpc.newBlockingStub(api.client("nobody"));
-
-    assertThat(
-            refusal(() -> others.revokeKey(RevokeKeyRequest.newBuilder().setName(name).build()))
-                .reason())
-        .isEqualTo("PERMISSION_DENIED");
-    assertThat(names(name)).isEmpty();
-  }
-
-  @Test
-  void givenRequestId_whenAnImageIsAskedForAgain_thenItIsTheSame() {
-    String name = create("again", false) + "/versions/1";
-    ArchiveKeyVersionRequest request =
-        ArchiveKeyVersionRequest.newBuilder()
-            .setName(name)
-            .setRequestId("0b6e61ae-0f5c-4bd4-9d08-5a2f9a4cbb77")
-            .build();
-
-    ArchiveImage image = archive.archiveKeyVersion(request).getImage();
-
-    assertThat(archive.archiveKeyVersion(request).getImage()).isEqualTo(image);
-    ArchiveImage anew =
-        archive.archiveKeyVersion(request.toBuilder().clearRequestId().build()).getImage();
-    assertThat(anew.getImageDigest()).isNotEqualTo(image.getImageDigest());
-    assertThat(anew.getCommitment()).isNotEqualTo(image.getCommitment());
   }
 
   @Test
@@ -245,20 +189,6 @@ class ArchiveTest {
   }
 
   @Test
-  void givenMirroredKeyWithoutImages_whenItsDestructionIsPlanned_thenTheyAreMadeFirst() {
-    String name = create("planned", true);
-    rotate(name);
-
-    schedule(name);
-
-    assertThat(names(name)).containsExactly(name + "/versions/1", name + "/versions/2");
-    AuditRecord record = last("ARCHIVE_KEY");
-    assertThat(record.getDetailsList())
-        .extracting(detail -> detail.getName() + "=" + detail.getValue())
-        .contains("made_for=SCHEDULE_DESTRUCTION");
-  }
-
-  @Test
   void givenNoRecipient_whenAMirroredKeyIsDestroyed_thenOnlyAfterMirroringIsSwitchedOff() {
     String name = create("for-good", true);
     api.node().recipients();
@@ -324,39 +254,6 @@ class ArchiveTest {
   }
 
   @Test
-  void givenImagesOfANamespace_whenListedInPages_thenEachIsThereOnceInOrder() {
-    List<String> all = new ArrayList<>();
-    for (String id : List.of("a", "b")) {
-      String name = create("paging", id, true);
-      rotate(name);
-      rotate(name);
-      revoke(name);
-      for (int version = 1; version <= 3; version++) {
-        all.add(name + "/versions/" + version);
-      }
-    }
-
-    List<String> listed = new ArrayList<>();
-    ListImagesRequest request =
-        ListImagesRequest.newBuilder().setParent("namespaces/paging").setPageSize(2).build();
-    ListImagesResponse page;
-    do {
-      page = archive.listImages(request);
-      page.getImagesList().forEach(image -> listed.add(image.getName()));
-      request = request.toBuilder().setPageToken(page.getNextPageToken()).build();
-    } while (!page.getNextPageToken().isEmpty());
-
-    assertThat(listed).containsExactlyElementsOf(all);
-    String token = archive.listImages(request).getNextPageToken();
-    ListImagesRequest elsewhere =
-        request.toBuilder().setParent("namespaces/other").setPageToken(token).build();
-    assertThat(refusal(() -> archive.listImages(elsewhere)).reason())
-        .isEqualTo("INVALID_PAGE_TOKEN");
-    ListImagesRequest odd = request.toBuilder().setPageToken(token.substring(1)).build();
-    assertThat(refusal(() -> archive.listImages(odd)).reason()).isEqualTo("INVALID_PAGE_TOKEN");
-  }
-
-  @Test
   void givenWhatHappenedHere_whenReplayedFromItsEvents_thenTheStateIsTheSame() {
     String name = create("replayed", true);
     rotate(name);
@@ -395,26 +292,10 @@ class ArchiveTest {
         .isEqualTo("PROPOSAL_CLOSED");
   }
 
-  @Test
-  void givenNoImage_whenExported_thenTheProposalIsNotUsedUp() {
-    String version = create("later", true) + "/versions/1";
-    String proposal = persons.approved(GuardedOperation.GUARDED_OPERATION_EXPORT_ARCHIVE, version);
-    GetImageRequest request =
-        GetImageRequest.newBuilder().setName(version).setProposal(proposal).build();
-
-    assertThat(refusal(() -> archive.getImage(request)).reason()).isEqualTo("IMAGE_NOT_FOUND");
-    archiveNow(version);
-    assertThat(archive.getImage(request).getContent().isEmpty()).isFalse();
-  }
-
   private static String create(String id, boolean mirrored) {
-    return create("archive", id, mirrored);
-  }
-
-  private static String create(String namespace, String id, boolean mirrored) {
     return keys.createKey(
             CreateKeyRequest.newBuilder()
-                .setParent("namespaces/" + namespace)
+                .setParent("namespaces/archive")
                 .setKeyId(id)
                 .setAlgorithm(KeyAlgorithm.KEY_ALGORITHM_AES_256)
                 .setMirrored(mirrored)

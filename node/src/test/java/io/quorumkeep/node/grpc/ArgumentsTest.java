@@ -10,17 +10,10 @@ import com.google.protobuf.Timestamp;
 import com.google.protobuf.UnknownFieldSet;
 import com.google.rpc.BadRequest;
 import io.grpc.Status;
-import io.quorumkeep.v1.AuditServiceGrpc;
-import io.quorumkeep.v1.CreateGrantRequest;
 import io.quorumkeep.v1.CreateKeyRequest;
-import io.quorumkeep.v1.Effect;
-import io.quorumkeep.v1.GrantServiceGrpc;
 import io.quorumkeep.v1.KeyAlgorithm;
 import io.quorumkeep.v1.KeyServiceGrpc;
-import io.quorumkeep.v1.ListAuditRecordsRequest;
-import io.quorumkeep.v1.Permission;
 import io.quorumkeep.v1.RevocationReason;
-import io.quorumkeep.v1.RevokeGrantRequest;
 import io.quorumkeep.v1.RevokeKeyRequest;
 import io.quorumkeep.v1.UpdateKeyRequest;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
@@ -28,17 +21,15 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
-/** Fields that are wrong: which reason, and that the field is named. */
+/** Wrong fields that the JSON of a script cannot say, or not in one line. */
 class ArgumentsTest {
   private static ApiFixture api;
   private static KeyServiceGrpc.KeyServiceBlockingStub keys;
-  private static GrantServiceGrpc.GrantServiceBlockingStub grants;
 
   @BeforeAll
   static void start() {
     api = ApiFixture.start();
     keys = KeyServiceGrpc.newBlockingStub(api.admin());
-    grants = GrantServiceGrpc.newBlockingStub(api.admin());
   }
 
   @AfterAll
@@ -51,15 +42,6 @@ class ArgumentsTest {
         .setParent("namespaces/a")
         .setKeyId("b")
         .setAlgorithm(KeyAlgorithm.KEY_ALGORITHM_AES_256);
-  }
-
-  private static CreateGrantRequest.Builder grant() {
-    return CreateGrantRequest.newBuilder()
-        .setGrantId("g")
-        .setPrincipal("spiffe://quorumkeep.test/p")
-        .setResource("*")
-        .addPermissions(Permission.PERMISSION_GET_KEY)
-        .setEffect(Effect.EFFECT_ALLOW);
   }
 
   private static void assertRefused(String reason, String field, ThrowingCallable call) {
@@ -76,12 +58,6 @@ class ArgumentsTest {
     assertRefused(reason, field, () -> keys.createKey(request.build()));
   }
 
-  private static void assertGrantRefused(
-      String reason, String field, CreateGrantRequest.Builder request) {
-    assertRefused(reason, field, () -> grants.createGrant(request.build()));
-  }
-
-  /** JSON cannot say all of these, so they are in no script. */
   @Test
   void givenEditThatCannotBe_whenSent_thenRefused() {
     UpdateKeyRequest.Builder request = UpdateKeyRequest.newBuilder();
@@ -97,50 +73,6 @@ class ArgumentsTest {
           "key.scheduled_activation_time",
           () -> keys.updateKey(request.build()));
     }
-  }
-
-  @Test
-  void givenNames_whenTheyHaveNotTheirForm_thenRefused() {
-    assertKeyRefused("INVALID_NAME", "parent", key().setParent("a"));
-    assertKeyRefused("INVALID_NAME", "parent", key().setParent("namespaces/"));
-    assertKeyRefused("INVALID_NAME", "parent", key().setParent("namespaces/a/keys/b"));
-    assertKeyRefused("INVALID_NAME", "key_id", key().setKeyId(""));
-    assertKeyRefused("INVALID_NAME", "key_id", key().setKeyId("B"));
-    assertKeyRefused("INVALID_NAME", "key_id", key().setKeyId("-b"));
-    assertKeyRefused("INVALID_NAME", "key_id", key().setKeyId("b".repeat(64)));
-    assertKeyRefused("INVALID_NAME", "key_id", key().setKeyId("b/versions/1"));
-    assertGrantRefused("INVALID_NAME", "grant_id", grant().setGrantId("g g"));
-    assertGrantRefused("INVALID_NAME", "principal", grant().setPrincipal("p"));
-    assertGrantRefused("INVALID_NAME", "principal", grant().setPrincipal("spiffe://x/a*"));
-    assertGrantRefused("INVALID_NAME", "principal", grant().setPrincipal("spiffe://x/a/../b"));
-    assertGrantRefused("INVALID_NAME", "resource", grant().setResource("namespaces/*"));
-    assertGrantRefused("INVALID_NAME", "resource", grant().setResource(""));
-    assertRefused(
-        "INVALID_NAME",
-        "name",
-        () -> grants.revokeGrant(RevokeGrantRequest.newBuilder().setName("g").build()));
-  }
-
-  @Test
-  void givenEnums_whenUnsetOrUnknown_thenRefused() {
-    assertKeyRefused("INVALID_ARGUMENT", "algorithm", key().setAlgorithmValue(0));
-    assertKeyRefused("UNKNOWN_ENUM_VALUE", "algorithm", key().setAlgorithmValue(99));
-    assertKeyRefused("UNKNOWN_ENUM_VALUE", "algorithm", key().setAlgorithmValue(-1));
-    assertGrantRefused("INVALID_ARGUMENT", "effect", grant().setEffectValue(0));
-    assertGrantRefused("UNKNOWN_ENUM_VALUE", "effect", grant().setEffectValue(3));
-    assertGrantRefused("INVALID_ARGUMENT", "permissions", grant().clearPermissions());
-    assertGrantRefused("INVALID_ARGUMENT", "permissions", grant().addPermissionsValue(0));
-    assertGrantRefused("UNKNOWN_ENUM_VALUE", "permissions", grant().addPermissionsValue(4_711));
-    assertRefused(
-        "UNKNOWN_ENUM_VALUE",
-        "reason",
-        () ->
-            keys.revokeKey(
-                RevokeKeyRequest.newBuilder()
-                    .setName("namespaces/a/keys/b")
-                    // The number by which the log has "unspecified", which is not the schema's.
-                    .setReasonValue(7)
-                    .build()));
   }
 
   @Test
@@ -206,35 +138,12 @@ class ArgumentsTest {
   }
 
   @Test
-  void givenLabels_whenTooManyOrMalformed_thenRefused() {
+  void givenLabels_whenTooMany_thenRefused() {
     CreateKeyRequest.Builder many = key();
     for (int i = 0; i < 33; i++) {
       many.putLabels("l" + i, "");
     }
     assertKeyRefused("INVALID_ARGUMENT", "labels", many);
-    assertKeyRefused("INVALID_ARGUMENT", "labels", key().putLabels("", "x"));
-    assertKeyRefused("INVALID_ARGUMENT", "labels", key().putLabels("Team", "x"));
-    assertKeyRefused("INVALID_ARGUMENT", "labels", key().putLabels("team", "x".repeat(129)));
-    assertKeyRefused("INVALID_ARGUMENT", "labels", key().putLabels("team", "x\ny"));
-  }
-
-  @Test
-  void givenRequestIds_whenTheyAreNoUuids_thenRefused() {
-    for (String id :
-        new String[] {"1", "x".repeat(36), "0b6e61ae0f5c4bd49d085a2f9a4cbb01", " ".repeat(36)}) {
-      assertKeyRefused("INVALID_REQUEST_ID", "request_id", key().setRequestId(id));
-    }
-  }
-
-  @Test
-  void givenSequence_whenNegative_thenRefused() {
-    assertRefused(
-        "INVALID_ARGUMENT",
-        "from_sequence",
-        () ->
-            AuditServiceGrpc.newBlockingStub(api.admin())
-                .listAuditRecords(
-                    ListAuditRecordsRequest.newBuilder().setFromSequence(-1).build()));
   }
 
   @Test

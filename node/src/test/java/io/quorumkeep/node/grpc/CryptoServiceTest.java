@@ -21,8 +21,6 @@ import io.quorumkeep.v1.ExportKeyRequest;
 import io.quorumkeep.v1.GenerateDataKeyPairRequest;
 import io.quorumkeep.v1.GenerateDataKeyPairResponse;
 import io.quorumkeep.v1.GenerateDataKeyRequest;
-import io.quorumkeep.v1.GenerateDataKeyResponse;
-import io.quorumkeep.v1.GenerateMacRequest;
 import io.quorumkeep.v1.GetPublicKeyRequest;
 import io.quorumkeep.v1.GovernanceServiceGrpc;
 import io.quorumkeep.v1.GuardedAction;
@@ -33,15 +31,10 @@ import io.quorumkeep.v1.KeyServiceGrpc;
 import io.quorumkeep.v1.KeyUsage;
 import io.quorumkeep.v1.ListAuditRecordsRequest;
 import io.quorumkeep.v1.NamespacePolicy;
-import io.quorumkeep.v1.ReEncryptRequest;
 import io.quorumkeep.v1.RetrievalServiceGrpc;
 import io.quorumkeep.v1.RetrieveKeyRequest;
-import io.quorumkeep.v1.RotateKeyRequest;
 import io.quorumkeep.v1.SetNamespacePolicyRequest;
 import io.quorumkeep.v1.SignRequest;
-import io.quorumkeep.v1.UnwrapKeyRequest;
-import io.quorumkeep.v1.VerifyMacRequest;
-import io.quorumkeep.v1.WrapKeyRequest;
 import java.security.GeneralSecurityException;
 import java.security.KeyFactory;
 import java.security.Signature;
@@ -199,59 +192,6 @@ class CryptoServiceTest {
   }
 
   @Test
-  void givenRotatedKey_whenReEncrypted_thenTheNewVersionHasItAndTheOldStillDecrypts() {
-    String key = create(KeyAlgorithm.KEY_ALGORITHM_AES_256);
-    ByteString old = crypto.encrypt(encryption(key)).getCiphertext();
-    var unused = keys.rotateKey(RotateKeyRequest.newBuilder().setName(key).build());
-
-    var moved =
-        crypto.reEncrypt(
-            ReEncryptRequest.newBuilder()
-                .setCiphertext(old)
-                .setAssociatedData(CONTEXT)
-                .setNewAssociatedData(CONTEXT)
-                .build());
-
-    assertThat(moved.getName()).isEqualTo(key + "/versions/2");
-    assertThat(crypto.decrypt(decryption(moved.getCiphertext())).getPlaintext()).isEqualTo(TEXT);
-    assertThat(crypto.decrypt(decryption(old)).getName()).isEqualTo(key + "/versions/1");
-  }
-
-  @Test
-  void givenDeterministicEncryption_whenRepeated_thenTheSameCiphertext() {
-    EncryptRequest request =
-        encryption(create(KeyAlgorithm.KEY_ALGORITHM_AES_256)).toBuilder()
-            .setDeterministic(true)
-            .build();
-
-    ByteString first = crypto.encrypt(request).getCiphertext();
-
-    assertThat(crypto.encrypt(request).getCiphertext()).isEqualTo(first);
-    assertThat(crypto.decrypt(decryption(first)).getPlaintext()).isEqualTo(TEXT);
-  }
-
-  @Test
-  void givenKeyForMacs_whenAskedToEncrypt_thenItsUsagesForbidIt() {
-    String key =
-        create(
-            KeyAlgorithm.KEY_ALGORITHM_HMAC_SHA256,
-            KeyUsage.KEY_USAGE_MAC_GENERATE,
-            KeyUsage.KEY_USAGE_MAC_VERIFY);
-    ByteString mac =
-        crypto
-            .generateMac(GenerateMacRequest.newBuilder().setName(key).setData(TEXT).build())
-            .getMac();
-    VerifyMacRequest good =
-        VerifyMacRequest.newBuilder().setName(key).setData(TEXT).setMac(mac).build();
-
-    assertThat(crypto.verifyMac(good).getName()).isEqualTo(key + "/versions/1");
-    assertThat(refusal(() -> crypto.verifyMac(good.toBuilder().setData(CONTEXT).build())).reason())
-        .isEqualTo("INPUT_REFUSED");
-    assertThat(refusal(() -> crypto.encrypt(encryption(key))).reason())
-        .isEqualTo("KEY_USAGE_FORBIDS");
-  }
-
-  @Test
   void givenDataKeyPair_whenItsCiphertextIsDecrypted_thenItBelongsToThePublicKey()
       throws GeneralSecurityException {
     String key = create(KeyAlgorithm.KEY_ALGORITHM_AES_256);
@@ -280,49 +220,6 @@ class CryptoServiceTest {
         request.toBuilder().setAlgorithm(KeyAlgorithm.KEY_ALGORITHM_AES_256).build();
     assertThat(refusal(() -> crypto.generateDataKeyPair(secretKey)).reason())
         .isEqualTo("INVALID_ARGUMENT");
-  }
-
-  @Test
-  void givenDataKey_whenItsCiphertextIsDecrypted_thenItIsTheSameKey() {
-    String key = create(KeyAlgorithm.KEY_ALGORITHM_AES_256);
-    GenerateDataKeyRequest request =
-        GenerateDataKeyRequest.newBuilder().setName(key).setAssociatedData(CONTEXT).build();
-
-    GenerateDataKeyResponse made = crypto.generateDataKey(request);
-    GenerateDataKeyResponse sealed =
-        crypto.generateDataKey(request.toBuilder().setWithoutPlaintext(true).build());
-
-    assertThat(made.getPlaintext().size()).isEqualTo(32);
-    // No failure may print them.
-    assertThat(
-            crypto
-                .decrypt(decryption(made.getCiphertext()))
-                .getPlaintext()
-                .equals(made.getPlaintext()))
-        .isTrue();
-    assertThat(sealed.getPlaintext().isEmpty()).isTrue();
-    assertThat(crypto.decrypt(decryption(sealed.getCiphertext())).getPlaintext().size())
-        .isEqualTo(32);
-  }
-
-  @Test
-  void givenWrappingKey_whenWrapped_thenUnwrapped() {
-    String key =
-        create(
-            KeyAlgorithm.KEY_ALGORITHM_AES_256,
-            KeyUsage.KEY_USAGE_WRAP_KEY,
-            KeyUsage.KEY_USAGE_UNWRAP_KEY);
-    ByteString wrapped =
-        crypto
-            .wrapKey(WrapKeyRequest.newBuilder().setName(key).setKey(TEXT).build())
-            .getWrappedKey();
-
-    assertThat(
-            crypto
-                .unwrapKey(
-                    UnwrapKeyRequest.newBuilder().setName(key).setWrappedKey(wrapped).build())
-                .getKey())
-        .isEqualTo(TEXT);
   }
 
   @Test

@@ -6,22 +6,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.common.util.concurrent.Futures;
 import com.google.common.util.concurrent.ListenableFuture;
-import io.quorumkeep.v1.AuditServiceGrpc;
-import io.quorumkeep.v1.CreateGrantRequest;
 import io.quorumkeep.v1.CreateKeyRequest;
 import io.quorumkeep.v1.CreateKeyResponse;
-import io.quorumkeep.v1.Effect;
 import io.quorumkeep.v1.GrantServiceGrpc;
 import io.quorumkeep.v1.Key;
 import io.quorumkeep.v1.KeyAlgorithm;
 import io.quorumkeep.v1.KeyServiceGrpc;
-import io.quorumkeep.v1.ListAuditRecordsRequest;
-import io.quorumkeep.v1.ListAuditRecordsResponse;
 import io.quorumkeep.v1.ListGrantsRequest;
-import io.quorumkeep.v1.ListGrantsResponse;
 import io.quorumkeep.v1.ListKeysRequest;
 import io.quorumkeep.v1.ListKeysResponse;
-import io.quorumkeep.v1.Permission;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Base64;
@@ -156,54 +149,5 @@ class PagingTest {
     return Base64.getUrlEncoder()
         .withoutPadding()
         .encodeToString(text.getBytes(StandardCharsets.UTF_8));
-  }
-
-  @Test
-  void givenNegativePageSize_whenListed_thenRefused() {
-    ApiFixture.Refusal refusal = refusal(() -> list("pages", -1, ""));
-
-    assertThat(refusal.reason()).isEqualTo("INVALID_ARGUMENT");
-    assertThat(refusal.status().getMessage()).contains("page size");
-  }
-
-  @Test
-  void givenGrants_whenPagedThrough_thenEachOnceInOrder() {
-    GrantServiceGrpc.GrantServiceBlockingStub grants =
-        GrantServiceGrpc.newBlockingStub(api.admin());
-    for (int i = 0; i < 25; i++) {
-      var unused =
-          grants.createGrant(
-              CreateGrantRequest.newBuilder()
-                  .setGrantId("grant-" + (char) ('a' + i))
-                  .setPrincipal("spiffe://quorumkeep.test/p")
-                  .setResource("namespaces/pages/keys/*")
-                  .addPermissions(Permission.PERMISSION_GET_KEY)
-                  .setEffect(Effect.EFFECT_DENY)
-                  .build());
-    }
-
-    List<String> names = new ArrayList<>();
-    String token = "";
-    do {
-      ListGrantsResponse page =
-          grants.listGrants(
-              ListGrantsRequest.newBuilder().setPageSize(4).setPageToken(token).build());
-      page.getGrantsList().forEach(grant -> names.add(grant.getName()));
-      token = page.getNextPageToken();
-    } while (!token.isEmpty());
-
-    assertThat(names).hasSize(26).isSorted().doesNotHaveDuplicates();
-  }
-
-  @Test
-  void givenRecordsBeyondTheLast_whenListed_thenAnEmptyPageSaysWhereItStands() {
-    ListAuditRecordsResponse page =
-        AuditServiceGrpc.newBlockingStub(api.admin())
-            .listAuditRecords(
-                ListAuditRecordsRequest.newBuilder().setFromSequence(1_000_000).build());
-
-    assertThat(page.getRecordsList()).isEmpty();
-    assertThat(page.getNextSequence()).isEqualTo(1_000_000);
-    assertThat(page.getLastSequence()).isGreaterThan(KEYS);
   }
 }

@@ -14,21 +14,15 @@ import io.quorumkeep.v1.ApproveProposalRequest;
 import io.quorumkeep.v1.ApproveProposalResponse;
 import io.quorumkeep.v1.CreateProposalRequest;
 import io.quorumkeep.v1.CreateProposalResponse;
-import io.quorumkeep.v1.GetNamespacePolicyRequest;
 import io.quorumkeep.v1.GetNamespacePolicyResponse;
 import io.quorumkeep.v1.GetProposalResponse;
-import io.quorumkeep.v1.Grant;
 import io.quorumkeep.v1.GuardedAction;
 import io.quorumkeep.v1.GuardedOperation;
 import io.quorumkeep.v1.KeyAlgorithm;
-import io.quorumkeep.v1.ListProposalsRequest;
-import io.quorumkeep.v1.ListProposalsResponse;
 import io.quorumkeep.v1.NamespacePolicy;
 import io.quorumkeep.v1.Proposal;
 import io.quorumkeep.v1.ProposalState;
 import io.quorumkeep.v1.RequiredApprovals;
-import io.quorumkeep.v1.RevokeGrantRequest;
-import io.quorumkeep.v1.RevokeGrantResponse;
 import io.quorumkeep.v1.SetNamespacePolicyRequest;
 import io.quorumkeep.v1.SetNamespacePolicyResponse;
 import io.quorumkeep.v1.WithdrawProposalRequest;
@@ -57,14 +51,6 @@ class GovernanceCommandTest {
                   .setCount(2))
           .setProposalLifetime(Duration.newBuilder().setSeconds(86_400))
           .build();
-  private static final String POLICY_TABLE =
-      """
-      FIELD                  VALUE
-      algorithms             AES_256
-      minimum strength bits  256
-      required approvals     DESTROY_KEY=2
-      proposal lifetime      1d
-      """;
 
   @TempDir Path directory;
   @TempDir Path home;
@@ -128,133 +114,6 @@ class GovernanceCommandTest {
   }
 
   @Test
-  void givenPolicy_whenShown_thenAllOfItInColumns() {
-    assertThat(cli.run("namespace", "policy", "get", "pay")).isZero();
-
-    assertThat(cli.out())
-        .contains("policy minimum strength bits  256\n")
-        .contains("policy required approvals     DESTROY_KEY=2\n");
-    assertThat(cluster.requests(GetNamespacePolicyRequest.class).get(0).getName())
-        .isEqualTo("namespaces/pay");
-  }
-
-  @Test
-  void givenPolicy_whenAPartIsSet_thenTheRestStays() {
-    int exit =
-        cli.run(
-            "namespace",
-            "policy",
-            "set",
-            "pay",
-            "--algorithms",
-            "all",
-            "--approvals",
-            "recover-key=3,destroy-key=0",
-            "--proposals-live",
-            "2h",
-            "--reason",
-            "new rules",
-            "-o",
-            "json");
-
-    assertThat(cli.err()).isEmpty();
-    assertThat(exit).isZero();
-    SetNamespacePolicyRequest request = cluster.requests(SetNamespacePolicyRequest.class).get(0);
-    assertThat(request.getReason()).isEqualTo("new rules");
-    assertThat(request.getProposal()).isEmpty();
-    assertThat(request.getRequestId()).hasSize(36);
-    assertThat(cli.out())
-        .isEqualTo(
-            "{\"algorithms\":[],\"minimumStrengthBits\":256,\"requiredApprovals\":["
-                + "{\"operation\":\"GUARDED_OPERATION_DESTROY_KEY\",\"count\":0},"
-                + "{\"operation\":\"GUARDED_OPERATION_RECOVER_KEY\",\"count\":3}],"
-                + "\"proposalLifetime\":\"7200s\"}\n");
-  }
-
-  @Test
-  void givenDryRun_whenSet_thenShownAndNotSent() {
-    assertThat(
-            cli.run("namespace", "policy", "set", "pay", "--minimum-strength", "192", "--dry-run"))
-        .isZero();
-
-    assertThat(cli.out()).contains("minimum strength bits  192\n");
-    assertThat(cli.err()).contains("nothing was set");
-    assertThat(cluster.requests(SetNamespacePolicyRequest.class)).isEmpty();
-  }
-
-  @Test
-  void givenProposalAlone_whenSet_thenExactlyWhatWasProposed() {
-    assertThat(cli.run("namespace", "policy", "set", "pay", "--proposal", "lower-it")).isZero();
-
-    SetNamespacePolicyRequest request = cluster.requests(SetNamespacePolicyRequest.class).get(0);
-    assertThat(request.getPolicy()).isEqualTo(POLICY);
-    assertThat(request.getProposal()).isEqualTo("proposals/lower-it");
-    assertThat(cli.out()).isEqualTo(POLICY_TABLE);
-  }
-
-  @ParameterizedTest
-  @CsvSource({
-    "destroy-key, pay/card, namespaces/pay/keys/card, 20",
-    "DESTROY_KEY, pay/card/3, namespaces/pay/keys/card/versions/3, 20",
-    "recover-key, pay/card, namespaces/pay/keys/card, 25",
-    "export-archive, *, *, 24",
-    "export-archive, pay, namespaces/pay, 24",
-    "revoke-grant, approvers, grants/approvers, 13",
-  })
-  void givenOperation_whenProposed_thenTheRequestNamesIt(
-      String operation, String resource, String full, int number) {
-    assertThat(
-            cli.run(
-                "proposal",
-                "create",
-                operation,
-                resource,
-                "--id",
-                "p1",
-                "--reason",
-                "leaked",
-                "--lifetime",
-                "2h"))
-        .isZero();
-
-    CreateProposalRequest request = cluster.requests(CreateProposalRequest.class).get(0);
-    assertThat(request.getProposalId()).isEqualTo("p1");
-    assertThat(request.getAction().getOperationValue()).isEqualTo(number);
-    assertThat(request.getAction().getResource()).isEqualTo(full);
-    assertThat(request.getAction().hasPolicy()).isFalse();
-    assertThat(request.getReason()).isEqualTo("leaked");
-    assertThat(request.getLifetime().getSeconds()).isEqualTo(7_200);
-  }
-
-  @Test
-  void givenPolicy_whenProposed_thenAllOfItStandsInTheProposal() {
-    assertThat(
-            cli.run(
-                "proposal", "create", "set-namespace-policy", "pay", "--minimum-strength", "128"))
-        .isZero();
-
-    CreateProposalRequest request = cluster.requests(CreateProposalRequest.class).get(0);
-    assertThat(request.getProposalId()).matches("p-[0-9a-f-]{36}");
-    assertThat(request.getAction().getPolicy())
-        .isEqualTo(POLICY.toBuilder().setMinimumStrengthBits(128).build());
-    assertThat(request.hasLifetime()).isFalse();
-  }
-
-  @Test
-  void givenDryRun_whenProposed_thenShownAndNotSent() {
-    assertThat(cli.run("proposal", "create", "destroy-key", "pay/card", "--dry-run")).isZero();
-
-    assertThat(cli.out())
-        .isEqualTo(
-            """
-            FIELD      VALUE
-            operation  DESTROY_KEY
-            resource   namespaces/pay/keys/card
-            """);
-    assertThat(cluster.requests(CreateProposalRequest.class)).isEmpty();
-  }
-
-  @Test
   void givenProposal_whenApproved_thenAllOfItIsShownBeforeItIsAsked() {
     cli.atTerminal("proposals/lower-it\n");
 
@@ -285,90 +144,12 @@ class GovernanceCommandTest {
   }
 
   @Test
-  void givenNobodyToAsk_whenApproved_thenOnlyWithYes() {
-    assertThat(cli.run("proposal", "approve", "lower-it")).isEqualTo(1);
-    assertThat(cluster.requests(ApproveProposalRequest.class)).isEmpty();
-
-    assertThat(cli.run("proposal", "approve", "lower-it", "--yes")).isZero();
-    assertThat(cluster.requests(ApproveProposalRequest.class)).hasSize(1);
-  }
-
-  @Test
   void givenProposal_whenWithdrawn_thenAskedFirst() {
     cli.atTerminal("proposals/lower-it\n");
 
     assertThat(cli.run("proposal", "withdraw", "lower-it", "--reason", "no")).isZero();
 
     assertThat(cluster.requests(WithdrawProposalRequest.class).get(0).getReason()).isEqualTo("no");
-  }
-
-  @Test
-  void givenProposals_whenListed_thenOneInEachLine() {
-    answer(
-        "ListProposals",
-        ListProposalsResponse.newBuilder()
-            .addProposals(proposal())
-            .addProposals(approved())
-            .build());
-
-    assertThat(cli.run("proposal", "list", "--state", "pending")).isZero();
-    assertThat(cli.out())
-        .isEqualTo(
-            """
-            NAME                STATE     ACTION OPERATION      ACTION RESOURCE  APPROVALS  REQUIRED APPROVALS  EXPIRE TIME
-            proposals/lower-it  PENDING   SET_NAMESPACE_POLICY  namespaces/pay   0          1                   2026-03-01T12:00:00Z
-            proposals/lower-it  APPROVED  SET_NAMESPACE_POLICY  namespaces/pay   1          1                   2026-03-01T12:00:00Z
-            """);
-    assertThat(cluster.requests(ListProposalsRequest.class).get(0).getState())
-        .isEqualTo(ProposalState.PROPOSAL_STATE_PENDING);
-    assertThat(cli.run("proposal", "list", "-o", "json")).isZero();
-    assertThat(cli.out().lines()).hasSize(2).allMatch(line -> line.startsWith("{\"name\":"));
-  }
-
-  @Test
-  void givenProposal_whenShownAsJson_thenNothingIsLeftOut() {
-    answer(
-        "GetProposal",
-        GetProposalResponse.newBuilder()
-            .setProposal(
-                approved().toBuilder()
-                    .setState(ProposalState.PROPOSAL_STATE_CONSUMED)
-                    .setCloseTime(Answers.NOON)
-                    .setCloser("spiffe://example.org/admin"))
-            .build());
-
-    assertThat(cli.run("proposal", "get", "lower-it", "-o", "json")).isZero();
-
-    assertThat(cli.out())
-        .isEqualTo(
-            "{\"name\":\"proposals/lower-it\",\"action\":{\"operation\":"
-                + "\"GUARDED_OPERATION_SET_NAMESPACE_POLICY\",\"resource\":\"namespaces/pay\","
-                + "\"policy\":{\"algorithms\":[\"KEY_ALGORITHM_AES_256\"],"
-                + "\"minimumStrengthBits\":256,\"requiredApprovals\":["
-                + "{\"operation\":\"GUARDED_OPERATION_DESTROY_KEY\",\"count\":2}],"
-                + "\"proposalLifetime\":\"86400s\"},\"digest\":\"\"},"
-                + "\"reason\":\"old terminal\",\"proposer\":\"spiffe://example.org/admin\","
-                + "\"createTime\":\"2026-03-01T12:00:00Z\","
-                + "\"expireTime\":\"2026-03-01T12:00:00Z\",\"approvals\":["
-                + "{\"principal\":\"spiffe://example.org/approver\","
-                + "\"time\":\"2026-03-01T12:00:00Z\"}],\"requiredApprovals\":1,"
-                + "\"state\":\"PROPOSAL_STATE_CONSUMED\","
-                + "\"closeTime\":\"2026-03-01T12:00:00Z\","
-                + "\"closer\":\"spiffe://example.org/admin\"}\n");
-  }
-
-  @Test
-  void givenGrantOfApprovers_whenRevoked_thenTheProposalGoesWithIt() {
-    answer(
-        "RevokeGrant",
-        RevokeGrantResponse.newBuilder()
-            .setGrant(Grant.newBuilder().setName("grants/approvers"))
-            .build());
-
-    assertThat(cli.run("grant", "revoke", "approvers", "--proposal", "p1", "--yes")).isZero();
-
-    assertThat(cluster.requests(RevokeGrantRequest.class).get(0).getProposal())
-        .isEqualTo("proposals/p1");
   }
 
   @ParameterizedTest

@@ -8,27 +8,18 @@ import com.google.protobuf.Timestamp;
 import io.quorumkeep.client.fake.Answers;
 import io.quorumkeep.client.fake.FakeCluster;
 import io.quorumkeep.v1.AuditDetail;
-import io.quorumkeep.v1.CheckAccessRequest;
-import io.quorumkeep.v1.CheckAccessResponse;
 import io.quorumkeep.v1.Decision;
 import io.quorumkeep.v1.DryRunExample;
 import io.quorumkeep.v1.DryRunGrantRequest;
 import io.quorumkeep.v1.DryRunGrantResponse;
 import io.quorumkeep.v1.Effect;
-import io.quorumkeep.v1.GetKeyAtRequest;
-import io.quorumkeep.v1.GetKeyAtResponse;
-import io.quorumkeep.v1.Grant;
 import io.quorumkeep.v1.KeyEvent;
-import io.quorumkeep.v1.KeyState;
-import io.quorumkeep.v1.KeyVersion;
 import io.quorumkeep.v1.ListKeyEventsRequest;
 import io.quorumkeep.v1.ListKeyEventsResponse;
 import io.quorumkeep.v1.ListKeysRequest;
 import io.quorumkeep.v1.ListKeysResponse;
 import io.quorumkeep.v1.ListRecipientsRequest;
 import io.quorumkeep.v1.ListRecipientsResponse;
-import io.quorumkeep.v1.Moment;
-import io.quorumkeep.v1.Permission;
 import io.quorumkeep.v1.Recipient;
 import java.nio.file.Path;
 import java.util.List;
@@ -69,18 +60,6 @@ class HistoryCommandTest {
     cluster.onAll(method, request -> Optional.of(answer.apply(type.cast(request))));
   }
 
-  private static Grant grant(String name) {
-    return Grant.newBuilder()
-        .setName(name)
-        .setPrincipal(APP)
-        .setResource(CARD)
-        .addPermissions(Permission.PERMISSION_RETRIEVE_KEY)
-        .setEffect(Effect.EFFECT_ALLOW)
-        .setCreateTime(Answers.NOON)
-        .setCreator("spiffe://example.org/admin")
-        .build();
-  }
-
   @Test
   void givenFilter_whenListed_thenItIsSentWithEachPageAndEmptyPagesAreTurned() {
     on(
@@ -98,41 +77,6 @@ class HistoryCommandTest {
         .hasSize(2)
         .allMatch(request -> request.getFilter().equals("state = ACTIVE"))
         .allMatch(request -> request.getOrderBy().equals("name desc"));
-  }
-
-  private void answerKeyAt() {
-    on(
-        "GetKeyAt",
-        GetKeyAtRequest.class,
-        request ->
-            GetKeyAtResponse.newBuilder()
-                .setKey(Answers.key(CARD))
-                .setVersion(
-                    KeyVersion.newBuilder()
-                        .setName(CARD + "/versions/3")
-                        .setState(KeyState.KEY_STATE_ACTIVE)
-                        .setCreateTime(Answers.NOON))
-                .addGrants(grant("grants/a"))
-                .setTime(Answers.NOON)
-                .setLastEventSequence(17)
-                .build());
-  }
-
-  @Test
-  void givenMoments_whenKeyIsShown_thenTimeOrRecordIsAskedFor() {
-    answerKeyAt();
-
-    assertThat(cli.run("key", "get", "pay/card", "--at", "2026-03-01T12:00:00Z")).isZero();
-    assertThat(cli.out()).contains("last event sequence         17\n").contains("grants/a");
-    assertThat(cli.run("key", "get", "pay/card", "--at", "4711", "-o", "json")).isZero();
-    assertThat(cli.out())
-        .contains("\"time\":\"2026-03-01T12:00:00Z\"", "\"grants\":[{\"name\":\"grants/a\"");
-
-    assertThat(cluster.requests(GetKeyAtRequest.class))
-        .extracting(GetKeyAtRequest::getAt)
-        .containsExactly(
-            Moment.newBuilder().setTime(Answers.NOON).build(),
-            Moment.newBuilder().setSequence(4711).build());
   }
 
   @ParameterizedTest
@@ -226,56 +170,6 @@ class HistoryCommandTest {
         .isEqualTo(CARD + "/versions/3");
     assertThat(cli.run("key", "recipients", "pay/card")).isEqualTo(1);
     assertThat(cli.err()).contains("needs a version");
-  }
-
-  @Test
-  void givenAnswers_whenAccessIsChecked_thenTheyAreShown() {
-    on(
-        "CheckAccess",
-        CheckAccessRequest.class,
-        request ->
-            request.getPermission() == Permission.PERMISSION_GET_KEY
-                ? CheckAccessResponse.newBuilder().setAllowed(true).setTime(Answers.NOON).build()
-                : CheckAccessResponse.newBuilder()
-                    .setReason("KEY_STATE_FORBIDS")
-                    .setDetail("version is SUSPENDED")
-                    .addGrants(grant("grants/a"))
-                    .setTime(Answers.NOON)
-                    .build());
-
-    assertThat(cli.run("access", "check", "pay/card/3", "--principal", APP, "--at", "99")).isZero();
-    assertThat(cli.out())
-        .isEqualTo(
-            """
-            FIELD    VALUE
-            allowed  false
-            reason   KEY_STATE_FORBIDS
-            detail   version is SUSPENDED
-            time     2026-03-01T12:00:00Z
-
-            NAME      EFFECT  PRINCIPAL                 RESOURCE                  PERMISSIONS
-            grants/a  ALLOW   spiffe://example.org/app  namespaces/pay/keys/card  RETRIEVE_KEY
-            """);
-    assertThat(
-            cli.run(
-                "access",
-                "check",
-                "pay/card",
-                "--principal",
-                APP,
-                "--at",
-                "99",
-                "--permission",
-                "get-key",
-                "-o",
-                "json"))
-        .isZero();
-    assertThat(cli.out())
-        .startsWith("{\"allowed\":true,")
-        .contains("\"time\":\"2026-03-01T12:00:00Z\"");
-    assertThat(cluster.requests(CheckAccessRequest.class))
-        .extracting(CheckAccessRequest::getPermission)
-        .containsExactly(Permission.PERMISSION_UNSPECIFIED, Permission.PERMISSION_GET_KEY);
   }
 
   private void answerDryRun() {
