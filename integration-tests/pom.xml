@@ -143,7 +143,7 @@
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-surefire-plugin</artifactId>
         <configuration>
-          <!-- The tests with Kafka wait for the broker, and the simulation never waits. -->
+          <!-- The scripts and the vectors run beside the simulation. -->
           <forkCount>2</forkCount>
         </configuration>
       </plugin>

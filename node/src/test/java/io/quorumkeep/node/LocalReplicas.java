@@ -35,6 +35,7 @@ import io.quorumkeep.raft.config.PeerTls;
 import io.quorumkeep.raft.config.RaftSettings;
 import io.quorumkeep.raft.ratis.RatisNode;
 import io.quorumkeep.raft.testing.Ports;
+import io.quorumkeep.raft.testing.TestCluster;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -47,6 +48,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.stream.IntStream;
 
 /** Three replicas in this process, with real TLS, Ratis and RocksDB on loopback. */
 final class LocalReplicas implements AutoCloseable {
@@ -214,11 +216,12 @@ final class LocalReplicas implements AutoCloseable {
   @Override
   public void close() {
     selfTests.forEach(BackgroundSelfTest::close);
-    for (int i = 0; i < replicas.size(); i++) {
-      if (!stopped.contains(i)) {
-        replicas.get(i).close();
-      }
-    }
+    TestCluster.atOnce(
+        IntStream.range(0, replicas.size())
+            .filter(i -> !stopped.contains(i))
+            .mapToObj(replicas::get)
+            .toList(),
+        Replica::close);
   }
 
   /** Changes keys by way of a replica. */

@@ -35,6 +35,7 @@ public final class KafkaBroker implements AutoCloseable {
       List.of(
           "-Xmx768m",
           "-XX:+UseSerialGC",
+          "-XX:TieredStopAtLevel=1",
           "-Dorg.slf4j.simpleLogger.defaultLogLevel=warn",
           "-Dorg.slf4j.simpleLogger.showDateTime=true");
 
@@ -169,6 +170,9 @@ public final class KafkaBroker implements AutoCloseable {
       group.initial.rebalance.delay.ms=0
       auto.create.topics.enable=false
       log.retention.ms=-1
+      # After a kill, the broker waits until its earlier session has ended.
+      broker.session.timeout.ms=4000
+      broker.heartbeat.interval.ms=300
       """,
         port,
         controllerPort,

@@ -180,6 +180,12 @@ public final class LocalCluster implements AutoCloseable {
     }
   }
 
+  /** Stops all nodes cleanly and at the same time. */
+  public void stop() {
+    nodes.forEach(NodeProcess::askToStop);
+    nodes.forEach(NodeProcess::stop);
+  }
+
   /** Waits until every node serves; fails with the output of one that does not. */
   public void awaitReady() {
     nodes.forEach(LocalCluster::awaitReady);

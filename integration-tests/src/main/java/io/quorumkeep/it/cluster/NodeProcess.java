@@ -129,7 +129,8 @@ public final class NodeProcess {
 
   /** Gives it another build, which runs from the next start on. */
   public void install(String otherClassPath) {
-    classPath = otherClassPath;
+    boolean isThisBuild = otherClassPath.equals(System.getProperty("java.class.path"));
+    classPath = isThisBuild ? ClassArchive.classPath() : otherClassPath;
   }
 
   /** Names the others in its configuration. Without data, it asks one of them who belongs to it. */
@@ -223,6 +224,13 @@ public final class NodeProcess {
       Process current = running();
       current.destroy();
       end(current);
+    }
+  }
+
+  /** Asks it to stop with SIGTERM, and does not wait. */
+  void askToStop() {
+    if (isAlive()) {
+      running().destroy();
     }
   }
 

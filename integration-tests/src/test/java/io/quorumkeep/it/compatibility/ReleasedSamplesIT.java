@@ -64,7 +64,7 @@ class ReleasedSamplesIT {
         assertThat(Checks.verifiedTrail(client)).isNotEmpty();
       }
       assertSettingsAreRead(samples, cluster);
-      cluster.nodes().forEach(NodeProcess::stop);
+      cluster.stop();
 
       assertImageOpens(samples, cluster);
       assertAuditFilesAreWhole(cluster);

@@ -8,6 +8,7 @@ import static org.awaitility.Awaitility.await;
 import io.quorumkeep.client.QuorumkeepClient;
 import io.quorumkeep.it.chaos.Checks;
 import io.quorumkeep.it.cluster.ClusterOptions;
+import io.quorumkeep.it.cluster.CommandRun;
 import io.quorumkeep.it.cluster.LocalCluster;
 import io.quorumkeep.it.cluster.NodeProcess;
 import io.quorumkeep.v1.GetNodeStatusRequest;
@@ -16,11 +17,8 @@ import io.quorumkeep.v1.MemberContact;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.concurrent.TimeUnit;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipInputStream;
 import org.junit.jupiter.api.Test;
@@ -39,17 +37,18 @@ class DiagnosisIT {
       NodeProcess first = cluster.nodes().get(0);
       Path config = first.data().resolveSibling("node.yaml");
 
-      Run well = run("doctor", "--config", config.toString());
+      CommandRun well = CommandRun.ofServer("doctor", "--config", config.toString());
       assertThat(well.output())
           .containsPattern("ok +node +runs version")
           .containsPattern("ok +client plane +certificate ends at")
           .containsPattern("ok +node-2 +answers; the clock here is")
           .containsPattern("ok +node-3 +answers; the clock here is")
           .doesNotContain("BROKEN");
-      assertThat(well.exit()).isZero();
+      assertThat(well.exitCode()).isZero();
 
       Path bundle = directory.resolve("debug.zip");
-      run("debug", "bundle", "--config", config.toString(), "--out", bundle.toString());
+      CommandRun.ofServer(
+          "debug", "bundle", "--config", config.toString(), "--out", bundle.toString());
       Map<String, String> parts = unpacked(bundle);
       assertThat(parts.get("metrics.txt")).contains("quorumkeep_build_info");
       assertThat(parts.get("threads.txt")).contains("group-commit");
@@ -60,20 +59,20 @@ class DiagnosisIT {
       cluster.nodes().get(1).stop();
       cluster.nodes().get(2).kill();
 
-      Run sick = run("doctor", "--config", config.toString());
+      CommandRun sick = CommandRun.ofServer("doctor", "--config", config.toString());
       assertThat(sick.output())
           .containsPattern("BROKEN +node-2 +no answer from")
           .containsPattern("BROKEN +node-3 +no answer from");
-      assertThat(sick.exit()).isEqualTo(1);
+      assertThat(sick.exitCode()).isEqualTo(1);
       survivorKnowsSinceWhenTheOthersAreMissing(cluster, first);
 
       first.kill();
-      Run stopped = run("doctor", "--config", config.toString());
+      CommandRun stopped = CommandRun.ofServer("doctor", "--config", config.toString());
       assertThat(stopped.output())
           .containsPattern("notice +node +it does not run")
           .containsPattern("ok +peer port .* is free")
           .containsPattern("notice +node-2 +no answer from");
-      assertThat(stopped.exit()).isZero();
+      assertThat(stopped.exitCode()).isZero();
     }
   }
 
@@ -95,26 +94,6 @@ class DiagnosisIT {
                     .containsExactly("node-2", "node-3");
               });
     }
-  }
-
-  private record Run(int exit, String output) {}
-
-  private Run run(String... words) throws IOException, InterruptedException {
-    List<String> command = new ArrayList<>();
-    command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
-    command.addAll(List.of("-cp", System.getProperty("java.class.path")));
-    command.add("io.quorumkeep.node.Main");
-    command.addAll(List.of(words));
-    Path output = Files.createTempFile(directory, words[0], ".txt");
-    Process process =
-        new ProcessBuilder(command)
-            .redirectErrorStream(true)
-            .redirectOutput(output.toFile())
-            .start();
-    assertThat(process.waitFor(Checks.PATIENCE.toSeconds(), TimeUnit.SECONDS)).isTrue();
-    String text = Files.readString(output);
-    System.out.println(text);
-    return new Run(process.exitValue(), text);
   }
 
   private static Map<String, String> unpacked(Path bundle) throws IOException {

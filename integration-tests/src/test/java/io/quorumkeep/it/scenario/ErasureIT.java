@@ -220,7 +220,7 @@ class ErasureIT {
   }
 
   private static void stopAll(LocalCluster cluster) {
-    cluster.nodes().forEach(NodeProcess::stop);
+    cluster.stop();
   }
 
   private static void startAll(LocalCluster cluster) {

@@ -45,6 +45,7 @@ final class OlderBuild {
     run(
         directory,
         ("mvn -B -q -ntp -Dspotless.check.skip -Denforcer.skip -Dfail.warn=false"
+                + " -Dmaven.test.skip -Djacoco.skip"
                 + " -Dep.nullaway=-XepDisableAllChecks --also-make --projects node test-compile"
                 + " dependency:build-classpath -Dmdep.includeScope=runtime"
                 + " -Dmdep.outputFile=target/"

@@ -28,6 +28,8 @@ final class ProcessMemory {
       MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.nativeOrder());
   private static final int CHUNK = 4 << 20;
 
+  private static final byte[] ZEROS = new byte[CHUNK];
+
   private final Path process;
 
   ProcessMemory(long pid) {
@@ -90,7 +92,10 @@ final class ProcessMemory {
         if (read <= 0) {
           return;
         }
-        search(read, at, name);
+        // Most of the memory was never used.
+        if (!Arrays.equals(chunk, 0, read, ZEROS, 0, read)) {
+          search(read, at, name);
+        }
         at += read == length && at + length < end ? length - longest + 1 : read;
       }
     }

@@ -125,7 +125,7 @@ class UnsealIT {
 
         replaceUnsealKey(cluster, admin, file, shares.get(0));
       }
-      cluster.nodes().forEach(NodeProcess::stop);
+      cluster.stop();
       assertThat(filesWith(directory, shares.get(2))).isEmpty();
       assertThat(filesWith(directory, ByteString.copyFromUtf8("UNSEAL"))).isNotEmpty();
     }

@@ -26,7 +26,9 @@ import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class SimulationTest {
-  private static final long SEEDS = Long.getLong("simulation.seeds", 600);
+  /** {@code deploy/bin/verify rest} goes on with the next ones. */
+  private static final long SEEDS = Long.getLong("simulation.seeds", 200);
+
   private static final int SEEDS_TO_FIND_A_BUG = 200;
   private static final List<String> LIFE =
       List.of(

@@ -38,6 +38,8 @@ public final class Operations implements RequestReader {
   private static final int HIGHEST_LEVEL_OF_RULES =
       Math.max(SharedUses.PROCESSING_SINCE, Principal.LONG_SINCE);
 
+  private static final Operations ALL = declareAll();
+
   private final Map<Descriptor, Entry<?, ?>> byRequest = new LinkedHashMap<>();
   private final Map<Integer, Entry<?, ?>> byNumber = new LinkedHashMap<>();
   private int highestLevel = HIGHEST_LEVEL_OF_RULES;
@@ -50,6 +52,10 @@ public final class Operations implements RequestReader {
 
   /** All operations that this build knows. */
   public static Operations all() {
+    return ALL;
+  }
+
+  private static Operations declareAll() {
     Operations all = new Operations();
     KeyOperations.declare(all);
     GrantOperations.declare(all);

@@ -28,6 +28,7 @@ import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import org.awaitility.Awaitility;
 
@@ -163,7 +164,18 @@ public final class TestCluster implements AutoCloseable {
 
   /** Stops members at the same time: each takes two seconds to see its connections off. */
   public void stop(List<String> nodes) {
-    nodes.parallelStream().forEach(this::stop);
+    atOnce(nodes, this::stop);
+  }
+
+  /** Does something that mostly waits to each member, on a thread of its own, and waits for all. */
+  public static <T> void atOnce(List<T> members, Consumer<T> action) {
+    members.stream()
+        .map(
+            member ->
+                CompletableFuture.runAsync(
+                    () -> action.accept(member), task -> new Thread(task).start()))
+        .toList()
+        .forEach(CompletableFuture::join);
   }
 
   public RaftNode node(String node) {

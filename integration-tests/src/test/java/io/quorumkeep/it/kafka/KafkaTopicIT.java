@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** What others do to the topic: how they made it, what they delete from it and write to it. */
-class KafkaTopicTest {
+class KafkaTopicIT {
   private static final Duration PATIENCE = Duration.ofMinutes(1);
 
   @RegisterExtension static final SharedBroker BROKER = new SharedBroker();

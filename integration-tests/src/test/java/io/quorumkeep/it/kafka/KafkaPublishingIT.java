@@ -21,7 +21,7 @@ import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-class KafkaPublishingTest {
+class KafkaPublishingIT {
   private static final Duration PATIENCE = Duration.ofMinutes(3);
   private static final int ROW = 250;
 
@@ -158,7 +158,7 @@ class KafkaPublishingTest {
 
   /** Offsets apart, all that a consumer sees. */
   private List<List<Object>> everything() {
-    return BROKER.reader(topic).records().stream().map(KafkaPublishingTest::everything).toList();
+    return BROKER.reader(topic).records().stream().map(KafkaPublishingIT::everything).toList();
   }
 
   private static List<Object> everything(ConsumerRecord<byte[], byte[]> record) {

@@ -23,7 +23,7 @@ import org.apache.kafka.common.serialization.ByteArraySerializer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-class KafkaAuditSinkTest extends AuditSinkContract {
+class KafkaAuditSinkIT extends AuditSinkContract {
   @RegisterExtension static final SharedBroker BROKER = new SharedBroker();
 
   private final String topic = BROKER.newTopic();
