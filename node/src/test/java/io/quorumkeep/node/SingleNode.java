@@ -4,7 +4,7 @@ package io.quorumkeep.node;
 import io.quorumkeep.node.api.Api;
 import io.quorumkeep.node.api.ApiClient;
 import io.quorumkeep.node.api.Computations;
-import io.quorumkeep.node.api.Operations;
+import io.quorumkeep.node.api.replicated.Operations;
 import io.quorumkeep.node.codec.Stored;
 import io.quorumkeep.node.commit.BatchObserver;
 import io.quorumkeep.node.commit.BatchSettings;

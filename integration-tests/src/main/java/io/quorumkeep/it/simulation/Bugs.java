@@ -3,7 +3,7 @@ package io.quorumkeep.it.simulation;
 
 import com.google.protobuf.ByteString;
 import io.quorumkeep.node.api.ApiRequests;
-import io.quorumkeep.node.api.Operations;
+import io.quorumkeep.node.api.replicated.Operations;
 import io.quorumkeep.node.codec.LogCodec;
 import io.quorumkeep.node.codec.Stored;
 import io.quorumkeep.node.crypto.EpochSecrets;

@@ -6,7 +6,7 @@ import io.quorumkeep.it.simulation.EventLoop.Scope;
 import io.quorumkeep.node.FixedMember;
 import io.quorumkeep.node.IdleScheduler;
 import io.quorumkeep.node.Replica;
-import io.quorumkeep.node.api.Operations;
+import io.quorumkeep.node.api.replicated.Operations;
 import io.quorumkeep.node.codec.ClusterFacts;
 import io.quorumkeep.node.commit.BatchObserver;
 import io.quorumkeep.node.commit.OutboxBound;

@@ -2,7 +2,7 @@
 package io.quorumkeep.it.simulation;
 
 import com.google.protobuf.ByteString;
-import io.quorumkeep.node.api.Operations;
+import io.quorumkeep.node.api.replicated.Operations;
 import io.quorumkeep.node.codec.ClusterFacts;
 import io.quorumkeep.node.codec.JcaSha256;
 import io.quorumkeep.node.domain.KeyName;

@@ -2,6 +2,13 @@
 package io.quorumkeep.node.api;
 
 import com.google.protobuf.Message;
+import io.quorumkeep.node.api.replicated.Canonical;
+import io.quorumkeep.node.api.replicated.LocalOperation;
+import io.quorumkeep.node.api.replicated.LongPrincipals;
+import io.quorumkeep.node.api.replicated.Operation;
+import io.quorumkeep.node.api.replicated.Operations;
+import io.quorumkeep.node.api.replicated.RefusedException;
+import io.quorumkeep.node.api.replicated.Workshop;
 import io.quorumkeep.node.commit.Payloads;
 import io.quorumkeep.node.commit.RequestFailedException;
 import io.quorumkeep.node.commit.RequestFailure;

@@ -2,6 +2,7 @@
 package io.quorumkeep.node.api;
 
 import com.google.protobuf.Message;
+import io.quorumkeep.node.api.replicated.RefusedException;
 import io.quorumkeep.node.domain.batch.CommandBody;
 import java.util.List;
 

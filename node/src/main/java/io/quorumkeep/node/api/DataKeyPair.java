@@ -3,6 +3,9 @@ package io.quorumkeep.node.api;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.UnsafeByteOperations;
+import io.quorumkeep.node.api.replicated.ErrorCatalog;
+import io.quorumkeep.node.api.replicated.KeyMessages;
+import io.quorumkeep.node.api.replicated.RefusedException;
 import io.quorumkeep.node.crypto.SecretBytes;
 import io.quorumkeep.node.crypto.algorithm.KeyKind;
 import io.quorumkeep.node.crypto.algorithm.KeyKinds;

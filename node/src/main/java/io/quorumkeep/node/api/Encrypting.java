@@ -1,6 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorumkeep.node.api;
 
+import io.quorumkeep.node.api.replicated.ErrorCatalog;
+import io.quorumkeep.node.api.replicated.RefusedException;
+import io.quorumkeep.node.api.replicated.ReplicatedFields;
 import io.quorumkeep.node.crypto.RefusedInputException;
 import io.quorumkeep.node.crypto.algorithm.Encryption;
 import io.quorumkeep.node.crypto.algorithm.Schemes;

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorumkeep.node.api;
 
+import io.quorumkeep.node.api.replicated.ErrorCatalog;
+import io.quorumkeep.node.api.replicated.RefusedException;
 import io.quorumkeep.node.crypto.Entropy;
 import io.quorumkeep.node.crypto.SecretBytes;
 import io.quorumkeep.node.crypto.algorithm.Encryption;

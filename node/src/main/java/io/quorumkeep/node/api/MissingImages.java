@@ -1,6 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorumkeep.node.api;
 
+import io.quorumkeep.node.api.replicated.ArchiveOperations;
+import io.quorumkeep.node.api.replicated.Canonical;
+import io.quorumkeep.node.api.replicated.Workshop;
 import io.quorumkeep.node.commit.RequestFailedException;
 import io.quorumkeep.node.commit.RequestFailure;
 import io.quorumkeep.node.commit.Submissions;

@@ -4,6 +4,8 @@ package io.quorumkeep.node.api;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Message;
+import io.quorumkeep.node.api.replicated.ErrorCatalog;
+import io.quorumkeep.node.api.replicated.RefusedException;
 import io.quorumkeep.node.domain.Reason;
 import io.quorumkeep.node.domain.Rejection;
 import java.util.List;

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorumkeep.node.api;
 
+import io.quorumkeep.node.api.replicated.Operations;
 import io.quorumkeep.node.domain.KeyName;
 import io.quorumkeep.node.domain.RequestId;
 import io.quorumkeep.node.domain.batch.CommandBody;
@@ -17,8 +18,6 @@ import java.util.Map;
  * many they are. So a call of a hundred items costs the log as little as a call of one.
  */
 final class SharedUses {
-  /** From this feature level on, the log takes more than one operation that protects nothing. */
-  static final int PROCESSING_SINCE = 5;
 
   private final int featureLevel;
   private final List<Uses.Item> items = new ArrayList<>();
@@ -41,7 +40,8 @@ final class SharedUses {
 
   Place add(CommandBody.Use use, RequestId id) {
     UseKind kind = use.kind();
-    if (kind.releases() || (!kind.protects() && featureLevel < PROCESSING_SINCE)) {
+    if (kind.releases()
+        || (!kind.protects() && featureLevel < Operations.SHARED_PROCESSING_SINCE)) {
       return addAlone(use, id);
     }
     Same same = new Same(use.name(), use.version(), kind, id);

@@ -1,16 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 /**
- * The public API: what each operation is, wherever its requests come from.
+ * The doors to the public API. All that is here runs only on the node that takes a request.
  *
- * <p>Read {@link io.quorumkeep.node.api.Operation} first, then {@code KeyOperations}, where most
- * operations are a few lines, and {@link io.quorumkeep.node.api.Api}, through which every request
- * goes. What the schema says of an operation (its permission, its resource, what the audit record
- * shows) is read from the options in {@code quorumkeep/v1/*.proto}.
- *
- * <p>Requests are read here a second time when the log is applied, on every node: {@code
- * Operation.read} and all that it calls, above all {@link io.quorumkeep.node.api.ReplicatedFields}.
- * So nothing here reads a clock, draws a random number, or iterates what has no order, and no limit
- * changes without a new feature level.
+ * <p>{@link io.quorumkeep.node.api.Computations} is the door for computing with keys, and {@code
+ * CryptoOperations} has a row for each computation. {@link io.quorumkeep.node.api.Api} is the door
+ * for the operations of {@code api.replicated}.
  *
  * <p>Knows no transport: gRPC is one front of it.
  *

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorumkeep.node.command;
 
-import io.quorumkeep.node.api.Operations;
+import io.quorumkeep.node.api.replicated.Operations;
 import io.quorumkeep.node.backup.Succession;
 import io.quorumkeep.node.codec.JcaSha256;
 import io.quorumkeep.node.config.NodeConfig;

@@ -5,7 +5,7 @@ import io.quorumkeep.backup.BackupDescription;
 import io.quorumkeep.backup.BackupException;
 import io.quorumkeep.backup.BackupFiles;
 import io.quorumkeep.backup.DirectoryFolder;
-import io.quorumkeep.node.api.Operations;
+import io.quorumkeep.node.api.replicated.Operations;
 import io.quorumkeep.node.backup.BackupReader;
 import io.quorumkeep.node.config.NodeConfig;
 import io.quorumkeep.node.crypto.EpochSecrets;

@@ -10,7 +10,7 @@ import io.grpc.health.v1.HealthCheckResponse.ServingStatus;
 import io.grpc.netty.shaded.io.grpc.netty.NettyServerBuilder;
 import io.grpc.netty.shaded.io.netty.channel.ChannelOption;
 import io.grpc.protobuf.services.HealthStatusManager;
-import io.quorumkeep.node.api.Operations;
+import io.quorumkeep.node.api.replicated.Operations;
 import io.quorumkeep.node.auth.PeerIdentity;
 import io.quorumkeep.tls.TlsFiles;
 import io.quorumkeep.tls.TlsIdentity;

@@ -3,8 +3,8 @@ package io.quorumkeep.node.grpc;
 
 import io.grpc.Context;
 import io.grpc.ServerCall;
-import io.quorumkeep.node.api.ErrorCatalog;
-import io.quorumkeep.node.api.RefusedException;
+import io.quorumkeep.node.api.replicated.ErrorCatalog;
+import io.quorumkeep.node.api.replicated.RefusedException;
 import java.util.Objects;
 
 /**

@@ -8,8 +8,8 @@ import io.grpc.ServerCall;
 import io.grpc.ServerCallHandler;
 import io.grpc.ServerMethodDefinition;
 import io.grpc.Status;
-import io.quorumkeep.node.api.ErrorCatalog;
-import io.quorumkeep.node.api.RefusedException;
+import io.quorumkeep.node.api.replicated.ErrorCatalog;
+import io.quorumkeep.node.api.replicated.RefusedException;
 import io.quorumkeep.node.domain.Origin;
 
 /** A method of a service with the guard around it. */

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorumkeep.node.grpc;
 
-import io.quorumkeep.node.api.RefusedException;
+import io.quorumkeep.node.api.replicated.RefusedException;
 import org.jspecify.annotations.Nullable;
 
 /**

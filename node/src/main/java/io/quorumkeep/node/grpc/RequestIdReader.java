@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorumkeep.node.grpc;
 
-import io.quorumkeep.node.api.ErrorCatalog;
-import io.quorumkeep.node.api.RefusedException;
+import io.quorumkeep.node.api.replicated.ErrorCatalog;
+import io.quorumkeep.node.api.replicated.RefusedException;
 import io.quorumkeep.node.domain.RequestId;
 import java.security.SecureRandom;
 import java.util.concurrent.atomic.AtomicLong;

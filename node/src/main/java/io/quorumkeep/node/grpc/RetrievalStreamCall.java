@@ -5,7 +5,7 @@ import io.grpc.Context;
 import io.grpc.Deadline;
 import io.grpc.stub.ServerCallStreamObserver;
 import io.grpc.stub.StreamObserver;
-import io.quorumkeep.node.api.RefusedException;
+import io.quorumkeep.node.api.replicated.RefusedException;
 import io.quorumkeep.node.use.Retrieval;
 import io.quorumkeep.node.use.RetrievalReceiver;
 import io.quorumkeep.node.use.RetrievalReceiver.OpenMaterial;

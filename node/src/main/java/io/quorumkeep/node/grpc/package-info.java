@@ -6,7 +6,7 @@
  * makes the endpoints, which decode, delegate to a use case and encode. No rule is decided here.
  * Around every call lies the guard ({@code GuardedService}): it turns away who has no identity and
  * messages that are too large or none at all, and sees to it that no error leaves without {@code
- * google.rpc.ErrorInfo} whose reason is in {@link io.quorumkeep.node.api.ErrorCatalog}.
+ * google.rpc.ErrorInfo} whose reason is in {@link io.quorumkeep.node.api.replicated.ErrorCatalog}.
  *
  * <p>Never uses the log or the store.
  */

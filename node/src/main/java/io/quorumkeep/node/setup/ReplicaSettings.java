@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorumkeep.node.setup;
 
-import io.quorumkeep.node.api.Operations;
+import io.quorumkeep.node.api.replicated.Operations;
 import io.quorumkeep.node.codec.ClusterFacts;
 import io.quorumkeep.node.codec.JcaSha256;
 import io.quorumkeep.node.commit.Admission;

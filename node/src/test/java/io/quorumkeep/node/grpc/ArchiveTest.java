@@ -8,7 +8,7 @@ import com.google.protobuf.ByteString;
 import com.google.protobuf.FieldMask;
 import io.grpc.Status;
 import io.quorumkeep.node.SingleNode;
-import io.quorumkeep.node.api.SecretFields;
+import io.quorumkeep.node.api.replicated.SecretFields;
 import io.quorumkeep.node.crypto.bc.RecoveryFixture;
 import io.quorumkeep.node.replication.EventReplay;
 import io.quorumkeep.v1.ArchiveImage;

@@ -7,7 +7,7 @@ import com.google.rpc.ErrorInfo;
 import com.google.rpc.RequestInfo;
 import com.google.rpc.RetryInfo;
 import io.grpc.Status;
-import io.quorumkeep.node.api.ErrorCatalog;
+import io.quorumkeep.node.api.replicated.ErrorCatalog;
 import io.quorumkeep.node.commit.RequestFailedException;
 import io.quorumkeep.node.commit.RequestFailure;
 import io.quorumkeep.node.domain.Reason;

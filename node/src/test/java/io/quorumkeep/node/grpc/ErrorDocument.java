@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorumkeep.node.grpc;
 
-import io.quorumkeep.node.api.ErrorCatalog;
+import io.quorumkeep.node.api.replicated.ErrorCatalog;
 import java.time.Duration;
 
 /** Writes docs/errors.md from the catalogue. */

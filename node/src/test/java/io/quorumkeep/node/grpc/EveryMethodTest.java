@@ -8,7 +8,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.grpc.MethodDescriptor;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
-import io.quorumkeep.node.api.Operations;
+import io.quorumkeep.node.api.replicated.Operations;
 import io.quorumkeep.node.domain.Permission;
 import io.quorumkeep.v1.AuditRecord;
 import io.quorumkeep.v1.AuditServiceGrpc;

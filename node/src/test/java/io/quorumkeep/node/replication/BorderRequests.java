@@ -11,7 +11,7 @@ import com.google.protobuf.Message;
 import com.google.protobuf.Timestamp;
 import io.grpc.MethodDescriptor;
 import io.grpc.protobuf.ProtoMethodDescriptorSupplier;
-import io.quorumkeep.node.api.Operations;
+import io.quorumkeep.node.api.replicated.Operations;
 import io.quorumkeep.node.grpc.ApiMethods;
 import io.quorumkeep.v1.UpdateKeyRequest;
 import java.io.ByteArrayInputStream;

@@ -7,7 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Message;
 import io.quorumkeep.node.api.ApiRequests;
-import io.quorumkeep.node.api.Operations;
+import io.quorumkeep.node.api.replicated.Operations;
 import io.quorumkeep.node.codec.JcaSha256;
 import io.quorumkeep.node.codec.LogCodec;
 import io.quorumkeep.node.domain.Digest;

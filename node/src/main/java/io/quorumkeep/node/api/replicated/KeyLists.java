@@ -1,0 +1,39 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorumkeep.node.api.replicated;
+
+import io.quorumkeep.node.domain.key.Key;
+import io.quorumkeep.node.query.KeySearch;
+import io.quorumkeep.v1.ListKeysRequest;
+import io.quorumkeep.v1.ListKeysResponse;
+
+/** A page of keys, as a request asks for it. */
+record KeyLists(PageRequest page, KeySearch search) {
+  /**
+   * Reads a request.
+   *
+   * @throws RefusedException if a field is not as it must be
+   */
+  static KeyLists of(ListKeysRequest request) {
+    String namespace = ReplicatedFields.namespace(request.getParent());
+    PageRequest page = PageRequest.of(request, request.getPageSize(), request.getPageToken());
+    return new KeyLists(
+        page,
+        new KeySearch(
+            namespace,
+            ReplicatedFields.filter(request.getFilter(), namespace),
+            ReplicatedFields.isDescending(request.getOrderBy()),
+            page.afterId()));
+  }
+
+  ListKeysResponse response(KeySearch.Found found) {
+    Page<Key, io.quorumkeep.v1.Key> keys = page.of(found.keys(), KeyMessages::key);
+    String next = keys.next(last -> last.name().key());
+    return ListKeysResponse.newBuilder()
+        .addAllKeys(keys.messages())
+        .setNextPageToken(
+            next.isEmpty() && !found.resumeAfter().isEmpty()
+                ? page.token(found.resumeAfter())
+                : next)
+        .build();
+  }
+}
