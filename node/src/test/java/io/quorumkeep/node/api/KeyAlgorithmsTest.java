@@ -33,6 +33,14 @@ class KeyAlgorithmsTest {
     }
   }
 
+  /** Apply reads filters again, and the feature gate does not look into their text. */
+  @Test
+  void givenKindOfKeyThatAReleasedBuildLacks_whenAdded_thenFiltersMustAskForItsFeatureLevel() {
+    assertThat(KeyAlgorithm.values())
+        .as("before you add a kind, make filters refuse its name below its feature level")
+        .hasSize(29);
+  }
+
   @ParameterizedTest
   @EnumSource
   void givenAlgorithm_whenLookedUp_thenItCanDoWhatItsPurposesSay(KeyAlgorithm algorithm) {

@@ -18,7 +18,7 @@ final class KeyFieldMeaning {
       case "labels" -> "Names and values of your own, to find keys by.";
       case "etag" -> "Changes whenever the key changes.";
       case "usages" -> "What the key is for. Set when the key is created.";
-      case "owner" -> "Who answers for the key.";
+      case "owner" -> "Who is responsible for the key.";
       case "description" -> "For people.";
       case "deletable" -> "Whether the key and its versions may be destroyed.";
       case "exportable" -> "Whether its material may leave the cluster.";

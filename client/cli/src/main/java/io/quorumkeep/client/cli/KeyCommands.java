@@ -207,7 +207,7 @@ final class KeyCommands {
             "--process-for",
             "recipient_usage_period",
             "How long a new version may process, such as 365d.")
-        .field("--owner", "Who answers for the key.")
+        .field("--owner", "Who is responsible for the key.")
         .field("--description", "For people.")
         .field("--deletable", "Whether it, or a version of it, may be destroyed.")
         .field("--exportable", "Whether its material may leave the cluster.")

@@ -28,7 +28,7 @@ final class Policies {
         .field(
             "--minimum-strength",
             path + ".minimum_strength_bits",
-            "Least security strength of new keys, 128 to 256.")
+            "Least security strength of new keys, 112 to 256.")
         .flag(
             APPROVALS,
             "OPERATION=COUNT",

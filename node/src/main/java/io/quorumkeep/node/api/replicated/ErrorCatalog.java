@@ -211,7 +211,9 @@ public enum ErrorCatalog {
       "The node cannot leave, because no other member that votes would be left.",
       "Add another node first, and wait until it votes."),
   TOO_MANY_MEMBERS(
-      Code.RESOURCE_EXHAUSTED, "The cluster has as many members as it may.", "Remove one first."),
+      Code.RESOURCE_EXHAUSTED,
+      "The cluster has reached its limit of members.",
+      "Remove one first."),
   EPOCH_STALE(
       Code.ABORTED,
       "An erasure changed the epoch while the node encrypted key material. The node repeats the"

@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param algorithms what new keys may be, in the order of the enum, each once; empty for all that
  *     are not legacy
- * @param minimumStrengthBits the least security strength of new keys, 128 to 256
+ * @param minimumStrengthBits the least security strength of new keys, 112 to 256
  * @param approvals how many others must approve of an operation, 0 to 5; {@link #DEFAULT_APPROVALS}
  *     where it says nothing
  * @param proposalLifetime the longest that a proposal lives, 5 minutes to 30 days

@@ -8,7 +8,7 @@ import io.quorumkeep.node.domain.policy.PolicyEvent;
 import java.util.TreeMap;
 
 /**
- * Folds the events of grants, from the first on. Comes to the same as {@code PolicyDecider}, but
+ * Folds the events of grants, from the first on. Comes to the same as {@code PolicyRules}, but
  * makes no copy of all grants for each event. One thread uses it.
  */
 public final class PastGrants {
