@@ -98,12 +98,11 @@ public enum ErrorCatalog {
       "Use a key for this purpose. GetKey shows the usages of a key."),
   INPUT_REFUSED(
       Code.INVALID_ARGUMENT,
-      "What was given is no ciphertext, signature, authentication code or wrapped key of this"
-          + " version, or it was changed, or the associated data is another. Nothing says which,"
-          + " because that would help whoever forges it. Only what everybody can see is said, by"
-          + " the metadata of ErrorInfo: `input` is `EMPTY`, `TEXT` (as base64 or PEM, and not the"
-          + " bytes themselves) or `UNKNOWN_FORMAT` (no ciphertext of a secret key of any"
-          + " cluster).",
+      "The input is not a ciphertext, signature, authentication code or wrapped key of"
+          + " this version, or it was changed, or the associated data differs. The error does"
+          + " not say which, because that would help a forger. For obvious mistakes, `input` in"
+          + " the metadata of ErrorInfo is `EMPTY`, `TEXT` (base64 or PEM in place of the bytes)"
+          + " or `UNKNOWN_FORMAT` (not in the format of ciphertexts of secret keys).",
       "Check that the bytes are complete, that the associated data is the same as before, and that"
           + " the version is the right one. If all of that is so, treat it as an attack."),
   USAGE_BUDGET_EXHAUSTED(
