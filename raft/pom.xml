@@ -105,7 +105,7 @@
         <artifactId>maven-surefire-plugin</artifactId>
         <configuration>
           <!-- Most tests here wait for elections. -->
-          <forkCount>3</forkCount>
+          <forkCount>4</forkCount>
           <!-- MembershipTest takes longest. By this order, it does not begin last. -->
           <runOrder>alphabetical</runOrder>
         </configuration>

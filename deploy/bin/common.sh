@@ -87,7 +87,7 @@ build() {
     need_tools
     say "building (the first time takes a few minutes) …"
     # Every new JDK warns of something else. That must stop nobody but a developer, who runs "verify".
-    (cd "$root" && mvn -B -q -DskipTests -Dfail.warn=false package) >&2 || die "the build failed"
+    (cd "$root" && mvn -B -q --threads 2 -DskipTests -Dcyclonedx.skip -Dfail.warn=false package) >&2 || die "the build failed"
     touch "$stamp"
   fi
   exec 9<&-

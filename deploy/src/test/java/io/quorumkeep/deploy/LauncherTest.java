@@ -38,7 +38,9 @@ class LauncherTest {
         .anyMatch(
             call ->
                 call.startsWith(
-                    "mvn with " + home + "/jvm/21: -B -q -DskipTests -Dfail.warn=false"))
+                    "mvn with "
+                        + home
+                        + "/jvm/21: -B -q --threads 2 -DskipTests -Dcyclonedx.skip -Dfail.warn=false"))
         .anyMatch(call -> call.startsWith("java 21.0.1 in C.UTF-8:") && call.endsWith("DemoMain"));
   }
 
