@@ -134,7 +134,7 @@ public final class Api {
         .thenApply(
             done -> {
               Q record = done.record();
-              if (record == null || entry.schema().since() > featureLevel.getAsInt()) {
+              if (record == null) {
                 held.release();
                 return done.answer();
               }
@@ -144,6 +144,7 @@ public final class Api {
                       caller.origin(), caller.id(), Canonical.hashOf(logged), caller.timeout()),
                   new CommandBody.Request(
                       entry.schema().number(), Canonical.bytesOf(logged), Settled.NOTHING),
+                  () -> entry.schema().since() <= featureLevel.getAsInt(),
                   held);
               return done.answer();
             })

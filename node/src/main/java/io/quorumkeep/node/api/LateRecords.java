@@ -1,15 +1,18 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorumkeep.node.api;
 
+import io.quorumkeep.node.commit.NodeCommands;
 import io.quorumkeep.node.commit.Payloads;
 import io.quorumkeep.node.commit.RequestFailedException;
 import io.quorumkeep.node.commit.RequestFailure;
 import io.quorumkeep.node.commit.Submissions;
 import io.quorumkeep.node.domain.Principal;
 import io.quorumkeep.node.domain.batch.CommandBody;
+import io.quorumkeep.node.domain.batch.Outcome;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -54,17 +57,41 @@ final class LateRecords {
   /**
    * Records what was done.
    *
+   * @param isKnown whether the feature level of the cluster has this operation, as of the last
+   *     entry applied here
    * @param held is released when the record is there, or was given up
    */
-  void add(Submissions.Request request, CommandBody.Request body, Payloads.Held held) {
-    attempt(request, body, held, ATTEMPTS);
+  void add(
+      Submissions.Request request,
+      CommandBody.Request body,
+      BooleanSupplier isKnown,
+      Payloads.Held held) {
+    attempt(request, body, isKnown, held, ATTEMPTS);
+  }
+
+  /** After a crash, a node may not know the feature level until it has applied the log again. */
+  private CompletableFuture<Outcome> record(
+      Submissions.Request request, CommandBody.Request body, BooleanSupplier isKnown) {
+    if (isKnown.getAsBoolean()) {
+      return submissions.submit(request, body);
+    }
+    return submissions
+        .submit(request, NodeCommands.BARRIER)
+        .thenCompose(
+            caughtUp ->
+                isKnown.getAsBoolean()
+                    ? submissions.submit(request, body)
+                    : CompletableFuture.completedFuture(caughtUp));
   }
 
   private void attempt(
-      Submissions.Request request, CommandBody.Request body, Payloads.Held held, int attempts) {
+      Submissions.Request request,
+      CommandBody.Request body,
+      BooleanSupplier isKnown,
+      Payloads.Held held,
+      int attempts) {
     var unused =
-        submissions
-            .submit(request, body)
+        record(request, body, isKnown)
             .whenComplete(
                 (outcome, failure) -> {
                   if (failure == null) {
@@ -81,7 +108,7 @@ final class LateRecords {
                     return;
                   }
                   CompletableFuture.delayedExecutor(PAUSE_SECONDS, TimeUnit.SECONDS, worker)
-                      .execute(() -> attempt(request, body, held, attempts - 1));
+                      .execute(() -> attempt(request, body, isKnown, held, attempts - 1));
                 });
   }
 }

@@ -16,6 +16,9 @@ import java.util.concurrent.CompletableFuture;
  * because one of them may be what frees the room of the callers.
  */
 public final class NodeCommands {
+  /** Changes nothing. A node that has applied it has applied all that was committed before. */
+  public static final CommandBody BARRIER = new CommandBody.AdvanceCursor(0);
+
   private final Submissions submissions;
   private final Origin origin;
   private final Entropy entropy;
@@ -48,7 +51,7 @@ public final class NodeCommands {
    * effect and leaves no record: it moves the audit cursor by nothing.
    */
   public CompletableFuture<Outcome> barrier() {
-    return submit(new CommandBody.AdvanceCursor(0), submissions.longest());
+    return submit(BARRIER, submissions.longest());
   }
 
   /** The bytes of the largest command that is taken. */
