@@ -171,12 +171,13 @@ final class AgeTrial implements Callable<Integer> {
             .getOut()
             .printf(
                 Locale.ROOT,
-                "%-12s %s %s %d to %d%s%n",
+                "%-12s %s %s %d to %d, by thirds %s%s%n",
                 figure.name(),
                 life.getKey(),
                 curve.drawn(),
                 curve.lowest(),
                 curve.highest(),
+                curve.peaksOfThirds(),
                 rests ? "" : ": STILL GROWS");
       }
     }

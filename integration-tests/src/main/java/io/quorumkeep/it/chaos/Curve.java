@@ -23,9 +23,14 @@ record Curve(List<Long> values) {
    * @param slack a difference that means nothing, in the unit of the figure
    */
   boolean isAtRest(long slack) {
+    List<Long> peaks = peaksOfThirds();
+    return peaks.get(2) <= peaks.get(1) * TOLERANCE + slack;
+  }
+
+  /** The highest value of each third. They show a growth that is too slow for the drawing. */
+  List<Long> peaksOfThirds() {
     int third = values.size() / 3;
-    long before = highest(third, 2 * third);
-    return highest(2 * third, values.size()) <= before * TOLERANCE + slack;
+    return List.of(highest(0, third), highest(third, 2 * third), highest(2 * third, values.size()));
   }
 
   private long highest(int from, int to) {
