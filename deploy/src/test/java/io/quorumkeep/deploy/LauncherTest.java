@@ -40,7 +40,8 @@ class LauncherTest {
                 call.startsWith(
                     "mvn with "
                         + home
-                        + "/jvm/21: -B -q --threads 2 -DskipTests -Dcyclonedx.skip -Dfail.warn=false"))
+                        + "/jvm/21: -B -q --threads 2 -DskipTests"
+                        + " -Dcyclonedx.skip -Dfail.warn=false"))
         .anyMatch(call -> call.startsWith("java 21.0.1 in C.UTF-8:") && call.endsWith("DemoMain"));
   }
 

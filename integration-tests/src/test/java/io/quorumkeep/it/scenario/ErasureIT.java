@@ -15,6 +15,7 @@ import io.quorumkeep.it.cluster.ClusterOptions;
 import io.quorumkeep.it.cluster.LocalCluster;
 import io.quorumkeep.it.cluster.NodeProcess;
 import io.quorumkeep.it.cluster.Requests;
+import io.quorumkeep.raft.testing.TestCluster;
 import io.quorumkeep.v1.ArchiveKeyVersionRequest;
 import io.quorumkeep.v1.Attestation;
 import io.quorumkeep.v1.Erasure;
@@ -50,6 +51,7 @@ class ErasureIT {
   private static final String NAMESPACE = "forensic";
   private static final int KEYS = 1_000;
   private static final int DESTROYED = 100;
+  private static final int CALLERS = 8;
   private static final String APPROVER = "approver";
 
   @Test
@@ -66,11 +68,10 @@ class ErasureIT {
       QuorumkeepClient second = cluster.client(APPROVER);
       QuorumkeepAdmin approver = second.admin();
       admin.createGrant(Requests.allow(APPROVER, "*", Permission.PERMISSION_APPROVE_PROPOSAL));
-      IntStream.range(0, KEYS)
-          .parallel()
-          .forEach(number -> admin.createKey(Requests.createKey(resource(number))));
+      forEach(KEYS, number -> admin.createKey(Requests.createKey(resource(number))));
       Map<Integer, String> doomed = new ConcurrentHashMap<>();
-      forEachDoomed(
+      forEach(
+          DESTROYED,
           number -> {
             doomed.put(number, materialOf(patient, resource(number)));
             admin.archiveKeyVersion(
@@ -80,7 +81,7 @@ class ErasureIT {
           admin.getClusterStatus(GetClusterStatusRequest.getDefaultInstance()).getClusterId();
       Set<String> all = names(0, KEYS);
 
-      stopAll(cluster);
+      cluster.stop();
       try (Forensics before = new Forensics(clusterId, NAMESPACE)) {
         for (NodeProcess node : cluster.nodes()) {
           Forensics.copy(node.data(), evidence.resolve(node.name()));
@@ -92,9 +93,10 @@ class ErasureIT {
         assertThat(before.openRows(evidence.resolve("node-1"), directory.resolve("rows-before")))
             .isEqualTo(all);
       }
-      startAll(cluster);
+      cluster.start();
 
-      forEachDoomed(
+      forEach(
+          DESTROYED,
           number -> {
             String proposal =
                 approved(
@@ -113,7 +115,7 @@ class ErasureIT {
       ErasureCertificate certificate =
           admin.listErasures(ListErasuresRequest.getDefaultInstance()).getCertificates(0);
       Checks.replicasAreEqual(cluster);
-      stopAll(cluster);
+      cluster.stop();
 
       Set<String> alive = names(DESTROYED, KEYS);
       assertThat(certificate.getEpoch()).isEqualTo(1);
@@ -144,12 +146,13 @@ class ErasureIT {
         }
       }
 
-      startAll(cluster);
+      cluster.start();
       try (RetrievedKey key = patient.retrieve(resource(KEYS - 1))) {
         assertThat(key.version()).isEqualTo(1);
       }
       // What no file and no secret of the cluster gives back, the archive does.
-      forEachDoomed(
+      forEach(
+          DESTROYED,
           number -> {
             recover(cluster, admin, approver, number);
             assertThat(materialOf(patient, version(number))).isEqualTo(doomed.get(number));
@@ -163,9 +166,11 @@ class ErasureIT {
     return Long.parseLong(name.substring(name.lastIndexOf('-') + 1));
   }
 
-  /** Several at a time: each waits for the log and not for the processors. */
-  private static void forEachDoomed(IntConsumer action) {
-    IntStream.range(0, DESTROYED).parallel().forEach(action);
+  /** For the first keys, several at a time, so that their requests share entries of the log. */
+  private static void forEach(int keys, IntConsumer action) {
+    TestCluster.atOnce(
+        IntStream.range(0, CALLERS).boxed().toList(),
+        caller -> IntStream.range(0, keys).filter(key -> key % CALLERS == caller).forEach(action));
   }
 
   private static Erasure erasure(QuorumkeepAdmin admin) {
@@ -217,15 +222,6 @@ class ErasureIT {
                       .getKey());
       assertThat(back.getState()).isEqualTo(KeyState.KEY_STATE_DEACTIVATED);
     }
-  }
-
-  private static void stopAll(LocalCluster cluster) {
-    cluster.stop();
-  }
-
-  private static void startAll(LocalCluster cluster) {
-    cluster.nodes().forEach(NodeProcess::start);
-    cluster.awaitReady();
   }
 
   private static Set<String> names(int from, int to) {

@@ -36,7 +36,7 @@ class FollowerLeftBehindIT {
       NodeProcess leader = cluster.leader();
       NodeProcess follower = followerOf(cluster, leader);
       follower.kill();
-      leaveBehind(admin, leader);
+      leaveBehind(cluster, leader);
 
       follower.start();
       LocalCluster.awaitReady(follower);
@@ -66,7 +66,7 @@ class FollowerLeftBehindIT {
                   List.of(KEY))) {
         awaitReleases(traffic, SNAPSHOT_EVERY);
         follower.pause();
-        leaveBehind(admin, leader);
+        leaveBehind(cluster, leader);
 
         follower.resume();
 
@@ -92,8 +92,10 @@ class FollowerLeftBehindIT {
   }
 
   /** Works until the others no longer have the entries that the follower lacks. */
-  private static void leaveBehind(QuorumkeepClient admin, NodeProcess leader) {
-    try (Traffic traffic = Traffic.start(List.of(admin, admin), List.of(KEY))) {
+  private static void leaveBehind(LocalCluster cluster, NodeProcess leader) {
+    // A client of all nodes would wait half of its deadline for the one that is paused.
+    try (QuorumkeepClient admin = cluster.client(LocalCluster.ADMIN, leader.clientAddress());
+        Traffic traffic = Traffic.start(List.of(admin, admin), List.of(KEY))) {
       await()
           .atMost(Checks.PATIENCE)
           .until(() -> traffic.released() > 4 * SNAPSHOT_EVERY && hasSnapshot(leader));
