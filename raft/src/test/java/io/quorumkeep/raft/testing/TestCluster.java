@@ -219,14 +219,15 @@ public final class TestCluster implements AutoCloseable {
     return Awaitility.await()
         .atMost(PATIENCE)
         .pollInterval(Duration.ofMillis(10))
-        .until(
-            () ->
-                running.entrySet().stream()
-                    .filter(entry -> entry.getValue().log().status().isLeader())
-                    .map(Map.Entry::getKey)
-                    .findFirst(),
-            Optional::isPresent)
+        .until(this::leader, Optional::isPresent)
         .orElseThrow();
+  }
+
+  private Optional<String> leader() {
+    return running.entrySet().stream()
+        .filter(entry -> entry.getValue().log().status().isLeader())
+        .map(Map.Entry::getKey)
+        .findFirst();
   }
 
   /** A running member that does not lead. */
@@ -250,7 +251,8 @@ public final class TestCluster implements AutoCloseable {
         .until(
             () -> {
               if (!done.getAsBoolean()) {
-                request.apply(node(awaitLeader())).join();
+                // The next leader may be a member that a test has started by itself.
+                leader().ifPresent(name -> request.apply(node(name)).join());
               }
               return done.getAsBoolean();
             });

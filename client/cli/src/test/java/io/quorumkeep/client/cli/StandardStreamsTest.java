@@ -85,7 +85,10 @@ class StandardStreamsTest {
     assertThat(cli.reading(cut).run("file", "decrypt", "-")).isNotZero();
 
     assertThat(cli.err()).contains("cut short");
-    assertThat(new byte[1 << 20]).startsWith(cli.rawOut());
+    // The first part may or may not have been written when the second one fails.
+    assertThat(cli.rawOut())
+        .hasSizeLessThanOrEqualTo(1 << 20)
+        .isEqualTo(Arrays.copyOf(LONG, cli.rawOut().length));
   }
 
   @Test
