@@ -13,6 +13,7 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 import org.apache.ratis.thirdparty.io.grpc.Attributes;
 import org.apache.ratis.thirdparty.io.grpc.CallOptions;
 import org.apache.ratis.thirdparty.io.grpc.ClientStreamTracer;
@@ -35,6 +36,12 @@ import org.jspecify.annotations.Nullable;
  * connection's own thread: a continuation must not block.
  */
 final class GrpcPeerChannel implements PeerChannel, AutoCloseable {
+  /**
+   * How long a connection may answer nothing before it is replaced. That is enough for a slow
+   * handshake.
+   */
+  static final Duration LONGEST_SILENCE = Duration.ofSeconds(3);
+
   /** gRPC takes nothing shorter. */
   private static final Duration KEEP_ALIVE = Duration.ofSeconds(10);
 
@@ -73,9 +80,9 @@ final class GrpcPeerChannel implements PeerChannel, AutoCloseable {
         CallOptions.DEFAULT
             .withDeadlineAfter(timeout.toNanos(), TimeUnit.NANOSECONDS)
             .withStreamTracerFactory(delivery);
-    Answer answer = new Answer(peer, method, delivery);
-    ManagedChannel channel = connection(member).ready();
-    ClientCalls.asyncUnaryCall(channel.newCall(descriptor, options), request, answer);
+    Connection connection = connection(member);
+    Answer answer = new Answer(peer, method, delivery, connection);
+    ClientCalls.asyncUnaryCall(connection.ready().newCall(descriptor, options), request, answer);
     return answer.future;
   }
 
@@ -108,7 +115,10 @@ final class GrpcPeerChannel implements PeerChannel, AutoCloseable {
           if (known != null) {
             known.channel().shutdown();
           }
-          return new Connection(member.peerAddress(), open(member.peerAddress(), tls));
+          return new Connection(
+              member.peerAddress(),
+              open(member.peerAddress(), tls),
+              new AtomicLong(System.nanoTime()));
         });
   }
 
@@ -131,7 +141,16 @@ final class GrpcPeerChannel implements PeerChannel, AutoCloseable {
     return CompletableFuture.failedFuture(new PeerCallException(Outcome.NOT_DELIVERED, why));
   }
 
-  private record Connection(String address, ManagedChannel channel) {
+  /**
+   * The way to one peer.
+   *
+   * @param heardNanos when it was made, or last answered a call
+   */
+  private record Connection(String address, ManagedChannel channel, AtomicLong heardNanos) {
+    boolean isSilent() {
+      return System.nanoTime() - heardNanos.get() > LONGEST_SILENCE.toNanos();
+    }
+
     /**
      * The channel, told to connect now rather than after gRPC's growing delay, which would keep a
      * peer that is back waiting for minutes.
@@ -161,27 +180,37 @@ final class GrpcPeerChannel implements PeerChannel, AutoCloseable {
   }
 
   /** Turns the events of a call into a future. */
-  private static final class Answer implements StreamObserver<ByteString> {
+  private final class Answer implements StreamObserver<ByteString> {
     private final CompletableFuture<ByteString> future = new CompletableFuture<>();
     private final PeerId peer;
     private final String method;
     private final Delivery delivery;
+    private final Connection connection;
     private @Nullable ByteString value;
 
-    Answer(PeerId peer, String method, Delivery delivery) {
+    Answer(PeerId peer, String method, Delivery delivery, Connection connection) {
       this.peer = peer;
       this.method = method;
       this.delivery = delivery;
+      this.connection = connection;
     }
 
     @Override
     public void onNext(ByteString response) {
       value = response;
+      connection.heardNanos().set(System.nanoTime());
     }
 
     @Override
     public void onError(Throwable failure) {
       Status status = Status.fromThrowable(failure);
+      // Even a short outage can leave a connection dead, and gRPC would notice only after 12
+      // seconds.
+      if (status.getCode() == Status.Code.DEADLINE_EXCEEDED
+          && connection.isSilent()
+          && connections.remove(peer, connection)) {
+        connection.channel().shutdown();
+      }
       boolean refusedUnread =
           status.getCode() == Status.Code.UNIMPLEMENTED
               || status.getCode() == Status.Code.PERMISSION_DENIED;

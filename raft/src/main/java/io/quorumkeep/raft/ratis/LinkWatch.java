@@ -6,7 +6,6 @@ import io.quorumkeep.raft.config.ElectionTimeouts;
 import java.io.IOException;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
-import java.time.Duration;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
@@ -45,9 +44,6 @@ final class LinkWatch implements Runnable {
     }
   }
 
-  /** Enough for a handshake, so that a slow member is not kept from one. */
-  private static final Duration SHORTEST_PATIENCE = Duration.ofSeconds(3);
-
   private final RaftServer.Division division;
   private final GrpcPeerChannel channel;
   private final long silenceMillis;
@@ -64,7 +60,8 @@ final class LinkWatch implements Runnable {
     this.channel = channel;
     this.silenceMillis = timeouts.max().toMillis();
     this.patienceNanos =
-        Math.max(SHORTEST_PATIENCE.toNanos(), timeouts.max().multipliedBy(3).toNanos());
+        Math.max(
+            GrpcPeerChannel.LONGEST_SILENCE.toNanos(), timeouts.max().multipliedBy(3).toNanos());
   }
 
   @Override

@@ -62,15 +62,30 @@ class OutageTest {
     ALL.forEach(cluster::mend);
 
     Awaitility.await().atMost(SOON).until(() -> ALL.stream().anyMatch(this::leads));
-    Awaitility.await().atMost(SOON).until(this::aFollowerReachesTheLeader);
+    Awaitility.await()
+        .atMost(SOON)
+        .until(() -> reaches(cluster.aFollower(), cluster.awaitLeader()));
   }
 
-  private boolean aFollowerReachesTheLeader() {
-    PeerId leader = new PeerId(cluster.awaitLeader());
+  @Test
+  void givenOutageTooShortForAnElection_whenAMemberCallsAnother_thenItIsAnsweredSoon() {
+    String leader = cluster.awaitLeader();
+    List<String> followers = ALL.stream().filter(node -> !node.equals(leader)).toList();
+    Awaitility.await()
+        .atMost(TestCluster.PATIENCE)
+        .until(() -> reaches(followers.get(0), followers.get(1)));
+
+    cluster.cut(followers.get(1));
+    cluster.mend(followers.get(1));
+
+    Awaitility.await().atMost(SOON).until(() -> reaches(followers.get(0), followers.get(1)));
+  }
+
+  private boolean reaches(String from, String to) {
     return cluster
-        .node(cluster.aFollower())
+        .node(from)
         .channel()
-        .call(leader, ECHO, SOMETHING, Duration.ofSeconds(1))
+        .call(new PeerId(to), ECHO, SOMETHING, Duration.ofSeconds(1))
         .handle((answer, failure) -> SOMETHING.equals(answer))
         .join();
   }
