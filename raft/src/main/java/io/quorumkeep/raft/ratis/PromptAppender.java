@@ -95,6 +95,7 @@ final class PromptAppender extends GrpcLogAppender {
   public @Nullable AppendEntriesRequestProto newAppendEntriesRequest(long callId, boolean heartbeat)
       throws RaftLogIOException {
     welcome.look();
+    countCommittedAsMatched();
     if (lacksLog && getHeartbeatWaitTimeMs() > 0) {
       return null;
     }
@@ -108,6 +109,19 @@ final class PromptAppender extends GrpcLogAppender {
       told = Math.max(told, request.getLeaderCommit());
     }
     return request;
+  }
+
+  /**
+   * Ratis 3.3.0 learns how much a follower has only when that takes new entries. A node that got
+   * the whole log in an earlier attempt to come in takes none, and would block all changes of
+   * members until the next entry. What both have committed is the same on both, so that counts too.
+   */
+  private void countCommittedAsMatched() {
+    FollowerInfo follower = getFollower();
+    long committed = Math.min(follower.getCommitIndex(), getRaftLog().getLastCommittedIndex());
+    if (committed < follower.getNextIndex() && follower.updateMatchIndex(committed)) {
+      getLeaderState().onFollowerSuccessAppendEntries(follower);
+    }
   }
 
   @Override

@@ -255,6 +255,24 @@ class MembershipTest {
   }
 
   @Test
+  void givenNodeThatGotTheWholeLogInAChangeThatFailed_whenItComesInAgain_thenItIsAMember() {
+    try (TestCluster cluster = TestCluster.growing(directory, 1, 3)) {
+      cluster.start("n1").introduce(cluster.peers());
+      cluster.start("n2").introduce(cluster.peers());
+      LogPosition last = cluster.propose("before");
+      List<Peer> withOneThatIsDown =
+          List.of(cluster.peer("n1"), as(cluster.peer("n2"), false), as(cluster.peer("n3"), false));
+      cluster.persist(
+          () -> cluster.stateMachine("n2").applied().index() >= last.index(),
+          leader -> leader.changeMembers(known(cluster), withOneThatIsDown, TestCluster.ATTEMPT));
+
+      change(cluster, withOneThatIsDown.subList(0, 2));
+
+      assertThat(members(cluster)).containsExactly("n1 votes", "n2 listens");
+    }
+  }
+
+  @Test
   void givenListener_whenTheLeaderIsSilent_thenItKnowsNoLeader() {
     try (TestCluster cluster = TestCluster.growing(directory, 1, 2)) {
       cluster.start("n1");

@@ -73,6 +73,7 @@ public final class S3Server implements AutoCloseable {
   @Override
   public void close() {
     gate.close();
-    process.destroy();
+    // Process.destroy() would close the output while it is still being read.
+    process.toHandle().destroy();
   }
 }
