@@ -81,17 +81,18 @@ class DurableVoteTest {
   @Test
   void givenMemberThatIsToLead_whenItsOwnVoteIsNotDurable_thenItAsksForNoOther() {
     cluster.stop("n1");
+    long before = termOfVoteForN1("n1");
     List<Long> elections = new CopyOnWriteArrayList<>();
     List<Long> early = new CopyOnWriteArrayList<>();
     Consumer<Path> force =
         path -> {
           long term = termOfVoteForN1("n1");
-          if (path.endsWith("current") && term > 0 && !elections.contains(term)) {
+          if (path.endsWith("current") && term > before && !elections.contains(term)) {
             elections.add(term);
             try {
               Awaitility.await()
                   .during(WHILE)
-                  .atMost(WHILE.multipliedBy(4))
+                  .atMost(TestCluster.ATTEMPT)
                   .until(() -> termOfVoteForN1("n2") < term && termOfVoteForN1("n3") < term);
             } catch (ConditionTimeoutException e) {
               early.add(term);
@@ -149,8 +150,9 @@ class DurableVoteTest {
   }
 
   private long termOfVoteForN1(String voter) {
-    Matcher term = Pattern.compile("term=(\\d+)").matcher(vote(voter));
-    return vote(voter).contains("votedFor=n1") && term.find() ? Long.parseLong(term.group(1)) : 0;
+    String vote = vote(voter);
+    Matcher term = Pattern.compile("term=(\\d+)").matcher(vote);
+    return vote.contains("votedFor=n1") && term.find() ? Long.parseLong(term.group(1)) : 0;
   }
 
   private String vote(String node) {

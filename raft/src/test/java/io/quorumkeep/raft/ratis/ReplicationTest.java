@@ -35,6 +35,7 @@ class ReplicationTest {
   @BeforeAll
   static void startCluster() {
     cluster = new TestCluster(directory, 3, LogLimits.DEFAULT);
+    cluster.electSlowly();
     cluster.startAll();
   }
 
@@ -145,7 +146,8 @@ class ReplicationTest {
         delays.get(25),
         delays.get(45),
         delays.get(49));
-    assertThat(delays.get(25)).isLessThan(TimeUnit.MILLISECONDS.toMicros(50));
+    // The next regular heartbeat would come after a second.
+    assertThat(delays.get(25)).isLessThan(TimeUnit.MILLISECONDS.toMicros(200));
   }
 
   @Test

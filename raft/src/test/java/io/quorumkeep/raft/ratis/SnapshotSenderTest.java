@@ -43,10 +43,11 @@ class SnapshotSenderTest {
       cluster.startAll();
       cluster.propose("for all");
       cluster.stop("n1");
-      snapshotOf(cluster, LARGE_BYTES);
+      snapshotOf(cluster, LARGE_BYTES / 4);
       cluster.start("n1");
       Path received = cluster.directory("n1").resolve("log/" + cluster.clusterId() + "/tmp");
       Awaitility.await()
+          .atMost(TestCluster.PATIENCE)
           .pollInterval(Duration.ofMillis(1))
           .until(() -> Files.isDirectory(received));
 

@@ -80,7 +80,7 @@ class SnapshotTest {
 
     cluster.start(follower);
     Path received = cluster.directory(follower).resolve("log/" + cluster.clusterId() + "/tmp");
-    Awaitility.await().atMost(Duration.ofSeconds(10)).until(() -> Files.isDirectory(received));
+    Awaitility.await().atMost(TestCluster.PATIENCE).until(() -> Files.isDirectory(received));
     LogPosition last = proposeUntilPurged();
 
     cluster.awaitApplied(follower, last);

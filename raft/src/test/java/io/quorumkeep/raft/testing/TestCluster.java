@@ -55,6 +55,7 @@ public final class TestCluster implements AutoCloseable {
   private final Map<String, PeerChannel.Handler> handlers = new ConcurrentHashMap<>();
   private final List<String> halts = new CopyOnWriteArrayList<>();
   private final Map<String, Link> links = new ConcurrentHashMap<>();
+  private Duration electionTimeout = Duration.ofMillis(400);
 
   /** Makes a cluster of {@code size} members; none is started. */
   public TestCluster(Path directory, int size, LogLimits limits) {
@@ -143,6 +144,11 @@ public final class TestCluster implements AutoCloseable {
     handlers.put(method, handler);
   }
 
+  /** For tests that need one leader throughout: a pause of a busy machine starts no election. */
+  public void electSlowly() {
+    electionTimeout = Duration.ofSeconds(2);
+  }
+
   /** Starts all members. */
   public void startAll() {
     peers.forEach(peer -> start(peer.id().value()));
@@ -203,7 +209,7 @@ public final class TestCluster implements AutoCloseable {
     return RaftSettings.builder(clusterId, peer(node), directory(node), pki.node(node))
         .initialPeers(peers.subList(0, initial))
         .bindHost(links.containsKey(node) ? Link.MEMBER_HOST : "127.0.0.1")
-        .electionTimeouts(new ElectionTimeouts(Duration.ofMillis(400), Duration.ofMillis(800)))
+        .electionTimeouts(new ElectionTimeouts(electionTimeout, electionTimeout.multipliedBy(2)))
         .limits(limits)
         .allowNonDurableDirectories(true)
         .build();
