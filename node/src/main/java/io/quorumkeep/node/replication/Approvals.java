@@ -30,7 +30,6 @@ import org.jspecify.annotations.Nullable;
  * its proposal used up, under the same audit record and in the same write.
  */
 final class Approvals {
-  private static final Clearance NOT_CLEARED = new Clearance.Refused(Judgement.NOT_PERMITTED);
 
   private final LiveState state;
   private final EntryWork work;
@@ -76,15 +75,11 @@ final class Approvals {
   }
 
   /**
-   * Whether somebody may change the grants like this. Whoever could take away those who approve
-   * could do the rest alone, so that needs another's approval; and so does the end of a deny that
-   * another deny forbids him to revoke.
+   * Whether somebody whom the grants let make this change has the approvals for it. Whoever could
+   * take away those who approve could do the rest alone, so that needs another's approval; and so
+   * does the end of a deny that another deny forbids him to revoke.
    */
-  Clearance clear(PolicyCommand command, Principal principal) {
-    GrantAuthority authority = GrantAuthority.of(state.grants(), command, principal);
-    if (authority == GrantAuthority.NONE) {
-      return NOT_CLEARED;
-    }
+  Clearance clear(PolicyCommand command, GrantAuthority authority, Principal principal) {
     Grant grant = state.grants().find(command.grantId());
     if (grant == null || !(command instanceof PolicyCommand.Revoke revoke)) {
       return Clearance.Cleared.FREE;

@@ -19,21 +19,27 @@ import io.quorumkeep.node.domain.key.KeyDecision;
 import io.quorumkeep.node.domain.key.KeyEvent;
 import io.quorumkeep.node.domain.key.KeyVersion;
 import io.quorumkeep.node.domain.member.Membership;
+import io.quorumkeep.node.domain.policy.Denial;
+import io.quorumkeep.node.domain.policy.GrantAuthority;
+import io.quorumkeep.node.domain.policy.Grants;
 import io.quorumkeep.node.domain.policy.PolicyCommand;
 import io.quorumkeep.node.domain.policy.PolicyRules;
 import java.util.List;
 import java.util.function.LongFunction;
+import java.util.stream.Stream;
 
 /**
  * Judges what requests want, each kind by its own rules: may the principal, did others approve, and
  * what would happen. Nothing happens here.
  *
+ * @param grants as they hold for this request
  * @param isRepeated whether the same request was allowed before, and used its proposal up then
  */
 record Changes(
     LiveState state,
     EntryWork work,
     Approvals approvals,
+    Grants grants,
     Intent.Subject subject,
     Principal principal,
     boolean isRepeated)
@@ -44,8 +50,11 @@ record Changes(
   @Override
   public Judgement changeKey(Intent.ChangeKey change) {
     KeyCommand asked = change.command();
-    if (!mayI(asked)) {
-      return Judgement.notPermitted();
+    String name = asked.name().toString();
+    for (Permission permission : permissions(asked)) {
+      if (!grants.allow(principal, permission, name)) {
+        return notPermitted(grants.denial(principal, permission, name));
+      }
     }
     Clearance clearance = approvals.clear(asked, subject.permission(), principal);
     if (clearance instanceof Clearance.Refused refused) {
@@ -73,25 +82,25 @@ record Changes(
         });
   }
 
-  private boolean mayI(KeyCommand asked) {
-    String key = asked.name().toString();
+  private List<Permission> permissions(KeyCommand asked) {
     // An image that another change needs is made under the right to that change.
     Permission permission =
         asked instanceof KeyCommand.Archive archive ? archive.permission() : subject.permission();
-    return state.grants().allow(principal, permission, key)
-        && asked.furtherPermissions().stream()
-            .allMatch(further -> state.grants().allow(principal, further, key));
+    return Stream.concat(Stream.of(permission), asked.furtherPermissions().stream()).toList();
   }
 
   @Override
   public Judgement changeGrants(Intent.ChangeGrants change) {
     PolicyCommand asked = change.command();
-    Clearance clearance = approvals.clear(asked, principal);
+    GrantAuthority authority = GrantAuthority.of(grants, asked, principal);
+    if (authority == GrantAuthority.NONE) {
+      return notPermitted(GrantAuthority.denial(grants, asked, principal));
+    }
+    Clearance clearance = approvals.clear(asked, authority, principal);
     if (clearance instanceof Clearance.Refused refused) {
       return Judgement.refused(refused.rejection());
     }
-    PolicyRules.Decision decision =
-        PolicyRules.decide(state.grants(), asked, work.now(), principal);
+    PolicyRules.Decision decision = PolicyRules.decide(grants, asked, work.now(), principal);
     if (decision instanceof PolicyRules.Decision.Rejected rejected) {
       return Judgement.refused(rejected.rejection());
     }
@@ -117,7 +126,7 @@ record Changes(
   @Override
   public Judgement startErasure(Intent.StartErasure start) {
     if (!mayI()) {
-      return Judgement.notPermitted();
+      return notPermitted();
     }
     StepVersions seen = work.versionsFor(start.command());
     ErasureDecision decision = work.decide(start.command(), principal, seen);
@@ -135,7 +144,7 @@ record Changes(
   @Override
   public Judgement raiseFeatureLevel(Intent.RaiseFeatureLevel raise) {
     if (!mayI()) {
-      return Judgement.notPermitted();
+      return notPermitted();
     }
     Features features = state.features();
     int level = raise.level() == 0 ? features.sharedBy(raise.members()) : raise.level();
@@ -164,7 +173,7 @@ record Changes(
 
   private Judgement change(Membership.Change change) {
     if (!mayI()) {
-      return Judgement.notPermitted();
+      return notPermitted();
     }
     Rejection refusal = change.rejection();
     return refusal != null
@@ -186,7 +195,7 @@ record Changes(
                 state.seal().inForce()
                     ? state.seal()
                     : new ClusterSeal(sequence, /* inForce= */ true, work.now()))
-        : Judgement.notPermitted();
+        : notPermitted();
   }
 
   /** Shares lift the seal that was in force when the last was entered, and none that came later. */
@@ -194,7 +203,7 @@ record Changes(
   public Judgement liftSeal(Intent.LiftSeal lift) {
     boolean lifts = lift.byShares() == 0 || lift.byShares() == state.seal().order();
     return lift.byShares() == 0 && !mayI()
-        ? Judgement.notPermitted()
+        ? notPermitted()
         : sealing(sequence -> lifts ? state.seal().lifted() : state.seal());
   }
 
@@ -210,8 +219,8 @@ record Changes(
 
   @Override
   public Judgement read(Intent.Read read) {
-    if (!new Sight(state.grants(), principal).mayRead(subject.permission(), subject.scope())) {
-      return Judgement.notPermitted();
+    if (!new Sight(grants, principal).mayRead(subject.permission(), subject.scope())) {
+      return notPermitted();
     }
     Clearance clearance =
         isRepeated ? Clearance.Cleared.FREE : approvals.clear(read, subject, principal);
@@ -231,6 +240,14 @@ record Changes(
   }
 
   private boolean mayI() {
-    return state.grants().allow(principal, subject.permission(), subject.scope());
+    return grants.allow(principal, subject.permission(), subject.scope());
+  }
+
+  private Judgement notPermitted() {
+    return notPermitted(grants.denial(principal, subject.permission(), subject.scope()));
+  }
+
+  private Judgement notPermitted(Denial denial) {
+    return Judgement.notPermitted(state, denial, List.of());
   }
 }

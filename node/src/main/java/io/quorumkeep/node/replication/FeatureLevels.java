@@ -66,6 +66,7 @@ final class FeatureLevels {
         Permission.upTo(next.level()),
         grant.effect(),
         grant.createdAt(),
-        grant.creator());
+        grant.creator(),
+        grant.conditions());
   }
 }

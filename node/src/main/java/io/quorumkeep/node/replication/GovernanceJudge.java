@@ -28,7 +28,7 @@ record GovernanceJudge(LiveState state, EntryWork work, Approvals approvals, Pri
     String scope = ResourcePattern.allKeysOf(command.namespace()).text();
     List<Detail> details = StateDetails.of(command.policy());
     if (!state.grants().allow(principal, Permission.SET_NAMESPACE_POLICY, scope)) {
-      return Judgement.refused(Judgement.NOT_PERMITTED, details);
+      return notPermitted(Permission.SET_NAMESPACE_POLICY, scope, details);
     }
     Clearance clearance = approvals.clear(command, principal);
     return clearance instanceof Clearance.Refused refused
@@ -44,7 +44,7 @@ record GovernanceJudge(LiveState state, EntryWork work, Approvals approvals, Pri
   public Judgement createProposal(GovernanceCommand.CreateProposal command) {
     List<Detail> details = StateDetails.of("create", command.action());
     if (!may(Permission.CREATE_PROPOSAL, command.action(), true)) {
-      return Judgement.refused(Judgement.NOT_PERMITTED, details);
+      return notPermitted(Permission.CREATE_PROPOSAL, command.action().scope(), details);
     }
     Situation situation =
         new Situation(
@@ -78,9 +78,10 @@ record GovernanceJudge(LiveState state, EntryWork work, Approvals approvals, Pri
     Proposal proposal = state.proposal(id);
     List<Detail> details = StateDetails.of(change, proposal);
     // If there is no such proposal, only who may see all of them learns that.
+    String scope = proposal == null ? ResourcePattern.EVERYTHING.text() : proposal.action().scope();
     boolean permitted =
         proposal == null
-            ? state.grants().allow(principal, permission, ResourcePattern.EVERYTHING.text())
+            ? state.grants().allow(principal, permission, scope)
             : may(permission, proposal.action(), despiteDenies);
     return permitted
         ? decide(
@@ -88,7 +89,12 @@ record GovernanceJudge(LiveState state, EntryWork work, Approvals approvals, Pri
             new Situation(NamespacePolicy.DEFAULT, proposal, 0, 0),
             Clearance.Cleared.FREE,
             details)
-        : Judgement.refused(Judgement.NOT_PERMITTED, details);
+        : notPermitted(permission, scope, details);
+  }
+
+  private Judgement notPermitted(Permission permission, String scope, List<Detail> details) {
+    return Judgement.notPermitted(
+        state, state.grants().denial(principal, permission, scope), details);
   }
 
   /** Denies do not count for who proposes to take one back, or approves of that. */

@@ -6,6 +6,8 @@ import io.quorumkeep.node.domain.Rejection;
 import io.quorumkeep.node.domain.Resource;
 import io.quorumkeep.node.domain.audit.AuditRecord.Detail;
 import io.quorumkeep.node.domain.governance.Clearance;
+import io.quorumkeep.node.domain.policy.Denial;
+import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -56,8 +58,11 @@ record Judgement(
     return new Judgement(rejection, details, 0, Clearance.Cleared.FREE, NO_EFFECT);
   }
 
-  static Judgement notPermitted() {
-    return refused(NOT_PERMITTED);
+  /** The grants refuse it. The record says why, after the other details. */
+  static Judgement notPermitted(LiveState state, Denial denial, List<Detail> details) {
+    List<Detail> all = new ArrayList<>(details);
+    all.addAll(denial.details(state.features().rules()));
+    return refused(NOT_PERMITTED, all);
   }
 
   /** It may go on, and changes nothing. */

@@ -12,6 +12,7 @@ import io.quorumkeep.node.domain.batch.Intent;
 import io.quorumkeep.node.domain.batch.Outcome;
 import io.quorumkeep.node.domain.batch.RequestReader;
 import io.quorumkeep.node.domain.governance.Sight;
+import io.quorumkeep.node.domain.policy.Grants;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -61,11 +62,13 @@ final class RequestJudge {
     if (earlier != null && !isRead) {
       return again(earlier);
     }
+    Grants grants = state.grants().at(work.now(), command.origin().source());
     Judgement judgement =
         asked
             .change()
             .match(
-                new Changes(state, work, approvals, asked.subject(), principal, earlier != null));
+                new Changes(
+                    state, work, approvals, grants, asked.subject(), principal, earlier != null));
     Rejection rejection = judgement.rejection();
     if (rejection != null && judgement.isToBeRepaired()) {
       return Outcome.rejected(0, rejection);
@@ -79,7 +82,7 @@ final class RequestJudge {
       Reason reason = rejection == null ? null : rejection.reason();
       work.put(key, new RequestResult(command.requestHash(), sequence, reason, left.resource()));
     }
-    Sight sight = isRead && rejection == null ? new Sight(state.grants(), principal) : null;
+    Sight sight = isRead && rejection == null ? new Sight(grants, principal) : null;
     return new Outcome(sequence, rejection, left.resource(), null, sight);
   }
 

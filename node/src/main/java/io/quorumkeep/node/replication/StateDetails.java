@@ -7,10 +7,15 @@ import io.quorumkeep.node.domain.governance.GuardedAction;
 import io.quorumkeep.node.domain.governance.NamespacePolicy;
 import io.quorumkeep.node.domain.governance.Proposal;
 import io.quorumkeep.node.domain.key.KeyEvent;
+import io.quorumkeep.node.domain.policy.Conditions;
 import io.quorumkeep.node.domain.policy.Grant;
+import io.quorumkeep.node.domain.policy.Network;
+import io.quorumkeep.node.domain.policy.WeeklyHours;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -22,13 +27,34 @@ final class StateDetails {
 
   /** A grant that is taken back. */
   static List<Detail> ofRevoked(Grant grant) {
-    return List.of(
-        new Detail("principal", grant.principal().text()),
-        new Detail("resource", grant.resource().text()),
-        new Detail(
-            "permissions",
-            grant.permissions().stream().map(Permission::name).collect(Collectors.joining(","))),
-        new Detail("effect", grant.effect().name()));
+    List<Detail> details =
+        new ArrayList<>(
+            List.of(
+                new Detail("principal", grant.principal().text()),
+                new Detail("resource", grant.resource().text()),
+                new Detail(
+                    "permissions",
+                    grant.permissions().stream()
+                        .map(Permission::name)
+                        .collect(Collectors.joining(","))),
+                new Detail("effect", grant.effect().name())));
+    details.addAll(ofConditions(grant.conditions()));
+    return details;
+  }
+
+  private static List<Detail> ofConditions(Conditions conditions) {
+    return Stream.of(
+            new Detail("conditions.expire_time", Objects.toString(conditions.expiresAt(), "")),
+            new Detail(
+                "conditions.hours",
+                conditions.hours().stream()
+                    .map(WeeklyHours::text)
+                    .collect(Collectors.joining(","))),
+            new Detail(
+                "conditions.networks",
+                conditions.networks().stream().map(Network::text).collect(Collectors.joining(","))))
+        .filter(detail -> !detail.value().isEmpty())
+        .toList();
   }
 
   /** What is done to a proposal, and what that is for; nothing more if there is none. */

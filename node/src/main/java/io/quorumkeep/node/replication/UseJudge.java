@@ -16,6 +16,7 @@ import io.quorumkeep.node.domain.key.KeyState;
 import io.quorumkeep.node.domain.key.KeyVersion;
 import io.quorumkeep.node.domain.key.Usage;
 import io.quorumkeep.node.domain.key.UseRules;
+import io.quorumkeep.node.domain.policy.Grants;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -49,15 +50,19 @@ final class UseJudge {
     Key key = state.key(use.name());
     int number = key != null && use.version() == 0 ? key.currentVersion() : use.version();
     KeyVersion version = state.versionOf(key, number);
-    Rejection rejection = rejection(use, resource, command.origin().principal(), key, version);
-    long sequence =
-        records.write(
-            command,
-            use.kind().permission().name(),
-            resource,
-            number,
-            rejection,
-            RecordedUse.details(use));
+    Principal principal = command.origin().principal();
+    Permission permission = use.kind().permission();
+    Grants grants = state.grants().at(work.now(), command.origin().source());
+    List<Detail> details = RecordedUse.details(use);
+    Rejection rejection = Judgement.NOT_PERMITTED;
+    if (grants.allow(principal, permission, resource)) {
+      rejection = rejection(use, grants, principal, key, version);
+    } else {
+      details =
+          Judgement.notPermitted(state, grants.denial(principal, permission, resource), details)
+              .details();
+    }
+    long sequence = records.write(command, permission.name(), resource, number, rejection, details);
     if (rejection != null || key == null) {
       return rejection == null
           ? Outcome.rejected(sequence, Judgement.NOT_PERMITTED)
@@ -86,13 +91,10 @@ final class UseJudge {
 
   private @Nullable Rejection rejection(
       CommandBody.Use use,
-      String resource,
+      Grants grants,
       Principal principal,
       @Nullable Key key,
       @Nullable KeyVersion version) {
-    if (!state.grants().allow(principal, use.kind().permission(), resource)) {
-      return Judgement.NOT_PERMITTED;
-    }
     if (state.seal().inForce()) {
       return SEALED;
     }
@@ -100,7 +102,7 @@ final class UseJudge {
         key != null
             && version != null
             && version.state().orStricter(key.state()) == KeyState.COMPROMISED
-            && state.grants().allow(principal, Permission.RETRIEVE_COMPROMISED_KEY, resource);
+            && grants.allow(principal, Permission.RETRIEVE_COMPROMISED_KEY, use.name().toString());
     Rejection rejection = UseRules.check(key, version, use.kind(), mayUseCompromised, work.now());
     if (rejection != null || key == null || version == null || !use.kind().protects()) {
       return rejection;

@@ -82,6 +82,9 @@ final class BorderRequests {
           "\ufeff",
           "\ud83d\ude00");
   private static final List<String> NEW = List.of("key_id", "grant_id", "proposal_id");
+  private static final Map<String, String> GOOD_ITEMS =
+      Map.of("hours", "Fri-Mon 22:00-06:30 -03:30", "networks", "2001:db8::8000:0:0:0/65");
+
   private static final int DEPTH = 3;
   private static final long DAY = 86_400;
 
@@ -210,7 +213,7 @@ final class BorderRequests {
                 ? message.getRepeatedField(field, 0)
                 : field.getJavaType() == FieldDescriptor.JavaType.ENUM
                     ? field.getEnumType().getValues().get(1)
-                    : "x";
+                    : GOOD_ITEMS.getOrDefault(field.getName(), "x");
     for (int count : COUNTS) {
       add(
           path,

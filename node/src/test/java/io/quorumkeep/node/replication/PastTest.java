@@ -176,7 +176,9 @@ class PastTest {
         continue;
       }
       Permission permission = Permission.valueOf(record.operation());
-      Access access = new Access(new Principal(record.principal()), permission, record.resource());
+      Access access =
+          new Access(
+              new Principal(record.principal()), permission, record.resource(), record.source());
       Cut cut = cut(past, new Moment.AtSequence(record.sequence()));
       Rejection rejection =
           access.judge(

@@ -6,10 +6,13 @@ import io.quorumkeep.v1.CheckAccessRequest;
 import io.quorumkeep.v1.DryRunGrantRequest;
 import io.quorumkeep.v1.HistoryServiceGrpc;
 import java.util.List;
+import java.util.stream.Stream;
 
 /** Commands about what the grants mean, and would have meant. */
 final class AccessCommands {
   private static final List<String> GRANT = List.of("--principal", "--resource", "--permission");
+
+  private static final List<String> CONDITIONS = List.of("--until", "--hours", "--network");
 
   private AccessCommands() {}
 
@@ -26,7 +29,9 @@ final class AccessCommands {
             .flag("--at", "MOMENT", Moments.FORM)
             .last(Flag::required)
             .field("--permission", "retrieve-key, rotate-key, … Default: to retrieve it.")
+            .field("--source-address", "The caller's IP address, for grants with --network.")
             .does(AccessCommands::check),
+        ExplainCommand.command(),
         GrantCommands.grant(
                 CliCommand.of(
                         "dry-run",
@@ -57,7 +62,7 @@ final class AccessCommands {
 
   private static ExitCode dryRun(Invocation invocation) {
     boolean revokes = invocation.has("--revoke");
-    if (revokes && GRANT.stream().anyMatch(invocation::has)) {
+    if (revokes && Stream.concat(GRANT.stream(), CONDITIONS.stream()).anyMatch(invocation::has)) {
       throw new UsageException("one change at a time: --revoke stands alone");
     }
     if (!revokes && !GRANT.stream().allMatch(invocation::has)) {

@@ -39,6 +39,15 @@ final class GrantCommands {
             "retrieve-key, create-key, …; several separated by commas.")
         .last(each)
         .sets("--deny", path + "effect", "deny", "Forbid it, whatever else allows it.")
-        .last(flag -> flag.defaultsTo("allow"));
+        .last(flag -> flag.defaultsTo("allow"))
+        .field("--until", path + "conditions.expire_time", "From then on it no longer counts.")
+        .field(
+            "--hours",
+            path + "conditions.hours",
+            "It counts only then: 'Mon-Fri 08:00-18:00 +01:00', 'Sat 22:00-06:00 UTC'.")
+        .field(
+            "--network",
+            path + "conditions.networks",
+            "It counts only for connections from there: 10.1.0.0/16, 2001:db8::/32.");
   }
 }

@@ -28,7 +28,8 @@ final class Output {
   private static final Map<String, String> COLUMNS =
       Map.of(
           "Key", "name algorithm state current_version create_time",
-          "Grant", "name effect principal resource permissions",
+          "Grant",
+              "name effect principal resource permissions conditions.expire_time conditions.hours conditions.networks",
           "Proposal",
               "name state action.operation action.resource approvals required_approvals"
                   + " expire_time",
@@ -41,6 +42,9 @@ final class Output {
           "ErasureCertificate",
               "number epoch complete_time turn_time destroyed_versions rewrapped attestations"
                   + " reason");
+
+  /** Few grants have conditions. Such a column is left out if no row has anything in it. */
+  private static final String CONDITIONS = "conditions.";
 
   /** What a change of them answers is short: one row says what became of them. */
   private static final List<String> SHORT = List.of("Key", "Grant", "ArchiveImage");
@@ -156,7 +160,9 @@ final class Output {
   private static TextTable rows(Descriptor type, List<? extends Message> messages) {
     List<String> paths =
         COLUMNS.containsKey(type.getName())
-            ? List.of(COLUMNS.getOrDefault(type.getName(), "").split(" ", -1))
+            ? Stream.of(COLUMNS.getOrDefault(type.getName(), "").split(" ", -1))
+                .filter(path -> isWorthColumn(path, messages))
+                .toList()
             : type.getFields().stream()
                 .filter(field -> !isMessage(field) || Values.isText(field))
                 .map(FieldDescriptor::getName)
@@ -164,12 +170,18 @@ final class Output {
     TextTable table =
         new TextTable(
             paths.stream()
+                .map(path -> path.replace(CONDITIONS, ""))
                 .map(path -> path.replaceAll("[_.]", " ").toUpperCase(Locale.ROOT))
                 .toArray(String[]::new));
     for (Message message : messages) {
       table.row(paths.stream().map(path -> cell(message, path)).toArray(String[]::new));
     }
     return table;
+  }
+
+  private static boolean isWorthColumn(String path, List<? extends Message> messages) {
+    return !path.startsWith(CONDITIONS)
+        || messages.stream().anyMatch(message -> !cell(message, path).equals("-"));
   }
 
   private static String cell(Message message, String path) {

@@ -2,12 +2,17 @@
 package io.quorumkeep.node.api.replicated;
 
 import io.quorumkeep.node.domain.Permission;
+import io.quorumkeep.node.domain.policy.Conditions;
 import io.quorumkeep.node.domain.policy.Effect;
 import io.quorumkeep.node.domain.policy.Grant;
+import io.quorumkeep.node.domain.policy.Network;
 import io.quorumkeep.node.domain.policy.PolicyCommand;
 import io.quorumkeep.node.domain.policy.PrincipalPattern;
 import io.quorumkeep.node.domain.policy.ResourcePattern;
+import io.quorumkeep.node.domain.policy.WeeklyHours;
 import io.quorumkeep.v1.CreateGrantRequest;
+import io.quorumkeep.v1.GrantConditions;
+import java.time.Instant;
 import java.util.EnumSet;
 import java.util.List;
 
@@ -25,6 +30,20 @@ final class GrantMessages {
             .setCreateTime(TimeMessages.of(grant.createdAt()))
             .setCreator(grant.creator());
     grant.permissions().forEach(permission -> out.addPermissionsValue(permission.number()));
+    if (!grant.conditions().isEmpty()) {
+      out.setConditions(message(grant.conditions()));
+    }
+    return out.build();
+  }
+
+  private static GrantConditions message(Conditions conditions) {
+    GrantConditions.Builder out = GrantConditions.newBuilder();
+    Instant expiresAt = conditions.expiresAt();
+    if (expiresAt != null) {
+      out.setExpireTime(TimeMessages.of(expiresAt));
+    }
+    conditions.hours().forEach(hours -> out.addHours(hours.text()));
+    conditions.networks().forEach(network -> out.addNetworks(network.text()));
     return out.build();
   }
 
@@ -39,7 +58,27 @@ final class GrantMessages {
         principal(request.getPrincipal()),
         resource(request.getResource()),
         permissions(request.getPermissionsValueList()),
-        effect(request.getEffectValue()));
+        effect(request.getEffectValue()),
+        conditions(request));
+  }
+
+  private static Conditions conditions(CreateGrantRequest request) {
+    GrantConditions asked = request.getConditions();
+    Instant expiresAt =
+        asked.hasExpireTime()
+            ? ReplicatedFields.timestamp("conditions.expire_time", asked.getExpireTime())
+            : null;
+    try {
+      Conditions conditions =
+          new Conditions(
+              expiresAt,
+              asked.getHoursList().stream().map(WeeklyHours::parse).toList(),
+              asked.getNetworksList().stream().map(Network::parse).toList());
+      conditions.check(permissions(request.getPermissionsValueList()));
+      return conditions;
+    } catch (IllegalArgumentException e) {
+      throw RefusedException.ofField(ErrorCatalog.INVALID_ARGUMENT, "conditions", e);
+    }
   }
 
   private static PrincipalPattern principal(String text) {

@@ -4,6 +4,7 @@ package io.quorumkeep.node.api.replicated;
 import io.quorumkeep.node.domain.KeyVersionName;
 import io.quorumkeep.node.domain.Permission;
 import io.quorumkeep.node.domain.history.Access;
+import io.quorumkeep.node.domain.policy.Network;
 import io.quorumkeep.node.domain.policy.PolicyCommand;
 import io.quorumkeep.node.query.history.HistoryQueries.Range;
 import io.quorumkeep.node.query.history.Moment;
@@ -48,7 +49,18 @@ final class HistoryRequests {
     return new Access(
         ReplicatedFields.principal("principal", request.getPrincipal()),
         asked,
-        name.key().toString());
+        name.key().toString(),
+        source(request.getSourceAddress()));
+  }
+
+  private static String source(String address) {
+    if (!address.isEmpty() && Network.address(address) == null) {
+      throw RefusedException.ofField(
+          ErrorCatalog.INVALID_ARGUMENT,
+          "source_address",
+          "write one IP address, such as 10.1.2.3");
+    }
+    return address.isEmpty() ? "" : address + ":0";
   }
 
   private static Permission permission(int number, KeyVersionName name) {
@@ -76,6 +88,7 @@ final class HistoryRequests {
             .setResource(grant.getResource())
             .addAllPermissionsValue(grant.getPermissionsValueList())
             .setEffectValue(grant.getEffectValue())
+            .setConditions(grant.getConditions())
             .build());
   }
 

@@ -21,7 +21,9 @@ import io.quorumkeep.node.domain.batch.RequestReader;
 import io.quorumkeep.node.domain.batch.Settled;
 import io.quorumkeep.node.domain.governance.Sight;
 import io.quorumkeep.node.domain.key.KeyImage;
+import io.quorumkeep.node.domain.policy.Denial;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -39,7 +41,8 @@ public final class Operations implements RequestReader {
 
   /** For changes of the rules that no method, field or value in the schema speaks of. */
   private static final int HIGHEST_LEVEL_OF_RULES =
-      Math.max(SHARED_PROCESSING_SINCE, Principal.LONG_SINCE);
+      Collections.max(
+          List.of(SHARED_PROCESSING_SINCE, Principal.LONG_SINCE, Denial.RECORDED_SINCE));
 
   private static final Operations ALL = declareAll();
 

@@ -18,10 +18,9 @@ import org.jspecify.annotations.Nullable;
  * A question: may this principal do this to that key?
  *
  * @param resource the name of the key
+ * @param source address and port of the caller; empty if they are not known
  */
-public record Access(Principal principal, Permission permission, String resource) {
-  private static final Rejection NOT_PERMITTED =
-      new Rejection(Reason.PERMISSION_DENIED, "no grant allows this, or one denies it");
+public record Access(Principal principal, Permission permission, String resource, String source) {
 
   /** Whether it asks for the use of a key: then the key itself is judged too. */
   public boolean isUse() {
@@ -34,9 +33,11 @@ public record Access(Principal principal, Permission permission, String resource
    * @param past the key, with the version that a release asks for
    * @param now log time of then
    */
-  public @Nullable Rejection judge(Grants grants, PastKey past, Instant now) {
+  public @Nullable Rejection judge(Grants all, PastKey past, Instant now) {
+    Grants grants = all.at(now, source);
     if (!grants.allow(principal, permission, resource)) {
-      return NOT_PERMITTED;
+      return new Rejection(
+          Reason.PERMISSION_DENIED, grants.denial(principal, permission, resource).text());
     }
     UseKind kind = UseKind.of(permission);
     return kind == null ? null : judgeUse(kind, grants, past, now);

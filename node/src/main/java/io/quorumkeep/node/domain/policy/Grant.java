@@ -22,7 +22,8 @@ public record Grant(
     List<Permission> permissions,
     Effect effect,
     Instant createdAt,
-    String creator)
+    String creator,
+    Conditions conditions)
     implements Resource {
   public Grant {
     ResourceId.check(id, "a grant");
@@ -30,5 +31,18 @@ public record Grant(
       throw new IllegalArgumentException("a grant has at least one permission");
     }
     permissions = List.copyOf(EnumSet.copyOf(permissions));
+    conditions.check(permissions);
+  }
+
+  /** A grant that always counts. */
+  public Grant(
+      String id,
+      PrincipalPattern principal,
+      ResourcePattern resource,
+      List<Permission> permissions,
+      Effect effect,
+      Instant createdAt,
+      String creator) {
+    this(id, principal, resource, permissions, effect, createdAt, creator, Conditions.NONE);
   }
 }

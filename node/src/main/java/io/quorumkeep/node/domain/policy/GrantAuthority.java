@@ -54,6 +54,16 @@ public enum GrantAuthority {
     return ofRevocation(grants, grant, principal);
   }
 
+  /** Why {@code principal} may not give the command. */
+  public static Denial denial(Grants grants, PolicyCommand command, Principal principal) {
+    if (command instanceof PolicyCommand.Create create) {
+      return grants.denial(principal, Permission.CREATE_GRANT, create.resource().text());
+    }
+    Grant grant = grants.find(command.grantId());
+    ResourcePattern resource = grant == null ? ResourcePattern.EVERYTHING : grant.resource();
+    return grants.denial(principal, Permission.REVOKE_GRANT, resource.text());
+  }
+
   private static GrantAuthority ofRevocation(Grants grants, Grant grant, Principal principal) {
     String resource = grant.resource().text();
     boolean isDeny = grant.effect() == Effect.DENY;

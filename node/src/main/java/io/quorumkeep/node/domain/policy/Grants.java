@@ -3,6 +3,8 @@ package io.quorumkeep.node.domain.policy;
 
 import io.quorumkeep.node.domain.Permission;
 import io.quorumkeep.node.domain.Principal;
+import io.quorumkeep.node.domain.policy.Conditions.Circumstances;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -16,6 +18,9 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>A question costs one look-up for each path segment of the principal and the grants found
  * there, whatever the number of all grants.
+ *
+ * <p>{@link #at} gives the grants as they hold for one request. Without that, conditions count
+ * against the caller: a deny that has some counts, and an allow that has some does not.
  */
 public final class Grants {
   /** Grants in a cluster. */
@@ -27,12 +32,40 @@ public final class Grants {
   // By the URI of a principal, or by a prefix that ends with a slash.
   private final NavigableMap<String, List<Grant>> byStem;
 
+  private final boolean haveConditions;
+  private final boolean haveNetworks;
+  private final @Nullable Circumstances request;
+
   private Grants(NavigableMap<String, Grant> byId) {
     this.byId = byId;
     this.byStem = new TreeMap<>();
     for (Grant grant : byId.values()) {
       byStem.computeIfAbsent(grant.principal().stem(), stem -> new ArrayList<>()).add(grant);
     }
+    this.haveConditions = byId.values().stream().anyMatch(grant -> !grant.conditions().isEmpty());
+    this.haveNetworks =
+        byId.values().stream().anyMatch(grant -> !grant.conditions().networks().isEmpty());
+    this.request = null;
+  }
+
+  private Grants(Grants all, Circumstances request) {
+    this.byId = all.byId;
+    this.byStem = all.byStem;
+    this.haveConditions = all.haveConditions;
+    this.haveNetworks = all.haveNetworks;
+    this.request = request;
+  }
+
+  /**
+   * The grants as they hold for one request.
+   *
+   * @param time its log time
+   * @param source its address and port, as the audit record has them
+   */
+  public Grants at(Instant time, String source) {
+    return haveConditions
+        ? new Grants(this, new Circumstances(time, haveNetworks ? Network.ofSource(source) : null))
+        : this;
   }
 
   public static Grants of(Collection<Grant> grants) {
@@ -111,7 +144,62 @@ public final class Grants {
     return verdict == Verdict.ALLOWED;
   }
 
-  private static Verdict judge(
+  /**
+   * Why a question was answered with no. Where several grants say the same, it names the one whose
+   * principal is nearest, and then the first by name.
+   */
+  public Denial denial(Principal principal, Permission permission, String resource) {
+    List<Grant> grants = naming(principal, permission);
+    boolean isAllowed = allowWithoutDenies(principal, permission, resource);
+    // If the whole is allowed, the question was about every part.
+    Denies count =
+        allow(principal, permission, resource) ? Denies.OF_ANY_PART : Denies.OF_ALL_OF_IT;
+    String deny =
+        grants.stream()
+            .filter(grant -> denies(grant, resource, count))
+            .findFirst()
+            .map(grant -> "grants/" + grant.id())
+            .orElse("");
+    if (isAllowed) {
+      return new Denial(deny, "", "");
+    }
+    String unmet =
+        grants.stream()
+            .filter(grant -> grant.effect() == Effect.ALLOW && grant.resource().covers(resource))
+            .findFirst()
+            .map(grant -> unmet(grant) + " of grants/" + grant.id())
+            .orElse("");
+    return new Denial(deny, permission + " on " + resource, unmet);
+  }
+
+  private List<Grant> naming(Principal principal, Permission permission) {
+    String uri = principal.uri();
+    List<Grant> grants = new ArrayList<>(byStem.getOrDefault(uri, List.of()));
+    for (int slash = uri.lastIndexOf('/'); slash > 0; slash = uri.lastIndexOf('/', slash - 1)) {
+      grants.addAll(byStem.getOrDefault(uri.substring(0, slash + 1), List.of()));
+    }
+    grants.removeIf(grant -> !grant.permissions().contains(permission));
+    return grants;
+  }
+
+  private boolean denies(Grant grant, String resource, Denies count) {
+    return grant.effect() == Effect.DENY
+        && count.includes(grant.resource(), resource)
+        && unmet(grant) == null;
+  }
+
+  /** The condition for which a grant does not count, or null if it counts. */
+  private @Nullable String unmet(Grant grant) {
+    if (grant.conditions().isEmpty()) {
+      return null;
+    }
+    if (request == null) {
+      return grant.effect() == Effect.DENY ? null : "conditions";
+    }
+    return grant.conditions().unmet(request, grant.effect());
+  }
+
+  private Verdict judge(
       @Nullable List<Grant> grants,
       Permission permission,
       String resource,
@@ -125,10 +213,12 @@ public final class Grants {
       if (!grant.permissions().contains(permission)) {
         continue;
       }
-      if (grant.effect() == Effect.DENY && count.includes(grant.resource(), resource)) {
+      if (denies(grant, resource, count)) {
         return Verdict.DENIED;
       }
-      if (grant.effect() == Effect.ALLOW && grant.resource().covers(resource)) {
+      if (grant.effect() == Effect.ALLOW
+          && grant.resource().covers(resource)
+          && unmet(grant) == null) {
         verdict = Verdict.ALLOWED;
       }
     }

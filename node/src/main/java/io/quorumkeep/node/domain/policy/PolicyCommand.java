@@ -14,7 +14,8 @@ public sealed interface PolicyCommand {
       PrincipalPattern principal,
       ResourcePattern resource,
       List<Permission> permissions,
-      Effect effect)
+      Effect effect,
+      Conditions conditions)
       implements PolicyCommand {
     public Create {
       ResourceId.check(grantId, "a grant");
@@ -22,6 +23,16 @@ public sealed interface PolicyCommand {
         throw new IllegalArgumentException("a grant has at least one permission");
       }
       permissions = List.copyOf(permissions);
+    }
+
+    /** Creates a grant that always counts. */
+    public Create(
+        String grantId,
+        PrincipalPattern principal,
+        ResourcePattern resource,
+        List<Permission> permissions,
+        Effect effect) {
+      this(grantId, principal, resource, permissions, effect, Conditions.NONE);
     }
   }
 

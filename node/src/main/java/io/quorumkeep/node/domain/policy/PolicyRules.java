@@ -44,6 +44,10 @@ public final class PolicyRules {
     if (grants.size() >= Grants.MAX_GRANTS) {
       return rejected(Reason.TOO_MANY_GRANTS, "the cluster holds " + Grants.MAX_GRANTS + " grants");
     }
+    if (command.conditions().haveExpiredAt(now)) {
+      return rejected(
+          Reason.INVALID_ARGUMENT, "the grant would have expired already: it is " + now);
+    }
     Grant grant =
         new Grant(
             command.grantId(),
@@ -52,7 +56,8 @@ public final class PolicyRules {
             command.permissions(),
             command.effect(),
             now,
-            principal.uri());
+            principal.uri(),
+            command.conditions());
     return accepted(grants, new PolicyEvent.GrantCreated(grant), grant);
   }
 

@@ -109,7 +109,8 @@ public record DryRun(
           new Access(
               new Principal(record.principal()),
               Permission.valueOf(record.operation()),
-              record.resource());
+              record.resource(),
+              record.source());
       // Of a request that named none, the record has the version it was judged by, if any was.
       KeyVersionName name = new KeyVersionName(KeyName.parse(record.resource()), record.version());
       PastKey past = timelines.before(name, record.sequence());

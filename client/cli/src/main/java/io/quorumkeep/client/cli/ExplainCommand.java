@@ -1,0 +1,162 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorumkeep.client.cli;
+
+import io.quorumkeep.client.admin.Times;
+import io.quorumkeep.v1.AuditRecord;
+import io.quorumkeep.v1.ListAuditRecordsResponse;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+
+/** {@code access explain}: sums up the refusals in the audit trail, each kind with its cause. */
+final class ExplainCommand {
+  private static final int PAGE = 1_000;
+  private static final int PAGES_UNTIL_PROGRESS = 100;
+  private static final int MAX_KINDS = 1_000;
+  private static final Duration USUAL_PERIOD = Duration.ofDays(1);
+
+  /** The details in which a node says why the grants refused, with the words before them. */
+  private static final Map<String, String> CAUSES =
+      Map.of(
+          "denied_by",
+          "denied by ",
+          "missing_grant",
+          "no grant allows ",
+          "unmet_condition",
+          "it does not meet the ");
+
+  private final Invocation invocation;
+  private final Map<Kind, Tally> refusals = new LinkedHashMap<>();
+
+  private record Kind(
+      String principal, String operation, String resource, String reason, String cause) {
+    static Kind of(AuditRecord record) {
+      String cause =
+          record.getDetailsList().stream()
+              .filter(detail -> CAUSES.containsKey(detail.getName()))
+              .map(detail -> CAUSES.get(detail.getName()) + detail.getValue())
+              .collect(Collectors.joining("; "));
+      return new Kind(
+          record.getPrincipal(),
+          record.getOperation(),
+          record.getResource(),
+          record.getReason(),
+          cause);
+    }
+  }
+
+  private record Tally(long count, AuditRecord last) {
+    Tally and(Tally later) {
+      return new Tally(count + later.count, later.last);
+    }
+  }
+
+  private ExplainCommand(Invocation invocation) {
+    this.invocation = invocation;
+  }
+
+  static CliCommand command() {
+    return CliCommand.of(
+            "explain",
+            "Says why requests were refused: by which grant, or which one is missing.",
+            "Reads all audit records of the period, and needs the permission read-audit.")
+        .flag("--principal", "TEXT", "Only the requests of this SPIFFE id.")
+        .flag("--since", "TIME", "The start of the period. Default: a day before its end.")
+        .flag("--until", "TIME", "The end of the period. Default: now.")
+        .does(invocation -> new ExplainCommand(invocation).run());
+  }
+
+  private ExitCode run() {
+    if (invocation
+        .text("--principal")
+        .filter(who -> !who.startsWith("spiffe://") || who.endsWith("*"))
+        .isPresent()) {
+      throw new UsageException(
+          "--principal takes one whole SPIFFE id, such as spiffe://example.org/payments");
+    }
+    ListAuditRecordsResponse oldest = AuditCommands.page(invocation, 0, 1);
+    long last = oldest.getLastSequence();
+    Instant until = invocation.text("--until").map(Moments::time).orElseGet(() -> timeOf(last));
+    Instant since = invocation.text("--since").map(Moments::time).orElse(until.minus(USUAL_PERIOD));
+    if (since.isAfter(until)) {
+      throw new UsageException("--since is after the end of the period, which is " + until);
+    }
+    AuditRecord first = oldest.getRecords(0);
+    if (first.getSequence() > 1 && !Times.instant(first.getTime()).isBefore(since)) {
+      invocation.message(
+          "The cluster holds records only since "
+              + Times.instant(first.getTime())
+              + ". Look for older ones in the audit stream.");
+    }
+    long from = firstAtOrAfter(since, first.getSequence(), last + 1);
+    read(from, firstAtOrAfter(until.plusNanos(1), from, last + 1));
+    if (refusals.isEmpty()) {
+      invocation.message("No such refusal is on record from " + since + " to " + until + ".");
+    }
+    refusals.forEach(this::print);
+    return ExitCode.OK;
+  }
+
+  /** Log time never runs backwards, so records can be searched by halves. */
+  private long firstAtOrAfter(Instant time, long from, long end) {
+    long low = from;
+    long high = end;
+    while (low < high) {
+      long middle = low + (high - low) / 2;
+      if (timeOf(middle).isBefore(time)) {
+        low = middle + 1;
+      } else {
+        high = middle;
+      }
+    }
+    return low;
+  }
+
+  private Instant timeOf(long sequence) {
+    return Times.instant(AuditCommands.page(invocation, sequence, 1).getRecords(0).getTime());
+  }
+
+  private void read(long from, long end) {
+    Optional<String> principal = invocation.text("--principal");
+    long next = from;
+    for (int pages = 1; next < end; pages++) {
+      ListAuditRecordsResponse page =
+          AuditCommands.page(invocation, next, (int) Math.min(PAGE, end - next));
+      for (AuditRecord record : page.getRecordsList()) {
+        if (!record.getReason().isEmpty()
+            && principal.map(record.getPrincipal()::equals).orElse(true)) {
+          refusals.merge(Kind.of(record), new Tally(1, record), Tally::and);
+        }
+      }
+      if (refusals.size() > MAX_KINDS) {
+        throw new UsageException(
+            "there are more than "
+                + MAX_KINDS
+                + " kinds of refusals; give --principal, or a shorter period");
+      }
+      next = page.getNextSequence();
+      if (pages % PAGES_UNTIL_PROGRESS == 0) {
+        invocation.progress(next - 1, end - 1);
+      }
+    }
+  }
+
+  private void print(Kind kind, Tally tally) {
+    Map<String, Object> values = new LinkedHashMap<>();
+    values.put("principal", kind.principal());
+    values.put("operation", kind.operation());
+    values.put("resource", kind.resource());
+    values.put("reason", kind.reason());
+    if (!kind.cause().isEmpty()) {
+      values.put("cause", kind.cause());
+    }
+    values.put("count", tally.count());
+    values.put("lastRecord", tally.last().getSequence());
+    values.put("lastTime", Times.instant(tally.last().getTime()));
+    values.put("lastSource", tally.last().getSource());
+    invocation.output().print(values);
+  }
+}

@@ -1,0 +1,47 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorumkeep.node.domain.policy;
+
+import io.quorumkeep.node.domain.audit.AuditRecord.Detail;
+import java.util.List;
+import java.util.StringJoiner;
+import java.util.stream.Stream;
+
+/**
+ * Why the grants refuse a request. It is for those who read the audit trail or the past. The caller
+ * does not hear it, because he may not know the grants.
+ *
+ * @param deny the name of a grant that denies the request; empty if there is none
+ * @param missing what a grant would have to allow; empty if one does
+ * @param unmet a grant that would allow it, and its condition that is not met; or empty
+ */
+public record Denial(String deny, String missing, String unmet) {
+  /** From this feature level on, audit records show it. */
+  public static final int RECORDED_SINCE = 8;
+
+  /** What an audit record shows. This text is part of the replicated state. */
+  public List<Detail> details(int featureLevel) {
+    return featureLevel < RECORDED_SINCE
+        ? List.of()
+        : Stream.of(
+                new Detail("denied_by", deny),
+                new Detail("missing_grant", missing),
+                new Detail("unmet_condition", unmet))
+            .filter(detail -> !detail.value().isEmpty())
+            .toList();
+  }
+
+  /** The same for people. */
+  public String text() {
+    StringJoiner text = new StringJoiner("; ");
+    if (!deny.isEmpty()) {
+      text.add(deny + " denies it");
+    }
+    if (!missing.isEmpty()) {
+      text.add("no grant allows " + missing);
+    }
+    if (!unmet.isEmpty()) {
+      text.add("it does not meet the " + unmet);
+    }
+    return text.toString();
+  }
+}
