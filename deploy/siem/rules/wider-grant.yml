@@ -1,0 +1,28 @@
+title: Quorumkeep Wider Grant
+id: ffd76bf7-7b74-48e9-9aa8-e6d80b335760
+status: test
+description: >-
+  A new grant allows something for a pattern of keys or principals, or lets somebody grant or approve. Or a
+  deny was revoked.
+logsource:
+  product: quorumkeep
+  service: audit
+detection:
+  allow_created:
+    api.operation: CreateGrant
+    status_id: 1
+    grant_effect: ALLOW
+  wide_resource:
+    grant_resource|endswith: '\*'
+  wide_principal:
+    grant_principal|endswith: '\*'
+  wide_permission:
+    grant_permissions|contains: [CREATE_GRANT, APPROVE_PROPOSAL]
+  deny_revoked:
+    api.operation: RevokeGrant
+    status_id: 1
+    grant_effect: DENY
+  condition: (allow_created and 1 of wide_*) or deny_revoked
+falsepositives:
+  - A new team or administrator gets the rights that were agreed on.
+level: medium
