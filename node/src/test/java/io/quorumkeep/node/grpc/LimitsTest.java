@@ -122,11 +122,15 @@ class LimitsTest {
             () -> grants.listGrants(ListGrantsRequest.getDefaultInstance()));
 
     assertThat(failure).isNotNull();
-    assertThatCode(
+    // The node may close the connection for that, and the next call may still be sent on it.
+    Awaitility.await()
+        .ignoreException(StatusRuntimeException.class)
+        .until(
             () ->
                 GrantServiceGrpc.newBlockingStub(api.admin())
-                    .listGrants(ListGrantsRequest.getDefaultInstance()))
-        .doesNotThrowAnyException();
+                        .listGrants(ListGrantsRequest.getDefaultInstance())
+                        .getGrantsCount()
+                    > 0);
   }
 
   @Test
