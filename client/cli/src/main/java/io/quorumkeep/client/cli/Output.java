@@ -29,7 +29,8 @@ final class Output {
       Map.of(
           "Key", "name algorithm state current_version create_time",
           "Grant",
-              "name effect principal resource permissions conditions.expire_time conditions.hours conditions.networks",
+              "name effect principal resource permissions conditions.expire_time conditions.hours"
+                  + " conditions.networks",
           "Proposal",
               "name state action.operation action.resource approvals required_approvals"
                   + " expire_time",

@@ -50,7 +50,8 @@ public record WeeklyHours(int firstDay, int lastDay, int start, int end, int off
     Matcher form = FORM.matcher(text);
     if (!form.matches()) {
       throw new IllegalArgumentException(
-          "write days, times and the offset from UTC, as in \"Mon-Fri 08:00-18:00 +01:00\" or \"Sat 22:00-06:00 UTC\"");
+          "write days, times and the offset from UTC, as in \"Mon-Fri 08:00-18:00 +01:00\""
+              + " or \"Sat 22:00-06:00 UTC\"");
     }
     int start = minutes(form.group("start"));
     int end = minutes(form.group("end"));
