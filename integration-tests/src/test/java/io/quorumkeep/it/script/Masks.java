@@ -19,7 +19,7 @@ final class Masks {
           new Kind("id", Pattern.compile("\\p{XDigit}{8}(-\\p{XDigit}{4}){3}-\\p{XDigit}{12}")),
           new Kind("hash", Pattern.compile("\\b\\p{XDigit}{32,}\\b")),
           new Kind("bytes", BASE64));
-  private static final Pattern REPETITION = Pattern.compile("\\{(\\w)\\*(\\d+)}");
+  private static final Pattern REPETITION = Pattern.compile("\\{([\\w,]+)\\*(\\d+)}");
   private static final Pattern LONG_RUN = Pattern.compile("(\\w)\\1{99,}");
 
   private final Map<String, String> names = new LinkedHashMap<>();

@@ -53,6 +53,23 @@ final class AuditedFields {
     this.mask = request.findFieldByName(MASK);
   }
 
+  /**
+   * Removes repetitions from the lists that the record shows. They mean nothing, and would let any
+   * caller make a record of megabytes.
+   */
+  void removeRepetitions(Message.Builder request) {
+    for (FieldDescriptor field : audited) {
+      if (field.isRepeated() && !field.isMapField() && request.getRepeatedFieldCount(field) > 1) {
+        request.setField(field, ((List<?>) request.getField(field)).stream().distinct().toList());
+      }
+    }
+    if (mask != null && request.hasField(mask)) {
+      List<String> paths = ((FieldMask) request.getField(mask)).getPathsList();
+      request.setField(
+          mask, FieldMask.newBuilder().addAllPaths(paths.stream().distinct().toList()).build());
+    }
+  }
+
   /** What the record shows of a request, in the order of the fields' numbers. */
   List<Detail> of(Message request) {
     List<Detail> details = new ArrayList<>();

@@ -155,13 +155,17 @@ public final class Schema {
     return new Intent.Subject(permissions.get(0), name, 0, details);
   }
 
-  /** The request as the log carries it: without its id, which the command has, and its secrets. */
+  /**
+   * The request as the log carries it: without its id, which the command has, its secrets, and
+   * repetitions.
+   */
   public <Q extends Message> Q logged(Q request) {
     if (requestId == null) {
       return request;
     }
     Message.Builder builder = request.toBuilder().clearField(requestId);
     secrets.forEach(builder::clearField);
+    audited.removeRepetitions(builder);
     @SuppressWarnings("unchecked") // a builder makes what it came from
     Q logged = (Q) builder.build();
     return logged;

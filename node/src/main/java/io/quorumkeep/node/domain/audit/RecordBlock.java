@@ -115,7 +115,7 @@ public final class RecordBlock {
   }
 
   private static List<AuditRecord.Detail> details(ByteReader in, List<String> texts) {
-    int count = RecordEncoding.checkedDetails(in.smallVarint());
+    int count = RecordEncoding.checkedDetails(in.smallVarint(), in);
     if (count == 0) {
       return List.of();
     }

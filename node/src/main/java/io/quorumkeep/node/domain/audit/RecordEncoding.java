@@ -19,7 +19,6 @@ public final class RecordEncoding {
   public static final int FORMAT = 1;
 
   private static final int USUAL_SIZE = 256;
-  private static final int MAX_DETAILS = 64;
 
   private RecordEncoding() {}
 
@@ -89,7 +88,7 @@ public final class RecordEncoding {
   }
 
   private static List<AuditRecord.Detail> details(ByteReader in) {
-    int count = checkedDetails(in.u32());
+    int count = checkedDetails(in.u32(), in);
     List<AuditRecord.Detail> details = new ArrayList<>(count);
     for (int i = 0; i < count; i++) {
       details.add(new AuditRecord.Detail(in.str(), in.str()));
@@ -98,8 +97,8 @@ public final class RecordEncoding {
   }
 
   /** How many details a record says that it has, if it can be true. */
-  static int checkedDetails(int count) {
-    if (count < 0 || count > MAX_DETAILS) {
+  static int checkedDetails(int count, ByteReader rest) {
+    if (count < 0 || count > rest.remaining()) {
       throw new CorruptLogException("audit record claims " + count + " details");
     }
     return count;

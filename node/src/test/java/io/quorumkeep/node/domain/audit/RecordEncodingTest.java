@@ -140,13 +140,10 @@ class RecordEncodingTest {
   }
 
   @Test
-  void givenManyDetails_whenRead_thenAtMost64() {
-    AuditRecord.Detail detail = new AuditRecord.Detail("a", "b");
-    AuditRecord most = withDetails(Collections.nCopies(64, detail));
-    byte[] more = RecordEncoding.encode(withDetails(Collections.nCopies(65, detail)));
+  void givenMoreDetailsThanAnyRequestNeeds_whenWritten_thenTheyCanBeRead() {
+    AuditRecord record = withDetails(Collections.nCopies(1_000, new AuditRecord.Detail("", "")));
 
-    assertThat(RecordEncoding.decode(RecordEncoding.encode(most))).isEqualTo(most);
-    assertCorrupt(more);
+    assertThat(RecordEncoding.decode(RecordEncoding.encode(record))).isEqualTo(record);
   }
 
   @Test
