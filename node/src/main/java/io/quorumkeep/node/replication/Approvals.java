@@ -30,7 +30,6 @@ import org.jspecify.annotations.Nullable;
  * its proposal used up, under the same audit record and in the same write.
  */
 final class Approvals {
-
   private final LiveState state;
   private final EntryWork work;
 
