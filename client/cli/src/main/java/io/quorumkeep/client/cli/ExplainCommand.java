@@ -6,6 +6,7 @@ import io.quorumkeep.v1.AuditRecord;
 import io.quorumkeep.v1.ListAuditRecordsResponse;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -16,6 +17,7 @@ final class ExplainCommand {
   private static final int PAGE = 1_000;
   private static final int PAGES_UNTIL_PROGRESS = 100;
   private static final int MAX_KINDS = 1_000;
+  private static final int MAX_KINDS_PER_PRINCIPAL = 10;
   private static final Duration USUAL_PERIOD = Duration.ofDays(1);
 
   /** The details in which a node says why the grants refused, with the words before them. */
@@ -30,6 +32,8 @@ final class ExplainCommand {
 
   private final Invocation invocation;
   private final Map<Kind, Tally> refusals = new LinkedHashMap<>();
+  private final Map<String, Integer> kindsByPrincipal = new HashMap<>();
+  private long leftOut;
 
   private record Kind(
       String principal, String operation, String resource, String reason, String cause) {
@@ -97,6 +101,10 @@ final class ExplainCommand {
       invocation.message("No such refusal is on record from " + since + " to " + until + ".");
     }
     refusals.forEach(this::print);
+    if (leftOut > 0) {
+      invocation.message(
+          "Refusals left out: " + leftOut + ". Give --principal or a shorter period to see them.");
+    }
     return ExitCode.OK;
   }
 
@@ -128,20 +136,30 @@ final class ExplainCommand {
       for (AuditRecord record : page.getRecordsList()) {
         if (!record.getReason().isEmpty()
             && principal.map(record.getPrincipal()::equals).orElse(true)) {
-          refusals.merge(Kind.of(record), new Tally(1, record), Tally::and);
+          count(record, principal.isPresent() ? MAX_KINDS : MAX_KINDS_PER_PRINCIPAL);
         }
-      }
-      if (refusals.size() > MAX_KINDS) {
-        throw new UsageException(
-            "there are more than "
-                + MAX_KINDS
-                + " kinds of refusals; give --principal, or a shorter period");
       }
       next = page.getNextSequence();
       if (pages % PAGES_UNTIL_PROGRESS == 0) {
         invocation.progress(next - 1, end - 1);
       }
     }
+  }
+
+  /**
+   * Each principal has a share of the kinds, so that one cannot hide the refusals of the others.
+   */
+  private void count(AuditRecord record, int share) {
+    Kind kind = Kind.of(record);
+    if (!refusals.containsKey(kind)) {
+      if (refusals.size() == MAX_KINDS
+          || kindsByPrincipal.getOrDefault(kind.principal(), 0) == share) {
+        leftOut++;
+        return;
+      }
+      kindsByPrincipal.merge(kind.principal(), 1, Integer::sum);
+    }
+    refusals.merge(kind, new Tally(1, record), Tally::and);
   }
 
   private void print(Kind kind, Tally tally) {
