@@ -50,11 +50,12 @@ public final class BenchMain implements Callable<Integer> {
       defaultValue = "echo,retrieve,create,mixed",
       paramLabel = "NAME",
       description =
-          "echo, retrieve, retrieve-versions, retrieve-many, retrieve-erase, retrieve-due, create,"
-              + " mixed, etcd-get, etcd-put. Of the crypto service: encrypt-64, encrypt-4k,"
-              + " encrypt-64k, the same with decrypt, data-key, and sign and verify for each kind"
-              + " of key, such as sign-ml-dsa-65. The beginning of these names stands for all of"
-              + " them: sign; and crypto for the whole service. Default: ${DEFAULT-VALUE}.")
+          "echo, retrieve, retrieve-versions, retrieve-many, retrieve-erase, retrieve-due,"
+              + " retrieve-restart, create, mixed, etcd-get, etcd-put. Of the crypto service:"
+              + " encrypt-64, encrypt-4k, encrypt-64k, the same with decrypt, data-key, and sign"
+              + " and verify for each kind of key, such as sign-ml-dsa-65. The beginning of these"
+              + " names stands for all of them: sign; and crypto for the whole service. Default:"
+              + " ${DEFAULT-VALUE}.")
   private List<String> workloads = new ArrayList<>();
 
   @Option(
@@ -183,7 +184,7 @@ public final class BenchMain implements Callable<Integer> {
   @Option(
       names = "--profile",
       paramLabel = "FOLDER",
-      description = "Write a flame graph of the leader there, for each run.")
+      description = "Write flame graphs of the leader and of a follower there, for each run.")
   private @Nullable Path profile;
 
   @Option(
@@ -410,6 +411,15 @@ public final class BenchMain implements Callable<Integer> {
     for (Workload workload : wanted) {
       if (ManyKeyRuns.takes(workload)) {
         good &= amongMany.run(workload);
+        continue;
+      }
+      if (workload == Workload.RETRIEVE_RESTART) {
+        RestartRuns restarts =
+            new RestartRuns(
+                runner(), cluster, () -> target(cluster, requests, workload, Shape.UNARY));
+        for (int concurrency : concurrencies) {
+          good &= restarts.run(concurrency, warmup);
+        }
         continue;
       }
       for (Shape shape : workload.isRetrieval() ? allShapes() : List.of(Shape.UNARY)) {

@@ -335,8 +335,13 @@ final class ClusterTarget implements Target {
   }
 
   @Override
-  public long leadingProcess() {
-    return cluster.leader().pid();
+  public Map<String, Long> processesByRole() {
+    Map<String, Long> byRole = new LinkedHashMap<>();
+    long leader = cluster.leader().pid();
+    for (long pid : processes().values()) {
+      byRole.putIfAbsent(pid == leader ? "leader" : "follower", pid);
+    }
+    return byRole;
   }
 
   @Override

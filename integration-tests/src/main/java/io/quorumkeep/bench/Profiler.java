@@ -7,6 +7,9 @@ import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
 
 /** Writes flame graphs of where a JVM spends its processor time, by async-profiler. */
 final class Profiler {
@@ -14,6 +17,7 @@ final class Profiler {
 
   private final Path library;
   private final Path directory;
+  private Map<String, Long> watched = Map.of();
 
   /**
    * Unpacks the profiler.
@@ -37,15 +41,23 @@ final class Profiler {
     }
   }
 
-  /** Begins with a JVM that has {@link Jcmd#JVM_FLAG}. */
-  void start(long pid) throws InterruptedException {
-    var unused = Jcmd.ask(pid, LOAD, library.toString(), "\"start,event=cpu\"");
+  /** Begins with some JVMs that have {@link Jcmd#JVM_FLAG}. */
+  void start(Map<String, Long> processesByRole) throws InterruptedException {
+    watched = processesByRole;
+    for (long pid : watched.values()) {
+      var unused = Jcmd.ask(pid, LOAD, library.toString(), "\"start,event=cpu,interval=3ms\"");
+    }
   }
 
-  /** Ends, and returns the file with the flame graph, which a browser shows. */
-  Path stop(long pid, String name) throws InterruptedException {
-    Path file = directory.resolve(name + ".html");
-    var unused = Jcmd.ask(pid, LOAD, library.toString(), "\"stop,file=" + file + "\"");
-    return file;
+  /** Ends, and returns a file for each role. A browser shows the flame graph in it. */
+  List<Path> stop(String name) throws InterruptedException {
+    List<Path> files = new ArrayList<>();
+    for (Map.Entry<String, Long> process : watched.entrySet()) {
+      Path file = directory.resolve(name + "-" + process.getKey() + ".html");
+      var unused =
+          Jcmd.ask(process.getValue(), LOAD, library.toString(), "\"stop,file=" + file + "\"");
+      files.add(file);
+    }
+    return files;
   }
 }

@@ -17,7 +17,7 @@ final class Runner {
    * How long to measure, and how to print.
    *
    * @param warmup seconds of load before the first run; each further run gets a fifth of it
-   * @param profiler writes a flame graph of the leader for each run, if there is one
+   * @param profiler writes flame graphs of each run, if there is one
    */
   record Settings(double seconds, double warmup, boolean json, @Nullable Profiler profiler) {}
 
@@ -47,16 +47,16 @@ final class Runner {
     Load load = new Load(target, concurrency);
     load.start();
     var unused = load.measure(before);
-    long profiled = settings.profiler() == null ? -1 : target.leadingProcess();
-    if (settings.profiler() != null && profiled >= 0) {
-      settings.profiler().start(profiled);
+    Profiler profiler = settings.profiler();
+    if (profiler != null) {
+      profiler.start(target.processesByRole());
     }
     Spent spentBefore = Spent.soFar(target);
     Load.Measured measured = load.measure(settings.seconds());
     Spent spent = Spent.soFar(target).since(spentBefore);
-    if (settings.profiler() != null && profiled >= 0) {
+    if (profiler != null) {
       String name = String.format(Locale.ROOT, "%s-%s-%d", workload, shape.label(), concurrency);
-      say("flame graph of the leader: " + settings.profiler().stop(profiled, name));
+      profiler.stop(name).forEach(file -> say("flame graph: " + file));
     }
     load.stop();
     long unpublished = target.unpublished();

@@ -28,9 +28,9 @@ interface Target extends AutoCloseable {
     return Map.of();
   }
 
-  /** The process that leads, or -1 if none is worth a profile. */
-  default long leadingProcess() {
-    return -1;
+  /** The processes that are worth a profile: one for each role. */
+  default Map<String, Long> processesByRole() {
+    return Map.of();
   }
 
   /** Audit records that are not known to be in the topic or file yet. */

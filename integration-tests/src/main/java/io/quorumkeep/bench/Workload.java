@@ -16,6 +16,8 @@ enum Workload {
   RETRIEVE_MANY,
   /** RETRIEVE, while an erasure moves very many keys to the next epoch. */
   RETRIEVE_ERASE,
+  /** RETRIEVE at once after all nodes have started again; RETRIEVE is measured before. */
+  RETRIEVE_RESTART,
   CREATE,
   /** One create to nineteen retrievals. */
   MIXED,
