@@ -16,6 +16,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -38,6 +39,12 @@ public final class GroupCommit implements BatchListener {
   /** Far more than a node asks for at once. */
   private static final int MAX_OF_SELF = 1_024;
 
+  /**
+   * One batch that is being answered, and one that waits for its turn. The answers to a third would
+   * only wait too, so that one stays open and grows.
+   */
+  private static final int MOST_ANSWERING = 2;
+
   private final BatchSettings settings;
   private final Scheduler scheduler;
   private final Executor responder;
@@ -49,6 +56,7 @@ public final class GroupCommit implements BatchListener {
   private final Room callers;
   private final Room self;
   private final AtomicBoolean woken = new AtomicBoolean();
+  private final AtomicInteger answering = new AtomicInteger();
 
   private final OwnBatches own;
   private final PeerBatches others;
@@ -56,7 +64,7 @@ public final class GroupCommit implements BatchListener {
 
   /**
    * While this is set, a new request could only wait, so it need not wake the scheduler. That runs
-   * anyway when what is under way ends, and at each sweep.
+   * anyway when what is under way or being answered ends, and at each sweep.
    */
   private volatile boolean isFull;
 
@@ -201,8 +209,9 @@ public final class GroupCommit implements BatchListener {
       answer();
       takeIn();
       if (!stopped) {
-        proposer.propose(Math.max(heldBefore, callers.requests()));
-        isFull = proposer.isFull();
+        boolean isBehind = answering.get() >= MOST_ANSWERING;
+        proposer.propose(Math.max(heldBefore, callers.requests()), !isBehind);
+        isFull = isBehind || proposer.isFull();
       }
     } finally {
       // Also after an exception: then this is what goes on.
@@ -238,15 +247,19 @@ public final class GroupCommit implements BatchListener {
           outcomes.add(next.outcomes().get(i));
         }
       }
+      answering.incrementAndGet();
       responder.execute(() -> complete(waiting, outcomes));
     }
   }
 
-  private static void complete(List<Pending> waiting, List<Outcome> outcomes) {
+  private void complete(List<Pending> waiting, List<Outcome> outcomes) {
     for (int i = 0; i < waiting.size(); i++) {
       Pending pending = waiting.get(i);
       Outcome outcome = outcomes.get(i);
       tell(pending, () -> pending.completed(outcome));
+    }
+    if (answering.getAndDecrement() == MOST_ANSWERING) {
+      wake();
     }
   }
 

@@ -98,13 +98,14 @@ final class Proposer {
    * Sends off what waits, as much as may be under way.
    *
    * @param held how many requests this node holds
+   * @param hurries whether they may leave by themselves; else only with those of other nodes
    */
-  void propose(int held) {
+  void propose(int held, boolean hurries) {
     gathering.holds(held);
     boolean more = true;
     while (more && !pausing && !isFull()) {
       more =
-          (own.hasWork() || !others.isEmpty())
+          ((hurries && own.hasWork()) || !others.isEmpty())
               && !gathering.isWorthWaiting(own.open())
               && proposeOnce();
     }

@@ -11,7 +11,8 @@
  * once, and the leader joins the batches as bytes. The repeated fields of protobuf allow that.
  *
  * <p><b>Rounds are few and full.</b> A round of the log has a fixed cost on every member: appends,
- * fsyncs and hand-overs between threads. So a node has only one batch under way.
+ * fsyncs and hand-overs between threads. So a node has only one batch under way, and none while it
+ * is behind with its answers.
  *
  * <p><b>A batch of unknown fate is proposed again, and acts once.</b> The state knows which batches
  * of each process were applied ({@code SeenBatches}), and skips a second copy. A caller hears

@@ -23,6 +23,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
 
 /** A group commit, and a log and peers that do what the test says, on the thread of the test. */
@@ -40,6 +41,7 @@ public final class CommitFixture {
   public final GroupCommit commit;
   @Nullable RequestFailure admission;
   boolean mayTellTime = true;
+  Executor responder = Runnable::run;
   private long requests;
 
   public CommitFixture(int maxCommands, int maxPending) {
@@ -51,7 +53,7 @@ public final class CommitFixture {
             INCARNATION,
             settings,
             scheduler,
-            Runnable::run,
+            task -> responder.execute(task),
             scheduler,
             () -> admission,
             BatchObserver.NONE);

@@ -3,9 +3,13 @@ package io.quorumkeep.node.commit;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.protobuf.ByteString;
 import io.quorumkeep.node.commit.CommitFixture.Told;
 import io.quorumkeep.node.domain.batch.Outcome;
 import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 
 /** Callers who ask again half a millisecond after each answer, while a round takes one. */
@@ -47,6 +51,37 @@ class GatheringTest {
       assertThat(node.log.commandsOf(i)).hasSizeGreaterThan(80);
     }
     assertThat(node.log.entries.size() - before).isGreaterThan(25);
+  }
+
+  @Test
+  void givenAnswersThatTakeLong_whenMoreCallersCome_thenTheyWaitInOneBatchAndNotInMany() {
+    Deque<Runnable> answers = new ArrayDeque<>();
+    node.responder = answers::add;
+    for (int i = 0; i < 20; i++) {
+      var unused = node.submit(CommitFixture.CALLER, 10);
+      node.runFor(Duration.ofMillis(2));
+    }
+    assertThat(node.log.entries).hasSize(2);
+
+    answers.remove().run();
+    node.runFor(Duration.ofMillis(1));
+
+    assertThat(node.log.entries).hasSize(3);
+    assertThat(node.log.commandsOf(2)).hasSize(18);
+  }
+
+  @Test
+  void givenAnswersThatTakeLong_whenAnotherNodeSendsABatch_thenThatDoesNotWait() {
+    node.responder = new ArrayDeque<Runnable>()::add;
+    for (int i = 0; i < 3; i++) {
+      var unused = node.submit(CommitFixture.CALLER, 10);
+      node.runFor(Duration.ofMillis(2));
+    }
+
+    CompletableFuture<ByteString> answer = node.commit.accept(node.batchOf("n2", 10));
+    node.runFor(Duration.ofMillis(2));
+
+    assertThat(answer).isDone();
   }
 
   @Test
