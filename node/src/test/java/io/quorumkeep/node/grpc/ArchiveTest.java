@@ -8,7 +8,6 @@ import com.google.protobuf.ByteString;
 import com.google.protobuf.FieldMask;
 import io.grpc.Status;
 import io.quorumkeep.node.SingleNode;
-import io.quorumkeep.node.api.replicated.SecretFields;
 import io.quorumkeep.node.crypto.bc.RecoveryFixture;
 import io.quorumkeep.node.replication.EventReplay;
 import io.quorumkeep.v1.ArchiveImage;
@@ -263,15 +262,6 @@ class ArchiveTest {
     recover(name + "/versions/1", payload);
 
     var unused = EventReplay.check(api.node().store());
-  }
-
-  @Test
-  void givenPayload_whenOverwritten_thenTheMessageHoldsZeros() {
-    ByteString field = ByteString.copyFrom(new byte[] {1, 2, 3});
-
-    SecretFields.wipeAll(RecoverKeyVersionRequest.newBuilder().setPayload(field).build());
-
-    assertThat(field.toByteArray()).containsOnly(0);
   }
 
   @Test

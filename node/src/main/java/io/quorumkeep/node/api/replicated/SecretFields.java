@@ -21,41 +21,40 @@ import java.util.concurrent.ConcurrentHashMap;
  * itself, once nobody reads it again. The transport overwrites its own copies.
  */
 public final class SecretFields {
-  /** Whether messages of a type can hold secrets: most cannot, and need not be walked through. */
-  private static final Map<Descriptor, Boolean> KNOWN = new ConcurrentHashMap<>();
+  /** The fields of each type that are secret, or can hold secret ones. Most types have none. */
+  private static final Map<Descriptor, List<FieldDescriptor>> KNOWN = new ConcurrentHashMap<>();
 
   private SecretFields() {}
 
   /** Overwrites the secret fields of an answer that was sent, also those of messages within it. */
   public static void wipeAll(Message message) {
-    if (KNOWN.computeIfAbsent(message.getDescriptorForType(), SecretFields::hasSecrets)) {
-      wipeFields(message);
+    for (FieldDescriptor field :
+        KNOWN.computeIfAbsent(message.getDescriptorForType(), SecretFields::withSecrets)) {
+      if (field.isRepeated()) {
+        ((List<?>) message.getField(field)).forEach(SecretFields::wipeContent);
+      } else if (message.hasField(field)) {
+        wipeContent(message.getField(field));
+      }
     }
   }
 
   /** No answer of the API holds a message of its own type, so this ends. */
-  private static boolean hasSecrets(Descriptor type) {
+  private static List<FieldDescriptor> withSecrets(Descriptor type) {
     return type.getFields().stream()
-        .anyMatch(
+        .filter(
             field ->
                 field.getOptions().getExtension(OptionsProto.secret)
                     || (field.getJavaType() == FieldDescriptor.JavaType.MESSAGE
-                        && hasSecrets(field.getMessageType())));
+                        && !withSecrets(field.getMessageType()).isEmpty()))
+        .toList();
   }
 
-  private static void wipeFields(Message message) {
-    message
-        .getAllFields()
-        .forEach(
-            (field, value) -> {
-              if (field.getOptions().getExtension(OptionsProto.secret)) {
-                wipe(value);
-              } else if (field.getJavaType() == FieldDescriptor.JavaType.MESSAGE) {
-                for (Object one : value instanceof List<?> all ? all : List.of(value)) {
-                  wipeAll((Message) one);
-                }
-              }
-            });
+  private static void wipeContent(Object content) {
+    if (content instanceof Message inner) {
+      wipeAll(inner);
+    } else {
+      wipe(content);
+    }
   }
 
   static void wipe(Object value) {
