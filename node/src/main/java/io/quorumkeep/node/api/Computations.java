@@ -113,7 +113,7 @@ public final class Computations {
       KeyInUse last = keys.get(keys.size() - 1);
       return computation
           .compute(request, keys)
-          .setField(name, last.name().toString())
+          .setField(name, last.fullName())
           .setField(sequence, last.sequence())
           .build();
     }
@@ -177,10 +177,11 @@ public final class Computations {
   public CompletableFuture<List<CompletableFuture<Message>>> answer(
       Origin origin, List<Asked> requests, Duration timeout) {
     List<Computing<?>> all = new ArrayList<>(requests.size());
+    int bytes = 0;
     for (Asked asked : requests) {
       all.add(computing(origin, asked, timeout));
+      bytes += asked.request().getSerializedSize();
     }
-    int bytes = requests.stream().mapToInt(asked -> asked.request().getSerializedSize()).sum();
     Payloads.Held held = payloads.take(origin.principal(), bytes);
     CompletableFuture<List<CompletableFuture<Message>>> done =
         CompletableFuture.allOf(
@@ -228,26 +229,34 @@ public final class Computations {
         shared.items(),
         timeout,
         results -> {
-          if (sending.isLarge()
-              || results.stream().anyMatch(Computations::isSlow)
-              || sent.stream().anyMatch(each -> each.entry.computation().takesLong())) {
+          if (sending.isLarge() || takeLong(sent, results)) {
             computeSlowly(sent, results, sending);
           } else {
-            compute(sent, results, sending);
+            compute(sent, results, sending, sent.size());
           }
         });
   }
 
   private void computeSlowly(List<Computing<?>> sent, List<UseResult> results, Sending sending) {
     try {
-      slow.execute(() -> compute(sent, results, sending));
+      slow.execute(() -> compute(sent, results, sending, 1));
     } catch (RejectedExecutionException e) {
       sent.forEach(each -> each.fail(new RequestFailedException(RequestFailure.SHUTTING_DOWN)));
     }
   }
 
-  private static boolean isSlow(UseResult result) {
-    return result instanceof UseResult.Allowed allowed && !allowed.key().algorithm().isSecretKey();
+  private static boolean takeLong(List<Computing<?>> sent, List<UseResult> results) {
+    for (UseResult result : results) {
+      if (result instanceof UseResult.Allowed use && !use.key().algorithm().isSecretKey()) {
+        return true;
+      }
+    }
+    for (Computing<?> each : sent) {
+      if (each.entry.computation().takesLong()) {
+        return true;
+      }
+    }
+    return false;
   }
 
   /**
@@ -256,16 +265,25 @@ public final class Computations {
    *
    * <p>The log does not judge a use if this node lacked a grant that asks for fields of its
    * associated data. By now this node has applied that grant, so it sends the request again.
+   *
+   * @param together so many items are computed while their keys are open: all of them, or one
    */
-  private void compute(List<Computing<?>> sent, List<UseResult> results, Sending sending) {
+  private void compute(
+      List<Computing<?>> sent, List<UseResult> results, Sending sending, int together) {
     List<Computing<?>> again = new ArrayList<>(0);
-    for (Computing<?> each : sent) {
+    for (int first = 0; first < sent.size(); first += together) {
+      List<Computing<?>> items = sent.subList(first, first + together);
       boolean isLate = submissions.nanos() - sending.deadline() >= 0;
-      if (!isLate && sending.attempt() < MAX_ATTEMPTS && each.wasNotJudged(results)) {
-        again.add(each);
-      } else {
-        each.compute(results, isLate);
-      }
+      keys.lend(
+          loan -> {
+            for (Computing<?> each : items) {
+              if (!isLate && sending.attempt() < MAX_ATTEMPTS && each.wasNotJudged(results)) {
+                again.add(each);
+              } else {
+                each.compute(results, isLate, loan);
+              }
+            }
+          });
     }
     if (!again.isEmpty()) {
       long left = Math.max(1, sending.deadline() - submissions.nanos());
@@ -348,8 +366,8 @@ public final class Computations {
     }
 
     /** Computes with what the log said of the uses of the whole call. */
-    void compute(List<UseResult> results, boolean isLate) {
-      List<KeysInUse.Allowed> allowed = new ArrayList<>(places.size());
+    void compute(List<UseResult> results, boolean isLate, KeysInUse.Loan loan) {
+      List<UseResult.Allowed> allowed = new ArrayList<>(places.size());
       for (SharedUses.Place place : places) {
         UseResult result = results.get(place.index());
         if (result instanceof UseResult.Refused refused) {
@@ -360,16 +378,20 @@ public final class Computations {
           fail(new RequestFailedException(failed.failure()));
           return;
         }
-        allowed.add(new KeysInUse.Allowed((UseResult.Allowed) result, place.number()));
+        allowed.add((UseResult.Allowed) result);
       }
       if (isLate) {
         shed();
         return;
       }
       try {
-        answer.complete(keys.lend(allowed, open -> entry.answer(request, open)));
+        List<KeyInUse> lent = new ArrayList<>(places.size());
+        for (int i = 0; i < places.size(); i++) {
+          lent.add(loan.keyOf(allowed.get(i), places.get(i).number()));
+        }
+        answer.complete(entry.answer(request, lent));
       } catch (RefusedInputException e) {
-        UseResult.Allowed first = allowed.get(0).use();
+        UseResult.Allowed first = allowed.get(0);
         refuse(
             new CommandBody.FailedUse(
                 first.key().name(), first.version().number(), entry.kind(), first.sequence()),

@@ -12,12 +12,19 @@ import io.quorumkeep.v1.ComputeResponse;
 import io.quorumkeep.v1.ComputeResult;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.stream.Collectors;
 
 /** Serves {@code Compute}: many computations in one call, each with an outcome of its own. */
 final class ComputeItems {
   private static final int MAX_ITEMS = 256;
+
+  /** The fields of a result by their names, which are those of the operations of an item. */
+  private static final Map<String, FieldDescriptor> RESULTS =
+      ComputeResult.getDescriptor().getFields().stream()
+          .collect(Collectors.toUnmodifiableMap(FieldDescriptor::getName, field -> field));
 
   private final Computations computations;
   private final RequestIdReader ids;
@@ -76,9 +83,7 @@ final class ComputeItems {
       String operation, CompletableFuture<Message> answer, RequestId id) {
     ComputeResult.Builder result = ComputeResult.newBuilder();
     try {
-      return result
-          .setField(ComputeResult.getDescriptor().findFieldByName(operation), answer.join())
-          .build();
+      return result.setField(RESULTS.get(operation), answer.join()).build();
     } catch (CompletionException e) {
       return result.setError(ErrorStatus.of(e, id)).build();
     }

@@ -41,15 +41,15 @@ final class Encrypting {
   }
 
   private static Encryption scheme(KeyInUse key, boolean deterministic) {
-    return key.schemes(Encryption.class).stream()
-        .filter(scheme -> scheme.deterministic() == deterministic)
-        .findFirst()
-        .orElseThrow(
-            () ->
-                RefusedException.ofField(
-                    ErrorCatalog.INVALID_ARGUMENT,
-                    "deterministic",
-                    "a key of the kind " + key.label() + " does not encrypt deterministically"));
+    for (Encryption scheme : key.schemes(Encryption.class)) {
+      if (scheme.deterministic() == deterministic) {
+        return scheme;
+      }
+    }
+    throw RefusedException.ofField(
+        ErrorCatalog.INVALID_ARGUMENT,
+        "deterministic",
+        "a key of the kind " + key.label() + " does not encrypt deterministically");
   }
 
   static byte[] decrypt(KeyInUse key, byte[] associatedData, byte[] ciphertext) {

@@ -12,25 +12,31 @@ import io.quorumkeep.node.crypto.algorithm.Schemes;
 import io.quorumkeep.node.domain.KeyVersionName;
 import io.quorumkeep.node.domain.key.KeyAlgorithm;
 import io.quorumkeep.node.domain.key.KeyUsages;
+import io.quorumkeep.node.use.UseResult;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A version of a key for one computation. Its material is opened when it is needed, and zeroized
- * afterwards: to verify a signature, for example, no private key is opened.
+ * A version of a key for the items that share one use of it. Its material is opened when it is
+ * needed, and zeroized afterwards: to verify a signature, for example, no private key is opened.
  */
 final class KeyInUse implements AutoCloseable {
-  private final KeysInUse.Allowed allowed;
+  private final UseResult.Allowed use;
+  private final KeyVersionName name;
+  private final String fullName;
   private final KeysInUse keys;
   private final NonceSource nonces;
+  private int item;
   private List<?> wanted = List.of();
   private @Nullable OpenKey open;
   private @Nullable OpenKey expanded;
 
-  KeyInUse(KeysInUse.Allowed allowed, KeysInUse keys, NonceSource nonces) {
-    this.allowed = allowed;
+  KeyInUse(UseResult.Allowed use, KeysInUse keys, NonceSource nonces) {
+    this.use = use;
+    this.name = new KeyVersionName(use.key().name(), use.version().number());
+    this.fullName = name.toString();
     this.keys = keys;
     this.nonces = nonces;
   }
@@ -68,19 +74,25 @@ final class KeyInUse implements AutoCloseable {
     }
   }
 
+  /** Another item has its turn. Its number among those that share the use is part of its nonce. */
+  void beginItem(int number) {
+    item = number;
+    wanted = List.of();
+  }
+
   /** The caller takes only the schemes of these names; all if there are none. */
   void limitTo(List<?> schemeNames) {
     wanted = schemeNames;
   }
 
   /** The usual way to do something with a key of this kind, among those that the caller takes. */
-  <T extends Scheme> T scheme(Class<T> use) {
-    return schemes(use).get(0);
+  <T extends Scheme> T scheme(Class<T> purpose) {
+    return schemes(purpose).get(0);
   }
 
   /** The ways to do something that the caller takes, the usual one first. There is at least one. */
-  <T extends Scheme> List<T> schemes(Class<T> use) {
-    List<T> all = Schemes.forKey(use, label());
+  <T extends Scheme> List<T> schemes(Class<T> purpose) {
+    List<T> all = Schemes.forKey(purpose, label());
     List<T> taken =
         wanted.isEmpty() ? all : all.stream().filter(each -> wanted.contains(each.name())).toList();
     if (taken.isEmpty()) {
@@ -95,15 +107,20 @@ final class KeyInUse implements AutoCloseable {
   }
 
   KeyUsages usages() {
-    return allowed.use().key().usages();
+    return use.key().usages();
   }
 
   KeyVersionName name() {
-    return new KeyVersionName(allowed.use().key().name(), allowed.use().version().number());
+    return name;
+  }
+
+  /** The name as a text. */
+  String fullName() {
+    return fullName;
   }
 
   KeyAlgorithm algorithm() {
-    return allowed.use().key().algorithm();
+    return use.key().algorithm();
   }
 
   String label() {
@@ -112,13 +129,13 @@ final class KeyInUse implements AutoCloseable {
 
   /** The number of the audit record of the use. */
   long sequence() {
-    return allowed.use().sequence();
+    return use.sequence();
   }
 
   /** The key itself. */
   OpenKey open() {
     if (open == null) {
-      open = keys.open(allowed.use());
+      open = keys.open(use);
     }
     return open;
   }
@@ -130,7 +147,7 @@ final class KeyInUse implements AutoCloseable {
   /** The private key in the form that takes the least time to use. */
   SecretBytes privateKey() {
     if (expanded == null) {
-      SecretBytes found = keys.expanded().privateKey(allowed.use(), this::material);
+      SecretBytes found = keys.expanded().privateKey(use, this::material);
       expanded = found == null ? open() : new OpenKey(label(), found, entropy());
     }
     return expanded.material();
@@ -141,12 +158,12 @@ final class KeyInUse implements AutoCloseable {
   }
 
   byte[] nonce() {
-    return nonces.nonce(sequence(), allowed.number());
+    return nonces.nonce(sequence(), item);
   }
 
   /** The public key; a secret key has none, and the request is refused. */
   byte[] publicKey() {
-    byte[] publicKey = keys.expanded().publicKey(allowed.use(), this::material);
+    byte[] publicKey = keys.expanded().publicKey(use, this::material);
     if (publicKey == null) {
       throw RefusedException.of(
           ErrorCatalog.KEY_USAGE_FORBIDS, "a key of the kind " + label() + " has no public key");

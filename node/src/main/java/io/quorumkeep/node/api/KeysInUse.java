@@ -8,11 +8,12 @@ import io.quorumkeep.node.crypto.algorithm.OpenKey;
 import io.quorumkeep.node.use.ExpandedKeys;
 import io.quorumkeep.node.use.Materials;
 import io.quorumkeep.node.use.UseResult;
-import java.util.List;
-import java.util.function.Function;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 
-/** Opens the material of keys for one computation, and zeroizes it afterwards. */
+/** Opens the material of keys for computations, and zeroizes it afterwards. */
 public final class KeysInUse {
   private final Materials materials;
   private final ExpandedKeys expanded;
@@ -26,31 +27,41 @@ public final class KeysInUse {
     this.clusterId = clusterId;
   }
 
-  /**
-   * A use that was allowed.
-   *
-   * @param number among the items that share its audit record, from 0
-   */
-  record Allowed(UseResult.Allowed use, int number) {}
+  /** Keys on loan. Items that share a use share its key, which is opened only once. */
+  final class Loan {
+    private final Map<Long, KeyInUse> bySequence = new LinkedHashMap<>();
 
-  /**
-   * Lends the keys of one request.
-   *
-   * @throws RequestFailedException if one does not open here
-   */
-  <A> A lend(List<Allowed> allowed, Function<List<KeyInUse>, A> borrower) {
-    return materials.use(() -> lendOpen(allowed, borrower));
+    /**
+     * The key of a use, for the next item.
+     *
+     * @param number of the item among those that share the use, from 0
+     * @throws RequestFailedException if this node does not compute right with such keys
+     */
+    KeyInUse keyOf(UseResult.Allowed use, int number) {
+      KeyInUse key = bySequence.get(use.sequence());
+      if (key == null) {
+        materials.requireTested(use.key().algorithm());
+        key = new KeyInUse(use, KeysInUse.this, KeyInUse.NonceSource.of(clusterId.get()));
+        bySequence.put(use.sequence(), key);
+      }
+      key.beginItem(number);
+      return key;
+    }
   }
 
-  private <A> A lendOpen(List<Allowed> allowed, Function<List<KeyInUse>, A> borrower) {
-    allowed.forEach(each -> materials.requireTested(each.use().key().algorithm()));
-    KeyInUse.NonceSource nonces = KeyInUse.NonceSource.of(clusterId.get());
-    List<KeyInUse> keys = allowed.stream().map(each -> new KeyInUse(each, this, nonces)).toList();
-    try {
-      return borrower.apply(keys);
-    } finally {
-      keys.forEach(KeyInUse::close);
-    }
+  /** Lends keys. A seal waits until the borrower returns, so that must be soon. */
+  void lend(Consumer<Loan> borrower) {
+    Loan loan = new Loan();
+    var unused =
+        materials.use(
+            () -> {
+              try {
+                borrower.accept(loan);
+                return loan;
+              } finally {
+                loan.bySequence.values().forEach(KeyInUse::close);
+              }
+            });
   }
 
   Materials materials() {

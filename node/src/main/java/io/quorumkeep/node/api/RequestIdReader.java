@@ -1,12 +1,17 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorumkeep.node.api;
 
+import com.google.protobuf.Descriptors.Descriptor;
+import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Message;
 import io.quorumkeep.node.api.replicated.ErrorCatalog;
 import io.quorumkeep.node.api.replicated.RefusedException;
 import io.quorumkeep.node.crypto.Entropy;
 import io.quorumkeep.node.domain.RequestId;
 import java.nio.ByteBuffer;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
@@ -20,6 +25,10 @@ final class RequestIdReader {
   private static final long VERSION = 0x8000L;
   private static final long VARIANT = 0x8000_0000_0000_0000L;
   private static final long COUNTER_MASK = 0x3fff_ffff_ffff_ffffL;
+
+  /** To find a field by its name takes longer than to read it. */
+  private static final Map<Descriptor, Optional<FieldDescriptor>> FIELDS =
+      new ConcurrentHashMap<>();
 
   private final long high;
   private final AtomicLong counter;
@@ -53,8 +62,11 @@ final class RequestIdReader {
 
   /** The id as a request has it; empty if it has none. */
   static String textOf(Message request) {
-    var field = request.getDescriptorForType().findFieldByName(FIELD);
-    return field == null ? "" : (String) request.getField(field);
+    Optional<FieldDescriptor> field =
+        FIELDS.computeIfAbsent(
+            request.getDescriptorForType(),
+            type -> Optional.ofNullable(type.findFieldByName(FIELD)));
+    return field.isEmpty() ? "" : (String) request.getField(field.get());
   }
 
   RequestId next() {

@@ -382,6 +382,21 @@ class CryptoServiceTest {
   }
 
   @Test
+  void givenItemsThatShareAKey_whenOneIsRefusedForItsScheme_thenTheNextStillGetsItsAnswer() {
+    EncryptRequest usual = encryption(create(KeyAlgorithm.KEY_ALGORITHM_AES_256));
+    ComputeRequest.Builder call = ComputeRequest.newBuilder();
+    call.addItemsBuilder().setEncrypt(usual);
+    call.addItemsBuilder().setEncrypt(usual.toBuilder().addSchemes("RSA-PSS-SHA-256"));
+    call.addItemsBuilder().setEncrypt(usual);
+
+    List<ComputeResult> results = crypto.compute(call.build()).getResultsList();
+
+    assertThat(results).extracting(ComputeResult::hasError).containsExactly(false, true, false);
+    ByteString last = results.get(2).getEncrypt().getCiphertext();
+    assertThat(crypto.decrypt(decryption(last)).getPlaintext()).isEqualTo(TEXT);
+  }
+
+  @Test
   void givenItemsOfOneKey_whenInOneCall_thenOneRecordSaysHowManyExceptOfThoseWithIds() {
     String key = create(KeyAlgorithm.KEY_ALGORITHM_AES_256);
     ByteString ciphertext = crypto.encrypt(encryption(key)).getCiphertext();
