@@ -8,6 +8,7 @@ import io.quorumkeep.node.domain.audit.AuditDecision;
 import io.quorumkeep.node.domain.audit.AuditRecord;
 import io.quorumkeep.node.domain.batch.Command;
 import io.quorumkeep.tls.KeyExchange;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -59,9 +60,12 @@ final class RecordWriter {
       lastOrigin = origin;
       ofLastOrigin = detailsOf(origin);
     }
-    return details.isEmpty()
-        ? ofLastOrigin
-        : Stream.concat(details.stream(), ofLastOrigin.stream()).toList();
+    if (details.isEmpty()) {
+      return ofLastOrigin;
+    }
+    List<AuditRecord.Detail> all = new ArrayList<>(details);
+    all.addAll(ofLastOrigin);
+    return all;
   }
 
   private static List<AuditRecord.Detail> detailsOf(Origin origin) {

@@ -86,8 +86,12 @@ public final class Materials {
   /** Whether this node lacks a secret that it needs to open and wrap material. */
   public boolean isSealed() {
     ErasureState now = epochs.get();
-    return !isHeld(now.epoch(), now)
-        || !now.materials().byEpoch().keySet().stream().allMatch(epoch -> isHeld(epoch, now));
+    for (int epoch : now.materials().byEpoch().keySet()) {
+      if (!isHeld(epoch, now)) {
+        return true;
+      }
+    }
+    return !isHeld(now.epoch(), now);
   }
 
   /**

@@ -46,37 +46,22 @@ final class ByteWriter {
   void shortStr(String value) {
     byte[] encoded = value.getBytes(StandardCharsets.UTF_8);
     varint(encoded.length);
-    room(encoded.length);
-    System.arraycopy(encoded, 0, bytes, length, encoded.length);
-    length += encoded.length;
+    put(encoded);
   }
 
   /** A string whose length is a u32. */
   void str(String value) {
-    // Nearly all strings here are ASCII, and then need no array of their own.
-    int size = value.length();
-    room(4 + size);
-    int start = length;
-    put32(size);
-    for (int i = 0; i < size; i++) {
-      char c = value.charAt(i);
-      if (c >= 0x80) {
-        length = start;
-        utf8(value);
-        return;
-      }
-      bytes[length++] = (byte) c;
-    }
+    byte[] encoded = value.getBytes(StandardCharsets.UTF_8);
+    u32(encoded.length);
+    put(encoded);
   }
 
   byte[] toBytes() {
     return Arrays.copyOf(bytes, length);
   }
 
-  private void utf8(String value) {
-    byte[] encoded = value.getBytes(StandardCharsets.UTF_8);
-    room(4 + encoded.length);
-    put32(encoded.length);
+  private void put(byte[] encoded) {
+    room(encoded.length);
     System.arraycopy(encoded, 0, bytes, length, encoded.length);
     length += encoded.length;
   }
