@@ -60,25 +60,33 @@ final class Interleaved {
               Locale.ROOT, "%s warms up for %.0f s", name(contender), contender.warmup()));
       runner.warmUp(contender.target(), contender.work().concurrency(), contender.warmup());
     }
+    var unused = runner.profile(false);
     for (int round = 0; round < rounds; round++) {
       Map<Contender, Result> results = new LinkedHashMap<>();
       for (Contender contender : contenders) {
-        Work work = contender.work();
-        Result result =
-            runner.run(
-                contender.target(),
-                contender.label(),
-                work.shape(),
-                work.concurrency(),
-                LEAD_SECONDS);
+        Result result = measure(contender);
         results.put(contender, result);
-        good &= runner.check(result, work.answersPerRecord());
+        good &= runner.check(result, contender.work().answersPerRecord());
       }
       results.forEach((contender, result) -> note(contender, result, results));
+    }
+    // The profiler slows only the nodes, so its round does not count.
+    if (runner.profile(true)) {
+      for (Contender contender : contenders) {
+        if (!contender.target().processesByRole().isEmpty()) {
+          good &= runner.check(measure(contender), contender.work().answersPerRecord());
+        }
+      }
     }
     figures.forEach(
         (load, all) -> all.forEach((what, each) -> runner.say(load + "  " + what + spread(each))));
     return good;
+  }
+
+  private Result measure(Contender contender) throws InterruptedException {
+    Work work = contender.work();
+    return runner.run(
+        contender.target(), contender.label(), work.shape(), work.concurrency(), LEAD_SECONDS);
   }
 
   private void note(Contender one, Result result, Map<Contender, Result> round) {

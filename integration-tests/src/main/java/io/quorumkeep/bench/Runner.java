@@ -12,6 +12,7 @@ final class Runner {
   private final PrintWriter err;
   private boolean headerPrinted;
   private boolean warm;
+  private boolean profiles = true;
 
   /**
    * How long to measure, and how to print.
@@ -32,6 +33,12 @@ final class Runner {
     warm = false;
   }
 
+  /** Says whether the next runs get flame graphs, and returns whether they will. */
+  boolean profile(boolean wanted) {
+    profiles = wanted;
+    return wanted && settings.profiler() != null;
+  }
+
   /** Loads a target, and prints what came of it. */
   Result run(Target target, String workload, Shape shape, int concurrency)
       throws InterruptedException {
@@ -47,7 +54,7 @@ final class Runner {
     Load load = new Load(target, concurrency);
     load.start();
     var unused = load.measure(before);
-    Profiler profiler = settings.profiler();
+    Profiler profiler = profiles ? settings.profiler() : null;
     if (profiler != null) {
       profiler.start(target.processesByRole());
     }
