@@ -12,19 +12,12 @@ import io.quorumkeep.v1.ComputeResponse;
 import io.quorumkeep.v1.ComputeResult;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
-import java.util.stream.Collectors;
 
 /** Serves {@code Compute}: many computations in one call, each with an outcome of its own. */
 final class ComputeItems {
   private static final int MAX_ITEMS = 256;
-
-  /** The fields of a result by their names, which are those of the operations of an item. */
-  private static final Map<String, FieldDescriptor> RESULTS =
-      ComputeResult.getDescriptor().getFields().stream()
-          .collect(Collectors.toUnmodifiableMap(FieldDescriptor::getName, field -> field));
 
   private final Computations computations;
   private final RequestIdReader ids;
@@ -58,7 +51,7 @@ final class ComputeItems {
               ComputeResponse.Builder response = ComputeResponse.newBuilder();
               for (int i = 0; i < answers.size(); i++) {
                 response.addResults(
-                    result(operations.get(i).getName(), answers.get(i), asked.get(i).id()));
+                    result(operations.get(i).getNumber(), answers.get(i), asked.get(i).id()));
               }
               return response.build();
             });
@@ -77,13 +70,16 @@ final class ComputeItems {
   /**
    * The result of one item.
    *
+   * @param operation the number of its field, which is the same in an item and in a result
    * @param answer is done
    */
   private static ComputeResult result(
-      String operation, CompletableFuture<Message> answer, RequestId id) {
+      int operation, CompletableFuture<Message> answer, RequestId id) {
     ComputeResult.Builder result = ComputeResult.newBuilder();
     try {
-      return result.setField(RESULTS.get(operation), answer.join()).build();
+      return result
+          .setField(ComputeResult.getDescriptor().findFieldByNumber(operation), answer.join())
+          .build();
     } catch (CompletionException e) {
       return result.setError(ErrorStatus.of(e, id)).build();
     }

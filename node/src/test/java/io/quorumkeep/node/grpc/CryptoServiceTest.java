@@ -382,6 +382,15 @@ class CryptoServiceTest {
   }
 
   @Test
+  void givenOperationOfAnItem_whenItsResultIsLookedUpByNumber_thenItHasTheSameName() {
+    assertThat(ComputeItem.getDescriptor().getFields())
+        .allSatisfy(
+            field ->
+                assertThat(ComputeResult.getDescriptor().findFieldByNumber(field.getNumber()))
+                    .returns(field.getName(), result -> result.getName()));
+  }
+
+  @Test
   void givenItemsThatShareAKey_whenOneIsRefusedForItsScheme_thenTheNextStillGetsItsAnswer() {
     EncryptRequest usual = encryption(create(KeyAlgorithm.KEY_ALGORITHM_AES_256));
     ComputeRequest.Builder call = ComputeRequest.newBuilder();
