@@ -119,9 +119,12 @@ class SimulationTest {
     assertThat(recorded).as("what the life of a key is made of").containsAll(LIFE);
   }
 
-  /** 3123: many materials, and entries too small for them. */
+  /**
+   * 3123: many materials, and entries too small for them. 5843: a write of the epoch file fails but
+   * has its effect, and then the node is sealed and opened.
+   */
   @ParameterizedTest(name = "seed {0}")
-  @ValueSource(longs = 3123)
+  @ValueSource(longs = {3123, 5843})
   void givenSeedThatOnceFoundAFault_whenRunAgain_thenEveryPromiseHolds(long seed) {
     assertThat(Simulation.run(seed, null).violations()).isEmpty();
   }

@@ -70,6 +70,8 @@ public final class EpochVault implements AutoCloseable {
   public synchronized boolean unseal() {
     if (isSealed() && lock.order() == 0) {
       try (EpochSecrets loaded = store.load()) {
+        // A write that failed may have had its effect, and brought the secrets of another cluster.
+        clusterId = store.clusterId();
         lock.fill(loaded);
         whySealed = "";
       } catch (UnsealException e) {

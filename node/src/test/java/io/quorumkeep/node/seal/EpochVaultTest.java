@@ -64,6 +64,22 @@ class EpochVaultTest {
   }
 
   @Test
+  void givenWriteThatFailedButHadItsEffect_whenSealedAndOpened_thenItKnowsWhoseSecretsItHas()
+      throws IOException {
+    EpochFile file = new EpochFile(directory.resolve("other"), new FailingDisk(), seal());
+    try (EpochVault other = new EpochVault(file, new SystemEntropy())) {
+      assertThatThrownBy(() -> other.createFirst(CLUSTER)).isInstanceOf(EpochFileException.class);
+      other.lock().close(1, "by command");
+      other.unlock(1);
+
+      assertThat(other.unseal()).isTrue();
+
+      assertThat(other.secrets().epochs()).containsExactly(EpochSecrets.CANDIDATE);
+      assertThat(other.clusterId()).isEqualTo(CLUSTER);
+    }
+  }
+
+  @Test
   void givenCandidate_whenTheClusterBeginsWithIt_thenItIsTheSecretOfTheFirstEpoch() {
     vault.createFirst(CLUSTER);
     String name = vault.fingerprint(EpochSecrets.CANDIDATE);
@@ -265,15 +281,35 @@ class EpochVaultTest {
   }
 
   private EpochVault open(Path file) {
+    EpochVault opened = EpochVault.open(file, seal(), new SystemEntropy());
+    open.add(opened);
+    return opened;
+  }
+
+  private Seal seal() {
     PassphraseSeal seal =
         PassphraseSeal.open(
             directory.resolve("passphrase"),
             new Argon2Kdf(),
             new SystemEntropy(),
             new Argon2Cost(8192, 1, 1));
-    EpochVault opened =
-        EpochVault.open(file, new SwitchedSeal(seal, rootInReach), new SystemEntropy());
-    open.add(opened);
-    return opened;
+    return new SwitchedSeal(seal, rootInReach);
+  }
+
+  /** Takes the first write, and fails at all others. */
+  private static final class FailingDisk implements SlotDisk {
+    private int writes;
+
+    @Override
+    public byte[] read() {
+      return new byte[2 * EpochSlot.BYTES];
+    }
+
+    @Override
+    public void write(int slot, byte[] bytes) throws IOException {
+      if (++writes > 1) {
+        throw new IOException("the disk fails");
+      }
+    }
   }
 }
