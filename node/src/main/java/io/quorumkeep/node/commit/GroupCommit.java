@@ -40,8 +40,8 @@ public final class GroupCommit implements BatchListener {
   private static final int MAX_OF_SELF = 1_024;
 
   /**
-   * One batch that is being answered, and one that waits for its turn. The answers to a third would
-   * only wait too, so that one stays open and grows.
+   * A node is behind when it answers one batch and a second waits for its answers. A third would
+   * only wait too, so it stays open and grows.
    */
   private static final int MOST_ANSWERING = 2;
 
@@ -210,7 +210,7 @@ public final class GroupCommit implements BatchListener {
       takeIn();
       if (!stopped) {
         boolean isBehind = answering.get() >= MOST_ANSWERING;
-        proposer.propose(Math.max(heldBefore, callers.requests()), !isBehind);
+        proposer.propose(Math.max(heldBefore, callers.requests()), isBehind);
         isFull = isBehind || proposer.isFull();
       }
     } finally {

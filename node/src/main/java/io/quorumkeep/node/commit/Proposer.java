@@ -98,14 +98,15 @@ final class Proposer {
    * Sends off what waits, as much as may be under way.
    *
    * @param held how many requests this node holds
-   * @param hurries whether they may leave by themselves; else only with those of other nodes
+   * @param isBehind whether it is behind with its answers. Then its requests wait, unless an entry
+   *     leaves anyway for those of other nodes
    */
-  void propose(int held, boolean hurries) {
+  void propose(int held, boolean isBehind) {
     gathering.holds(held);
     boolean more = true;
     while (more && !pausing && !isFull()) {
       more =
-          ((hurries && own.hasWork()) || !others.isEmpty())
+          ((!isBehind && own.hasWork()) || !others.isEmpty())
               && !gathering.isWorthWaiting(own.open())
               && proposeOnce();
     }

@@ -70,7 +70,7 @@ public final class EpochVault implements AutoCloseable {
   public synchronized boolean unseal() {
     if (isSealed() && lock.order() == 0) {
       try (EpochSecrets loaded = store.load()) {
-        // A write that failed may have had its effect, and brought the secrets of another cluster.
+        // A write that failed may have had its effect, so the file may name a cluster that is new.
         clusterId = store.clusterId();
         lock.fill(loaded);
         whySealed = "";
