@@ -106,8 +106,15 @@
         <configuration>
           <!-- Most tests here wait for elections. -->
           <forkCount>4</forkCount>
-          <!-- MembershipTest takes longest. By this order, it does not begin last. -->
+          <!-- By this order, short ones come last. -->
           <runOrder>alphabetical</runOrder>
+          <properties>
+            <!-- Only for classes that ask for it. -->
+            <configurationParameters>junit.jupiter.execution.parallel.enabled = true
+              junit.jupiter.execution.parallel.config.strategy = fixed
+              junit.jupiter.execution.parallel.config.fixed.parallelism = 3
+              junit.jupiter.execution.parallel.config.fixed.max-pool-size = 3</configurationParameters>
+          </properties>
         </configuration>
       </plugin>
     </plugins>

@@ -268,6 +268,7 @@ public final class TestCluster implements AutoCloseable {
   public LogPosition propose(String entry) {
     return Awaitility.await()
         .atMost(PATIENCE)
+        .pollDelay(Duration.ZERO)
         .until(() -> proposeOnce(ByteString.copyFromUtf8(entry)), Optional::isPresent)
         .orElseThrow();
   }
