@@ -5,26 +5,27 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.net.httpserver.HttpExchange;
 import io.quorumkeep.backup.BackupFiles;
+import io.quorumkeep.client.cli.s3.CommonS3Server;
 import io.quorumkeep.client.cli.s3.S3Folder;
 import io.quorumkeep.client.cli.s3.S3Gate.Fate;
 import io.quorumkeep.client.cli.s3.S3Server;
 import io.quorumkeep.client.fake.FakeCluster;
-import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import software.amazon.awssdk.services.s3.S3Client;
 import software.amazon.awssdk.services.s3.model.BucketVersioningStatus;
 
 /** Backups in buckets that lock, keep what was deleted, or are far away. */
+@ExtendWith(CommonS3Server.class)
 @Timeout(300)
 class BucketBackupTest {
   private static final int PART_BYTES = 1 << 20;
@@ -32,7 +33,6 @@ class BucketBackupTest {
   /** More than one part of S3. */
   private static final int MANY = 34;
 
-  @TempDir static Path server;
   private static S3Server s3;
   private static S3Client client;
 
@@ -43,16 +43,9 @@ class BucketBackupTest {
   private FakeBackups backups;
 
   @BeforeAll
-  static void startS3() throws IOException {
-    s3 = S3Server.start(server);
-    s3.settings().forEach(System::setProperty);
+  static void startS3(S3Server server) {
+    s3 = server;
     client = S3Folder.at("s3://" + S3Server.BUCKET, Map.of()).client();
-  }
-
-  @AfterAll
-  static void stopS3() {
-    s3.settings().keySet().forEach(System::clearProperty);
-    s3.close();
   }
 
   @BeforeEach

@@ -8,30 +8,28 @@ import io.quorumkeep.client.audit.SignedTrail;
 import io.quorumkeep.client.cli.s3.S3Gate.Fate;
 import io.quorumkeep.client.witness.Witnessed;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.extension.ExtendWith;
 import software.amazon.awssdk.core.sync.RequestBody;
 import software.amazon.awssdk.services.s3.S3Client;
 import software.amazon.awssdk.services.s3.model.BucketVersioningStatus;
 import software.amazon.awssdk.services.s3.model.ObjectLockEnabled;
 
+@ExtendWith(CommonS3Server.class)
 @Timeout(120)
 class BucketMemoryTest {
   private static final String BUCKET = "locked";
   private static final Duration LOCK = Duration.ofDays(30);
 
-  @TempDir static Path server;
   private static S3Server s3;
   private static S3Client client;
 
@@ -41,9 +39,8 @@ class BucketMemoryTest {
   private BucketMemory memory;
 
   @BeforeAll
-  static void startS3() throws IOException {
-    s3 = S3Server.start(server);
-    s3.settings().forEach(System::setProperty);
+  static void startS3(S3Server server) {
+    s3 = server;
     client = S3Folder.at("s3://" + BUCKET, Map.of()).client();
     client.createBucket(create -> create.bucket(BUCKET).objectLockEnabledForBucket(true));
     // AWS does these two by itself.
@@ -55,12 +52,6 @@ class BucketMemoryTest {
         put ->
             put.bucket(BUCKET)
                 .objectLockConfiguration(c -> c.objectLockEnabled(ObjectLockEnabled.ENABLED)));
-  }
-
-  @AfterAll
-  static void stopS3() {
-    s3.settings().keySet().forEach(System::clearProperty);
-    s3.close();
   }
 
   @BeforeEach

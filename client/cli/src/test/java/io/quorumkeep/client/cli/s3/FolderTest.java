@@ -14,36 +14,20 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.Random;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A directory and a bucket behave alike. */
+@ExtendWith(CommonS3Server.class)
 @Timeout(120)
 class FolderTest {
   private static final String FILE = "state";
   private static final String PARTS = "backups/monday";
 
-  @TempDir static Path server;
-
-  private static S3Server s3;
-
   @TempDir Path directory;
-
-  @BeforeAll
-  static void start() throws IOException {
-    s3 = S3Server.start(server);
-    s3.settings().forEach(System::setProperty);
-  }
-
-  @AfterAll
-  static void stop() {
-    s3.settings().keySet().forEach(System::clearProperty);
-    s3.close();
-  }
 
   private Folder folder(String kind, String name) throws IOException {
     if (kind.equals("s3")) {

@@ -30,21 +30,22 @@ public final class S3Server implements AutoCloseable {
     return gate;
   }
 
-  public static S3Server start(Path directory) throws IOException {
+  /** It keeps its objects in a temporary directory, which it deletes when it ends. */
+  static S3Server start() throws IOException {
     Path jar = Path.of(System.getProperty("basedir", "."), "target/s3mock-exec.jar");
     Process process =
         new ProcessBuilder(
                 List.of(
                     Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                     "-Xmx512m",
+                    "-XX:+UseSerialGC",
                     "-XX:TieredStopAtLevel=1",
                     "-jar",
                     jar.toString(),
                     "--server.address=127.0.0.1",
                     "--server.port=0",
                     PROPERTY + "httpPort=0",
-                    PROPERTY + "store.initialBuckets=" + BUCKET,
-                    PROPERTY + "store.root=" + directory))
+                    PROPERTY + "store.initialBuckets=" + BUCKET))
             .redirectErrorStream(true)
             .start();
     BufferedReader output = process.inputReader(StandardCharsets.UTF_8);
