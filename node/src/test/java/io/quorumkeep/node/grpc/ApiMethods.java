@@ -120,8 +120,10 @@ public final class ApiMethods {
 
   private static List<MethodDescriptor<?, ?>> find() {
     List<MethodDescriptor<?, ?>> methods = new ArrayList<>();
-    for (JavaClass found : new ClassFileImporter().importPackages("io.quorumkeep.v1")) {
-      if (found.getSimpleName().endsWith("Grpc") && !found.isNestedClass()) {
+    ClassFileImporter stubs =
+        new ClassFileImporter().withImportOption(location -> location.contains("Grpc.class"));
+    for (JavaClass found : stubs.importPackages("io.quorumkeep.v1")) {
+      if (found.getSimpleName().endsWith("Grpc")) {
         try {
           ServiceDescriptor service =
               (ServiceDescriptor) found.reflect().getMethod("getServiceDescriptor").invoke(null);
