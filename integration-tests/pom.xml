@@ -161,7 +161,7 @@
         <artifactId>maven-clean-plugin</artifactId>
         <executions>
           <execution>
-            <!-- Or Failsafe would add the results of patient scenarios to those of an earlier run. -->
+            <!-- Or Failsafe would add the results of the second execution to those of an earlier run. -->
             <id>forget-results</id>
             <goals>
               <goal>clean</goal>
@@ -188,7 +188,8 @@
               <goal>integration-test</goal>
             </goals>
             <configuration>
-              <excludedGroups>patient,${scenarios.without}</excludedGroups>
+              <groups>alone</groups>
+              <excludedGroups>${scenarios.without}</excludedGroups>
             </configuration>
           </execution>
           <execution>
@@ -198,9 +199,9 @@
               <goal>verify</goal>
             </goals>
             <configuration>
-              <groups>patient</groups>
+              <excludedGroups>alone</excludedGroups>
               <forkCount>2</forkCount>
-              <!-- TwoBuildsIT takes longest. By this order, it does not begin last. -->
+              <!-- TwoBuildsIT and MembersIT take longest. By this order, short ones come last. -->
               <runOrder>reversealphabetical</runOrder>
             </configuration>
           </execution>

@@ -231,7 +231,8 @@ public final class KafkaBroker implements AutoCloseable {
     return directory.resolve("server.properties");
   }
 
-  private String lastOutput() {
+  /** The end of what it printed, for a message. */
+  public String lastOutput() {
     try {
       List<String> lines = Files.readAllLines(output());
       return String.join("\n", lines.subList(Math.max(0, lines.size() - 30), lines.size()));

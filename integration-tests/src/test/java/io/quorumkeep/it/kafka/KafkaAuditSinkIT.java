@@ -4,7 +4,6 @@ package io.quorumkeep.it.kafka;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.quorumkeep.it.scenario.Patient;
 import io.quorumkeep.node.export.AuditSink;
 import io.quorumkeep.node.export.AuditSinkContract;
 import io.quorumkeep.node.export.AuditTrail;
@@ -24,7 +23,6 @@ import org.apache.kafka.common.serialization.ByteArraySerializer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-@Patient
 class KafkaAuditSinkIT extends AuditSinkContract {
   @RegisterExtension static final SharedBroker BROKER = new SharedBroker();
 

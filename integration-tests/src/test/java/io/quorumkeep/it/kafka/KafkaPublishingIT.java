@@ -4,7 +4,6 @@ package io.quorumkeep.it.kafka;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.quorumkeep.it.scenario.Patient;
 import io.quorumkeep.node.domain.audit.ChainHead;
 import io.quorumkeep.node.export.AuditSink;
 import io.quorumkeep.node.export.AuditTrail;
@@ -23,7 +22,6 @@ import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-@Patient
 class KafkaPublishingIT {
   private static final Duration PATIENCE = Duration.ofMinutes(3);
   private static final int ROW = 250;

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
-import io.quorumkeep.it.scenario.Patient;
 import io.quorumkeep.node.export.AuditSink;
 import io.quorumkeep.node.export.AuditTrail;
 import io.quorumkeep.node.export.SinkException;
@@ -22,7 +21,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** What others do to the topic: how they made it, what they delete from it and write to it. */
-@Patient
 class KafkaTopicIT {
   private static final Duration PATIENCE = Duration.ofMinutes(1);
 

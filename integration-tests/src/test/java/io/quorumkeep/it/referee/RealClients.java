@@ -2,6 +2,7 @@
 package io.quorumkeep.it.referee;
 
 import io.quorumkeep.it.cluster.Workstation;
+import io.quorumkeep.it.scenario.Alone;
 import java.lang.annotation.ElementType;
 import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
@@ -14,6 +15,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
  * Workstation} as parameters. Each test has a workstation of its own, which its {@code BeforeEach}
  * methods get too.
  */
+@Alone
 @Tag("clients")
 @ExtendWith(ClientParameters.class)
 @Target(ElementType.TYPE)

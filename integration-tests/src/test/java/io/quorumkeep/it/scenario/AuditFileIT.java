@@ -23,7 +23,6 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-@Patient
 class AuditFileIT {
   private static final String KEY = "namespaces/pay/keys/card";
 

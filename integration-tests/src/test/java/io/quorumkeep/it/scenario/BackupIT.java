@@ -27,7 +27,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** All nodes are gone: once with their disks, and once with the disk of one of them left. */
-@Patient
 class BackupIT {
   private static final String CARD = "namespaces/pay/keys/card";
   private static final String LATER = "namespaces/pay/keys/later";

@@ -23,7 +23,6 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-@Patient
 class BrokerKilledIT {
   private static final String KEY = "namespaces/pay/keys/card";
 
@@ -47,11 +46,10 @@ class BrokerKilledIT {
           await().atMost(Checks.PATIENCE).until(() -> traffic.released() > without + 200);
           NodeProcess leader = cluster.leader();
           leader.kill();
-          broker.start();
+          traffic.slowlyDuring(broker::start);
           int back = traffic.released();
           await().atMost(Checks.PATIENCE).until(() -> traffic.released() > back + 200);
-          leader.start();
-          LocalCluster.awaitReady(leader);
+          traffic.bringBack(leader);
           traffic.stop();
           releases = traffic.releases();
         }
@@ -62,7 +60,10 @@ class BrokerKilledIT {
             .atMost(Duration.ofSeconds(90))
             .pollInterval(Duration.ofSeconds(2))
             .untilAsserted(
-                () -> assertThat(topic(broker).lastSequence()).isGreaterThanOrEqualTo(last));
+                () ->
+                    assertThat(topic(broker).lastSequence())
+                        .as(() -> cluster.leader().lastOutput() + "\n" + broker.lastOutput())
+                        .isGreaterThanOrEqualTo(last));
         ChainSummary topic = topic(broker);
         assertThat(topic.firstSequence()).isEqualTo(1);
         assertThat(topic.records()).isEqualTo(topic.lastSequence());

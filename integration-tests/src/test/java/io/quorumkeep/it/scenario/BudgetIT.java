@@ -7,13 +7,11 @@ import io.quorumkeep.client.QuorumkeepClient;
 import io.quorumkeep.client.QuorumkeepException;
 import io.quorumkeep.it.chaos.Checks;
 import io.quorumkeep.it.cluster.Await;
-import io.quorumkeep.it.cluster.ClusterOptions;
 import io.quorumkeep.it.cluster.LocalCluster;
 import io.quorumkeep.it.cluster.NodeProcess;
 import io.quorumkeep.it.cluster.Requests;
 import io.quorumkeep.v1.AuditRecord;
 import io.quorumkeep.v1.UsageBudget;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -23,12 +21,11 @@ import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 /** Uses are counted in memory, and written later. No crash may lose or repeat one. */
-@Patient
+@OnCommonCluster
 class BudgetIT {
-  private static final String KEY = "namespaces/pay/keys/card";
+  private static final String KEY = "namespaces/budget/keys/card";
   private static final int BUDGET = 2_000;
   private static final int CALLERS = 4;
 
@@ -40,11 +37,9 @@ class BudgetIT {
 
   @Test
   void givenSmallBudget_whenEachNodeIsKilledInTurn_thenNotOneUseIsTooManyOrMissing(
-      @TempDir Path directory) throws Exception {
+      LocalCluster cluster) throws Exception {
     ExecutorService threads = Executors.newFixedThreadPool(CALLERS);
-    try (LocalCluster cluster =
-            LocalCluster.create(directory, ClusterOptions.threeNodes()).start();
-        QuorumkeepClient client = cluster.client(LocalCluster.ADMIN, Checks.PATIENCE)) {
+    try (QuorumkeepClient client = cluster.client(LocalCluster.ADMIN, Checks.PATIENCE)) {
       client
           .admin()
           .createKey(
@@ -70,7 +65,7 @@ class BudgetIT {
       List<AuditRecord> recorded =
           Checks.verifiedTrail(client).values().stream()
               .filter(record -> record.getOperation().equals("ENCRYPT"))
-              .filter(record -> record.getReason().isEmpty())
+              .filter(record -> record.getResource().equals(KEY) && record.getReason().isEmpty())
               .toList();
       assertThat(recorded).hasSize(BUDGET);
       // A use whose answer was lost is made again under the same id, and counts twice.

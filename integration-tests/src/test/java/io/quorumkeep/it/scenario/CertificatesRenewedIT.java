@@ -31,6 +31,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Both authorities of a cluster, and every certificate, are exchanged while clients work. */
+@Alone
 class CertificatesRenewedIT {
   private static final String KEY = "namespaces/pay/keys/card";
   private static final List<String> AUTHORITIES = List.of("client-ca.pem", "cluster-ca.pem");
@@ -39,6 +40,8 @@ class CertificatesRenewedIT {
 
   /** Another than that of the first certificates, so that metrics tell them apart. */
   private static final Duration NEW_VALIDITY = Duration.ofDays(30);
+
+  private static final Duration REST = Duration.ofMillis(20);
 
   @TempDir Path directory;
 
@@ -56,7 +59,7 @@ class CertificatesRenewedIT {
       admin.withDeadline(Checks.PATIENCE).admin().createKey(Requests.createKey(KEY));
       Map<String, Long> processes = processes(cluster);
 
-      try (Traffic traffic = Traffic.start(List.of(admin, other), List.of(KEY))) {
+      try (Traffic traffic = Traffic.trickle(List.of(admin, other), List.of(KEY), REST)) {
         for (String authority : AUTHORITIES) {
           write(
               pki.resolve(authority),

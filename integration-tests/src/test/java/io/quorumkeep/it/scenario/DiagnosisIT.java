@@ -25,6 +25,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What operators learn from a cluster that works, and from one that has lost its quorum. */
+@Alone
 class DiagnosisIT {
   private static final String PASSPHRASE = "for trying the cluster out only";
 

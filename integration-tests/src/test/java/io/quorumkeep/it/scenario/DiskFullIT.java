@@ -7,21 +7,19 @@ import static org.awaitility.Awaitility.await;
 import io.quorumkeep.client.QuorumkeepClient;
 import io.quorumkeep.it.chaos.Checks;
 import io.quorumkeep.it.chaos.Traffic;
-import io.quorumkeep.it.cluster.ClusterOptions;
 import io.quorumkeep.it.cluster.LocalCluster;
 import io.quorumkeep.it.cluster.NodeProcess;
 import io.quorumkeep.it.cluster.Requests;
 import io.quorumkeep.raft.HaltPolicy;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
+@OnCommonCluster
 class DiskFullIT {
-  private static final String KEY = "namespaces/pay/keys/card";
+  private static final String KEY = "namespaces/full-disk/keys/card";
 
   /** Below what the log has grown to when writes begin to fail, above what a node prints. */
   private static final int ROOM_BYTES = 64 << 10;
@@ -30,10 +28,8 @@ class DiskFullIT {
 
   @Test
   void givenLoad_whenNodesCannotWrite_thenEachStopsAtOnceAndNothingAcknowledgedIsLost(
-      @TempDir Path directory) {
-    try (LocalCluster cluster =
-            LocalCluster.create(directory, ClusterOptions.threeNodes()).start();
-        QuorumkeepClient admin = cluster.client(LocalCluster.ADMIN)) {
+      LocalCluster cluster) {
+    try (QuorumkeepClient admin = cluster.client(LocalCluster.ADMIN)) {
       QuorumkeepClient patient = admin.withDeadline(Checks.PATIENCE);
       patient.admin().createKey(Requests.createKey(KEY));
       List<Traffic.Release> releases;
@@ -66,8 +62,7 @@ class DiskFullIT {
     assertThat(Duration.ofMillis(millis)).isLessThan(Duration.ofSeconds(1));
     int before = traffic.released();
     await().atMost(Checks.PATIENCE).until(() -> traffic.released() > before + 100);
-    node.start();
-    LocalCluster.awaitReady(node);
+    traffic.bringBack(node);
     assertThat(cluster.nodes()).allMatch(NodeProcess::isAlive);
   }
 

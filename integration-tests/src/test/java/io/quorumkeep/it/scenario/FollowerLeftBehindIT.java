@@ -21,7 +21,6 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-@Patient
 class FollowerLeftBehindIT {
   private static final String KEY = "namespaces/pay/keys/card";
   private static final int SNAPSHOT_EVERY = 100;

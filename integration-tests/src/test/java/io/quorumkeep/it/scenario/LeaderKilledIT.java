@@ -13,6 +13,7 @@ import io.quorumkeep.it.cluster.LocalCluster;
 import io.quorumkeep.it.cluster.NodeProcess;
 import io.quorumkeep.it.cluster.Requests;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -32,7 +33,7 @@ class LeaderKilledIT {
       List<String> created;
       List<Traffic.Release> releases;
       try (Traffic traffic = Traffic.start(callers, List.of(KEY));
-          Creating creating = Creating.start(admin)) {
+          Creating creating = Creating.start(admin, Duration.ofMillis(50))) {
         await().atMost(Checks.PATIENCE).until(() -> traffic.released() > 100);
         NodeProcess leader = cluster.leader();
 
@@ -40,6 +41,7 @@ class LeaderKilledIT {
 
         int before = traffic.released();
         await().atMost(Checks.PATIENCE).until(() -> traffic.released() > before + 300);
+        // Here the callers do not slow down: the node must catch up under their full load.
         leader.start();
         LocalCluster.awaitReady(leader);
         int after = traffic.released();

@@ -9,7 +9,6 @@ import io.quorumkeep.client.QuorumkeepException;
 import io.quorumkeep.client.RetrievedKey;
 import io.quorumkeep.client.admin.QuorumkeepAdmin;
 import io.quorumkeep.it.chaos.Checks;
-import io.quorumkeep.it.cluster.ClusterOptions;
 import io.quorumkeep.it.cluster.LocalCluster;
 import io.quorumkeep.it.cluster.Requests;
 import io.quorumkeep.v1.AuditRecord;
@@ -20,41 +19,34 @@ import io.quorumkeep.v1.GetProposalRequest;
 import io.quorumkeep.v1.Grant;
 import io.quorumkeep.v1.GuardedOperation;
 import io.quorumkeep.v1.Key;
-import io.quorumkeep.v1.ListAuditRecordsRequest;
 import io.quorumkeep.v1.ListGrantsRequest;
 import io.quorumkeep.v1.ListKeysRequest;
 import io.quorumkeep.v1.Permission;
 import io.quorumkeep.v1.RevokeGrantRequest;
-import java.nio.file.Path;
 import java.util.Arrays;
+import java.util.Collection;
 import java.util.List;
-import java.util.Map;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 /** Somebody who may give grants for a few keys turns against the administrator. */
-@Patient
+@OnCommonCluster
 class LockedOutIT {
   private static final String DELEGATE = "delegate";
   private static final String APPROVER = "approver";
-  private static final String CARD = "namespaces/pay/keys/card";
-  private static final String OTHER = "namespaces/pay/keys/other";
+  private static final String CARD = "namespaces/locked-out/keys/card";
+  private static final String OTHER = "namespaces/locked-out/keys/other";
   private static final List<Permission> ALL =
       Arrays.stream(Permission.values())
           .filter(it -> it != Permission.PERMISSION_UNSPECIFIED && it != Permission.UNRECOGNIZED)
           .toList();
 
   @Test
-  void givenDelegateWhoDeniesTheAdministratorAKey_whenTwoAgree_thenTheyEndIt(
-      @TempDir Path directory) {
-    ClusterOptions options = new ClusterOptions(1, null, List.of(), Map.of());
-    LocalCluster cluster = LocalCluster.create(directory, options);
+  void givenDelegateWhoDeniesTheAdministratorAKey_whenTwoAgree_thenTheyEndIt(LocalCluster cluster) {
     cluster.addClient(DELEGATE);
     cluster.addClient(APPROVER);
-    try (LocalCluster running = cluster.start();
-        QuorumkeepClient administrator = running.client(LocalCluster.ADMIN, Checks.PATIENCE);
-        QuorumkeepClient delegate = running.client(DELEGATE, Checks.PATIENCE);
-        QuorumkeepClient approver = running.client(APPROVER, Checks.PATIENCE)) {
+    try (QuorumkeepClient administrator = cluster.client(LocalCluster.ADMIN, Checks.PATIENCE);
+        QuorumkeepClient delegate = cluster.client(DELEGATE, Checks.PATIENCE);
+        QuorumkeepClient approver = cluster.client(APPROVER, Checks.PATIENCE)) {
       QuorumkeepAdmin admin = administrator.admin();
       admin.createKey(Requests.createKey(CARD));
       admin.createGrant(Requests.allow(DELEGATE, CARD, Permission.PERMISSION_CREATE_GRANT));
@@ -81,7 +73,7 @@ class LockedOutIT {
       admin.createKey(Requests.createKey(OTHER));
       assertThat(
               admin
-                  .listKeys(ListKeysRequest.newBuilder().setParent("namespaces/pay").build())
+                  .listKeys(ListKeysRequest.newBuilder().setParent("namespaces/locked-out").build())
                   .getKeysList())
           .extracting(Key::getName)
           .containsExactly(OTHER);
@@ -100,11 +92,7 @@ class LockedOutIT {
       try (RetrievedKey key = administrator.retrieve(CARD)) {
         assertThat(key.version()).isEqualTo(1);
       }
-      List<AuditRecord> records =
-          admin
-              .listAuditRecords(
-                  ListAuditRecordsRequest.newBuilder().setFromSequence(1).setPageSize(100).build())
-              .getRecordsList();
+      Collection<AuditRecord> records = Checks.verifiedTrail(administrator).values();
       assertThat(records)
           .filteredOn(record -> record.getResource().equals("grants/no-admin"))
           .extracting(record -> record.getOperation() + " " + record.getReason())

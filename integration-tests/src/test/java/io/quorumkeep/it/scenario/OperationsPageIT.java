@@ -15,6 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Runs every command of docs/operations.md, from the first one to the last. */
+@Alone
 class OperationsPageIT {
   private static final Path PAGE =
       Path.of(System.getProperty("basedir", "."), "../docs/operations.md");

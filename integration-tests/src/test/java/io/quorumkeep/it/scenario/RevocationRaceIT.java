@@ -8,28 +8,24 @@ import io.quorumkeep.client.QuorumkeepClient;
 import io.quorumkeep.client.admin.QuorumkeepAdmin;
 import io.quorumkeep.it.chaos.Checks;
 import io.quorumkeep.it.chaos.Traffic;
-import io.quorumkeep.it.cluster.ClusterOptions;
 import io.quorumkeep.it.cluster.LocalCluster;
 import io.quorumkeep.it.cluster.NodeProcess;
 import io.quorumkeep.it.cluster.Requests;
 import io.quorumkeep.v1.RevocationReason;
 import io.quorumkeep.v1.SuspendKeyRequest;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
+@OnCommonCluster
 class RevocationRaceIT {
   private static final int ROUNDS = 10;
   private static final int CALLERS_FOR_EACH_NODE = 2;
 
   @Test
   void givenCallersOnAllNodes_whenAKeyIsRevoked_thenNothingThatStartsAfterwardsIsReleased(
-      @TempDir Path directory) {
-    try (LocalCluster cluster =
-            LocalCluster.create(directory, ClusterOptions.threeNodes()).start();
-        QuorumkeepClient admin = cluster.client(LocalCluster.ADMIN)) {
+      LocalCluster cluster) {
+    try (QuorumkeepClient admin = cluster.client(LocalCluster.ADMIN)) {
       QuorumkeepClient patient = admin.withDeadline(Checks.PATIENCE);
       List<QuorumkeepClient> callers = new ArrayList<>();
       for (NodeProcess node : cluster.nodes()) {
@@ -38,7 +34,7 @@ class RevocationRaceIT {
         }
       }
       for (int round = 0; round < ROUNDS; round++) {
-        race(patient.admin(), callers, "namespaces/pay/keys/card-" + round, round);
+        race(patient.admin(), callers, "namespaces/revocation/keys/card-" + round, round);
       }
       callers.forEach(QuorumkeepClient::close);
       Checks.replicasAreEqual(cluster);

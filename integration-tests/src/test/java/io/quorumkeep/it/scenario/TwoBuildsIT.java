@@ -30,7 +30,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** An upgrade, as docs/upgrades.md describes it: an older and a newer build side by side. */
-@Patient
 class TwoBuildsIT {
   /** The last level that the schema names; {@link #something} came with it. */
   private static final int LEVEL = 6;
@@ -41,7 +40,6 @@ class TwoBuildsIT {
   /** With Java 25 and later, no client could connect to the older build without this. */
   private static final String MEMORY_ACCESS = "-Dio.grpc.netty.shaded.io.netty.noUnsafe=false";
 
-  /** Long, because nodes that start need the processors. */
   private static final Duration REST = Duration.ofMillis(20);
 
   private final String present = System.getProperty("java.class.path");
@@ -62,7 +60,7 @@ class TwoBuildsIT {
         List<Traffic.Release> releases;
         List<String> created;
         try (Traffic traffic = Traffic.trickle(List.of(admin), List.of(KEY), REST);
-            Creating creating = Creating.start(admin)) {
+            Creating creating = Creating.start(admin, Duration.ofMillis(400))) {
           upgrade(cluster, older, admin, traffic);
           raise(admin, traffic);
           refuseOlderBuild(cluster.nodes().get(random.nextInt(3)), older, traffic);
@@ -101,8 +99,7 @@ class TwoBuildsIT {
   private static void restart(NodeProcess node, String classPath, Traffic traffic) {
     node.stop();
     node.install(classPath);
-    node.start();
-    LocalCluster.awaitReady(node);
+    traffic.bringBack(node);
     int before = traffic.released();
     await().atMost(Checks.PATIENCE).until(() -> traffic.released() > before + 50);
   }
@@ -135,7 +132,7 @@ class TwoBuildsIT {
     node.stop();
     node.install(older);
     node.start();
-    assertThat(node.awaitExit(Checks.PATIENCE)).isNotZero();
+    traffic.slowlyDuring(() -> assertThat(node.awaitExit(Checks.PATIENCE)).isNotZero());
     restart(node, present, traffic);
   }
 

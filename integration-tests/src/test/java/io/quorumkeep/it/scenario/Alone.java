@@ -8,10 +8,11 @@ import java.lang.annotation.Target;
 import org.junit.jupiter.api.Tag;
 
 /**
- * Marks a scenario that holds on a machine of half the speed: its clients wait long, and it checks
- * no time. The build runs two of these at a time, and every other scenario by itself.
+ * Marks a scenario that runs while no other does, because it checks a time or its clients do not
+ * wait long. Every other scenario must hold on a machine of half the speed, because the build runs
+ * two of them at a time.
  */
-@Tag("patient")
+@Tag("alone")
 @Target(ElementType.TYPE)
 @Retention(RetentionPolicy.RUNTIME)
-public @interface Patient {}
+public @interface Alone {}
