@@ -11,6 +11,7 @@
   <properties>
     <!-- A tag. The tests with real clients are for "deploy/bin/verify clients", which installs them. -->
     <scenarios.without>clients</scenarios.without>
+    <test.speed>${test.speed.long}</test.speed>
   </properties>
   <dependencies>
     <dependency>

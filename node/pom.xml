@@ -8,6 +8,9 @@
   </parent>
   <artifactId>quorumkeep-node</artifactId>
   <description>The server: keys, grants and audit as one replicated state machine behind gRPC.</description>
+  <properties>
+    <test.speed>${test.speed.long}</test.speed>
+  </properties>
   <dependencies>
     <dependency>
       <groupId>io.quorumkeep</groupId>

@@ -168,11 +168,14 @@ readme_commands() { # NAME …
     grep -Ev "^(\`\`\`|deploy/bin/($(IFS='|' && echo "${name[*]:-none}")) )"
 }
 
+# With less inlining, Java needs much less time to compile. That pays for a tool that runs for minutes.
+tool_flags=(-Xms1g -XX:MaxInlineLevel=6 -XX:InlineSmallCode=500 -XX:FreqInlineSize=100)
+
 # Runs a main class with a small heap.
 run_tool() {
   local main=$1
   shift
-  exec "$JAVA_HOME/bin/java" -Xmx1g -XX:+UseParallelGC -XX:-HeapDumpOnOutOfMemoryError \
+  exec "$JAVA_HOME/bin/java" -Xmx1g -XX:+UseParallelGC -XX:-HeapDumpOnOutOfMemoryError "${tool_flags[@]}" \
     -Djava.util.concurrent.ForkJoinPool.common.parallelism=2 \
     -Dio.grpc.netty.shaded.io.netty.leakDetection.level=disabled \
     -cp "$(expanded_class_path)" "$main" "$@"
