@@ -208,9 +208,13 @@ class RetryTest {
   void givenAllNodesFail_whenRetrieved_thenTheCallerHearsOfIt() {
     var bug = Refusals.of(Code.INTERNAL, "INTERNAL", "bug");
     cluster.onAll("RetrieveKey", failing(Integer.MAX_VALUE, bug));
+    // The attempts end first. A deadline could come while one of them is under way.
+    try (QuorumkeepClient few =
+        cluster.client().maxAttempts(6).retrieveDeadline(Duration.ofSeconds(20)).build()) {
 
-    assertThatThrownBy(() -> client.retrieve(CARD))
-        .isInstanceOf(QuorumkeepException.ServerFailure.class);
+      assertThatThrownBy(() -> few.retrieve(CARD))
+          .isInstanceOf(QuorumkeepException.ServerFailure.class);
+    }
   }
 
   @Test
