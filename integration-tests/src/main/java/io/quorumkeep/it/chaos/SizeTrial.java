@@ -52,6 +52,7 @@ final class SizeTrial implements Callable<Integer> {
    */
   private static final int COPIES_ON_DISK = 12;
 
+  private static final Duration REST = Duration.ofMillis(20);
   private static final Duration PATIENCE = Duration.ofHours(1);
   private static final Duration USUAL_WAIT = Duration.ofSeconds(1);
   private static final Duration JOINING_WAIT = Duration.ofSeconds(3);
@@ -62,6 +63,7 @@ final class SizeTrial implements Callable<Integer> {
   /** They come in empty, after the first node was filled. */
   private static final int RESERVES = 2;
 
+  private static final int SNAPSHOT_EVERY = 3_000;
   private static final Pattern SNAPSHOT = Pattern.compile("cp-\\d+-(\\d+)");
   private static final int SNAPSHOT_DEPTH = 4;
   private static final String BACKUP = "backup";
@@ -96,20 +98,6 @@ final class SizeTrial implements Callable<Integer> {
           "Allows waits N times as long, on a machine with other work. Default: ${DEFAULT-VALUE}")
   private int waitFactor = 1;
 
-  @Option(
-      names = "--rest-ms",
-      paramLabel = "N",
-      description =
-          "How long each of the four callers rests between two requests. A wait that is measured"
-              + " may be too short by that much. Default: ${DEFAULT-VALUE}")
-  private int restMillis = 20;
-
-  @Option(
-      names = "--snapshot-every",
-      paramLabel = "N",
-      description = "After how many entries a node takes a snapshot. Default: ${DEFAULT-VALUE}")
-  private int snapshotEvery = 3_000;
-
   @Spec private CommandSpec spec = CommandSpec.create();
 
   @Override
@@ -122,8 +110,8 @@ final class SizeTrial implements Callable<Integer> {
             1,
             null,
             ClusterOptions.FULL_SPEED,
-            Map.of("QUORUMKEEP_RAFT_SNAPSHOT_THRESHOLD", Integer.toString(snapshotEvery)));
-    try (Arena arena = Arena.open(RESERVES, Duration.ofMillis(restMillis), options);
+            Map.of("QUORUMKEEP_RAFT_SNAPSHOT_THRESHOLD", Integer.toString(SNAPSHOT_EVERY)));
+    try (Arena arena = Arena.open(RESERVES, REST, options);
         Peaks peaks = Peaks.watch(arena.cluster())) {
       Steps steps = new Steps(arena.traffic(), peaks, waitFactor, spec.commandLine().getErr());
       fill(arena, steps, bytes);
