@@ -24,7 +24,7 @@
     <argLine>-Duser.language=tr -Duser.country=TR -Duser.extensions=u-ca-buddhist-nu-arab -Duser.timezone=Asia/Kolkata -Dfile.encoding=US-ASCII ${test.speed}</argLine>
     <!-- Most test JVMs end before Java's second compiler pays off, but for code that computes as long as RSA. -->
     <test.speed>-XX:+UseSerialGC -XX:+UnlockDiagnosticVMOptions -XX:-DisplayVMOutput "-XX:CompilerDirectivesFile=${maven.multiModuleProjectDirectory}/.mvn/test-compiler.json"</test.speed>
-    <!-- For modules whose tests compute for minutes. There it does pay off, if it inlines little. -->
+    <!-- For modules whose tests compute for minutes. The second compiler pays off for them, if it inlines little. -->
     <test.speed.long>-XX:+UseSerialGC -Xms1g -XX:MaxInlineLevel=6 -XX:InlineSmallCode=500 -XX:FreqInlineSize=100</test.speed.long>
     <project.build.outputTimestamp>2026-01-01T00:00:00Z</project.build.outputTimestamp>
     <version.grpc>1.86.0</version.grpc>

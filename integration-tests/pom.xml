@@ -162,7 +162,7 @@
         <artifactId>maven-clean-plugin</artifactId>
         <executions>
           <execution>
-            <!-- Or Failsafe would add the results of the second execution to those of an earlier run. -->
+            <!-- Without this, Failsafe would count the results of an earlier run too. -->
             <id>forget-results</id>
             <goals>
               <goal>clean</goal>
