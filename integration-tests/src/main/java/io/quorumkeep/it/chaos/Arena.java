@@ -30,7 +30,7 @@ final class Arena implements AutoCloseable {
     this.client = cluster.client(LocalCluster.ADMIN, Checks.PATIENCE);
     client.admin().createKey(Requests.createKey(KEY));
     this.traffic = Traffic.trickle(List.of(client, client, client, client), List.of(KEY), rest);
-    this.creating = Creating.start(client, Duration.ofMillis(50));
+    this.creating = Creating.start(client);
   }
 
   /**

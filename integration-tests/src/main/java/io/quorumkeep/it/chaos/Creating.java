@@ -12,24 +12,19 @@ import java.util.List;
 
 /** Creates some keys each second, and remembers which were acknowledged. */
 public final class Creating implements AutoCloseable {
+  private static final Duration REST = Duration.ofMillis(50);
+
   private final QuorumkeepClient client;
-  private final Duration rest;
   private final List<String> acknowledged = Collections.synchronizedList(new ArrayList<>());
   private final Loops loops;
 
-  private Creating(QuorumkeepClient client, Duration rest) {
+  private Creating(QuorumkeepClient client) {
     this.client = client;
-    this.rest = rest;
     this.loops = Loops.start(1, (thread, turn) -> create("namespaces/pay/keys/made-" + turn));
   }
 
-  /**
-   * Begins on a thread of its own.
-   *
-   * @param rest between two keys
-   */
-  public static Creating start(QuorumkeepClient client, Duration rest) {
-    return new Creating(client, rest);
+  public static Creating start(QuorumkeepClient client) {
+    return new Creating(client);
   }
 
   private void create(String name) {
@@ -39,7 +34,7 @@ public final class Creating implements AutoCloseable {
     } catch (QuorumkeepException e) {
       Checks.require(e.retryable() || e.outcomeUnknown(), String.valueOf(e.getMessage()));
     }
-    Await.pause(rest);
+    Await.pause(REST);
   }
 
   public List<String> acknowledged() {

@@ -6,8 +6,6 @@ import io.quorumkeep.client.QuorumkeepClient;
 import io.quorumkeep.client.QuorumkeepException;
 import io.quorumkeep.client.RetrievedKey;
 import io.quorumkeep.it.cluster.Await;
-import io.quorumkeep.it.cluster.LocalCluster;
-import io.quorumkeep.it.cluster.NodeProcess;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.Deque;
@@ -20,11 +18,9 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 
 /** Callers that retrieve keys again and again, and remember what they got. */
 public final class Traffic implements AutoCloseable {
-  private static final Duration REST_BESIDE_A_START = Duration.ofMillis(200);
-
   private final List<QuorumkeepClient> clients;
   private final List<String> names;
-  private volatile Duration rest;
+  private final Duration rest;
   private final Deque<Release> releases = new ConcurrentLinkedDeque<>();
   private final Queue<Refusal> refusals = new ConcurrentLinkedQueue<>();
   private final Loops loops;
@@ -64,26 +60,6 @@ public final class Traffic implements AutoCloseable {
    */
   public static Traffic trickle(List<QuorumkeepClient> clients, List<String> names, Duration rest) {
     return new Traffic(clients, names, rest);
-  }
-
-  /** Starts a node and waits until it serves. The callers go on, but leave it the processors. */
-  public void bringBack(NodeProcess node) {
-    slowlyDuring(
-        () -> {
-          node.start();
-          LocalCluster.awaitReady(node);
-        });
-  }
-
-  /** The callers go on slowly while a process starts. */
-  public void slowlyDuring(Runnable start) {
-    Duration usual = rest;
-    rest = REST_BESIDE_A_START;
-    try {
-      start.run();
-    } finally {
-      rest = usual;
-    }
   }
 
   public List<Release> releases() {

@@ -46,10 +46,11 @@ class BrokerKilledIT {
           await().atMost(Checks.PATIENCE).until(() -> traffic.released() > without + 200);
           NodeProcess leader = cluster.leader();
           leader.kill();
-          traffic.slowlyDuring(broker::start);
+          broker.start();
           int back = traffic.released();
           await().atMost(Checks.PATIENCE).until(() -> traffic.released() > back + 200);
-          traffic.bringBack(leader);
+          leader.start();
+          LocalCluster.awaitReady(leader);
           traffic.stop();
           releases = traffic.releases();
         }

@@ -41,8 +41,6 @@ class CertificatesRenewedIT {
   /** Another than that of the first certificates, so that metrics tell them apart. */
   private static final Duration NEW_VALIDITY = Duration.ofDays(30);
 
-  private static final Duration REST = Duration.ofMillis(20);
-
   @TempDir Path directory;
 
   @Test
@@ -59,7 +57,7 @@ class CertificatesRenewedIT {
       admin.withDeadline(Checks.PATIENCE).admin().createKey(Requests.createKey(KEY));
       Map<String, Long> processes = processes(cluster);
 
-      try (Traffic traffic = Traffic.trickle(List.of(admin, other), List.of(KEY), REST)) {
+      try (Traffic traffic = Traffic.start(List.of(admin, other), List.of(KEY))) {
         for (String authority : AUTHORITIES) {
           write(
               pki.resolve(authority),

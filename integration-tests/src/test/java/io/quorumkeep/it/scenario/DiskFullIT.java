@@ -62,7 +62,8 @@ class DiskFullIT {
     assertThat(Duration.ofMillis(millis)).isLessThan(Duration.ofSeconds(1));
     int before = traffic.released();
     await().atMost(Checks.PATIENCE).until(() -> traffic.released() > before + 100);
-    traffic.bringBack(node);
+    node.start();
+    LocalCluster.awaitReady(node);
     assertThat(cluster.nodes()).allMatch(NodeProcess::isAlive);
   }
 

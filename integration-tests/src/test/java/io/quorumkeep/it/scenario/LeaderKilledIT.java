@@ -13,7 +13,6 @@ import io.quorumkeep.it.cluster.LocalCluster;
 import io.quorumkeep.it.cluster.NodeProcess;
 import io.quorumkeep.it.cluster.Requests;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -33,7 +32,7 @@ class LeaderKilledIT {
       List<String> created;
       List<Traffic.Release> releases;
       try (Traffic traffic = Traffic.start(callers, List.of(KEY));
-          Creating creating = Creating.start(admin, Duration.ofMillis(50))) {
+          Creating creating = Creating.start(admin)) {
         await().atMost(Checks.PATIENCE).until(() -> traffic.released() > 100);
         NodeProcess leader = cluster.leader();
 
@@ -41,7 +40,6 @@ class LeaderKilledIT {
 
         int before = traffic.released();
         await().atMost(Checks.PATIENCE).until(() -> traffic.released() > before + 300);
-        // Here the callers do not slow down: the node must catch up under their full load.
         leader.start();
         LocalCluster.awaitReady(leader);
         int after = traffic.released();

@@ -35,7 +35,7 @@ class MembersIT {
       MemberDrill drill = new MemberDrill(cluster, admin.admin());
       admin.admin().createKey(Requests.createKey(KEY));
       try (Traffic traffic = Traffic.trickle(List.of(admin, admin), List.of(KEY), REST);
-          Creating creating = Creating.start(admin, REST.multipliedBy(4))) {
+          Creating creating = Creating.start(admin)) {
         grow(cluster, drill, "node-2", "node-3");
         grow(cluster, drill, "node-4", "node-5");
         drill.remove(cluster.node("node-1"));

@@ -10,19 +10,23 @@ import io.quorumkeep.client.RetrievalResult;
 import io.quorumkeep.client.RetrievedKey;
 import io.quorumkeep.client.admin.QuorumkeepAdmin;
 import io.quorumkeep.it.chaos.Checks;
+import io.quorumkeep.it.cluster.ClusterOptions;
 import io.quorumkeep.it.cluster.LocalCluster;
 import io.quorumkeep.it.cluster.NodeProcess;
 import io.quorumkeep.it.cluster.Requests;
 import io.quorumkeep.v1.ClusterServiceGrpc;
 import io.quorumkeep.v1.LiftSealRequest;
 import io.quorumkeep.v1.SealRequest;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /** What somebody finds in the memory of nodes after their keys were used. */
-@OnCommonCluster
 class MemoryIT {
   private static final int KEYS = 70;
 
@@ -32,13 +36,24 @@ class MemoryIT {
    */
   private static final int LEFT_AT_MOST = 6;
 
+  private static LocalCluster cluster;
+
+  @BeforeAll
+  static void start(@TempDir Path directory) {
+    cluster = LocalCluster.create(directory, ClusterOptions.threeNodes()).start();
+  }
+
+  @AfterAll
+  static void stop() {
+    cluster.close();
+  }
+
   @Test
-  void givenKeysThatWereUsed_whenTheMemoryOfTheNodesIsSearched_thenNoCopyIsLeft(
-      LocalCluster cluster) {
+  void givenKeysThatWereUsed_whenTheMemoryOfTheNodesIsSearched_thenNoCopyIsLeft() {
     try (QuorumkeepClient client = cluster.client(LocalCluster.ADMIN)) {
       List<String> names = new ArrayList<>();
       for (int i = 0; i < KEYS; i++) {
-        names.add("namespaces/memory/keys/k" + i);
+        names.add("namespaces/pay/keys/k" + i);
         client.withDeadline(Checks.PATIENCE).admin().createKey(Requests.createKey(names.get(i)));
       }
       List<byte[]> secrets = new ArrayList<>();
@@ -63,7 +78,7 @@ class MemoryIT {
   }
 
   @Test
-  void givenOpenCluster_whenItIsSealed_thenTheEpochSecretIsInNoMemory(LocalCluster cluster) {
+  void givenOpenCluster_whenItIsSealed_thenTheEpochSecretIsInNoMemory() {
     try (QuorumkeepClient client = cluster.client(LocalCluster.ADMIN)) {
       List<byte[]> secrets = epochSecrets(cluster.nodes().get(0));
       for (NodeProcess node : cluster.nodes()) {

@@ -40,6 +40,7 @@ class TwoBuildsIT {
   /** With Java 25 and later, no client could connect to the older build without this. */
   private static final String MEMORY_ACCESS = "-Dio.grpc.netty.shaded.io.netty.noUnsafe=false";
 
+  /** Long, because nodes that start need the processors. */
   private static final Duration REST = Duration.ofMillis(20);
 
   private final String present = System.getProperty("java.class.path");
@@ -60,7 +61,7 @@ class TwoBuildsIT {
         List<Traffic.Release> releases;
         List<String> created;
         try (Traffic traffic = Traffic.trickle(List.of(admin), List.of(KEY), REST);
-            Creating creating = Creating.start(admin, Duration.ofMillis(400))) {
+            Creating creating = Creating.start(admin)) {
           upgrade(cluster, older, admin, traffic);
           raise(admin, traffic);
           refuseOlderBuild(cluster.nodes().get(random.nextInt(3)), older, traffic);
@@ -99,7 +100,8 @@ class TwoBuildsIT {
   private static void restart(NodeProcess node, String classPath, Traffic traffic) {
     node.stop();
     node.install(classPath);
-    traffic.bringBack(node);
+    node.start();
+    LocalCluster.awaitReady(node);
     int before = traffic.released();
     await().atMost(Checks.PATIENCE).until(() -> traffic.released() > before + 50);
   }
@@ -132,7 +134,7 @@ class TwoBuildsIT {
     node.stop();
     node.install(older);
     node.start();
-    traffic.slowlyDuring(() -> assertThat(node.awaitExit(Checks.PATIENCE)).isNotZero());
+    assertThat(node.awaitExit(Checks.PATIENCE)).isNotZero();
     restart(node, present, traffic);
   }
 
