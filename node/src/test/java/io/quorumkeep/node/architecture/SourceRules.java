@@ -19,6 +19,7 @@ final class SourceRules {
   private static final Pattern SLEEP = Pattern.compile("Thread\\.sl" + "eep\\(");
   private static final Pattern OTHERS_HOME = Pattern.compile("(/ho" + "me/|/Us" + "ers/)[a-z]");
   private static final Pattern JQWIK = Pattern.compile("jq" + "wik");
+  private static final Pattern OWN_POOL = Pattern.compile("new ThreadPool" + "Executor\\(");
 
   private SourceRules() {}
 
@@ -46,6 +47,13 @@ final class SourceRules {
       find(broken, SKIPPED, line, at + " skips a test");
       if (file.endsWith("Test.java")) {
         find(broken, SLEEP, line, at + " sleeps in a test");
+      }
+      if (file.startsWith("client/cli/")) {
+        find(
+            broken,
+            OWN_POOL,
+            line,
+            at + " makes a pool whose bound depends on timing: use Workers");
       }
     }
     return broken;

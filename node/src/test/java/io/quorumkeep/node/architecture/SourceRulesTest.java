@@ -42,6 +42,10 @@ class SourceRulesTest {
         .containsExactly(TEST + ":2 skips a test");
     assertThat(java(TEST, LICENCE, "Thread.sl" + "eep(1)"))
         .containsExactly(TEST + ":2 sleeps in a test");
+    assertThat(java("client/cli/A.java", LICENCE, "new ThreadPool" + "Executor(1,"))
+        .singleElement()
+        .asString()
+        .endsWith("use Workers");
     assertThat(SourceRules.checkJava(MAIN, Collections.nCopies(501, LICENCE)))
         .containsExactly(MAIN + " has more than 500 lines");
   }

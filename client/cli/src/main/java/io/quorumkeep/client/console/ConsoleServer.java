@@ -4,19 +4,16 @@ package io.quorumkeep.client.console;
 import io.grpc.netty.shaded.io.netty.channel.socket.SocketChannel;
 import io.grpc.netty.shaded.io.netty.handler.codec.http.HttpDecoderConfig;
 import io.grpc.netty.shaded.io.netty.handler.codec.http.HttpServerCodec;
-import io.grpc.netty.shaded.io.netty.util.concurrent.DefaultThreadFactory;
 import io.quorumkeep.client.admin.QuorumkeepAdmin;
 import io.quorumkeep.client.server.ConnectionLimit;
 import io.quorumkeep.client.server.HttpListener;
+import io.quorumkeep.client.server.Workers;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.URI;
 import java.time.Duration;
 import java.util.concurrent.ExecutorService;
-import java.util.concurrent.SynchronousQueue;
-import java.util.concurrent.ThreadPoolExecutor;
-import java.util.concurrent.TimeUnit;
 
 /** The HTTP server of the console. It listens on loopback, and nothing can change that. */
 public final class ConsoleServer implements AutoCloseable {
@@ -29,14 +26,7 @@ public final class ConsoleServer implements AutoCloseable {
   private static final Duration PATIENCE = Duration.ofSeconds(30);
 
   private final SessionGuard guard = new SessionGuard();
-  private final ExecutorService workers =
-      new ThreadPoolExecutor(
-          0,
-          MAX_CONNECTIONS,
-          1,
-          TimeUnit.MINUTES,
-          new SynchronousQueue<>(),
-          new DefaultThreadFactory("console-worker", true));
+  private final ExecutorService workers = new Workers("console-worker", MAX_CONNECTIONS, 0);
   private final HttpListener listener;
 
   ConsoleServer(ConsoleSite site, int port, Duration patience) throws IOException {

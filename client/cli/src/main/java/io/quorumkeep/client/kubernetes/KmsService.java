@@ -4,10 +4,10 @@ package io.quorumkeep.client.kubernetes;
 import io.grpc.Context;
 import io.grpc.Deadline;
 import io.grpc.Status;
-import io.grpc.netty.shaded.io.netty.util.concurrent.DefaultThreadFactory;
 import io.grpc.stub.ServerCallStreamObserver;
 import io.grpc.stub.StreamObserver;
 import io.quorumkeep.client.QuorumkeepException;
+import io.quorumkeep.client.server.Workers;
 import io.quorumkeep.kubernetes.v2.DecryptSeedRequest;
 import io.quorumkeep.kubernetes.v2.DecryptedSeed;
 import io.quorumkeep.kubernetes.v2.EncryptSeedRequest;
@@ -16,12 +16,10 @@ import io.quorumkeep.kubernetes.v2.KeyManagementServiceGrpc;
 import io.quorumkeep.kubernetes.v2.ProviderStatus;
 import io.quorumkeep.kubernetes.v2.ProviderStatusRequest;
 import java.time.Duration;
-import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.RejectedExecutionException;
-import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -40,14 +38,7 @@ final class KmsService extends KeyManagementServiceGrpc.KeyManagementServiceImpl
   private final KeyCheck check;
   private final KmsMetrics metrics;
   private final Consumer<String> log;
-  private final ExecutorService workers =
-      new ThreadPoolExecutor(
-          THREADS,
-          THREADS,
-          0,
-          TimeUnit.SECONDS,
-          new ArrayBlockingQueue<>(MAX_WAITING),
-          new DefaultThreadFactory("kms-worker", true));
+  private final ExecutorService workers = new Workers("kms-worker", THREADS, MAX_WAITING);
 
   KmsService(SeedCipher cipher, KeyCheck check, KmsMetrics metrics, Consumer<String> log) {
     this.cipher = cipher;

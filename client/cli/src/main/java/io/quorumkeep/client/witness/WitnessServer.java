@@ -5,10 +5,10 @@ import io.grpc.netty.shaded.io.netty.channel.socket.SocketChannel;
 import io.grpc.netty.shaded.io.netty.handler.ssl.SslContext;
 import io.grpc.netty.shaded.io.netty.handler.ssl.SslContextBuilder;
 import io.grpc.netty.shaded.io.netty.handler.ssl.SslProvider;
-import io.grpc.netty.shaded.io.netty.util.concurrent.DefaultThreadFactory;
 import io.quorumkeep.audit.SignedNote;
 import io.quorumkeep.client.server.ConnectionLimit;
 import io.quorumkeep.client.server.HttpListener;
+import io.quorumkeep.client.server.Workers;
 import io.quorumkeep.tls.TlsFiles;
 import io.quorumkeep.tls.TlsIdentity;
 import io.quorumkeep.tls.TlsRenewal;
@@ -16,10 +16,7 @@ import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.URI;
 import java.time.Duration;
-import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.ExecutorService;
-import java.util.concurrent.ThreadPoolExecutor;
-import java.util.concurrent.TimeUnit;
 import javax.net.ssl.SSLException;
 import org.jspecify.annotations.Nullable;
 
@@ -38,14 +35,7 @@ public final class WitnessServer implements AutoCloseable {
   private final Witness witness;
   private final Duration patience;
   private final @Nullable TlsRenewal renewal;
-  private final ExecutorService signing =
-      new ThreadPoolExecutor(
-          1,
-          1,
-          0,
-          TimeUnit.SECONDS,
-          new ArrayBlockingQueue<>(MAX_CONNECTIONS),
-          new DefaultThreadFactory("witness-signing", true));
+  private final ExecutorService signing = new Workers("witness-signing", 1, MAX_CONNECTIONS);
 
   private final HttpListener listener;
   private volatile @Nullable SslContext tls;
