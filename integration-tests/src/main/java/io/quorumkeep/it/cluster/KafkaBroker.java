@@ -81,6 +81,11 @@ public final class KafkaBroker implements AutoCloseable {
     return running().pid();
   }
 
+  /** Where it keeps the only partition of a topic. */
+  public Path segments(String topic) {
+    return directory.resolve("data").resolve(topic + "-0");
+  }
+
   /** What it printed. */
   public Path output() {
     return directory.resolve("output.log");

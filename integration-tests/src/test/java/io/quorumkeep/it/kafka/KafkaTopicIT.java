@@ -11,8 +11,14 @@ import io.quorumkeep.node.export.SinkException;
 import io.quorumkeep.node.export.kafka.KafkaAuditSink;
 import io.quorumkeep.node.store.AuditRows;
 import io.quorumkeep.node.store.InMemoryKeyValueStore;
+import java.io.IOException;
+import java.nio.channels.FileChannel;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.clients.producer.ProducerRecord;
@@ -23,6 +29,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 /** What others do to the topic: how they made it, what they delete from it and write to it. */
 class KafkaTopicIT {
   private static final Duration PATIENCE = Duration.ofMinutes(1);
+  private static final int MARKER_BYTES = 78;
 
   @RegisterExtension static final SharedBroker BROKER = new SharedBroker();
 
@@ -114,6 +121,25 @@ class KafkaTopicIT {
   }
 
   @Test
+  void givenCommitWhoseMarkerWasNeverWritten_whenALeaderStarts_thenEachRecordIsThereOnce()
+      throws IOException {
+    trail.append(20);
+    publishAll();
+    trail.append(10);
+    publishAll();
+    await().until(() -> !topic.hasOpenTransaction());
+    BROKER.broker().kill();
+    removeLastMarker();
+    BROKER.broker().start();
+    assertThat(topic.hasOpenTransaction()).isTrue();
+
+    trail.append(1);
+    publishAll();
+
+    assertThat(topic.values()).isEqualTo(trail.lines());
+  }
+
+  @Test
   void givenOffsetsThatNobodySees_whenAppended_thenTheyDoNotMatter() throws Exception {
     trail.append(30);
     try (AuditSink sink = sink()) {
@@ -137,6 +163,16 @@ class KafkaTopicIT {
             pause.toMillis());
     ahead.append(3);
     return ahead;
+  }
+
+  private void removeLastMarker() throws IOException {
+    try (Stream<Path> files = Files.list(BROKER.broker().segments(topic.name()))) {
+      Path last =
+          files.filter(it -> it.toString().endsWith(".log")).max(Path::compareTo).orElseThrow();
+      try (FileChannel segment = FileChannel.open(last, StandardOpenOption.WRITE)) {
+        segment.truncate(segment.size() - MARKER_BYTES);
+      }
+    }
   }
 
   private void publishAll() {

@@ -25,10 +25,12 @@ final class TopicReader {
 
   private final String bootstrapServers;
   private final String topic;
+  private final TopicPartition partition;
 
   TopicReader(String bootstrapServers, String topic) {
     this.bootstrapServers = bootstrapServers;
     this.topic = topic;
+    this.partition = new TopicPartition(topic, 0);
   }
 
   String name() {
@@ -36,8 +38,8 @@ final class TopicReader {
   }
 
   List<ConsumerRecord<byte[], byte[]>> records() {
-    TopicPartition partition = new TopicPartition(topic, 0);
-    long end = end(partition);
+    // A commit returns before the broker has marked its records. This waits for them too.
+    long end = end("read_uncommitted");
     try (Consumer<byte[], byte[]> consumer = consumer("read_committed")) {
       consumer.assign(List.of(partition));
       consumer.seekToBeginning(List.of(partition));
@@ -56,12 +58,12 @@ final class TopicReader {
     }
   }
 
-  /**
-   * Where the topic ends, with what is not yet seen as committed: a commit returns before the
-   * broker has marked its records.
-   */
-  private long end(TopicPartition partition) {
-    try (Consumer<byte[], byte[]> consumer = consumer("read_uncommitted")) {
+  boolean hasOpenTransaction() {
+    return end("read_committed") < end("read_uncommitted");
+  }
+
+  private long end(String isolation) {
+    try (Consumer<byte[], byte[]> consumer = consumer(isolation)) {
       return consumer.endOffsets(List.of(partition)).getOrDefault(partition, 0L);
     }
   }
@@ -117,8 +119,7 @@ final class TopicReader {
   void expire(long beforeOffset) throws ExecutionException, InterruptedException {
     try (Admin admin = admin()) {
       admin
-          .deleteRecords(
-              Map.of(new TopicPartition(topic, 0), RecordsToDelete.beforeOffset(beforeOffset)))
+          .deleteRecords(Map.of(partition, RecordsToDelete.beforeOffset(beforeOffset)))
           .all()
           .get();
     }
@@ -127,11 +128,7 @@ final class TopicReader {
   /** Writes something that takes an offset and that no consumer sees. */
   void addMarker() throws ExecutionException, InterruptedException {
     try (Admin admin = admin()) {
-      admin
-          .abortTransaction(
-              new AbortTransactionSpec(new TopicPartition(topic, 0), 4_711, (short) 0, 0))
-          .all()
-          .get();
+      admin.abortTransaction(new AbortTransactionSpec(partition, 4_711, (short) 0, 0)).all().get();
     }
   }
 

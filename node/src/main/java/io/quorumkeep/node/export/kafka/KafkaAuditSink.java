@@ -23,6 +23,8 @@ import org.apache.kafka.common.errors.InvalidTimestampException;
 import org.apache.kafka.common.errors.ProducerFencedException;
 import org.apache.kafka.common.serialization.ByteArraySerializer;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Writes records to a topic with one partition, each append a transaction.
@@ -37,6 +39,8 @@ import org.jspecify.annotations.Nullable;
  * cannot come back with a hole in front.
  */
 public final class KafkaAuditSink implements AuditSink {
+  private static final Logger LOG = LoggerFactory.getLogger(KafkaAuditSink.class);
+
   /** A transaction is followed by the marker that ends it, which has an offset of its own. */
   private static final int MARKER_OFFSETS = 1;
 
@@ -74,6 +78,9 @@ public final class KafkaAuditSink implements AuditSink {
               new ByteArraySerializer());
       producer = opened;
       opened.initTransactions();
+      if (topic.hasOpenTransactionOf(transactionalId)) {
+        abortForgottenTransaction(opened);
+      }
       TopicEnd end = topic.findEnd();
       tail = end.head();
       nextOffset = end.nextOffset();
@@ -119,6 +126,22 @@ public final class KafkaAuditSink implements AuditSink {
     close(ORDERLY_CLOSE);
   }
 
+  /**
+   * If the partition has no leader when a transaction ends, Kafka takes it for deleted and never
+   * writes the marker. No consumer gets past that transaction, and fencing does not end it. But the
+   * next marker of the same producer does, so this aborts a transaction with one empty message.
+   * Nobody has seen the records that are aborted with it, and they are published again.
+   */
+  private void abortForgottenTransaction(Producer<byte[], byte[]> open) {
+    LOG.warn("the brokers forgot to end a transaction in topic {}; it is aborted now", settings);
+    Sent sent = new Sent();
+    open.beginTransaction();
+    var unused = open.send(new ProducerRecord<>(settings.topic(), 0, key, null), sent);
+    open.flush();
+    sent.requireSuccess();
+    open.abortTransaction();
+  }
+
   /** Sends everything and returns the offset of the last record. */
   private long send(Producer<byte[], byte[]> open, List<ExportedRecord> records) {
     Sent sent = new Sent();
@@ -126,6 +149,7 @@ public final class KafkaAuditSink implements AuditSink {
       var unused = open.send(message(record), sent);
     }
     open.flush();
+    sent.requireSuccess();
     long first = sent.firstOffset();
     long last = first + records.size() - 1;
     if (first < nextOffset
@@ -218,10 +242,13 @@ public final class KafkaAuditSink implements AuditSink {
       }
     }
 
-    long firstOffset() {
+    void requireSuccess() {
       if (failure != null) {
         throw failure instanceof KafkaException known ? known : new KafkaException(failure);
       }
+    }
+
+    long firstOffset() {
       return first;
     }
 

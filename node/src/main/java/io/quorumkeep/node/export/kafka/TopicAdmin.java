@@ -60,6 +60,25 @@ final class TopicAdmin {
     }
   }
 
+  /** Whether consumers are held up by a transaction of the producer with this id. */
+  boolean hasOpenTransactionOf(String transactionalId) {
+    try (Admin admin = Admin.create(ClientProperties.admin(settings))) {
+      long written = endOffset(admin, IsolationLevel.READ_UNCOMMITTED);
+      if (endOffset(admin, IsolationLevel.READ_COMMITTED) == written) {
+        // This is the usual case. Brokers before Kafka 3.0 cannot answer the questions below.
+        return false;
+      }
+      long ours =
+          get(admin.describeTransactions(List.of(transactionalId)).description(transactionalId))
+              .producerId();
+      return get(admin.describeProducers(List.of(partition)).partitionResult(partition))
+          .activeProducers()
+          .stream()
+          .anyMatch(
+              it -> it.producerId() == ours && it.currentTransactionStartOffset().isPresent());
+    }
+  }
+
   /** Finds the end. To be called when no other producer can write any more. */
   TopicEnd findEnd() {
     long end = settledEnd();
