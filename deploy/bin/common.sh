@@ -33,10 +33,12 @@ install_packages() {
   # A source that fails need not be one that matters here.
   said=$(run_apt update) || true
   read -ra packages <<<"$(package_names "$@")"
-  upgraded=$(apt-get install -s --no-upgrade "${packages[@]}" 2>&1 | sed -n 's/^Inst \([^ ]*\) \[.*/\1/p') || true
+  # What a package only recommends often needs upgrades.
+  local only=(--no-upgrade --no-install-recommends "${packages[@]}")
+  upgraded=$(apt-get install -s "${only[@]}" 2>&1 | sed -n 's/^Inst \([^ ]*\) \[.*/\1/p') || true
   # Programs that run may use them.
   [ -z "$upgraded" ] || die "apt-get would upgrade ${upgraded//$'\n'/, } for that. If you agree: $advice"
-  said+=$(run_apt install -y --no-upgrade "${packages[@]}") || {
+  said+=$(run_apt install -y "${only[@]}") || {
     tail -n 20 <<<"$said" >&2
     die "apt-get could not install ${packages[*]}, as it says above"
   }

@@ -16,6 +16,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** What the launchers do with the Java of a machine, and without one. */
 class LauncherTest {
+  private static final String INSTALL = "install -y --no-upgrade --no-install-recommends ";
+
   private static final String JAVA_HOME = "JAVA_HOME";
 
   @TempDir private Path home;
@@ -35,7 +37,7 @@ class LauncherTest {
     assertThat(run.exitCode()).as(run.output()).isZero();
     assertThat(run.output()).contains("missing on this machine: JDK 17 or later, maven");
     assertThat(machine.calls())
-        .anyMatch(call -> call.endsWith("install -y --no-upgrade openjdk-21-jdk-headless maven"))
+        .anyMatch(call -> call.endsWith(INSTALL + "openjdk-21-jdk-headless maven"))
         .anyMatch(
             call ->
                 call.startsWith(
@@ -56,7 +58,7 @@ class LauncherTest {
 
     assertThat(run.exitCode()).as(run.output()).isZero();
     assertThat(machine.calls())
-        .anyMatch(call -> call.endsWith("install -y --no-upgrade openjdk-17-jdk-headless"));
+        .anyMatch(call -> call.endsWith(INSTALL + "openjdk-17-jdk-headless"));
   }
 
   @Test
