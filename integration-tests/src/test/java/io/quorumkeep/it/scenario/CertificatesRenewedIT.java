@@ -31,7 +31,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Both authorities of a cluster, and every certificate, are exchanged while clients work. */
-@Alone
 class CertificatesRenewedIT {
   private static final String KEY = "namespaces/pay/keys/card";
   private static final List<String> AUTHORITIES = List.of("client-ca.pem", "cluster-ca.pem");
