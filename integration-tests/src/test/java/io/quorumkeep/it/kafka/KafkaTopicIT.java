@@ -127,14 +127,28 @@ class KafkaTopicIT {
     publishAll();
     trail.append(10);
     publishAll();
-    await().until(() -> !topic.hasOpenTransaction());
-    BROKER.broker().kill();
-    removeLastMarker();
-    BROKER.broker().start();
-    assertThat(topic.hasOpenTransaction()).isTrue();
+    loseLastMarker();
 
     trail.append(1);
     publishAll();
+
+    assertThat(topic.values()).isEqualTo(trail.lines());
+  }
+
+  @Test
+  void givenCommitWhoseMarkerWasNeverWritten_whenTheSameLeaderGoesOn_thenEachRecordIsThereOnce()
+      throws IOException {
+    trail.append(20);
+    publishAll();
+    trail.append(10);
+    try (PublisherThread node = new PublisherThread(trail, sink())) {
+      node.publisher().start(2);
+      awaitAll(node);
+      loseLastMarker();
+
+      trail.append(1);
+      awaitAll(node);
+    }
 
     assertThat(topic.values()).isEqualTo(trail.lines());
   }
@@ -165,7 +179,10 @@ class KafkaTopicIT {
     return ahead;
   }
 
-  private void removeLastMarker() throws IOException {
+  /** Leaves the topic as a broker does that restarts just before it writes that marker. */
+  private void loseLastMarker() throws IOException {
+    await().until(() -> !topic.hasOpenTransaction());
+    BROKER.broker().kill();
     try (Stream<Path> files = Files.list(BROKER.broker().segments(topic.name()))) {
       Path last =
           files.filter(it -> it.toString().endsWith(".log")).max(Path::compareTo).orElseThrow();
@@ -173,16 +190,22 @@ class KafkaTopicIT {
         segment.truncate(segment.size() - MARKER_BYTES);
       }
     }
+    BROKER.broker().start();
+    assertThat(topic.hasOpenTransaction()).isTrue();
   }
 
   private void publishAll() {
     try (PublisherThread node = new PublisherThread(trail, sink())) {
       node.publisher().start(1);
-      await()
-          .atMost(PATIENCE)
-          .until(() -> trail.published() == trail.head().sequence() || node.halted() != null);
-      assertThat(node.halted()).isNull();
+      awaitAll(node);
     }
+  }
+
+  private void awaitAll(PublisherThread node) {
+    await()
+        .atMost(PATIENCE)
+        .until(() -> trail.published() == trail.head().sequence() || node.halted() != null);
+    assertThat(node.halted()).isNull();
   }
 
   private KafkaAuditSink sink() {
