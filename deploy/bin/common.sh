@@ -33,7 +33,7 @@ install_packages() {
   # A source that fails need not be one that matters here.
   said=$(run_apt update) || true
   read -ra packages <<<"$(package_names "$@")"
-  # What a package only recommends often needs upgrades.
+  # Recommended packages are left out, because they often need upgrades of others.
   local only=(--no-upgrade --no-install-recommends "${packages[@]}")
   upgraded=$(apt-get install -s "${only[@]}" 2>&1 | sed -n 's/^Inst \([^ ]*\) \[.*/\1/p') || true
   # Programs that run may use them.

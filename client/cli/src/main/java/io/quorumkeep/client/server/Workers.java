@@ -35,7 +35,7 @@ public final class Workers extends ThreadPoolExecutor {
     if (!places.tryAcquire()) {
       throw new RejectedExecutionException("all places are taken");
     }
-    // This refuses only after a shutdown, and then the place is of no more use.
+    // The pool refuses only after a shutdown. Then nobody needs the place back.
     super.execute(task);
   }
 
