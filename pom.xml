@@ -25,7 +25,9 @@
     <!-- Most test JVMs end before Java's second compiler pays off, but for code that computes as long as RSA. -->
     <test.speed>-XX:+UseSerialGC -XX:+UnlockDiagnosticVMOptions -XX:-DisplayVMOutput "-XX:CompilerDirectivesFile=${maven.multiModuleProjectDirectory}/.mvn/test-compiler.json"</test.speed>
     <!-- For modules whose tests compute for minutes. The second compiler pays off for them, if it inlines little. -->
-    <test.speed.long>-XX:+UseSerialGC -Xms1g -XX:MaxInlineLevel=6 -XX:InlineSmallCode=500 -XX:FreqInlineSize=100</test.speed.long>
+    <test.speed.long>-XX:+UseSerialGC -Xms1g -Xmx2g -XX:MaxInlineLevel=6 -XX:InlineSmallCode=500 -XX:FreqInlineSize=100</test.speed.long>
+    <!-- So many test classes run at a time. They share one JVM, so that Java compiles their code only once. -->
+    <test.threads>1</test.threads>
     <project.build.outputTimestamp>2026-01-01T00:00:00Z</project.build.outputTimestamp>
     <version.grpc>1.86.0</version.grpc>
     <version.protobuf>4.36.2</version.protobuf>
@@ -355,6 +357,15 @@
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-surefire-plugin</artifactId>
           <version>3.6.1</version>
+          <configuration>
+            <properties>
+              <configurationParameters>junit.jupiter.execution.parallel.enabled = true
+                junit.jupiter.execution.parallel.mode.classes.default = concurrent
+                junit.jupiter.execution.parallel.config.strategy = fixed
+                junit.jupiter.execution.parallel.config.fixed.parallelism = ${test.threads}
+                junit.jupiter.execution.parallel.config.fixed.max-pool-size = ${test.threads}</configurationParameters>
+            </properties>
+          </configuration>
         </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>

@@ -12,6 +12,8 @@
     <!-- A tag. The tests with real clients are for "deploy/bin/verify clients", which installs them. -->
     <scenarios.without>clients</scenarios.without>
     <test.speed>${test.speed.long}</test.speed>
+    <!-- The scripts and the vectors run beside the simulation. -->
+    <test.threads>2</test.threads>
   </properties>
   <dependencies>
     <dependency>
@@ -149,14 +151,6 @@
       </resource>
     </resources>
     <plugins>
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-surefire-plugin</artifactId>
-        <configuration>
-          <!-- The scripts and the vectors run beside the simulation. -->
-          <forkCount>2</forkCount>
-        </configuration>
-      </plugin>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-clean-plugin</artifactId>

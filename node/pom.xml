@@ -10,6 +10,8 @@
   <description>The server: keys, grants and audit as one replicated state machine behind gRPC.</description>
   <properties>
     <test.speed>${test.speed.long}</test.speed>
+    <!-- Most tests here keep one processor busy, but those of several replicas wait. -->
+    <test.threads>4</test.threads>
   </properties>
   <dependencies>
     <dependency>
@@ -188,11 +190,9 @@
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-surefire-plugin</artifactId>
         <configuration>
-          <!-- Most tests here keep one processor busy, but those of several replicas wait. -->
-          <forkCount>3</forkCount>
           <environmentVariables>
             <!-- SoftHSM reads its settings once, when a test first uses it; SoftHsm writes them. -->
-            <SOFTHSM2_CONF>${project.build.directory}/softhsm2-${surefire.forkNumber}/softhsm2.conf</SOFTHSM2_CONF>
+            <SOFTHSM2_CONF>${project.build.directory}/softhsm2/softhsm2.conf</SOFTHSM2_CONF>
           </environmentVariables>
         </configuration>
       </plugin>

@@ -8,6 +8,10 @@
   </parent>
   <artifactId>quorumkeep-raft</artifactId>
   <description>Replicates opaque entries with Apache Ratis; knows no key.</description>
+  <properties>
+    <!-- Most tests here wait for elections. -->
+    <test.threads>7</test.threads>
+  </properties>
   <dependencies>
     <dependency>
       <groupId>io.quorumkeep</groupId>
@@ -99,23 +103,6 @@
             </configuration>
           </execution>
         </executions>
-      </plugin>
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-surefire-plugin</artifactId>
-        <configuration>
-          <!-- Most tests here wait for elections. -->
-          <forkCount>4</forkCount>
-          <!-- By this order, short ones come last. -->
-          <runOrder>alphabetical</runOrder>
-          <properties>
-            <!-- Only for classes that ask for it. -->
-            <configurationParameters>junit.jupiter.execution.parallel.enabled = true
-              junit.jupiter.execution.parallel.config.strategy = fixed
-              junit.jupiter.execution.parallel.config.fixed.parallelism = 3
-              junit.jupiter.execution.parallel.config.fixed.max-pool-size = 3</configurationParameters>
-          </properties>
-        </configuration>
       </plugin>
     </plugins>
   </build>

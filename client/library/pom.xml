@@ -9,6 +9,10 @@
   </parent>
   <artifactId>quorumkeep-client</artifactId>
   <description>What a service depends on to retrieve keys, and administrators to manage them.</description>
+  <properties>
+    <!-- Many tests here wait for deadlines. -->
+    <test.threads>3</test.threads>
+  </properties>
   <dependencies>
     <dependency>
       <groupId>io.quorumkeep</groupId>

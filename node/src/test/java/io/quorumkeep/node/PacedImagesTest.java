@@ -32,9 +32,11 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Isolated;
 import org.slf4j.LoggerFactory;
 
 /** What cannot be done is said once, and tried again after a while. */
+@Isolated("reads what this JVM logs")
 class PacedImagesTest {
   private static final Duration PATIENCE = Duration.ofSeconds(10);
 

@@ -22,9 +22,11 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Isolated;
 import org.slf4j.LoggerFactory;
 
 /** An application that logs everything does not log keys. */
+@Isolated("reads all that this JVM logs")
 class SilentFramesTest {
   /** Short, because Netty shows the first 64 bytes of a message. */
   private static final String KEY = "namespaces/a/keys/b";

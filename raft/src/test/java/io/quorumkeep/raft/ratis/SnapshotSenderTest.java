@@ -13,7 +13,9 @@ import java.time.Duration;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Isolated;
 
+@Isolated("measures the heap of this JVM")
 class SnapshotSenderTest {
   private static final int LARGE_BYTES = 64 << 20;
 
