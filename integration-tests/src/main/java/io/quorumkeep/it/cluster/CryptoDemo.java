@@ -31,10 +31,13 @@ import java.util.concurrent.TimeUnit;
 
 /** What the cluster computes with keys that never leave it. */
 final class CryptoDemo {
-  private static final String CARD = "namespaces/pay/keys/card";
-  private static final String RECEIPTS = "namespaces/pay/keys/receipts";
-  private static final String PARTNER = "namespaces/pay/keys/partner";
+  private static final String CARD = "namespaces/orders/keys/card";
+  private static final String RECEIPTS = "namespaces/orders/keys/receipts";
+  private static final String PARTNER = "namespaces/orders/keys/partner";
   private static final int FILE_BYTES = 100 << 20;
+
+  /** The service that uses the keys. */
+  static final String SERVICE = "orders";
 
   /** The client of the other service. */
   static final String BOOKS = "books";
@@ -51,7 +54,7 @@ final class CryptoDemo {
   /**
    * Prepares it.
    *
-   * @param service a client of {@link LifecycleDemo#SERVICE}
+   * @param service a client of {@link #SERVICE}
    * @param books a client of {@link #BOOKS}
    * @param directory for files
    */
@@ -103,8 +106,8 @@ final class CryptoDemo {
     create(CARD, KeyAlgorithm.KEY_ALGORITHM_AES_256);
     admin.createGrant(
         Requests.allow(
-            LifecycleDemo.SERVICE,
-            "namespaces/pay/keys/*",
+            SERVICE,
+            "namespaces/orders/keys/*",
             Permission.PERMISSION_ENCRYPT,
             Permission.PERMISSION_DECRYPT,
             Permission.PERMISSION_SIGN,
@@ -164,8 +167,8 @@ final class CryptoDemo {
 
   private void exchangeFiles() throws IOException {
     steps.step("two services exchange files, each with a key pair of its own");
-    exchange(LifecycleDemo.SERVICE, service, BOOKS, books);
-    exchange(BOOKS, books, LifecycleDemo.SERVICE, service);
+    exchange(SERVICE, service, BOOKS, books);
+    exchange(BOOKS, books, SERVICE, service);
   }
 
   private void exchange(String from, QuorumkeepClient sender, String to, QuorumkeepClient receiver)

@@ -24,6 +24,12 @@ final class DemoSteps {
     out.flush();
   }
 
+  /** Says that every step held. */
+  void end() {
+    out.println("demo: ok");
+    out.flush();
+  }
+
   void expect(boolean holds, String what) {
     expectQuietly(holds, what);
     show(what);

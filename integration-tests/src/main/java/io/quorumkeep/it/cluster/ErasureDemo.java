@@ -36,7 +36,7 @@ import java.util.concurrent.locks.LockSupport;
 
 /** What comes after a destruction: it is made final, and undone by those who have the image. */
 final class ErasureDemo {
-  private static final String NAMESPACE = "namespaces/pay";
+  private static final String NAMESPACE = LifecycleDemo.NAMESPACE;
   private static final String VAULT = NAMESPACE + "/keys/vault";
   private static final String SECOND = VAULT + "/versions/2";
   private static final String FIRST = VAULT + "/versions/1";

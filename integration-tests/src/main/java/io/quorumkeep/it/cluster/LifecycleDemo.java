@@ -39,12 +39,14 @@ import java.util.concurrent.locks.LockSupport;
 /** The life of a few keys, from their creation to their destruction. */
 final class LifecycleDemo {
   /** The service that uses the keys. */
-  static final String SERVICE = "payments";
+  static final String SERVICE = "checkout";
 
   /** The second person. */
-  static final String APPROVER = "approver";
+  static final String APPROVER = "officer";
 
-  private static final String NAMESPACE = "namespaces/pay";
+  /** Where its keys are. */
+  static final String NAMESPACE = "namespaces/shop";
+
   private static final String CARD = NAMESPACE + "/keys/card";
   private static final String BATCH = NAMESPACE + "/keys/batch";
   private static final com.google.protobuf.Duration EVERY = Times.duration(Duration.ofSeconds(3));
@@ -84,8 +86,8 @@ final class LifecycleDemo {
         admin
             .createKey(
                 Requests.newKey(CARD)
-                    .putLabels("team", "pay")
-                    .setOwner("team-pay")
+                    .putLabels("team", "shop")
+                    .setOwner("team-shop")
                     .setDescription("card numbers")
                     .setRotationPolicy(RotationPolicy.newBuilder().setPeriod(EVERY))
                     .build())
@@ -191,7 +193,7 @@ final class LifecycleDemo {
 
   private void find() {
     steps.step("find keys by what they are");
-    String filter = "state = DEACTIVATED AND labels.team = \"pay\"";
+    String filter = "state = DEACTIVATED AND labels.team = \"shop\"";
     ListKeysRequest.Builder request =
         ListKeysRequest.newBuilder().setParent(NAMESPACE).setFilter(filter);
     List<String> names =
