@@ -24,13 +24,13 @@ final class Arena implements AutoCloseable {
   private final Creating creating;
   private boolean isProven;
 
-  private Arena(Path directory, LocalCluster cluster, Duration rest) {
+  private Arena(Path directory, LocalCluster cluster, Duration rest, Duration creatorRest) {
     this.directory = directory;
     this.cluster = cluster;
     this.client = cluster.client(LocalCluster.ADMIN, Checks.PATIENCE);
     client.admin().createKey(Requests.createKey(KEY));
     this.traffic = Traffic.trickle(List.of(client, client, client, client), List.of(KEY), rest);
-    this.creating = Creating.start(client);
+    this.creating = Creating.start(client, creatorRest);
   }
 
   /**
@@ -40,17 +40,22 @@ final class Arena implements AutoCloseable {
    * @param rest of each caller between two requests
    */
   static Arena open(int reserves, Duration rest) throws IOException {
-    return open(reserves, rest, ClusterOptions.threeNodes());
+    return open(reserves, rest, Creating.USUAL_REST, ClusterOptions.threeNodes());
   }
 
-  /** As {@link #open(int, Duration)}, with nodes that differ from the usual. */
-  static Arena open(int reserves, Duration rest, ClusterOptions options) throws IOException {
+  /**
+   * As {@link #open(int, Duration)}, with nodes that differ from the usual.
+   *
+   * @param creatorRest of the one who creates keys, between two of them
+   */
+  static Arena open(int reserves, Duration rest, Duration creatorRest, ClusterOptions options)
+      throws IOException {
     Path directory = Files.createTempDirectory("quorumkeep-chaos-");
     LocalCluster cluster = LocalCluster.create(directory, options).start();
     for (int i = 0; i < reserves; i++) {
       var unused = cluster.addNode(options);
     }
-    return new Arena(directory, cluster, rest);
+    return new Arena(directory, cluster, rest, creatorRest);
   }
 
   /** For whatever else a trial needs on disk. */

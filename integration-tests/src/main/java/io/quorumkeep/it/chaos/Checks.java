@@ -107,7 +107,7 @@ public final class Checks {
   }
 
   private static List<String> digests(LocalCluster cluster) {
-    return cluster.nodes().stream()
+    return cluster.nodes().parallelStream()
         .filter(NodeProcess::isAlive)
         .map(node -> String.valueOf(node.get("/digest", DIGEST_PATIENCE)))
         .toList();

@@ -12,19 +12,26 @@ import java.util.List;
 
 /** Creates some keys each second, and remembers which were acknowledged. */
 public final class Creating implements AutoCloseable {
-  private static final Duration REST = Duration.ofMillis(50);
+  static final Duration USUAL_REST = Duration.ofMillis(50);
 
   private final QuorumkeepClient client;
+  private final Duration rest;
   private final List<String> acknowledged = Collections.synchronizedList(new ArrayList<>());
   private final Loops loops;
 
-  private Creating(QuorumkeepClient client) {
+  private Creating(QuorumkeepClient client, Duration rest) {
     this.client = client;
+    this.rest = rest;
     this.loops = Loops.start(1, (thread, turn) -> create("namespaces/pay/keys/made-" + turn));
   }
 
   public static Creating start(QuorumkeepClient client) {
-    return new Creating(client);
+    return start(client, USUAL_REST);
+  }
+
+  /** As above, with another rest between two keys. */
+  static Creating start(QuorumkeepClient client, Duration rest) {
+    return new Creating(client, rest);
   }
 
   private void create(String name) {
@@ -34,7 +41,7 @@ public final class Creating implements AutoCloseable {
     } catch (QuorumkeepException e) {
       Checks.require(e.retryable() || e.outcomeUnknown(), String.valueOf(e.getMessage()));
     }
-    Await.pause(REST);
+    Await.pause(rest);
   }
 
   public List<String> acknowledged() {

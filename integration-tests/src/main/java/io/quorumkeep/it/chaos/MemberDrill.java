@@ -12,6 +12,7 @@ import io.quorumkeep.v1.MemberState;
 import io.quorumkeep.v1.RemoveMemberRequest;
 import java.time.Duration;
 import java.util.List;
+import java.util.stream.Stream;
 
 /** Changes who belongs to a local cluster, and waits until each change is complete. */
 public final class MemberDrill {
@@ -37,10 +38,10 @@ public final class MemberDrill {
     this.patience = patience;
   }
 
-  /** A new node comes in. */
-  public void add(NodeProcess node) {
-    invite(node, "");
-    awaitMember(node);
+  /** New nodes come in, all at the same time. */
+  public void add(NodeProcess... nodes) {
+    Stream.of(nodes).forEach(node -> invite(node, ""));
+    Stream.of(nodes).forEach(this::awaitMember);
   }
 
   /** A new node takes the place of another, which may be dead. */

@@ -19,6 +19,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -52,7 +53,6 @@ final class SizeTrial implements Callable<Integer> {
    */
   private static final int COPIES_ON_DISK = 12;
 
-  private static final Duration REST = Duration.ofMillis(20);
   private static final Duration PATIENCE = Duration.ofHours(1);
   private static final Duration USUAL_WAIT = Duration.ofSeconds(1);
   private static final Duration JOINING_WAIT = Duration.ofSeconds(3);
@@ -63,7 +63,6 @@ final class SizeTrial implements Callable<Integer> {
   /** They come in empty, after the first node was filled. */
   private static final int RESERVES = 2;
 
-  private static final int SNAPSHOT_EVERY = 3_000;
   private static final Pattern SNAPSHOT = Pattern.compile("cp-\\d+-(\\d+)");
   private static final int SNAPSHOT_DEPTH = 4;
   private static final String BACKUP = "backup";
@@ -98,6 +97,18 @@ final class SizeTrial implements Callable<Integer> {
           "Allows waits N times as long, on a machine with other work. Default: ${DEFAULT-VALUE}")
   private int waitFactor = 1;
 
+  @Option(
+      names = "--rest-ms",
+      paramLabel = "N",
+      description = "How long each caller rests between two requests. Default: ${DEFAULT-VALUE}")
+  private int restMillis = 20;
+
+  @Option(
+      names = "--snapshot-every",
+      paramLabel = "N",
+      description = "A node takes a snapshot after so many entries. Default: ${DEFAULT-VALUE}")
+  private int snapshotEvery = 3_000;
+
   @Spec private CommandSpec spec = CommandSpec.create();
 
   @Override
@@ -110,8 +121,10 @@ final class SizeTrial implements Callable<Integer> {
             1,
             null,
             ClusterOptions.FULL_SPEED,
-            Map.of("QUORUMKEEP_RAFT_SNAPSHOT_THRESHOLD", Integer.toString(SNAPSHOT_EVERY)));
-    try (Arena arena = Arena.open(RESERVES, REST, options);
+            Map.of("QUORUMKEEP_RAFT_SNAPSHOT_THRESHOLD", Integer.toString(snapshotEvery)));
+    Duration rest = Duration.ofMillis(restMillis);
+    Duration creatorRest = Collections.max(List.of(rest, Creating.USUAL_REST));
+    try (Arena arena = Arena.open(RESERVES, rest, creatorRest, options);
         Peaks peaks = Peaks.watch(arena.cluster())) {
       Steps steps = new Steps(arena.traffic(), peaks, waitFactor, spec.commandLine().getErr());
       fill(arena, steps, bytes);

@@ -36,8 +36,10 @@ class MembersIT {
       admin.admin().createKey(Requests.createKey(KEY));
       try (Traffic traffic = Traffic.trickle(List.of(admin, admin), List.of(KEY), REST);
           Creating creating = Creating.start(admin)) {
-        grow(cluster, drill, "node-2", "node-3");
-        grow(cluster, drill, "node-4", "node-5");
+        drill.add(cluster.node("node-2"), cluster.node("node-3"));
+        drill.awaitVotes();
+        drill.add(cluster.node("node-4"), cluster.node("node-5"));
+        drill.awaitVotes();
         drill.remove(cluster.node("node-1"));
         drill.remove(cluster.leader());
         drill.awaitVotes();
@@ -65,12 +67,5 @@ class MembersIT {
       var unused = cluster.addNode(options);
     }
     return cluster.client(LocalCluster.ADMIN, Checks.PATIENCE);
-  }
-
-  private static void grow(LocalCluster cluster, MemberDrill drill, String... names) {
-    for (String name : names) {
-      drill.add(cluster.node(name));
-    }
-    drill.awaitVotes();
   }
 }
