@@ -18,9 +18,14 @@ public final class ChaosMain {
   private ChaosMain() {}
 
   public static void main(String[] arguments) {
-    System.exit(
-        new CommandLine(new ChaosMain())
-            .setCaseInsensitiveEnumValuesAllowed(true)
-            .execute(arguments));
+    CommandLine command = new CommandLine(new ChaosMain());
+    try {
+      System.exit(command.setCaseInsensitiveEnumValuesAllowed(true).execute(arguments));
+    } catch (AssertionError broken) {
+      // Without this, callers that are still at work would keep the process alive for ever.
+      broken.printStackTrace(command.getErr());
+      command.getErr().flush();
+      System.exit(1);
+    }
   }
 }
