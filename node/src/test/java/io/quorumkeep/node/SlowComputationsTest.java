@@ -32,7 +32,7 @@ import org.junit.jupiter.api.Timeout;
 @Timeout(30)
 class SlowComputationsTest {
   private static final Duration PATIENCE = Duration.ofSeconds(10);
-  private static final Duration SHORT = Duration.ofMillis(500);
+  private static final Duration SHORT = Duration.ofSeconds(1);
 
   private final SingleNode node = SingleNode.start();
   private final Origin admin = new Origin(SingleNode.ADMIN, "test");
@@ -86,8 +86,8 @@ class SlowComputationsTest {
 
   @Test
   void givenCallerWhoseTimeIsOver_whenItsTurnComes_thenNothingIsComputed() {
-    long start = System.nanoTime();
     CompletableFuture<Message> answer = sign(waiting::add, SHORT);
+    long start = System.nanoTime();
     await().until(() -> !waiting.isEmpty() && System.nanoTime() - start > SHORT.toNanos());
 
     waiting.remove().run();
