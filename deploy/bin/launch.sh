@@ -67,9 +67,11 @@ is_java() { # FOLDER PROGRAM
 # times as fast with it, unless there are ciphers in machine code.
 compiler_flags() { # FOLDER-OF-JARS COMMAND …
   first="-XX:TieredStopAtLevel=1 -XX:CompileThresholdScaling=4"
-  both="-XX:TieredStopAtLevel=4"
+  # node.flags says why ciphers are compiled early.
+  both="-XX:TieredStopAtLevel=4 -XX:CompileCommand=quiet"
+  both="$both -XX:CompileCommand=CompileThresholdScaling,com.sun.crypto.provider.*::*,0.01"
   case " $* " in
-    *" re-encrypt "* | *" backup "*) echo "$both" ;;
+    *" re-encrypt "* | *" backup "* | *" restore "* | *" recover "*) echo "$both" ;;
     *" file "*) if [ -f "$1/native-ciphers.jar" ]; then echo "$first"; else echo "$both"; fi ;;
     *) echo "$first" ;;
   esac

@@ -100,7 +100,9 @@ final class SizeTrial implements Callable<Integer> {
   @Option(
       names = "--rest-ms",
       paramLabel = "N",
-      description = "How long each caller rests between two requests. Default: ${DEFAULT-VALUE}")
+      description =
+          "How long callers rest between two requests; the one that creates keys rests 50 ms at"
+              + " least. Default: ${DEFAULT-VALUE}")
   private int restMillis = 20;
 
   @Option(
@@ -113,6 +115,10 @@ final class SizeTrial implements Callable<Integer> {
 
   @Override
   public Integer call() throws Exception {
+    if (restMillis < 0 || snapshotEvery < 1) {
+      throw new ParameterException(
+          spec.commandLine(), "--rest-ms must be 0 or more, and --snapshot-every 1 or more");
+    }
     long bytes = (long) (gib * BYTES_IN_GIB);
     requireRoom(Path.of(System.getProperty("java.io.tmpdir")), bytes);
     PrintWriter out = spec.commandLine().getOut();
@@ -146,6 +152,7 @@ final class SizeTrial implements Callable<Integer> {
   /** The first compiler alone would leave out what processors have for encryption and hashes. */
   private static CommandRun.Room room(int mebibytes) {
     List<String> flags = new ArrayList<>(ClusterOptions.FULL_SPEED);
+    flags.addAll(NodeProcess.compileCommands());
     flags.add("-Xmx" + mebibytes / 2 + "m");
     return new CommandRun.Room(flags, PATIENCE);
   }

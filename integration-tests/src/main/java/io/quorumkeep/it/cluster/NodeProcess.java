@@ -99,6 +99,11 @@ public final class NodeProcess {
     this.environment = new TreeMap<>(plan.environment());
   }
 
+  /** What nodes tell Java about compiling single methods. Commands with much to do say the same. */
+  public static List<String> compileCommands() {
+    return USUAL_FLAGS.stream().filter(flag -> flag.startsWith("-XX:CompileCommand=")).toList();
+  }
+
   public String name() {
     return plan.name();
   }
