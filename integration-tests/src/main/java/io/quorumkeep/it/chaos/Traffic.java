@@ -101,6 +101,12 @@ public final class Traffic implements AutoCloseable {
     return releases.size();
   }
 
+  /** Waits until so many more keys were released. */
+  public void awaitMore(int more) {
+    int wanted = released() + more;
+    Await.until(more + " more keys are released", Checks.PATIENCE, () -> released() >= wanted);
+  }
+
   private void retrieve(int caller, int turn) {
     String name = names.get((caller + turn) % names.size());
     long start = System.nanoTime();

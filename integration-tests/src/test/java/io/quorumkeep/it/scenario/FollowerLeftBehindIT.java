@@ -6,41 +6,73 @@ import static org.awaitility.Awaitility.await;
 
 import io.quorumkeep.client.QuorumkeepClient;
 import io.quorumkeep.client.RetrievedKey;
+import io.quorumkeep.client.admin.QuorumkeepAdmin;
 import io.quorumkeep.it.chaos.Checks;
 import io.quorumkeep.it.chaos.Traffic;
 import io.quorumkeep.it.cluster.ClusterOptions;
 import io.quorumkeep.it.cluster.LocalCluster;
 import io.quorumkeep.it.cluster.NodeProcess;
 import io.quorumkeep.it.cluster.Requests;
-import java.io.IOException;
+import io.quorumkeep.raft.testing.TestCluster;
+import io.quorumkeep.v1.CreateKeyRequest;
+import java.io.File;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
+import java.util.LongSummaryStatistics;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+/** A follower misses entries that the leader no longer has, so only a snapshot helps. */
 class FollowerLeftBehindIT {
   private static final String KEY = "namespaces/pay/keys/card";
   private static final int SNAPSHOT_EVERY = 100;
-
   private static final int CALLERS_OF_FOLLOWER = 4;
+  private static final int LARGE_KEYS_AT_ONCE = 8;
+  private static final AtomicInteger LARGE_KEYS = new AtomicInteger();
+  private static final Pattern LOG_FILE = Pattern.compile("log_(?:inprogress_)?(\\d+)");
+
+  /** Not shared, because a leader that has just sent a snapshot keeps much more of its log. */
+  private LocalCluster cluster;
+
+  @BeforeEach
+  void start(@TempDir Path directory) {
+    ClusterOptions options =
+        ClusterOptions.threeNodes()
+            .withEnvironment("QUORUMKEEP_RAFT_SNAPSHOT_THRESHOLD", Integer.toString(SNAPSHOT_EVERY))
+            .withEnvironment("QUORUMKEEP_RAFT_SEGMENT_SIZE_BYTES", "1048576");
+    cluster = LocalCluster.create(directory, options).start();
+    try (QuorumkeepClient admin = cluster.client(LocalCluster.ADMIN, Checks.PATIENCE)) {
+      admin.admin().createKey(Requests.createKey(KEY));
+    }
+  }
+
+  @AfterEach
+  void stop() {
+    cluster.close();
+  }
 
   @Test
-  void givenFollowerWhoseEntriesArePurged_whenItReturns_thenASnapshotBringsItUpToDate(
-      @TempDir Path directory) {
-    try (LocalCluster cluster = start(directory);
-        QuorumkeepClient admin = cluster.client(LocalCluster.ADMIN, Checks.PATIENCE)) {
-      admin.admin().createKey(Requests.createKey(KEY));
+  void givenFollowerWhoseEntriesArePurged_whenItReturns_thenASnapshotBringsItUpToDate() {
+    try (QuorumkeepClient admin = cluster.client(LocalCluster.ADMIN, Checks.PATIENCE)) {
       NodeProcess leader = cluster.leader();
-      NodeProcess follower = followerOf(cluster, leader);
+      NodeProcess follower = followerOf(leader);
       follower.kill();
-      leaveBehind(cluster, leader);
+      leaveBehind(leader);
 
       follower.start();
-      LocalCluster.awaitReady(follower);
 
+      awaitSnapshot(leader, follower);
+      LocalCluster.awaitReady(follower);
       try (QuorumkeepClient one = cluster.client(LocalCluster.ADMIN, follower.clientAddress());
           RetrievedKey key = one.withDeadline(Checks.PATIENCE).retrieve(KEY)) {
         assertThat(key.version()).isEqualTo(1);
@@ -52,25 +84,23 @@ class FollowerLeftBehindIT {
 
   /** The log may have taken their requests, but the follower never applies those entries. */
   @Test
-  void givenRequestsUnderWayAtAPausedFollower_whenASnapshotOvertakesThem_thenEachIsAnswered(
-      @TempDir Path directory) {
-    try (LocalCluster cluster = start(directory);
-        QuorumkeepClient admin = cluster.client(LocalCluster.ADMIN, Checks.PATIENCE)) {
-      admin.admin().createKey(Requests.createKey(KEY));
+  void givenRequestsUnderWayAtAPausedFollower_whenASnapshotOvertakesThem_thenEachIsAnswered() {
+    try (QuorumkeepClient admin = cluster.client(LocalCluster.ADMIN, Checks.PATIENCE)) {
       NodeProcess leader = cluster.leader();
-      NodeProcess follower = followerOf(cluster, leader);
+      NodeProcess follower = followerOf(leader);
       try (QuorumkeepClient one = cluster.client(LocalCluster.ADMIN, follower.clientAddress());
           Traffic traffic =
               Traffic.start(
                   Collections.nCopies(CALLERS_OF_FOLLOWER, one.withDeadline(Checks.PATIENCE)),
                   List.of(KEY))) {
-        awaitReleases(traffic, SNAPSHOT_EVERY);
+        traffic.awaitMore(SNAPSHOT_EVERY);
         follower.pause();
-        leaveBehind(cluster, leader);
+        leaveBehind(leader);
 
         follower.resume();
 
-        awaitReleases(traffic, SNAPSHOT_EVERY);
+        awaitSnapshot(leader, follower);
+        traffic.awaitMore(SNAPSHOT_EVERY);
         traffic.stop();
         assertThat(traffic.refusals()).isEmpty();
         Checks.everyReleaseIsRecorded(traffic.releases(), Checks.verifiedTrail(admin));
@@ -79,41 +109,47 @@ class FollowerLeftBehindIT {
     }
   }
 
-  private static LocalCluster start(Path directory) {
-    ClusterOptions options =
-        ClusterOptions.threeNodes()
-            .withEnvironment("QUORUMKEEP_RAFT_SNAPSHOT_THRESHOLD", Integer.toString(SNAPSHOT_EVERY))
-            .withEnvironment("QUORUMKEEP_RAFT_SEGMENT_SIZE_BYTES", "1048576");
-    return LocalCluster.create(directory, options).start();
-  }
-
-  private static NodeProcess followerOf(LocalCluster cluster, NodeProcess leader) {
+  private NodeProcess followerOf(NodeProcess leader) {
     return cluster.nodes().stream().filter(node -> node != leader).findFirst().orElseThrow();
   }
 
-  /** Works until the others no longer have the entries that the follower lacks. */
-  private static void leaveBehind(LocalCluster cluster, NodeProcess leader) {
+  /** Fills the log until the leader has dropped the file that it writes now. */
+  private void leaveBehind(NodeProcess leader) {
+    long open = logFiles(leader).getMax();
     // A client of all nodes would wait half of its deadline for the one that is paused.
-    try (QuorumkeepClient admin = cluster.client(LocalCluster.ADMIN, leader.clientAddress());
-        Traffic traffic = Traffic.start(List.of(admin, admin), List.of(KEY))) {
+    try (QuorumkeepClient client = cluster.client(LocalCluster.ADMIN, leader.clientAddress())) {
+      QuorumkeepAdmin admin = client.withDeadline(Checks.PATIENCE).admin();
       await()
-          .atMost(Checks.PATIENCE)
-          .until(() -> traffic.released() > 4 * SNAPSHOT_EVERY && hasSnapshot(leader));
+          .atMost(Checks.PATIENCE.multipliedBy(2))
+          .pollInterval(Duration.ofMillis(1))
+          .until(
+              () -> {
+                TestCluster.atOnce(
+                    Collections.nCopies(LARGE_KEYS_AT_ONCE, admin),
+                    FollowerLeftBehindIT::createLargeKey);
+                return logFiles(leader).getMin() > open;
+              });
     }
   }
 
-  /** Waits for so many more. */
-  private static void awaitReleases(Traffic traffic, int more) {
-    int before = traffic.released();
-    await().atMost(Checks.PATIENCE).until(() -> traffic.released() >= before + more);
+  private static void createLargeKey(QuorumkeepAdmin admin) {
+    CreateKeyRequest.Builder key = Requests.newKey(KEY + "-" + LARGE_KEYS.incrementAndGet());
+    IntStream.range(0, 32).forEach(label -> key.putLabels("l" + label, "\u20ac".repeat(128)));
+    admin.createKey(key.build());
   }
 
-  private static boolean hasSnapshot(NodeProcess node) {
-    try (Stream<Path> files = Files.walk(node.data().resolve("raft"))) {
-      return files.anyMatch(file -> file.getFileName().toString().endsWith(".sst"));
-    } catch (IOException | java.io.UncheckedIOException e) {
-      // A snapshot that is just replaced: the next look tells.
-      return false;
-    }
+  /** The entries with which the files of its log begin. */
+  private static LongSummaryStatistics logFiles(NodeProcess node) {
+    return Stream.of(node.data().resolve("raft/log").toFile().listFiles(File::isDirectory))
+        .flatMap(group -> Stream.ofNullable(new File(group, "current").list()).flatMap(Stream::of))
+        .map(LOG_FILE::matcher)
+        .filter(Matcher::lookingAt)
+        .mapToLong(name -> Long.parseLong(name.group(1)))
+        .summaryStatistics();
+  }
+
+  private static void awaitSnapshot(NodeProcess leader, NodeProcess follower) {
+    String sent = follower.name() + " was sent the snapshot";
+    await().atMost(Checks.PATIENCE).until(() -> Files.readString(leader.output()).contains(sent));
   }
 }

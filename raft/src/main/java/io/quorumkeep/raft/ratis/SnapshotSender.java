@@ -91,6 +91,7 @@ final class SnapshotSender {
       call.onCompleted();
       follower.setSnapshotIndex(snapshot.getIndex());
       follower.setAttemptedToInstallSnapshot();
+      LOG.info("{} was sent the snapshot at entry {}", follower.getId(), snapshot.getIndex());
       return true;
     } catch (RuntimeException e) {
       if (appender.isRunning()) {
