@@ -23,7 +23,8 @@
     <!-- Tests run with other digits, another calendar, another I and fewer characters than at home. -->
     <argLine>-Duser.language=tr -Duser.country=TR -Duser.extensions=u-ca-buddhist-nu-arab -Duser.timezone=Asia/Kolkata -Dfile.encoding=US-ASCII ${test.speed}</argLine>
     <!-- Most test JVMs end before Java's second compiler pays off, but for code that computes as long as RSA. -->
-    <test.speed>-XX:+UseSerialGC -XX:+UnlockDiagnosticVMOptions -XX:-DisplayVMOutput "-XX:CompilerDirectivesFile=${maven.multiModuleProjectDirectory}/.mvn/test-compiler.json"</test.speed>
+    <test.compiler>-XX:+UnlockDiagnosticVMOptions -XX:-DisplayVMOutput "-XX:CompilerDirectivesFile=${maven.multiModuleProjectDirectory}/.mvn/test-compiler.json"</test.compiler>
+    <test.speed>-XX:+UseSerialGC ${test.compiler}</test.speed>
     <!-- For modules whose tests compute for minutes. The second compiler pays off for them, if it inlines little. -->
     <test.speed.long>-XX:+UseSerialGC -Xms1g -Xmx2g -XX:MaxInlineLevel=6 -XX:InlineSmallCode=500 -XX:FreqInlineSize=100</test.speed.long>
     <!-- So many test classes run at a time. They share one JVM, so that Java compiles their code only once. -->

@@ -176,6 +176,10 @@
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-failsafe-plugin</artifactId>
+        <configuration>
+          <!-- Scenarios mostly wait for other processes. -->
+          <argLine>@{argLine} ${test.compiler}</argLine>
+        </configuration>
         <executions>
           <execution>
             <id>alone</id>

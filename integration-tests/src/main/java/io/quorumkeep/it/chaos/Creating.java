@@ -30,7 +30,7 @@ public final class Creating implements AutoCloseable {
   }
 
   /** As above, with another rest between two keys. */
-  static Creating start(QuorumkeepClient client, Duration rest) {
+  public static Creating start(QuorumkeepClient client, Duration rest) {
     return new Creating(client, rest);
   }
 

@@ -42,13 +42,11 @@ class BrokerKilledIT {
           await().atMost(Checks.PATIENCE).until(() -> traffic.released() > 200);
 
           broker.kill();
-          int without = traffic.released();
-          await().atMost(Checks.PATIENCE).until(() -> traffic.released() > without + 200);
+          traffic.awaitMore(200);
           NodeProcess leader = cluster.leader();
           leader.kill();
           broker.start();
-          int back = traffic.released();
-          await().atMost(Checks.PATIENCE).until(() -> traffic.released() > back + 200);
+          traffic.awaitMore(200);
           leader.start();
           LocalCluster.awaitReady(leader);
           traffic.stop();

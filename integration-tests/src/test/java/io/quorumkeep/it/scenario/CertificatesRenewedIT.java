@@ -40,6 +40,9 @@ class CertificatesRenewedIT {
   /** Another than that of the first certificates, so that metrics tell them apart. */
   private static final Duration NEW_VALIDITY = Duration.ofDays(30);
 
+  /** Short, so that many connections end while a call is under way. */
+  private static final Duration REST = Duration.ofMillis(20);
+
   @TempDir Path directory;
 
   @Test
@@ -56,7 +59,7 @@ class CertificatesRenewedIT {
       admin.withDeadline(Checks.PATIENCE).admin().createKey(Requests.createKey(KEY));
       Map<String, Long> processes = processes(cluster);
 
-      try (Traffic traffic = Traffic.start(List.of(admin, other), List.of(KEY))) {
+      try (Traffic traffic = Traffic.trickle(List.of(admin, other), List.of(KEY), REST)) {
         for (String authority : AUTHORITIES) {
           write(
               pki.resolve(authority),
@@ -68,7 +71,7 @@ class CertificatesRenewedIT {
             replace(pki, next, "nodes/" + node.name() + "/" + file);
           }
           awaitRenewals(node, 2);
-          awaitMore(traffic);
+          traffic.awaitMore(100);
         }
         replace(pki, next, "clients/admin.pem");
         replace(pki, next, "clients/admin.key");
@@ -141,12 +144,7 @@ class CertificatesRenewedIT {
         .during(Duration.ofSeconds(16))
         .atMost(Duration.ofSeconds(20))
         .untilAsserted(() -> assertThat(traffic.refusals()).isEmpty());
-    awaitMore(traffic);
-  }
-
-  private static void awaitMore(Traffic traffic) {
-    int before = traffic.released();
-    await().atMost(Checks.PATIENCE).until(() -> traffic.released() > before + 100);
+    traffic.awaitMore(100);
   }
 
   /** Each plane of a node says once for each renewal that it took place. */

@@ -60,8 +60,7 @@ class DiskFullIT {
         Locale.ROOT, "%s stopped %d ms after its writes began to fail%n", node.name(), millis);
     assertThat(status).as(node.lastOutput()).isEqualTo(HaltPolicy.EXIT_STATUS);
     assertThat(Duration.ofMillis(millis)).isLessThan(Duration.ofSeconds(1));
-    int before = traffic.released();
-    await().atMost(Checks.PATIENCE).until(() -> traffic.released() > before + 100);
+    traffic.awaitMore(100);
     node.start();
     LocalCluster.awaitReady(node);
     assertThat(cluster.nodes()).allMatch(NodeProcess::isAlive);

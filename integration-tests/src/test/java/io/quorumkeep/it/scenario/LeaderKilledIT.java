@@ -38,12 +38,10 @@ class LeaderKilledIT {
 
         leader.kill();
 
-        int before = traffic.released();
-        await().atMost(Checks.PATIENCE).until(() -> traffic.released() > before + 300);
+        traffic.awaitMore(300);
         leader.start();
         LocalCluster.awaitReady(leader);
-        int after = traffic.released();
-        await().atMost(Checks.PATIENCE).until(() -> traffic.released() > after + 100);
+        traffic.awaitMore(100);
         creating.stop();
         traffic.stop();
         created = creating.acknowledged();

@@ -25,7 +25,7 @@ class MembersIT {
   private static final int MORE_NODES = 5;
 
   /** Long, because nodes that start need the processors. */
-  private static final Duration REST = Duration.ofMillis(100);
+  private static final Duration REST = Duration.ofMillis(200);
 
   @Test
   void givenClientsAtWork_whenMembersComeAndGo_thenNoRequestFails(@TempDir Path directory) {
@@ -35,7 +35,7 @@ class MembersIT {
       MemberDrill drill = new MemberDrill(cluster, admin.admin());
       admin.admin().createKey(Requests.createKey(KEY));
       try (Traffic traffic = Traffic.trickle(List.of(admin, admin), List.of(KEY), REST);
-          Creating creating = Creating.start(admin)) {
+          Creating creating = Creating.start(admin, REST)) {
         drill.add(cluster.node("node-2"), cluster.node("node-3"));
         drill.awaitVotes();
         drill.add(cluster.node("node-4"), cluster.node("node-5"));

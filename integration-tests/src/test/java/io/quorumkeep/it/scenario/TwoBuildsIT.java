@@ -41,7 +41,9 @@ class TwoBuildsIT {
   private static final String MEMORY_ACCESS = "-Dio.grpc.netty.shaded.io.netty.noUnsafe=false";
 
   /** Long, because nodes that start need the processors. */
-  private static final Duration REST = Duration.ofMillis(20);
+  private static final Duration REST = Duration.ofMillis(200);
+
+  private static final int RELEASES_IN_EACH_STEP = 15;
 
   private final String present = System.getProperty("java.class.path");
   private final long seed = Long.getLong("two.builds.seed", System.nanoTime());
@@ -61,7 +63,7 @@ class TwoBuildsIT {
         List<Traffic.Release> releases;
         List<String> created;
         try (Traffic traffic = Traffic.trickle(List.of(admin), List.of(KEY), REST);
-            Creating creating = Creating.start(admin)) {
+            Creating creating = Creating.start(admin, REST)) {
           upgrade(cluster, older, admin, traffic);
           raise(admin, traffic);
           refuseOlderBuild(cluster.nodes().get(random.nextInt(3)), older, traffic);
@@ -72,9 +74,7 @@ class TwoBuildsIT {
         }
 
         assertThat(created).isNotEmpty();
-        for (String name : created) {
-          admin.withDeadline(Checks.PATIENCE).admin().getKey(Requests.getKey(name));
-        }
+        Checks.everyKeyIsThere(admin, created);
         assertThat(releases.stream().map(Traffic.Release::materialHash).distinct()).hasSize(1);
         Checks.everyReleaseIsRecorded(releases, Checks.verifiedTrail(admin));
         Checks.replicasAreEqual(cluster);
@@ -102,8 +102,7 @@ class TwoBuildsIT {
     node.install(classPath);
     node.start();
     LocalCluster.awaitReady(node);
-    int before = traffic.released();
-    await().atMost(Checks.PATIENCE).until(() -> traffic.released() > before + 50);
+    traffic.awaitMore(RELEASES_IN_EACH_STEP);
   }
 
   private static void raise(QuorumkeepClient admin, Traffic traffic) {
@@ -115,8 +114,7 @@ class TwoBuildsIT {
                     && refused.reason().equals("FEATURE_LEVEL_NOT_SUPPORTED"))
         .until(() -> raiseTo(admin, LEVEL) != null);
 
-    int before = traffic.released();
-    await().atMost(Checks.PATIENCE).until(() -> traffic.released() > before + 50);
+    traffic.awaitMore(RELEASES_IN_EACH_STEP);
     assertThat(something(admin)).isNotNull();
     assertThat(
             admin
