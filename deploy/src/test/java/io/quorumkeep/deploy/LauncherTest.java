@@ -2,10 +2,12 @@
 package io.quorumkeep.deploy;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.InstanceOfAssertFactories.STRING;
 
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -126,6 +128,26 @@ class LauncherTest {
         .map(call -> call.contains(flag + kept))
         .containsExactly(true, false, false);
     assertThat(machine.calls()).filteredOn(call -> call.contains(flag)).hasSize(1);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"backup", "restore", "recover"})
+  void givenCommandThatWorksOnAllData_whenItRuns_thenJavaCompilesCiphersAsInANode(String command)
+      throws Exception {
+    machine.build();
+    machine.java("jvm/21", "21.0.1", "java", "javac");
+    List<String> ofNodes =
+        Files.readAllLines(Path.of("node.flags")).stream()
+            .filter(flag -> flag.startsWith("-XX:CompileCommand="))
+            .toList();
+
+    machine.run(Map.of(), "quorumkeep", command);
+
+    assertThat(ofNodes).isNotEmpty();
+    assertThat(machine.calls())
+        .singleElement(STRING)
+        .contains(ofNodes)
+        .doesNotContain("TieredStopAtLevel=1");
   }
 
   @ParameterizedTest
