@@ -266,12 +266,7 @@ final class LifecycleDemo {
 
   private void destroyAtOnce() {
     steps.step("destroyed at once: that takes two persons");
-    admin.createGrant(
-        Requests.allow(
-            APPROVER,
-            "*",
-            Permission.PERMISSION_APPROVE_PROPOSAL,
-            Permission.PERMISSION_LIST_PROPOSALS));
+    admin.createGrant(Requests.allowToApprove(APPROVER));
     String alone = DemoSteps.reasonOf(() -> admin.destroyKey(Requests.destroyKey(CARD, "")));
     steps.expect(alone.equals("APPROVAL_REQUIRED"), "alone it is refused: " + alone);
     String proposal =

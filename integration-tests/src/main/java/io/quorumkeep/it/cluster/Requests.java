@@ -67,6 +67,12 @@ public final class Requests {
         .build();
   }
 
+  /** Lets a client be the second person for all that takes two. */
+  static CreateGrantRequest allowToApprove(String client) {
+    return allow(
+        client, "*", Permission.PERMISSION_APPROVE_PROPOSAL, Permission.PERMISSION_LIST_PROPOSALS);
+  }
+
   public static CreateProposalRequest propose(
       String id, GuardedOperation operation, String resource) {
     return CreateProposalRequest.newBuilder()

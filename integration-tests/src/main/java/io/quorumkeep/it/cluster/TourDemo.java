@@ -134,12 +134,7 @@ final class TourDemo {
 
   private void dualControl() {
     steps.step("some things take two persons: here, to make the rules of a namespace less strict");
-    admin.createGrant(
-        Requests.allow(
-            APPROVER,
-            "*",
-            Permission.PERMISSION_APPROVE_PROPOSAL,
-            Permission.PERMISSION_LIST_PROPOSALS));
+    admin.createGrant(Requests.allowToApprove(APPROVER));
     NamespacePolicy lax = NamespacePolicy.getDefaultInstance();
     admin.setNamespacePolicy(policy(lax.toBuilder().setMinimumStrengthBits(256).build(), ""));
     steps.show("keys of " + NAMESPACE + " have 256 bits from now on");
