@@ -16,6 +16,7 @@ import io.quorumkeep.it.cluster.Requests;
 import io.quorumkeep.raft.testing.TestCluster;
 import io.quorumkeep.v1.CreateKeyRequest;
 import java.io.File;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -67,11 +68,11 @@ class FollowerLeftBehindIT {
       NodeProcess leader = cluster.leader();
       NodeProcess follower = followerOf(leader);
       follower.kill();
-      leaveBehind(leader);
+      leaveBehind(leader, follower);
 
       follower.start();
 
-      awaitSnapshot(leader, follower);
+      awaitSnapshot(follower);
       LocalCluster.awaitReady(follower);
       try (QuorumkeepClient one = cluster.client(LocalCluster.ADMIN, follower.clientAddress());
           RetrievedKey key = one.withDeadline(Checks.PATIENCE).retrieve(KEY)) {
@@ -95,11 +96,11 @@ class FollowerLeftBehindIT {
                   List.of(KEY))) {
         traffic.awaitMore(SNAPSHOT_EVERY);
         follower.pause();
-        leaveBehind(leader);
+        leaveBehind(leader, follower);
 
         follower.resume();
 
-        awaitSnapshot(leader, follower);
+        awaitSnapshot(follower);
         traffic.awaitMore(SNAPSHOT_EVERY);
         traffic.stop();
         assertThat(traffic.refusals()).isEmpty();
@@ -113,8 +114,8 @@ class FollowerLeftBehindIT {
     return cluster.nodes().stream().filter(node -> node != leader).findFirst().orElseThrow();
   }
 
-  /** Fills the log until the leader has dropped the file that it writes now. */
-  private void leaveBehind(NodeProcess leader) {
+  /** Fills the log until both others have dropped the file that the leader writes now. */
+  private void leaveBehind(NodeProcess leader, NodeProcess follower) {
     long open = logFiles(leader).getMax();
     // A client of all nodes would wait half of its deadline for the one that is paused.
     try (QuorumkeepClient client = cluster.client(LocalCluster.ADMIN, leader.clientAddress())) {
@@ -127,7 +128,8 @@ class FollowerLeftBehindIT {
                 TestCluster.atOnce(
                     Collections.nCopies(LARGE_KEYS_AT_ONCE, admin),
                     FollowerLeftBehindIT::createLargeKey);
-                return logFiles(leader).getMin() > open;
+                return cluster.nodes().stream()
+                    .allMatch(node -> node == follower || logFiles(node).getMin() > open);
               });
     }
   }
@@ -148,8 +150,16 @@ class FollowerLeftBehindIT {
         .summaryStatistics();
   }
 
-  private static void awaitSnapshot(NodeProcess leader, NodeProcess follower) {
+  private void awaitSnapshot(NodeProcess follower) {
     String sent = follower.name() + " was sent the snapshot";
-    await().atMost(Checks.PATIENCE).until(() -> Files.readString(leader.output()).contains(sent));
+    await().atMost(Checks.PATIENCE).until(() -> said().contains(sent));
+  }
+
+  private String said() throws IOException {
+    StringBuilder all = new StringBuilder();
+    for (NodeProcess node : cluster.nodes()) {
+      all.append(Files.readString(node.output()));
+    }
+    return all.toString();
   }
 }
