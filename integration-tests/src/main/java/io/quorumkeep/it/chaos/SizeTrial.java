@@ -115,9 +115,9 @@ final class SizeTrial implements Callable<Integer> {
 
   @Override
   public Integer call() throws Exception {
-    if (restMillis < 0 || snapshotEvery < 1) {
+    if (restMillis < 0 || snapshotEvery < 100) {
       throw new ParameterException(
-          spec.commandLine(), "--rest-ms must be 0 or more, and --snapshot-every 1 or more");
+          spec.commandLine(), "--rest-ms must be 0 or more, and --snapshot-every 100 or more");
     }
     long bytes = (long) (gib * BYTES_IN_GIB);
     requireRoom(Path.of(System.getProperty("java.io.tmpdir")), bytes);
