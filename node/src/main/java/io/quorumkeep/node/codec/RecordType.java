@@ -7,6 +7,7 @@ import io.quorumkeep.node.domain.Resource;
 import io.quorumkeep.node.domain.credential.Credential;
 import io.quorumkeep.node.domain.credential.CredentialEvent;
 import io.quorumkeep.node.domain.credential.LoginToken;
+import io.quorumkeep.node.domain.credential.RevokedTokens;
 import io.quorumkeep.node.domain.erasure.ErasureEvent;
 import io.quorumkeep.node.domain.feature.Features;
 import io.quorumkeep.node.domain.governance.GovernanceEvent;
@@ -79,7 +80,8 @@ public final class RecordType {
               NamespacePolicy.class,
               Features.class,
               Credential.class,
-              LoginToken.class);
+              LoginToken.class,
+              RevokedTokens.class);
     } else {
       kinds = Stream.of(type.getPermittedSubclasses());
     }

@@ -18,13 +18,16 @@ public record Login(String credential, long issuedIn, String token, @Nullable In
   /** What the names of credentials begin with. */
   public static final String CREDENTIALS = "credentials/";
 
+  /** What the names of issuers begin with. */
+  public static final String ISSUERS = "issuers/";
+
   public static Login ofCertificate(Instant end) {
     return new Login("", 0, "", end);
   }
 
   /** A JWT of a configured issuer. */
   public static Login ofIssuer(String issuer, Instant end) {
-    return new Login("issuers/" + issuer, 0, "", end);
+    return new Login(ISSUERS + issuer, 0, "", end);
   }
 
   public static Login ofCredential(String id, long issuedIn) {

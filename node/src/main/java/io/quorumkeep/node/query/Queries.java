@@ -9,6 +9,8 @@ import io.quorumkeep.node.domain.Reason;
 import io.quorumkeep.node.domain.Rejection;
 import io.quorumkeep.node.domain.audit.AuditRecord;
 import io.quorumkeep.node.domain.credential.Credential;
+import io.quorumkeep.node.domain.credential.LoginToken;
+import io.quorumkeep.node.domain.credential.TokenFilter;
 import io.quorumkeep.node.domain.erasure.ErasureCertificate;
 import io.quorumkeep.node.domain.erasure.ErasureState;
 import io.quorumkeep.node.domain.governance.NamespacePolicy;
@@ -84,6 +86,17 @@ public final class Queries {
 
   /** Who used a version last, and how. */
   public record LastUse(String principal, String operation) {}
+
+  /**
+   * The matching tokens that still hold, in the order of their ids.
+   *
+   * @param after the id after which to begin; empty for the first
+   */
+  public List<LoginToken> tokens(TokenFilter filter, String after, int limit) {
+    Instant now = state.cluster().logTime();
+    return state.tokens(
+        token -> filter.matches(token) && state.holds(token.login(), now), after, limit);
+  }
 
   /** A key as this node has it now, or null. */
   public @Nullable Key stored(KeyName name) {

@@ -9,6 +9,7 @@ import io.quorumkeep.node.domain.credential.CredentialEvent;
 import io.quorumkeep.node.domain.credential.CredentialRules;
 import io.quorumkeep.node.domain.credential.KnownLogins;
 import io.quorumkeep.node.domain.credential.LoginToken;
+import io.quorumkeep.node.domain.credential.TokenFilter;
 import io.quorumkeep.node.store.KeyValueStore;
 import io.quorumkeep.node.store.RowKeys;
 import io.quorumkeep.node.store.StateReader;
@@ -115,6 +116,11 @@ final class LiveLogins implements KnownLogins {
     tokens.remove(token.id());
     unlist(token);
     changedTokens.add(token.id());
+  }
+
+  /** The tokens that match, also those that have ended but are still stored. */
+  List<LoginToken> matching(TokenFilter filter) {
+    return byExpiry.stream().filter(filter::matches).toList();
   }
 
   private void unlist(LoginToken token) {

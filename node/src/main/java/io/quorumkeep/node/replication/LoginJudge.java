@@ -7,16 +7,21 @@ import io.quorumkeep.node.domain.Permission;
 import io.quorumkeep.node.domain.Principal;
 import io.quorumkeep.node.domain.Reason;
 import io.quorumkeep.node.domain.Rejection;
+import io.quorumkeep.node.domain.Resource;
 import io.quorumkeep.node.domain.audit.AuditRecord.Detail;
 import io.quorumkeep.node.domain.batch.Intent;
 import io.quorumkeep.node.domain.credential.KnownLogins;
 import io.quorumkeep.node.domain.credential.LoginToken;
+import io.quorumkeep.node.domain.credential.RevokedTokens;
 import io.quorumkeep.node.domain.credential.TokenCommand;
+import io.quorumkeep.node.domain.credential.TokenFilter;
 import io.quorumkeep.node.domain.governance.Clearance;
 import io.quorumkeep.node.domain.policy.Grants;
 import io.quorumkeep.node.domain.policy.ResourcePattern;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -26,6 +31,7 @@ import org.jspecify.annotations.Nullable;
  */
 record LoginJudge(LiveState state, EntryWork work, Grants grants, Origin origin) {
   private static final String EVERYTHING = ResourcePattern.EVERYTHING.text();
+  private static final int MAX_RECORDED_IDS = 100;
 
   /**
    * Whoever issues a credential can act as its principal. With one of these he could be two persons
@@ -82,7 +88,10 @@ record LoginJudge(LiveState state, EntryWork work, Grants grants, Origin origin)
           made, List.of(new Detail("new_token", made.id())), () -> logins.add(made, now));
     }
     if (command instanceof TokenCommand.Revoke revoke && !revoke.id().isEmpty()) {
-      return revoke(revoke.id());
+      return ifMayRevoke(() -> revoke(revoke.id()));
+    }
+    if (command instanceof TokenCommand.RevokeAll all) {
+      return ifMayRevoke(() -> revokeAll(all.filter()));
     }
     LoginToken own = login == null ? null : logins.token(login.token());
     if (own == null) {
@@ -96,12 +105,33 @@ record LoginJudge(LiveState state, EntryWork work, Grants grants, Origin origin)
         own, List.of(), command instanceof TokenCommand.Get ? () -> {} : () -> logins.remove(own));
   }
 
-  private Judgement revoke(String id) {
+  private Judgement ifMayRevoke(Supplier<Judgement> revocation) {
     Principal principal = origin.principal();
-    if (!grants.allow(principal, Permission.REVOKE_CREDENTIAL, EVERYTHING)) {
-      return Judgement.notPermitted(
-          state, grants.denial(principal, Permission.REVOKE_CREDENTIAL, EVERYTHING), List.of());
+    return grants.allow(principal, Permission.REVOKE_CREDENTIAL, EVERYTHING)
+        ? revocation.get()
+        : Judgement.notPermitted(
+            state, grants.denial(principal, Permission.REVOKE_CREDENTIAL, EVERYTHING), List.of());
+  }
+
+  /** Tokens of an expired credential go too, or prolonging it would bring them back. */
+  private Judgement revokeAll(TokenFilter filter) {
+    List<LoginToken> tokens = state.logins().matching(filter);
+    List<String> ids =
+        tokens.stream()
+            .filter(token -> state.logins().holds(token.login(), work.now()))
+            .map(LoginToken::id)
+            .sorted()
+            .toList();
+    List<Detail> details = new ArrayList<>();
+    details.add(new Detail("revoked_tokens", Integer.toString(ids.size())));
+    if (!ids.isEmpty() && ids.size() <= MAX_RECORDED_IDS) {
+      details.add(new Detail("token_ids", String.join(",", ids)));
     }
+    return accepted(
+        new RevokedTokens(ids.size()), details, () -> tokens.forEach(state.logins()::remove));
+  }
+
+  private Judgement revoke(String id) {
     LoginToken token = state.logins().token(id);
     return token == null
         ? Judgement.refused(NO_TOKEN)
@@ -112,7 +142,7 @@ record LoginJudge(LiveState state, EntryWork work, Grants grants, Origin origin)
   }
 
   /** Tokens come and go too often for events, which are kept for ever. */
-  private static Judgement accepted(LoginToken shown, List<Detail> details, Runnable effect) {
+  private static Judgement accepted(Resource shown, List<Detail> details, Runnable effect) {
     return Judgement.accepted(
         Clearance.Cleared.FREE,
         details,

@@ -13,6 +13,7 @@ import io.quorumkeep.node.domain.audit.RecordEncoding;
 import io.quorumkeep.node.domain.checkpoint.AuditTree;
 import io.quorumkeep.node.domain.checkpoint.KeptCheckpoint;
 import io.quorumkeep.node.domain.credential.Credential;
+import io.quorumkeep.node.domain.credential.KnownLogins;
 import io.quorumkeep.node.domain.credential.LoginToken;
 import io.quorumkeep.node.domain.erasure.ErasureCertificate;
 import io.quorumkeep.node.domain.erasure.ErasureState;
@@ -36,7 +37,7 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** Reads the state as values. As current, and as safe for threads, as the rows beneath. */
-public final class StateReader {
+public final class StateReader implements KnownLogins {
   private final Rows rows;
 
   public StateReader(Rows rows) {
@@ -183,21 +184,50 @@ public final class StateReader {
    * @param after the id after which to begin; empty for the first
    */
   public List<Credential> credentials(String after, int limit) {
-    return following(RowKeys.credential(after), Stored.CREDENTIAL, limit);
+    return following(RowKeys.credential(after), Stored.CREDENTIAL, each -> true, limit);
+  }
+
+  @Override
+  public @Nullable Credential credential(String id) {
+    byte[] row = rows.get(Table.CLUSTER, RowKeys.credential(id));
+    return row == null ? null : Stored.CREDENTIAL.decode(row);
+  }
+
+  @Override
+  public @Nullable LoginToken token(String id) {
+    byte[] row = rows.get(Table.CLUSTER, RowKeys.token(id));
+    return row == null ? null : Stored.TOKEN.decode(row);
   }
 
   public List<LoginToken> tokens() {
-    return following(RowKeys.token(""), Stored.TOKEN, Integer.MAX_VALUE);
+    return tokens(token -> true, "", Integer.MAX_VALUE);
+  }
+
+  /**
+   * Tokens in the order of their ids.
+   *
+   * @param after the id after which to begin; empty for the first
+   */
+  public List<LoginToken> tokens(Predicate<LoginToken> wanted, String after, int limit) {
+    return following(RowKeys.token(after), Stored.TOKEN, wanted, limit);
   }
 
   /** The rows of {@link Table#CLUSTER} after a key that begin with the same byte. */
-  private <T> List<T> following(byte[] after, Stored<T> form, int limit) {
+  private <T> List<T> following(byte[] after, Stored<T> form, Predicate<T> wanted, int limit) {
     List<T> found = new ArrayList<>();
     rows.scan(
         Table.CLUSTER,
         Arrays.copyOf(after, after.length + 1),
-        (key, value) ->
-            key[0] == after[0] && found.add(form.decode(value)) && found.size() < limit);
+        (key, value) -> {
+          if (key[0] != after[0]) {
+            return false;
+          }
+          T row = form.decode(value);
+          if (wanted.test(row)) {
+            found.add(row);
+          }
+          return found.size() < limit;
+        });
     return found;
   }
 

@@ -31,6 +31,7 @@ import io.quorumkeep.v1.CreateGrantRequest;
 import io.quorumkeep.v1.CreateKeyRequest;
 import io.quorumkeep.v1.CreateProposalRequest;
 import io.quorumkeep.v1.CreateTokenRequest;
+import io.quorumkeep.v1.CreateTokenResponse;
 import io.quorumkeep.v1.Effect;
 import io.quorumkeep.v1.EncryptRequest;
 import io.quorumkeep.v1.GetKeyRequest;
@@ -40,16 +41,21 @@ import io.quorumkeep.v1.GetTokenResponse;
 import io.quorumkeep.v1.GuardedAction;
 import io.quorumkeep.v1.GuardedOperation;
 import io.quorumkeep.v1.KeyAlgorithm;
+import io.quorumkeep.v1.ListTokensRequest;
+import io.quorumkeep.v1.ListTokensResponse;
 import io.quorumkeep.v1.Permission;
 import io.quorumkeep.v1.ProlongCredentialRequest;
 import io.quorumkeep.v1.RenewTokenRequest;
 import io.quorumkeep.v1.RetrieveKeyRequest;
 import io.quorumkeep.v1.RevokeCredentialRequest;
 import io.quorumkeep.v1.RevokeTokenRequest;
+import io.quorumkeep.v1.RevokeTokensRequest;
+import io.quorumkeep.v1.RevokeTokensResponse;
 import io.quorumkeep.v1.RotateCredentialRequest;
 import io.quorumkeep.v1.RotateKeyRequest;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
@@ -297,6 +303,52 @@ class LoginsTest {
   }
 
   @Test
+  void givenTokensOfManySources_whenRevokedByIssuerOrPrincipal_thenExactlyThoseEnd() {
+    Login ci = Login.ofIssuer("ci", START.plusSeconds(900));
+    Principal job = new Principal(APP.uri() + "/job");
+    String ofJob = login(new Identity(job, ci));
+    String atCi = login(new Identity(APP, ci));
+    String elsewhere = login(new Identity(APP, Login.ofIssuer("ci-2", START.plusSeconds(900))));
+    Identity bySecret = bearer(token(holder(secret)));
+    assertThat(listed("", "")).hasSize(4).isSorted();
+    assertThat(listed("issuers/ci", "")).containsExactlyInAnyOrder(ofJob, atCi);
+    assertThat(listed("", APP.uri() + "/*")).containsExactly(ofJob);
+
+    RevokeTokensRequest both =
+        revocation("issuers/ci", APP.uri()).setRequestId(new UUID(3, 3).toString()).build();
+    assertRefused(person("nobody"), both, ErrorCatalog.PERMISSION_DENIED);
+    assertThat(send(ADMIN, both, RevokeTokensResponse::getRevokedTokens)).isEqualTo(1);
+    assertThat(lastRecord().details())
+        .contains(
+            new Detail("issuer", "issuers/ci"),
+            new Detail("principal", APP.uri()),
+            new Detail("token_ids", atCi));
+    String later = login(new Identity(APP, ci));
+    assertThat(send(ADMIN, both, RevokeTokensResponse::getRevokedTokens)).isEqualTo(1);
+    assertThat(listed("issuers/ci", "")).containsExactlyInAnyOrder(ofJob, later);
+
+    ask(ADMIN, revocation("issuers/ci", "").build());
+    assertThat(listed("", "")).hasSize(2).contains(elsewhere);
+    ask(ADMIN, revocation("", APP.uri()).build());
+    assertEnded(bySecret, USE);
+    assertThat(listed("", "")).isEmpty();
+    assertRefused(ADMIN, revocation("", "").build(), ErrorCatalog.INVALID_ARGUMENT);
+  }
+
+  @Test
+  void givenTokenOfAnEndedCredential_whenRevoked_thenProlongingDoesNotBringItBack() {
+    Identity who = bearer(token(holder(secret)));
+    ask(ADMIN, ProlongCredentialRequest.newBuilder().setName(NAME).setLifetime(seconds(1)).build());
+    node.advance(Duration.ofSeconds(1));
+    assertThat(listed("", "")).isEmpty();
+
+    ask(ADMIN, revocation("", APP.uri()).build());
+    ask(ADMIN, ProlongCredentialRequest.newBuilder().setName(NAME).build());
+
+    assertEnded(who, USE);
+  }
+
+  @Test
   void givenToken_whenItAsksForAnotherOrChoosesOne_thenItDoesNotGetThat() {
     String chosen = "qkt_" + "0".repeat(48);
     Message asked =
@@ -357,6 +409,31 @@ class LoginsTest {
 
   private static CreateCredentialRequest.Builder creation(String id, Principal principal) {
     return CreateCredentialRequest.newBuilder().setCredentialId(id).setPrincipal(principal.uri());
+  }
+
+  private static RevokeTokensRequest.Builder revocation(String issuer, String principal) {
+    return RevokeTokensRequest.newBuilder().setIssuer(issuer).setPrincipal(principal);
+  }
+
+  /** Returns the id of a new token. */
+  private String login(Identity who) {
+    return send(
+        who,
+        CreateTokenRequest.getDefaultInstance(),
+        (CreateTokenResponse made) -> made.getToken().getTokenId());
+  }
+
+  /** Reads the ids in pages of one. */
+  private List<String> listed(String issuer, String principal) {
+    ListTokensRequest.Builder request =
+        ListTokensRequest.newBuilder().setIssuer(issuer).setPrincipal(principal).setPageSize(1);
+    List<String> ids = new ArrayList<>();
+    do {
+      ListTokensResponse page = send(ADMIN, request.build(), (ListTokensResponse each) -> each);
+      page.getTokensList().forEach(token -> ids.add(token.getTokenId()));
+      request.setPageToken(page.getNextPageToken());
+    } while (!request.getPageToken().isEmpty());
+    return ids;
   }
 
   private String rotate(long overlap) {

@@ -63,6 +63,7 @@ import io.quorumkeep.v1.ListKeysRequest;
 import io.quorumkeep.v1.ListNamespacesRequest;
 import io.quorumkeep.v1.ListProposalsRequest;
 import io.quorumkeep.v1.ListRecipientsRequest;
+import io.quorumkeep.v1.ListTokensRequest;
 import io.quorumkeep.v1.Moment;
 import io.quorumkeep.v1.Permission;
 import io.quorumkeep.v1.ProlongCredentialRequest;
@@ -80,6 +81,7 @@ import io.quorumkeep.v1.RevokeCredentialRequest;
 import io.quorumkeep.v1.RevokeGrantRequest;
 import io.quorumkeep.v1.RevokeKeyRequest;
 import io.quorumkeep.v1.RevokeTokenRequest;
+import io.quorumkeep.v1.RevokeTokensRequest;
 import io.quorumkeep.v1.RotateCredentialRequest;
 import io.quorumkeep.v1.RotateKeyRequest;
 import io.quorumkeep.v1.RotateRootKeysRequest;
@@ -221,6 +223,7 @@ public final class ApiMethods {
     requests.put("ProveUse", ProveUseRequest.newBuilder().setName(name).setSequence(1).build());
     requests.putAll(evidence());
     requests.putAll(credentials());
+    requests.putAll(tokens());
     requests.putAll(governance());
     requests.putAll(history(name));
     requests.putAll(archive(name));
@@ -252,6 +255,14 @@ public final class ApiMethods {
         RenewTokenRequest.getDefaultInstance(),
         "RevokeToken",
         RevokeTokenRequest.newBuilder().setTokenId("0".repeat(32)).build());
+  }
+
+  private static Map<String, Message> tokens() {
+    return Map.of(
+        "ListTokens",
+        ListTokensRequest.newBuilder().setIssuer("issuers/ci").build(),
+        "RevokeTokens",
+        RevokeTokensRequest.newBuilder().setIssuer("issuers/ci").build());
   }
 
   private static Map<String, Message> evidence() {

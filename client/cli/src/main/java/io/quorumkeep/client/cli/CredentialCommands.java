@@ -7,6 +7,7 @@ import io.quorumkeep.v1.CreateCredentialRequest;
 import io.quorumkeep.v1.CreateCredentialResponse;
 import io.quorumkeep.v1.Credential;
 import io.quorumkeep.v1.CredentialServiceGrpc;
+import io.quorumkeep.v1.RevokeTokensRequest;
 import io.quorumkeep.v1.RotateCredentialRequest;
 import io.quorumkeep.v1.RotateCredentialResponse;
 import java.io.IOException;
@@ -21,6 +22,7 @@ import java.util.function.Supplier;
 /** Commands about the credentials of clients that have no certificate. */
 final class CredentialCommands {
   private static final String CREDENTIALS = "credentials/";
+  private static final String ISSUERS = "issuers/";
   private static final String NAME = "billing, or credentials/billing.";
   private static final String REASON = "Why, for the record.";
   private static final String LIFETIME = "How long it works from now on. Default: 365d.";
@@ -64,7 +66,42 @@ final class CredentialCommands {
             .asking("Revoking a secret of %s takes effect at once, and cannot be undone."),
         CliCommand.calling(
                 "revoke-token", CredentialServiceGrpc.getRevokeTokenMethod(), "Ends one token.")
-            .about("ID", id -> id, "As audit records show it in the detail 'token'."));
+            .about(
+                "ID",
+                id -> id,
+                "As list-tokens shows it, and audit records in the detail 'token'."),
+        selecting(
+            CliCommand.calling(
+                "list-tokens",
+                CredentialServiceGrpc.getListTokensMethod(),
+                "Lists the tokens that have neither expired nor been revoked.")),
+        selecting(
+                CliCommand.of(
+                        "revoke-tokens",
+                        "Ends all tokens of an issuer or a principal.",
+                        "With both flags, a token must match both. New logins stay possible.")
+                    .filling(RevokeTokensRequest.getDefaultInstance()))
+            .field("--reason", REASON)
+            .flag("--yes", "", "Do not ask.")
+            .does(CredentialCommands::revokeTokens));
+  }
+
+  private static CliCommand selecting(CliCommand command) {
+    return command
+        .field("--issuer", "Only tokens got with a JWT of this issuer: ci, or issuers/ci.")
+        .last(flag -> flag.named(text -> text.startsWith(ISSUERS) ? text : ISSUERS + text))
+        .field("--principal", "Only tokens of this SPIFFE id, or of all below one: ID/*.");
+  }
+
+  private static ExitCode revokeTokens(Invocation invocation) {
+    RevokeTokensRequest request = invocation.fill(RevokeTokensRequest.newBuilder()).build();
+    String whose = request.getPrincipal().isEmpty() ? request.getIssuer() : request.getPrincipal();
+    if (whose.isEmpty()) {
+      throw new UsageException("say whose tokens to revoke: --issuer, --principal or both");
+    }
+    invocation.confirm(
+        "Revoking the tokens of " + whose + " takes effect at once, and cannot be undone.", whose);
+    return invocation.call(CredentialServiceGrpc.getRevokeTokensMethod(), request);
   }
 
   private static CliCommand issuing(String name, String description) {

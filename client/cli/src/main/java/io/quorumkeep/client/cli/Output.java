@@ -26,24 +26,31 @@ import java.util.stream.Stream;
 final class Output {
   /** The fields that are worth a column, by type. Of all other types, those that are no message. */
   private static final Map<String, String> COLUMNS =
-      Map.of(
-          "Key", "name algorithm state current_version create_time",
-          "Grant",
+      Map.ofEntries(
+          Map.entry("Key", "name algorithm state current_version create_time"),
+          Map.entry(
+              "Grant",
               "name effect principal resource permissions conditions.expire_time conditions.hours"
-                  + " conditions.networks conditions.associated_data conditions.uses_per_day",
-          "Credential", "name principal expire_time issue_time issuer previous_expire_time",
-          "Proposal",
+                  + " conditions.networks conditions.associated_data conditions.uses_per_day"),
+          Map.entry(
+              "Credential", "name principal expire_time issue_time issuer previous_expire_time"),
+          Map.entry("Token", "token_id principal credential create_time expire_time"),
+          Map.entry(
+              "Proposal",
               "name state action.operation action.resource approvals required_approvals"
-                  + " expire_time",
-          "ArchiveImage", "name archive_time size_bytes image_digest",
-          "AuditRecord", "sequence time decision operation resource version principal reason",
-          "KeyEvent", "sequence time type version principal details",
-          "DryRunExample",
-              "sequence time operation resource version principal recorded would_be_allowed reason",
-          "ErasureMember", "node holds_secret attestation.time",
-          "ErasureCertificate",
+                  + " expire_time"),
+          Map.entry("ArchiveImage", "name archive_time size_bytes image_digest"),
+          Map.entry(
+              "AuditRecord", "sequence time decision operation resource version principal reason"),
+          Map.entry("KeyEvent", "sequence time type version principal details"),
+          Map.entry(
+              "DryRunExample",
+              "sequence time operation resource version principal recorded would_be_allowed reason"),
+          Map.entry("ErasureMember", "node holds_secret attestation.time"),
+          Map.entry(
+              "ErasureCertificate",
               "number epoch complete_time turn_time destroyed_versions rewrapped attestations"
-                  + " reason");
+                  + " reason"));
 
   /** Few grants have conditions. Such a column is left out if no row has anything in it. */
   private static final String CONDITIONS = "conditions.";

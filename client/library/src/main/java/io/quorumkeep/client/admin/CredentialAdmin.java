@@ -10,12 +10,16 @@ import io.quorumkeep.v1.CreateTokenResponse;
 import io.quorumkeep.v1.CredentialServiceGrpc;
 import io.quorumkeep.v1.ListCredentialsRequest;
 import io.quorumkeep.v1.ListCredentialsResponse;
+import io.quorumkeep.v1.ListTokensRequest;
+import io.quorumkeep.v1.ListTokensResponse;
 import io.quorumkeep.v1.ProlongCredentialRequest;
 import io.quorumkeep.v1.ProlongCredentialResponse;
 import io.quorumkeep.v1.RevokeCredentialRequest;
 import io.quorumkeep.v1.RevokeCredentialResponse;
 import io.quorumkeep.v1.RevokeTokenRequest;
 import io.quorumkeep.v1.RevokeTokenResponse;
+import io.quorumkeep.v1.RevokeTokensRequest;
+import io.quorumkeep.v1.RevokeTokensResponse;
 import io.quorumkeep.v1.RotateCredentialRequest;
 import io.quorumkeep.v1.RotateCredentialResponse;
 
@@ -49,5 +53,13 @@ public sealed interface CredentialAdmin permits QuorumkeepAdmin {
 
   default RevokeTokenResponse revokeToken(RevokeTokenRequest request) {
     return call(CredentialServiceGrpc.getRevokeTokenMethod(), request);
+  }
+
+  default ListTokensResponse listTokens(ListTokensRequest request) {
+    return call(CredentialServiceGrpc.getListTokensMethod(), request);
+  }
+
+  default RevokeTokensResponse revokeTokens(RevokeTokensRequest request) {
+    return call(CredentialServiceGrpc.getRevokeTokensMethod(), request);
   }
 }

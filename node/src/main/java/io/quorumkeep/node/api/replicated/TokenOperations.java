@@ -10,27 +10,35 @@ import io.quorumkeep.node.domain.batch.Intent;
 import io.quorumkeep.node.domain.batch.Outcome;
 import io.quorumkeep.node.domain.batch.Settled;
 import io.quorumkeep.node.domain.credential.LoginToken;
+import io.quorumkeep.node.domain.credential.RevokedTokens;
 import io.quorumkeep.node.domain.credential.TokenCommand;
+import io.quorumkeep.node.domain.credential.TokenFilter;
 import io.quorumkeep.v1.CreateTokenRequest;
 import io.quorumkeep.v1.CreateTokenResponse;
 import io.quorumkeep.v1.GetTokenRequest;
 import io.quorumkeep.v1.GetTokenResponse;
+import io.quorumkeep.v1.ListTokensRequest;
+import io.quorumkeep.v1.ListTokensResponse;
 import io.quorumkeep.v1.RenewTokenRequest;
 import io.quorumkeep.v1.RenewTokenResponse;
 import io.quorumkeep.v1.RevokeTokenRequest;
 import io.quorumkeep.v1.RevokeTokenResponse;
+import io.quorumkeep.v1.RevokeTokensRequest;
+import io.quorumkeep.v1.RevokeTokensResponse;
 import java.time.Duration;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The operations of {@code CredentialService} that are about tokens. None has a request id: a
+ * The operations of {@code CredentialService} that are about tokens. A login has no request id: a
  * remembered answer could give the token of one credential to the holder of another.
  */
 final class TokenOperations {
   private static final Duration USUAL_LIFETIME = Duration.ofHours(1);
   private static final Pattern ID = Pattern.compile("([0-9a-f]{32})?");
+  private static final Pattern ISSUER = Pattern.compile("(issuers/[a-z0-9][a-z0-9-]{0,62})?");
 
   private TokenOperations() {}
 
@@ -54,6 +62,43 @@ final class TokenOperations {
         RevokeTokenRequest.getDefaultInstance(),
         RevokeTokenResponse.getDefaultInstance(),
         request -> new Intent.ChangeToken(new TokenCommand.Revoke(id(request.getTokenId()))));
+    to.question(
+        ListTokensRequest.getDefaultInstance(),
+        ListTokensResponse.getDefaultInstance(),
+        TokenOperations::list);
+    to.add(
+        RevokeTokensRequest.getDefaultInstance(),
+        RevokeTokensResponse.getDefaultInstance(),
+        new RevokeAll());
+  }
+
+  private static Operations.Reply<ListTokensResponse> list(ListTokensRequest request) {
+    TokenFilter filter = filter(request.getIssuer(), request.getPrincipal());
+    PageRequest asked = PageRequest.of(request, request.getPageSize(), request.getPageToken());
+    String after = asked.afterId();
+    return (sight, workshop) -> {
+      Page<LoginToken, io.quorumkeep.v1.Token> page =
+          asked.of(
+              workshop.queries().tokens(filter, after, asked.size() + 1), TokenOperations::message);
+      return ListTokensResponse.newBuilder()
+          .addAllTokens(page.messages())
+          .setNextPageToken(page.next(LoginToken::id))
+          .build();
+    };
+  }
+
+  private static TokenFilter filter(String issuer, String principal) {
+    if (!ISSUER.matcher(issuer).matches()) {
+      throw RefusedException.ofField(
+          ErrorCatalog.INVALID_NAME,
+          "issuer",
+          "expected issuers/{issuer}, with the name that the issuer has in the configuration");
+    }
+    try {
+      return TokenFilter.of(issuer, principal);
+    } catch (IllegalArgumentException e) {
+      throw RefusedException.ofField(ErrorCatalog.INVALID_NAME, "principal", e);
+    }
   }
 
   private static String id(String text) {
@@ -120,6 +165,28 @@ final class TokenOperations {
           Operations.showing(CreateTokenResponse.getDefaultInstance(), outcome).toBuilder()
               .setSecret(request.getSecret())
               .build());
+    }
+  }
+
+  private static final class RevokeAll
+      implements Operation<RevokeTokensRequest, RevokeTokensResponse> {
+    @Override
+    public Intent.Change read(RevokeTokensRequest request, Settled settled) {
+      var unused = ReplicatedFields.reason(request.getReason());
+      if (request.getIssuer().isEmpty() && request.getPrincipal().isEmpty()) {
+        throw RefusedException.ofField(
+            ErrorCatalog.INVALID_ARGUMENT, "principal", "name an issuer, a principal or both");
+      }
+      return new Intent.ChangeToken(
+          new TokenCommand.RevokeAll(filter(request.getIssuer(), request.getPrincipal())));
+    }
+
+    @Override
+    public CompletableFuture<RevokeTokensResponse> answer(
+        RevokeTokensRequest request, Outcome outcome, Workshop workshop) {
+      RevokedTokens revoked = (RevokedTokens) Objects.requireNonNull(outcome.resource());
+      return CompletableFuture.completedFuture(
+          RevokeTokensResponse.newBuilder().setRevokedTokens(revoked.count()).build());
     }
   }
 }

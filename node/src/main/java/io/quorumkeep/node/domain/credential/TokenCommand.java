@@ -18,4 +18,7 @@ public sealed interface TokenCommand {
    * @param id empty for the caller's own
    */
   record Revoke(String id) implements TokenCommand {}
+
+  /** Ends all tokens that match. */
+  record RevokeAll(TokenFilter filter) implements TokenCommand {}
 }
