@@ -4,6 +4,7 @@ package io.quorumkeep.node.api;
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Descriptors.MethodDescriptor;
 import com.google.protobuf.FieldMask;
+import io.grpc.protobuf.ProtoMethodDescriptorSupplier;
 import io.quorumkeep.node.api.replicated.KeyUpdates;
 import io.quorumkeep.node.api.replicated.NewKeys;
 import io.quorumkeep.node.api.replicated.Operations;
@@ -24,26 +25,19 @@ import io.quorumkeep.node.domain.key.RevocationReason;
 import io.quorumkeep.node.domain.key.UsageBudget;
 import io.quorumkeep.node.domain.key.UseKind;
 import io.quorumkeep.node.domain.key.UseRules;
-import io.quorumkeep.v1.CreateGrantRequest;
+import io.quorumkeep.node.grpc.ApiMethods;
 import io.quorumkeep.v1.CreateKeyRequest;
-import io.quorumkeep.v1.CreateProposalRequest;
-import io.quorumkeep.v1.GetClusterStatusRequest;
-import io.quorumkeep.v1.GetErasureRequest;
-import io.quorumkeep.v1.GetImageRequest;
-import io.quorumkeep.v1.GetKeyAtRequest;
 import io.quorumkeep.v1.Key;
 import io.quorumkeep.v1.KeyAlgorithm;
-import io.quorumkeep.v1.ListAuditRecordsRequest;
-import io.quorumkeep.v1.RetrieveKeyRequest;
 import io.quorumkeep.v1.UpdateKeyRequest;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.StringJoiner;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -326,6 +320,9 @@ final class LifeDocument {
           methods.add("`" + method.getService().getName() + "/" + method.getName() + "`");
         }
       }
+      if (methods.length() == 0) {
+        throw new AssertionError("no method asks for " + permission);
+      }
       table
           .append(
               row("`" + permission + "`")
@@ -337,18 +334,10 @@ final class LifeDocument {
   }
 
   private static List<MethodDescriptor> methods() {
-    return Stream.of(
-            CreateKeyRequest.getDescriptor(),
-            RetrieveKeyRequest.getDescriptor(),
-            CreateGrantRequest.getDescriptor(),
-            ListAuditRecordsRequest.getDescriptor(),
-            GetImageRequest.getDescriptor(),
-            GetClusterStatusRequest.getDescriptor(),
-            CreateProposalRequest.getDescriptor(),
-            GetKeyAtRequest.getDescriptor(),
-            GetErasureRequest.getDescriptor())
-        .flatMap(request -> request.getFile().getServices().stream())
-        .flatMap(service -> service.getMethods().stream())
+    return ApiMethods.all().stream()
+        .map(method -> (ProtoMethodDescriptorSupplier) method.getSchemaDescriptor())
+        .map(schema -> Objects.requireNonNull(schema).getMethodDescriptor())
+        .sorted(Comparator.comparing(method -> method.getService().getName()))
         .toList();
   }
 }
