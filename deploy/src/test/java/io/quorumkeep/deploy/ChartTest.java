@@ -24,6 +24,7 @@ import io.fabric8.kubernetes.api.model.policy.v1.PodDisruptionBudget;
 import io.fabric8.kubernetes.api.model.rbac.PolicyRuleBuilder;
 import io.fabric8.kubernetes.api.model.rbac.Role;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -263,11 +264,12 @@ class ChartTest {
   /** The values of a release that is upgraded may have no section that came later. */
   @ParameterizedTest
   @ValueSource(strings = {"smallest", "production", "listeners"})
-  void givenDefaultsOfTheReleasedChart_whenRendered_thenTheSamePodsRun(String values) {
-    Path released = Path.of("src/test/released/values-8cfeaaa.yaml");
-
-    assertThat(Chart.renderWithDefaults(released, values, NEWEST))
-        .isEqualTo(Chart.render(values, NEWEST, Map.of()));
+  void givenDefaultsOfTheReleasedChart_whenRendered_thenTheSamePodsRun(String values)
+      throws IOException {
+    try (Stream<Path> released = Files.list(Path.of("src/test/released"))) {
+      assertThat(released.map(defaults -> Chart.renderWithDefaults(defaults, values, NEWEST)))
+          .containsOnly(Chart.render(values, NEWEST, Map.of()));
+    }
   }
 
   /** Helm refuses values that a closed schema does not name. */

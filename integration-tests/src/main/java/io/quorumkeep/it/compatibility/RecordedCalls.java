@@ -4,12 +4,7 @@ package io.quorumkeep.it.compatibility;
 import com.google.protobuf.Message;
 import io.grpc.MethodDescriptor;
 import io.quorumkeep.client.admin.QuorumkeepAdmin;
-import io.quorumkeep.v1.ArchiveServiceGrpc;
-import io.quorumkeep.v1.CryptoServiceGrpc;
-import io.quorumkeep.v1.GovernanceServiceGrpc;
-import io.quorumkeep.v1.GrantServiceGrpc;
-import io.quorumkeep.v1.HistoryServiceGrpc;
-import io.quorumkeep.v1.KeyServiceGrpc;
+import io.quorumkeep.http.Routes;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -19,7 +14,6 @@ import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 
 /**
  * Requests with the answers that a cluster gave, such as a ciphertext and what it decrypts to.
@@ -73,13 +67,7 @@ final class RecordedCalls {
 
   @SuppressWarnings("unchecked") // A service has no other methods.
   private static MethodDescriptor<Message, Message> method(String name) {
-    return Stream.of(
-            ArchiveServiceGrpc.getServiceDescriptor(),
-            CryptoServiceGrpc.getServiceDescriptor(),
-            GovernanceServiceGrpc.getServiceDescriptor(),
-            GrantServiceGrpc.getServiceDescriptor(),
-            HistoryServiceGrpc.getServiceDescriptor(),
-            KeyServiceGrpc.getServiceDescriptor())
+    return Routes.SERVICES.stream()
         .flatMap(service -> service.getMethods().stream())
         .filter(method -> method.getFullMethodName().equals(name))
         .map(method -> (MethodDescriptor<Message, Message>) method)

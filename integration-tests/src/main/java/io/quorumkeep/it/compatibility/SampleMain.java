@@ -6,6 +6,7 @@ import io.quorumkeep.client.admin.QuorumkeepAdmin;
 import io.quorumkeep.v1.ApproveProposalRequest;
 import io.quorumkeep.v1.CreateKeyRequest;
 import io.quorumkeep.v1.CreateProposalRequest;
+import io.quorumkeep.v1.CredentialServiceGrpc;
 import io.quorumkeep.v1.DestroyKeyRequest;
 import io.quorumkeep.v1.GetKeyRequest;
 import io.quorumkeep.v1.GetNamespacePolicyRequest;
@@ -16,6 +17,8 @@ import io.quorumkeep.v1.GuardedOperation;
 import io.quorumkeep.v1.HistoryServiceGrpc;
 import io.quorumkeep.v1.KeyAlgorithm;
 import io.quorumkeep.v1.KeyServiceGrpc;
+import io.quorumkeep.v1.ListAliasesRequest;
+import io.quorumkeep.v1.ListCredentialsRequest;
 import io.quorumkeep.v1.ListGrantsRequest;
 import io.quorumkeep.v1.ListKeyEventsRequest;
 import io.quorumkeep.v1.ListKeysRequest;
@@ -29,12 +32,13 @@ import io.quorumkeep.v1.SetNamespacePolicyRequest;
 import io.quorumkeep.v1.SuspendKeyRequest;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.security.GeneralSecurityException;
+import java.time.Clock;
 import java.time.Duration;
 
 /**
  * Fills a cluster with keys of every kind in every state, and records what it computes with them.
- * {@code deploy/bin/released} runs it. It uses nothing but the client library, so it can fill a
- * cluster of any build.
+ * {@code deploy/bin/released} runs it. It uses nothing but the client library and HTTP.
  */
 public final class SampleMain {
   private static final String NAMESPACE = "namespaces/released";
@@ -53,10 +57,12 @@ public final class SampleMain {
   }
 
   /**
-   * Arguments: the addresses of the nodes, the directory of their certificates, and of the files.
+   * Arguments: the addresses of the nodes, the directory of their cluster, the directory for the
+   * samples, and the URL of an HTTP plane.
    */
-  public static void main(String[] arguments) throws IOException {
-    Path pki = Path.of(arguments[1]);
+  public static void main(String[] arguments) throws IOException, GeneralSecurityException {
+    Path cluster = Path.of(arguments[1]);
+    Path pki = cluster.resolve("pki");
     Path directory = Path.of(arguments[2]);
     try (QuorumkeepClient admin = client(arguments[0], pki, "admin");
         QuorumkeepClient approver = client(arguments[0], pki, "approver")) {
@@ -65,6 +71,11 @@ public final class SampleMain {
       RecordedCalls uses = new RecordedCalls(sample.admin);
       new AlgorithmSamples(sample.admin, NAMESPACE, uses).make();
       uses.write(directory.resolve("uses.txt"));
+      HttpCaller http =
+          new HttpCaller(arguments[3], pki.resolve("client-ca.pem"), Clock.systemUTC());
+      sample
+          .useHttp(http, cluster.resolve("issuer.jwks"))
+          .write(directory.resolve(RecordedHttpCalls.FILE));
       sample.makeEveryState();
       sample.look().write(directory.resolve("state.txt"));
     }
@@ -77,6 +88,17 @@ public final class SampleMain {
         .identity(clients.resolve(name + ".pem"), clients.resolve(name + ".key"))
         .trust(pki.resolve("client-ca.pem"))
         .build();
+  }
+
+  private RecordedHttpCalls useHttp(HttpCaller http, Path issuerKeys)
+      throws IOException, GeneralSecurityException {
+    RecordedHttpCalls calls = new RecordedHttpCalls(http);
+    LoginSamples logins = new LoginSamples(admin, calls);
+    new FrontSamples(calls, logins.token(), logins.credential("aws")).make();
+    logins.ofCredentials();
+    logins.ofCertificates();
+    logins.ofIssuer(issuerKeys, http);
+    return calls;
   }
 
   private void allowEveryAlgorithm() {
@@ -161,7 +183,7 @@ public final class SampleMain {
         DestroyKeyRequest.newBuilder().setName(destroyed).setProposal(proposal).build());
   }
 
-  /** What the cluster says of its keys, grants, policy and proposals. Nothing may change later. */
+  /** What the cluster says of its keys, grants and all else. Nothing may change later. */
   private RecordedCalls look() {
     RecordedCalls state = new RecordedCalls(admin);
     state.ask(
@@ -174,6 +196,12 @@ public final class SampleMain {
     state.ask(
         HistoryServiceGrpc.getListKeyEventsMethod(),
         ListKeyEventsRequest.newBuilder().setName(NAMESPACE + "/keys/versions").build());
+    state.ask(
+        KeyServiceGrpc.getListAliasesMethod(),
+        ListAliasesRequest.newBuilder().setParent("namespaces/aws").build());
+    state.ask(
+        CredentialServiceGrpc.getListCredentialsMethod(),
+        ListCredentialsRequest.getDefaultInstance());
     state.ask(GrantServiceGrpc.getListGrantsMethod(), ListGrantsRequest.getDefaultInstance());
     state.ask(
         GovernanceServiceGrpc.getGetNamespacePolicyMethod(),

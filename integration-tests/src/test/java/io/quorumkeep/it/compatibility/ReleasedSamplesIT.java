@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.quorumkeep.client.QuorumkeepClient;
+import io.quorumkeep.client.admin.QuorumkeepAdmin;
 import io.quorumkeep.client.file.EncryptedFiles;
 import io.quorumkeep.client.file.SignedFiles;
 import io.quorumkeep.it.chaos.Checks;
@@ -12,10 +13,15 @@ import io.quorumkeep.it.cluster.ClusterOptions;
 import io.quorumkeep.it.cluster.CommandRun;
 import io.quorumkeep.it.cluster.LocalCluster;
 import io.quorumkeep.it.cluster.NodeProcess;
+import io.quorumkeep.it.cluster.WallClocks;
+import io.quorumkeep.node.api.replicated.Operations;
 import io.quorumkeep.node.config.ConfigReader;
 import io.quorumkeep.node.crypto.bc.DevelopmentPki;
 import io.quorumkeep.node.crypto.bc.PkiWriter;
 import io.quorumkeep.raft.testing.Ports;
+import io.quorumkeep.v1.GetClusterStatusRequest;
+import io.quorumkeep.v1.GetClusterStatusResponse;
+import io.quorumkeep.v1.RaiseFeatureLevelRequest;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -23,6 +29,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
@@ -33,7 +40,9 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * Everything that a released build wrote, in the hands of this one. Only the certificates of the
- * nodes are new, because the old ones may have ended.
+ * nodes are new, because the old ones may have ended. Tokens, credentials and audit records end
+ * too, so the nodes' clocks are set to when the samples were made. The restored cluster runs at
+ * today's time.
  */
 class ReleasedSamplesIT {
   private static final Duration VALIDITY = Duration.ofDays(30);
@@ -49,19 +58,41 @@ class ReleasedSamplesIT {
   void givenSamplesOfReleasedState_whenThisBuildUsesThem_thenAllIsAsItWas(ReleasedState state)
       throws IOException, InterruptedException {
     Path samples = state.unpackSamples(directory);
-    certify(samples.resolve("pki"));
+    Duration ahead =
+        Duration.between(
+            Instant.now(), Files.getLastModifiedTime(samples.resolve("node-3")).toInstant());
+    certify(samples.resolve("pki"), ahead);
     // Without the unseal key, the nodes would take its right to open the secrets away.
     ClusterOptions options =
-        ClusterOptions.threeNodes()
+        WallClocks.under(ClusterOptions.threeNodes())
             .withEnvironment(
                 "QUORUMKEEP_SEAL_UNSEAL_KEY", samples.resolve("unseal-key.pem").toString());
-    try (LocalCluster cluster = LocalCluster.openOrCreate(samples, options)) {
+    boolean hasEvidence = Files.exists(samples.resolve("evidence"));
+    try (ReleasedWitness witness = hasEvidence ? new ReleasedWitness(samples) : null;
+        LocalCluster cluster =
+            LocalCluster.openOrCreate(samples, witness == null ? options : witness.in(options))) {
+      if (witness != null) {
+        witness.assertRemembers();
+      }
+      cluster.nodes().forEach(node -> WallClocks.set(node, ahead));
       await().atMost(Checks.PATIENCE).until(() -> ports(cluster).allMatch(Ports::isFree));
       cluster.start();
       try (QuorumkeepClient client = cluster.client(LocalCluster.ADMIN, Checks.PATIENCE)) {
         assertAllIsAsItWas(samples, client);
         assertFilesOpen(samples, client);
         assertThat(Checks.verifiedTrail(client)).isNotEmpty();
+        if (hasEvidence) {
+          ReleasedEvidence evidence = new ReleasedEvidence(samples);
+          evidence.assertIsVerifiedOffline();
+          assertHttpCallsAreAnswered(samples, cluster, ahead);
+          evidence.assertIsContinuedBy(cluster);
+          if (finalizeUpgrade(client.admin())) {
+            assertThat(RecordedCalls.differences(samples.resolve("uses.txt"), client.admin()))
+                .isEmpty();
+            assertHttpCallsAreAnswered(samples, cluster, ahead);
+            evidence.assertIsContinuedBy(cluster);
+          }
+        }
       }
       assertSettingsAreRead(samples, cluster);
       cluster.stop();
@@ -73,9 +104,11 @@ class ReleasedSamplesIT {
     }
   }
 
-  private static void certify(Path directory) {
-    PkiWriter pki =
-        new PkiWriter(directory, new DevelopmentPki(Clock.systemUTC(), VALIDITY, VALIDITY));
+  /** The certificates are valid now, and by the nodes' clocks. */
+  private static void certify(Path directory, Duration ahead) {
+    Clock earlier = Clock.offset(Clock.systemUTC(), ahead.isNegative() ? ahead : Duration.ZERO);
+    Duration validity = VALIDITY.plus(ahead.abs());
+    PkiWriter pki = new PkiWriter(directory, new DevelopmentPki(earlier, validity, validity));
     pki.createAuthorities(LocalCluster.TRUST_DOMAIN);
     pki.createRecoveryKey();
     pki.addClient(LocalCluster.ADMIN);
@@ -97,6 +130,38 @@ class ReleasedSamplesIT {
   private static void assertAllIsAsItWas(Path samples, QuorumkeepClient client) throws IOException {
     assertThat(RecordedCalls.differences(samples.resolve("state.txt"), client.admin())).isEmpty();
     assertThat(RecordedCalls.differences(samples.resolve("uses.txt"), client.admin())).isEmpty();
+  }
+
+  /** Credentials, tokens, aliases, and what was encrypted or signed over HTTP. */
+  private static void assertHttpCallsAreAnswered(Path samples, LocalCluster cluster, Duration ahead)
+      throws IOException {
+    HttpCaller caller =
+        new HttpCaller(
+            cluster.node("node-1").url(),
+            cluster.clientCa(),
+            Clock.offset(Clock.systemUTC(), ahead));
+
+    assertThat(RecordedHttpCalls.differences(samples.resolve(RecordedHttpCalls.FILE), caller))
+        .isEmpty();
+  }
+
+  /** Raises the feature level to that of this build; returns whether it was lower. */
+  private static boolean finalizeUpgrade(QuorumkeepAdmin admin) {
+    int level = Operations.all().highestLevel();
+    GetClusterStatusRequest request = GetClusterStatusRequest.getDefaultInstance();
+    GetClusterStatusResponse status =
+        await()
+            .atMost(Checks.PATIENCE)
+            .until(
+                () -> admin.getClusterStatus(request),
+                now ->
+                    now.getMembersList().stream()
+                        .allMatch(each -> each.getSupportedFeatureLevel() == level));
+    if (status.getFeatureLevel() == level) {
+      return false;
+    }
+    admin.raiseFeatureLevel(RaiseFeatureLevelRequest.getDefaultInstance());
+    return true;
   }
 
   private static void assertFilesOpen(Path samples, QuorumkeepClient client) throws IOException {

@@ -6,12 +6,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.stream.Stream;
+import java.util.Set;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.Arguments;
-import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.EnumSource;
 
 class ReleasedSurfaceTest {
   private static final String HELP =
@@ -34,15 +33,14 @@ class ReleasedSurfaceTest {
     }
   }
 
-  static Stream<Arguments> everySurfaceOfEachState() {
-    return ReleasedState.all().stream()
-        .flatMap(state -> Stream.of(Surface.values()).map(each -> Arguments.of(state, each)));
-  }
-
   @ParameterizedTest
-  @MethodSource("everySurfaceOfEachState")
-  void givenReleasedState_whenComparedWithThisBuild_thenNothingIsBroken(
-      ReleasedState state, Surface surface) throws IOException {
-    assertThat(state.breaks(surface.file(), surface.lines())).as(HELP, state).isEmpty();
+  @EnumSource(Surface.class)
+  void givenReleasedStates_whenComparedWithThisBuild_thenNothingIsBroken(Surface surface)
+      throws IOException {
+    Set<String> present = surface.lines();
+
+    for (ReleasedState state : ReleasedState.all()) {
+      assertThat(state.breaks(surface.file(), present)).as(HELP, state).isEmpty();
+    }
   }
 }

@@ -22,7 +22,9 @@ enum Surface {
   /**
    * Keys, reasons, metrics and audit records, as the handbook has them: tests hold it to the code.
    */
-  HANDBOOK;
+  HANDBOOK,
+  /** What is served over HTTP. */
+  ROUTES;
 
   private static final String DEMAND = " must ";
 
@@ -38,6 +40,7 @@ enum Surface {
       case SCHEMA -> SchemaSurface.lines();
       case COMMANDS -> CommandSurface.lines();
       case HANDBOOK -> HandbookSurface.lines();
+      case ROUTES -> RouteSurface.lines();
     };
   }
 
