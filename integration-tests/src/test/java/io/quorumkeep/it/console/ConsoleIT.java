@@ -3,6 +3,7 @@ package io.quorumkeep.it.console;
 
 import static io.quorumkeep.it.console.Company.DOMAIN;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -181,6 +182,93 @@ class ConsoleIT {
     } finally {
       browser.script("window.fetch = honestFetch");
     }
+  }
+
+  /** One node cannot be missing or held by itself, so its answers are changed in the browser. */
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      quoteCharacter = '"',
+      textBlock =
+          """
+          answer.members?.push({node: 'dead', state: 'MEMBER_STATE_ACTIVE'}) \
+              | Degraded;missing: dead;dead Missing | Serving
+          answer.problems?.push('the cluster was set back') \
+              | Not serving;keys cannot be used;node-1 Not ready | is not sealed
+          answer.restores = [{sequence: '9', lostRecords: '40', held: true}] \
+              | At least 40 records lost;Held;accepts the loss;was restored at #9 | is complete
+          answer.restores = [{sequence: '9'}] \
+              | were lost is not known;was restored at #9 | is complete
+          """)
+  void givenATroubledCluster_whenTheOverviewIsShown_thenItSaysSo(
+      String change, String said, String unsaid) throws IOException {
+    browser.script(
+        "window.honestFetch = fetch; window.fetch = async (...request) => {"
+            + " const answer = await (await honestFetch(...request)).json();"
+            + (change + "; return Response.json(answer); };"));
+    try {
+      browser.go("overview");
+
+      browser.sees("Audit trail", "goes on with each new one");
+      Browser.soon().untilAsserted(() -> assertThat(page()).contains(said.split(";", -1)));
+      assertThat(page()).doesNotContain(unsaid);
+      screenshot("troubled-" + said.substring(0, 2));
+    } finally {
+      browser.script("window.fetch = honestFetch");
+    }
+  }
+
+  private static String page() {
+    return browser.script("return document.body.innerText").replaceAll("\\s+", " ");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "doomed, destroy stop/doomed --yes, Awaits destruction, Key awaits destruction",
+    "leaked, revoke stop/leaked --reason key-compromise --yes, Compromised, Key compromised",
+    "paused, suspend stop/paused, Suspended, Key suspended",
+    "part, suspend stop/part/1, Current version suspended, Suspended"
+  })
+  void givenAKeyThatCannotBeUsed_whenShown_thenNothingOfItIsGreen(
+      String id, String command, String ofKey, String ofVersion) throws IOException {
+    company.createKey("stop", id);
+    company.run("quorumkeep key " + command);
+    String green = "return document.querySelectorAll('.badge.good').length";
+
+    browser.go("keys/stop/" + id);
+    browser.sees("Versions", "1 current " + ofVersion);
+    assertThat(page()).contains("stop/" + id + " " + ofKey);
+    assertThat(browser.script(green)).isEqualTo("0");
+    screenshot("stopped-" + id);
+    browser.go("keys?namespace=stop");
+    browser.sees("Keys in stop", "stop/" + id + " " + (id.equals("part") ? "" : ofKey));
+    assertThat(browser.script(green)).isEqualTo("0");
+  }
+
+  @Test
+  void givenAnAuditorsGrant_whenItIsToBeRevoked_thenTheDialogSaysWhatItDidNotCount()
+      throws IOException {
+    company.run(
+        "quorumkeep grant create auditing --resource '*' --permission read-audit --principal "
+            + (DOMAIN + "auditor"));
+    browser.go("access?grant=auditing");
+    browser.press("auditing", "Revoke");
+
+    browser.sees("dialog", "Only uses of keys are counted. Not checked: read-audit.");
+    assertThat(browser.script("return document.querySelector('dialog .good')")).isEqualTo("null");
+    browser.press("Cancel");
+  }
+
+  @Test
+  void givenRefusalsByStateAndCondition_whenAskedWhy_thenStateAndBypassAreNamed() {
+    assertThatThrownBy(() -> company.retrieve("app/payments", "legacy"))
+        .hasMessageContaining("FAILED_PRECONDITION");
+    browser.go("access/refusals");
+
+    browser.sees("Refusals", "The key was suspended");
+    browser.press("job/migration", "Grant it");
+    browser.sees("dialog", "The grant migration allows this only under conditions", "bypasses");
+    browser.press("Cancel");
   }
 
   @Test

@@ -71,7 +71,7 @@ function Trial({ grant, flags }) {
   const disabled = !(flags.principal && flags.resource && flags.permission);
   return [
     div(button({ type: 'button', disabled, onClick: () => setTried(text) }, 'Try it on the past')),
-    tried === text && h(GrantImpact, { change: { create: grant }, flags }),
+    tried === text && h(GrantImpact, { change: { create: grant }, flags, grant }),
   ];
 }
 
@@ -80,7 +80,7 @@ export const createGrant = (me, values) => ({
   label: 'Create grant',
   title: 'Create a grant',
   text: 'It counts on every node at once. A deny wins over everything that allows.',
-  done: 'The grant is in force.',
+  done: 'The grant is created.',
   fields: FIELDS,
   values,
   impact: (typed) => h(Trial, described(typed, me)),
@@ -89,8 +89,8 @@ export const createGrant = (me, values) => ({
     post('/v1/grants', { grantId: typed.id, ...described(typed, me).grant, requestId }),
 });
 
-/** `proposal` is the approved one, if the revocation needs one. */
-export const revokeGrant = (name, proposal) => ({
+/** `proposal` is the approved one, if the revocation needs one. `grant` is given if it is known. */
+export const revokeGrant = (name, proposal, grant) => ({
   label: 'Revoke',
   title: `Revoke the grant ${brief(name)}`,
   text: 'It stops counting on every node at once.',
@@ -98,7 +98,7 @@ export const revokeGrant = (name, proposal) => ({
   destructive: true,
   confirm: brief(name),
   fields: [],
-  impact: () => h(GrantImpact, { change: { revoke: name }, flags: { revoke: brief(name) } }),
+  impact: () => h(GrantImpact, { change: { revoke: name }, flags: { revoke: brief(name) }, grant }),
   command: () => command('grant revoke', [brief(name)], { proposal: proposal && brief(proposal) }),
   send: (_, requestId) => post(`${pathOf(name)}:revoke`, { proposal, requestId }),
 });
@@ -107,4 +107,4 @@ export const revokeGrant = (name, proposal) => ({
 export const takeBack = (grant) =>
   grant.effect === 'EFFECT_ALLOW' && grant.permissions.includes('PERMISSION_APPROVE_PROPOSAL')
     ? propose('revoke-grant', grant.name, 'Revoke')
-    : revokeGrant(grant.name);
+    : revokeGrant(grant.name, undefined, grant);

@@ -6,16 +6,24 @@ import { post, sumOfPages } from '../model/api.js';
 import { command } from '../model/command.js';
 import { inDays, usesOf } from '../model/keys.js';
 import { brief } from '../model/names.js';
-import { count, moment, number, words } from '../model/text.js';
+import { count, flagValue, moment, number, words } from '../model/text.js';
 import { commandLine, list } from '../parts/blocks.js';
-import { ago, notice, principal, resource } from '../parts/marks.js';
+import { ago, footnote, notice, principal, resource } from '../parts/marks.js';
 import { shown, useScan } from '../parts/reading.js';
 import { tags } from '../parts/tags.js';
 
 const { h3, section } = tags;
 
 const DAYS = 30;
-const EXAMPLES = 5;
+const EXAMPLES = 100;
+const NAMED_PERMISSIONS = 8;
+
+/** The permissions to use a key. A dry run looks at no others. */
+const COUNTED = new RegExp(
+  '^PERMISSION_(RETRIEVE_KEY(_VERSION)?|(RE_)?ENCRYPT|DECRYPT|GENERATE_(DATA_KEY|MAC)|SIGN|' +
+    'VERIFY(_MAC)?|(WRAP|UNWRAP|DERIVE|AGREE)_KEY|(EN|DE)CAPSULATE|GET_PUBLIC_KEY|' +
+    'EXPORT_KEY|IMPORT_MATERIAL)$',
+);
 
 const impact = (title, ...content) => section({ class: 'impact stack' }, h3(title), ...content);
 
@@ -28,7 +36,7 @@ export function KeyImpact({ name, ends }) {
     const who = count(new Set(ended.map((use) => use.principal)).size, 'principal');
     const period = heldSince ? `since ${moment(heldSince)}` : `in the last ${DAYS} days`;
     if (!ended.length) {
-      return whole && notice('good', `This would have refused no use ${period}.`);
+      return whole && notice(heldSince ? 'warn' : 'good', `This would have refused no use ${period}.`);
     }
     return [
       notice('warn', `This would have refused ${who} ${period}.`),
@@ -60,23 +68,44 @@ function dryRun(change, signal) {
   );
 }
 
+/** What a dry run says nothing about; empty if it covers all permissions of the grant. */
+function notCounted(grant) {
+  const others = grant?.permissions.filter((each) => !COUNTED.test(each));
+  const names = others?.length <= NAMED_PERMISSIONS
+    ? others.map((each) => flagValue(each, 'PERMISSION')).join(', ')
+    : 'all other permissions, such as those to read the trail or to manage keys';
+  return names && `Only uses of keys are counted. Not checked: ${names}.`;
+}
+
+/** The last example of each principal, operation and key. */
+const distinct = (examples) => [
+  ...new Map(examples.map((use) => [`${use.principal} ${use.operation} ${use.resource}`, use])).values(),
+];
+
 /** `change` is that of a dry run, and `flags` say the same to the command. */
-export function GrantImpact({ change, flags }) {
+export function GrantImpact({ change, flags, grant }) {
+  const gap = notCounted(grant);
   const scan = useScan((signal) => dryRun(change, signal), [change]);
   const view = ({ uses, denied, allowed, undecided, examples }, whole) => [
     notice(
-      denied || undecided ? 'warn' : whole ? 'good' : 'wait',
-      `Of ${count(uses, 'use')} on record, ${number(denied)} would be refused`,
+      denied || undecided ? 'warn' : !whole ? 'wait' : gap || allowed || !uses ? 'quiet' : 'good',
+      `Of ${count(uses, 'key use')} on record, ${number(denied)} would be refused`,
       ` and ${number(allowed)} more would be allowed.`,
       undecided > 0 && ` The records of ${number(undecided)} do not say enough to tell.`,
     ),
+    gap && notice('warn', gap),
     examples.length > 0 &&
-      list(examples, {
+      list(distinct(examples), {
         'For example': (use) => principal(use.principal),
         Use: (use) => words(use.operation),
         Key: (use) => resource(use.resource),
         When: (use) => ago(use.time),
       }),
+    denied + allowed > examples.length &&
+      footnote(
+        `The examples cover ${number(examples.length)} of ${number(denied + allowed)} changed uses.`,
+        ' Other principals and keys may be affected too.',
+      ),
   ];
   const same = command('access dry-run', [], flags);
   return impact('What changes', shown(scan, view), commandLine(same));

@@ -46,7 +46,7 @@ export function breaking(name, current = false, endsProcessing = () => true) {
 const activate = (name) => ({
   ...named('Activate', name, 'is active'),
   ...withReason(name, 'key activate', 'activate'),
-  text: 'The key can be used from now on, and its usage periods begin.',
+  text: 'The key becomes active, and its usage periods begin.',
 });
 
 const rotate = (name) => ({
@@ -63,9 +63,9 @@ const suspend = (name, current) => ({
 });
 
 const reactivate = (name) => ({
-  ...named('Reactivate', name, 'is active again'),
+  ...named('Reactivate', name, 'is reactivated'),
   ...withReason(name, 'key reactivate', 'reactivate'),
-  text: 'It can protect and process again, within its usage periods.',
+  text: 'It becomes active. Its usage periods, and whatever else stops its use, still count.',
 });
 
 function revoke(name, current, onlyCompromise) {

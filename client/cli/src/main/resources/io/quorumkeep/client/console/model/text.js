@@ -3,7 +3,8 @@
 
 export const DAY = 86_400_000;
 
-const PREFIX = /^(KEY_STATE|KEY_USAGE|MEMBER_STATE|PROPOSAL_STATE|GUARDED_OPERATION|DECISION)_/;
+const PREFIX =
+  /^(KEY_STATE|KEY_USAGE|MEMBER_STATE|PROPOSAL_STATE|GUARDED_OPERATION|DECISION)_(?!FORBIDS$)/;
 const RELATIVE = new Intl.RelativeTimeFormat('en');
 
 export const number = (value) => Number(value).toLocaleString('en');

@@ -9,6 +9,8 @@ import { extent, isLast, pagesOf } from './trail.js';
 const RECENT = 5000;
 const CHECKPOINT_MS = 60_000;
 
+const RESTORES = ['RESTORE_BACKUP', 'RECOVER_CLUSTER'];
+
 /** The last checkpoint of docs/formats.md. It is empty if there is none, or has an `error`. */
 async function lastCheckpoint(signal) {
   try {
@@ -26,7 +28,8 @@ async function lastCheckpoint(signal) {
 
 /**
  * Yields the chain after each page, with the `end` of the trail and the `checkpoint`. That has
- * `matches` as soon as it is known. It ends only if something is wrong.
+ * `matches` as soon as it is known. `restored` has the sequences of the restores that it has read.
+ * It ends only if something is wrong.
  */
 export async function* verification(whole, signal) {
   let checkpoint = await lastCheckpoint(signal);
@@ -35,6 +38,7 @@ export async function* verification(whole, signal) {
   const recent = Math.max(1, Math.min(last - RECENT + 1, checkpoint.sequence ?? last));
   const chain = new Chain();
   const heads = new Map();
+  const restored = [];
   const compare = () => {
     if (heads.has(checkpoint.sequence)) {
       checkpoint = { ...checkpoint, matches: heads.get(checkpoint.sequence) === checkpoint.head };
@@ -45,13 +49,18 @@ export async function* verification(whole, signal) {
       heads.set(sequence, head);
       heads.delete(sequence - RECENT);
     });
+    for (const { operation, sequence } of page.records) {
+      if (RESTORES.includes(operation)) {
+        restored.push(sequence);
+      }
+    }
     const end = Number(page.lastSequence);
     // The checkpoint was read before the page, so the trail cannot end before it.
     if (checkpoint.sequence > end) {
       checkpoint = { ...checkpoint, matches: false };
     }
     compare();
-    const result = { ...chain, end, oldest: Number(oldest.sequence), checkpoint };
+    const result = { ...chain, end, oldest: Number(oldest.sequence), checkpoint, restored };
     if (chain.broken || checkpoint.matches === false) {
       return result;
     }

@@ -45,7 +45,8 @@ function Answer({ parameters }) {
   }, [parameters]);
   const view = ({ allowed, reason, detail, grants, sequence, time: then }) => [
     allowed
-      ? notice('good', strong('Allowed'), ' at ', at(then), '.')
+      ? notice('good', strong('Allowed'), ' at ', at(then), ' by the grants and the key. ',
+          'Whether the cluster was sealed or held is not checked.')
       : notice('warn', strong('Refused'), ' at ', at(then), `: ${detail} (${reason}).`),
     grantList(grants, 'No grant was about this principal, key and permission.'),
     commandLine(

@@ -69,7 +69,7 @@ function Live({ search, wanted, same }) {
     recordList(records, 'None of the newest records matches.'),
     (first > 1 || records.length === ROWS) && footnote('For older records, give a period.'),
   ];
-  const mark = held ? badge('quiet', 'Paused') : !scan.error && badge('good', 'Live');
+  const mark = held ? badge('quiet', 'Paused') : !scan.error && scan.value && badge('good', 'Live');
   return card(['Records', mark, pause], shown({ ...(held ?? scan), busy: false }, view), same);
 }
 
@@ -111,7 +111,7 @@ export function Audit({ parameters }) {
   const flags = { from, since, until, principal, resource, operation, decision, follow };
   const same = commandLine(command('audit tail', [], flags));
   return [
-    heading('Audit', 'Every request leaves a record.', h(Export, { search, wanted })),
+    heading('Audit', 'What the cluster has on record.', h(Export, { search, wanted })),
     filters(FILTERS, parameters, 'Find', (values) => go('audit', values)),
     h(follow ? Live : Period, { key: JSON.stringify(parameters), search, wanted, same }),
   ];

@@ -8,7 +8,7 @@ import { command } from '../model/command.js';
 import { brief, pathOf } from '../model/names.js';
 import { moment, words } from '../model/text.js';
 import { card, commandLine, facts } from '../parts/blocks.js';
-import { at, chips, muted, on, principal, record, state } from '../parts/marks.js';
+import { at, chips, keyState, muted, on, principal, record, versionState } from '../parts/marks.js';
 import { shown, useAnswer, useScan } from '../parts/reading.js';
 import { tags } from '../parts/tags.js';
 
@@ -17,11 +17,11 @@ const { bdi, div, input, strong } = tags;
 /** The key is asked for only when the slider has rested for so long. */
 const REST_MS = 250;
 
-function then({ key, version, grants, grantsTruncated }) {
+function then({ key, version, grants, grantsTruncated }, time) {
   const names = grants.map((grant) => brief(grant.name));
   return facts({
-    'State then': state(key.state),
-    'Current version': [key.currentVersion, ' ', state(version.state)],
+    'State then': keyState(key, version, time),
+    'Current version': [key.currentVersion, ' ', versionState(key, version, time)],
     Owner: key.owner && bdi(key.owner),
     'Grants then': [chips(names), grantsTruncated && muted(' and more')],
   });
@@ -65,7 +65,7 @@ function Slider({ name, events }) {
         By: event.principal && principal(event.principal),
         Details: details.length && chips(details),
       }),
-      shown(sequence === event.sequence ? answer : {}, then),
+      shown(sequence === event.sequence ? answer : {}, (past) => then(past, Date.parse(event.time))),
     ),
     commandLine(command('key get', [brief(name)], { at: `record:${event.sequence}` })),
   ];

@@ -37,7 +37,7 @@ export function KeyUses({ name, parameters }) {
     heldOnlySince(heldSince),
     days.size > 0 &&
       chart(days, since ? Date.parse(since) : Infinity, until ? Date.parse(until) - 1 : Date.now()),
-    list([...uses.values()], COLUMNS, nothing(whole, 'Nobody used it in this period.')),
+    list([...uses.values()], COLUMNS, nothing(whole, 'No use is on record for this period.')),
     since && footnote('Whoever received the key before this period may still have had it.'),
   ];
   return card(

@@ -12,7 +12,8 @@ import { brief, covers, full, keyOf, pathOf } from '../model/names.js';
 import { algorithm, number, span, words } from '../model/text.js';
 import { card, commandLine, facts, heading, list, offer, turn } from '../parts/blocks.js';
 import { grantList } from '../parts/grants.js';
-import { ago, at, chips, muted, notice, on, principal, state } from '../parts/marks.js';
+import { ago, at, chips, muted, notice, on, principal } from '../parts/marks.js';
+import { keyState, versionState } from '../parts/marks.js';
 import { shown, useAnswer, useScan } from '../parts/reading.js';
 import { href } from '../parts/route.js';
 import { useSession } from '../parts/session.js';
@@ -87,9 +88,10 @@ function Versions({ subject: key }) {
       name.split('/').at(-1),
       name.endsWith(`/${key.currentVersion}`) && muted(' current'),
     ],
-    State: ({ state: now, scheduledDestructionTime: end }) => [
-      state(now),
-      end && div(muted('Destruction ', ago(end))),
+    State: (version) => [
+      versionState(key, version),
+      version.scheduledDestructionTime &&
+        div(muted('Destruction ', ago(version.scheduledDestructionTime))),
     ],
     Activated: (version) => on(version.activationTime),
     'Protects until': (version) => on(version.protectStopTime),
@@ -133,7 +135,7 @@ function page({ key, version }, parameters) {
   const end = key.scheduledDestructionTime;
   return [
     heading(
-      [short, ' ', state(key.state)],
+      [short, ' ', keyState(key, version)],
       bdi(key.description),
       a({ class: 'button', href: href('audit', { resource: short }) }, 'Records'),
       !gone && offer(editKey(key)),

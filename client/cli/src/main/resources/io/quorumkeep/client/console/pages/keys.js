@@ -11,7 +11,7 @@ import { brief, full } from '../model/names.js';
 import { algorithm, count, words } from '../model/text.js';
 import { card, commandLine, heading, list, offer, turn } from '../parts/blocks.js';
 import { filters } from '../parts/form.js';
-import { ago, chips, due, muted, resource, state } from '../parts/marks.js';
+import { ago, chips, due, keyState, muted, resource } from '../parts/marks.js';
 import { nothing, shown, useAnswer, useScan } from '../parts/reading.js';
 import { go } from '../parts/route.js';
 import { tags } from '../parts/tags.js';
@@ -34,7 +34,7 @@ const FILTERS = [
 
 const COLUMNS = {
   Key: (key) => resource(key.name),
-  State: (key) => state(key.state),
+  State: (key) => keyState(key),
   Algorithm: (key) => algorithm(key.algorithm),
   '#Version': (key) => key.currentVersion,
   Owner: (key) => key.owner && bdi(key.owner),

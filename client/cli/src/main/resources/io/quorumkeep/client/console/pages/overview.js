@@ -6,10 +6,11 @@ import { useState } from '/lib/hooks.js';
 import { get } from '../model/api.js';
 import { command } from '../model/command.js';
 import { dueKeys, inDays } from '../model/keys.js';
-import { count, number } from '../model/text.js';
+import { count, moment, number } from '../model/text.js';
 import { card, commandLine, heading, list } from '../parts/blocks.js';
 import { badge, due, footnote, notice, resource, state } from '../parts/marks.js';
 import { nothing, shown, useScan } from '../parts/reading.js';
+import { restoreNotice } from '../parts/restores.js';
 import { tags } from '../parts/tags.js';
 import { TrailCard } from './trail-card.js';
 
@@ -18,11 +19,14 @@ const { div, p, section, strong } = tags;
 const DUE_DAYS = 30;
 const LOOK_MS = 60_000;
 
+/** Members ask each other for the time once a second. */
+const SILENCE_MS = 10_000;
+
 /** Asks once a minute, while the tab is in sight. */
 function useWatched(path) {
   return useScan(async function* (signal) {
     for (;;) {
-      yield await get(path, {}, signal);
+      yield { ...(await get(path, {}, signal)), readAt: Date.now() };
       do {
         await new Promise((resolve) => setTimeout(resolve, LOOK_MS));
       } while (document.hidden && !signal.aborted);
@@ -37,16 +41,44 @@ function tile(title, answer, view) {
   return section({ class: 'tile', 'aria-label': title }, p(title), strong(value), p(note));
 }
 
-const serving = ({ leader, problems }) => [
-  problems.length ? badge('bad', 'Not serving') : badge('good', 'Serving'),
-  leader ? `${leader} leads` : 'There is no leader',
-];
+/** The members of which the node that answers has not heard lately. */
+const silent = ({ node, members: all, readAt }) =>
+  all.filter((each) => each.node !== node && !(readAt - Date.parse(each.lastHeardTime) < SILENCE_MS));
 
-function seal({ status: { sealed, threshold, enteredShares } }) {
+function serving(status, held) {
+  const leader = status.leader ? `${status.leader} leads` : 'There is no leader';
+  if (held || status.problems.length) {
+    return [badge('bad', held ? 'Held' : 'Not serving'), leader];
+  }
+  const missing = silent(status).map((each) => each.node);
+  return missing.length
+    ? [badge('warn', 'Degraded'), `${leader}; missing: ${missing.join(', ')}`]
+    : [badge('good', 'Serving'), leader];
+}
+
+/** Membership says nothing of health. That is known only as far as one node sees it. */
+function health(member, status) {
+  if (member.state !== 'MEMBER_STATE_ACTIVE') {
+    return state(member.state);
+  }
+  if (!status?.members.some((each) => each.node === member.node)) {
+    return badge('quiet', 'Not known');
+  }
+  if (member.node === status.node) {
+    return status.problems.length ? badge('bad', 'Not ready') : badge('good', 'Ready');
+  }
+  const missing = silent(status).find((each) => each.node === member.node);
+  const since = missing?.lastHeardTime ? ` since ${moment(missing.lastHeardTime)}` : '';
+  return missing ? badge('bad', `Missing${since}`) : badge('quiet', 'In contact');
+}
+
+function seal({ status: { sealed, threshold, enteredShares } }, refusing) {
   const shares = `${enteredShares.length} of ${count(threshold, 'share')} entered`;
   return sealed
     ? [badge('bad', 'Sealed'), threshold ? shares : 'No key can be used']
-    : [badge('good', 'Open'), 'Keys can be used'];
+    : refusing
+      ? [badge('warn', 'Open'), 'But keys cannot be used']
+      : [badge('good', 'Open'), 'The node that answers is not sealed'];
 }
 
 const lag = ({ auditSequence, publishedSequence }) => [
@@ -54,18 +86,23 @@ const lag = ({ auditSequence, publishedSequence }) => [
   'not yet in the topic or file',
 ];
 
-function members(cluster) {
+function members(cluster, status) {
   const role = ({ node, voter }) =>
     node === cluster.leader ? strong('Leader') : voter ? 'Voter' : 'Listener';
   return [
     list(cluster.members, {
       Node: (member) => member.node,
-      State: (member) => state(member.state),
+      State: (member) => health(member, status),
       Role: role,
       Address: (member) => member.clientAddress,
       '#Supports level': (member) => member.supportedFeatureLevel,
     }),
     cluster.waiting && notice('wait', cluster.waiting),
+    status &&
+      footnote(
+        `As ${status.node} saw it at ${moment(status.readAt)}. Whether a node in contact lags or is`,
+        ' sealed is not checked here: the command below asks each node.',
+      ),
     footnote(`Cluster ${cluster.clusterId}, at feature level ${cluster.featureLevel}`),
   ];
 }
@@ -74,7 +111,7 @@ const dueList = ({ keys, count: all }, whole) => [
   list(
     keys,
     { Key: (key) => resource(key.name), Due: due },
-    nothing(whole, `Nothing is due in the next ${DUE_DAYS} days.`),
+    nothing(whole, `No key that you may list is due in the next ${DUE_DAYS} days.`),
   ),
   all > keys.length && footnote(`${number(all - keys.length)} more: filter by due date in Keys.`),
 ];
@@ -89,21 +126,25 @@ export function Overview() {
     `${soon.busy || soon.more ? 'At least ' : ''}${count(keys, 'key')}`,
     `within ${DUE_DAYS} days`,
   ];
+  const status = node.error ? undefined : node.value;
+  const restores = cluster.value?.restores ?? [];
+  const held = restores.some((restore) => restore.held);
   return [
     heading('Overview', 'How the cluster is, and what comes next.'),
+    restores.map(restoreNotice),
     node.value?.problems.map((problem) => notice('bad', problem)),
     sealStatus.value?.status.sealed && notice('bad', 'Sealed: ', sealStatus.value.status.reason),
     div(
       { class: 'tiles' },
-      tile('Cluster', node, serving),
-      tile('Seal', sealStatus, seal),
+      tile('Cluster', node, (answer) => serving(answer, held)),
+      tile('Seal', sealStatus, (answer) => seal(answer, held || status?.problems.length > 0)),
       tile('Audit lag', cluster, lag),
       tile('Due', soon, dueCount),
     ),
-    div({ class: 'halves' }, h(TrailCard), card('Due soon', shown(soon, dueList))),
+    div({ class: 'halves' }, h(TrailCard, { restores }), card('Due soon', shown(soon, dueList))),
     card(
       'Members',
-      shown({ ...cluster, busy: false }, members),
+      shown({ ...cluster, busy: false }, (answer) => members(answer, status)),
       commandLine(command('cluster status')),
     ),
   ];

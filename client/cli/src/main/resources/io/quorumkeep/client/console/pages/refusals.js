@@ -1,17 +1,19 @@
 // SPDX-License-Identifier: Apache-2.0
 // Why was it refused? The refusals of a period, each kind with its cause.
 
+import { h } from '/lib/preact.js';
 import { useState } from '/lib/hooks.js';
 import { createGrant } from '../actions/grants.js';
+import { get } from '../model/api.js';
 import { command } from '../model/command.js';
 import { inDays } from '../model/keys.js';
-import { brief, principalOf } from '../model/names.js';
+import { brief, keyOf, pathOf, principalOf } from '../model/names.js';
 import { refusals } from '../model/refusals.js';
 import { DAY, fieldOfTime, flagValue, number, timeOfField, words } from '../model/text.js';
 import { card, commandLine, list, offer } from '../parts/blocks.js';
 import { PERIOD, filters } from '../parts/form.js';
 import { at, heldOnlySince, muted, notice, principal, record, resource } from '../parts/marks.js';
-import { nothing, shown, useScan } from '../parts/reading.js';
+import { nothing, shown, useAnswer, useScan } from '../parts/reading.js';
 import { go, href } from '../parts/route.js';
 import { useSession } from '../parts/session.js';
 import { tags } from '../parts/tags.js';
@@ -45,10 +47,41 @@ function cause({ name, value }) {
     : div(`It does not meet the ${condition.replaceAll('_', ' ')} of `, grant(of), '.');
 }
 
+/** Names the states that the key and its current version had at the refusal. */
+function StateThen({ kind: { resource: name, sequence } }) {
+  const { value, error } = useAnswer(
+    (signal) => get(`${pathOf(keyOf(name))}:at`, { 'at.sequence': sequence }, signal),
+    [name, sequence],
+  );
+  const lower = (subject) => words(subject.state).toLowerCase();
+  return [
+    div('The state of the key or version forbids it.'),
+    value && muted(`The key was ${lower(value.key)}, its current version ${lower(value.version)}.`),
+    error && muted(`That state is not known: ${error.reason || 'no answer'}.`),
+  ];
+}
+
+function why(kind) {
+  if (kind.causes.length) {
+    return kind.causes.map(cause);
+  }
+  const byState = kind.reason === 'KEY_STATE_FORBIDS' && keyOf(kind.resource);
+  return byState ? h(StateThen, { kind }) : words(kind.reason);
+}
+
+/** Nothing against a deny, which no grant overcomes. */
 function allow(me, { principal: who, causes }) {
-  const value = causes.find(({ name }) => name === 'missing_grant')?.value;
-  const action = value && createGrant(me, { principal: who, ...missing(value) });
-  return action && offer({ ...action, label: 'Grant it', submit: action.label }, 'link');
+  const valueOf = (wanted) => causes.find(({ name }) => name === wanted)?.value;
+  const [value, unmet] = [valueOf('missing_grant'), valueOf('unmet_condition')];
+  if (!value || valueOf('denied_by')) {
+    return null;
+  }
+  const action = createGrant(me, { principal: who, ...missing(value) });
+  const warning =
+    unmet &&
+    `The grant ${brief(unmet.split(' of ')[1])} allows this only under conditions, and the request ` +
+      'did not meet them. The new grant bypasses all of them, unless you enter them below.';
+  return offer({ ...action, label: 'Grant it', submit: action.label, warning }, 'link');
 }
 
 export function Refusals({ parameters }) {
@@ -63,14 +96,14 @@ export function Refusals({ parameters }) {
   const columns = {
     Principal: (kind) => principal(kind.principal),
     Request: (kind) => [div(words(kind.operation)), resource(kind.resource)],
-    Why: (kind) => (kind.causes.length ? kind.causes.map(cause) : words(kind.reason)),
+    Why: why,
     '#Count': (kind) => number(kind.count),
     Last: (kind) => [div(at(kind.time)), record(kind.sequence), muted(` ${kind.source}`)],
     Actions: (kind) => allow(me, kind),
   };
   const view = ({ kinds, leftOut, heldSince }, whole) => [
     heldOnlySince(heldSince),
-    list(kinds, columns, nothing(whole, 'Nothing was refused in this period.')),
+    list(kinds, columns, nothing(whole, 'No refusal is on record for this period.')),
     leftOut > 0 &&
       notice('warn', `Left out: ${number(leftOut)}. Name a principal, or a shorter period.`),
   ];

@@ -12,7 +12,7 @@ import { tags } from '../parts/tags.js';
 
 const { button, code, div, progress, strong } = tags;
 
-function verdict({ first, last, end, oldest, broken, checkpoint }) {
+function verdict({ first, last, end, oldest, broken, checkpoint, restored }, restores) {
   if (broken) {
     return notice('bad', strong(`The chain is broken at record ${number(last + 1)}. `), broken);
   }
@@ -27,11 +27,16 @@ function verdict({ first, last, end, oldest, broken, checkpoint }) {
     ];
   }
   const before = first > oldest ? 'were not read' : 'are no longer in the cluster';
+  const gaps = [...new Set([...restored, ...restores.map(({ sequence }) => sequence)])];
   return notice(
-    'good',
-    strong(first === 1 ? 'The trail is complete. ' : 'The chain holds. '),
+    gaps.length ? 'warn' : 'good',
+    strong(first === 1 && !gaps.length ? 'The trail is complete. ' : 'The chain holds. '),
     `This browser has verified ${range}, and goes on with each new one.`,
     first > 1 && ` Older records ${before}.`,
+    gaps.map((sequence) => [
+      ' The cluster was restored at ', record(sequence),
+      ': what the former cluster recorded from there on is not in this trail.',
+    ]),
   );
 }
 
@@ -47,14 +52,14 @@ function signed({ sequence, time, matches, error }) {
   return [div('At ', record(sequence), ', signed ', at(time)), badge(tone, text)];
 }
 
-export function TrailCard() {
+export function TrailCard({ restores }) {
   const [whole, setWhole] = useState(false);
   const scan = useScan((signal) => verification(whole, signal), [whole], Infinity);
   const partial = scan.value?.first > scan.value?.oldest;
   return card(
     ['Audit trail', partial && button({ onClick: () => setWhole(true) }, 'Verify all records')],
     shown({ ...scan, busy: false }, (chain) => [
-      verdict(chain),
+      verdict(chain, restores),
       facts({ 'Chain head': code(chain.head), 'Last checkpoint': signed(chain.checkpoint) }),
     ]),
     commandLine(command('audit verify')),

@@ -4,6 +4,7 @@
 import { useLayoutEffect, useMemo, useRef, useState } from '/lib/hooks.js';
 import { commandLine } from './blocks.js';
 import { fields, firstValues } from './form.js';
+import { notice } from './marks.js';
 import { failure } from './reading.js';
 import { tags } from './tags.js';
 
@@ -16,6 +17,7 @@ const { button, dialog, div, footer, form, h2, p } = tags;
  * - perhaps `submit`, if the button that sends it is not to have the label.
  * - `fields`, and perhaps `values` for them to begin with.
  * - `command(values)`, which does the same as `send(values, requestId)`.
+ * - perhaps a `warning`.
  * - perhaps `impact(values)`, which shows what it would change.
  * - perhaps `confirm`, the name that must be typed, and `destructive`.
  */
@@ -54,6 +56,7 @@ export function ActionDialog({ action, onDone, onClose }) {
     form(
       { class: 'stack', onSubmit },
       div(h2({ id: 'action' }, action.title), p({ class: 'muted' }, action.text)),
+      action.warning && notice('warn', action.warning),
       action.fields.length > 0 &&
         div({ class: 'fields' }, fields(action.fields, values, setValues)),
       action.impact?.(values),

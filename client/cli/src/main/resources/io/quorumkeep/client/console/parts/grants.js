@@ -19,9 +19,7 @@ function permissions(grant) {
 }
 
 function conditions({ expireTime, hours, networks, associatedData, usesPerDay }) {
-  const expired = Date.parse(expireTime) <= Date.now();
   return [
-    expired && badge('warn', 'Expired'),
     expireTime && `until ${moment(expireTime)}`,
     ...hours,
     networks.length && `from ${networks.join(', ')}`,
@@ -30,12 +28,19 @@ function conditions({ expireTime, hours, networks, associatedData, usesPerDay })
   ].filter(Boolean).map((each) => div(each));
 }
 
+/** Never green: a condition or a deny may stand in the way. */
+function effectOf({ effect, conditions: given }) {
+  if (Date.parse(given?.expireTime) <= Date.now()) {
+    return badge('warn', 'Expired');
+  }
+  return effect === 'EFFECT_DENY' ? badge('bad', 'Denies') : badge('quiet', 'Allows');
+}
+
 /** `actions` makes the buttons of a grant, if there are to be any. */
 export function grantList(grants, empty, actions) {
   const columns = {
     Grant: (grant) => span({ class: 'name' }, brief(grant.name)),
-    Effect: ({ effect }) =>
-      effect === 'EFFECT_DENY' ? badge('bad', 'Denies') : badge('good', 'Allows'),
+    Effect: effectOf,
     Principal: (grant) => principal(grant.principal),
     Keys: (grant) => (grant.resource === '*' ? 'Everything' : resource(grant.resource)),
     Permissions: permissions,

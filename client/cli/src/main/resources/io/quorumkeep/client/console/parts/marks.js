@@ -21,10 +21,60 @@ const TONES = {
 /** A word with a sign and a colour. The tones are good, warn, bad, wait and quiet. */
 export const badge = (tone, text) => span({ class: `badge ${tone}` }, icon(tone), span(text));
 
-/** The state of a key, a member or a proposal, or the decision of a record. */
-export function state(constant) {
-  const tone = Object.keys(TONES).find((each) => TONES[each].test(constant)) ?? 'quiet';
-  return badge(tone, words(constant));
+const toneOf = (constant) => Object.keys(TONES).find((each) => TONES[each].test(constant)) ?? 'quiet';
+
+/** The state of a member or a proposal, or the decision of a record. */
+export const state = (constant) => badge(toneOf(constant), words(constant));
+
+/** What can stop a key or a version, the gravest first. */
+const OBSTACLES =
+  ['DESTROYED', 'COMPROMISED', 'AWAITS_DESTRUCTION', 'PRE_ACTIVE', 'SUSPENDED', 'DEACTIVATED'];
+
+const has = (subject, obstacle) =>
+  obstacle === 'AWAITS_DESTRUCTION'
+    ? subject?.scheduledDestructionTime
+    : subject?.state === `KEY_STATE_${obstacle}`;
+
+/** The gravest obstacle of a subject or of `other`, which is then named by `prefix`. */
+function stopped(subject, other, prefix) {
+  const found = OBSTACLES.find((each) => has(subject, each) || has(other, each));
+  const tone = found === 'AWAITS_DESTRUCTION' ? 'warn' : toneOf(`_${found}`);
+  const text = found && words(found);
+  return found && badge(tone, has(subject, found) ? text : `${prefix} ${text.toLowerCase()}`);
+}
+
+/** What the periods and the budget leave of an active version. */
+function limited({ usageBudget: most }, version, now) {
+  const over = (end) => Date.parse(end) <= now;
+  const spent = (used, limit) => Number(limit) > 0 && Number(used) >= Number(limit);
+  if (over(version.deactivationTime)) {
+    return badge('warn', 'Usage periods ended');
+  }
+  const exhausted =
+    spent(version.protectOperations, most?.maxOperations) ||
+    spent(version.protectBytes, most?.maxBytes);
+  return (over(version.protectStopTime) || exhausted) && badge('warn', 'Cannot protect');
+}
+
+/** What a key can be used for, judged by its current version, or in a list by its dates. */
+export function keyState(key, current, now = Date.now()) {
+  const ended = key.due === 'END_OF_PROTECTION' && Date.parse(key.dueTime) <= now;
+  return (
+    stopped(key, current, 'Current version') ||
+    (current ? limited(key, current, now) : ended && badge('warn', 'Cannot protect')) ||
+    badge(current ? 'good' : 'quiet', words(key.state))
+  );
+}
+
+/** A version is usable only as far as its key is. */
+export function versionState(key, version, now = Date.now()) {
+  const old = !version.name.endsWith(`/${key.currentVersion}`);
+  const processes = !(Date.parse(version.deactivationTime) <= now);
+  return (
+    stopped(version, key, 'Key') ||
+    (old && processes ? badge('quiet', 'Only processes') : limited(key, version, now)) ||
+    state(version.state)
+  );
 }
 
 export function notice(tone, ...content) {
