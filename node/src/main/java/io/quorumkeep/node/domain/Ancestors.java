@@ -13,6 +13,9 @@ import java.util.List;
  *     published by its ancestors. 0 if there were none
  */
 public record Ancestors(List<String> clusterIds, long firstSequence) {
+  /** The feature level from which a cluster keeps what a restore has lost. */
+  public static final int LOSS_SINCE = 11;
+
   public static final Ancestors NONE = new Ancestors(List.of(), 0);
 
   public Ancestors {

@@ -7,6 +7,7 @@ import com.google.protobuf.Descriptors.MethodDescriptor;
 import com.google.protobuf.Descriptors.ServiceDescriptor;
 import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.Message;
+import io.quorumkeep.node.domain.Ancestors;
 import io.quorumkeep.node.domain.Digest;
 import io.quorumkeep.node.domain.Origin;
 import io.quorumkeep.node.domain.Permission;
@@ -47,7 +48,8 @@ public final class Operations implements RequestReader {
               SHARED_PROCESSING_SINCE,
               Principal.LONG_SINCE,
               Denial.RECORDED_SINCE,
-              Origin.FRONTS_SINCE));
+              Origin.FRONTS_SINCE,
+              Ancestors.LOSS_SINCE));
 
   private static final Operations ALL = declareAll();
 
