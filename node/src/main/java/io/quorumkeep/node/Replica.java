@@ -201,8 +201,8 @@ public final class Replica implements AutoCloseable {
     seals.start(raft.channel(), roster::others);
     shares.start(raft.channel(), roster::others);
     formation.start(raft, thread(Job.FORMATION), announcement::start);
-    // A cluster that was set back would destroy keys whose destruction was cancelled later.
-    witnesses.start(commands, () -> dueWork.start(raft.log()));
+    witnesses.start(commands, notary);
+    dueWork.start(raft.log());
     if (settings.signsRegularly()) {
       notary.start(raft.log());
     }
@@ -345,6 +345,10 @@ public final class Replica implements AutoCloseable {
     return audit;
   }
 
+  Notary notary() {
+    return notary;
+  }
+
   SealOrders seals() {
     return seals;
   }
@@ -431,7 +435,8 @@ public final class Replica implements AutoCloseable {
             stateMachine::membership,
             () -> stateMachine.erasure().run() == null,
             materials::isSealed,
-            place.scales()),
+            place.scales(),
+            witnesses),
         new Arrival.Parts(
             place.self(),
             place.contact(),
@@ -448,7 +453,10 @@ public final class Replica implements AutoCloseable {
     PacedImages images =
         new PacedImages(materials, state, imagePorts(), ports.time(), thread(Job.DUE_IMAGES));
     return new DueWork(
-        new DueWork.Ports(thread(Job.DUE_WORK), ports.time(), images), commands, materials, state);
+        new DueWork.Ports(thread(Job.DUE_WORK), ports.time(), images, witnesses.ownWork()),
+        commands,
+        materials,
+        state);
   }
 
   private ErasureCoordinator newErasure() {
@@ -465,7 +473,8 @@ public final class Replica implements AutoCloseable {
             () -> raft.dropHistory(SNAPSHOT_PATIENCE),
             stateMachine::facts,
             stateMachine::erasure,
-            commit::held));
+            commit::held,
+            witnesses.ownWork()));
   }
 
   private LeaderFitness newFitness() {

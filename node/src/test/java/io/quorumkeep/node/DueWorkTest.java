@@ -25,7 +25,8 @@ class DueWorkTest {
       Failing rows = new Failing(node.store());
       DueWork work =
           new DueWork(
-              new DueWork.Ports(steps, new AdjustableTime(), name -> new CompletableFuture<>()),
+              new DueWork.Ports(
+                  steps, new AdjustableTime(), name -> new CompletableFuture<>(), () -> null),
               node.commands(),
               node.materials(),
               new StateReader(rows));

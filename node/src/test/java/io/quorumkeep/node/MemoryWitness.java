@@ -23,13 +23,6 @@ final class MemoryWitness implements RemoteWitness {
           "witness.test", VerifierKey.Type.COSIGNATURE, pair.getPublic().getEncoded());
   private Optional<SignedNote> last = Optional.empty();
   private volatile boolean reachable = true;
-  private volatile boolean tells = true;
-  private volatile VerifierKey claimed = key;
-
-  /** From now on it says that it holds nothing, as a witness without that method does. */
-  void keepSilent() {
-    tells = false;
-  }
 
   void reachable(boolean is) {
     reachable = is;
@@ -42,19 +35,12 @@ final class MemoryWitness implements RemoteWitness {
 
   @Override
   public VerifierKey key() {
-    return claimed;
-  }
-
-  /** Makes nodes expect another key than the one that signs. */
-  void claim(VerifierKey other) {
-    claimed = other;
+    return key;
   }
 
   @Override
   public synchronized CompletableFuture<Optional<SignedNote>> last(String origin) {
-    return reachable
-        ? CompletableFuture.completedFuture(last.filter(note -> tells))
-        : failed("it is down");
+    return reachable ? CompletableFuture.completedFuture(last) : failed("it is down");
   }
 
   @Override
@@ -67,15 +53,20 @@ final class MemoryWitness implements RemoteWitness {
       return failed("it is down");
     }
     if (oldSize != size) {
-      return CompletableFuture.completedFuture(new Answer(List.of(), size));
+      return CompletableFuture.completedFuture(new Answer.Holds(size));
     }
     byte[] root = held.map(Checkpoint::root).orElse(new byte[0]);
     if (!MerkleProofs.isExtension(size, root, next.size(), next.root(), proof)) {
-      return failed("the proof is wrong");
+      return CompletableFuture.completedFuture(new Answer.Inconsistent());
     }
     List<SignedNote.Line> lines = List.of(cosign(note.text()));
-    last = Optional.of(note.and(lines));
-    return CompletableFuture.completedFuture(new Answer(lines, size));
+    last =
+        Optional.of(
+            new SignedNote(
+                    note.text(),
+                    note.signatures().stream().filter(line -> !key.isNamedBy(line)).toList())
+                .and(lines));
+    return CompletableFuture.completedFuture(new Answer.Cosigned(lines));
   }
 
   private SignedNote.Line cosign(String text) {

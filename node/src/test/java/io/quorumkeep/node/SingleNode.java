@@ -41,6 +41,8 @@ import io.quorumkeep.node.time.Job;
 import io.quorumkeep.node.time.Scheduler;
 import io.quorumkeep.node.time.SystemThreads;
 import io.quorumkeep.node.time.Threads;
+import io.quorumkeep.node.upkeep.Notary;
+import io.quorumkeep.node.upkeep.WitnessWatch;
 import io.quorumkeep.node.use.Materials;
 import io.quorumkeep.node.use.Retrieval;
 import io.quorumkeep.node.witness.RemoteWitness;
@@ -132,7 +134,7 @@ public final class SingleNode implements AutoCloseable {
                 SMALL_PAGES,
                 /* erasesDaily= */ false,
                 /* signsRegularly= */ false,
-                /* witnessesAtStart= */ 0,
+                /* witnessesAtStart= */ 1,
                 PATIENCE),
             new Replica.Listeners(BatchObserver.NONE, (role, term) -> {}, () -> {}, () -> {}));
     this.log = (ImmediateLog) replica.raft().log();
@@ -195,7 +197,7 @@ public final class SingleNode implements AutoCloseable {
     return start(new SingleNode(USUAL, now, List.of()), Operations.all().highestLevel());
   }
 
-  /** The same with a witness. It refuses callers until it has asked the witness. */
+  /** The same with a witness. It refuses callers until it has heard the witness. */
   public static SingleNode standingAt(Instant now, RemoteWitness witness) {
     SingleNode node = new SingleNode(USUAL, now, List.of(witness));
     int level = Operations.all().highestLevel();
@@ -275,6 +277,19 @@ public final class SingleNode implements AutoCloseable {
 
   NodeCommands commands() {
     return replica.commands();
+  }
+
+  WitnessWatch witnesses() {
+    return replica.readiness().witnesses();
+  }
+
+  Notary notary() {
+    return replica.notary();
+  }
+
+  /** On a clock that stands still: looks once for what is due. */
+  void lookForDueWork() {
+    dueTimers.fire();
   }
 
   /** From now on, so much time seems to pass while an image is made. */

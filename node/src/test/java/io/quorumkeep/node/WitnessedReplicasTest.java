@@ -13,8 +13,6 @@ import io.quorumkeep.node.commit.RequestFailure;
 import io.quorumkeep.node.domain.Origin;
 import io.quorumkeep.node.domain.Principal;
 import io.quorumkeep.node.domain.RequestId;
-import io.quorumkeep.node.time.ThreadScheduler;
-import io.quorumkeep.node.upkeep.WitnessWatch;
 import io.quorumkeep.v1.GetCheckpointRequest;
 import io.quorumkeep.v1.GetCheckpointResponse;
 import java.nio.file.Path;
@@ -71,61 +69,6 @@ class WitnessedReplicasTest {
           .until(() -> fresh(replicas.get(1)).join().signatures().size() == 2);
       witness.reachable(true);
       awaitReady(replicas.all());
-    }
-  }
-
-  @Test
-  void givenTrailThatWentOnWithOtherRecords_whenCompared_thenTheClusterCountsAsSetBack() {
-    try (SingleNode signed = SingleNode.start();
-        SingleNode forked = SingleNode.start()) {
-      SignedNote note = fresh(signed.api(), SingleNode.ADMIN).join();
-      witness.add(0, List.of(), note).join();
-      for (int i = 0; i < 3; i++) {
-        fresh(forked.api(), SingleNode.ADMIN).join();
-      }
-      assertThat(forked.auditSequence()).isGreaterThan(witness.sequence());
-
-      assertThat(verdict(signed)).isEmpty();
-      assertThat(verdict(forked)).contains("set back", "has other records");
-    }
-  }
-
-  @Test
-  void givenAnswerThatAnotherKeySigned_whenCompared_thenItCountsForNothing() {
-    try (SingleNode ahead = SingleNode.start();
-        SingleNode node = SingleNode.start()) {
-      witness.add(0, List.of(), fresh(ahead.api(), SingleNode.ADMIN).join()).join();
-      assertThat(verdict(node))
-          .contains(
-              "records "
-                  + (node.auditSequence() + 1)
-                  + " to "
-                  + witness.sequence()
-                  + " are missing");
-
-      witness.claim(new MemoryWitness().key());
-
-      assertThat(verdict(node)).contains("waits", "not signed with the configured key");
-    }
-  }
-
-  @Test
-  void givenWitnessThatGivesNothingOut_whenItHoldsACheckpoint_thenItsSilenceIsNoConsent() {
-    try (SingleNode node = SingleNode.start()) {
-      witness.add(0, List.of(), fresh(node.api(), SingleNode.ADMIN).join()).join();
-      witness.keepSilent();
-
-      assertThat(verdict(node)).contains("waits", "does not give it out");
-    }
-  }
-
-  /** What a node with this state says after it has asked the witness once. */
-  private String verdict(SingleNode node) {
-    try (ThreadScheduler thread = new ThreadScheduler("witnesses")) {
-      WitnessWatch watch = new WitnessWatch(List.of(witness), 1, node.store(), thread);
-      String atFirst = watch.problem();
-      watch.start(node.commands(), () -> {});
-      return await().atMost(PATIENCE).until(watch::problem, now -> !now.equals(atFirst));
     }
   }
 

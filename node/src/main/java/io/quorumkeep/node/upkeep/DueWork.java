@@ -1,7 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorumkeep.node.upkeep;
 
+import io.quorumkeep.node.commit.Admission;
 import io.quorumkeep.node.commit.NodeCommands;
+import io.quorumkeep.node.commit.RequestFailedException;
+import io.quorumkeep.node.commit.RequestFailure;
 import io.quorumkeep.node.domain.KeyName;
 import io.quorumkeep.node.domain.KeyVersionName;
 import io.quorumkeep.node.domain.batch.CommandBody;
@@ -48,14 +51,16 @@ public final class DueWork {
   private final Materials materials;
   private final StateReader state;
   private final DueImages images;
+  private final Admission admission;
   private @Nullable Deadline last;
 
   /**
    * What it works with.
    *
    * @param images makes those that deactivations need
+   * @param admission asked at each look: a rolled-back cluster would carry out cancelled plans
    */
-  public record Ports(Scheduler scheduler, Time time, DueImages images) {}
+  public record Ports(Scheduler scheduler, Time time, DueImages images, Admission admission) {}
 
   /** Makes it; it does nothing until it is started. */
   public DueWork(Ports ports, NodeCommands commands, Materials materials, StateReader state) {
@@ -65,6 +70,7 @@ public final class DueWork {
     this.materials = materials;
     this.state = state;
     this.images = ports.images();
+    this.admission = ports.admission();
   }
 
   public void start(ReplicatedLog log) {
@@ -77,7 +83,7 @@ public final class DueWork {
 
   private void look(ReplicatedLog log) {
     try {
-      if (log.status().isLeader() && !materials.isSealed()) {
+      if (log.status().isLeader() && !materials.isSealed() && admission.check() == null) {
         workOff();
         return;
       }
@@ -146,6 +152,10 @@ public final class DueWork {
   }
 
   private CompletableFuture<Outcome> submit(KeyName key, DueDecider.Due due) {
-    return commands.submit(new CommandBody.Due(key, due), TIMEOUT);
+    // An image takes time, so the look may be long ago.
+    RequestFailure refusal = admission.check();
+    return refusal != null
+        ? CompletableFuture.failedFuture(new RequestFailedException(refusal))
+        : commands.submit(new CommandBody.Due(key, due), TIMEOUT);
   }
 }

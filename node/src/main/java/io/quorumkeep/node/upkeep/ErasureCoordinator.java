@@ -154,6 +154,13 @@ public final class ErasureCoordinator {
         return;
       }
       ErasureState state = parts.epochs().get();
+      if (parts.admission().check() != null) {
+        // Getting secrets destroys nothing, and the node needs them to unseal.
+        if (missing.lacksSecret(state)) {
+          fetch();
+        }
+        return;
+      }
       tidy(state);
       if (!takePart(state) && leads()) {
         lead(state);
@@ -285,6 +292,9 @@ public final class ErasureCoordinator {
   private void attest(ErasureRun run, LogHistory history) {
     if (parts.vault().isSealed()) {
       // Nothing is in memory, so nothing would be overwritten on disk.
+      return;
+    }
+    if (parts.admission().check() != null) {
       return;
     }
     forgetBefore(run.toEpoch());

@@ -2,6 +2,7 @@
 package io.quorumkeep.node.upkeep;
 
 import io.quorumkeep.node.codec.ClusterFacts;
+import io.quorumkeep.node.commit.Admission;
 import io.quorumkeep.node.commit.NodeCommands;
 import io.quorumkeep.node.domain.erasure.ErasureState;
 import io.quorumkeep.node.seal.EpochVault;
@@ -19,6 +20,7 @@ import java.util.function.Supplier;
  * @param facts as of the last entry applied
  * @param epochs as of the last entry applied
  * @param load how many requests of callers this node has under way
+ * @param admission whether this node may erase now
  */
 public record ErasureParts(
     Scheduler scheduler,
@@ -30,4 +32,5 @@ public record ErasureParts(
     LocalHistory history,
     Supplier<ClusterFacts> facts,
     Supplier<ErasureState> epochs,
-    IntSupplier load) {}
+    IntSupplier load,
+    Admission admission) {}

@@ -2,6 +2,7 @@
 package io.quorumkeep.node.upkeep;
 
 import com.google.protobuf.ByteString;
+import io.quorumkeep.node.commit.Admission;
 import io.quorumkeep.node.commit.NodeCommands;
 import io.quorumkeep.node.domain.batch.CommandBody;
 import io.quorumkeep.node.domain.member.Contact;
@@ -58,6 +59,7 @@ public final class MemberCoordinator implements MemberChanges {
    * @param sealed whether this node lacks secrets
    * @param scales how many members there are to be, of each series for which somebody else decides
    *     that
+   * @param admission no member changes while it refuses: a removal retires a disk for good
    */
   public record Parts(
       Scheduler scheduler,
@@ -66,7 +68,8 @@ public final class MemberCoordinator implements MemberChanges {
       Supplier<Membership> membership,
       BooleanSupplier mayAdd,
       BooleanSupplier sealed,
-      Supplier<List<Scale>> scales) {}
+      Supplier<List<Scale>> scales,
+      Admission admission) {}
 
   /** Makes it; it does nothing until it is started. */
   public MemberCoordinator(Parts parts) {
@@ -124,6 +127,8 @@ public final class MemberCoordinator implements MemberChanges {
     if (!status.isLeader()) {
       progress.forget();
       waiting = "";
+    } else if (parts.admission().check() != null) {
+      waiting = "the leader waits for its witnesses, or the cluster was set back";
     } else {
       lead(known, status);
     }

@@ -98,13 +98,17 @@ public final class Notary {
             covered ->
                 state.checkpoint().sequence() >= sequence
                     ? CompletableFuture.completedFuture(covered)
-                    : ask(),
+                    : signNow(),
             scheduler);
   }
 
   /** The public keys of checkpoints. */
   public CompletableFuture<List<VerifierKey>> keys() {
     return CompletableFuture.supplyAsync(() -> signatures.verifierKeys(origin()), scheduler);
+  }
+
+  private boolean isSetBack() {
+    return witnesses.check() == RequestFailure.CLUSTER_SET_BACK;
   }
 
   private String origin() {
@@ -120,7 +124,7 @@ public final class Notary {
         && state.features().rules() >= AuditTree.SINCE
         && state.checkpoint().isOutdated(state.cluster().auditHead().sequence(), time.now())) {
       loop.await(
-          ask()
+          signNow()
               .thenAccept(
                   outcome -> {
                     if (outcome.rejection() != null) {
@@ -131,7 +135,8 @@ public final class Notary {
     }
   }
 
-  private CompletableFuture<Outcome> ask() {
+  /** To be called on the scheduler. */
+  CompletableFuture<Outcome> signNow() {
     CompletableFuture<Outcome> shared = next == null ? new CompletableFuture<>() : next;
     next = shared;
     if (!busy) {
@@ -160,6 +165,10 @@ public final class Notary {
   }
 
   private CompletableFuture<Outcome> attempt(int attempts) {
+    if (isSetBack()) {
+      return CompletableFuture.failedFuture(
+          new RequestFailedException(RequestFailure.CLUSTER_SET_BACK));
+    }
     if (materials.isSealed()) {
       return CompletableFuture.failedFuture(new RequestFailedException(RequestFailure.SEALED));
     }
@@ -186,10 +195,13 @@ public final class Notary {
             order.time());
     SignedNote note = signatures.sign(checkpoint, order.signers());
     List<CompletableFuture<WitnessLink.Offer>> offers =
-        witnesses.links().stream().map(link -> link.offer(note, tree)).toList();
+        witnesses.links().stream().map(link -> link.offer(note, tree, commands)).toList();
     return CompletableFuture.allOf(offers.toArray(CompletableFuture<?>[]::new))
         .thenComposeAsync(
             answered -> {
+              if (isSetBack()) {
+                throw new RequestFailedException(RequestFailure.CLUSTER_SET_BACK);
+              }
               SignedNote cosigned = note;
               for (CompletableFuture<WitnessLink.Offer> offer : offers) {
                 if (offer.join().isOvertaken()) {

@@ -5,17 +5,20 @@ import io.quorumkeep.audit.Checkpoint;
 import io.quorumkeep.audit.SignedNote;
 import io.quorumkeep.audit.VerifierKey;
 import io.quorumkeep.node.codec.JcaSha256;
+import io.quorumkeep.node.commit.NodeCommands;
 import io.quorumkeep.node.domain.checkpoint.AuditTree;
 import io.quorumkeep.node.store.Rows;
 import io.quorumkeep.node.store.StateReader;
 import io.quorumkeep.node.store.TreeReader;
 import io.quorumkeep.node.time.Scheduler;
 import io.quorumkeep.node.witness.RemoteWitness;
+import io.quorumkeep.node.witness.RemoteWitness.Answer;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
-import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -23,11 +26,14 @@ import org.slf4j.LoggerFactory;
 /** What a node knows of one witness, and how it speaks with it. It runs on one scheduler. */
 final class WitnessLink {
   private static final Logger LOG = LoggerFactory.getLogger(WitnessLink.class);
+  private static final String OTHER_RECORDS =
+      ", but the trail here has other records: those that were signed are missing";
 
   private final RemoteWitness witness;
   private final Rows rows;
   private final StateReader state;
   private final Scheduler scheduler;
+  private final Runnable whenSetBack;
   private long size;
   private volatile boolean heard;
   private volatile String setBack = "";
@@ -37,7 +43,8 @@ final class WitnessLink {
   /** The size of the last checkpoint that this node offered. */
   private long offered;
 
-  WitnessLink(RemoteWitness witness, Rows rows, Scheduler scheduler) {
+  WitnessLink(RemoteWitness witness, Rows rows, Scheduler scheduler, Runnable whenSetBack) {
+    this.whenSetBack = whenSetBack;
     this.witness = witness;
     this.rows = rows;
     this.state = new StateReader(rows);
@@ -53,7 +60,7 @@ final class WitnessLink {
     return heard;
   }
 
-  /** What the cluster lacks of what the witness held when it was heard last; else empty. */
+  /** What the cluster lacks of what the witness holds; else empty. No later answer clears it. */
   String setBack() {
     return setBack;
   }
@@ -63,63 +70,90 @@ final class WitnessLink {
     return unanswered.isEmpty() ? unsigned : unanswered;
   }
 
-  /**
-   * Compares the audit trail with the checkpoint that the witness holds. Never fails.
-   *
-   * @param barrier ends when this node has all that the cluster has
-   */
-  CompletableFuture<Void> compare(Supplier<CompletableFuture<?>> barrier) {
-    String origin = Checkpoint.originOf(state.cluster().clusterId());
-    return witness
-        .last(origin)
-        .thenComposeAsync(
-            note -> {
-              if (note.isEmpty()) {
-                return requireNothingHeld().thenApply(confirmed -> setBack);
-              }
-              Checkpoint held = Checkpoint.parse(note.get().text());
-              cosignature(note.get());
-              if (!held.origin().equals(origin)) {
-                throw new IllegalStateException("it answers with a checkpoint of " + held.origin());
-              }
-              if (held.size() >= offered) {
-                unsigned = "";
-              }
-              return held.sequence() <= state.cluster().auditHead().sequence()
-                  ? CompletableFuture.completedFuture(missing(held))
-                  : barrier.get().thenApplyAsync(current -> missing(held), scheduler);
-            },
-            scheduler)
+  /** Asks whether the cluster was rolled back. Never fails. */
+  CompletableFuture<Void> inquire(NodeCommands commands, Notary notary) {
+    return new WitnessInquiry(this, witness, commands, notary, scheduler)
+        .run()
         .handleAsync(
             (missing, failure) -> {
-              unanswered = told(failure, unanswered);
               if (missing != null) {
-                setBack = missing;
-                heard = true;
+                heard(missing);
               }
+              unanswered = setBack.isEmpty() ? told(failure, unanswered) : "";
               return null;
             },
             scheduler);
   }
 
-  /**
-   * The protocol lets a witness keep its checkpoints to itself, and then it also answers that it
-   * has none. An offer shows the difference. If it refuses the offer, it has signed nothing either.
-   */
-  private CompletableFuture<Void> requireNothingHeld() {
-    String own = state.checkpoint().note();
-    if (own.isEmpty()) {
-      return CompletableFuture.completedFuture(null);
+  private void heard(String missing) {
+    heard = true;
+    if (setBack.isEmpty() && !missing.isEmpty()) {
+      setBack = missing;
+      whenSetBack.run();
     }
-    return witness
-        .add(0, List.of(), SignedNote.parse(own))
-        .handle((answer, refusal) -> answer != null && answer.size() > 0)
-        .thenAccept(
-            holdsOne -> {
-              if (holdsOne) {
-                throw new IllegalStateException("it holds a checkpoint, but does not give it out");
-              }
-            });
+  }
+
+  String origin() {
+    return Checkpoint.originOf(state.cluster().clusterId());
+  }
+
+  /** The last checkpoint of this cluster, if it has signed one. */
+  @Nullable SignedNote ownCheckpoint() {
+    String note = state.checkpoint().note();
+    return note.startsWith(origin() + "\n") ? SignedNote.parse(note) : null;
+  }
+
+  /** What the trail lacks of a checkpoint that the witness has published. */
+  CompletableFuture<String> compare(SignedNote note, NodeCommands commands) {
+    Checkpoint held = Checkpoint.parse(note.text());
+    if (!isCosigned(note)) {
+      throw new IllegalStateException("its answer is not signed with the configured key");
+    }
+    if (!held.origin().equals(origin())) {
+      throw new IllegalStateException("it answers with a checkpoint of " + held.origin());
+    }
+    if (held.size() >= offered) {
+      unsigned = "";
+    }
+    return held.sequence() <= state.cluster().auditHead().sequence()
+        ? CompletableFuture.completedFuture(missing(held))
+        : commands.barrier().thenApplyAsync(current -> missing(held), scheduler);
+  }
+
+  /** What the trail lacks of a checkpoint of which only the size is known. */
+  CompletableFuture<String> compare(long heldSize, NodeCommands commands) {
+    return missing(heldSize).isEmpty()
+        ? CompletableFuture.completedFuture("")
+        : commands.barrier().thenApplyAsync(current -> missing(heldSize), scheduler);
+  }
+
+  /** The consistency proof between two sizes; null if its records were deleted. */
+  @Nullable List<byte[]> consistency(long oldSize, long newSize) {
+    TreeReader reader = new TreeReader(rows, new JcaSha256(), Objects.requireNonNull(state.tree()));
+    return oldSize == 0 || reader.reaches(oldSize - 1)
+        ? reader.consistency(oldSize, newSize)
+        : null;
+  }
+
+  String otherRecords() {
+    return "the witness " + key().name() + " holds a checkpoint" + OTHER_RECORDS;
+  }
+
+  private String missing(long heldSize) {
+    AuditTree tree = Objects.requireNonNull(state.tree());
+    long held = tree.firstSequence() + heldSize - 1;
+    return heldSize <= tree.size()
+        ? ""
+        : "the witness "
+            + key().name()
+            + " holds a checkpoint of audit record "
+            + held
+            + endsBefore(held, tree.firstSequence() + tree.size() - 1);
+  }
+
+  private static String endsBefore(long held, long last) {
+    return (", but the trail here ends with record " + last + ": ")
+        + ("records " + (last + 1) + " to " + held + " are missing");
   }
 
   private String missing(Checkpoint held) {
@@ -132,9 +166,7 @@ final class WitnessLink {
             + " from "
             + held.time();
     if (last < held.sequence()) {
-      return holds
-          + (", but the trail here ends with record " + last + ": ")
-          + ("records " + (last + 1) + " to " + held.sequence() + " are missing");
+      return holds + endsBefore(held.sequence(), last);
     }
     AuditTree tree = state.tree();
     if (tree != null && tree.firstSequence() == held.firstSequence()) {
@@ -145,16 +177,16 @@ final class WitnessLink {
         return "";
       }
     }
-    return holds + ", but the trail here has other records: those that were signed are missing";
+    return holds + OTHER_RECORDS;
   }
 
   /** What came of offering a checkpoint. */
   record Offer(List<SignedNote.Line> cosignatures, boolean isOvertaken) {}
 
   /** Asks for a cosignature. Never fails. */
-  CompletableFuture<Offer> offer(SignedNote note, AuditTree tree) {
+  CompletableFuture<Offer> offer(SignedNote note, AuditTree tree, NodeCommands commands) {
     return CompletableFuture.completedFuture(note)
-        .thenCompose(same -> add(note, tree, /* mayRepeat= */ true))
+        .thenCompose(same -> add(note, tree, commands, /* mayRepeat= */ true))
         .handleAsync(
             (offer, failure) -> {
               offered = tree.size();
@@ -165,40 +197,80 @@ final class WitnessLink {
   }
 
   /** Other nodes offer checkpoints too, so the witness may have to say first where it is. */
-  private CompletableFuture<Offer> add(SignedNote note, AuditTree tree, boolean mayRepeat) {
+  private CompletableFuture<Offer> add(
+      SignedNote note, AuditTree tree, NodeCommands commands, boolean mayRepeat) {
     TreeReader reader = new TreeReader(rows, new JcaSha256(), tree);
     long old = reader.reaches(size - 1) ? size : 0;
     return witness
         .add(old, reader.consistency(old, tree.size()), note)
         .thenComposeAsync(
             answer -> {
-              if (!answer.cosignatures().isEmpty()) {
-                SignedNote.Line line =
-                    cosignature(new SignedNote(note.text(), answer.cosignatures()));
-                size = tree.size();
-                return CompletableFuture.completedFuture(new Offer(List.of(line), false));
+              if (answer instanceof Answer.Cosigned cosigned) {
+                return CompletableFuture.completedFuture(new Offer(accept(note, cosigned), false));
               }
-              size = answer.size();
+              if (answer instanceof Answer.Distrusted distrusted) {
+                throw new IllegalStateException(distrusted.advice());
+              }
+              if (!(answer instanceof Answer.Holds holds)) {
+                heard(otherRecords());
+                return CompletableFuture.completedFuture(new Offer(List.of(), false));
+              }
+              size = holds.size();
               if (size > tree.size() || !mayRepeat) {
-                return CompletableFuture.completedFuture(new Offer(List.of(), true));
+                return compare(size, commands).thenApplyAsync(this::overtaken, scheduler);
               }
               if (size > 0 && !reader.reaches(size - 1)) {
                 throw new IllegalStateException(
                     "it holds a checkpoint of records that this node has deleted, so nothing can be"
                         + " proved to it; replace it by a new witness");
               }
-              return add(note, tree, /* mayRepeat= */ false);
+              return add(note, tree, commands, /* mayRepeat= */ false);
             },
             scheduler);
   }
 
-  private SignedNote.Line cosignature(SignedNote note) {
-    return note.signatures().stream()
+  private Offer overtaken(String missing) {
+    if (!missing.isEmpty()) {
+      heard(missing);
+    }
+    return new Offer(List.of(), true);
+  }
+
+  /**
+   * Verifies a cosignature. One that covers only origin, size and root shows that the witness
+   * agrees, but verifiers would refuse it.
+   *
+   * @return the cosignature if it covers the whole text
+   */
+  List<SignedNote.Line> accept(SignedNote note, Answer.Cosigned answer) {
+    List<SignedNote.Line> whole = cosignatures(note.text(), answer.cosignatures());
+    String head = note.text().lines().limit(3).collect(Collectors.joining("\n", "", "\n"));
+    if (whole.isEmpty() && cosignatures(head, answer.cosignatures()).isEmpty()) {
+      throw new IllegalStateException("its answer is not signed with the configured key");
+    }
+    if (whole.isEmpty() && !heard) {
+      LOG.warn(
+          "the witness {} detects rollbacks, but its cosignatures omit extension lines, so checkpoints do not carry them",
+          key().name());
+    }
+    size = Checkpoint.parse(note.text()).size();
+    if (size >= offered) {
+      unsigned = "";
+    }
+    heard("");
+    return whole;
+  }
+
+  boolean isCosigned(SignedNote note) {
+    return !cosignatures(note.text(), note.signatures()).isEmpty();
+  }
+
+  private List<SignedNote.Line> cosignatures(String text, List<SignedNote.Line> lines) {
+    return lines.stream()
         .filter(key()::isNamedBy)
-        .findFirst()
-        .filter(line -> key().verifiesEd25519(note.text(), line.signature()))
-        .orElseThrow(
-            () -> new IllegalStateException("its answer is not signed with the configured key"));
+        .limit(1)
+        .filter(line -> key().verifiesEd25519(text, line.signature()))
+        .toList();
   }
 
   /** The words for how a call ended. A failure is logged unless it is the same as before. */

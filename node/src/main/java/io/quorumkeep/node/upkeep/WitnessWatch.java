@@ -32,7 +32,7 @@ public final class WitnessWatch implements Admission {
   private final int needed;
   private final StateReader state;
   private final Loop loop;
-  private @Nullable Runnable whenTrusted;
+  private volatile boolean confirmed;
   private int looksToSkip;
   private volatile @Nullable RequestFailure refusal;
 
@@ -42,25 +42,30 @@ public final class WitnessWatch implements Admission {
    * @param needed so many witnesses must have answered before the node serves
    */
   public WitnessWatch(List<RemoteWitness> witnesses, int needed, Rows rows, Scheduler scheduler) {
-    this.links = witnesses.stream().map(each -> new WitnessLink(each, rows, scheduler)).toList();
+    this.links =
+        witnesses.stream()
+            .map(each -> new WitnessLink(each, rows, scheduler, this::setBack))
+            .toList();
     this.needed = Math.min(needed, links.size());
     this.state = new StateReader(rows);
     this.loop = new Loop(scheduler, AT_START);
+    this.confirmed = links.isEmpty();
     this.refusal = links.isEmpty() ? null : RequestFailure.WITNESS_NOT_HEARD;
   }
 
-  /**
-   * Begins to ask.
-   *
-   * @param trusted is called once, when the state may be acted on
-   */
-  public void start(NodeCommands commands, Runnable trusted) {
-    if (links.isEmpty()) {
-      trusted.run();
-    } else {
-      whenTrusted = trusted;
-      loop.start(() -> look(commands));
+  /** Begins to ask. The notary signs a checkpoint if there is none to ask with. */
+  public void start(NodeCommands commands, Notary notary) {
+    if (!links.isEmpty()) {
+      loop.start(() -> look(commands, notary));
     }
+  }
+
+  /**
+   * Whether the node may do by itself what cannot be undone. That takes a witness that was heard,
+   * even if none is needed to serve.
+   */
+  public Admission ownWork() {
+    return and(() -> confirmed ? null : RequestFailure.WITNESS_NOT_HEARD);
   }
 
   public void stop() {
@@ -100,34 +105,32 @@ public final class WitnessWatch implements Admission {
     looksToSkip = 0;
   }
 
-  private void look(NodeCommands commands) {
-    if (state.cluster().clusterId().isEmpty() || looksToSkip-- > 0) {
+  private void look(NodeCommands commands, Notary notary) {
+    if (state.cluster().clusterId().isEmpty()
+        || refusal == RequestFailure.CLUSTER_SET_BACK
+        || looksToSkip-- > 0) {
       return;
     }
     CompletableFuture<?>[] answers =
         links.stream()
-            .map(link -> link.compare(commands::barrier))
+            .map(link -> link.inquire(commands, notary))
             .toArray(CompletableFuture<?>[]::new);
     loop.await(
         CompletableFuture.allOf(answers).thenRun(this::conclude),
         failure -> LOG.error("cannot compare the audit trail with the witnesses", failure));
   }
 
+  private void setBack() {
+    refusal = RequestFailure.CLUSTER_SET_BACK;
+    LOG.error("{}. This node serves nobody: see docs/checkpoints.md", problem());
+  }
+
   private void conclude() {
-    RequestFailure before = refusal;
-    long heard = links.stream().filter(WitnessLink::isHeard).count();
-    if (!joined(WitnessLink::setBack).isEmpty()) {
-      refusal = RequestFailure.CLUSTER_SET_BACK;
-      if (before != RequestFailure.CLUSTER_SET_BACK) {
-        LOG.error("{}. This node serves nobody: see docs/checkpoints.md", problem());
-      }
-    } else {
+    if (refusal != RequestFailure.CLUSTER_SET_BACK) {
+      long heard = links.stream().filter(WitnessLink::isHeard).count();
       refusal = heard < needed ? RequestFailure.WITNESS_NOT_HEARD : null;
-    }
-    looksToSkip = heard < Math.max(1, needed) ? 0 : CHECKS_BETWEEN_ROUNDS;
-    if (refusal == null && whenTrusted != null) {
-      whenTrusted.run();
-      whenTrusted = null;
+      confirmed = heard > 0;
+      looksToSkip = heard < Math.max(1, needed) ? 0 : CHECKS_BETWEEN_ROUNDS;
     }
   }
 

@@ -3,6 +3,7 @@ package io.quorumkeep.node.witness;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.quorumkeep.audit.Checkpoint;
 import io.quorumkeep.audit.MerkleProofs;
 import io.quorumkeep.audit.NoteText;
 import io.quorumkeep.audit.SignedNote;
@@ -23,10 +24,15 @@ import org.jspecify.annotations.Nullable;
 public final class HttpWitness implements RemoteWitness {
   private static final Duration TIMEOUT = Duration.ofSeconds(3);
   private static final int OK = 200;
+  private static final int BAD_REQUEST = 400;
   private static final int FORBIDDEN = 403;
   private static final int NOT_FOUND = 404;
   private static final int CONFLICT = 409;
   private static final int INCONSISTENT = 422;
+
+  // By these texts a 404 of "quorumkeep witness" differs from that of a proxy without a route.
+  private static final String NONE_SIGNED = "no checkpoint of this cluster was signed";
+  private static final String UNKNOWN_CLUSTER = "the witness has no key of this cluster";
 
   private final String prefix;
   private final VerifierKey key;
@@ -55,7 +61,7 @@ public final class HttpWitness implements RemoteWitness {
         .send(HttpRequest.newBuilder(URI.create(prefix + hash + "/checkpoint")))
         .thenApply(
             response ->
-                response.statusCode() == NOT_FOUND
+                response.statusCode() == NOT_FOUND && response.body().startsWith(NONE_SIGNED)
                     ? Optional.empty()
                     : Optional.of(SignedNote.parse(good(response))));
   }
@@ -67,23 +73,38 @@ public final class HttpWitness implements RemoteWitness {
         .send(
             HttpRequest.newBuilder(URI.create(prefix + "add-checkpoint"))
                 .POST(HttpRequest.BodyPublishers.ofString(body, UTF_8)))
-        .thenApply(
-            response ->
-                response.statusCode() == CONFLICT
-                    ? new Answer(List.of(), NoteText.number(response.body().strip()))
-                    : new Answer(SignedNote.parseLines(good(response)), oldSize));
+        .thenApply(response -> answer(response, oldSize, checkpoint));
+  }
+
+  private static Answer answer(HttpResponse<String> response, long oldSize, SignedNote offered) {
+    int status = response.statusCode();
+    String body = response.body().strip();
+    // Some witnesses answer 409 to another root of the same size, with that size or with none.
+    boolean isOtherRoot =
+        status == CONFLICT
+            && oldSize == Checkpoint.parse(offered.text()).size()
+            && (body.equals(Long.toString(oldSize)) || body.isEmpty());
+    if (isOtherRoot || (status == INCONSISTENT && oldSize > 0)) {
+      return new Answer.Inconsistent();
+    }
+    return switch (status) {
+      case CONFLICT -> new Answer.Holds(NoteText.number(body));
+      case FORBIDDEN, NOT_FOUND -> new Answer.Distrusted(status, body.startsWith(UNKNOWN_CLUSTER));
+      case BAD_REQUEST ->
+          throw new IllegalStateException(
+              "it answers with status 400: a witness must accept checkpoints with extension lines,"
+                  + " which Sunlight does not; replace it in audit.witnesses");
+      default -> new Answer.Cosigned(SignedNote.parseLines(good(response)));
+    };
   }
 
   private static String good(HttpResponse<String> response) {
-    String meaning =
-        switch (response.statusCode()) {
-          case FORBIDDEN, NOT_FOUND ->
-              ": it does not trust this cluster; give it what \"quorumkeep audit keys\" prints";
-          case INCONSISTENT -> ": the checkpoint does not extend the one that it holds";
-          default -> "";
-        };
-    if (response.statusCode() != OK) {
-      throw new IllegalStateException("it answers with status " + response.statusCode() + meaning);
+    int status = response.statusCode();
+    if (status == FORBIDDEN || status == NOT_FOUND) {
+      throw new IllegalStateException(new Answer.Distrusted(status, false).advice());
+    }
+    if (status != OK) {
+      throw new IllegalStateException("it answers with status " + status);
     }
     return response.body();
   }

@@ -15,7 +15,10 @@ public interface RemoteWitness {
   /** The key of its cosignatures. It also has its name. */
   VerifierKey key();
 
-  /** The last checkpoint of a cluster that it has cosigned, if any. */
+  /**
+   * The last checkpoint of a cluster that it has published, which may be stale. Empty only if it
+   * says that it has cosigned none; fails for a witness that publishes nothing.
+   */
   CompletableFuture<Optional<SignedNote>> last(String origin);
 
   /**
@@ -26,11 +29,29 @@ public interface RemoteWitness {
    */
   CompletableFuture<Answer> add(long oldSize, List<byte[]> proof, SignedNote checkpoint);
 
-  /**
-   * What a witness says to a new checkpoint.
-   *
-   * @param cosignatures empty if it holds a checkpoint of another size than was believed
-   * @param size that size
-   */
-  record Answer(List<SignedNote.Line> cosignatures, long size) {}
+  /** What a witness says to a checkpoint. */
+  sealed interface Answer {
+    /** It holds this checkpoint now. */
+    record Cosigned(List<SignedNote.Line> cosignatures) implements Answer {}
+
+    /** It holds a checkpoint of another size than was believed. */
+    record Holds(long size) implements Answer {}
+
+    /** The checkpoint does not extend the one that it holds. */
+    record Inconsistent() implements Answer {}
+
+    /**
+     * It does not trust the checkpoint's key, or a proxy answered in its place.
+     *
+     * @param isUnknownCluster whether the witness itself said that it has no key of this cluster
+     */
+    record Distrusted(int status, boolean isUnknownCluster) implements Answer {
+      public String advice() {
+        return "it answers with status "
+            + status
+            + ": its URL is wrong, or it does not trust this cluster; give it what \"quorumkeep"
+            + " audit keys\" prints";
+      }
+    }
+  }
 }

@@ -133,7 +133,8 @@ class ErasureCoordinatorTest {
             () -> new CompletableFuture<>(),
             () -> facts,
             epochs,
-            () -> 0));
+            () -> 0,
+            () -> null));
   }
 
   private static final class NoLog implements ReplicatedLog {

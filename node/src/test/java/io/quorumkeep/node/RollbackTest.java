@@ -1,0 +1,315 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorumkeep.node;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
+
+import com.google.protobuf.Message;
+import io.quorumkeep.audit.Checkpoint;
+import io.quorumkeep.audit.SignedNote;
+import io.quorumkeep.node.StandInWitness.Maker;
+import io.quorumkeep.node.api.Api;
+import io.quorumkeep.node.api.ApiClient;
+import io.quorumkeep.node.commit.RequestFailure;
+import io.quorumkeep.node.domain.KeyName;
+import io.quorumkeep.node.domain.Origin;
+import io.quorumkeep.node.domain.RequestId;
+import io.quorumkeep.node.domain.key.KeyAlgorithm;
+import io.quorumkeep.node.domain.key.KeyAttributes;
+import io.quorumkeep.node.domain.key.KeyUsages;
+import io.quorumkeep.node.domain.key.UsagePeriods;
+import io.quorumkeep.node.store.Rows;
+import io.quorumkeep.node.store.StateReader;
+import io.quorumkeep.node.time.ThreadScheduler;
+import io.quorumkeep.node.upkeep.WitnessWatch;
+import io.quorumkeep.v1.GetCheckpointRequest;
+import io.quorumkeep.v1.GetCheckpointResponse;
+import io.quorumkeep.v1.ListCheckpointKeysRequest;
+import io.quorumkeep.v1.ListCheckpointKeysResponse;
+import io.quorumkeep.v1.RotateKeyRequest;
+import io.quorumkeep.v1.ScheduleDestructionRequest;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicLong;
+import org.awaitility.core.ConditionFactory;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/** What a node concludes from each answer of a witness, over HTTP. */
+class RollbackTest {
+  private static final Instant NOW = Instant.parse("2030-01-01T00:00:00Z");
+  private static final Duration PATIENCE = Duration.ofSeconds(60);
+  private static final String SERVES = "";
+  private static final String WAITS = "this node waits for its witnesses";
+  private static final String SET_BACK = "the cluster was set back";
+
+  private final AtomicLong requests = new AtomicLong();
+  private final Deque<AutoCloseable> opened = new ArrayDeque<>();
+
+  @AfterEach
+  void close() throws Exception {
+    for (AutoCloseable each : opened) {
+      each.close();
+    }
+  }
+
+  @Test
+  void givenRollback_whenTheWitnessGivesNoClearAnswer_thenNobodyIsServed() {
+    StandInWitness witness = open(new StandInWitness(Maker.QUORUMKEEP));
+    witness.trust(note -> false);
+    SingleNode node = serving(witness);
+    fresh(node);
+    Rows neverCosigned = disk(node);
+    witness.trust(note -> true);
+    fresh(node);
+    Rows cosigned = disk(node);
+    fresh(node);
+
+    witness.failGets(404);
+    for (int status : List.of(400, 403, 404, 429, 500, 503, 200, StandInWitness.NO_ANSWER)) {
+      witness.failPosts(status);
+      assertThat(restart(node, cosigned, witness)).as("%d", status).startsWith(WAITS);
+      assertThat(restart(node, neverCosigned, witness)).as("%d", status).startsWith(WAITS);
+    }
+  }
+
+  @Test
+  void givenRollback_whenACacheAnswersGet_thenTheAnswerToTheOfferDecides() {
+    StandInWitness witness = open(new StandInWitness(Maker.QUORUMKEEP));
+    SingleNode node = serving(witness);
+    fresh(node);
+    Rows yesterday = disk(node);
+    witness.cacheGets();
+    long sequence = Checkpoint.parse(fresh(node).text()).sequence();
+
+    assertThat(restart(node, node.store(), witness)).isEqualTo(SERVES);
+    assertThat(restart(node, yesterday, witness))
+        .startsWith(SET_BACK)
+        .endsWith(" to " + sequence + " are missing");
+    witness.failPosts(429);
+    assertThat(restart(node, yesterday, witness)).startsWith(WAITS);
+  }
+
+  @ParameterizedTest
+  @EnumSource(names = {"QUORUMKEEP", "OMNIWITNESS", "LITEWITNESS"})
+  void givenWitnessOfAnyMaker_whenANodeRestarts_thenItServesUnlessRolledBack(Maker maker) {
+    StandInWitness witness = open(new StandInWitness(maker));
+    SingleNode node = serving(witness);
+    fresh(node);
+    Rows yesterday = disk(node);
+    SignedNote note = fresh(node);
+
+    assertThat(note.signatures().stream().anyMatch(witness.key()::isNamedBy))
+        .as("only a cosignature of the whole text is passed on")
+        .isEqualTo(maker != Maker.LITEWITNESS);
+    assertThat(node.witnesses().trouble()).isEmpty();
+    assertThat(restart(node, node.store(), witness)).isEqualTo(SERVES);
+    assertThat(restart(node, yesterday, witness)).startsWith(SET_BACK);
+
+    witness.failPosts(503);
+    fresh(node);
+    witness.repair();
+    assertThat(restart(node, node.store(), witness)).as("it missed one").isEqualTo(SERVES);
+  }
+
+  @ParameterizedTest
+  @EnumSource(names = {"QUORUMKEEP", "OMNIWITNESS", "LITEWITNESS"})
+  void givenTrailThatWentOnWithOtherRecords_whenCompared_thenItCountsAsSetBack(Maker maker) {
+    StandInWitness witness = open(new StandInWitness(maker));
+    SignedNote signed = fresh(serving(witness));
+    SingleNode forked = open(SingleNode.start());
+    while (forked.auditSequence() < Checkpoint.parse(signed.text()).sequence()) {
+      fresh(forked);
+    }
+
+    assertThat(restart(forked, forked.store(), witness)).contains(SET_BACK, "has other records");
+    fresh(forked);
+    assertThat(restart(forked, forked.store(), witness)).contains(SET_BACK, "has other records");
+  }
+
+  @Test
+  void givenForkBeyondItsLastCheckpoint_whenTheWitnessTellsOnlyASize_thenANewOneShowsIt() {
+    StandInWitness witness = open(new StandInWitness(Maker.OMNIWITNESS));
+    SingleNode original = serving(witness);
+    fresh(original);
+    SingleNode forked = open(SingleNode.start());
+    fresh(forked);
+    while (forked.auditSequence() <= original.auditSequence()) {
+      ask(forked, ListCheckpointKeysRequest.getDefaultInstance());
+    }
+
+    assertThat(restart(forked, forked.store(), witness)).contains(SET_BACK, "has other records");
+  }
+
+  @ParameterizedTest
+  @EnumSource(names = {"OMNIWITNESS", "LITEWITNESS"})
+  void givenWitnessThatLacksTheKey_whenFirstConfigured_thenTheNodeWaitsAndShowsTheKey(Maker maker) {
+    StandInWitness witness = open(new StandInWitness(maker));
+    witness.trust(note -> false);
+    SingleNode node = open(SingleNode.standingAt(NOW, witness.client()));
+
+    String problem = soon().until(node.witnesses()::problem, text -> text.contains("key is"));
+    long records = node.auditSequence();
+    witness.trust(note -> true);
+    soon().until(() -> node.witnesses().check() == null);
+
+    assertThat(node.auditSequence()).as("asking again signs nothing").isEqualTo(records);
+    Message keys = ask(node, ListCheckpointKeysRequest.getDefaultInstance());
+    assertThat(problem).startsWith(WAITS).contains(((ListCheckpointKeysResponse) keys).getKeys(0));
+  }
+
+  @Test
+  void givenSunlight_whenFirstConfigured_thenTheNodeSaysWhyItCannotBeUsed() {
+    StandInWitness witness = open(new StandInWitness(Maker.SUNLIGHT));
+    SingleNode node = open(SingleNode.standingAt(NOW, witness.client()));
+
+    soon().until(node.witnesses()::problem, text -> text.contains("extension lines"));
+
+    assertThat(node.witnesses().check()).isEqualTo(RequestFailure.WITNESS_NOT_HEARD);
+  }
+
+  @Test
+  void givenWitnessThatLostWhatItCosigned_whenAsked_thenItIsNotHeard() {
+    StandInWitness witness = open(new StandInWitness(Maker.QUORUMKEEP));
+    SingleNode node = serving(witness);
+    fresh(node);
+    SignedNote earlier = witness.held();
+    fresh(node);
+
+    witness.hold(earlier);
+    assertThat(restart(node, node.store(), witness)).contains(WAITS, "has lost");
+    witness.hold(null);
+    assertThat(restart(node, node.store(), witness)).contains(WAITS, "has lost");
+    witness.trust(note -> false);
+    assertThat(restart(node, node.store(), witness)).startsWith(WAITS);
+  }
+
+  @Test
+  void givenRotatedKeyThatTheWitnessLacks_whenANodeRestarts_thenItServes() {
+    StandInWitness witness = open(new StandInWitness(Maker.QUORUMKEEP));
+    SingleNode node = serving(witness);
+    int known = fresh(node).signatures().get(0).keyId();
+    witness.trust(note -> note.signatures().get(0).keyId() == known);
+    String key = "namespaces/quorumkeep-system/keys/checkpoint-ed25519";
+    ask(node, RotateKeyRequest.newBuilder().setName(key).build());
+    fresh(node);
+
+    assertThat(node.witnesses().trouble()).contains("status 403");
+    assertThat(restart(node, node.store(), witness)).isEqualTo(SERVES);
+  }
+
+  @ParameterizedTest
+  @EnumSource(names = {"QUORUMKEEP", "OMNIWITNESS"})
+  void givenAnswerThatAnotherKeySigned_whenCompared_thenItCountsForNothing(Maker maker) {
+    StandInWitness witness = open(new StandInWitness(maker));
+    SingleNode node = serving(witness);
+    fresh(node);
+
+    witness.configure(new MemoryWitness().key());
+
+    assertThat(restart(node, node.store(), witness))
+        .contains(WAITS, "not signed with the configured key");
+  }
+
+  @Test
+  void givenRunningNodeThatLearnsOfARollback_whenADestructionFallsDue_thenTheKeyStays() {
+    StandInWitness witness = open(new StandInWitness(Maker.QUORUMKEEP));
+    SingleNode node = serving(witness);
+    KeyName key = new KeyName("pay", "card");
+    KeyAttributes attributes = KeyAttributes.of(UsagePeriods.WITHOUT_END, List.of());
+    ask(
+        node,
+        new ApiClient.NewKey(
+                key, KeyAlgorithm.AES_256, KeyUsages.DATA_ENCRYPTION, false, null, attributes)
+            .message());
+    ask(
+        node,
+        ScheduleDestructionRequest.newBuilder().setName(key.toString()).setReason("over").build());
+    SingleNode ahead = serving(witness);
+    while (ahead.auditSequence() < node.auditSequence() + 5) {
+      ask(ahead, ListCheckpointKeysRequest.getDefaultInstance());
+    }
+    fresh(ahead);
+    Object kept = new StateReader(node.store()).checkpoint();
+
+    assertThatThrownBy(() -> fresh(node)).hasMessageContaining("CLUSTER_SET_BACK");
+    long records = node.auditSequence();
+    node.advance(Duration.ofDays(60));
+    node.lookForDueWork();
+    node.commands().barrier().join();
+
+    assertThat(node.auditSequence()).isEqualTo(records);
+    assertThat(new StateReader(node.store()).checkpoint()).isEqualTo(kept);
+    assertThat(new StateReader(node.store()).dueAt(NOW.plus(Duration.ofDays(60)), null, 1))
+        .isNotEmpty();
+  }
+
+  @Test
+  void givenNoWitnessIsNeededAtStart_whenNoneAnswers_thenTheNodeServesButDoesNothingByItself() {
+    StandInWitness witness = open(new StandInWitness(Maker.QUORUMKEEP));
+    SingleNode node = serving(witness);
+    fresh(node);
+    witness.failPosts(503);
+
+    WitnessWatch watch = watch(node, node.store(), witness, 0);
+
+    soon().until(() -> watch.check() == null);
+    assertThat(watch.ownWork().check()).isEqualTo(RequestFailure.WITNESS_NOT_HEARD);
+    witness.repair();
+    soon().until(() -> watch.ownWork().check() == null);
+  }
+
+  private SingleNode serving(StandInWitness witness) {
+    SingleNode node = open(SingleNode.standingAt(NOW, witness.client()));
+    soon().until(() -> node.witnesses().check() == null);
+    return node;
+  }
+
+  private Rows disk(SingleNode node) {
+    return open(node.store().view());
+  }
+
+  /** What a node that starts with these rows says after it has asked the witness. */
+  private String restart(SingleNode node, Rows rows, StandInWitness witness) {
+    WitnessWatch watch = watch(node, rows, witness, 1);
+    try {
+      soon().until(() -> watch.check() != RequestFailure.WITNESS_NOT_HEARD || watch.failing() > 0);
+      return watch.problem();
+    } finally {
+      watch.stop();
+    }
+  }
+
+  private WitnessWatch watch(SingleNode node, Rows rows, StandInWitness witness, int needed) {
+    ThreadScheduler thread = open(new ThreadScheduler("witnesses"));
+    WitnessWatch watch = new WitnessWatch(List.of(witness.client()), needed, rows, thread);
+    watch.start(node.commands(), node.notary());
+    return watch;
+  }
+
+  private SignedNote fresh(SingleNode node) {
+    Message answer = ask(node, GetCheckpointRequest.newBuilder().setFresh(true).build());
+    return SignedNote.parse(((GetCheckpointResponse) answer).getCheckpoint());
+  }
+
+  private Message ask(SingleNode node, Message request) {
+    Origin admin = new Origin(SingleNode.ADMIN, "127.0.0.1:1");
+    RequestId id = new RequestId(9, requests.incrementAndGet());
+    return node.api().answer(new Api.Caller(admin, id, PATIENCE), request).join();
+  }
+
+  private static ConditionFactory soon() {
+    return await().pollInterval(Duration.ofMillis(10)).atMost(PATIENCE);
+  }
+
+  private <T extends AutoCloseable> T open(T resource) {
+    opened.push(resource);
+    return resource;
+  }
+}
