@@ -254,7 +254,7 @@ public final class Node implements AutoCloseable {
         new HttpPlane.Parts(
             Fronts.settings(config, listen),
             Fronts.all(
-                new Logins(replica.logins(), issuers::identify),
+                new Logins(replica.logins(), issuers::identify, issuers::confirm),
                 () -> replica.readiness().problems().isEmpty()),
             door,
             metrics.requests(),

@@ -93,7 +93,7 @@ final class SimEdge {
                     parts.known(),
                     parts.logTime(),
                     parts.secrets(),
-                    () -> CompletableFuture.completedFuture(null))
+                    caller -> CompletableFuture.completedFuture(null))
                 : parts);
   }
 

@@ -99,7 +99,7 @@ final class SimHolder {
     change(
         asAdmin(),
         request,
-        secret -> logIn(id, node -> node.ofSecret(id, secret.getBytes(US_ASCII))));
+        secret -> logIn(id, node -> node.ofSecret(id, secret.getBytes(US_ASCII), id)));
   }
 
   private void logIn(String id, Proof bySecret) {
@@ -108,7 +108,7 @@ final class SimHolder {
         bySecret,
         CreateTokenRequest.getDefaultInstance(),
         token -> {
-          Proof byToken = node -> node.ofToken(token);
+          Proof byToken = node -> node.ofToken(token, id);
           ask(
               byToken,
               USE,

@@ -5,11 +5,14 @@ import com.google.protobuf.Message;
 import io.quorumkeep.http.HttpRefusal;
 import io.quorumkeep.node.api.replicated.ErrorCatalog;
 import io.quorumkeep.node.api.replicated.LongPrincipals;
+import io.quorumkeep.node.api.replicated.Operations;
 import io.quorumkeep.node.api.replicated.RefusedException;
 import io.quorumkeep.node.api.replicated.SecretFields;
 import io.quorumkeep.node.crypto.Entropy;
+import io.quorumkeep.node.domain.Login;
 import io.quorumkeep.node.domain.Origin;
 import io.quorumkeep.node.domain.RequestId;
+import io.quorumkeep.node.domain.credential.DualControl;
 import io.quorumkeep.node.use.Retrieval;
 import io.quorumkeep.v1.BatchRetrieveKeysRequest;
 import io.quorumkeep.v1.ComputeRequest;
@@ -94,7 +97,8 @@ public final class Door {
     LongPrincipals.check("your certificate", origin.principal(), level);
     if (level >= Origin.FRONTS_SINCE) {
       // The end of a certificate is the business of TLS, unless it must bound a token.
-      return request instanceof CreateTokenRequest ? origin : origin.withoutCertificate();
+      Origin shown = request instanceof CreateTokenRequest ? origin : origin.withoutCertificate();
+      return level >= Login.SIGNER_SINCE ? shown : withoutSigner(shown, request);
     }
     if (!origin.front().isEmpty()) {
       throw RefusedException.of(
@@ -106,6 +110,23 @@ public final class Door {
               + ": upgrade all nodes, then finalize the upgrade");
     }
     return new Origin(origin.principal(), origin.source());
+  }
+
+  /** The log cannot hold the mark of people yet, so this node judges it. */
+  private static Origin withoutSigner(Origin origin, Message request) {
+    Login login = origin.login();
+    if (login == null) {
+      return origin;
+    }
+    if (DualControl.bars(login, Operations.all().permissionOf(request))) {
+      throw RefusedException.of(DualControl.NO_PERSON);
+    }
+    return new Origin(
+        origin.principal(),
+        origin.source(),
+        origin.front(),
+        origin.keyExchange(),
+        login.signedBy("", "", /* ofPeople= */ false));
   }
 
   /** The way back to the front. */

@@ -9,6 +9,7 @@ import java.security.cert.X509Certificate;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.stream.Stream;
 import javax.net.ssl.SSLPeerUnverifiedException;
 import javax.net.ssl.SSLSession;
 
@@ -43,7 +44,7 @@ public final class PeerIdentity {
    *
    * @throws IdentityException if there is no certificate or it names nobody
    */
-  public Identity of(SSLSession session) {
+  public Identity of(SSLSession session, ClientCas cas) {
     Certificate[] chain;
     try {
       chain = session.getPeerCertificates();
@@ -53,7 +54,18 @@ public final class PeerIdentity {
     if (chain.length == 0 || !(chain[0] instanceof X509Certificate leaf)) {
       throw new IdentityException("there is no X.509 client certificate");
     }
-    return new Identity(of(leaf), Login.ofCertificate(leaf.getNotAfter().toInstant()));
+    Principal principal;
+    try {
+      principal = of(leaf);
+    } catch (IdentityException e) {
+      throw IdentityException.proved(
+          "certificate " + leaf.getSerialNumber().toString(16), String.valueOf(e.getMessage()));
+    }
+    String signer = cas.signerOf(Stream.of(chain).map(X509Certificate.class::cast).toList());
+    return new Identity(
+        principal,
+        Login.ofCertificate(leaf.getNotAfter().toInstant())
+            .signedBy(signer, "", /* ofPeople= */ false));
   }
 
   /**

@@ -13,6 +13,7 @@ import io.quorumkeep.node.domain.feature.Features;
 import io.quorumkeep.node.domain.governance.GovernanceEvent;
 import io.quorumkeep.node.domain.governance.NamespacePolicy;
 import io.quorumkeep.node.domain.governance.Proposal;
+import io.quorumkeep.node.domain.key.AliasChanged;
 import io.quorumkeep.node.domain.key.Key;
 import io.quorumkeep.node.domain.key.KeyEvent;
 import io.quorumkeep.node.domain.policy.Grant;
@@ -70,7 +71,8 @@ public final class RecordType {
               PolicyEvent.class,
               GovernanceEvent.class,
               ErasureEvent.class,
-              CredentialEvent.class);
+              CredentialEvent.class,
+              AliasChanged.class);
     } else if (type == Resource.class) {
       kinds =
           Stream.of(

@@ -2,6 +2,7 @@
 package io.quorumkeep.node.config;
 
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -12,9 +13,20 @@ import org.jspecify.annotations.Nullable;
  * @param name what audit records and metrics call it
  * @param issuer the claim {@code iss} of its tokens; empty if they have none
  * @param rules the first that fits a token counts
+ * @param people whether its subjects are people, who may take part in dual control
+ * @param maxLifetime of a token that is got with one of its JWTs, renewals included
  */
 public record IssuerSettings(
-    String name, String issuer, String audience, KeyPlace keys, List<ClaimRule> rules) {
+    String name,
+    String issuer,
+    String audience,
+    KeyPlace keys,
+    List<ClaimRule> rules,
+    boolean people,
+    Duration maxLifetime) {
+  /** A login has to end at a time that the log can hold, whatever its JWT says. */
+  public static final Duration LONGEST = Duration.ofDays(366);
+
   private static final int MAX_ISSUERS = 16;
   private static final int MAX_RULES = 100;
 
@@ -73,7 +85,14 @@ public record IssuerSettings(
     if (rules.isEmpty() || rules.size() > MAX_RULES) {
       section.problem("rules", "expected 1 to " + MAX_RULES);
     }
-    return new IssuerSettings(name, issuer, audience, keys, rules);
+    return new IssuerSettings(
+        name,
+        issuer,
+        audience,
+        keys,
+        rules,
+        section.flag("people", false),
+        section.duration("maxLifetime", LONGEST, Duration.ofSeconds(1), LONGEST));
   }
 
   private static ClaimRule rule(Section section, String trustDomain) {

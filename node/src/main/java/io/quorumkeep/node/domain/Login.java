@@ -13,8 +13,21 @@ import org.jspecify.annotations.Nullable;
  * @param issuedIn which secret of a credential: the audit record of its issue. Else 0
  * @param token the id of a token of this cluster, or empty
  * @param end of the certificate or JWT; null for a credential, whose end the log knows
+ * @param signer fingerprint of the CA or of the issuer's key; empty for a credential
+ * @param rule fingerprint of the issuer's rule that gave the principal, or empty
+ * @param ofPeople whether its issuer is marked as one of people
  */
-public record Login(String credential, long issuedIn, String token, @Nullable Instant end) {
+public record Login(
+    String credential,
+    long issuedIn,
+    String token,
+    @Nullable Instant end,
+    String signer,
+    String rule,
+    boolean ofPeople) {
+  /** From this feature level on, the log holds signer, rule and mark. */
+  public static final int SIGNER_SINCE = 11;
+
   /** What the names of credentials begin with. */
   public static final String CREDENTIALS = "credentials/";
 
@@ -22,21 +35,30 @@ public record Login(String credential, long issuedIn, String token, @Nullable In
   public static final String ISSUERS = "issuers/";
 
   public static Login ofCertificate(Instant end) {
-    return new Login("", 0, "", end);
+    return new Login("", 0, "", end, "", "", false);
   }
 
   /** A JWT of a configured issuer. */
   public static Login ofIssuer(String issuer, Instant end) {
-    return new Login(ISSUERS + issuer, 0, "", end);
+    return new Login(ISSUERS + issuer, 0, "", end, "", "", false);
   }
 
   public static Login ofCredential(String id, long issuedIn) {
-    return new Login(CREDENTIALS + id, issuedIn, "", null);
+    return new Login(CREDENTIALS + id, issuedIn, "", null, "", "", false);
   }
 
   /** A token that was got with this login. */
   public Login byToken(String id) {
-    return new Login(credential, issuedIn, id, end);
+    return new Login(credential, issuedIn, id, end, signer, rule, ofPeople);
+  }
+
+  public Login signedBy(String signer, String rule, boolean ofPeople) {
+    return new Login(credential, issuedIn, token, end, signer, rule, ofPeople);
+  }
+
+  /** Whether it goes back to a JWT. */
+  public boolean isOfIssuer() {
+    return credential.startsWith(ISSUERS);
   }
 
   /** Whether it goes back to a credential, whose secret somebody else was shown first. */

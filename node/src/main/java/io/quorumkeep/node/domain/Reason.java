@@ -19,6 +19,8 @@ public enum Reason {
   OUTSIDE_CRYPTOPERIOD,
   ALIAS_NOT_FOUND,
   ALIAS_ALREADY_EXISTS,
+  /** The namespace holds as many aliases as it may. */
+  TOO_MANY_ALIASES,
   GRANT_NOT_FOUND,
   GRANT_ALREADY_EXISTS,
   /** The cluster holds as many grants as it may. */

@@ -6,6 +6,7 @@ import io.grpc.Grpc;
 import io.grpc.ServerTransportFilter;
 import io.grpc.netty.shaded.io.netty.handler.codec.http2.Http2Error;
 import io.grpc.netty.shaded.io.netty.handler.codec.http2.Http2Exception;
+import io.quorumkeep.node.auth.ClientCas;
 import io.quorumkeep.node.auth.Identity;
 import io.quorumkeep.node.auth.IdentityException;
 import io.quorumkeep.node.auth.PeerIdentity;
@@ -87,7 +88,7 @@ final class ConnectionGate extends ServerTransportFilter {
     }
     String keyExchange = tls.established(session).label();
     try {
-      Identity who = identity.of(session);
+      Identity who = identity.of(session, new ClientCas(() -> tls.identity().authorities()));
       return Caller.known(new Origin(who.principal(), source, "", keyExchange, who.login()));
     } catch (IdentityException e) {
       log.warn("certificate of {} names nobody: {}", source, e.getMessage());

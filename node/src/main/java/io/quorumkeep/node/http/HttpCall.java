@@ -6,11 +6,13 @@ import io.grpc.netty.shaded.io.netty.handler.codec.http.HttpRequest;
 import io.grpc.netty.shaded.io.netty.handler.codec.http.QueryStringDecoder;
 import io.quorumkeep.http.HttpRefusal;
 import io.quorumkeep.node.api.Door;
+import io.quorumkeep.node.auth.Authentication;
 import io.quorumkeep.node.auth.Identity;
 import io.quorumkeep.node.auth.IdentityException;
 import io.quorumkeep.node.domain.Origin;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 
@@ -87,9 +89,19 @@ public final class HttpCall {
   public Identity certificate() {
     Identity certified = peer.certified();
     if (certified == null) {
-      throw new IdentityException(peer.complaint());
+      throw Objects.requireNonNull(peer.complaint());
     }
     return certified;
+  }
+
+  /** Who holds a token of this cluster. */
+  public CompletableFuture<Identity> holderOf(String token, Authentication authentication) {
+    return authentication.ofToken(token, caller()).thenApply(peer.cas()::confirm);
+  }
+
+  /** Address and port of the caller. */
+  String source() {
+    return peer.source();
   }
 
   /** Tells callers apart by their addresses, for bounds on those who are not known yet. */

@@ -21,6 +21,7 @@ import io.grpc.netty.shaded.io.netty.handler.ssl.SslHandler;
 import io.grpc.netty.shaded.io.netty.handler.ssl.SslHandshakeCompletionEvent;
 import io.grpc.netty.shaded.io.netty.util.ReferenceCountUtil;
 import io.quorumkeep.http.HttpRefusal;
+import io.quorumkeep.node.auth.ClientCas;
 import io.quorumkeep.node.auth.PeerIdentity;
 import io.quorumkeep.node.commit.Payloads;
 import io.quorumkeep.node.transport.RenewedSslContext;
@@ -122,7 +123,12 @@ final class HttpConnection extends ChannelInboundHandlerAdapter {
         String keyExchange = tls.established(session).label();
         peer =
             HttpPeer.of(
-                Sources.of(channel.remoteAddress()), caller, keyExchange, session, identity);
+                Sources.of(channel.remoteAddress()),
+                caller,
+                keyExchange,
+                session,
+                identity,
+                new ClientCas(() -> tls.identity().authorities()));
       } else {
         parts.observer().handshakeFailed();
       }
@@ -227,6 +233,7 @@ final class HttpConnection extends ChannelInboundHandlerAdapter {
     HttpRefusal refusal = null;
     if (failure != null) {
       refusal = HttpErrors.of(failure);
+      connections.failedLogins().note(current.call(), failure);
     } else if (room == null) {
       Arrays.fill(answer.body(), (byte) 0);
       refusal = HttpErrors.overloaded();

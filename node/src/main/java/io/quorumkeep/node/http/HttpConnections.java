@@ -42,7 +42,10 @@ final class HttpConnections {
   private boolean draining;
   private String date = "";
 
+  private final FailedLogins failedLogins;
+
   HttpConnections(HttpPlane.Parts parts) {
+    this.failedLogins = new FailedLogins(parts.time());
     this.parts = parts;
   }
 
@@ -137,5 +140,9 @@ final class HttpConnections {
 
   private List<HttpConnection> all() {
     return byCaller.values().stream().flatMap(Set::stream).toList();
+  }
+
+  FailedLogins failedLogins() {
+    return failedLogins;
   }
 }

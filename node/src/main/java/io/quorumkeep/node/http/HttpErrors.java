@@ -1,7 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorumkeep.node.http;
 
+import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.rpc.Code;
+import com.google.rpc.ErrorInfo;
 import io.quorumkeep.http.HttpRefusal;
 import io.quorumkeep.node.api.DoorException;
 import io.quorumkeep.node.api.ErrorStatus;
@@ -11,7 +13,9 @@ import io.quorumkeep.node.auth.IdentityException;
 import java.util.Map;
 
 /** Makes a status with a code of HTTP of everything but success. */
-final class HttpErrors {
+public final class HttpErrors {
+  private static final String PROOF = "proof";
+
   private HttpErrors() {}
 
   /** Whatever a front threw or failed with. */
@@ -20,13 +24,26 @@ final class HttpErrors {
     if (cause instanceof HttpRefusal refusal) {
       return refusal;
     }
-    if (cause instanceof IdentityException) {
-      return of(401, ErrorCatalog.INVALID_IDENTITY, String.valueOf(cause.getMessage()));
+    if (cause instanceof IdentityException failed) {
+      RefusedException refused =
+          RefusedException.of(ErrorCatalog.INVALID_IDENTITY, String.valueOf(cause.getMessage()));
+      return new HttpRefusal(
+          401, ErrorStatus.of(failed.isProved() ? refused.with(PROOF, "VALID") : refused, null));
     }
     DoorException error = new DoorException(ErrorStatus.of(cause, null));
     return error.error() == ErrorCatalog.MESSAGE_TOO_LARGE
         ? new HttpRefusal(413, error.status())
         : new HttpRefusal(error.status());
+  }
+
+  /** Whether a login failed although its signature or secret was right. Then it is told why. */
+  public static boolean isOfProvedLogin(HttpRefusal refusal) {
+    try {
+      return refusal.httpCode() == 401
+          && refusal.status().getDetails(0).unpack(ErrorInfo.class).containsMetadata(PROOF);
+    } catch (InvalidProtocolBufferException e) {
+      throw new IllegalStateException("the first detail of an error is its reason", e);
+    }
   }
 
   static HttpRefusal malformed() {

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorumkeep.node.http;
 
+import io.quorumkeep.node.auth.ClientCas;
 import io.quorumkeep.node.auth.Identity;
 import io.quorumkeep.node.auth.IdentityException;
 import io.quorumkeep.node.auth.PeerIdentity;
@@ -21,13 +22,19 @@ record HttpPeer(
     String caller,
     String keyExchange,
     @Nullable Identity certified,
-    String complaint) {
+    @Nullable IdentityException complaint,
+    ClientCas cas) {
   static HttpPeer of(
-      String source, String caller, String keyExchange, SSLSession session, PeerIdentity identity) {
+      String source,
+      String caller,
+      String keyExchange,
+      SSLSession session,
+      PeerIdentity identity,
+      ClientCas cas) {
     try {
-      return new HttpPeer(source, caller, keyExchange, identity.of(session), "");
+      return new HttpPeer(source, caller, keyExchange, identity.of(session, cas), null, cas);
     } catch (IdentityException e) {
-      return new HttpPeer(source, caller, keyExchange, null, String.valueOf(e.getMessage()));
+      return new HttpPeer(source, caller, keyExchange, null, e, cas);
     }
   }
 }

@@ -105,6 +105,6 @@ public final class JsonFront implements Front {
     // Every JWT has dots, and no token of the cluster has one.
     return token.contains(".")
         ? authentication.ofJwt(token, call.caller())
-        : authentication.ofToken(token);
+        : call.holderOf(token, authentication);
   }
 }

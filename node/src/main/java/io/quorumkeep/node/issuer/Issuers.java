@@ -7,15 +7,19 @@ import com.nimbusds.jose.JOSEObjectType;
 import com.nimbusds.jose.JWSHeader;
 import com.nimbusds.jwt.JWTClaimsSet;
 import com.nimbusds.jwt.SignedJWT;
+import io.quorumkeep.node.auth.Fingerprint;
 import io.quorumkeep.node.auth.Identity;
 import io.quorumkeep.node.auth.IdentityException;
+import io.quorumkeep.node.config.ClaimRule;
 import io.quorumkeep.node.config.IssuerSettings;
 import io.quorumkeep.node.domain.Login;
 import io.quorumkeep.node.domain.Principal;
+import io.quorumkeep.node.domain.credential.LoginToken;
 import io.quorumkeep.node.time.Scheduler;
 import io.quorumkeep.node.time.SystemTime;
 import io.quorumkeep.node.time.ThreadScheduler;
 import io.quorumkeep.node.time.Time;
+import java.nio.charset.StandardCharsets;
 import java.text.ParseException;
 import java.time.Duration;
 import java.time.Instant;
@@ -25,11 +29,13 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Finds the principal of a token of the configured issuers.
@@ -46,10 +52,19 @@ public final class Issuers implements AutoCloseable {
   /** The clock of an issuer may be so much ahead. */
   private static final Duration LEEWAY = Duration.ofMinutes(1);
 
-  /** A login has to end at a time that the log can hold, whatever its token says. */
-  private static final Duration MAX_LOGIN = Duration.ofDays(366);
+  private record Issuer(IssuerSettings settings, KeyWatch keys, Map<ClaimRule, String> rules) {
+    String name() {
+      return Login.ISSUERS + settings.name();
+    }
 
-  private record Issuer(IssuerSettings settings, KeyWatch keys) {}
+    IdentityException notSigned(String why) {
+      return IdentityException.unproved(NOT_SIGNED, "JWT for " + name() + ": " + why);
+    }
+
+    IdentityException refused(String why) {
+      return IdentityException.proved("JWT of " + name(), why);
+    }
+  }
 
   private final Map<String, Issuer> byClaim = new HashMap<>();
   private final List<ThreadScheduler> threads = new ArrayList<>();
@@ -76,7 +91,15 @@ public final class Issuers implements AutoCloseable {
 
   void add(IssuerSettings settings, Scheduler thread) {
     KeyWatch keys = new KeyWatch(settings, thread, time);
-    byClaim.put(settings.issuer(), new Issuer(settings, keys));
+    Map<ClaimRule, String> fingerprints = new HashMap<>();
+    for (ClaimRule rule : settings.rules()) {
+      List<String> parts =
+          new ArrayList<>(List.of(settings.issuer(), settings.audience(), rule.principal()));
+      rule.claims().forEach((claim, pattern) -> parts.addAll(List.of(claim, pattern)));
+      fingerprints.put(
+          rule, Fingerprint.of(String.join("\0", parts).getBytes(StandardCharsets.UTF_8)));
+    }
+    byClaim.put(settings.issuer(), new Issuer(settings, keys, fingerprints));
     keys.start();
   }
 
@@ -111,67 +134,121 @@ public final class Issuers implements AutoCloseable {
       return CompletableFuture.failedFuture(new IdentityException(NOT_SIGNED));
     }
     Issuer issuer = byClaim.get(Objects.requireNonNullElse(claims.getIssuer(), ""));
-    if (issuer == null || !isTaken(token.getHeader())) {
-      return CompletableFuture.failedFuture(new IdentityException(NOT_SIGNED));
+    if (issuer == null) {
+      return CompletableFuture.failedFuture(
+          IdentityException.unproved(NOT_SIGNED, "no configured issuer has the JWT's iss"));
+    }
+    JWSHeader header = token.getHeader();
+    if (!PublishedKeys.ALGORITHMS.contains(header.getAlgorithm())
+        || header.getCriticalParams() != null) {
+      return CompletableFuture.failedFuture(issuer.notSigned("unsupported alg or crit"));
     }
     return issuer
         .keys()
-        .find(token.getHeader())
+        .find(keys -> keys.find(header))
+        .thenApply(found -> found.orElseThrow(() -> issuer.notSigned("unknown signing key")))
         .thenCompose(
             key ->
-                signatures.isSigned(
-                    token, key.orElseThrow(() -> new IdentityException(NOT_SIGNED)), caller))
+                signatures
+                    .isSigned(token, key, caller)
+                    .thenApply(
+                        isSigned -> {
+                          if (!isSigned) {
+                            throw issuer.notSigned("wrong signature");
+                          }
+                          checkType(issuer, header.getType());
+                          return identity(issuer, claims, key);
+                        }));
+  }
+
+  /**
+   * Who holds a token of this cluster that was got with a JWT. It fails as {@link #identify} does,
+   * unless this node still trusts the issuer, the rule and the key behind that JWT.
+   */
+  public CompletableFuture<Identity> confirm(LoginToken token) {
+    Login login = token.login();
+    Issuer issuer =
+        byClaim.values().stream()
+            .filter(each -> each.name().equals(login.credential()))
+            .findFirst()
+            .orElse(null);
+    if (issuer == null) {
+      return CompletableFuture.failedFuture(ended(token, "its issuer is no longer configured"));
+    }
+    if (!time.now().isBefore(token.createdAt().plus(issuer.settings().maxLifetime()))) {
+      return CompletableFuture.failedFuture(
+          ended(token, "it is older than its issuer's maxLifetime"));
+    }
+    boolean ofPeople = issuer.settings().people() && (login.ofPeople() || login.signer().isEmpty());
+    Identity holder = new Identity(token.principal(), login.signedBy("", "", ofPeople));
+    if (login.signer().isEmpty()) {
+      // It was made before the log could hold the signer.
+      return CompletableFuture.completedFuture(holder);
+    }
+    if (!issuer.rules().containsValue(login.rule())) {
+      return CompletableFuture.failedFuture(
+          ended(token, "its issuer's rule or audience has changed"));
+    }
+    return issuer
+        .keys()
+        .find(keys -> keys.withThumbprint(login.signer()))
         .thenApply(
-            isSigned -> {
-              if (!isSigned) {
-                throw new IdentityException(NOT_SIGNED);
-              }
-              return identity(issuer.settings(), claims);
-            });
+            key ->
+                key.map(found -> holder)
+                    .orElseThrow(() -> ended(token, "its issuer has withdrawn the signing key")));
   }
 
-  private static boolean isTaken(JWSHeader header) {
-    JOSEObjectType type = header.getType();
-    return PublishedKeys.ALGORITHMS.contains(header.getAlgorithm())
-        && header.getCriticalParams() == null
-        && (type == null || TYPES.contains(type.getType().toLowerCase(Locale.ROOT)));
+  private static IdentityException ended(LoginToken token, String why) {
+    return IdentityException.proved(
+        "token " + token.id() + " of " + token.source().credential(),
+        "the token has ended, because " + why + "; log in again");
   }
 
-  private Identity identity(IssuerSettings issuer, JWTClaimsSet claims) {
+  /** RFC 7515 lets a type have the prefix "application/". */
+  private static void checkType(Issuer issuer, @Nullable JOSEObjectType type) {
+    if (type != null
+        && !TYPES.contains(
+            type.getType().toLowerCase(Locale.ROOT).replaceFirst("^application/", ""))) {
+      throw issuer.refused("the token's typ must be JWT, JOSE, at+jwt or jwt-svid+jwt");
+    }
+  }
+
+  private Identity identity(Issuer issuer, JWTClaimsSet claims, PublishedKeys.Entry key) {
+    IssuerSettings settings = issuer.settings();
     Instant now = time.now();
-    if (claims.getAudience().stream().noneMatch(issuer.audience()::equals)) {
-      throw new IdentityException("the token must be made for the audience " + issuer.audience());
+    if (claims.getAudience().stream().noneMatch(settings.audience()::equals)) {
+      throw issuer.refused("the token must be made for the audience " + settings.audience());
     }
     if (claims.getExpirationTime() == null) {
-      throw new IdentityException("the token must have an end (exp)");
+      throw issuer.refused("the token must have an end (exp)");
     }
     Instant end = claims.getExpirationTime().toInstant();
     if (!now.isBefore(end)) {
-      throw new IdentityException("the token has ended; get a new one from its issuer");
+      throw issuer.refused("the token has ended; get a new one from its issuer");
     }
     if (claims.getNotBeforeTime() != null
         && claims.getNotBeforeTime().toInstant().isAfter(now.plus(LEEWAY))) {
-      throw new IdentityException("the token does not count yet (nbf); look at the clocks");
+      throw issuer.refused("the token does not count yet (nbf); look at the clocks");
     }
-    Instant latest = now.plus(MAX_LOGIN);
-    return new Identity(
-        principal(issuer, claims.getClaims()),
-        Login.ofIssuer(issuer.name(), end.isAfter(latest) ? latest : end));
+    Instant latest = now.plus(settings.maxLifetime());
+    Login login = Login.ofIssuer(settings.name(), end.isAfter(latest) ? latest : end);
+    for (ClaimRule rule : settings.rules()) {
+      Optional<String> uri = rule.principalOf(claims.getClaims());
+      if (uri.isPresent()) {
+        String ruleId = Objects.requireNonNull(issuer.rules().get(rule));
+        return new Identity(
+            principal(issuer, uri.get()),
+            login.signedBy(key.thumbprint(), ruleId, settings.people()));
+      }
+    }
+    throw issuer.refused("no rule of the issuer " + settings.name() + " fits the token's claims");
   }
 
-  private static Principal principal(IssuerSettings issuer, Map<String, Object> claims) {
-    String uri =
-        issuer.rules().stream()
-            .flatMap(rule -> rule.principalOf(claims).stream())
-            .findFirst()
-            .orElseThrow(
-                () ->
-                    new IdentityException(
-                        "no rule of the issuer " + issuer.name() + " fits the token's claims"));
+  private static Principal principal(Issuer issuer, String uri) {
     try {
       return new Principal(uri);
     } catch (IllegalArgumentException e) {
-      throw new IdentityException("the token's claims give no principal: " + e.getMessage(), e);
+      throw issuer.refused("the token's claims give no principal: " + e.getMessage());
     }
   }
 }

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorumkeep.node.issuer;
 
-import com.nimbusds.jose.JWSHeader;
 import io.quorumkeep.http.HttpRefusal;
 import io.quorumkeep.node.api.ErrorStatus;
 import io.quorumkeep.node.api.replicated.ErrorCatalog;
@@ -12,6 +11,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -65,27 +65,30 @@ final class KeyWatch {
    *
    * @return fails with 503 if nobody can tell, because the keys cannot be read
    */
-  synchronized CompletableFuture<Optional<PublishedKeys.Entry>> find(JWSHeader header) {
-    Optional<PublishedKeys.Entry> known = known(header);
+  synchronized CompletableFuture<Optional<PublishedKeys.Entry>> find(
+      Function<PublishedKeys, Optional<PublishedKeys.Entry>> search) {
+    Optional<PublishedKeys.Entry> known = known(search);
     if (known.isPresent()) {
       return CompletableFuture.completedFuture(known);
     }
     if (since(lastEnd).compareTo(PAUSE) >= 0) {
       beginReading();
     }
-    return reading.thenApply(done -> afterReading(header));
+    return reading.thenApply(done -> afterReading(search));
   }
 
-  private synchronized Optional<PublishedKeys.Entry> afterReading(JWSHeader header) {
-    Optional<PublishedKeys.Entry> known = known(header);
+  private synchronized Optional<PublishedKeys.Entry> afterReading(
+      Function<PublishedKeys, Optional<PublishedKeys.Entry>> search) {
+    Optional<PublishedKeys.Entry> known = known(search);
     if (known.isEmpty() && failing) {
       throw new HttpRefusal(ErrorStatus.of(ErrorCatalog.ISSUER_UNAVAILABLE, null));
     }
     return known;
   }
 
-  private Optional<PublishedKeys.Entry> known(JWSHeader header) {
-    return age().compareTo(MAX_AGE) < 0 ? keys.find(header) : Optional.empty();
+  private Optional<PublishedKeys.Entry> known(
+      Function<PublishedKeys, Optional<PublishedKeys.Entry>> search) {
+    return age().compareTo(MAX_AGE) < 0 ? search.apply(keys) : Optional.empty();
   }
 
   private void beginReading() {

@@ -10,13 +10,16 @@ import com.nimbusds.jose.crypto.RSASSAVerifier;
 import com.nimbusds.jose.jwk.Curve;
 import com.nimbusds.jose.jwk.ECKey;
 import com.nimbusds.jose.jwk.JWK;
-import com.nimbusds.jose.jwk.JWKSet;
 import com.nimbusds.jose.jwk.RSAKey;
+import com.nimbusds.jose.util.JSONObjectUtils;
 import java.text.ParseException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Those keys of a JWK set that may sign tokens. */
 public final class PublishedKeys {
@@ -40,9 +43,10 @@ public final class PublishedKeys {
   /** A bundle of SPIFFE has the second, and its authorities of certificates have another one. */
   private static final Set<String> USES = Set.of("sig", "jwt-svid");
 
+  private static final Logger LOG = LoggerFactory.getLogger(PublishedKeys.class);
   private static final int MIN_RSA_BITS = 2_048;
 
-  record Entry(JWK key, JWSVerifier verifier) {
+  record Entry(JWK key, JWSVerifier verifier, String thumbprint) {
     boolean fits(JWSHeader header) {
       return (header.getKeyID() == null || header.getKeyID().equals(key.getKeyID()))
           && (key.getAlgorithm() == null || key.getAlgorithm().equals(header.getAlgorithm()))
@@ -59,22 +63,38 @@ public final class PublishedKeys {
   /** A set without such keys is no error: it is how an issuer takes all its keys back. */
   static PublishedKeys parse(String json) throws ParseException {
     List<Entry> entries = new ArrayList<>();
-    try {
-      for (JWK key : JWKSet.parse(json).toPublicJWKSet().getKeys()) {
-        if (key.getKeyUse() != null && !USES.contains(key.getKeyUse().identifier())) {
-          continue;
-        }
-        if (key instanceof RSAKey rsa
-            && rsa.getModulus().decodeToBigInteger().bitLength() >= MIN_RSA_BITS) {
-          entries.add(new Entry(key, new RSASSAVerifier(rsa)));
-        } else if (key instanceof ECKey ec && CURVES.contains(ec.getCurve())) {
-          entries.add(new Entry(key, new ECDSAVerifier(ec)));
-        }
+    List<Object> keys = JSONObjectUtils.getJSONArray(JSONObjectUtils.parse(json), "keys");
+    if (keys == null) {
+      throw new ParseException("it has no member \"keys\"", 0);
+    }
+    for (Object key : keys) {
+      try {
+        entry(JWK.parse(JSONObjectUtils.getJSONObject(Map.of("key", key), "key")))
+            .ifPresent(entries::add);
+      } catch (ParseException | JOSEException | RuntimeException e) {
+        // RFC 7517, section 5: the other keys count.
+        LOG.debug("a key of a JWK set cannot be read and is skipped: {}", e.getMessage());
       }
-    } catch (JOSEException e) {
-      throw new IllegalArgumentException("a key is damaged: " + e.getMessage(), e);
     }
     return new PublishedKeys(entries);
+  }
+
+  private static Optional<Entry> entry(JWK key) throws JOSEException {
+    if (key.getKeyUse() != null && !USES.contains(key.getKeyUse().identifier())) {
+      return Optional.empty();
+    }
+    String signer = key.computeThumbprint().toString();
+    if (key instanceof RSAKey rsa
+        && rsa.getModulus().decodeToBigInteger().bitLength() >= MIN_RSA_BITS) {
+      return Optional.of(new Entry(rsa.toPublicJWK(), new RSASSAVerifier(rsa), signer));
+    }
+    return key instanceof ECKey ec && CURVES.contains(ec.getCurve())
+        ? Optional.of(new Entry(ec.toPublicJWK(), new ECDSAVerifier(ec), signer))
+        : Optional.empty();
+  }
+
+  Optional<Entry> withThumbprint(String thumbprint) {
+    return entries.stream().filter(entry -> entry.thumbprint().equals(thumbprint)).findFirst();
   }
 
   public int count() {

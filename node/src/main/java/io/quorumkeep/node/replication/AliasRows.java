@@ -14,7 +14,12 @@ import org.jspecify.annotations.Nullable;
 
 /** The aliases, with what the entry that is being applied did to them. One thread uses it. */
 final class AliasRows {
+  private static final int MAX_COUNTED = 1_000;
+
   private final StateReader stored;
+
+  /** By namespace. It has every namespace that this entry changed. */
+  private final Map<String, Integer> counts = new LinkedHashMap<>();
 
   /** An alias that was deleted has no key. */
   private final Map<AliasName, @Nullable KeyName> changed = new LinkedHashMap<>();
@@ -29,7 +34,14 @@ final class AliasRows {
 
   /** Without a key, the alias is deleted. */
   void put(AliasName name, @Nullable KeyName key) {
+    int added = (key == null ? 0 : 1) - (get(name) == null ? 0 : 1);
+    counts.put(name.namespace(), count(name.namespace()) + added);
     changed.put(name, key);
+  }
+
+  int count(String namespace) {
+    return counts.computeIfAbsent(
+        namespace, each -> stored.aliases(each, "", Integer.MAX_VALUE).size());
   }
 
   /** Writes what the entry changed. */
@@ -44,5 +56,8 @@ final class AliasRows {
       }
     }
     changed.clear();
+    if (counts.size() > MAX_COUNTED) {
+      counts.clear();
+    }
   }
 }

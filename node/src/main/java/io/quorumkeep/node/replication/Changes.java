@@ -17,6 +17,7 @@ import io.quorumkeep.node.domain.feature.Features;
 import io.quorumkeep.node.domain.governance.Clearance;
 import io.quorumkeep.node.domain.governance.Sight;
 import io.quorumkeep.node.domain.key.AliasChange;
+import io.quorumkeep.node.domain.key.AliasChanged;
 import io.quorumkeep.node.domain.key.Key;
 import io.quorumkeep.node.domain.key.KeyCommand;
 import io.quorumkeep.node.domain.key.KeyDecider;
@@ -25,9 +26,11 @@ import io.quorumkeep.node.domain.key.KeyEvent;
 import io.quorumkeep.node.domain.key.KeyVersion;
 import io.quorumkeep.node.domain.member.Membership;
 import io.quorumkeep.node.domain.policy.Denial;
+import io.quorumkeep.node.domain.policy.Grant;
 import io.quorumkeep.node.domain.policy.GrantAuthority;
 import io.quorumkeep.node.domain.policy.Grants;
 import io.quorumkeep.node.domain.policy.PolicyCommand;
+import io.quorumkeep.node.domain.policy.PolicyEvent;
 import io.quorumkeep.node.domain.policy.PolicyRules;
 import java.util.List;
 import java.util.Objects;
@@ -121,6 +124,13 @@ record Changes(
         asked.refusal(
             before == null ? null : state.existing(before),
             after == null ? null : state.key(after));
+    boolean hasEvents = state.features().rules() >= AliasChanged.SINCE;
+    if (refusal == null
+        && hasEvents
+        && before == null
+        && state.aliases().count(asked.name().namespace()) >= AliasChange.MAX_IN_NAMESPACE) {
+      refusal = AliasChange.TOO_MANY;
+    }
     return refusal != null
         ? Judgement.refused(refusal)
         : Judgement.accepted(
@@ -128,7 +138,17 @@ record Changes(
             before == null ? List.of() : List.of(new Detail("old_key_id", before.key())),
             sequence -> {
               state.aliases().put(asked.name(), after);
-              return new Judgement.Left(0, null);
+              if (hasEvents) {
+                work.add(
+                    sequence,
+                    new AliasChanged(
+                        asked.name().namespace(),
+                        asked.name().id(),
+                        work.now(),
+                        principal,
+                        after == null ? "" : after.key()));
+              }
+              return new Judgement.Left(hasEvents ? 1 : 0, null);
             });
   }
 
@@ -143,8 +163,17 @@ record Changes(
     if (clearance instanceof Clearance.Refused refused) {
       return Judgement.refused(refused.rejection());
     }
+    Grant expired =
+        state.features().rules() < PolicyRules.EVICTION_SINCE
+            ? null
+            : PolicyRules.givingWay(grants, asked, work.now());
     PolicyRules.Decision decision =
-        PolicyRules.decide(grants, asked, work.now(), work.nextSequence(), principal);
+        PolicyRules.decide(
+            expired == null ? grants : grants.without(expired.id()),
+            asked,
+            work.now(),
+            work.nextSequence(),
+            principal);
     if (decision instanceof PolicyRules.Decision.Rejected rejected) {
       return Judgement.refused(rejected.rejection());
     }
@@ -152,13 +181,19 @@ record Changes(
     List<Detail> details =
         asked instanceof PolicyCommand.Revoke
             ? StateDetails.ofRevoked(accepted.grant())
-            : List.of();
+            : expired == null
+                ? List.of()
+                : List.of(new Detail("evicted_grant", "grants/" + expired.id()));
     return Judgement.accepted(
         clearance,
         details,
         sequence -> {
-          work.evolve(sequence, 0, accepted.event());
-          return new Judgement.Left(1, accepted.grant());
+          int events = 0;
+          if (expired != null) {
+            work.evolve(sequence, events++, new PolicyEvent.GrantRevoked(expired.id(), work.now()));
+          }
+          work.evolve(sequence, events++, accepted.event());
+          return new Judgement.Left(events, accepted.grant());
         });
   }
 

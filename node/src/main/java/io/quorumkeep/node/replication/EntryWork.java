@@ -26,6 +26,7 @@ import io.quorumkeep.node.domain.governance.GovernanceEvent;
 import io.quorumkeep.node.domain.governance.GovernanceRules;
 import io.quorumkeep.node.domain.governance.NamespacePolicy;
 import io.quorumkeep.node.domain.governance.Proposal;
+import io.quorumkeep.node.domain.key.AliasChanged;
 import io.quorumkeep.node.domain.key.Deadline;
 import io.quorumkeep.node.domain.key.Key;
 import io.quorumkeep.node.domain.key.KeyCommand;
@@ -157,6 +158,10 @@ final class EntryWork {
     byte[] stored = Stored.EVENT.encode(event);
     events.add(new EventRow(row, historyKey, stored));
     tree.event(stored);
+  }
+
+  void add(long sequence, AliasChanged event) {
+    add(RowKeys.event(sequence, 0), null, event);
   }
 
   /** Keeps a copy of the record that was written last, which is never deleted. */

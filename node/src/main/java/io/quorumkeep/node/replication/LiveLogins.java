@@ -10,6 +10,7 @@ import io.quorumkeep.node.domain.credential.CredentialRules;
 import io.quorumkeep.node.domain.credential.KnownLogins;
 import io.quorumkeep.node.domain.credential.LoginToken;
 import io.quorumkeep.node.domain.credential.TokenFilter;
+import io.quorumkeep.node.domain.policy.Grants;
 import io.quorumkeep.node.store.KeyValueStore;
 import io.quorumkeep.node.store.RowKeys;
 import io.quorumkeep.node.store.StateReader;
@@ -31,8 +32,8 @@ import org.jspecify.annotations.Nullable;
  * look one up.
  *
  * <p>A login is never refused for lack of room: another token gives way. That is one of the same
- * principal, or, if the cluster is full, of the principal who has the most. So a client that logs
- * in again and again harms only its own principal.
+ * principal, or, if the cluster is full, of the principal who has the most, first among those
+ * without a grant. So a client that logs in again and again harms only its own principal.
  */
 final class LiveLogins implements KnownLogins {
   static final int MAX_TOKENS = 20_000;
@@ -81,22 +82,29 @@ final class LiveLogins implements KnownLogins {
     changedCredentials.add(event.id());
   }
 
-  /** Adds a new token, and makes room for it. */
-  void add(LoginToken token, Instant now) {
-    NavigableSet<LoginToken> own = byPrincipal.get(token.principal().uri());
-    if (own != null && own.size() >= MAX_TOKENS_OF_ONE) {
-      giveWay(own, now);
-    } else if (byExpiry.size() >= MAX_TOKENS) {
-      giveWay(
-          byPrincipal.values().stream().max(Comparator.comparing(Set::size)).orElseThrow(), now);
+  /**
+   * The tokens that must go to make room for a new one: those that have ended, or else one.
+   *
+   * @param grants principals to whom these allow nothing give way first; null to treat all alike
+   */
+  List<LoginToken> givingWay(LoginToken token, Instant now, @Nullable Grants grants) {
+    NavigableSet<LoginToken> some = byPrincipal.get(token.principal().uri());
+    if (some == null || some.size() < MAX_TOKENS_OF_ONE) {
+      if (byExpiry.size() < MAX_TOKENS) {
+        return List.of();
+      }
+      some = largestShare(grants);
     }
-    put(token);
+    List<LoginToken> ended = some.stream().filter(each -> !holds(each.login(), now)).toList();
+    return ended.isEmpty() ? List.of(some.first()) : ended;
   }
 
-  /** The tokens that have ended go, or else the one that would end first. */
-  private void giveWay(NavigableSet<LoginToken> some, Instant now) {
-    List<LoginToken> ended = some.stream().filter(each -> !holds(each.login(), now)).toList();
-    (ended.isEmpty() ? List.of(some.first()) : ended).forEach(this::remove);
+  private NavigableSet<LoginToken> largestShare(@Nullable Grants grants) {
+    Comparator<NavigableSet<LoginToken>> bySize = Comparator.comparing(Set::size);
+    return byPrincipal.values().stream()
+        .filter(own -> grants != null && !grants.allowAnything(own.first().principal()))
+        .max(bySize)
+        .orElseGet(() -> byPrincipal.values().stream().max(bySize).orElseThrow());
   }
 
   /** Other threads find the token at every moment of its renewal. */

@@ -10,6 +10,7 @@ import io.quorumkeep.node.domain.Rejection;
 import io.quorumkeep.node.domain.Resource;
 import io.quorumkeep.node.domain.audit.AuditRecord.Detail;
 import io.quorumkeep.node.domain.batch.Intent;
+import io.quorumkeep.node.domain.credential.DualControl;
 import io.quorumkeep.node.domain.credential.KnownLogins;
 import io.quorumkeep.node.domain.credential.LoginToken;
 import io.quorumkeep.node.domain.credential.RevokedTokens;
@@ -32,6 +33,7 @@ import org.jspecify.annotations.Nullable;
 record LoginJudge(LiveState state, EntryWork work, Grants grants, Origin origin) {
   private static final String EVERYTHING = ResourcePattern.EVERYTHING.text();
   private static final int MAX_RECORDED_IDS = 100;
+  private static final int FAIR_EVICTION_SINCE = 11;
 
   /**
    * Whoever issues a credential can act as its principal. With one of these he could be two persons
@@ -46,7 +48,8 @@ record LoginJudge(LiveState state, EntryWork work, Grants grants, Origin origin)
 
   private static final Rejection IN_PERSON =
       new Rejection(
-          Reason.PERMISSION_DENIED, "no credential may do this: come with a certificate or a JWT");
+          Reason.PERMISSION_DENIED,
+          "no credential may do this: come with a certificate or a personal JWT");
   private static final Rejection NO_SOURCE =
       new Rejection(
           Reason.PERMISSION_DENIED, "a token is got with a certificate, a credential or a JWT");
@@ -61,6 +64,10 @@ record LoginJudge(LiveState state, EntryWork work, Grants grants, Origin origin)
     }
     if (!state.logins().holds(login, work.now())) {
       return KnownLogins.ENDED;
+    }
+    if (state.features().rules() >= Login.SIGNER_SINCE
+        && DualControl.bars(login, asked.subject().permission())) {
+      return DualControl.NO_PERSON;
     }
     return login.isOfCredential() && NOT_BY_CREDENTIAL.contains(asked.subject().permission())
         ? IN_PERSON
@@ -84,8 +91,7 @@ record LoginJudge(LiveState state, EntryWork work, Grants grants, Origin origin)
       }
       LoginToken made =
           LoginToken.of(create, origin.principal(), login, now, logins.endOfSource(login));
-      return accepted(
-          made, List.of(new Detail("new_token", made.id())), () -> logins.add(made, now));
+      return add(made);
     }
     if (command instanceof TokenCommand.Revoke revoke && !revoke.id().isEmpty()) {
       return ifMayRevoke(() -> revoke(revoke.id()));
@@ -103,6 +109,24 @@ record LoginJudge(LiveState state, EntryWork work, Grants grants, Origin origin)
     }
     return accepted(
         own, List.of(), command instanceof TokenCommand.Get ? () -> {} : () -> logins.remove(own));
+  }
+
+  private Judgement add(LoginToken made) {
+    LiveLogins logins = state.logins();
+    boolean isFair = state.features().rules() >= FAIR_EVICTION_SINCE;
+    List<LoginToken> evicted = logins.givingWay(made, work.now(), isFair ? state.grants() : null);
+    List<Detail> details = new ArrayList<>(List.of(new Detail("new_token", made.id())));
+    if (isFair && !evicted.isEmpty() && logins.holds(evicted.get(0).login(), work.now())) {
+      details.add(new Detail("evicted_token", evicted.get(0).id()));
+      details.add(new Detail("evicted_principal", evicted.get(0).principal().uri()));
+    }
+    return accepted(
+        made,
+        details,
+        () -> {
+          evicted.forEach(logins::remove);
+          logins.put(made);
+        });
   }
 
   private Judgement ifMayRevoke(Supplier<Judgement> revocation) {

@@ -2,6 +2,7 @@
 package io.quorumkeep.node.upkeep;
 
 import com.google.protobuf.ByteString;
+import io.quorumkeep.node.commit.Payloads;
 import io.quorumkeep.node.commit.RequestFailedException;
 import io.quorumkeep.node.commit.RequestFailure;
 import io.quorumkeep.node.time.Scheduler;
@@ -35,6 +36,7 @@ public final class CatchUp {
 
   private final Supplier<RaftNode> raft;
   private final Scheduler scheduler;
+  private final Payloads places = new Payloads(MAX_WAITING, Long.MAX_VALUE);
 
   // Guarded by this.
   private CompletableFuture<Void> next = new CompletableFuture<>();
@@ -47,8 +49,13 @@ public final class CatchUp {
     this.scheduler = scheduler;
   }
 
+  /** As {@link #await()}. One caller gets half of the places that the others leave. */
+  public CompletableFuture<Void> await(String caller) {
+    return places.during(caller, this::await);
+  }
+
   /** The future fails with {@link RequestFailedException} if no leader answers. */
-  public synchronized CompletableFuture<Void> await() {
+  synchronized CompletableFuture<Void> await() {
     if (waiting >= MAX_WAITING) {
       return CompletableFuture.failedFuture(new RequestFailedException(RequestFailure.OVERLOADED));
     }

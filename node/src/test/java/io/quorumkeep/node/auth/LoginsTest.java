@@ -81,7 +81,12 @@ class LoginsTest {
 
   private final SingleNode node = SingleNode.standingAt(START);
   private final Door door = node.door();
-  private final Logins logins = new Logins(node.logins());
+  private final Logins logins =
+      new Logins(
+          node.logins(),
+          (jwt, caller) -> new Logins(node.logins()).ofJwt(jwt, caller),
+          token ->
+              CompletableFuture.completedFuture(new Identity(token.principal(), token.login())));
   private String secret = "";
 
   @BeforeEach
@@ -114,7 +119,7 @@ class LoginsTest {
     assertThat(lastRecord().principal()).isEqualTo(APP.uri());
     assertThat(lastRecord().details())
         .contains(new Detail("credential", NAME), new Detail("issued_in", "" + issuedIn));
-    assertThat(logins.ofSignature("app", own -> Arrays.equals(own, bytes(secret))).join())
+    assertThat(logins.ofSignature("app", own -> Arrays.equals(own, bytes(secret)), "caller").join())
         .isEqualTo(holder(secret));
   }
 
@@ -125,15 +130,15 @@ class LoginsTest {
     long index = new StateReader(node.store()).cluster().appliedIndex();
 
     Stream.of(
-            logins.ofSecret("app", bytes(other)),
-            logins.ofSecret("app", bytes(token)),
-            logins.ofSecret("app", new byte[0]),
-            logins.ofSecret("nobody", bytes(secret)),
-            logins.ofSecret("a/" + "x".repeat(5_000), bytes(secret)),
-            logins.ofSignature("app", own -> false),
-            logins.ofToken(secret),
-            logins.ofToken(""),
-            logins.ofToken(token.toUpperCase(Locale.ROOT)),
+            logins.ofSecret("app", bytes(other), "caller"),
+            logins.ofSecret("app", bytes(token), "caller"),
+            logins.ofSecret("app", new byte[0], "caller"),
+            logins.ofSecret("nobody", bytes(secret), "caller"),
+            logins.ofSecret("a/" + "x".repeat(5_000), bytes(secret), "caller"),
+            logins.ofSignature("app", own -> false, "caller"),
+            logins.ofToken(secret, "caller"),
+            logins.ofToken("", "caller"),
+            logins.ofToken(token.toUpperCase(Locale.ROOT), "caller"),
             logins.ofJwt("a.b.c", "caller"))
         .forEach(LoginsTest::assertUnknown);
 
@@ -178,8 +183,8 @@ class LoginsTest {
 
     callers.forEach(who -> requests.forEach(request -> assertEnded(who, request)));
     assertThat(lastRecord().decision()).isEqualTo(AuditDecision.DENIED);
-    assertUnknown(logins.ofSecret("app", bytes(secret)));
-    assertUnknown(logins.ofToken(token));
+    assertUnknown(logins.ofSecret("app", bytes(secret), "caller"));
+    assertThatThrownBy(() -> bearer(token)).hasMessageContaining("of this token was revoked");
   }
 
   @Test
@@ -193,7 +198,7 @@ class LoginsTest {
     ask(holder(next), USE);
     assertEnded(old, USE);
     assertEnded(oldToken, USE);
-    assertUnknown(logins.ofSecret("app", bytes(secret)));
+    assertUnknown(logins.ofSecret("app", bytes(secret), "caller"));
   }
 
   @Test
@@ -217,7 +222,7 @@ class LoginsTest {
     String second = rotate(600);
     String third = rotate(600);
 
-    assertUnknown(logins.ofSecret("app", bytes(secret)));
+    assertUnknown(logins.ofSecret("app", bytes(secret), "caller"));
     Identity previous = holder(second);
     ask(ADMIN, RevokeCredentialRequest.newBuilder().setName(NAME).setPreviousOnly(true).build());
 
@@ -263,7 +268,7 @@ class LoginsTest {
     node.advance(Duration.ofDays(365));
 
     assertEnded(who, USE);
-    assertUnknown(logins.ofSecret("app", bytes(secret)));
+    assertThatThrownBy(() -> holder(secret)).hasMessageContaining("credential has expired");
     ask(ADMIN, ProlongCredentialRequest.newBuilder().setName(NAME).build());
     ask(holder(secret), USE);
   }
@@ -356,7 +361,7 @@ class LoginsTest {
 
     Identity who = bearer(secretOf(holder(secret), asked));
 
-    assertUnknown(logins.ofToken(chosen));
+    assertUnknown(logins.ofToken(chosen, "caller"));
     assertRefused(who, CreateTokenRequest.getDefaultInstance(), ErrorCatalog.PERMISSION_DENIED);
   }
 
@@ -384,6 +389,16 @@ class LoginsTest {
       disguises.forEach(who -> assertRefused(who, request, ErrorCatalog.PERMISSION_DENIED));
       ask(person("app"), request);
     }
+
+    Login job = Login.ofIssuer("ci", START.plusSeconds(90));
+    Message another = ((CreateProposalRequest) propose).toBuilder().setProposalId("next").build();
+    for (Identity who : List.of(new Identity(APP, job), bearer(token(new Identity(APP, job))))) {
+      Stream.of(another, approve, accept)
+          .forEach(request -> assertRefused(who, request, ErrorCatalog.PERMISSION_DENIED));
+    }
+    Identity human = new Identity(APP, job.signedBy("key", "rule", /* ofPeople= */ true));
+    ask(human, another);
+    ask(bearer(token(human)), accept);
   }
 
   @Test
@@ -468,11 +483,11 @@ class LoginsTest {
   }
 
   private Identity holder(String itsSecret) {
-    return logins.ofSecret("app", bytes(itsSecret)).join();
+    return logins.ofSecret("app", bytes(itsSecret), "caller").join();
   }
 
   private Identity bearer(String token) {
-    return logins.ofToken(token).join();
+    return logins.ofToken(token, "caller").join();
   }
 
   private String token(Identity who) {

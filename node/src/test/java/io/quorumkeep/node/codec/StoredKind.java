@@ -48,7 +48,9 @@ record StoredKind(
         .map(
             each ->
                 new StoredKind(
-                    (of == DomainEvent.class ? each.getEnclosingClass().getSimpleName() + "." : "")
+                    (of == DomainEvent.class && each.isMemberClass()
+                            ? each.getEnclosingClass().getSimpleName() + "."
+                            : "")
                         + each.getSimpleName(),
                     of.getSimpleName(),
                     stored,

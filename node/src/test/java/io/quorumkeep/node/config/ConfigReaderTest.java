@@ -836,7 +836,9 @@ class ConfigReaderTest {
             "https://kubernetes.default.svc/openid/v1/jwks",
             directory.resolve("pki/client-ca.pem"),
             directory.resolve("pin")),
-        List.of(new ClaimRule(Map.of("sub", "pod:{name}"), "spiffe://example.org/pods/{name}")));
+        List.of(new ClaimRule(Map.of("sub", "pod:{name}"), "spiffe://example.org/pods/{name}")),
+        false,
+        IssuerSettings.LONGEST);
   }
 
   private NodeConfig read(String yaml, Map<String, String> environment) {

@@ -33,6 +33,8 @@ import io.quorumkeep.node.config.ClaimRule;
 import io.quorumkeep.node.config.IssuerSettings;
 import io.quorumkeep.node.config.IssuerSettings.KeyPlace;
 import io.quorumkeep.node.domain.Login;
+import io.quorumkeep.node.domain.credential.LoginToken;
+import io.quorumkeep.node.domain.credential.TokenCommand;
 import io.quorumkeep.node.time.ManualScheduler;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -43,6 +45,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterEach;
@@ -88,7 +91,9 @@ class IssuersTest {
     thread.runFor(Duration.ZERO);
 
     assertThat(who.join().principal()).hasToString(PRINCIPAL);
-    assertThat(who.join().login()).isEqualTo(Login.ofIssuer("ci", Instant.ofEpochSecond(END)));
+    assertThat(who.join().login())
+        .extracting(Login::credential, Login::end, Login::ofPeople)
+        .containsExactly("issuers/ci", Instant.ofEpochSecond(END), false);
     assertThat(principal(token(key, "sub", "job:boss"))).isEqualTo("spiffe://example.org/admin");
     assertThat(server.requests).containsExactly(MockIssuer.DISCOVERY, MockIssuer.KEYS);
   }
@@ -139,7 +144,6 @@ class IssuersTest {
                 header(stranger).jwk(stranger.toPublicJWK()).build(),
                 claims(),
                 new ECDSASigner(stranger)),
-            signed(header(key).type(new JOSEObjectType("logout+jwt")).build(), claims(), own),
             signed(
                 header(key).criticalParams(Set.of("x")).customParam("x", 1).build(), claims(), own),
             signed(
@@ -268,9 +272,9 @@ class IssuersTest {
     server.pages.remove(MockIssuer.KEYS);
     clock.runFor(KeyWatch.MAX_AGE.minusSeconds(1));
     thread.runFor(KeyWatch.INTERVAL);
-    assertThat(watch.find(header(key).build()).join()).isPresent();
+    assertThat(watch.find(keys -> keys.find(header(key).build())).join()).isPresent();
     clock.runFor(Duration.ofSeconds(1));
-    assertThat(watch.find(header(key).build())).isCompletedExceptionally();
+    assertThat(watch.find(keys -> keys.find(header(key).build()))).isCompletedExceptionally();
   }
 
   @Test
@@ -286,7 +290,9 @@ class IssuersTest {
             "",
             "quorumkeep",
             new KeyPlace(bundle, null, null, null),
-            List.of(new ClaimRule(Map.of("sub", any), any))),
+            List.of(new ClaimRule(Map.of("sub", any), any)),
+            false,
+            IssuerSettings.LONGEST),
         thread);
     Map<String, Object> svid = Map.of("sub", PRINCIPAL, "aud", "quorumkeep", "exp", END);
 
@@ -314,7 +320,7 @@ class IssuersTest {
 
     assertThatThrownBy(new KeySource(settings(new KeyPlace(null, null, null, null)))::read)
         .hasMessageContaining("SSLHandshakeException");
-    for (String page : List.of("<html>", "null", "{\"keys\": [null]}", "{\"keys\": 1}")) {
+    for (String page : List.of("<html>", "null", "{}", "{\"keys\": 1}")) {
       server.pages.put(MockIssuer.KEYS, page);
       assertThatThrownBy(source::read).hasMessageContaining("its keys cannot be used");
     }
@@ -326,12 +332,73 @@ class IssuersTest {
     assertThatThrownBy(source::read).hasMessageContaining("names another issuer");
   }
 
+  @Test
+  void givenUnreadableKeysAndLongType_whenATokenComes_thenItCounts() throws JOSEException {
+    server.pages.put(
+        MockIssuer.KEYS,
+        "{\"keys\": [null, {\"kty\": \"EC\", \"crv\": \"new\"}, " + key.toPublicJWK() + "]}");
+    start(discovery());
+    JWSSigner own = new ECDSASigner(key);
+
+    assertThat(
+            principal(
+                signed(
+                    header(key).type(new JOSEObjectType("application/AT+jwt")).build(),
+                    claims(),
+                    own)))
+        .isEqualTo(PRINCIPAL);
+    assertRefused(
+        signed(header(key).type(new JOSEObjectType("logout+jwt")).build(), claims(), own),
+        "typ must be");
+  }
+
+  @Test
+  void givenTokenOfAJwt_whenTrustInItsIssuerEnds_thenItEndsToo() throws JOSEException {
+    start(discovery());
+    Identity who = identify(token(key)).join();
+    LoginToken token =
+        LoginToken.of(
+            new TokenCommand.Create("id", Duration.ofDays(1)),
+            who.principal(),
+            Objects.requireNonNull(who.login()),
+            thread.now(),
+            Instant.MAX);
+    assertThat(issuers.confirm(token).join().principal()).isEqualTo(who.principal());
+    thread.runFor(Duration.ofSeconds(2));
+
+    assertEnded(new Issuers(thread, thread), token, "no longer configured");
+    assertEnded(restarted(RULES.subList(0, 1), IssuerSettings.LONGEST), token, "rule");
+    assertEnded(restarted(RULES, Duration.ofSeconds(1)), token, "maxLifetime");
+    publish(newKey(key.getKeyID()));
+    thread.runFor(KeyWatch.INTERVAL);
+    assertEnded(issuers, token, "withdrawn");
+  }
+
+  private Issuers restarted(List<ClaimRule> rules, Duration maxLifetime) {
+    Issuers next = new Issuers(thread, thread);
+    next.add(
+        new IssuerSettings(
+            "ci", server.url(), "quorumkeep", discovery(), rules, false, maxLifetime),
+        thread);
+    return next;
+  }
+
+  private void assertEnded(Issuers at, LoginToken token, String words) {
+    CompletableFuture<Identity> who = at.confirm(token);
+    thread.runFor(Duration.ZERO);
+    assertThatThrownBy(() -> who.getNow(null))
+        .cause()
+        .isInstanceOf(IdentityException.class)
+        .hasMessageContaining(words);
+  }
+
   private KeyPlace discovery() {
     return new KeyPlace(null, null, server.authority, null);
   }
 
   private IssuerSettings settings(KeyPlace place) {
-    return new IssuerSettings("ci", server.url(), "quorumkeep", place, RULES);
+    return new IssuerSettings(
+        "ci", server.url(), "quorumkeep", place, RULES, false, IssuerSettings.LONGEST);
   }
 
   private void start(KeyPlace place) {

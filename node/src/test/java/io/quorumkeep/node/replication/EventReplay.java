@@ -3,6 +3,7 @@ package io.quorumkeep.node.replication;
 
 import io.quorumkeep.node.codec.JcaSha256;
 import io.quorumkeep.node.codec.Stored;
+import io.quorumkeep.node.domain.AliasName;
 import io.quorumkeep.node.domain.CorruptLogException;
 import io.quorumkeep.node.domain.DomainEvent;
 import io.quorumkeep.node.domain.KeyName;
@@ -18,6 +19,7 @@ import io.quorumkeep.node.domain.governance.GovernanceEvent;
 import io.quorumkeep.node.domain.governance.GovernanceRules;
 import io.quorumkeep.node.domain.governance.NamespacePolicy;
 import io.quorumkeep.node.domain.governance.Proposal;
+import io.quorumkeep.node.domain.key.AliasChanged;
 import io.quorumkeep.node.domain.key.Key;
 import io.quorumkeep.node.domain.key.KeyEvent;
 import io.quorumkeep.node.domain.key.KeyEvolution;
@@ -80,6 +82,7 @@ public final class EventReplay {
   private final List<byte[]> history = new ArrayList<>();
   private final Map<String, Credential> credentials = new TreeMap<>();
   private final List<ErasureCertificate> certificates = new ArrayList<>();
+  private final Map<AliasName, String> aliases = new LinkedHashMap<>();
   private Grants grants = Grants.NONE;
   private ErasureState erasure = ErasureState.start();
 
@@ -151,6 +154,13 @@ public final class EventReplay {
         .equals(new StateReader(from).credentials("", Integer.MAX_VALUE))) {
       throw new CorruptLogException("the events do not give the credentials that the store holds");
     }
+    replay.aliases.forEach(
+        (name, keyId) -> {
+          KeyName key = new StateReader(from).alias(name);
+          if (!keyId.equals(key == null ? "" : key.key())) {
+            throw new CorruptLogException("the events do not give the alias " + name);
+          }
+        });
     AuditRows.read(
         from,
         new JcaSha256(),
@@ -173,6 +183,8 @@ public final class EventReplay {
       evolve(ofGovernance);
     } else if (event instanceof CredentialEvent happened) {
       credentials.compute(happened.id(), (id, before) -> CredentialRules.evolve(before, happened));
+    } else if (event instanceof AliasChanged alias) {
+      aliases.put(new AliasName(alias.namespace(), alias.id()), alias.keyId());
     } else {
       evolve((ErasureEvent) event);
     }

@@ -80,6 +80,20 @@ class LoginsInLogTest {
   }
 
   @Test
+  void givenFullCluster_whenSomePrincipalsHaveNoGrant_thenTheyGiveWayFirst() {
+    begin(11);
+    List<String> granted = logIn(Requests.ADMIN, 10, 1_000);
+    for (int i = 0; i < (LiveLogins.MAX_TOKENS - 1_000) / 500; i++) {
+      logIn(new Principal("spiffe://example.org/job-" + i), 30, 500);
+    }
+
+    logIn(Requests.APP, 10, 3);
+
+    assertThat(tokens().size()).isEqualTo(LiveLogins.MAX_TOKENS);
+    assertThat(tokens().containsAll(granted)).isTrue();
+  }
+
+  @Test
   void givenExpiredTokens_whenAnyEntriesFollow_thenTheirRowsGo() {
     begin(LEVEL);
     logIn(Requests.APP, 60, 100);

@@ -112,6 +112,16 @@ class CatchUpTest {
     assertThat(catchUp.onAsk().join()).isEqualTo(index(6));
   }
 
+  @Test
+  void givenCallerWhoFillsHisShare_whenAnotherWaits_thenOnlyTheFirstIsRefused() {
+    Stream.generate(() -> catchUp.await("noisy"))
+        .limit(CatchUp.MAX_WAITING)
+        .forEach(each -> assertThat(each).isNotCancelled());
+
+    assertFailed(catchUp.await("noisy"), RequestFailure.OVERLOADED);
+    assertThat(catchUp.await("other")).isNotDone();
+  }
+
   private CompletableFuture<Void> await() {
     CompletableFuture<Void> caughtUp = catchUp.await();
     scheduler.runFor(A_WHILE);

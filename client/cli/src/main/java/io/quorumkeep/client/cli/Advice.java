@@ -84,6 +84,7 @@ enum Advice {
   ALIAS_NAME("check the name of the alias", "ALIAS_NOT_FOUND", "ALIAS_ALREADY_EXISTS"),
   GRANT_NAME("'quorumkeep grant list' shows all grants", "GRANT_NOT_FOUND"),
   NEW_GRANT_NAME("choose another name, or revoke that grant first", "GRANT_ALREADY_EXISTS"),
+  FEWER_ALIASES("delete aliases that are not needed", "TOO_MANY_ALIASES"),
   FEWER_GRANTS(
       "revoke grants that are not needed, or replace several by one with a pattern such as pay/*",
       "TOO_MANY_GRANTS"),

@@ -51,6 +51,10 @@ public enum ErrorCatalog {
       Code.ALREADY_EXISTS,
       "There is a grant with this name.",
       "Choose another name, or revoke the existing grant first."),
+  TOO_MANY_ALIASES(
+      Code.FAILED_PRECONDITION,
+      "The namespace holds as many aliases as it can. The message gives the limit.",
+      "Delete aliases that are not needed."),
   TOO_MANY_GRANTS(
       Code.FAILED_PRECONDITION,
       "The cluster holds as many grants as it can. The message gives the limit.",

@@ -32,6 +32,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The catalogue of the public API: every operation with what the schema says of it. Each service
@@ -216,6 +217,12 @@ public final class Operations implements RequestReader {
   /** Whether a method is served by {@code Api}, and not a use of keys. */
   public boolean has(MethodDescriptor method) {
     return byRequest.containsKey(method.getInputType());
+  }
+
+  /** The permission that names a request in audit records; null for a use of keys. */
+  public @Nullable Permission permissionOf(Message request) {
+    Entry<?, ?> entry = byRequest.get(request.getDescriptorForType());
+    return entry == null ? null : entry.schema().permissions().get(0);
   }
 
   /** What a method asks for; empty if the schema names nothing. */

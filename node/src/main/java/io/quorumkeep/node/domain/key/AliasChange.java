@@ -14,6 +14,10 @@ import org.jspecify.annotations.Nullable;
  * @param key what it is to name from now on; null to delete it
  */
 public record AliasChange(AliasName name, boolean exists, @Nullable KeyName key) {
+  public static final int MAX_IN_NAMESPACE = 10_000;
+  public static final Rejection TOO_MANY =
+      new Rejection(
+          Reason.TOO_MANY_ALIASES, "a namespace holds at most " + MAX_IN_NAMESPACE + " aliases");
   public static final Rejection NOT_FOUND =
       new Rejection(Reason.ALIAS_NOT_FOUND, "no alias has this name");
 

@@ -231,6 +231,19 @@ public final class Grants {
             .toList();
   }
 
+  /** Whether any allow is for the principal, whatever its conditions. */
+  public boolean allowAnything(Principal principal) {
+    String uri = principal.uri();
+    for (int end = uri.length(); end > 0; end = uri.lastIndexOf('/', end - 2) + 1) {
+      for (Grant grant : byStem.getOrDefault(uri.substring(0, end), List.of())) {
+        if (grant.effect() == Effect.ALLOW) {
+          return true;
+        }
+      }
+    }
+    return false;
+  }
+
   private List<Grant> naming(Principal principal, Permission permission) {
     String uri = principal.uri();
     List<Grant> grants = new ArrayList<>(byStem.getOrDefault(uri, List.of()));

@@ -6,9 +6,15 @@ import io.quorumkeep.node.domain.Principal;
 import io.quorumkeep.node.domain.Reason;
 import io.quorumkeep.node.domain.Rejection;
 import java.time.Instant;
+import java.util.Comparator;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 
 /** The rules of grants: which event a command gives, and what the grants are after it. */
 public final class PolicyRules {
+  /** From this feature level on, an expired grant gives way to a new one. */
+  public static final int EVICTION_SINCE = 11;
+
   private PolicyRules() {}
 
   /** What would come of a policy command. */
@@ -39,6 +45,19 @@ public final class PolicyRules {
       return rejected(Reason.GRANT_NOT_FOUND, "no grant has this name");
     }
     return accepted(grants, new PolicyEvent.GrantRevoked(grant.id(), now), grant);
+  }
+
+  /** The grant that expired first, if the command needs its place in a full table; else null. */
+  public static @Nullable Grant givingWay(Grants grants, PolicyCommand command, Instant now) {
+    if (!(command instanceof PolicyCommand.Create)
+        || grants.size() < Grants.MAX_GRANTS
+        || grants.find(command.grantId()) != null) {
+      return null;
+    }
+    return grants.all().stream()
+        .filter(grant -> grant.conditions().haveExpiredAt(now))
+        .min(Comparator.comparing(grant -> Objects.requireNonNull(grant.conditions().expiresAt())))
+        .orElse(null);
   }
 
   private static Decision create(

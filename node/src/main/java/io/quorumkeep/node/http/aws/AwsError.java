@@ -6,6 +6,7 @@ import com.google.rpc.Code;
 import com.google.rpc.ErrorInfo;
 import io.quorumkeep.http.HttpRefusal;
 import io.quorumkeep.node.http.HttpAnswer;
+import io.quorumkeep.node.http.HttpErrors;
 import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -63,7 +64,10 @@ enum AwsError {
   /** Answers a refusal of this front, of the plane or of the door. */
   static HttpAnswer answer(HttpRefusal refusal) {
     AwsError error = of(refusal);
-    String message = error == UNRECOGNIZED_CLIENT ? NOT_RECOGNIZED : refusal.status().getMessage();
+    String message =
+        error == UNRECOGNIZED_CLIENT && !HttpErrors.isOfProvedLogin(refusal)
+            ? NOT_RECOGNIZED
+            : refusal.status().getMessage();
     return KmsCall.answer(
         error.code, out -> out.text("__type", error.type).text("message", message));
   }

@@ -41,7 +41,7 @@ public final class AwsFront implements Front {
     }
     SignedRequest signed = SignedRequest.of(call, time.now());
     return authentication
-        .ofSignature(signed.accessKeyId(), signed::isMadeWith)
+        .ofSignature(signed.accessKeyId(), signed::isMadeWith, call.caller())
         .thenCompose(
             who ->
                 actions.answer(

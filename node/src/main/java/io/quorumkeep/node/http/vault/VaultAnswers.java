@@ -9,6 +9,7 @@ import io.quorumkeep.http.HttpRefusal;
 import io.quorumkeep.http.JsonOutput;
 import io.quorumkeep.node.api.DoorException;
 import io.quorumkeep.node.http.HttpAnswer;
+import io.quorumkeep.node.http.HttpErrors;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -93,7 +94,9 @@ final class VaultAnswers {
   /** Programs look for Vault's own words. Those of a forgery are always the same. */
   static String message(HttpRefusal refusal) {
     if (code(refusal) == 403) {
-      return "permission denied";
+      return HttpErrors.isOfProvedLogin(refusal)
+          ? "permission denied: " + refusal.status().getMessage()
+          : "permission denied";
     }
     return switch (reason(refusal.status())) {
       case INPUT_REFUSED -> "cipher: message authentication failed";

@@ -47,7 +47,7 @@ final class VaultTokens {
     String token = token(call);
     return token.isEmpty()
         ? CompletableFuture.completedFuture(call.certificate())
-        : authentication.ofToken(token);
+        : call.holderOf(token, authentication);
   }
 
   private static String token(HttpCall call) {
@@ -76,7 +76,7 @@ final class VaultTokens {
       String id = body.get("role_id").text();
       byte[] secret = body.get("secret_id").utf8();
       return authentication
-          .ofSecret(id, secret)
+          .ofSecret(id, secret, call.caller())
           .whenComplete((who, failure) -> Arrays.fill(secret, (byte) 0));
     }
     return body.get("jwt").isPresent()

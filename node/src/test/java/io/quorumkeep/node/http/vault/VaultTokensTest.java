@@ -2,16 +2,24 @@
 package io.quorumkeep.node.http.vault;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
+import ch.qos.logback.classic.Logger;
+import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.core.read.ListAppender;
 import io.quorumkeep.node.SingleNode;
 import io.quorumkeep.node.auth.Identity;
 import io.quorumkeep.node.auth.IdentityException;
 import io.quorumkeep.node.auth.Logins;
 import io.quorumkeep.node.domain.Login;
 import io.quorumkeep.node.domain.Principal;
+import io.quorumkeep.node.grpc.TestPki;
 import io.quorumkeep.node.http.HttpFixture;
 import io.quorumkeep.v1.CreateCredentialRequest;
 import io.quorumkeep.v1.CreateCredentialResponse;
+import io.quorumkeep.v1.RevokeCredentialRequest;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -21,23 +29,37 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Isolated;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.slf4j.LoggerFactory;
 
 /** Logins, and the life of their tokens. */
+@Isolated
 class VaultTokensTest {
   private static final String DENIED = "403 permission denied";
   private static final String APP = "spiffe://quorumkeep.test/app";
   private static final String JWT = "made.by.issuer";
 
+  private Path files;
   private HttpFixture http;
   private VaultCaller admin;
   private VaultCaller nobody;
 
   @BeforeEach
   void start(@TempDir Path directory) {
+    files = directory;
     SingleNode node = SingleNode.start();
-    http = HttpFixture.of(node, directory, new Logins(node.logins(), (jwt, caller) -> issuer(jwt)));
+    http =
+        HttpFixture.of(
+            node,
+            directory,
+            new Logins(
+                node.logins(),
+                (jwt, caller) -> issuer(jwt),
+                token ->
+                    CompletableFuture.completedFuture(
+                        new Identity(token.principal(), token.login()))));
     admin = VaultCaller.admin(http);
     nobody = new VaultCaller(http, "", "");
   }
@@ -117,9 +139,49 @@ class VaultTokensTest {
     assertThat(login.at("auth.lease_duration").number(0)).isBetween(500L, 601L);
   }
 
+  @Test
+  void givenFailedLogins_whenRepeated_thenEachIsLoggedOnceAndOnlyAProvedCallerIsToldWhy() {
+    admin.door(
+        CreateCredentialRequest.newBuilder().setCredentialId("stolen").setPrincipal(APP).build());
+    admin.door(RevokeCredentialRequest.newBuilder().setName("credentials/stolen").build());
+    Logger logger = (Logger) LoggerFactory.getLogger("io.quorumkeep.node.http.FailedLogins");
+    ListAppender<ILoggingEvent> lines = new ListAppender<>();
+    lines.start();
+    logger.addAppender(lines);
+
+    for (int i = 0; i < 3; i++) {
+      assertThat(nobody.write("auth/approle/login", appRole("stolen", "x")).error())
+          .isEqualTo(DENIED);
+      assertThat(nobody.write("auth/jwt/login", "{'jwt':'for.another.audience'}").error())
+          .isEqualTo(DENIED + ": wrong audience");
+    }
+
+    logger.detachAppender(lines);
+    assertThat(lines.list)
+        .extracting(ILoggingEvent::getFormattedMessage)
+        .satisfiesExactly(
+            line -> assertThat(line).contains("127.0.0.1", "credentials/stolen was revoked"),
+            line -> assertThat(line).contains("127.0.0.1", "issuers/ci: wrong audience"));
+  }
+
+  @Test
+  void givenTokenOfACertificate_whenItsCaIsRemoved_thenItIsRefused() throws IOException {
+    VaultCaller holder = holder(admin.write("auth/cert/login", ""));
+    assertThat(holder.write("t/random", "").code()).isEqualTo(200);
+
+    Files.write(files.resolve("client-ca.pem"), new TestPki().authority().readAllBytes());
+
+    await().atMost(Duration.ofSeconds(30)).until(() -> holder.write("t/random", "").code() == 403);
+    assertThat(holder.write("auth/token/renew-self", "").error()).contains("no longer trusted");
+  }
+
   /** An issuer that has made one token, for ten minutes. */
   private static CompletableFuture<Identity> issuer(String jwt) {
     Login login = Login.ofIssuer("ci", Instant.now().plusSeconds(600));
+    if (jwt.equals("for.another.audience")) {
+      return CompletableFuture.failedFuture(
+          IdentityException.proved("JWT of issuers/ci", "wrong audience"));
+    }
     return jwt.equals(JWT)
         ? CompletableFuture.completedFuture(new Identity(new Principal(APP), login))
         : CompletableFuture.failedFuture(new IdentityException("its signature is wrong"));

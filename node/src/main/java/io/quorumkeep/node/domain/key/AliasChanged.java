@@ -1,0 +1,18 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorumkeep.node.domain.key;
+
+import io.quorumkeep.node.domain.DomainEvent;
+import io.quorumkeep.node.domain.Principal;
+import java.time.Instant;
+
+/**
+ * An alias was created, redirected or deleted.
+ *
+ * @param keyId the key that it names from now on; empty if it was deleted
+ */
+public record AliasChanged(
+    String namespace, String id, Instant occurredAt, Principal principal, String keyId)
+    implements DomainEvent {
+  /** From this feature level on, aliases have events and a limit. */
+  public static final int SINCE = 11;
+}
