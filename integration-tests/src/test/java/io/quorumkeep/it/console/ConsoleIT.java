@@ -195,13 +195,14 @@ class ConsoleIT {
               | Degraded;missing: dead;dead Missing | Serving
           answer.problems?.push('the cluster was set back') \
               | Not serving;keys cannot be used;node-1 Not ready | is not sealed
-          answer.restores = [{sequence: '9', lostRecords: '40', held: true}] \
+          answer.restores = [{auditSequence: '9', lossKnown: true, lostRecords: '40', held: true}] \
               | At least 40 records lost;Held;accepts the loss;was restored at #9 | is complete
-          answer.restores = [{sequence: '9'}] \
+          answer.restores = [{auditSequence: '9', lossKnown: false, lostRecords: '0'}] \
               | were lost is not known;was restored at #9 | is complete
           """)
   void givenATroubledCluster_whenTheOverviewIsShown_thenItSaysSo(
       String change, String said, String unsaid) throws IOException {
+    browser.go("access/check");
     browser.script(
         "window.honestFetch = fetch; window.fetch = async (...request) => {"
             + " const answer = await (await honestFetch(...request)).json();"
@@ -243,6 +244,14 @@ class ConsoleIT {
     browser.go("keys?namespace=stop");
     browser.sees("Keys in stop", "stop/" + id + " " + (id.equals("part") ? "" : ofKey));
     assertThat(browser.script(green)).isEqualTo("0");
+  }
+
+  @Test
+  void givenATroubledKey_whenListedByCommand_thenItsDestructionIsShown() throws IOException {
+    company.createKey("listed", "one");
+    company.run("quorumkeep key destroy listed/one --yes");
+
+    assertThat(company.run("quorumkeep key list listed")).contains("SCHEDULED DESTRUCTION TIME");
   }
 
   @Test

@@ -78,6 +78,10 @@ final class AccessCommands {
     invocation
         .output()
         .print(Scans.dryRun(invocation.admin(), request.build(), invocation::progress));
+    if (!invocation.output().isJson()) {
+      invocation.message(
+          "only uses of keys are counted, not requests such as reading the trail or managing keys");
+    }
     return ExitCode.OK;
   }
 }

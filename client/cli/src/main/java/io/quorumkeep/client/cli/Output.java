@@ -27,7 +27,8 @@ final class Output {
   /** The fields that are worth a column, by type. Of all other types, those that are no message. */
   private static final Map<String, String> COLUMNS =
       Map.ofEntries(
-          Map.entry("Key", "name algorithm state current_version create_time"),
+          Map.entry(
+              "Key", "name algorithm state current_version create_time scheduled_destruction_time"),
           Map.entry(
               "Grant",
               "name effect principal resource permissions conditions.expire_time conditions.hours"
@@ -45,7 +46,8 @@ final class Output {
           Map.entry("KeyEvent", "sequence time type version principal details"),
           Map.entry(
               "DryRunExample",
-              "sequence time operation resource version principal recorded would_be_allowed reason"),
+              "sequence time operation resource version principal recorded would_be_allowed"
+                  + " reason"),
           Map.entry("ErasureMember", "node holds_secret attestation.time"),
           Map.entry(
               "ErasureCertificate",
@@ -54,6 +56,9 @@ final class Output {
 
   /** Few grants have conditions. Such a column is left out if no row has anything in it. */
   private static final String CONDITIONS = "conditions.";
+
+  /** The same for this one. A key that awaits destruction is unusable, whatever its state. */
+  private static final String DESTRUCTION = "scheduled_destruction_time";
 
   /** What a change of them answers is short: one row says what became of them. */
   private static final List<String> SHORT = List.of("Key", "Grant", "Credential", "ArchiveImage");
@@ -189,7 +194,7 @@ final class Output {
   }
 
   private static boolean isWorthColumn(String path, List<? extends Message> messages) {
-    return !path.startsWith(CONDITIONS)
+    return !(path.startsWith(CONDITIONS) || path.equals(DESTRUCTION))
         || messages.stream().anyMatch(message -> !cell(message, path).equals("-"));
   }
 

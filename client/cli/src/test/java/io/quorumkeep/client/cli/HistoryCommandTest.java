@@ -220,7 +220,11 @@ class HistoryCommandTest {
             "2");
 
     assertThat(exit).isZero();
-    assertThat(cli.err()).isEqualTo("looked at records up to 100 of 200\n");
+    assertThat(cli.err())
+        .isEqualTo(
+            "looked at records up to 100 of 200\n"
+                + "only uses of keys are counted, not requests such as reading the trail"
+                + " or managing keys\n");
     assertThat(cli.out())
         .startsWith(
             """

@@ -27,14 +27,14 @@ function verdict({ first, last, end, oldest, broken, checkpoint, restored }, res
     ];
   }
   const before = first > oldest ? 'were not read' : 'are no longer in the cluster';
-  const gaps = [...new Set([...restored, ...restores.map(({ sequence }) => sequence)])];
+  const gaps = [...new Set([...restored, ...restores.map((each) => each.auditSequence)])];
   return notice(
     gaps.length ? 'warn' : 'good',
     strong(first === 1 && !gaps.length ? 'The trail is complete. ' : 'The chain holds. '),
     `This browser has verified ${range}, and goes on with each new one.`,
     first > 1 && ` Older records ${before}.`,
     gaps.map((sequence) => [
-      ' The cluster was restored at ', record(sequence),
+      ' The cluster was restored', sequence > 0 && [' at ', record(sequence)],
       ': what the former cluster recorded from there on is not in this trail.',
     ]),
   );

@@ -7,22 +7,25 @@ import { tags } from './tags.js';
 
 const { strong } = tags;
 
-/** Without a count, nobody could be asked. Even 0 only means that none was found. */
-function loss({ lostRecords, replayedRecords }) {
-  if (lostRecords === undefined) {
+/** Even a known loss of 0 only means that none was found. */
+function loss({ lossKnown, lostRecords, replayedRecords }) {
+  if (!lossKnown) {
     return 'How many records were lost is not known.';
   }
   return Number(lostRecords) === 0
     ? 'No later record of the former cluster was found.'
     : `At least ${count(lostRecords, 'record')} lost. The restrictions in ` +
-        `${number(replayedRecords ?? 0)} of them were repeated.`;
+        `${number(replayedRecords)} of them were repeated.`;
 }
 
 export const restoreNotice = (restore) =>
   notice(
     restore.held ? 'bad' : 'warn',
-    strong('Restored from an earlier state'),
-    ' at ', at(restore.time), ', ', record(restore.sequence), '. ',
+    strong('Restored'),
+    restore.restoreTime && [' at ', at(restore.restoreTime)],
+    restore.stateTime && [' to the state of ', at(restore.stateTime)],
+    restore.auditSequence > 0 && [' (', record(restore.auditSequence), ')'],
+    '. ',
     loss(restore),
     restore.held && strong(' Uses of keys are refused until an administrator accepts the loss.'),
   );
