@@ -78,6 +78,7 @@ class ReportGapsTest {
     InProcessCli run = cluster.attempt("auditor", "report pci --out " + file);
 
     assertThat(run.exitCode()).as(run.printed()).isEqualTo(4);
+    assertThat(run.printed()).contains("needs the permission sign-report");
     assertThat(file).doesNotExist();
   }
 }

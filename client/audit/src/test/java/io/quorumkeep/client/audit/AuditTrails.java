@@ -38,6 +38,18 @@ public final class AuditTrails {
     return chain(IntStream.rangeClosed(1, count).mapToObj(AuditTrails::record).toList());
   }
 
+  /** A trail whose record 10 is a restore with these details, given as names and values. */
+  public static List<ClaimedRecord> restoredTrail(int count, String... details) {
+    List<AuditRecord> records =
+        new ArrayList<>(IntStream.rangeClosed(1, count).mapToObj(AuditTrails::record).toList());
+    AuditRecord.Builder restore = record(10).toBuilder().setOperation("RESTORE_BACKUP");
+    for (int i = 0; i < details.length; i += 2) {
+      restore.addDetails(detail(details[i], details[i + 1]));
+    }
+    records.set(9, restore.build());
+    return chain(records);
+  }
+
   /** A trail of the same length with another history. */
   public static List<ClaimedRecord> forgedTrail(int count) {
     return chain(

@@ -8,6 +8,7 @@ import io.quorumkeep.client.report.ReportFormat;
 import io.quorumkeep.client.report.ReportPeriod;
 import io.quorumkeep.client.report.ReportScope;
 import io.quorumkeep.client.report.Reporter;
+import io.quorumkeep.client.report.RestoreHistory;
 import io.quorumkeep.client.report.SignedReport;
 import io.quorumkeep.client.report.Standard;
 import io.quorumkeep.v1.AuditRecord;
@@ -134,6 +135,9 @@ final class ReportCommands {
     byte[] file =
         invocation.inputs().read(invocation.argument(0), SignedReport.MOST_BYTES, "a report");
     SignedReport.Proven proven = SignedReport.check(file, trusted);
+    RestoreHistory restores = new RestoreHistory();
+    proven.records().forEach(restores::accept);
+    restores.descriptions().forEach(restore -> invocation.message("warning: " + restore));
     if (invocation.has("--records")) {
       return EvidenceCommands.print(invocation, proven.records().stream());
     }

@@ -11,6 +11,7 @@ import io.quorumkeep.client.audit.ClaimedRecord;
 import io.quorumkeep.client.audit.JsonAuditRecords;
 import io.quorumkeep.client.audit.MalformedRecordException;
 import io.quorumkeep.client.audit.UnfinishedRecordException;
+import io.quorumkeep.client.report.RestoreHistory;
 import io.quorumkeep.v1.ListAuditRecordsResponse;
 import java.io.IOException;
 import java.io.InputStream;
@@ -42,6 +43,7 @@ final class Verification {
   private final Invocation invocation;
   private final JsonAuditRecords records = new JsonAuditRecords();
   private final @Nullable CheckpointComparison checkpoints;
+  private final RestoreHistory restores = new RestoreHistory();
   private AuditChainVerifier verifier = new AuditChainVerifier();
   private @Nullable ChainBreak broken;
   private @Nullable Broken first;
@@ -182,6 +184,7 @@ final class Verification {
         invocation.message(checkpoints.summary());
       }
     }
+    restores.descriptions().forEach(restore -> invocation.message("warning: " + restore));
     if (summary.startTrusted()) {
       invocation.message(
           "the records begin with "
@@ -205,6 +208,9 @@ final class Verification {
 
   private boolean accept(ClaimedRecord record) {
     broken = verifier.accept(record).orElse(null);
+    if (broken == null) {
+      restores.accept(record.record());
+    }
     if (broken == null && checkpoints != null) {
       broken = checkpoints.accept(record.record()).orElse(null);
     }
@@ -229,6 +235,7 @@ final class Verification {
       values.put("lastSequence", summary.lastSequence());
       values.put("head", summary.head());
       values.put("startTrusted", summary.startTrusted());
+      values.put("restores", restores.descriptions().size());
       invocation.output().print(values);
       return;
     }

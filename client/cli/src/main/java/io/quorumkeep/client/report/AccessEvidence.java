@@ -23,6 +23,23 @@ final class AccessEvidence {
   private static final int MOST_OPEN_PROPOSALS = 100_000;
   private static final int MOST_PRINCIPALS = 10_000;
 
+  private static final Set<String> USES =
+      Set.of(
+          "ENCRYPT",
+          "DECRYPT",
+          "RE_ENCRYPT",
+          "GENERATE_DATA_KEY",
+          "WRAP_KEY",
+          "UNWRAP_KEY",
+          "SIGN",
+          "VERIFY",
+          "GENERATE_MAC",
+          "VERIFY_MAC",
+          "DERIVE_KEY",
+          "AGREE_KEY",
+          "ENCAPSULATE",
+          "DECAPSULATE");
+
   private AccessEvidence() {}
 
   /** Whether key material left the cluster. */
@@ -31,11 +48,11 @@ final class AccessEvidence {
   }
 
   static void distribution(Draft draft) {
-    draft.note(
-        "Material leaves only over mutual TLS, after its record is durable. EXPORT_KEY also wraps"
-            + " it for a public key that the caller gives. That public key is not on record. A line"
-            + " names its first and its last record.");
+    draft.note("A line names its first and its last record.");
     draft.tally("Who received which version", AccessEvidence::isRelease);
+    draft.tally(
+        "Who had the cluster use which version",
+        fact -> fact.isAllowed() && USES.contains(fact.operation()));
   }
 
   static void access(Draft draft, Holdings holdings) {
@@ -70,6 +87,13 @@ final class AccessEvidence {
         grants,
         grant -> line(grant, created.applyAsLong(grant.getName()), uses.get(grant.getName())));
     draft.events("Changes of grants", fact -> fact.did("CREATE_GRANT", "REVOKE_GRANT"));
+    draft.events(
+        "Changes of credentials", fact -> fact.did("ISSUE_CREDENTIAL", "REVOKE_CREDENTIAL"));
+    draft.tally(
+        "How principals authenticated",
+        "Principal, Via",
+        fact -> !fact.via().isEmpty(),
+        fact -> List.of(fact.principal(), fact.via()));
     draft.tally("Requests that were denied", Fact::isDenied);
   }
 
@@ -129,11 +153,7 @@ final class AccessEvidence {
 
   static void dualControl(Draft draft) {
     Map<String, List<Fact>> proposals = new LinkedHashMap<>();
-    draft.note(
-        "These acts need the approval of others, unless the policy of the namespace asks for none:"
-            + " to destroy a key at once, to export or recover an image, to lower a policy, and to"
-            + " revoke the grant of an approver. A line names the proposal, each approval, and the"
-            + " act.");
+    draft.note("A line names the proposal, each approval, and the act.");
     draft.each(
         "Dangerous acts",
         "Time, What, On, Proposed and done by, Approved by, Reason",

@@ -53,8 +53,10 @@ record Citations(byte[] bytes, Set<Long> proven, List<String> gaps) {
       progress.accept("got the proofs of " + asked + " of " + wanted.size() + " records");
     }
     int unasked = wanted.size() - asked;
+    // Record 1 precedes the Merkle tree in every cluster, so it is no gap.
+    int first = cited.contains(1L) && checkpoint.firstSequence() > 1 ? 1 : 0;
     return new Citations(
-        out.toByteArray(), proven, gaps(cited.size() - proven.size() - unasked, unasked));
+        out.toByteArray(), proven, gaps(cited.size() - proven.size() - unasked - first, unasked));
   }
 
   private static List<RecordPath> paths(
@@ -84,11 +86,7 @@ record Citations(byte[] bytes, Set<Long> proven, List<String> gaps) {
   private static List<String> gaps(int unprovable, int unasked) {
     List<String> gaps = new ArrayList<>();
     if (unprovable > 0) {
-      gaps.add(
-          "Records in parentheses have no proof here ("
-              + unprovable
-              + " in all). They are older than the first checkpoint, or the cluster has deleted"
-              + " the records of their time.");
+      gaps.add("Records in parentheses have no proof here (" + unprovable + " in all).");
     }
     if (unasked > 0) {
       gaps.add(

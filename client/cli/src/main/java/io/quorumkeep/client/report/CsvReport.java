@@ -21,6 +21,7 @@ final class CsvReport {
     CsvReport csv = new CsvReport();
     csv.row("about", "Title", report.title());
     report.about().forEach((label, value) -> csv.row("about", label, value));
+    report.exceptions().forEach(line -> csv.row(List.of("exception"), line.texts()));
     csv.row("about", "Statement", Report.STATEMENT);
     csv.row("about", "Check", Report.HOW_TO_CHECK);
     report.gaps().forEach(gap -> csv.row("gap", gap));

@@ -36,11 +36,7 @@ final class CustodyEvidence {
         });
     Sample<String> nodes = draft.sample();
     (members.isEmpty() ? latest.keySet() : members).forEach(node -> nodes.add(() -> node));
-    draft.note(
-        "Each node stores key material encrypted with a secret, and that secret encrypted with its"
-            + " own root key. Any one provider can open the root key: a token (PKCS#11), enough"
-            + " shares of an unseal key, or a passphrase in a file. A node tells its providers when"
-            + " somebody runs 'quorumkeep evidence root-key'.");
+    draft.note("A line shows what a node said when 'quorumkeep evidence root-key' was run.");
     String columns = "Node, Said at, Providers, Shares";
     draft.table(
         "What each member said last",
@@ -82,10 +78,7 @@ final class CustodyEvidence {
         });
     Sample<Fact> custodians = draft.sample();
     accepted.values().forEach(fact -> custodians.add(() -> fact));
-    draft.note(
-        "Each custodian accepted with his own certificate. The cluster knows the principal and the"
-            + " time. The rest is what he said. It does not know of custodians who never"
-            + " accepted.");
+    draft.note("A line shows what the principal entered. This report does not verify it.");
     draft.table(
         "Who was a custodian in the period",
         "Person, Principal, Keeps, Accepted, Duties, Ended",
@@ -113,9 +106,7 @@ final class CustodyEvidence {
             drills.add(() -> fact);
           }
         });
-    draft.note(
-        "The record of a backup says that it was allowed to begin, and not that it was finished or"
-            + " stored. A drill is what the principal said who recorded it.");
+    draft.note("This report does not verify drills, or that a backup was finished.");
     draft.table(
         "Drills",
         "Began, Exercise, Outcome, Took, Participants, Findings, Recorded",

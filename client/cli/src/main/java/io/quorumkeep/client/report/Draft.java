@@ -122,12 +122,22 @@ final class Draft {
    * first and its last record. What is left out is counted in records.
    */
   void tally(String title, Predicate<Fact> wanted) {
+    tally(
+        title,
+        "On, By, What, Via",
+        wanted,
+        fact -> List.of(fact.subject(), fact.principal(), fact.act(), fact.via()));
+  }
+
+  /** The same, by other columns. */
+  void tally(
+      String title, String columns, Predicate<Fact> wanted, Function<Fact, List<String>> grouping) {
     Map<List<String>, Count> counts = new HashMap<>();
     Sample<Count> lines = sample();
     watchPeriod(
         wanted,
         fact -> {
-          List<String> group = List.of(fact.subject(), fact.principal(), fact.act());
+          List<String> group = grouping.apply(fact);
           if (!counts.containsKey(group)) {
             lines.add(() -> counts.computeIfAbsent(group, unused -> new Count()));
           }
@@ -138,19 +148,15 @@ final class Draft {
         });
     noteIf(
         () -> lines.leftOut() > 0, "What is left out of \"" + title + "\" is counted in requests.");
-    table(title, "On, By, What, Requests, First, Last", lines, Draft::counted);
+    table(title, columns + ", Requests, First, Last", lines, count -> counted(count, grouping));
   }
 
-  private static Report.Line counted(Count count) {
+  private static Report.Line counted(Count count, Function<Fact, List<String>> grouping) {
     Fact first = count.first().orElseThrow();
-    return Report.Line.of(
-        count.records(),
-        first.subject(),
-        first.principal(),
-        first.act(),
-        Long.toString(count.total()),
-        first.when(),
-        count.last().orElseThrow().when());
+    List<String> cells = new ArrayList<>(grouping.apply(first));
+    cells.addAll(
+        List.of(Long.toString(count.total()), first.when(), count.last().orElseThrow().when()));
+    return Report.Line.of(count.records(), cells.toArray(String[]::new));
   }
 
   void read(Fact fact) {

@@ -72,7 +72,11 @@ record Fact(AuditRecord record) {
         .filter(detail -> !detail.getName().equals("method"))
         .filter(detail -> !detail.getName().equals(KeyExchange.DETAIL))
         .filter(detail -> !detail.getName().equals("scheduled") && !detail.getValue().isEmpty())
-        .map(detail -> detail.getName() + ": " + detail.getValue().replaceAll(",(?=\\S)", ", "))
+        .map(
+            detail ->
+                detail.getName().equals("front")
+                    ? "via: " + via()
+                    : detail.getName() + ": " + Wording.value(detail.getValue()))
         .collect(Collectors.joining("; "));
   }
 
@@ -90,6 +94,29 @@ record Fact(AuditRecord record) {
     return resource().equals("*")
         ? "the cluster"
         : Wording.name(resource()) + (version == 0 ? "" : "/" + version);
+  }
+
+  /** Over which API the caller came, and how it was authenticated; empty for a node's own act. */
+  String via() {
+    if (record.getSource().isEmpty()) {
+      return "";
+    }
+    String api =
+        switch (detail("front")) {
+          case "" -> "gRPC";
+          case "json" -> "JSON API";
+          case "vault" -> "Vault API";
+          case "aws" -> "AWS KMS API";
+          default -> detail("front");
+        };
+    String credential = detail("credential");
+    String login =
+        credential.isEmpty()
+            ? "certificate"
+            : credential
+                .replaceFirst("^issuers/", "JWT of ")
+                .replaceFirst("^credentials/", "credential ");
+    return api + ", " + (detail("token").isEmpty() ? login : "token (from " + login + ")");
   }
 
   /** Who did it. What is due happens without anybody. */

@@ -4,6 +4,7 @@ package io.quorumkeep.client.report;
 import io.quorumkeep.client.QuorumkeepException;
 import io.quorumkeep.client.admin.Pages;
 import io.quorumkeep.client.admin.QuorumkeepAdmin;
+import io.quorumkeep.client.admin.Times;
 import io.quorumkeep.v1.Effect;
 import io.quorumkeep.v1.ErasureCertificate;
 import io.quorumkeep.v1.GetClusterStatusRequest;
@@ -13,6 +14,7 @@ import io.quorumkeep.v1.GetKeyResponse;
 import io.quorumkeep.v1.Grant;
 import io.quorumkeep.v1.Key;
 import io.quorumkeep.v1.KeyAlgorithm;
+import io.quorumkeep.v1.KeyDates;
 import io.quorumkeep.v1.KeyServiceGrpc;
 import io.quorumkeep.v1.KeyState;
 import io.quorumkeep.v1.KeyVersion;
@@ -39,6 +41,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.function.Consumer;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -124,6 +127,42 @@ final class Holdings {
     return keys;
   }
 
+  /** A key with something that was due, and has not happened. */
+  record Overdue(String name, KeyDates dates) {}
+
+  /** The overdue ones of all keys, also of those beyond the lines of a table. */
+  Sample<Overdue> overdue(int most) {
+    Sample<Overdue> found = new Sample<>(most);
+    unlessDenied(
+        "which keys are overdue (list-keys)",
+        () -> namespaces().forEach(namespace -> readOverdue(namespace, found)));
+    return found;
+  }
+
+  private void readOverdue(String namespace, Sample<Overdue> into) {
+    ListKeysRequest.Builder request =
+        ListKeysRequest.newBuilder()
+            .setParent(namespace)
+            .setPageSize(PAGE)
+            .setWithDates(true)
+            .setDueBefore(Times.timestamp(now));
+    unlessDenied(
+        "whether the keys of some namespaces are overdue (list-keys)",
+        () ->
+            Pages.of(
+                    token -> admin.listKeys(request.setPageToken(token).build()),
+                    ListKeysResponse::getNextPageToken)
+                .forEach(
+                    page ->
+                        IntStream.range(0, page.getKeysCount())
+                            .forEach(
+                                i ->
+                                    into.add(
+                                        () ->
+                                            new Overdue(
+                                                page.getKeys(i).getName(), page.getDates(i))))));
+  }
+
   /** How many keys of each algorithm are not destroyed, also beyond the lines of a table. */
   Map<KeyAlgorithm, Long> livingKeys() {
     var unused = keys();
@@ -170,10 +209,13 @@ final class Holdings {
   /** Shows a reader the records that are kept for ever, the oldest first. */
   void keptRecords(Consumer<Fact> reader) {
     ListKeptRecordsRequest.Builder request = ListKeptRecordsRequest.newBuilder().setPageSize(PAGE);
-    Pages.of(
-            token -> admin.listKeptRecords(request.setPageToken(token).build()),
-            ListKeptRecordsResponse::getNextPageToken)
-        .forEach(page -> page.getRecordsList().stream().map(Fact::new).forEach(reader));
+    unlessDenied(
+        "the records of root keys, custodians and drills (read-audit)",
+        () ->
+            Pages.of(
+                    token -> admin.listKeptRecords(request.setPageToken(token).build()),
+                    ListKeptRecordsResponse::getNextPageToken)
+                .forEach(page -> page.getRecordsList().stream().map(Fact::new).forEach(reader)));
   }
 
   /** Whether the principal or the resource of a grant means this one. */
@@ -266,6 +308,11 @@ final class Holdings {
       reading.run();
     } catch (QuorumkeepException.PermissionDenied e) {
       hidden(what);
+    } catch (QuorumkeepException e) {
+      if (!e.reason().equals("FEATURE_NOT_ENABLED")) {
+        throw e;
+      }
+      gaps.add("The feature level of the cluster is too low to show " + what + ".");
     }
   }
 

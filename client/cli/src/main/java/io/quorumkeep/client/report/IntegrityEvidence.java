@@ -11,10 +11,7 @@ final class IntegrityEvidence {
   private IntegrityEvidence() {}
 
   static void substitution(Draft draft, TrailWalk trail) {
-    draft.note(
-        "Every change of a key is a record of the chain. Stored material opens only under its own"
-            + " name, version and cluster. This report does not compare the nodes with each other:"
-            + " 'quorumkeep cluster status --digest' shows the state of one.");
+    draft.note("This report does not compare the nodes with each other.");
     draft.summary("The chain of audit records", "What, Value", () -> chain(trail));
     draft.events(
         "Material that was brought in", fact -> fact.did("IMPORT_MATERIAL", "RECOVER_KEY"));
@@ -27,9 +24,7 @@ final class IntegrityEvidence {
 
   static void completeness(Draft draft, Holdings holdings, TrailWalk trail) {
     GetClusterStatusResponse status = holdings.status();
-    draft.note(
-        "Records are numbered without gaps, and each has a hash of all records before it. The maker"
-            + " of this report computed these hashes again. The table is about all namespaces.");
+    draft.note("The table is about all namespaces.");
     draft.summary(
         "The audit trail",
         "What, Value",
@@ -65,11 +60,17 @@ final class IntegrityEvidence {
         Report.Line.of(
             List.of(chain.firstSequence(), chain.lastSequence()),
             "Verified",
-            "no record from "
-                + chain.firstSequence()
-                + " to "
-                + chain.lastSequence()
-                + " is changed, missing or moved"),
+            trail.restores().lastSequence() > 0
+                ? "records "
+                    + chain.firstSequence()
+                    + " to "
+                    + chain.lastSequence()
+                    + " form one chain, but a restore cut the trail: see Exceptions"
+                : "no record from "
+                    + chain.firstSequence()
+                    + " to "
+                    + chain.lastSequence()
+                    + " is changed, missing or moved"),
         Report.Line.of(last, "Hash of the last record and all before", chain.head()),
         Report.Line.of(
             last,
@@ -81,11 +82,7 @@ final class IntegrityEvidence {
   }
 
   static void separation(Draft draft) {
-    draft.note(
-        "A key is the same in two places, such as production and test, only if it was given out"
-            + " by one and brought into the other, or if one cluster began as a copy of the other."
-            + " The cluster records no fingerprints of material. So compare these tables with those"
-            + " of the other cluster, and see under Distribution who else received material.");
+    draft.note("This report does not compare key material with that of other clusters.");
     draft.events("Imports", fact -> fact.did("IMPORT_MATERIAL"));
     draft.events(
         "Exports and backups", fact -> fact.did("EXPORT_KEY", "EXPORT_ARCHIVE", "CREATE_BACKUP"));

@@ -34,8 +34,7 @@ final class KeyEvidence {
                 fact.did("ACTIVATE_KEY", "ROTATE_KEY", "UPDATE_KEY")
                     || fact.did("SUSPEND_KEY", "REACTIVATE_KEY", "REVOKE_KEY"));
     draft.note(
-        "Strength is in bits, by NIST SP 800-57 Part 1. A line names the records of the creation"
-            + " and of the last change, if the cluster still holds them.");
+        "Strength is in bits. A line names the records of the creation and of the last change.");
     draft.table(
         "Keys that were not destroyed when the report was made",
         "Key, Algorithm, Strength, Purpose, Owner, State, Created, Protects until, May leave",
@@ -48,7 +47,8 @@ final class KeyEvidence {
                 AlgorithmFacts.strength(key.getAlgorithm()),
                 Wording.constants(key.getUsagesList(), "KEY_USAGE_"),
                 key.getOwner(),
-                Wording.constant(key.getState(), "KEY_STATE_"),
+                Wording.constant(key.getState(), "KEY_STATE_")
+                    + (key.hasScheduledDestructionTime() ? ", to be destroyed" : ""),
                 Wording.time(key.getCreateTime(), ""),
                 date(holdings.version(key), KeyVersion::getProtectStopTime),
                 key.getExportable() ? "yes" : "no"));
@@ -60,9 +60,6 @@ final class KeyEvidence {
         draft.last(names(keys), fact -> fact.did("CREATE_KEY", "ROTATE_KEY"));
     ToLongFunction<String> dated =
         draft.last(names(keys), fact -> fact.did("ACTIVATE_KEY", "UPDATE_KEY"));
-    draft.note(
-        "The cluster refuses to use or give out a version for protecting data after its date. It"
-            + " cannot know what a caller does with material that he received before.");
     draft.table(
         "Current versions when the report was made",
         "Version, Active since, Protects until, Processes until, Next rotation, Standing",
@@ -97,6 +94,9 @@ final class KeyEvidence {
     if (key.getState() != KeyState.KEY_STATE_ACTIVE) {
       return "the key is " + Wording.constant(key.getState(), "KEY_STATE_");
     }
+    if (key.hasScheduledDestructionTime()) {
+      return "to be destroyed at " + Wording.time(key.getScheduledDestructionTime(), "");
+    }
     if (version.hasProtectStopTime() && !Times.instant(version.getProtectStopTime()).isAfter(now)) {
       return "OVERDUE: its period is over, and no version follows";
     }
@@ -110,10 +110,7 @@ final class KeyEvidence {
   }
 
   static void generation(Draft draft, TrailWalk trail) {
-    draft.note(
-        "The record of a new key does not say whether its material was made here or imported."
-            + " Imports have records of their own. A node uses no algorithm that failed its"
-            + " self-test, but the results are only in the log of that node.");
+    draft.note("This report does not show the results of self-tests.");
     Map<String, Fact> policies = new HashMap<>();
     draft.watch(
         fact -> fact.did("SET_NAMESPACE_POLICY"),
@@ -158,9 +155,7 @@ final class KeyEvidence {
     draft.watch(
         fact -> fact.did("CREATE_KEY"),
         fact -> created.computeIfAbsent(fact.detail("algorithm"), unused -> new Count()).add(fact));
-    draft.note(
-        "A line names the first and the last creation of such a key that the cluster holds. The"
-            + " algorithms of connections are not on record.");
+    draft.note("A line names the first and the last creation of such a key.");
     draft.summary(
         "Keys that were not destroyed when the report was made, by algorithm",
         "Algorithm, Keys, Strength, Against a large quantum computer",
@@ -177,6 +172,15 @@ final class KeyEvidence {
                           AlgorithmFacts.againstQuantumComputers(count.getKey()));
                     })
                 .toList());
+    draft.tally(
+        "Key exchanges of connections",
+        "Key exchange",
+        fact -> !fact.record().getSource().isEmpty(),
+        fact ->
+            List.of(
+                fact.detail("key_exchange").isEmpty()
+                    ? "not in the record"
+                    : fact.detail("key_exchange")));
   }
 
   private static String date(Optional<KeyVersion> version, Function<KeyVersion, Timestamp> field) {

@@ -32,8 +32,14 @@ public interface Layout {
     table(
         List.of(),
         report.about().entrySet().stream().map(e -> List.of(e.getKey(), e.getValue())).toList());
-    paragraph(Report.STATEMENT);
-    paragraph(signature);
+    heading("Exceptions");
+    if (report.exceptions().isEmpty()) {
+      paragraph("None found in what could be read.");
+    } else {
+      table(
+          List.of("Kind", "Exception", "Records"),
+          report.exceptions().stream().map(Report.Line::texts).toList());
+    }
     if (!report.gaps().isEmpty()) {
       heading("What is missing in this report");
       report.gaps().forEach(this::warning);
@@ -43,6 +49,9 @@ public interface Layout {
       titles.put(section.id(), (titles.size() + 1) + ". " + section.title());
     }
     heading("Requirements");
+    paragraph(Report.STATEMENT);
+    paragraph(signature);
+    paragraph("This report has no evidence for requirements that are not listed.");
     table(
         Requirement.COLUMNS,
         report.requirements().stream()

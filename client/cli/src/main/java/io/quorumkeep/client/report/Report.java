@@ -17,6 +17,7 @@ import java.util.stream.Stream;
  *
  * @param to the first moment after the period
  * @param made the time of the cluster when it was read
+ * @param exceptions each with its kind and a sentence
  * @param gaps sentences that say what is missing
  */
 public record Report(
@@ -26,6 +27,7 @@ public record Report(
     Instant to,
     Instant made,
     String madeBy,
+    List<Line> exceptions,
     List<String> gaps,
     List<Requirement> requirements,
     List<Section> sections) {
@@ -33,10 +35,11 @@ public record Report(
   public static final String STATEMENT =
       "This report states what the cluster has on record. It does not say that a requirement is"
           + " met: that is for the auditor to judge. All times are UTC. The last column of a table"
-          + " names the audit records that a line rests on.";
+          + " names the audit records that a line rests on."
+          + " A number in parentheses has no proof in this file.";
 
   static final String HOW_TO_CHECK =
-      "This file carries its signature, and the records that it names. To check them without the"
+      "This file carries its signature, and the records that it proves. To check them without the"
           + " cluster, run: quorumkeep report check FILE --trust KEYS. A copy that was printed or"
           + " saved anew cannot be checked.";
 
@@ -121,9 +124,11 @@ public record Report(
 
   /** All records that lines name. */
   SortedSet<Long> cited() {
-    return sections.stream()
-        .flatMap(section -> section.tables().stream())
-        .flatMap(table -> table.lines().stream())
+    return Stream.concat(
+            exceptions.stream(),
+            sections.stream()
+                .flatMap(section -> section.tables().stream())
+                .flatMap(table -> table.lines().stream()))
         .flatMap(line -> line.records().stream())
         .collect(Collectors.toCollection(TreeSet::new));
   }
@@ -140,6 +145,16 @@ public record Report(
       marked.add(new Section(section.id(), section.title(), section.notes(), tables));
     }
     List<String> allGaps = Stream.concat(gaps.stream(), moreGaps.stream()).toList();
-    return new Report(title, cluster, from, to, made, madeBy, allGaps, requirements, marked);
+    return new Report(
+        title,
+        cluster,
+        from,
+        to,
+        made,
+        madeBy,
+        exceptions.stream().map(line -> line.provenBy(proven)).toList(),
+        allGaps,
+        requirements,
+        marked);
   }
 }

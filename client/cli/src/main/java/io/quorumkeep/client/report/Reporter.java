@@ -4,6 +4,7 @@ package io.quorumkeep.client.report;
 import io.quorumkeep.audit.Checkpoint;
 import io.quorumkeep.audit.RecordProof;
 import io.quorumkeep.audit.SignedNote;
+import io.quorumkeep.client.QuorumkeepException;
 import io.quorumkeep.client.admin.QuorumkeepAdmin;
 import io.quorumkeep.v1.GetCheckpointRequest;
 import io.quorumkeep.v1.ProveAuditRecordsRequest;
@@ -15,6 +16,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -74,9 +76,20 @@ public final class Reporter {
       throw new IllegalArgumentException(
           "the report is too long; ask for fewer requirements, lines or days");
     }
-    RecordProof signature = sign(report.title(), content, citations.bytes());
+    RecordProof signature =
+        needing("sign-report", () -> sign(report.title(), content, citations.bytes()));
     return new Signed(
         new SignedReport(content, signature, citations.bytes()).file(), proven.gaps());
+  }
+
+  /** The cluster does not tell a caller which permission is missing. */
+  private static <T> T needing(String permission, Supplier<T> call) {
+    try {
+      return call.get();
+    } catch (QuorumkeepException.PermissionDenied e) {
+      throw QuorumkeepException.of(
+          e.failure().explained("this report needs the permission " + permission + " on *"), e);
+    }
   }
 
   private RecordProof sign(String title, byte[] content, byte[] citations) {
@@ -101,10 +114,11 @@ public final class Reporter {
   /** One report in the making. The state is read first, so that the trail explains all of it. */
   private final class Reading {
     private final ReportScope scope;
-    private final Instant now = TrailWalk.newest(admin).time();
+    private final Instant now = needing("read-audit", () -> TrailWalk.newest(admin)).time();
     private final ReportPeriod period;
     private final Holdings holdings;
     private final TrailWalk trail;
+    private final ExceptionEvidence exceptions;
     private final Map<Topic, Draft> drafts = new LinkedHashMap<>();
 
     Reading(ReportScope scope) {
@@ -116,6 +130,7 @@ public final class Reporter {
       }
       this.holdings = new Holdings(admin, principal, scope, now, progress);
       this.trail = new TrailWalk(admin, period);
+      this.exceptions = new ExceptionEvidence(scope, period, holdings);
       Map<String, Topic> topics =
           Stream.of(Topic.values()).collect(Collectors.toMap(Topic::id, topic -> topic));
       scope.requirements().stream()
@@ -127,6 +142,7 @@ public final class Reporter {
     }
 
     void read(Fact fact) {
+      exceptions.read(fact);
       drafts.values().forEach(draft -> draft.read(fact));
     }
 
@@ -157,6 +173,7 @@ public final class Reporter {
           isOpen ? made : period.to(),
           made,
           principal,
+          exceptions.finish(trail),
           gaps,
           scope.requirements(),
           sections);

@@ -30,10 +30,7 @@ final class RetirementEvidence {
         fact -> fact.did("ATTEST_ERASURE"),
         fact ->
             attested.getOrDefault(fact.detail("epoch"), new ArrayList<>()).add(fact.sequence()));
-    draft.note(
-        "A destruction becomes final with the next certificate of erasure: then every node has"
-            + " overwritten the secret that could open old copies of the material. Backups and"
-            + " images of the archive are not reached by that.");
+    draft.note("This report does not cover copies in backups or in the archive.");
     draft.events(
         "Suspensions and revocations",
         fact -> fact.did("SUSPEND_KEY", "REACTIVATE_KEY", "REVOKE_KEY"));
@@ -62,17 +59,17 @@ final class RetirementEvidence {
     return Integer.toString(certificate.getEpoch() + 1);
   }
 
+  static boolean isCompromise(Fact fact) {
+    return fact.did("REVOKE_KEY") && fact.detail("reason").endsWith("_COMPROMISE");
+  }
+
   static void compromise(Draft draft) {
     KeyPasts pasts = new KeyPasts();
     Sample<Fact> compromises = draft.sample();
     draft.watch(AccessEvidence::isRelease, pasts::released);
     draft.watch(fact -> fact.did("ROTATE_KEY"), pasts::rotated);
-    draft.watchPeriod(
-        fact -> fact.did("REVOKE_KEY") && fact.detail("reason").endsWith("_COMPROMISE"),
-        fact -> compromises.add(() -> fact));
-    draft.note(
-        "Recipients and successors are those in all records that the cluster holds, also outside"
-            + " the period. The cluster does not know which other key took the place of a key.");
+    draft.watchPeriod(RetirementEvidence::isCompromise, fact -> compromises.add(() -> fact));
+    draft.note("A line also names recipients and successors from outside the period.");
     draft.noteIf(
         pasts::isFull,
         "There were too many keys and recipients to remember, so some may be missing here. Ask for"
@@ -101,7 +98,7 @@ final class RetirementEvidence {
         records,
         revoked.when(),
         revoked.subject(),
-        since.isEmpty() ? revoked.when() : Wording.time(Instant.parse(since)),
+        since.isEmpty() ? "not stated" : Wording.time(Instant.parse(since)),
         revoked.actor(),
         (names.isEmpty() ? "nobody in the records" : names)
             + (recipients.leftOut() == 0 ? "" : " and " + recipients.leftOut() + " more"),

@@ -24,6 +24,7 @@ final class TrailWalk {
   private final ReportPeriod period;
   private final Count all = new Count();
   private final Count ofPeriod = new Count();
+  private final RestoreHistory restores = new RestoreHistory();
   private AuditChainVerifier chain = new AuditChainVerifier();
   private long deletedMeanwhile;
   private @Nullable Checkpoint checkpoint;
@@ -90,6 +91,7 @@ final class TrailWalk {
     }
     Fact fact = new Fact(claimed.record());
     all.add(fact);
+    restores.accept(claimed.record());
     if (period.contains(fact.time())) {
       ofPeriod.add(fact);
     }
@@ -99,6 +101,10 @@ final class TrailWalk {
   /** Whether every record since the first of the cluster was read, so far. */
   boolean isWhole() {
     return deletedMeanwhile == 0 && all.first().filter(first -> first.sequence() == 1).isPresent();
+  }
+
+  RestoreHistory restores() {
+    return restores;
   }
 
   Count all() {
@@ -132,7 +138,13 @@ final class TrailWalk {
               + ", of "
               + oldest.when()
               + ". What happened before that is missing here, but for custodians, drills, root keys"
-              + " and certificates of erasure. It is in the audit topic or files.");
+              + " and certificates of erasure. Look for it in the audit topic or files.");
+    }
+    if (!isWhole()) {
+      gaps.add(
+          "Restores before record "
+              + chain.summary().firstSequence()
+              + " may be missing among the exceptions, because those records are deleted.");
     }
     if (deletedMeanwhile > 0) {
       gaps.add(

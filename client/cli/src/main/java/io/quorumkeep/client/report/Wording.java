@@ -3,6 +3,7 @@ package io.quorumkeep.client.report;
 
 import com.google.protobuf.Timestamp;
 import io.quorumkeep.client.admin.Times;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
@@ -35,6 +36,17 @@ final class Wording {
   static String name(String resource) {
     Matcher key = KEY.matcher(resource);
     return key.matches() ? key.group(1) + "/" + key.group(2) : resource;
+  }
+
+  /** The value of a detail, with {@code 10d} for {@code PT240H}, and blanks after commas. */
+  static String value(String detail) {
+    if (!detail.matches("PT(?=\\d)(\\d{1,9}H)?(\\d\\d?M)?(\\d\\d?(\\.\\d{1,9})?S)?")) {
+      return detail.replaceAll(",(?=\\S)", ", ");
+    }
+    if (detail.matches("PT\\d+H") && Duration.parse(detail).toHoursPart() == 0) {
+      return Duration.parse(detail).toDays() + "d";
+    }
+    return detail.substring(2).toLowerCase(Locale.ROOT);
   }
 
   /** {@code AES_256} for {@code KEY_ALGORITHM_AES_256}. */

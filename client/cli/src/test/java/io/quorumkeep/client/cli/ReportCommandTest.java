@@ -10,8 +10,11 @@ import io.quorumkeep.v1.AuditRecord;
 import io.quorumkeep.v1.GetClusterStatusResponse;
 import io.quorumkeep.v1.ListAuditRecordsRequest;
 import io.quorumkeep.v1.ListAuditRecordsResponse;
+import io.quorumkeep.v1.ListKeptRecordsResponse;
+import io.quorumkeep.v1.ListNamespacesResponse;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
@@ -34,6 +37,10 @@ class ReportCommandTest {
     cluster.onAll("ListAuditRecords", request -> Optional.of(page(request)));
     cluster.onAll(
         "GetClusterStatus", request -> Optional.of(GetClusterStatusResponse.getDefaultInstance()));
+    cluster.onAll(
+        "ListNamespaces", request -> Optional.of(ListNamespacesResponse.getDefaultInstance()));
+    cluster.onAll(
+        "ListKeptRecords", request -> Optional.of(ListKeptRecordsResponse.getDefaultInstance()));
     cli = CliRun.of(cluster, home);
   }
 
@@ -73,6 +80,26 @@ class ReportCommandTest {
 
     assertThat(cli.out())
         .contains("! The cluster deleted 300 old records", "no record from 1301 to 2500");
+  }
+
+  @Test
+  void givenRestoreWithLoss_whenReported_thenItComesFirstAndTheTrailIsNotCalledComplete() {
+    Collections.copy(trail, AuditTrails.restoredTrail(COUNT, "lost_records", "40"));
+
+    assertThat(cli.run("report", "pci", "10.3")).as(cli.err()).isZero();
+
+    assertThat(cli.out().replaceAll("\\s+", " "))
+        .containsSubsequence("Exceptions", "A restore cut the trail", "40.", "Requirements")
+        .doesNotContain("no record from");
+  }
+
+  @Test
+  void givenRestoreOfAnOlderBuild_whenVerified_thenItsLossIsUnknown() {
+    Collections.copy(trail, AuditTrails.restoredTrail(COUNT));
+
+    assertThat(cli.run("audit", "verify")).isZero();
+
+    assertThat(cli.err()).contains("cut the trail before record 10", "UNKNOWN");
   }
 
   private ListAuditRecordsResponse page(Object asked) {

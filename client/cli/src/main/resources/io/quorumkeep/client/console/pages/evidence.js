@@ -76,6 +76,7 @@ function content(report) {
   return [
     card(
       [report.title, muted(at(report.from), ' to ', at(report.to))],
+      report.exceptions.map(({ cells }) => notice('warn', cells.join(': '))),
       report.gaps.map((gap) => notice('warn', gap)),
       footnote(report.statement),
       requirements,
