@@ -8,6 +8,7 @@ import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Descriptors.OneofDescriptor;
 import com.google.protobuf.Message;
 import com.google.protobuf.UnsafeByteOperations;
+import io.quorumkeep.text.Base64Form;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -142,7 +143,7 @@ final class JsonRequestReader {
   }
 
   private ByteString bytes(JsonValue value) {
-    byte[] bytes = value.base64Bytes();
+    byte[] bytes = value.base64Bytes(Base64Form.EITHER);
     decoded.add(bytes);
     return UnsafeByteOperations.unsafeWrap(bytes);
   }

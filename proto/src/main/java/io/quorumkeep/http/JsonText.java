@@ -5,7 +5,6 @@ import java.nio.ByteBuffer;
 import java.nio.CharBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
-import java.util.Base64;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -106,24 +105,5 @@ final class JsonText {
       unit = unit * 16 + Character.digit(body[at + i], 16);
     }
     return (char) unit;
-  }
-
-  /** Null if the letters are no base64. They are changed to the standard alphabet. */
-  static byte @Nullable [] fromBase64(byte[] letters) {
-    int count = 0;
-    for (int i = 0; i < letters.length; i++) {
-      if (letters[i] == '-' || letters[i] == '_') {
-        letters[i] = (byte) (letters[i] == '-' ? '+' : '/');
-      }
-      count += letters[i] == '=' ? 0 : 1;
-    }
-    byte[] bytes = new byte[(int) (count * 3L / 4)];
-    try {
-      Base64.getDecoder().decode(letters, bytes);
-      return bytes;
-    } catch (IllegalArgumentException e) {
-      Arrays.fill(bytes, (byte) 0);
-      return null;
-    }
   }
 }

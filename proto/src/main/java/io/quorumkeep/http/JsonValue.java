@@ -8,6 +8,7 @@ import com.fasterxml.jackson.core.StreamReadConstraints;
 import com.fasterxml.jackson.core.exc.StreamConstraintsException;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.UnsafeByteOperations;
+import io.quorumkeep.text.Base64Form;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
@@ -237,18 +238,23 @@ public final class JsonValue {
    * not present. No other copy of these bytes is left.
    */
   public ByteString base64() {
-    return UnsafeByteOperations.unsafeWrap(base64Bytes());
+    return base64(Base64Form.EITHER);
   }
 
-  byte[] base64Bytes() {
+  /** The same for the base64 of another protocol. */
+  public ByteString base64(Base64Form form) {
+    return UnsafeByteOperations.unsafeWrap(base64Bytes(form));
+  }
+
+  byte[] base64Bytes(Base64Form form) {
     if (isPresent() && kind != Kind.TEXT) {
       throw refusal("must be base64");
     }
     byte[] letters = utf8();
-    byte[] bytes = JsonText.fromBase64(letters);
+    byte[] bytes = form.decode(letters);
     Arrays.fill(letters, (byte) 0);
     if (bytes == null) {
-      throw refusal("must be base64");
+      throw refusal("must be " + form.rule());
     }
     return bytes;
   }

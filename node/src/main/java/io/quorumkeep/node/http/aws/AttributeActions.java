@@ -61,7 +61,11 @@ final class AttributeActions {
         Key.newBuilder()
             .setName(call.key(KEY).resource())
             .setDescription(call.get("Description").text());
-    return call.read(update(key, "description").setRequestId(call.requestId()), KmsCall::done);
+    return call.unlessPending(key.getName())
+        .thenCompose(
+            none ->
+                call.read(
+                    update(key, "description").setRequestId(call.requestId()), KmsCall::done));
   }
 
   private static CompletableFuture<HttpAnswer> tag(KmsCall call) {
@@ -168,6 +172,7 @@ final class AttributeActions {
         call.readKey(call.key(KEY).resource())
             .thenCompose(
                 key -> {
+                  KmsCall.requireNotPending(key);
                   Key.Builder changed = key.toBuilder();
                   change.accept(changed);
                   var descriptor = Key.getDescriptor().findFieldByName(field);

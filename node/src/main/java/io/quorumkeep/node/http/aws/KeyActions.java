@@ -154,14 +154,16 @@ final class KeyActions {
     String key = call.key(KEY).resource();
     Message.Builder request =
         SuspendKeyRequest.newBuilder().setName(key).setRequestId(call.requestId());
-    return reach(call, key, request, KeyState.KEY_STATE_SUSPENDED);
+    return call.unlessPending(key)
+        .thenCompose(none -> reach(call, key, request, KeyState.KEY_STATE_SUSPENDED));
   }
 
   private static CompletableFuture<HttpAnswer> enable(KmsCall call) {
     String key = call.key(KEY).resource();
     Message.Builder request =
         ReactivateKeyRequest.newBuilder().setName(key).setRequestId(call.requestId());
-    return reach(call, key, request, KeyState.KEY_STATE_ACTIVE);
+    return call.unlessPending(key)
+        .thenCompose(none -> reach(call, key, request, KeyState.KEY_STATE_ACTIVE));
   }
 
   /** At AWS it is no error if the key is in that state already. */

@@ -11,6 +11,7 @@ import io.quorumkeep.node.api.replicated.ErrorCatalog;
 import io.quorumkeep.node.auth.Identity;
 import io.quorumkeep.node.http.HttpAnswer;
 import io.quorumkeep.node.http.HttpCall;
+import io.quorumkeep.text.Base64Form;
 import io.quorumkeep.v1.GetAliasRequest;
 import io.quorumkeep.v1.GetAliasResponse;
 import io.quorumkeep.v1.GetKeyRequest;
@@ -97,7 +98,7 @@ record KmsCall(HttpCall http, Identity who, String region, JsonValue parameters)
 
   /** Bytes that must be there. */
   ByteString bytes(String name) {
-    ByteString bytes = get(name).base64();
+    ByteString bytes = get(name).base64(Base64Form.STANDARD);
     if (bytes.isEmpty()) {
       throw get(name).refusal("must have at least one byte");
     }
@@ -165,6 +166,25 @@ record KmsCall(HttpCall http, Identity who, String region, JsonValue parameters)
           }
           return answer.getKey();
         });
+  }
+
+  /** Fails if the deletion of the key is pending. A caller who may not read the key goes on. */
+  CompletableFuture<Boolean> unlessPending(String name) {
+    return recover(
+        readKey(name)
+            .thenApply(
+                key -> {
+                  requireNotPending(key);
+                  return true;
+                }),
+        ErrorCatalog.PERMISSION_DENIED,
+        denied -> CompletableFuture.completedFuture(false));
+  }
+
+  static void requireNotPending(Key key) {
+    if (key.hasScheduledDestructionTime()) {
+      throw AwsError.INVALID_STATE.because("the key is pending deletion; cancel that first");
+    }
   }
 
   /** Asks the door, and writes the answer of the action. */

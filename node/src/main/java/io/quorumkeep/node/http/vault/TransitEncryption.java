@@ -5,6 +5,7 @@ import com.google.protobuf.ByteString;
 import io.quorumkeep.http.JsonOutput;
 import io.quorumkeep.http.JsonValue;
 import io.quorumkeep.node.http.HttpAnswer;
+import io.quorumkeep.text.Base64Form;
 import io.quorumkeep.v1.DecryptRequest;
 import io.quorumkeep.v1.DecryptResponse;
 import io.quorumkeep.v1.EncryptRequest;
@@ -36,7 +37,8 @@ final class TransitEncryption {
           Set.of(VERSION, PADDING, "type"), Set.of("plaintext", CONTEXT, ASSOCIATED, VERSION), 400);
 
   private static final TransitOperation DECRYPT =
-      new TransitOperation(Set.of(PADDING), Set.of("ciphertext", CONTEXT, ASSOCIATED), 400);
+      new TransitOperation(
+          Set.of(PADDING), Set.of("ciphertext", CONTEXT, ASSOCIATED, VERSION), 400);
   private static final TransitOperation REWRAP =
       new TransitOperation(
           Set.of(VERSION), Set.of("ciphertext", CONTEXT, ASSOCIATED, VERSION), 400);
@@ -68,7 +70,7 @@ final class TransitEncryption {
     return DECRYPT.answer(
         call,
         item -> {
-          VersionedBytes given = VersionedBytes.read(item.get("ciphertext"));
+          VersionedBytes given = VersionedBytes.read(item.get("ciphertext")).of(item);
           return TransitItem.of(
               DecryptRequest.newBuilder()
                   .setName(given.versionOf(call.keyName(key)))
@@ -82,11 +84,14 @@ final class TransitEncryption {
 
   static CompletableFuture<HttpAnswer> rewrap(TransitCall call, String key) {
     long usual = call.body().get(VERSION).number(0);
+    boolean isBatch = call.body().get("batch_input").isPresent();
     return REWRAP.answer(
         call,
         item -> {
-          long version = item.get(VERSION).number(usual);
           VersionedBytes given = VersionedBytes.read(item.get("ciphertext"));
+          // The ciphertext's own version came with it in an answer, and names no target.
+          long named = item.get(VERSION).number(usual);
+          long version = named != given.version() ? named : isBatch ? usual : 0;
           ByteString associatedData = associatedData(item);
           return TransitItem.of(
               ReEncryptRequest.newBuilder()
@@ -162,8 +167,8 @@ final class TransitEncryption {
    * Associated data has that effect too.
    */
   private static ByteString associatedData(JsonValue item) {
-    ByteString context = item.get(CONTEXT).base64();
-    ByteString associated = item.get(ASSOCIATED).base64();
+    ByteString context = item.get(CONTEXT).base64(Base64Form.STANDARD_LINES);
+    ByteString associated = item.get(ASSOCIATED).base64(Base64Form.STANDARD_LINES);
     if (!context.isEmpty() && !associated.isEmpty()) {
       throw item.get(CONTEXT).refusal("counts as associated data here: give only one of the two");
     }

@@ -4,6 +4,7 @@ package io.quorumkeep.node.http.vault;
 import com.google.protobuf.ByteString;
 import io.quorumkeep.http.JsonValue;
 import io.quorumkeep.node.http.HttpAnswer;
+import io.quorumkeep.text.Base64Form;
 import io.quorumkeep.v1.GenerateMacRequest;
 import io.quorumkeep.v1.GenerateMacResponse;
 import io.quorumkeep.v1.GetKeyRequest;
@@ -39,7 +40,7 @@ final class TransitSignatures {
   private static final TransitOperation HMAC =
       new TransitOperation(Set.of(SignatureOptions.HASH, "algorithm", VERSION), Set.of(INPUT), 200);
   private static final TransitOperation VERIFY =
-      new TransitOperation(OPTIONS, Set.of(INPUT, "signature", "hmac"), 200);
+      new TransitOperation(OPTIONS, Set.of(INPUT, "signature", "hmac", VERSION), 200);
 
   private final TransitCall call;
   private final String keyName;
@@ -122,7 +123,8 @@ final class TransitSignatures {
   }
 
   private VerifyRequest ofSignature(JsonValue item, int width) {
-    VersionedBytes given = VersionedBytes.read(item.get("signature"));
+    Base64Form form = options.isJws() ? Base64Form.URL_LINES : Base64Form.STANDARD_LINES;
+    VersionedBytes given = VersionedBytes.read(item.get("signature"), form).of(item);
     VerifyRequest.Builder request =
         VerifyRequest.newBuilder()
             .setName(given.versionOf(keyName))
@@ -133,7 +135,7 @@ final class TransitSignatures {
   }
 
   private VerifyMacRequest ofMac(JsonValue item) {
-    VersionedBytes given = VersionedBytes.read(item.get("hmac"));
+    VersionedBytes given = VersionedBytes.read(item.get("hmac")).of(item);
     return VerifyMacRequest.newBuilder()
         .setName(given.versionOf(keyName))
         .addSchemes(options.macScheme())

@@ -4,6 +4,7 @@ package io.quorumkeep.node.http.vault;
 import com.google.protobuf.ByteString;
 import io.quorumkeep.http.JsonValue;
 import io.quorumkeep.node.http.HttpCall;
+import io.quorumkeep.text.Base64Form;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.List;
@@ -68,7 +69,7 @@ final class VaultParameters {
     if (!value.isPresent()) {
       throw value.refusal("must be given");
     }
-    return value.base64();
+    return value.base64(Base64Form.STANDARD_LINES);
   }
 
   /** A length of time; 0 if it is not given. */

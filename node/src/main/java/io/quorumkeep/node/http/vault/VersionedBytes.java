@@ -4,6 +4,7 @@ package io.quorumkeep.node.http.vault;
 import com.google.protobuf.ByteString;
 import io.quorumkeep.http.HttpRefusal;
 import io.quorumkeep.http.JsonValue;
+import io.quorumkeep.text.Base64Form;
 import java.util.Base64;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -14,6 +15,10 @@ record VersionedBytes(int version, ByteString bytes) {
   private static final Pattern HEAD = Pattern.compile(PREFIX + "([1-9][0-9]{0,8}):");
 
   static VersionedBytes read(JsonValue value) {
+    return read(value, Base64Form.STANDARD_LINES);
+  }
+
+  static VersionedBytes read(JsonValue value, Base64Form form) {
     String text = value.text();
     Matcher head = HEAD.matcher(text);
     if (!head.lookingAt()) {
@@ -21,7 +26,16 @@ record VersionedBytes(int version, ByteString bytes) {
     }
     return new VersionedBytes(
         Integer.parseInt(head.group(1)),
-        JsonValue.of("what follows the version", text.substring(head.end())).base64());
+        JsonValue.of("what follows the version", text.substring(head.end())).base64(form));
+  }
+
+  /** Checks the {@code key_version} that an answer had beside these bytes, if the item has it. */
+  VersionedBytes of(JsonValue item) {
+    long named = item.get("key_version").number(0);
+    if (named != 0 && named != version) {
+      throw item.get("key_version").refusal("differs from the version after vault:v");
+    }
+    return this;
   }
 
   /** What the version of this name has made. */

@@ -379,6 +379,10 @@ class KmsActionsTest {
     assertThat(state.get()).isEqualTo("PendingDeletion");
     assertThat(admin.refusal("Encrypt", ENCRYPT, key, "{}")).isEqualTo("KMSInvalidStateException");
 
+    for (String action : List.of("EnableKey", "DisableKey", "EnableKeyRotation")) {
+      assertThat(admin.refusal(action, KEY, key)).isEqualTo("KMSInvalidStateException");
+    }
+
     admin.ask("CancelKeyDeletion", KEY, key);
     encrypt(key, "{}");
     assertThat(state.get()).isEqualTo("Enabled");

@@ -38,13 +38,13 @@ import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
 
 /** Somebody with a credential, who signs his requests as the documentation of AWS says. */
-record KmsUser(HttpFixture plane, String id, String secret, String region) {
+public record KmsUser(HttpFixture plane, String id, String secret, String region) {
   private static final ObjectMapper JSON = new ObjectMapper();
   private static final DateTimeFormatter TIME =
       DateTimeFormatter.ofPattern("uuuuMMdd'T'HHmmss'Z'", Locale.ROOT).withZone(ZoneOffset.UTC);
 
   /** Makes a credential for the principal of this name. That of "admin" may do everything. */
-  static KmsUser of(HttpFixture plane, String name) {
+  public static KmsUser of(HttpFixture plane, String name) {
     CreateCredentialRequest request =
         CreateCredentialRequest.newBuilder()
             .setCredentialId(name)
@@ -133,11 +133,11 @@ record KmsUser(HttpFixture plane, String id, String secret, String region) {
     }
   }
 
-  HttpResponse<String> send(HttpRequest.Builder request) {
+  public HttpResponse<String> send(HttpRequest.Builder request) {
     return plane.send("", request);
   }
 
-  HttpRequest.Builder signed(String action, String body, Object... values) {
+  public HttpRequest.Builder signed(String action, String body, Object... values) {
     String json = String.format(Locale.ROOT, body, values).replace('\'', '"');
     return signed(
         action,
