@@ -250,7 +250,8 @@ final class WitnessLink {
     }
     if (whole.isEmpty() && !heard) {
       LOG.warn(
-          "the witness {} detects rollbacks, but its cosignatures omit extension lines, so checkpoints do not carry them",
+          "the witness {} detects rollbacks, but its cosignatures omit extension lines, so"
+              + " checkpoints do not carry them",
           key().name());
     }
     size = Checkpoint.parse(note.text()).size();
