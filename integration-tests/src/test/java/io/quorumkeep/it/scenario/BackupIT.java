@@ -17,7 +17,10 @@ import io.quorumkeep.it.cluster.NodeProcess;
 import io.quorumkeep.it.cluster.Requests;
 import io.quorumkeep.v1.AuditRecord;
 import io.quorumkeep.v1.CreateCredentialRequest;
+import io.quorumkeep.v1.GetAliasRequest;
+import io.quorumkeep.v1.KeyServiceGrpc;
 import io.quorumkeep.v1.ListErasuresRequest;
+import io.quorumkeep.v1.SetAliasRequest;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -33,6 +36,8 @@ class BackupIT {
 
   private static final byte[] PLAINTEXT = "4111".getBytes(StandardCharsets.US_ASCII);
   private static final byte[] NOTHING = new byte[0];
+  private static final String NAMESPACE = CARD.substring(0, CARD.indexOf("/keys/"));
+  private static final String CARD_ID = CARD.substring(CARD.lastIndexOf('/') + 1);
   private static final CreateCredentialRequest CREDENTIAL =
       CreateCredentialRequest.newBuilder()
           .setCredentialId("billing")
@@ -58,6 +63,15 @@ class BackupIT {
         card = materialOf(client, CARD);
         ciphertext = client.encrypt(CARD, PLAINTEXT, NOTHING);
         secret = client.admin().createCredential(CREDENTIAL).getSecret();
+        client
+            .admin()
+            .call(
+                KeyServiceGrpc.getSetAliasMethod(),
+                SetAliasRequest.newBuilder()
+                    .setParent(NAMESPACE)
+                    .setAliasId("cards")
+                    .setKeyId(CARD_ID)
+                    .build());
 
         CommandRun created =
             CommandRun.ofClient(cluster, "backup", "create", "--to", backup.toString());
@@ -120,6 +134,15 @@ class BackupIT {
         assertThat(client.admin().createCredential(CREDENTIAL).getSecret().equals(secret))
             .as("the repeated request derives the same secret")
             .isTrue();
+        GetAliasRequest alias =
+            GetAliasRequest.newBuilder().setParent(NAMESPACE).setAliasId("cards").build();
+        assertThat(
+                client
+                    .admin()
+                    .call(KeyServiceGrpc.getGetAliasMethod(), alias)
+                    .getAlias()
+                    .getKeyId())
+            .isEqualTo(CARD_ID);
         assertThat(materialOf(client, CARD)).isEqualTo(card);
       }
       restored.stop();

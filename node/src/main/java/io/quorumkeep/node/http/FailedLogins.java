@@ -39,7 +39,11 @@ final class FailedLogins {
 
   /** Logs the failure of a request if it is that of a login. */
   void note(HttpCall call, Throwable failure) {
-    if (!(ErrorStatus.causeOf(failure) instanceof IdentityException failed)) {
+    IdentityException failed =
+        ErrorStatus.causeOf(failure) instanceof IdentityException thrown
+            ? thrown
+            : call.failedLogin();
+    if (failed == null) {
       return;
     }
     if (time.nanos() - minuteBegan >= MINUTE || written.size() >= MAX_ADDRESSES) {

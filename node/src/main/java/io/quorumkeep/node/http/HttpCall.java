@@ -15,6 +15,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /** One request on the HTTP plane, and the way from it to the door. */
 public final class HttpCall {
@@ -27,6 +28,7 @@ public final class HttpCall {
   private final Front front;
   private byte[] body = NO_BODY;
   private volatile String asked = "";
+  private volatile @Nullable IdentityException failedLogin;
 
   HttpCall(HttpRequest head, HttpPeer peer, HttpPlane.Parts parts) {
     this.head = head;
@@ -97,6 +99,15 @@ public final class HttpCall {
   /** Who holds a token of this cluster. */
   public CompletableFuture<Identity> holderOf(String token, Authentication authentication) {
     return authentication.ofToken(token, caller()).thenApply(peer.cas()::confirm);
+  }
+
+  /** For the node's log, if a front refuses a login with an error of its own protocol. */
+  public void loginFailed(String reason) {
+    failedLogin = new IdentityException(reason);
+  }
+
+  @Nullable IdentityException failedLogin() {
+    return failedLogin;
   }
 
   /** Address and port of the caller. */

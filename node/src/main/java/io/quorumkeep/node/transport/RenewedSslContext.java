@@ -16,12 +16,15 @@ import io.quorumkeep.tls.KeyExchange;
 import io.quorumkeep.tls.TlsFiles;
 import io.quorumkeep.tls.TlsIdentity;
 import io.quorumkeep.tls.TlsRenewal;
+import java.io.IOException;
+import java.security.GeneralSecurityException;
+import java.security.KeyStore;
 import java.security.cert.X509Certificate;
 import java.util.List;
 import javax.net.ssl.SSLEngine;
-import javax.net.ssl.SSLException;
 import javax.net.ssl.SSLSession;
 import javax.net.ssl.SSLSessionContext;
+import javax.net.ssl.X509ExtendedTrustManager;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -99,11 +102,19 @@ public final class RenewedSslContext extends SslContext implements AutoCloseable
       return ofPlane
           .protocols("TLSv1.3")
           .option(OpenSslContextOption.GROUPS, KeyExchange.offered())
-          .trustManager(identity.authorities().toArray(new X509Certificate[0]))
+          .trustManager(trust(identity))
           .build();
-    } catch (SSLException e) {
+    } catch (IOException | GeneralSecurityException e) {
       throw new IllegalArgumentException("TLS cannot use " + identity + ": " + e.getMessage(), e);
     }
+  }
+
+  private static LoggedTrust trust(TlsIdentity identity)
+      throws IOException, GeneralSecurityException {
+    X509Certificate[] cas = identity.authorities().toArray(new X509Certificate[0]);
+    return new LoggedTrust(
+        (X509ExtendedTrustManager)
+            buildTrustManagerFactory(cas, null, KeyStore.getDefaultType()).getTrustManagers()[0]);
   }
 
   @Override

@@ -39,7 +39,13 @@ public final class AwsFront implements Front {
       throw AwsError.UNKNOWN_OPERATION.because(
           "requests are a POST to /: give the endpoint without a path");
     }
-    SignedRequest signed = SignedRequest.of(call, time.now());
+    SignedRequest signed;
+    try {
+      signed = SignedRequest.of(call, time.now());
+    } catch (HttpRefusal refusal) {
+      call.loginFailed(refusal.status().getMessage());
+      throw refusal;
+    }
     return authentication
         .ofSignature(signed.accessKeyId(), signed::isMadeWith, call.caller())
         .thenCompose(

@@ -2,6 +2,7 @@
 package io.quorumkeep.node.http.vault;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import ch.qos.logback.classic.Logger;
@@ -173,6 +174,16 @@ class VaultTokensTest {
 
     await().atMost(Duration.ofSeconds(30)).until(() -> holder.write("t/random", "").code() == 403);
     assertThat(holder.write("auth/token/renew-self", "").error()).contains("no longer trusted");
+
+    Logger logger = (Logger) LoggerFactory.getLogger("io.quorumkeep.node.transport.LoggedTrust");
+    ListAppender<ILoggingEvent> lines = new ListAppender<>();
+    lines.start();
+    logger.addAppender(lines);
+    assertThatThrownBy(() -> new VaultCaller(http, "late", "").write("auth/cert/login", ""))
+        .hasCauseInstanceOf(IOException.class);
+    logger.detachAppender(lines);
+    assertThat(lines.list)
+        .anyMatch(line -> line.getFormattedMessage().contains("certificate failed"));
   }
 
   /** An issuer that has made one token, for ten minutes. */
