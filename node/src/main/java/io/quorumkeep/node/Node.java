@@ -159,6 +159,7 @@ public final class Node implements AutoCloseable {
         new Opening(this::openClientPlane, replica.raft().log(), replica.commands(), openingThread);
     List<HealthCheck> ready = new ArrayList<>(replica.readiness().checks(auditMetrics));
     ready.add(HealthCheck.warning("checkpoints", this::whyNoCheckpoints));
+    ready.add(HealthCheck.warning("restore", () -> replica.stateMachine().ancestors().warning()));
     ready.add(HealthCheck.required("open", opening::problem));
     this.operations =
         OperationsServer.start(

@@ -1,18 +1,18 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorumkeep.node.command;
 
-import io.quorumkeep.node.api.replicated.Operations;
 import io.quorumkeep.node.backup.Succession;
-import io.quorumkeep.node.codec.JcaSha256;
 import io.quorumkeep.node.config.NodeConfig;
 import io.quorumkeep.node.crypto.Entropy;
 import io.quorumkeep.node.crypto.EpochSecrets;
-import io.quorumkeep.node.domain.audit.AuditRecord;
 import io.quorumkeep.node.replication.BatchOwner;
 import io.quorumkeep.node.replication.ClusterStateMachine;
+import io.quorumkeep.node.replication.LostRecords;
+import io.quorumkeep.node.replication.RestoreEntry;
 import io.quorumkeep.node.seal.EpochFile;
 import io.quorumkeep.node.seal.RootSeal;
 import io.quorumkeep.node.setup.NodeSettings;
+import io.quorumkeep.node.setup.ReplicaSettings;
 import io.quorumkeep.node.setup.RootOfTrust;
 import io.quorumkeep.node.store.KeyValueStore;
 import io.quorumkeep.node.store.rocksdb.RocksKeyValueStore;
@@ -94,34 +94,29 @@ final class NewCluster implements AutoCloseable {
 
   /** What applies entries to the store. Nobody waits for what becomes of them. */
   ClusterStateMachine stateMachine() {
-    Operations operations = Operations.all();
+
     return new ClusterStateMachine(
         store,
         new BatchOwner("", 0, (number, outcomes) -> {}),
-        new ClusterStateMachine.Rules(new JcaSha256(), operations, operations.highestLevel()),
+        ReplicaSettings.rulesOfThisBuild(),
         (role, term) -> {},
         SMALL);
   }
 
-  /**
-   * Begins the cluster with what the store holds.
-   *
-   * @param operation as the audit record names it
-   * @return the id of the cluster
-   */
-  String begin(String operation, List<AuditRecord.Detail> details, EpochSecrets secrets) {
+  /** Begins the cluster with what the store holds. */
+  Succession.Begun begin(RestoreEntry.Cause cause, LostRecords lost, EpochSecrets secrets) {
     try (RootSeal seal = RootOfTrust.open(config.seal(), entropy).seal()) {
-      String clusterId =
+      Succession.Begun made =
           new Succession(
-                  store, EpochFile.open(data.resolve("epoch"), seal), entropy, new JcaSha256())
-              .begin(
-                  new Succession.Cause(
-                      operation, config.node(), NodeSettings.nodePrincipal(config), details),
-                  secrets);
+                  store,
+                  EpochFile.open(data.resolve("epoch"), seal),
+                  entropy,
+                  ReplicaSettings.rulesOfThisBuild())
+              .begin(cause, lost, secrets);
       RaftSettings raft = NodeSettings.raftSettings(config);
       StoppedMember.found(raft, stateMachine());
       begun = true;
-      return clusterId;
+      return made;
     }
   }
 

@@ -38,6 +38,7 @@ import picocli.CommandLine.Option;
           + " see docs/backup.md."
     })
 public final class RecoverCommand implements Callable<Integer> {
+  private static final String OPERATION = "RECOVER_CLUSTER";
   private static final int MAX_SHARE_BYTES = 1 << 16;
 
   @Mixin private SuccessionOptions options = new SuccessionOptions();
@@ -84,14 +85,15 @@ public final class RecoverCommand implements Callable<Integer> {
       ClusterStateMachine state = cluster.stateMachine();
       StoppedMember.catchUp(from.resolve("raft"), state);
       ClusterFacts facts = state.facts();
-      tellWhatIsLost(facts);
+      tellWhereItEnds(facts);
       if (!confirmed) {
+        options.begin(config, cluster, OPERATION, lastTime(facts), null);
         options.say("Nothing was changed. Say --yes to begin the new cluster.");
         return;
       }
       try (EpochSecrets secrets = secrets(config, entropy)) {
         keepNeeded(secrets, state, facts);
-        options.begun(cluster.begin("RECOVER_CLUSTER", options.details(lastTime(facts)), secrets));
+        options.begin(config, cluster, OPERATION, lastTime(facts), secrets);
       }
     }
   }
@@ -100,7 +102,7 @@ public final class RecoverCommand implements Callable<Integer> {
     return new Detail("last_time", facts.logTime().toString());
   }
 
-  private void tellWhatIsLost(ClusterFacts facts) {
+  private void tellWhereItEnds(ClusterFacts facts) {
     options.say(
         "The last entry that this member has is number "
             + facts.appliedIndex()
@@ -109,9 +111,6 @@ public final class RecoverCommand implements Callable<Integer> {
             + ". The last audit record is number "
             + facts.auditHead().sequence()
             + ".");
-    options.say(
-        "Whatever the cluster acknowledged later is lost, and so are the audit records of it."
-            + " Compare the number with the end of your audit topic or file.");
   }
 
   /** The last entries may have turned the epoch. What lives must open, and nothing else. */

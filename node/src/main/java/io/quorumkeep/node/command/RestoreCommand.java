@@ -65,12 +65,12 @@ public final class RestoreCommand implements Callable<Integer> {
         NewCluster cluster = NewCluster.in(config, entropy)) {
       options.say("restoring the state of " + backup.takenAt());
       new BackupReader(files).restore(opened, cluster.store(), secrets);
-      String id =
-          cluster.begin(
-              "RESTORE_BACKUP",
-              options.details(new Detail("backup_time", backup.takenAt().toString())),
-              secrets);
-      options.begun(id);
+      options.begin(
+          config,
+          cluster,
+          "RESTORE_BACKUP",
+          new Detail("backup_time", backup.takenAt().toString()),
+          secrets);
     }
   }
 

@@ -2,15 +2,23 @@
 package io.quorumkeep.node.command;
 
 import io.quorumkeep.backup.BackupException;
+import io.quorumkeep.node.backup.Succession;
 import io.quorumkeep.node.config.ConfigException;
 import io.quorumkeep.node.config.ConfigReader;
 import io.quorumkeep.node.config.NodeConfig;
+import io.quorumkeep.node.crypto.EpochSecrets;
 import io.quorumkeep.node.domain.audit.AuditRecord.Detail;
+import io.quorumkeep.node.replication.LostRecords;
+import io.quorumkeep.node.replication.RestoreEntry;
+import io.quorumkeep.node.setup.NodeSettings;
+import io.quorumkeep.node.setup.ReplicaSettings;
+import io.quorumkeep.node.time.SystemTime;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.LoggerFactory;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
@@ -41,6 +49,20 @@ final class SuccessionOptions {
   @Option(names = "--reason", paramLabel = "TEXT", description = "Why, for the audit record.")
   private String reason = "";
 
+  @Option(
+      names = "--trail",
+      paramLabel = "FILE|DIR|kafka:TOPIC",
+      description =
+          "The audit trail of the old cluster, from which lost restrictions are"
+              + " repeated. May be given several times. Default: the configured topic or"
+              + " file, if it has that trail.")
+  private List<String> trails = new ArrayList<>();
+
+  @Option(
+      names = "--hold",
+      description = "Refuse uses of keys until an administrator runs 'cluster accept-loss'.")
+  private boolean hold;
+
   @Spec(Spec.Target.MIXEE)
   private CommandSpec spec = CommandSpec.create();
 
@@ -52,6 +74,10 @@ final class SuccessionOptions {
 
   /** Works, and says on one line for each cause why that cannot be done. */
   int run(Work work) {
+    if (person.length() > MAX_TEXT || reason.length() > MAX_TEXT) {
+      say("error: --by and --reason have at most " + MAX_TEXT + " characters");
+      return WRONG;
+    }
     try {
       work.with(ConfigReader.read(config, System.getenv()));
       return 0;
@@ -66,21 +92,44 @@ final class SuccessionOptions {
     return WRONG;
   }
 
-  /** For the audit record: what the command knows, and who did it and why. */
-  List<Detail> details(Detail... known) {
-    List<Detail> details = new ArrayList<>(List.of(known));
-    Stream.of(new Detail("by", cut(person)), new Detail("reason", cut(reason)))
-        .filter(detail -> !detail.value().isEmpty())
-        .forEach(details::add);
-    return details;
-  }
-
-  private static String cut(String text) {
-    return text.substring(0, Math.min(text.length(), MAX_TEXT));
-  }
-
-  void begun(String clusterId) {
-    say("cluster " + clusterId + " is ready; start it with");
+  /**
+   * Finds out what followed the state in the new cluster's store, and begins the cluster.
+   *
+   * @param operation as the audit record names it
+   * @param secrets null to say what would happen, and change nothing
+   */
+  void begin(
+      NodeConfig node,
+      NewCluster cluster,
+      String operation,
+      Detail known,
+      @Nullable EpochSecrets secrets)
+      throws IOException {
+    LossSearch search = new LossSearch(node, cluster.store(), this::say);
+    LostRecords lost = search.run(trails);
+    List<Detail> details =
+        Stream.of(known, new Detail("by", person), new Detail("reason", reason))
+            .filter(detail -> !detail.value().isEmpty())
+            .toList();
+    RestoreEntry.Cause cause =
+        new RestoreEntry.Cause(
+            operation,
+            node.node(),
+            NodeSettings.nodePrincipal(node),
+            details,
+            new SystemTime().now(),
+            hold || search.isWitnessSilent());
+    if (secrets == null) {
+      new LossReport(
+              lost,
+              Succession.plan(cluster.store(), ReplicaSettings.rulesOfThisBuild(), cause, lost),
+              this::say)
+          .print();
+      return;
+    }
+    Succession.Begun begun = cluster.begin(cause, lost, secrets);
+    new LossReport(lost, begun.result(), this::say).print();
+    say("cluster " + begun.clusterId() + " is ready; start it with");
     say("  quorumkeep server --config " + config);
   }
 

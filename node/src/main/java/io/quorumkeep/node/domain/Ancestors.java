@@ -1,8 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorumkeep.node.domain;
 
-import java.util.ArrayList;
+import java.time.Instant;
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * The clusters that came before this one: it began with the state of the last of them, from a
@@ -11,15 +12,18 @@ import java.util.List;
  * @param clusterIds the oldest first; empty for a cluster that began with nothing
  * @param firstSequence of the audit record by which this cluster began; those before it were
  *     published by its ancestors. 0 if there were none
+ * @param restores what was lost each time, the oldest first; builds before {@link #LOSS_SINCE} kept
+ *     none
  */
-public record Ancestors(List<String> clusterIds, long firstSequence) {
+public record Ancestors(List<String> clusterIds, long firstSequence, List<Restore> restores) {
   /** The feature level from which a cluster keeps what a restore has lost. */
   public static final int LOSS_SINCE = 11;
 
-  public static final Ancestors NONE = new Ancestors(List.of(), 0);
+  public static final Ancestors NONE = new Ancestors(List.of(), 0, List.of());
 
   public Ancestors {
     clusterIds = List.copyOf(clusterIds);
+    restores = List.copyOf(restores);
   }
 
   /**
@@ -32,10 +36,51 @@ public record Ancestors(List<String> clusterIds, long firstSequence) {
     return clusterIds.isEmpty() ? clusterId : clusterIds.get(0);
   }
 
-  /** Those of a cluster that begins with the state of this one, by an audit record. */
-  public Ancestors and(String clusterId, long sequence) {
-    List<String> next = new ArrayList<>(clusterIds);
-    next.add(clusterId);
-    return new Ancestors(next, sequence);
+  /** Those of a cluster that begins with the state of this one. */
+  public Ancestors and(Restore restore) {
+    return new Ancestors(
+        Stream.concat(clusterIds.stream(), Stream.of(restore.formerClusterId())).toList(),
+        restore.sequence(),
+        Stream.concat(restores.stream(), Stream.of(restore)).toList());
+  }
+
+  /** Whether uses of keys are refused, because a loss was not accepted yet. */
+  public boolean isHeld() {
+    for (Restore restore : restores) {
+      if (restore.held()) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  /** What an operator must know of the last restore; empty if nothing is left to do. */
+  public String warning() {
+    String accept =
+        "repeat the revocations that are missing, then run \"quorumkeep cluster" + " accept-loss\"";
+    if (isHeld()) {
+      return "the cluster was restored, and refuses uses of keys: " + accept;
+    }
+    return restores.stream().anyMatch(each -> each.lostRecords() == null && each.acceptedIn() == 0)
+        ? "the cluster was restored, and what it lost is unknown: " + accept
+        : "";
+  }
+
+  /** After an administrator has accepted all losses so far, in an audit record. */
+  public Ancestors accepted(long record) {
+    return new Ancestors(
+        clusterIds, firstSequence, restores.stream().map(each -> each.accepted(record)).toList());
+  }
+
+  /**
+   * How many numbers after a key's current version an ancestor may have given out.
+   *
+   * @param created when the current version was made
+   */
+  public int versionsLostAfter(Instant created) {
+    return restores.stream()
+        .filter(restore -> created.isBefore(restore.restoredAt()))
+        .mapToInt(Restore::skippedVersions)
+        .reduce(0, Math::addExact);
   }
 }

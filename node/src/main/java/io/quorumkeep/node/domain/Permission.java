@@ -108,7 +108,8 @@ public enum Permission {
   REVOKE_CREDENTIAL(91, 10),
   LIST_CREDENTIALS(92, 10),
   /** Only names in audit records what callers do with tokens of their own. */
-  LOG_IN(93, 10);
+  LOG_IN(93, 10),
+  ACCEPT_LOSS(100, 11);
 
   /** What the first administrator of a cluster may do, until the feature level rises. */
   public static final List<Permission> OF_THE_FIRST_LEVEL = upTo(1);

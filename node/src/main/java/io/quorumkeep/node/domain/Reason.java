@@ -108,6 +108,8 @@ public enum Reason {
   ERASURE_STEP_REFUSED,
   /** The cluster is sealed by command, so no key is used. */
   SEALED,
+  /** The cluster was restored, and no administrator has accepted what was lost. */
+  LOSS_NOT_ACCEPTED,
   /** A node of this name belongs to the cluster, or may come in. */
   MEMBER_EXISTS,
   /** No node of this name belongs to the cluster. */

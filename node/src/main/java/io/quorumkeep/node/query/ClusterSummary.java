@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorumkeep.node.query;
 
+import io.quorumkeep.node.domain.Ancestors;
 import io.quorumkeep.node.domain.audit.ChainHead;
 import io.quorumkeep.node.domain.feature.Features;
 import io.quorumkeep.node.domain.member.Membership;
@@ -17,4 +18,5 @@ public record ClusterSummary(
     ChainHead auditHead,
     long publishedSequence,
     Features features,
-    Membership membership) {}
+    Membership membership,
+    Ancestors ancestors) {}

@@ -47,14 +47,14 @@ public record KeyDates(@Nullable Instant lastUse, @Nullable Instant dueAt, Strin
         NONE.orDue(key.schedule().destruction(), "DESTRUCTION")
             .orDue(key.schedule().activation(), "ACTIVATION")
             .orDue(key.state() == KeyState.ACTIVE ? key.schedule().rotation() : null, "ROTATION");
-    for (int back = 0; back < versionsRead(key); back++) {
-      int number = key.currentVersion() - back;
+    for (KeyVersion stored : state.newestVersions(key, MAX_VERSIONS)) {
+      int number = stored.number();
       dates = dates.orUsed(uses.usage(key.name(), number));
-      KeyVersion version = key.seen(state.version(key.name(), number));
+      KeyVersion version = key.seen(stored);
       if (version != null) {
         dates = dates.orDue(version.destruction(), "DESTRUCTION_OF_VERSION");
         Cryptoperiod period = version.cryptoperiod();
-        if (back == 0 && key.state() == KeyState.ACTIVE && period != null) {
+        if (number == key.currentVersion() && key.state() == KeyState.ACTIVE && period != null) {
           dates = dates.orDue(period.protectStop(), "END_OF_PROTECTION");
         }
       }

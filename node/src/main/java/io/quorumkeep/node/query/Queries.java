@@ -103,6 +103,11 @@ public final class Queries {
     return state.key(name);
   }
 
+  /** The number of the version that a rotation of the key makes. */
+  public int nextVersion(Key key) {
+    return state.nextVersion(key);
+  }
+
   /** The key and the version named, or the current one. */
   public Answer<KeyAnswer> key(KeyVersionName name) {
     Key key = state.key(name.key());
@@ -167,7 +172,8 @@ public final class Queries {
         facts.auditHead(),
         facts.publishedSequence(),
         state.features(),
-        state.membership());
+        state.membership(),
+        state.ancestors());
   }
 
   /** The policy that a namespace was given; null if the default holds. */

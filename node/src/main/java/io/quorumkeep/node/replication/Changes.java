@@ -7,6 +7,7 @@ import io.quorumkeep.node.domain.Permission;
 import io.quorumkeep.node.domain.Principal;
 import io.quorumkeep.node.domain.Reason;
 import io.quorumkeep.node.domain.Rejection;
+import io.quorumkeep.node.domain.Restore;
 import io.quorumkeep.node.domain.audit.AuditRecord;
 import io.quorumkeep.node.domain.audit.AuditRecord.Detail;
 import io.quorumkeep.node.domain.batch.Intent;
@@ -58,6 +59,11 @@ record Changes(
   static final Rejection EPOCH_STALE =
       new Rejection(Reason.EPOCH_STALE, "the epoch turned while the material was wrapped");
 
+  private static final Rejection NAME_LOST =
+      new Rejection(
+          Reason.KEY_ALREADY_EXISTS,
+          "a key of this name was lost in a restore; choose another name");
+
   @Override
   public Judgement changeKey(Intent.ChangeKey change) {
     KeyCommand asked = change.command();
@@ -79,7 +85,11 @@ record Changes(
       return Judgement.refused(CredentialKey.RESERVED);
     }
     KeyVersion version = state.versionOf(key, asked.version());
-    KeyDecision decision = KeyDecider.decide(key, version, asked, work.now(), principal);
+    if (key == null && asked instanceof KeyCommand.Create && state.isLost(asked.name())) {
+      return Judgement.refused(NAME_LOST);
+    }
+    KeyDecision decision =
+        KeyDecider.decide(key, version, asked, work.now(), principal, state.versionsLost(key));
     if (decision instanceof KeyDecision.Rejected rejected) {
       return Judgement.refused(rejected.rejection());
     }
@@ -274,6 +284,25 @@ record Changes(
               work.put(change.after());
               return new Judgement.Left(0, null);
             });
+  }
+
+  @Override
+  public Judgement acceptLoss(Intent.AcceptLoss accept) {
+    if (!mayI()) {
+      return notPermitted();
+    }
+    List<Restore> restores = state.ancestors().restores();
+    if (restores.isEmpty()) {
+      return Judgement.refused(
+          new Rejection(Reason.INVALID_ARGUMENT, "the cluster has no loss on record to accept"));
+    }
+    return Judgement.accepted(
+        Clearance.Cleared.FREE,
+        StateDetails.ofLoss(restores.get(restores.size() - 1)),
+        sequence -> {
+          state.put(state.ancestors().accepted(sequence));
+          return new Judgement.Left(0, null);
+        });
   }
 
   @Override

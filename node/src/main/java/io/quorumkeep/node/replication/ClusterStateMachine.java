@@ -111,7 +111,7 @@ public final class ClusterStateMachine implements ReplicatedStateMachine {
   private LiveState load() {
     StateReader reader = new StateReader(rows);
     requireSupported(reader.features());
-    ancestors = reader.ancestors();
+
     return new LiveState(store, rows, rules, capacity.objects());
   }
 
@@ -119,6 +119,7 @@ public final class ClusterStateMachine implements ReplicatedStateMachine {
   private void publish() {
     Features now = state.features();
     requireSupported(now);
+    ancestors = state.ancestors();
     erasure = state.erasure();
     features = now;
     seal = state.seal();
@@ -148,6 +149,11 @@ public final class ClusterStateMachine implements ReplicatedStateMachine {
   /** The cluster to whose id the material of keys is bound. From any thread. */
   public String origin() {
     return ancestors.origin(facts.clusterId());
+  }
+
+  /** The clusters before this one, as of the last entry applied. From any thread. */
+  public Ancestors ancestors() {
+    return ancestors;
   }
 
   /** The epochs as of the last entry applied. From any thread. */

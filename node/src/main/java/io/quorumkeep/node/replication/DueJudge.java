@@ -24,6 +24,9 @@ final class DueJudge {
   private static final Rejection LATER =
       new Rejection(Reason.NOT_DUE, "the entry holds enough destructions; ask again");
 
+  private static final Rejection HELD =
+      new Rejection(Reason.NOT_DUE, "the records that a restore lost may have cancelled it");
+
   private final LiveState state;
   private final EntryWork work;
   private final RecordWriter records;
@@ -40,8 +43,12 @@ final class DueJudge {
     if (due.kind() == DueKind.DESTROY && work.hasChangedMany()) {
       return Outcome.rejected(0, LATER);
     }
+    if (due.kind() == DueKind.DESTROY && state.ancestors().isHeld()) {
+      return Outcome.rejected(0, HELD);
+    }
     KeyVersion version = state.versionOf(key, due.version());
-    KeyDecision decision = DueDecider.decide(key, version, due, work.now());
+    KeyDecision decision =
+        DueDecider.decide(key, version, due, work.now(), state.versionsLost(key));
     if (decision instanceof KeyDecision.Rejected rejected) {
       return Outcome.rejected(0, rejected.rejection());
     }

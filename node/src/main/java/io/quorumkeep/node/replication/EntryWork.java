@@ -5,6 +5,7 @@ import io.quorumkeep.node.codec.ClusterFacts;
 import io.quorumkeep.node.codec.RequestClock;
 import io.quorumkeep.node.codec.RequestResult;
 import io.quorumkeep.node.codec.Stored;
+import io.quorumkeep.node.domain.Ancestors;
 import io.quorumkeep.node.domain.ClusterSeal;
 import io.quorumkeep.node.domain.DomainEvent;
 import io.quorumkeep.node.domain.KeyName;
@@ -91,6 +92,7 @@ final class EntryWork {
   private final Features featuresBefore;
   private final ClusterSeal sealBefore;
   private final Membership membershipBefore;
+  private final Ancestors ancestorsBefore;
   private ChainHead head;
   private String clusterId;
   private long publishedSequence;
@@ -122,6 +124,7 @@ final class EntryWork {
     this.featuresBefore = state.features();
     this.sealBefore = state.seal();
     this.membershipBefore = state.membership();
+    this.ancestorsBefore = state.ancestors();
     this.clusterId = state.facts().clusterId();
     this.publishedSequence = state.facts().publishedSequence();
   }
@@ -205,7 +208,10 @@ final class EntryWork {
     state.versionsOnce(ids, before::put);
     for (VersionId id : ids) {
       KeyVersion version = before.get(id);
-      if (version == null || version.state() != KeyState.DESTROYED) {
+      // Only a restore leaves numbers without a version.
+      if (version == null
+          ? state.ancestors().restores().isEmpty()
+          : version.state() != KeyState.DESTROYED) {
         state.putOnce(id, evolveVersion(id, version, event));
       }
     }
@@ -375,6 +381,11 @@ final class EntryWork {
     add(RowKeys.event(sequence, 1), null, founded);
   }
 
+  /** The state goes on as that of another cluster. */
+  void succeed(String id) {
+    clusterId = id;
+  }
+
   String clusterId() {
     return clusterId;
   }
@@ -467,6 +478,9 @@ final class EntryWork {
     }
     if (!state.membership().equals(membershipBefore)) {
       batch.put(Table.CLUSTER, RowKeys.membership(), Stored.MEMBERSHIP.encode(state.membership()));
+    }
+    if (!state.ancestors().equals(ancestorsBefore)) {
+      batch.put(Table.CLUSTER, RowKeys.ancestors(), Stored.ANCESTORS.encode(state.ancestors()));
     }
     if (!state.erasure().equals(erasureBefore)) {
       batch.put(Table.ERASURE, RowKeys.single(), Stored.ERASURE.encode(state.erasure()));

@@ -4,6 +4,7 @@ package io.quorumkeep.node.replication;
 import io.quorumkeep.node.codec.ClusterFacts;
 import io.quorumkeep.node.codec.RequestResult;
 import io.quorumkeep.node.codec.Stored;
+import io.quorumkeep.node.domain.Ancestors;
 import io.quorumkeep.node.domain.ClusterSeal;
 import io.quorumkeep.node.domain.KeyName;
 import io.quorumkeep.node.domain.Principal;
@@ -56,6 +57,7 @@ final class LiveState {
   private Features features;
   private ClusterSeal seal;
   private Membership membership;
+  private Ancestors ancestors;
   private @Nullable AuditTree tree;
   private KeptCheckpoint checkpoint;
 
@@ -91,6 +93,7 @@ final class LiveState {
     this.features = reader.features();
     this.seal = reader.seal();
     this.membership = reader.membership();
+    this.ancestors = reader.ancestors();
     this.tree = reader.tree();
     this.checkpoint = reader.checkpoint();
   }
@@ -198,6 +201,25 @@ final class LiveState {
 
   void put(Membership next) {
     membership = next;
+  }
+
+  Ancestors ancestors() {
+    return ancestors;
+  }
+
+  void put(Ancestors next) {
+    ancestors = next;
+  }
+
+  /** How many numbers after the current version of a key an ancestor may have given out. */
+  int versionsLost(@Nullable Key key) {
+    KeyVersion current =
+        key == null || ancestors.restores().isEmpty() ? null : versionOf(key, key.currentVersion());
+    return current == null ? 0 : ancestors.versionsLostAfter(current.createdAt());
+  }
+
+  boolean isLost(KeyName name) {
+    return !ancestors.restores().isEmpty() && reader.isLost(name);
   }
 
   @Nullable AuditTree tree() {

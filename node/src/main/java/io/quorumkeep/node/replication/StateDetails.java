@@ -2,6 +2,7 @@
 package io.quorumkeep.node.replication;
 
 import io.quorumkeep.node.domain.Permission;
+import io.quorumkeep.node.domain.Restore;
 import io.quorumkeep.node.domain.audit.AuditRecord.Detail;
 import io.quorumkeep.node.domain.governance.GuardedAction;
 import io.quorumkeep.node.domain.governance.NamespacePolicy;
@@ -105,6 +106,15 @@ final class StateDetails {
                 .map(needed -> needed.getKey() + "=" + needed.getValue())
                 .collect(Collectors.joining(","))),
         new Detail("proposal_lifetime", policy.proposalLifetime().toString()));
+  }
+
+  /** What a restore lost, as far as that is known. */
+  static List<Detail> ofLoss(Restore restore) {
+    return restore.lostRecords() == null
+        ? List.of()
+        : List.of(
+            new Detail("lost_records", restore.lostRecords().toString()),
+            new Detail("replayed_records", Long.toString(restore.replayedRecords())));
   }
 
   /** Something that happened by itself. */

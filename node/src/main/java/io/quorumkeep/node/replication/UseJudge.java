@@ -42,6 +42,12 @@ final class UseJudge {
 
   static final Rejection SEALED = new Rejection(Reason.SEALED, "the cluster was sealed by command");
 
+  private static final Rejection HELD =
+      new Rejection(
+          Reason.LOSS_NOT_ACCEPTED,
+          "the cluster was restored, and serves no key until an administrator accepts"
+              + " the loss");
+
   private final LiveState state;
   private final EntryWork work;
   private final RecordWriter records;
@@ -136,6 +142,9 @@ final class UseJudge {
       @Nullable KeyVersion version) {
     if (state.seal().inForce()) {
       return SEALED;
+    }
+    if (state.ancestors().isHeld()) {
+      return HELD;
     }
     if (CheckpointKey.forbids(use.name(), use.kind(), state.features().rules())) {
       return CheckpointKey.RESERVED;

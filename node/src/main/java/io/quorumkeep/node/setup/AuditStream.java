@@ -129,7 +129,8 @@ public final class AuditStream implements AutoCloseable {
     return new KafkaAuditSink(settings(kafka, kafka.topic()), chain);
   }
 
-  static KafkaSinkSettings settings(NodeConfig.Kafka kafka, String topic) {
+  /** How to reach a topic at the configured brokers. */
+  public static KafkaSinkSettings settings(NodeConfig.Kafka kafka, String topic) {
     return new KafkaSinkSettings(
         kafka.bootstrapServers(), topic, ZSTD, kafka.properties(), creation(kafka.createTopic()));
   }

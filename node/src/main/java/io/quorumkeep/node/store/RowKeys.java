@@ -49,6 +49,11 @@ public final class RowKeys {
     return ANCESTORS.clone();
   }
 
+  /** In {@link Table#CLUSTER}: an ancestor created a key of this name, which is lost. */
+  public static byte[] lostKey(KeyName name) {
+    return joined(new byte[] {0x18}, key(name));
+  }
+
   /** The row of {@link Table#CLUSTER} with the right edge of the Merkle tree. */
   public static byte[] tree() {
     return new byte[] {4, 0};

@@ -8,6 +8,7 @@ import io.quorumkeep.node.domain.Ancestors;
 import io.quorumkeep.node.domain.ClusterSeal;
 import io.quorumkeep.node.domain.CorruptLogException;
 import io.quorumkeep.node.domain.KeyName;
+import io.quorumkeep.node.domain.Restore;
 import io.quorumkeep.node.domain.audit.AuditRecord;
 import io.quorumkeep.node.domain.audit.RecordEncoding;
 import io.quorumkeep.node.domain.checkpoint.AuditTree;
@@ -52,6 +53,43 @@ public final class StateReader implements KnownLogins {
   public @Nullable KeyVersion version(KeyName name, int version) {
     byte[] row = rows.get(Table.VERSIONS, RowKeys.version(name, version));
     return row == null ? null : Stored.VERSION.decode(row);
+  }
+
+  /** The number of a key's next version: after all that an ancestor may have given out. */
+  public int nextVersion(Key key) {
+    KeyVersion current = version(key.name(), key.currentVersion());
+    return key.currentVersion()
+        + 1
+        + (current == null ? 0 : ancestors().versionsLostAfter(current.createdAt()));
+  }
+
+  /** The newest versions of a key, the current one first. Restores leave gaps in their numbers. */
+  public List<KeyVersion> newestVersions(Key key, int limit) {
+    List<KeyVersion> found = new ArrayList<>();
+    KeyVersion version = version(key.name(), key.currentVersion());
+    while (version != null) {
+      found.add(version);
+      version = found.size() < limit && version.number() > 1 ? before(key.name(), version) : null;
+    }
+    return found;
+  }
+
+  private @Nullable KeyVersion before(KeyName name, KeyVersion later) {
+    int number = later.number() - 1;
+    KeyVersion version = version(name, number);
+    List<Restore> restores = version == null ? ancestors().restores() : List.of();
+    for (int i = restores.size() - 1; i >= 0 && version == null; i--) {
+      if (!later.createdAt().isBefore(restores.get(i).restoredAt())) {
+        number -= restores.get(i).skippedVersions();
+        version = version(name, number);
+      }
+    }
+    return version;
+  }
+
+  /** Whether an ancestor created a key of this name after the state that was restored. */
+  public boolean isLost(KeyName name) {
+    return rows.get(Table.CLUSTER, RowKeys.lostKey(name)) != null;
   }
 
   /**

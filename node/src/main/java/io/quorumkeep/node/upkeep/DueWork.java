@@ -125,9 +125,9 @@ public final class DueWork {
     if (key == null) {
       return CompletableFuture.completedFuture(null);
     }
-    WrappedMaterial material = materials.generateNext(key);
-    return submit(
-        deadline.key(), new DueDecider.Due(DueKind.ROTATE, 0, key.currentVersion() + 1, material));
+    int next = state.nextVersion(key);
+    WrappedMaterial material = materials.generateNext(key, next);
+    return submit(deadline.key(), new DueDecider.Due(DueKind.ROTATE, 0, next, material));
   }
 
   /** Without an image that is needed it would be refused, so it is not asked for. */

@@ -69,9 +69,11 @@ public final class CheckpointSignatures {
     List<VerifierKey> keys = new ArrayList<>();
     for (CheckpointKey kind : CheckpointKey.values()) {
       Key key = state.key(kind.keyName());
-      for (int age = 0; key != null && age < LISTED_VERSIONS; age++) {
-        KeyVersion version = state.version(key.name(), key.currentVersion() - age);
-        if (version != null && version.state() != KeyState.COMPROMISED) {
+      if (key == null) {
+        continue;
+      }
+      for (KeyVersion version : state.newestVersions(key, LISTED_VERSIONS)) {
+        if (version.state() != KeyState.COMPROMISED) {
           keys.add(verifierKey(origin, new CheckpointOrder.Signer(kind, key, version)));
         }
       }

@@ -254,8 +254,8 @@ public final class Materials {
   }
 
   /** Fresh material for the version of {@code key} that comes next. */
-  public WrappedMaterial generateNext(Key key) {
-    return generate(key.name(), key.currentVersion() + 1, key.algorithm(), key.usages());
+  public WrappedMaterial generateNext(Key key, int version) {
+    return generate(key.name(), version, key.algorithm(), key.usages());
   }
 
   /**

@@ -32,6 +32,11 @@ final class ClusterCommands {
                 "Lets a cluster open again that was sealed by command.")
             .field("--reason", KeyCommands.WHY),
         CliCommand.calling(
+                "accept-loss",
+                ClusterServiceGrpc.getAcceptLossMethod(),
+                "Lets a restored cluster serve keys in spite of what it has lost.")
+            .field("--reason", KeyCommands.WHY),
+        CliCommand.calling(
                 "rotate-root-keys",
                 ClusterServiceGrpc.getRotateRootKeysMethod(),
                 "Has each node draw a new root key for the providers in its files.")

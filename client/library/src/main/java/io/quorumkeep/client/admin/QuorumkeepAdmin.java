@@ -11,6 +11,8 @@ import io.quorumkeep.client.internal.Handover;
 import io.quorumkeep.client.internal.MessageCalls;
 import io.quorumkeep.v1.AcceptCustodyRequest;
 import io.quorumkeep.v1.AcceptCustodyResponse;
+import io.quorumkeep.v1.AcceptLossRequest;
+import io.quorumkeep.v1.AcceptLossResponse;
 import io.quorumkeep.v1.ActivateKeyRequest;
 import io.quorumkeep.v1.ActivateKeyResponse;
 import io.quorumkeep.v1.AddMemberRequest;
@@ -468,6 +470,11 @@ public final class QuorumkeepAdmin implements CredentialAdmin {
 
   public LiftSealResponse liftSeal(LiftSealRequest request) {
     return call(ClusterServiceGrpc.getLiftSealMethod(), request);
+  }
+
+  /** Lets a restored cluster serve keys in spite of what it has lost. */
+  public AcceptLossResponse acceptLoss(AcceptLossRequest request) {
+    return call(ClusterServiceGrpc.getAcceptLossMethod(), request);
   }
 
   /** Has each node draw a new root key. */

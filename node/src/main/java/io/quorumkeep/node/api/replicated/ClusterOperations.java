@@ -10,6 +10,8 @@ import io.quorumkeep.node.domain.batch.Outcome;
 import io.quorumkeep.node.domain.batch.Settled;
 import io.quorumkeep.node.query.ClusterSummary;
 import io.quorumkeep.node.query.ClusterView;
+import io.quorumkeep.v1.AcceptLossRequest;
+import io.quorumkeep.v1.AcceptLossResponse;
 import io.quorumkeep.v1.AuditDetail;
 import io.quorumkeep.v1.Decision;
 import io.quorumkeep.v1.GetClusterStatusRequest;
@@ -45,6 +47,10 @@ final class ClusterOperations {
         RaiseFeatureLevelRequest.getDefaultInstance(),
         RaiseFeatureLevelResponse.getDefaultInstance(),
         new RaiseFeatureLevel());
+    to.add(
+        AcceptLossRequest.getDefaultInstance(),
+        AcceptLossResponse.getDefaultInstance(),
+        new RestoreOperations());
     to.add(SealRequest.getDefaultInstance(), SealResponse.getDefaultInstance(), new SealCluster());
     to.add(
         LiftSealRequest.getDefaultInstance(),
@@ -103,6 +109,7 @@ final class ClusterOperations {
             .setAuditChainHead(UnsafeByteOperations.unsafeWrap(cluster.auditHead().digest()))
             .setPublishedSequence(cluster.publishedSequence())
             .setFeatureLevel(cluster.features().level())
+            .addAllRestores(RestoreOperations.messages(cluster.ancestors()))
             .setWaiting(workshop.members().waiting());
     Map<String, io.quorumkeep.node.domain.member.Member> known =
         new TreeMap<>(cluster.membership().members());

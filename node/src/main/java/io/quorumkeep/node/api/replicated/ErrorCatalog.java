@@ -321,6 +321,12 @@ public enum ErrorCatalog {
       "Operators: set archive.recipients on every node (see [Archive and recovery](archive.md)),"
           + " then send the request again. To destroy or revoke the key without an image, switch"
           + " mirroring off first."),
+  LOSS_NOT_ACCEPTED(
+      Code.FAILED_PRECONDITION,
+      "The cluster was restored, and may lack revocations that were made after" + " the backup.",
+      "Operators: repeat them, then run `quorumkeep cluster accept-loss` (see"
+          + " [Backup and"
+          + " restore](backup.md#accept-the-loss))."),
   LOGIN_ENDED(
       Code.UNAUTHENTICATED,
       "The credential or token that the request came with was revoked, or has expired.",

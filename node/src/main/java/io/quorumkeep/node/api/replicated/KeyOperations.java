@@ -259,6 +259,7 @@ final class KeyOperations {
     public Settled settle(RotateKeyRequest request, Workshop workshop, @Nullable Reason refused) {
       KeyName name = ReplicatedFields.keyName(request.getName());
       Key key = workshop.queries().stored(name);
+      int next = key == null ? 1 : workshop.queries().nextVersion(key);
       // If there is no such key, the log says so, after it has judged the permission.
       return key == null
           ? Settled.ofMaterial(
@@ -266,7 +267,7 @@ final class KeyOperations {
                   .materials()
                   .generate(name, 1, KeyAlgorithm.AES_256, KeyUsages.DATA_ENCRYPTION),
               1)
-          : Settled.ofMaterial(workshop.materials().generateNext(key), key.currentVersion() + 1);
+          : Settled.ofMaterial(workshop.materials().generateNext(key, next), next);
     }
 
     @Override

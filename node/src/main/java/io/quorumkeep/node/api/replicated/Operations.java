@@ -7,7 +7,6 @@ import com.google.protobuf.Descriptors.MethodDescriptor;
 import com.google.protobuf.Descriptors.ServiceDescriptor;
 import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.Message;
-import io.quorumkeep.node.domain.Ancestors;
 import io.quorumkeep.node.domain.Digest;
 import io.quorumkeep.node.domain.Origin;
 import io.quorumkeep.node.domain.Permission;
@@ -49,8 +48,7 @@ public final class Operations implements RequestReader {
               SHARED_PROCESSING_SINCE,
               Principal.LONG_SINCE,
               Denial.RECORDED_SINCE,
-              Origin.FRONTS_SINCE,
-              Ancestors.LOSS_SINCE));
+              Origin.FRONTS_SINCE));
 
   private static final Operations ALL = declareAll();
 

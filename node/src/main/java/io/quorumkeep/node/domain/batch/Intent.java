@@ -151,6 +151,14 @@ public record Intent(Subject subject, Change change) {
     }
   }
 
+  /** Accepts what restores have lost. */
+  public record AcceptLoss() implements Change {
+    @Override
+    public <R> R match(Cases<R> cases) {
+      return cases.acceptLoss(this);
+    }
+  }
+
   /** Seals the whole cluster. */
   public record Seal() implements Change {
     @Override
@@ -244,6 +252,8 @@ public record Intent(Subject subject, Change change) {
     R addMember(AddMember add);
 
     R removeMember(RemoveMember remove);
+
+    R acceptLoss(AcceptLoss accept);
 
     R seal(Seal seal);
 

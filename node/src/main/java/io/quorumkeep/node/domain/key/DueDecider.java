@@ -26,13 +26,23 @@ public final class DueDecider {
    */
   public static KeyDecision decide(
       @Nullable Key key, @Nullable KeyVersion version, Due due, Instant now) {
+    return decide(key, version, due, now, 0);
+  }
+
+  /**
+   * Decides one deadline in a cluster that may have been restored.
+   *
+   * @param lost how many numbers after the current version an ancestor may have given out
+   */
+  public static KeyDecision decide(
+      @Nullable Key key, @Nullable KeyVersion version, Due due, Instant now, int lost) {
     if (key == null || !isDue(key, version, due, now)) {
       return NOT_DUE;
     }
     return switch (due.kind()) {
       case ACTIVATE ->
           KeyDecider.accepted(KeyDecider.activation(key.name(), now, key.attributes()));
-      case ROTATE -> rotate(key, due, now);
+      case ROTATE -> rotate(key, due, now, lost);
       case WARN -> version == null ? NOT_DUE : warn(key, version, now);
       case DEACTIVATE -> deactivate(key, version, due, now);
       case DESTROY -> destroy(key, version, due.version(), now);
@@ -128,13 +138,13 @@ public final class DueDecider {
             List.of(ArchiveDecider.archived(key.name(), now, due.version(), image), deactivated));
   }
 
-  private static KeyDecision rotate(Key key, Due due, Instant now) {
+  private static KeyDecision rotate(Key key, Due due, Instant now, int lost) {
     WrappedMaterial material = due.material();
-    if (material == null || key.currentVersion() >= KeyDecider.MAX_VERSIONS) {
+    if (material == null || key.currentVersion() >= KeyDecider.MAX_VERSIONS - lost) {
       return NOT_DUE;
     }
-    return due.newVersion() == key.currentVersion() + 1
-        ? KeyDecider.accepted(KeyDecider.rotation(key, now, material, ""))
+    return due.newVersion() == key.currentVersion() + 1 + lost
+        ? KeyDecider.accepted(KeyDecider.rotation(key, now, material, "", lost))
         : NOT_DUE;
   }
 

@@ -12,12 +12,13 @@ import org.jspecify.annotations.Nullable;
  * A key: its attributes, and which of its versions is the current one.
  *
  * @param state of the key as a whole; a version is usable only where both allow it
- * @param currentVersion from 1; also the number of versions
+ * @param currentVersion from 1; the highest number. A restore leaves gaps below it
  * @param creator the principal that created it
  * @param revision counts the changes of the key, from 1
- * @param coveredVersions how many versions have an image in the archive, or were destroyed without
- *     one: the others need one before the key is deactivated or destroyed, should it be mirrored.
- *     Of a destroyed key: how many versions, the first ones, have given up their material
+ * @param coveredVersions how many versions have an image in the archive, were destroyed without
+ *     one, or were left out by a restore: the others need one before the key is deactivated or
+ *     destroyed, should it be mirrored. Of a destroyed key: how many versions, the first ones, have
+ *     given up their material
  */
 public record Key(
     KeyName name,
@@ -178,7 +179,7 @@ public record Key(
         then,
         revocation,
         revision + 1,
-        coveredVersions);
+        coveredVersions + next - currentVersion - 1);
   }
 
   /** The key after a change of one of its versions only. */

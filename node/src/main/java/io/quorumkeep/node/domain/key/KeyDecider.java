@@ -45,11 +45,26 @@ public final class KeyDecider {
       KeyCommand command,
       Instant now,
       Principal principal) {
-    return command.match(new Cases(key, version, now, principal));
+    return decide(key, version, command, now, principal, 0);
+  }
+
+  /**
+   * Decides a command in a cluster that may have been restored.
+   *
+   * @param lost how many numbers after the current version an ancestor may have given out
+   */
+  public static KeyDecision decide(
+      @Nullable Key key,
+      @Nullable KeyVersion version,
+      KeyCommand command,
+      Instant now,
+      Principal principal,
+      int lost) {
+    return command.match(new Cases(key, version, now, principal, lost));
   }
 
   private record Cases(
-      @Nullable Key key, @Nullable KeyVersion version, Instant now, Principal principal)
+      @Nullable Key key, @Nullable KeyVersion version, Instant now, Principal principal, int lost)
       implements KeyCommand.Cases<KeyDecision> {
 
     @Override
@@ -103,13 +118,13 @@ public final class KeyDecider {
       if (key.schedule().destruction() != null) {
         return destructionPlanned();
       }
-      if (key.currentVersion() >= MAX_VERSIONS) {
+      if (key.currentVersion() >= MAX_VERSIONS - lost) {
         return rejected(Reason.TOO_MANY_VERSIONS, "key has " + MAX_VERSIONS + " versions");
       }
-      if (command.newVersion() != key.currentVersion() + 1) {
+      if (command.newVersion() != key.currentVersion() + 1 + lost) {
         return rejected(Reason.VERSION_TAKEN, "the next version is not the one proposed");
       }
-      return accepted(rotation(key, now, command.material(), command.reason()));
+      return accepted(rotation(key, now, command.material(), command.reason(), lost));
     }
 
     @Override
@@ -370,15 +385,17 @@ public final class KeyDecider {
         name, now, attributes.usagePeriods(), attributes.rotation().firstAfter(now));
   }
 
-  static KeyEvent rotation(Key key, Instant now, WrappedMaterial material, String reason) {
+  static KeyEvent rotation(
+      Key key, Instant now, WrappedMaterial material, String reason, int lost) {
     return new KeyEvent.Rotated(
         key.name(),
         now,
-        key.currentVersion() + 1,
+        key.currentVersion() + 1 + lost,
         key.usagePeriods(),
         key.attributes().rotation().nextAfter(key.schedule().rotation(), now),
         material,
-        reason);
+        reason,
+        lost);
   }
 
   private static KeyDecision versionNotFound() {

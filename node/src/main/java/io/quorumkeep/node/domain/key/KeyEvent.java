@@ -77,6 +77,7 @@ public sealed interface KeyEvent extends DomainEvent {
    *
    * @param nextRotation when the key is rotated by itself, or null
    * @param reason why, in the words of who did it; may be empty
+   * @param skipped how many numbers before this one were left out because of a restore
    */
   record Rotated(
       KeyName name,
@@ -85,9 +86,10 @@ public sealed interface KeyEvent extends DomainEvent {
       UsagePeriods usagePeriods,
       @Nullable Instant nextRotation,
       WrappedMaterial material,
-      String reason)
+      String reason,
+      int skipped)
       implements KeyEvent {
-    /** Without a reason. */
+    /** Without a reason, and with the next number. */
     public Rotated(
         KeyName name,
         Instant occurredAt,
@@ -95,7 +97,7 @@ public sealed interface KeyEvent extends DomainEvent {
         UsagePeriods usagePeriods,
         @Nullable Instant nextRotation,
         WrappedMaterial material) {
-      this(name, occurredAt, version, usagePeriods, nextRotation, material, "");
+      this(name, occurredAt, version, usagePeriods, nextRotation, material, "", 0);
     }
 
     @Override

@@ -50,7 +50,7 @@ public final class KeyEvolution {
   /**
    * The versions that {@code event} changes beside {@link KeyEvent#version()}, in their order:
    * those that give up their material with their key. The ones that have none any more stay as they
-   * are.
+   * are, and numbers that a restore left out have no version.
    *
    * @param before the key before the event, or null if there was none
    */
@@ -96,7 +96,7 @@ public final class KeyEvolution {
       if (before == null
           || before.state() != ACTIVE
           || !isOf(before, event)
-          || event.version() != before.currentVersion() + 1) {
+          || event.version() != before.currentVersion() + 1 + event.skipped()) {
         throw impossible(event, before == null ? null : before.state());
       }
       return before.withCurrentVersion(

@@ -99,8 +99,12 @@ final class TransitKeyReading {
   }
 
   private CompletableFuture<Consumer<JsonOutput>> version(int number) {
-    return get(call, key.getName() + "/versions/" + number)
-        .thenCompose(found -> version(Integer.toString(number), found.getVersion()));
+    // A restore leaves gaps in the numbers.
+    return VaultAnswers.recover(
+        get(call, key.getName() + "/versions/" + number)
+            .thenCompose(found -> version(Integer.toString(number), found.getVersion())),
+        Set.of("KEY_VERSION_NOT_FOUND"),
+        TransitKeyReading::none);
   }
 
   private CompletableFuture<Consumer<JsonOutput>> version(String number, KeyVersion version) {

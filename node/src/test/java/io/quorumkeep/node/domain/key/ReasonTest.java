@@ -24,7 +24,8 @@ class ReasonTest {
     assertThat(decided(keyThatIs(KeyState.ACTIVE), command))
         .isEqualTo(
             KeyDecider.accepted(
-                new KeyEvent.Rotated(NAME, NOON, 4, KeyFixtures.PERIODS, null, material(4), WHY)));
+                new KeyEvent.Rotated(
+                    NAME, NOON, 4, KeyFixtures.PERIODS, null, material(4), WHY, 0)));
   }
 
   @Test

@@ -1,0 +1,44 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorumkeep.node.domain;
+
+import java.time.Instant;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A cluster began with the state of a former one, and lost what that one did afterwards.
+ *
+ * @param sequence of its audit record
+ * @param restoredAt later than all that the restored state holds
+ * @param stateAt log time of the restored state
+ * @param lostRecords how many audit records are known to have followed that state; null if neither
+ *     a trail nor a witness could tell
+ * @param replayedRecords how many of them were read, and had their restrictions repeated
+ * @param skippedVersions how many numbers the next rotation of each restored key leaves out
+ * @param held whether uses of keys are refused until an administrator accepts the loss
+ * @param acceptedIn the audit record of that acceptance, or 0
+ */
+public record Restore(
+    long sequence,
+    String formerClusterId,
+    Instant restoredAt,
+    Instant stateAt,
+    @Nullable Long lostRecords,
+    long replayedRecords,
+    int skippedVersions,
+    boolean held,
+    long acceptedIn) {
+  Restore accepted(long record) {
+    return acceptedIn != 0
+        ? this
+        : new Restore(
+            sequence,
+            formerClusterId,
+            restoredAt,
+            stateAt,
+            lostRecords,
+            replayedRecords,
+            skippedVersions,
+            /* held= */ false,
+            record);
+  }
+}
