@@ -26,7 +26,9 @@ record Layers(String root) {
     MAY_USE.put("auth", List.of("use", "domain", "crypto"));
     MAY_USE.put(
         "upkeep", List.of("commit", "use", "time", "domain", "codec", "store", "seal", "crypto"));
-    MAY_USE.put("backup", List.of("commit", "time", "domain", "codec", "store", "seal", "crypto"));
+    MAY_USE.put(
+        "backup",
+        List.of("replication", "commit", "time", "domain", "codec", "store", "seal", "crypto"));
     MAY_USE.put("query", List.of("commit", "time", "domain", "codec", "store", "crypto"));
     MAY_USE.put("use", List.of("commit", "domain", "store", "crypto"));
     MAY_USE.put("commit", List.of("time", "domain", "codec", "crypto"));

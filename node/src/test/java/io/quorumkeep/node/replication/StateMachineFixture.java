@@ -87,6 +87,7 @@ final class StateMachineFixture {
   /** Forgets whatever is not in the store. */
   void reopen() {
     machine = newMachine();
+    index = Math.max(index, machine.facts().appliedIndex());
   }
 
   void setClock(Instant now) {
@@ -122,7 +123,9 @@ final class StateMachineFixture {
     for (Batch batch : batchesOfAll) {
       encoded.add(LogCodec.encodeBatch(batch));
     }
-    machine.apply(new LogPosition(1, ++index), LogCodec.encodeEntry(proposedAt, encoded));
+    machine.apply(
+        new LogPosition(Math.max(1, machine.facts().appliedTerm()), ++index),
+        LogCodec.encodeEntry(proposedAt, encoded));
   }
 
   void apply(LogEntry entry) {
