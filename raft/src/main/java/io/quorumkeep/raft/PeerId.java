@@ -8,10 +8,15 @@ public record PeerId(String value) {
   private static final Pattern FORM = Pattern.compile("[a-z0-9][a-z0-9-]{0,62}");
 
   public PeerId {
-    if (!FORM.matcher(value).matches()) {
+    if (!isName(value)) {
       throw new IllegalArgumentException(
           "a node name has 1 to 63 characters of a-z, 0-9 and \"-\", not \"" + value + "\"");
     }
+  }
+
+  /** Whether a node can have this name. */
+  public static boolean isName(String text) {
+    return FORM.matcher(text).matches();
   }
 
   @Override

@@ -214,7 +214,7 @@ public final class Backups {
    */
   public CompletableFuture<@Nullable Piece> read(String backup, long part) {
     int slash = backup.indexOf('/');
-    if (slash < 1) {
+    if (slash < 1 || !PeerId.isName(backup.substring(0, slash))) {
       return CompletableFuture.completedFuture(null);
     }
     String owner = backup.substring(0, slash);
