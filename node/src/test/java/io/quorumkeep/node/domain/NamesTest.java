@@ -255,7 +255,8 @@ class NamesTest {
             "90 ISSUE_CREDENTIAL",
             "91 REVOKE_CREDENTIAL",
             "92 LIST_CREDENTIALS",
-            "93 LOG_IN");
+            "93 LOG_IN",
+            "100 ACCEPT_LOSS");
     for (Permission permission : Permission.values()) {
       assertThat(Permission.ofNumber(permission.number())).isEqualTo(permission);
     }

@@ -15,6 +15,7 @@ import io.grpc.ServiceDescriptor;
 import io.grpc.stub.ClientCalls;
 import io.grpc.stub.StreamObserver;
 import io.quorumkeep.v1.AcceptCustodyRequest;
+import io.quorumkeep.v1.AcceptLossRequest;
 import io.quorumkeep.v1.ActivateKeyRequest;
 import io.quorumkeep.v1.AddMemberRequest;
 import io.quorumkeep.v1.ApproveProposalRequest;
@@ -174,6 +175,7 @@ public final class ApiMethods {
     requests.put("RemoveMember", RemoveMemberRequest.newBuilder().setName("node-2").build());
     requests.put("TransferLeadership", TransferLeadershipRequest.getDefaultInstance());
     requests.put("LiftSeal", LiftSealRequest.getDefaultInstance());
+    requests.put("AcceptLoss", AcceptLossRequest.getDefaultInstance());
     requests.put("RaiseFeatureLevel", RaiseFeatureLevelRequest.newBuilder().setLevel(1).build());
     requests.put("GetKey", GetKeyRequest.newBuilder().setName(name).build());
     requests.put("ListKeys", ListKeysRequest.newBuilder().setParent("namespaces/any").build());
