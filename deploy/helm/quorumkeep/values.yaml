@@ -48,6 +48,10 @@ cluster:
 # The SPIFFE id of the first administrator. Empty: spiffe://TRUST-DOMAIN/admin
 admin: ""
 
+# The id of an earlier cluster whose keys you give up, so that empty disks may form a new one.
+# See "Empty disks" in docs/operations.md.
+abandonCluster: ""
+
 # What opens the root key: see docs/root-of-trust.md. Choose at least one.
 seal:
   # The file that "quorumkeep unseal-key" wrote: --set-file seal.unsealKey=unseal-key.pem

@@ -90,7 +90,7 @@ http: {listen: "0.0.0.0:7446"}
 peer:
   listen: "0.0.0.0:7444"
 operations: {listen: "0.0.0.0:7445"}
-bootstrap: {admin: {{ include "quorumkeep.admin" . | quote }}}
+bootstrap: {admin: {{ include "quorumkeep.admin" . | quote }}{{ with .Values.abandonCluster }}, abandonCluster: {{ quote . }}{{ end }}}
 seal:
 {{- with .Values.seal }}
 {{- if not (or .unsealKey .passphraseSecret .tokens) }}

@@ -2,6 +2,7 @@
 image: {repository: registry.example.org/quorumkeep, pullPolicy: Always}
 replicas: 4
 firstMembers: 3
+abandonCluster: 0b9f6a52-7c1e-4d38-9a40-5e2f8c7d1b63
 seal:
   unsealKey: "-----BEGIN PUBLIC KEY-----\nMCowBQYDK2VuAyEA\n-----END PUBLIC KEY-----\n"
   passphraseSecret: quorumkeep-passphrase

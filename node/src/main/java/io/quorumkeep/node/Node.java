@@ -38,6 +38,7 @@ import io.quorumkeep.node.setup.NodeSettings;
 import io.quorumkeep.node.setup.ReplicaPorts;
 import io.quorumkeep.node.setup.ReplicaSettings;
 import io.quorumkeep.node.setup.RootOfTrust;
+import io.quorumkeep.node.setup.TrailSources;
 import io.quorumkeep.node.store.StateReader;
 import io.quorumkeep.node.store.rocksdb.RocksKeyValueStore;
 import io.quorumkeep.node.store.rocksdb.RocksTuning;
@@ -117,7 +118,8 @@ public final class Node implements AutoCloseable {
                 root.shares(),
                 algorithms::passes,
                 sealer,
-                NodeSettings.witnesses(config.audit().evidence()),
+                NodeSettings.witnesses(config),
+                TrailSources.of(config),
                 new SystemThreads(),
                 new SystemTime(),
                 entropy),

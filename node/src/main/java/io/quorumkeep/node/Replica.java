@@ -67,6 +67,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -159,7 +160,9 @@ public final class Replica implements AutoCloseable {
         new SealOrders(
             new SealOrders.Parts(
                 node, vault, thread(Job.UNSEALING), materials, stateMachine::seal, shares::opened));
-    this.formation = new ClusterFormation(identity, vault, entropy, stateMachine::facts, commands);
+    this.formation =
+        new ClusterFormation(
+            identity, vault, entropy, stateMachine::facts, commands, ports.earlier());
     this.announcement =
         new FeatureAnnouncement(
             () ->
@@ -288,15 +291,10 @@ public final class Replica implements AutoCloseable {
 
   /** Why this node is no working member of a cluster yet; empty if it is one. */
   String whyNotFormed() {
-    if (!roster.problem().isEmpty()) {
-      return roster.problem();
-    }
-    if (clusterId().isEmpty()) {
-      return "the cluster is not bootstrapped yet";
-    }
-    return announcement.isKnown()
-        ? ""
-        : "the cluster does not know yet which feature level this node supports";
+    return Stream.of(roster.problem(), formation.problem(), announcement.problem())
+        .filter(problem -> !problem.isEmpty())
+        .findFirst()
+        .orElse("");
   }
 
   /** Why this node is sealed, if it is. */

@@ -6,16 +6,22 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.protobuf.ByteString;
 import io.quorumkeep.node.codec.ClusterFacts;
+import io.quorumkeep.node.config.ConfigReader;
 import io.quorumkeep.node.crypto.Argon2Cost;
 import io.quorumkeep.node.crypto.EpochSecrets;
 import io.quorumkeep.node.crypto.SystemEntropy;
 import io.quorumkeep.node.crypto.bc.Argon2Kdf;
 import io.quorumkeep.node.domain.Principal;
+import io.quorumkeep.node.export.AuditTrail;
 import io.quorumkeep.node.seal.EpochVault;
 import io.quorumkeep.node.seal.HandoverException;
 import io.quorumkeep.node.seal.PassphraseSeal;
+import io.quorumkeep.node.setup.TrailSources;
 import io.quorumkeep.node.store.StateReader;
 import io.quorumkeep.node.upkeep.ClusterFormation;
+import io.quorumkeep.node.upkeep.EarlierClusters;
+import io.quorumkeep.node.upkeep.EarlierClusters.Content;
+import io.quorumkeep.node.upkeep.EarlierClusters.Source;
 import io.quorumkeep.raft.LogPosition;
 import io.quorumkeep.raft.PeerChannel;
 import io.quorumkeep.raft.PeerId;
@@ -26,7 +32,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
+import java.util.Iterator;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -37,6 +47,9 @@ import org.junit.jupiter.api.io.TempDir;
 class ClusterFormationTest {
   private static final PeerId ONE = new PeerId("n1");
   private static final PeerId TWO = new PeerId("n2");
+  private static final String LOST = "0b9f6a52-7c1e-4d38-9a40-5e2f8c7d1b63";
+  private static final String OTHER = "11111111-7c1e-4d38-9a40-5e2f8c7d1b63";
+  private static final int STEPS_TO_ASK_AGAIN = 10;
 
   @TempDir Path directory;
   private final SingleNode barriers = SingleNode.start();
@@ -50,8 +63,8 @@ class ClusterFormationTest {
     Path passphrase = directory.resolve("passphrase");
     Files.writeString(passphrase, "correct horse battery staple");
     Files.setPosixFilePermissions(passphrase, PosixFilePermissions.fromString("rw-------"));
-    one = new Member(ONE, TWO);
-    two = new Member(TWO, ONE);
+    one = new Member(ONE, TWO, EarlierClusters.NONE);
+    two = new Member(TWO, ONE, EarlierClusters.NONE);
   }
 
   @AfterEach
@@ -115,6 +128,110 @@ class ClusterFormationTest {
     assertThat(two.vault.fingerprint(EpochSecrets.FIRST)).isNotNull().isEqualTo(precious);
   }
 
+  @Test
+  void givenAuditFileOfALostCluster_whenItIsAbandoned_thenOnlyANewFileLetsOneForm()
+      throws Exception {
+    Path file = writeTrail("audit.ndjson");
+    one = new Member(ONE, TWO, configured("audit: {file: {path: audit.ndjson}}", LOST));
+
+    one.form(two);
+
+    assertThat(one.vault.secrets().epochs()).isEmpty();
+    assertThat(one.formation.problem())
+        .contains(file + " holds the audit chain of cluster " + LOST)
+        .contains("docs/backup.md", "a new audit topic or file");
+
+    Files.delete(file);
+    for (int i = 0; i < STEPS_TO_ASK_AGAIN; i++) {
+      one.form(two);
+    }
+    assertThat(two.vault.fingerprint(EpochSecrets.CANDIDATE)).isEqualTo(one.candidate());
+  }
+
+  @Test
+  void givenRotatedAuditFileOnAFollower_whenASecretIsOffered_thenBothSayWhyNot() throws Exception {
+    writeTrail("audit.ndjson.until-3");
+    two = new Member(TWO, ONE, configured("audit: {file: {path: audit.ndjson}}", OTHER));
+
+    one.form(two);
+
+    assertThat(two.vault.secrets().epochs()).isEmpty();
+    assertThat(two.formation.problem()).contains("audit chain of cluster " + LOST);
+    assertThat(one.formation.problem()).isEqualTo("node n2 reports: " + two.formation.problem());
+  }
+
+  @Test
+  void givenAuditFilesOutsideTheDisks_whenAMemberIsDown_thenTheLeaderWaitsForIt() throws Exception {
+    one = new Member(ONE, TWO, configured("audit: {file: {path: audit.ndjson}}", OTHER));
+
+    one.formation.step(
+        one, (peer, method, request, timeout) -> CompletableFuture.failedFuture(new IOException()));
+
+    assertThat(one.formation.problem()).contains("no cluster forms until node n2 runs");
+  }
+
+  @Test
+  void givenCheckpointOfALostCluster_whenAbandonedByItsId_thenOneForms() throws Exception {
+    Files.writeString(directory.resolve("checkpoints"), "quorumkeep/" + LOST + "\n3\n");
+    String audit = "audit: {checkpointFile: checkpoints}";
+    one = new Member(ONE, TWO, configured(audit, OTHER));
+    one.form(two);
+    assertThat(one.formation.problem()).contains("add " + LOST + " to bootstrap.abandonCluster");
+    assertThat(two.vault.secrets().epochs()).isEmpty();
+
+    one = new Member(ONE, TWO, configured(audit, OTHER + "," + LOST));
+    one.form(two);
+
+    assertThat(two.vault.fingerprint(EpochSecrets.CANDIDATE)).isEqualTo(one.candidate());
+  }
+
+  @Test
+  void givenTopicOutOfReach_whenItTurnsOutEmpty_thenTheClusterFormsOnlyThen() throws Exception {
+    CompletableFuture<Optional<String>> first = new CompletableFuture<>();
+    Iterator<CompletableFuture<Optional<String>>> answers =
+        List.of(first, CompletableFuture.completedFuture(Optional.<String>empty())).iterator();
+    Source topic = new Source("the topic", Content.RECORDS, answers::next);
+    one = new Member(ONE, TWO, new EarlierClusters(List.of(topic), Set.of(), false));
+
+    one.form(two);
+    assertThat(one.formation.problem()).contains("the topic has not answered yet");
+    first.completeExceptionally(new IOException("no broker"));
+    one.form(two);
+    assertThat(one.formation.problem()).contains("cannot read the topic", "no broker");
+    assertThat(one.vault.secrets().epochs()).isEmpty();
+
+    for (int i = 0; i < STEPS_TO_ASK_AGAIN; i++) {
+      one.form(two);
+    }
+    assertThat(two.vault.fingerprint(EpochSecrets.CANDIDATE)).isEqualTo(one.candidate());
+  }
+
+  private Path writeTrail(String name) throws IOException {
+    AuditTrail trail = new AuditTrail();
+    trail.append(3);
+    String lines = String.join("\n", trail.lines()).replace(AuditTrail.CHAIN.clusterId(), LOST);
+    return Files.writeString(directory.resolve(name), lines + "\n");
+  }
+
+  private EarlierClusters configured(String audit, String abandoned) throws IOException {
+    Files.writeString(directory.resolve("pem"), "");
+    Files.setPosixFilePermissions(
+        directory.resolve("pem"), PosixFilePermissions.fromString("rw-------"));
+    String text =
+        """
+        node: n1
+        cluster: {trustDomain: quorumkeep.test}
+        dataDirectory: data
+        members: [{node: n1, peerAddress: "127.0.0.1:7444", clientAddress: "127.0.0.1:7443"}]
+        client: {certificate: pem, privateKey: pem, clientCa: pem}
+        peer: {certificate: pem, privateKey: pem, clusterCa: pem}
+        seal: {passphraseFile: passphrase}
+        """;
+    Path file = Files.writeString(directory.resolve("node.yaml"), text + audit);
+    return TrailSources.of(
+        ConfigReader.read(file, Map.of("QUORUMKEEP_BOOTSTRAP_ABANDON_CLUSTER", abandoned)));
+  }
+
   private void elect(PeerId leader, long term) {
     for (Member member : List.of(one, two)) {
       member.leader = leader;
@@ -129,11 +246,11 @@ class ClusterFormationTest {
     private PeerId leader = ONE;
     private long term;
 
-    Member(PeerId self, PeerId other) {
+    Member(PeerId self, PeerId other, EarlierClusters earlier) {
       this.self = self;
       this.vault =
           EpochVault.open(
-              directory.resolve(self.value()),
+              directory.resolve(self.value() + "-" + vaults.size()),
               PassphraseSeal.open(
                   directory.resolve("passphrase"),
                   new Argon2Kdf(),
@@ -150,7 +267,8 @@ class ClusterFormationTest {
               vault,
               new SystemEntropy(),
               () -> facts,
-              barriers.commands());
+              barriers.commands(),
+              earlier);
     }
 
     /** Goes one step as the leader, with an other member that answers at once. */

@@ -28,6 +28,7 @@ import io.quorumkeep.node.store.rocksdb.RocksTuning;
 import io.quorumkeep.node.time.SystemThreads;
 import io.quorumkeep.node.upkeep.BackgroundSelfTest;
 import io.quorumkeep.node.upkeep.ClusterFormation;
+import io.quorumkeep.node.upkeep.EarlierClusters;
 import io.quorumkeep.node.witness.RemoteWitness;
 import io.quorumkeep.raft.HaltPolicy;
 import io.quorumkeep.raft.Peer;
@@ -195,6 +196,7 @@ final class LocalReplicas implements AutoCloseable {
             selfTest::passes,
             sealer,
             witnesses,
+            EarlierClusters.NONE,
             new SystemThreads(),
             time,
             entropy),

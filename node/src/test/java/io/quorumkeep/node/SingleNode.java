@@ -41,6 +41,7 @@ import io.quorumkeep.node.time.Job;
 import io.quorumkeep.node.time.Scheduler;
 import io.quorumkeep.node.time.SystemThreads;
 import io.quorumkeep.node.time.Threads;
+import io.quorumkeep.node.upkeep.EarlierClusters;
 import io.quorumkeep.node.upkeep.Notary;
 import io.quorumkeep.node.upkeep.WitnessWatch;
 import io.quorumkeep.node.use.Materials;
@@ -122,6 +123,7 @@ public final class SingleNode implements AutoCloseable {
                 label -> true,
                 sealer,
                 witnesses,
+                EarlierClusters.NONE,
                 new SomeThreads(threads, standing == null ? threads.of(Job.DUE_WORK) : dueTimers),
                 time,
                 entropy),

@@ -72,7 +72,8 @@ final class StandInWitness implements AutoCloseable {
 
   /** What a node makes of its configuration. */
   RemoteWitness client() {
-    return new HttpWitness("http://127.0.0.1:" + server.getAddress().getPort(), configured, null);
+    return new HttpWitness(
+        "http://127.0.0.1:" + server.getAddress().getPort(), configured, null, "test");
   }
 
   /** Makes nodes expect another key than the one that signs. */

@@ -25,6 +25,7 @@ import io.quorumkeep.node.time.Job;
 import io.quorumkeep.node.time.Scheduler;
 import io.quorumkeep.node.time.Threads;
 import io.quorumkeep.node.time.Time;
+import io.quorumkeep.node.upkeep.EarlierClusters;
 import io.quorumkeep.node.upkeep.SealOrders;
 import io.quorumkeep.raft.LogHistory;
 import io.quorumkeep.raft.LogPosition;
@@ -111,6 +112,7 @@ final class SimProcess {
         label -> true,
         world.safe(),
         List.of(),
+        EarlierClusters.NONE,
         new NodeThreads(),
         new NodeTime(),
         entropy);

@@ -97,7 +97,7 @@ class EvidenceIT {
     node =
         SingleNode.standingAt(
             Instant.parse("2030-01-01T00:00:00Z"),
-            new HttpWitness(server.address().toString(), witness.key(), null));
+            new HttpWitness(server.address().toString(), witness.key(), null, "test"));
     api = ApiFixture.of(node);
     // The first checkpoint makes the keys, so the witness cannot know them yet.
     await().atMost(Duration.ofMinutes(1)).untilAsserted(() -> admin("audit checkpoint --fresh"));

@@ -8,7 +8,10 @@ import static org.awaitility.Awaitility.await;
 import io.quorumkeep.node.export.AuditSink;
 import io.quorumkeep.node.export.AuditTrail;
 import io.quorumkeep.node.export.SinkException;
+import io.quorumkeep.node.export.TrailOwner;
+import io.quorumkeep.node.export.kafka.CheckpointTopic;
 import io.quorumkeep.node.export.kafka.KafkaAuditSink;
+import io.quorumkeep.node.export.kafka.TopicOwner;
 import io.quorumkeep.node.store.AuditRows;
 import io.quorumkeep.node.store.InMemoryKeyValueStore;
 import java.io.IOException;
@@ -46,6 +49,40 @@ class KafkaTopicIT {
               SinkException.class, e -> assertThat(e.kind()).isEqualTo(SinkException.Kind.FATAL))
           .hasMessageContaining("cleanup.policy=delete");
     }
+  }
+
+  @Test
+  void givenTopic_whenEmptyDisksAskWhoseItIs_thenOnlyRecordsOfAClusterNameOne() {
+    TopicOwner owner = new TopicOwner(BROKER.settings(topic.name()), TrailOwner::ofRecord);
+    assertThat(owner.find()).as("no topic").isEmpty();
+    topic.create(1, Map.of());
+    assertThat(owner.find()).as("an empty topic").isEmpty();
+
+    trail.append(3);
+    publishAll();
+    assertThat(owner.find()).contains(AuditTrail.CHAIN.clusterId());
+
+    Map<String, Object> servers = Map.of("bootstrap.servers", BROKER.broker().bootstrapServers());
+    try (Producer<byte[], byte[]> stranger =
+        new KafkaProducer<>(servers, new ByteArraySerializer(), new ByteArraySerializer())) {
+      for (int i = 0; i < 100; i++) {
+        var unused = stranger.send(new ProducerRecord<>(topic.name(), new byte[1]));
+      }
+    }
+    assertThat(owner.find()).as("behind foreign messages").contains(AuditTrail.CHAIN.clusterId());
+  }
+
+  @Test
+  void givenCheckpointTopic_whenEmptyDisksAskWhoseItIs_thenTheLastCheckpointCounts()
+      throws IOException {
+    try (CheckpointTopic sink =
+        new CheckpointTopic(BROKER.settings(topic.name()), AuditTrail.CHAIN)) {
+      sink.write("quorumkeep/first\n3\n");
+      sink.write("quorumkeep/restored\n5\n");
+    }
+
+    assertThat(new TopicOwner(BROKER.settings(topic.name()), TrailOwner::ofCheckpoint).find())
+        .contains("restored");
   }
 
   @Test

@@ -88,6 +88,20 @@ class SetBackIT {
       assertThat(CommandRun.ofClient(cluster, "cluster", "status").output())
           .contains("are missing");
       assertRecoversUnderAnotherName(cluster, witnessed);
+      assertEmptyDisksFormNoCluster(cluster, witnessed);
+    }
+  }
+
+  private static void assertEmptyDisksFormNoCluster(LocalCluster cluster, Checkpoint old) {
+    cluster.nodes().forEach(NodeProcess::loseDisk);
+    cluster.nodes().forEach(NodeProcess::start);
+
+    String id = old.origin().substring(Checkpoint.originOf("").length());
+    for (NodeProcess node : cluster.nodes()) {
+      await()
+          .atMost(Checks.PATIENCE)
+          .until(node::readiness, text -> text.contains("holds a checkpoint of cluster " + id));
+      assertThat(node.isReady()).isFalse();
     }
   }
 

@@ -117,7 +117,9 @@ public final class ConfigReader {
         root.section(
             "bootstrap",
             section ->
-                new NodeConfig.Bootstrap(section.optionalText("admin", TextPattern.SPIFFE_ID))),
+                new NodeConfig.Bootstrap(
+                    section.optionalText("admin", TextPattern.SPIFFE_ID),
+                    section.optionalText("abandonCluster", TextPattern.CLUSTER_IDS))),
         root.section("audit", section -> audit(section, data)),
         root.section("limits", ConfigReader::limits),
         root.section("raft", ConfigReader::raft),

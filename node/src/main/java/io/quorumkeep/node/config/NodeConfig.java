@@ -6,6 +6,7 @@ import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
@@ -103,8 +104,16 @@ public record NodeConfig(
    */
   public record Token(Path library, long slot, String key, Path pinFile) {}
 
-  /** What a new cluster starts with; ignored once it exists. */
-  public record Bootstrap(@Nullable String admin) {}
+  /**
+   * What a new cluster starts with; ignored once it exists.
+   *
+   * @param abandonCluster ids of earlier clusters that are given up, with commas between
+   */
+  public record Bootstrap(@Nullable String admin, @Nullable String abandonCluster) {
+    public Set<String> abandoned() {
+      return abandonCluster == null ? Set.of() : Set.copyOf(List.of(abandonCluster.split(",", -1)));
+    }
+  }
 
   /**
    * Where audit records go: to Kafka if that is set, else to the file.

@@ -25,8 +25,7 @@ public record CheckpointFileSink(Path path, long maxBytes) implements Checkpoint
   @Override
   public void write(String note) throws IOException {
     if (Files.exists(path) && Files.size(path) >= maxBytes) {
-      Path old = path.resolveSibling(path.getFileName() + ".old");
-      Files.move(path, old, StandardCopyOption.REPLACE_EXISTING);
+      Files.move(path, before(path), StandardCopyOption.REPLACE_EXISTING);
     }
     try (AppendedFile file = AppendedFile.open(path)) {
       if (!dropTornEnd(file.content()).equals(note)) {
@@ -37,6 +36,11 @@ public record CheckpointFileSink(Path path, long maxBytes) implements Checkpoint
         file.end().force(false);
       }
     }
+  }
+
+  /** Where the file goes when it is full. */
+  static Path before(Path path) {
+    return path.resolveSibling(path.getFileName() + ".old");
   }
 
   /** Takes away what a crash or a full disk left of a note, and returns the last note if whole. */

@@ -52,24 +52,29 @@ record EndedFiles(Path file, FileLimits limits) {
     if (limits.files() == 0) {
       return;
     }
-    List<Path> ended = new ArrayList<>();
-    try (DirectoryStream<Path> all =
-        Files.newDirectoryStream(file.toAbsolutePath().getParent(), this::isEnded)) {
-      all.forEach(ended::add);
-    }
-    ended.sort(Comparator.comparingLong(this::lastSequence).thenComparing(Path::toString));
+    List<Path> ended = oldestFirst(file);
     for (Path old : ended.subList(0, Math.max(0, ended.size() - limits.files()))) {
       Files.delete(old);
       LOG.info("deleted {}: {} ended files stay (audit.file.maxFiles)", old, limits.files());
     }
   }
 
-  private boolean isEnded(Path other) {
-    return lastSequence(other) >= 0;
+  /** The ended files of {@code file}. */
+  static List<Path> oldestFirst(Path file) throws IOException {
+    List<Path> ended = new ArrayList<>();
+    try (DirectoryStream<Path> all =
+        Files.newDirectoryStream(
+            file.toAbsolutePath().getParent(), other -> lastSequence(file, other) >= 0)) {
+      all.forEach(ended::add);
+    }
+    ended.sort(
+        Comparator.comparingLong((Path other) -> lastSequence(file, other))
+            .thenComparing(Path::toString));
+    return ended;
   }
 
   /** Of the last record of an ended file, or -1 if the file is none. */
-  private long lastSequence(Path other) {
+  private static long lastSequence(Path file, Path other) {
     String prefix = file.getFileName() + UNTIL;
     String name = other.getFileName().toString();
     Matcher sequence =

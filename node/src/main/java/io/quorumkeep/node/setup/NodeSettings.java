@@ -108,11 +108,19 @@ public final class NodeSettings {
         store.cachedKeys(), Math.min(store.rowCacheBytes(), most), retention);
   }
 
+  /** For questions only: they tell no name of a cluster. */
   public static List<RemoteWitness> witnesses(NodeConfig.Evidence evidence) {
-    return evidence.witnesses().stream()
-        .<RemoteWitness>map(
-            each -> new HttpWitness(each.url(), VerifierKey.parse(each.key()), each.ca()))
+    return evidence.witnesses().stream().<RemoteWitness>map(each -> witness(each, "")).toList();
+  }
+
+  public static List<RemoteWitness> witnesses(NodeConfig config) {
+    return config.audit().evidence().witnesses().stream()
+        .<RemoteWitness>map(each -> witness(each, config.cluster().fullName()))
         .toList();
+  }
+
+  static HttpWitness witness(NodeConfig.WitnessAddress address, String cluster) {
+    return new HttpWitness(address.url(), VerifierKey.parse(address.key()), address.ca(), cluster);
   }
 
   public static Principal nodePrincipal(NodeConfig config) {

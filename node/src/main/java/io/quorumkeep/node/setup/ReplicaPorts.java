@@ -8,6 +8,7 @@ import io.quorumkeep.node.seal.SharesSeal;
 import io.quorumkeep.node.store.KeyValueStore;
 import io.quorumkeep.node.time.Threads;
 import io.quorumkeep.node.time.Time;
+import io.quorumkeep.node.upkeep.EarlierClusters;
 import io.quorumkeep.node.witness.RemoteWitness;
 import io.quorumkeep.raft.PeerChannel;
 import io.quorumkeep.raft.RaftNode;
@@ -32,6 +33,7 @@ public record ReplicaPorts(
     Predicate<String> algorithms,
     ArchiveSealer sealer,
     List<RemoteWitness> witnesses,
+    EarlierClusters earlier,
     Threads threads,
     Time time,
     Entropy entropy) {

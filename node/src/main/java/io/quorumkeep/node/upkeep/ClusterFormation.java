@@ -48,6 +48,9 @@ import org.slf4j.LoggerFactory;
  *       stored is replaced only by a later leader, which would have seen the bootstrap.
  * </ul>
  *
+ * <p>No cluster forms while the leader, or any member that answers it, has an objection from its
+ * {@link FormationGuard}.
+ *
  * <p>Confined to one thread, which may block for seconds.
  */
 public final class ClusterFormation {
@@ -62,11 +65,20 @@ public final class ClusterFormation {
   private static final Duration PATIENCE = Duration.ofSeconds(3);
   private static final Duration BOOTSTRAP_TIMEOUT = Duration.ofSeconds(10);
 
+  /** Begins the answer to an offer that the member's guard refuses. No fingerprint begins so. */
+  private static final String VETO = "veto: ";
+
   private final Identity identity;
   private final EpochVault vault;
   private final Entropy entropy;
   private final Supplier<ClusterFacts> facts;
   private final NodeCommands commands;
+  private final FormationGuard guard;
+  private final boolean needsAllMembers;
+  private volatile String obstacle = "";
+
+  /** Whether this node has caught up with a leader and found no cluster. */
+  private boolean isBlank;
 
   /** The term for which this node made the secret that it offers; none before the first. */
   private long preparedTerm = -1;
@@ -90,7 +102,10 @@ public final class ClusterFormation {
       EpochVault vault,
       Entropy entropy,
       Supplier<ClusterFacts> facts,
-      NodeCommands commands) {
+      NodeCommands commands,
+      EarlierClusters earlier) {
+    this.guard = new FormationGuard(earlier);
+    this.needsAllMembers = earlier.needsAllMembers();
     this.identity = identity;
     this.vault = vault;
     this.entropy = entropy;
@@ -129,10 +144,40 @@ public final class ClusterFormation {
       return true;
     }
     RaftStatus status = log.status();
-    if (status.isLeader() && prepare(log, status.term())) {
+    if (!guard.isClear()) {
+      // A node with a new disk in a healthy cluster only has to catch up, and asks nobody.
+      isBlank = isBlank || (status.leader() != null && await(commands.barrier(), PATIENCE) != null);
+      if (!isBlank || isFormed() || !passesGuard()) {
+        return false;
+      }
+    }
+    if (!status.isLeader()) {
+      report("");
+    } else if (prepare(log, status.term())) {
       form(channel, status.term());
     }
     return false;
+  }
+
+  /** Why there is no cluster yet; empty if there is one. Any thread may ask. */
+  public String problem() {
+    if (isFormed()) {
+      return "";
+    }
+    String now = obstacle;
+    return now.isEmpty() ? "the cluster is not bootstrapped yet" : now;
+  }
+
+  private boolean passesGuard() {
+    report(guard.check());
+    return guard.isClear();
+  }
+
+  private void report(String now) {
+    if (!now.isEmpty() && !now.equals(obstacle)) {
+      LOG.warn("{}", now);
+    }
+    obstacle = now;
   }
 
   private boolean isFormed() {
@@ -146,13 +191,16 @@ public final class ClusterFormation {
 
   /**
    * Answers {@link #OFFER_METHOD} with the fingerprint of what is stored now, or with nothing if
-   * this node has secrets that it must not overwrite.
+   * this node has secrets that it must not overwrite, or with a veto.
    *
    * @throws HandoverException if the offer comes too late
    */
   public ByteString onOffer(ByteString offer, ReplicatedLog log) {
     if (isFormed()) {
       throw new HandoverException("the cluster has begun already");
+    }
+    if (!passesGuard()) {
+      return ByteString.copyFromUtf8(VETO + obstacle);
     }
     long term = log.status().term();
     return isFree(term)
@@ -216,6 +264,7 @@ public final class ClusterFormation {
   private boolean offerToMajority(PeerChannel channel, long term, String fingerprint)
       throws InterruptedException {
     int have = 1;
+    String objection = "";
     for (PeerId peer : identity.others()) {
       CompletableFuture<ByteString> stored =
           channel
@@ -228,9 +277,20 @@ public final class ClusterFormation {
                           UnsafeByteOperations.unsafeWrap(vault.offer(term, key.toByteArray())),
                           PATIENCE));
       ByteString answer = await(stored, PATIENCE.multipliedBy(2));
-      have += answer != null && answer.toStringUtf8().equals(fingerprint) ? 1 : 0;
+      String text = answer == null ? "" : answer.toStringUtf8();
+      if (text.equals(fingerprint)) {
+        have++;
+      } else if (text.startsWith(VETO)) {
+        objection = "node " + peer.value() + " reports: " + text.substring(VETO.length());
+      } else if (answer == null && needsAllMembers && objection.isEmpty()) {
+        objection =
+            "no cluster forms until node "
+                + peer.value()
+                + " runs and is unsealed: its audit file may hold the chain of an earlier cluster";
+      }
     }
-    return have > (identity.others().size() + 1) / 2;
+    report(objection);
+    return objection.isEmpty() && have > (identity.others().size() + 1) / 2;
   }
 
   /** The value, or null if there is none in time: the next step tries again. */

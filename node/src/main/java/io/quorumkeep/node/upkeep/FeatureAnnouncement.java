@@ -53,6 +53,11 @@ public final class FeatureAnnouncement {
     return known != null && known == said.level();
   }
 
+  /** Why this node is not ready; empty if the cluster knows its level. */
+  public String problem() {
+    return isKnown() ? "" : "the cluster does not know yet which feature level this node supports";
+  }
+
   public void stop() {
     loop.stop();
   }

@@ -17,6 +17,7 @@ import java.time.Duration;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
@@ -29,12 +30,16 @@ public final class HttpWitness implements RemoteWitness {
   private static final int NOT_FOUND = 404;
   private static final int CONFLICT = 409;
   private static final int INCONSISTENT = 422;
+  private static final int METHOD_NOT_ALLOWED = 405;
+  private static final Set<Integer> NO_SUCH_RESOURCE =
+      Set.of(BAD_REQUEST, FORBIDDEN, NOT_FOUND, METHOD_NOT_ALLOWED);
 
   // By these texts a 404 of "quorumkeep witness" differs from that of a proxy without a route.
   private static final String NONE_SIGNED = "no checkpoint of this cluster was signed";
   private static final String UNKNOWN_CLUSTER = "the witness has no key of this cluster";
 
   private final String prefix;
+  private final String nameHash;
   private final VerifierKey key;
   private final BoundedClient client;
 
@@ -42,8 +47,10 @@ public final class HttpWitness implements RemoteWitness {
    * Makes the client of one witness.
    *
    * @param ca PEM: the authority of its certificate; null for those that Java trusts
+   * @param cluster the name of the cluster with its trust domain; the witness gets only its hash
    */
-  public HttpWitness(String url, VerifierKey key, @Nullable Path ca) {
+  public HttpWitness(String url, VerifierKey key, @Nullable Path ca, String cluster) {
+    this.nameHash = hash(cluster);
     this.prefix = url.endsWith("/") ? url : url + "/";
     this.key = key;
     this.client = new BoundedClient("a witness", ca, TIMEOUT, SignedNote.MAX_LENGTH);
@@ -56,9 +63,8 @@ public final class HttpWitness implements RemoteWitness {
 
   @Override
   public CompletableFuture<Optional<SignedNote>> last(String origin) {
-    String hash = HexFormat.of().formatHex(MerkleProofs.sha256(origin.getBytes(UTF_8)));
     return client
-        .send(HttpRequest.newBuilder(URI.create(prefix + hash + "/checkpoint")))
+        .send(HttpRequest.newBuilder(URI.create(prefix + hash(origin) + "/checkpoint")))
         .thenApply(
             response ->
                 response.statusCode() == NOT_FOUND && response.body().startsWith(NONE_SIGNED)
@@ -72,8 +78,27 @@ public final class HttpWitness implements RemoteWitness {
     return client
         .send(
             HttpRequest.newBuilder(URI.create(prefix + "add-checkpoint"))
+                .header("Quorumkeep-Cluster", nameHash)
                 .POST(HttpRequest.BodyPublishers.ofString(body, UTF_8)))
         .thenApply(response -> answer(response, oldSize, checkpoint));
+  }
+
+  /**
+   * The last checkpoint of any cluster with this name. Empty also if the witness does not know the
+   * question, as those of other makers and of earlier releases.
+   */
+  public CompletableFuture<Optional<SignedNote>> lastOfThisName() {
+    return client
+        .send(HttpRequest.newBuilder(URI.create(prefix + "named/" + nameHash)))
+        .thenApply(
+            response ->
+                NO_SUCH_RESOURCE.contains(response.statusCode())
+                    ? Optional.empty()
+                    : Optional.of(SignedNote.parse(good(response))));
+  }
+
+  private static String hash(String text) {
+    return HexFormat.of().formatHex(MerkleProofs.sha256(text.getBytes(UTF_8)));
   }
 
   private static Answer answer(HttpResponse<String> response, long oldSize, SignedNote offered) {

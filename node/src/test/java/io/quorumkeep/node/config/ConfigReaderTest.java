@@ -69,7 +69,9 @@ class ConfigReaderTest {
         tokens:
           - {library: pki/pkcs11.so, slot: 12, key: root-2, pinFile: pin}
           - {library: pki/pkcs11.so, pinFile: pin}
-      bootstrap: {admin: "spiffe://example.org/people/admin"}
+      bootstrap:
+        admin: "spiffe://example.org/people/admin"
+        abandonCluster: 0b9f6a52-7c1e-4d38-9a40-5e2f8c7d1b63
       audit:
         kafka:
           bootstrapServers: "k1:9092,k2:9092"
@@ -223,7 +225,8 @@ class ConfigReaderTest {
                     directory.resolve("passphrase"),
                     directory.resolve("pki/unseal.pem"),
                     List.of(token(12, "root-2"), token(0, "quorumkeep-node-2"))),
-                new NodeConfig.Bootstrap("spiffe://example.org/people/admin"),
+                new NodeConfig.Bootstrap(
+                    "spiffe://example.org/people/admin", "0b9f6a52-7c1e-4d38-9a40-5e2f8c7d1b63"),
                 new NodeConfig.Audit(
                     new NodeConfig.Kafka(
                         "k1:9092,k2:9092",

@@ -48,7 +48,7 @@ class HttpWitnessTest {
     server.start();
     try {
       RemoteWitness witness =
-          new HttpWitness("http://127.0.0.1:" + server.getAddress().getPort(), KEY, null);
+          new HttpWitness("http://127.0.0.1:" + server.getAddress().getPort(), KEY, null, "test");
       assertThatThrownBy(() -> witness.last("any").get(30, TimeUnit.SECONDS))
           .isInstanceOf(ExecutionException.class)
           .hasMessageContaining(words);

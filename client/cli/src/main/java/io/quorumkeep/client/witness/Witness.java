@@ -14,6 +14,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -40,6 +41,9 @@ public final class Witness implements Closeable {
 
   /** By the hash of the origin. It is read without the lock, so that readers wait for no writer. */
   private final Map<String, Witnessed> last = new ConcurrentHashMap<>();
+
+  /** The hash of the name that a cluster has told, by the hash of its origin. */
+  private final Map<String, String> names = new ConcurrentHashMap<>();
 
   /** When the last warning was given, by the status of its reply. Anybody can cause some. */
   private final Map<Integer, Long> warnedNanos = new HashMap<>();
@@ -114,8 +118,22 @@ public final class Witness implements Closeable {
         : new WitnessReply(WitnessReply.OK, known.note().toString());
   }
 
+  /** The newest checkpoint of the clusters with a name. Nodes with empty disks ask for it. */
+  WitnessReply named(String nameHash) {
+    return last.values().stream()
+        .filter(known -> nameHash.equals(names.get(known.originHash())))
+        .max(Comparator.comparing(known -> known.checkpoint().time()))
+        .map(known -> new WitnessReply(WitnessReply.OK, known.note().toString()))
+        .orElse(new WitnessReply(WitnessReply.UNKNOWN, "no cluster has told this name\n"));
+  }
+
+  /** Answers a request of a cluster that does not tell its name. */
+  WitnessReply add(String body) {
+    return add(body, "");
+  }
+
   /** Answers the body of a request to {@code add-checkpoint}. */
-  synchronized WitnessReply add(String body) {
+  synchronized WitnessReply add(String body, String nameHash) {
     TrustedKeys trusted = trust.current();
     Offer offer;
     try {
@@ -141,7 +159,7 @@ public final class Witness implements Closeable {
       if (isInDoubt) {
         recall();
       }
-      return judge(offer, checkpoint, trusted);
+      return judge(offer, checkpoint, trusted, nameHash);
     } catch (IOException e) {
       isInDoubt = true;
       warn(WitnessReply.UNAVAILABLE, "nothing is signed: " + e.getMessage());
@@ -150,8 +168,8 @@ public final class Witness implements Closeable {
     }
   }
 
-  private WitnessReply judge(Offer offer, Checkpoint checkpoint, TrustedKeys trusted)
-      throws IOException {
+  private WitnessReply judge(
+      Offer offer, Checkpoint checkpoint, TrustedKeys trusted, String nameHash) throws IOException {
     Witnessed known = last.get(Witnessed.hashOf(checkpoint.origin()));
     long size = known == null ? 0 : known.checkpoint().size();
     if (offer.oldSize() != size) {
@@ -172,6 +190,11 @@ public final class Witness implements Closeable {
     }
     Witnessed signed = sign(checkpoint, offer.note(), trusted);
     if (checkpoint.size() > size) {
+      // The name is not signed. It counts only with a new checkpoint, which cannot be a replay.
+      if (!nameHash.isEmpty() && !nameHash.equals(names.get(signed.originHash()))) {
+        directory.keepName(signed, nameHash);
+        names.put(signed.originHash(), nameHash);
+      }
       // The directory comes last: it is not to hold what a shared memory has refused.
       for (int i = memories.size() - 1; i >= 0; i--) {
         memories.get(i).keep(signed);
@@ -229,6 +252,9 @@ public final class Witness implements Closeable {
                   + ", and has it now");
         }
       }
+    }
+    for (Witnessed newest : largest.values()) {
+      names.put(newest.originHash(), directory.nameOf(newest));
     }
     last.putAll(largest);
     isInDoubt = false;

@@ -17,6 +17,9 @@ import java.util.regex.Pattern;
 /** One connection to a witness. */
 final class WitnessConnection extends SingleRequestConnection {
   private static final Pattern LAST_CHECKPOINT = Pattern.compile("/([0-9a-f]{64})/checkpoint");
+  private static final Pattern NAMED = Pattern.compile("/named/([0-9a-f]{64})");
+  private static final Pattern NO_NAME_OR_HASH = Pattern.compile("([0-9a-f]{64})?");
+  private static final String NAME_HEADER = "Quorumkeep-Cluster";
 
   private final Witness witness;
   private final Executor signing;
@@ -30,11 +33,18 @@ final class WitnessConnection extends SingleRequestConnection {
   protected void answer(ChannelHandlerContext context, FullHttpRequest request) {
     Channel channel = context.channel();
     Matcher last = LAST_CHECKPOINT.matcher(request.uri());
-    if (request.method().equals(HttpMethod.GET) && last.matches()) {
+    Matcher named = NAMED.matcher(request.uri());
+    String nameHash = request.headers().get(NAME_HEADER, "");
+    if (!NO_NAME_OR_HASH.matcher(nameHash).matches()) {
+      String problem = NAME_HEADER + " must be a SHA-256 hash in lowercase hex\n";
+      reply(channel, new WitnessReply(WitnessReply.MALFORMED, problem));
+    } else if (request.method().equals(HttpMethod.GET) && named.matches()) {
+      reply(channel, witness.named(named.group(1)));
+    } else if (request.method().equals(HttpMethod.GET) && last.matches()) {
       reply(channel, witness.checkpoint(last.group(1)));
     } else if (request.method().equals(HttpMethod.POST)
         && request.uri().equals("/add-checkpoint")) {
-      add(context, request.content().toString(UTF_8));
+      add(context, request.content().toString(UTF_8), nameHash);
     } else {
       // Not 404, which a node with a wrong URL would take for "nothing was signed yet".
       String paths = "a witness serves POST /add-checkpoint and GET /ORIGIN-HASH/checkpoint\n";
@@ -42,7 +52,7 @@ final class WitnessConnection extends SingleRequestConnection {
     }
   }
 
-  private void add(ChannelHandlerContext context, String body) {
+  private void add(ChannelHandlerContext context, String body, String nameHash) {
     Channel channel = context.channel();
     // The connection keeps its place until it is answered, so one caller cannot fill the queue.
     channel.config().setAutoRead(false);
@@ -51,7 +61,7 @@ final class WitnessConnection extends SingleRequestConnection {
           CompletableFuture.runAsync(
                   () -> {
                     if (channel.isActive()) {
-                      reply(channel, witness.add(body));
+                      reply(channel, witness.add(body, nameHash));
                     }
                   },
                   signing)

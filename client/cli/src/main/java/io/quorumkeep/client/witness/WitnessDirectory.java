@@ -23,9 +23,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 
-/** The directory of a witness: one file for each cluster. One process at a time can open it. */
+/** The directory of a witness: two files for each cluster. One process at a time can open it. */
 final class WitnessDirectory implements CheckpointMemory, Closeable {
   private static final String SUFFIX = ".checkpoint";
+  private static final String NAME_SUFFIX = ".name";
+  private static final int HASH_DIGITS = 64;
 
   private final Path path;
   private final FileChannel lock;
@@ -76,6 +78,21 @@ final class WitnessDirectory implements CheckpointMemory, Closeable {
   @Override
   public void keep(Witnessed checkpoint) throws IOException {
     write(checkpoint.originHash() + SUFFIX, checkpoint.note().toString().getBytes(UTF_8));
+  }
+
+  /** The hash of the name of the cluster of a checkpoint; empty if it has told none. */
+  String nameOf(Witnessed checkpoint) throws IOException {
+    Path file = path.resolve(checkpoint.originHash() + NAME_SUFFIX);
+    if (Files.notExists(file)) {
+      return "";
+    }
+    try (InputStream in = Files.newInputStream(file)) {
+      return new String(in.readNBytes(HASH_DIGITS), UTF_8);
+    }
+  }
+
+  void keepName(Witnessed checkpoint, String nameHash) throws IOException {
+    write(checkpoint.originHash() + NAME_SUFFIX, nameHash.getBytes(UTF_8));
   }
 
   /** After a crash the file is the old one or the new one. Only its owner may read it. */

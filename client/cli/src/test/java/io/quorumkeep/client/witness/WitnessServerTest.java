@@ -74,6 +74,22 @@ class WitnessServerTest {
   }
 
   @Test
+  void givenClusterThatToldItsName_whenAskedAfterARestart_thenOnlyThatNameHasItsCheckpoint()
+      throws Exception {
+    String name = Witnessed.hashOf("example.org/production");
+    String other = Witnessed.hashOf("example.org/staging");
+    witness.add(cluster.offer(0, 3), name);
+    assertThat(witness.add(cluster.offer(3, 3), other).status()).as("a replay").isEqualTo(200);
+    stop();
+    start();
+
+    try (WitnessServer server = new WitnessServer(witness, ANY_PORT, null)) {
+      assertThat(get(server, "/named/" + name).body()).startsWith(cluster.note(3).toString());
+      assertThat(get(server, "/named/" + other).statusCode()).isEqualTo(404);
+    }
+  }
+
+  @Test
   void givenCertificate_whenAsked_thenItAnswersOverTls() throws Exception {
     TestPki pki = TestPki.create(home, "witness");
     KeyStore authorities = KeyStore.getInstance(KeyStore.getDefaultType());
