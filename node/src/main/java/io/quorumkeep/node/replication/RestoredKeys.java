@@ -175,9 +175,9 @@ final class RestoredKeys {
             null,
             null,
             null,
-            had.deletable() && change.detail("deletable").equals("false") ? false : null,
-            had.exportable() && change.detail("exportable").equals("false") ? false : null,
-            !had.mirrored() && change.detail("mirrored").equals("true") ? true : null,
+            (had.deletable() && change.detail("deletable").equals("false")) ? false : null,
+            (had.exportable() && change.detail("exportable").equals("false")) ? false : null,
+            (!had.mirrored() && change.detail("mirrored").equals("true")) ? true : null,
             null,
             budget.equals(had.budget()) ? null : budget);
     if (key.schedule().activation() != null

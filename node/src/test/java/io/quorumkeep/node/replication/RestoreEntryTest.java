@@ -5,6 +5,7 @@ import static io.quorumkeep.node.replication.Requests.ADMIN;
 import static io.quorumkeep.node.replication.Requests.APP;
 import static io.quorumkeep.node.replication.Requests.KEY;
 import static io.quorumkeep.node.replication.StateMachineFixture.START;
+import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -25,6 +26,7 @@ import io.quorumkeep.node.domain.batch.Settled;
 import io.quorumkeep.node.domain.key.Deadline;
 import io.quorumkeep.node.domain.key.DueDecider;
 import io.quorumkeep.node.domain.key.DueKind;
+import io.quorumkeep.node.domain.key.Key;
 import io.quorumkeep.node.domain.key.KeyCommand;
 import io.quorumkeep.node.domain.key.KeyVersion;
 import io.quorumkeep.node.domain.key.RevocationReason;
@@ -40,6 +42,7 @@ import io.quorumkeep.v1.UpdateKeyRequest;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -71,7 +74,7 @@ class RestoreEntryTest {
 
     assertThat(result.postponed())
         .containsExactly(new Deadline(DueKind.DESTROY, now.plus(WEEK), KEY, 0));
-    assertThat(restored.one(destruction()).rejection().reason()).isEqualTo(Reason.NOT_DUE);
+    assertThat(refusal(destruction())).isEqualTo(Reason.NOT_DUE);
   }
 
   @Test
@@ -80,31 +83,29 @@ class RestoreEntryTest {
     restore(nothing(), true);
     restored.setClock(START.plus(Duration.ofDays(30)));
 
-    assertThat(restored.one(destruction()).rejection().reason()).isEqualTo(Reason.NOT_DUE);
+    assertThat(refusal(destruction())).isEqualTo(Reason.NOT_DUE);
   }
 
   @Test
   void givenLostRotationAndKey_whenRestored_thenTheirNamesAreNotGivenAgain() {
     afterBackup(requests.rotate(KEY, 2), requests.create(OTHER));
     restore(trail(), false);
-    int next = restored.state().nextVersion(restored.state().key(KEY));
+    int next = restored.state().nextVersion(key(restored));
 
     assertThat(next).isEqualTo(2 + 1 + 1_000 + 2);
-    assertThat(restored.one(requests.rotate(KEY, 2)).rejection().reason())
-        .isEqualTo(Reason.VERSION_TAKEN);
+    assertThat(refusal(requests.rotate(KEY, 2))).isEqualTo(Reason.VERSION_TAKEN);
     assertThat(restored.one(requests.rotate(KEY, next)).rejection()).isNull();
     assertThat(restored.one(requests.rotate(KEY, next + 1)).rejection()).isNull();
-    assertThat(restored.state().newestVersions(restored.state().key(KEY), 9))
+    assertThat(restored.state().newestVersions(key(restored), 9))
         .extracting(KeyVersion::number)
         .containsExactly(next + 1, next, 1);
-    assertThat(restored.one(requests.create(OTHER)).rejection().reason())
-        .isEqualTo(Reason.KEY_ALREADY_EXISTS);
+    assertThat(refusal(requests.create(OTHER))).isEqualTo(Reason.KEY_ALREADY_EXISTS);
   }
 
   @Test
   void givenKeyWithSkippedVersions_whenDestroyed_thenAllMaterialGoes() {
     restore(nothing(), false);
-    int next = restored.state().nextVersion(restored.state().key(KEY));
+    int next = restored.state().nextVersion(key(restored));
     restored.apply(
         requests.rotate(KEY, next),
         requests.change(new KeyCommand.ScheduleDestruction(KEY, 0, WEEK, "")));
@@ -113,9 +114,9 @@ class RestoreEntryTest {
     restored.apply(destruction());
     restored.apply(destruction());
 
-    assertThat(restored.state().key(KEY).isUnfinished()).isFalse();
-    assertThat(restored.state().version(KEY, 1).material()).isNull();
-    assertThat(restored.state().version(KEY, next).material()).isNull();
+    assertThat(key(restored).isUnfinished()).isFalse();
+    assertThat(requireNonNull(restored.state().version(KEY, 1)).material()).isNull();
+    assertThat(requireNonNull(restored.state().version(KEY, next)).material()).isNull();
   }
 
   @Test
@@ -162,8 +163,7 @@ class RestoreEntryTest {
     afterBackup(requests.revoke(KEY, 0, RevocationReason.KEY_COMPROMISE));
 
     assertThat(refusalAfterRestore()).isEqualTo(Reason.KEY_STATE_FORBIDS);
-    assertThat(restored.state().key(KEY).revocation())
-        .isEqualTo(former.state().key(KEY).revocation());
+    assertThat(key(restored).revocation()).isEqualTo(key(former).revocation());
   }
 
   @Test
@@ -227,13 +227,13 @@ class RestoreEntryTest {
 
   @Test
   void givenNoTrail_whenRestored_thenItServesAndWarnsAndKeepsItsTree() {
-    long firstLeaf = restored.state().tree().firstSequence();
+    long firstLeaf = requireNonNull(restored.state().tree()).firstSequence();
 
     Restore restore = restore(nothing(), false).restore();
 
     assertThat(restored.audit().get((int) restore.sequence() - 1).timeMs())
         .isEqualTo(now.toEpochMilli());
-    assertThat(restored.state().tree().firstSequence()).isEqualTo(firstLeaf);
+    assertThat(requireNonNull(restored.state().tree()).firstSequence()).isEqualTo(firstLeaf);
     assertThat(restored.machine().ancestors().warning()).contains("unknown");
     assertThat(refusal()).isNull();
   }
@@ -294,13 +294,21 @@ class RestoreEntryTest {
     return result;
   }
 
-  private Reason refusalAfterRestore() {
+  private @Nullable Reason refusalAfterRestore() {
     restore(trail(), false);
     return refusal();
   }
 
-  private Reason refusal() {
-    Rejection rejection = restored.one(requests.use(APP, KEY, 0)).rejection();
+  private @Nullable Reason refusal() {
+    return refusal(requests.use(APP, KEY, 0));
+  }
+
+  private static Key key(StateMachineFixture replica) {
+    return requireNonNull(replica.state().key(KEY));
+  }
+
+  private @Nullable Reason refusal(Command command) {
+    Rejection rejection = restored.one(command).rejection();
     return rejection == null ? null : rejection.reason();
   }
 }
