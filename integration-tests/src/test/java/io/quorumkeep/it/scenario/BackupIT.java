@@ -15,9 +15,11 @@ import io.quorumkeep.it.cluster.CommandRun;
 import io.quorumkeep.it.cluster.LocalCluster;
 import io.quorumkeep.it.cluster.NodeProcess;
 import io.quorumkeep.it.cluster.Requests;
+import io.quorumkeep.v1.AcceptLossRequest;
 import io.quorumkeep.v1.AuditRecord;
 import io.quorumkeep.v1.CreateCredentialRequest;
 import io.quorumkeep.v1.GetAliasRequest;
+import io.quorumkeep.v1.GetClusterStatusRequest;
 import io.quorumkeep.v1.KeyServiceGrpc;
 import io.quorumkeep.v1.ListErasuresRequest;
 import io.quorumkeep.v1.SetAliasRequest;
@@ -120,6 +122,9 @@ class BackupIT {
               "--key",
               unlocked.toString());
       assertThat(restore.exitCode()).as(restore.output()).isZero();
+      assertThat(restore.output())
+          .as("nobody can tell what was lost")
+          .contains("warning", "--hold");
       restored.start();
       LocalCluster.awaitReady(restored);
       try (QuorumkeepClient client = cluster.client(LocalCluster.ADMIN, restored.clientAddress())) {
@@ -130,6 +135,13 @@ class BackupIT {
             .isInstanceOf(QuorumkeepException.class)
             .hasMessageContaining("KEY_NOT_FOUND");
         assertTrailGoesOn(trail, Checks.verifiedTrail(client), "RESTORE_BACKUP");
+        assertThat(
+                client
+                    .admin()
+                    .getClusterStatus(GetClusterStatusRequest.getDefaultInstance())
+                    .getRestoresList())
+            .singleElement()
+            .matches(loss -> !loss.getLossKnown() && !loss.getHeld());
         awaitSecretOfItsOwn(client);
         assertThat(client.admin().createCredential(CREDENTIAL).getSecret().equals(secret))
             .as("the repeated request derives the same secret")
@@ -162,12 +174,18 @@ class BackupIT {
       assertThat(asked.output()).contains("The last entry that this member has is number");
       assertThat(recovered.data()).isEmptyDirectory();
       CommandRun recover =
-          CommandRun.ofServer("recover", "--config", config, "--from", left, "--yes");
+          CommandRun.ofServer("recover", "--config", config, "--from", left, "--yes", "--hold");
       assertThat(recover.exitCode()).as(recover.output()).isZero();
       recovered.start();
       LocalCluster.awaitReady(recovered);
       try (QuorumkeepClient client =
           cluster.client(LocalCluster.ADMIN, recovered.clientAddress())) {
+        assertThatThrownBy(() -> materialOf(client, LATER))
+            .hasMessageContaining("LOSS_NOT_ACCEPTED");
+        client
+            .withDeadline(Checks.PATIENCE)
+            .admin()
+            .acceptLoss(AcceptLossRequest.newBuilder().setReason("reviewed").build());
         assertThat(materialOf(client, LATER)).isEqualTo(later);
         assertTrailGoesOn(trail, Checks.verifiedTrail(client), "RECOVER_CLUSTER");
       }

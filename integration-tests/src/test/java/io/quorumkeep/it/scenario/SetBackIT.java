@@ -6,26 +6,16 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.quorumkeep.audit.Checkpoint;
-import io.quorumkeep.audit.SignedNote;
-import io.quorumkeep.audit.VerifierKey;
 import io.quorumkeep.client.QuorumkeepClient;
 import io.quorumkeep.client.QuorumkeepException;
-import io.quorumkeep.client.audit.TrustedKeys;
-import io.quorumkeep.client.witness.FileCosigner;
-import io.quorumkeep.client.witness.Witness;
-import io.quorumkeep.client.witness.WitnessServer;
 import io.quorumkeep.it.chaos.Checks;
 import io.quorumkeep.it.cluster.ClusterOptions;
 import io.quorumkeep.it.cluster.CommandRun;
 import io.quorumkeep.it.cluster.LocalCluster;
 import io.quorumkeep.it.cluster.NodeProcess;
 import io.quorumkeep.it.cluster.Requests;
-import io.quorumkeep.v1.GetCheckpointRequest;
-import io.quorumkeep.v1.ListCheckpointKeysRequest;
 import io.quorumkeep.v1.SuspendKeyRequest;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -43,33 +33,22 @@ class SetBackIT {
   @Test
   void givenWitness_whenAllDisksAreFromYesterday_thenNobodyIsServedUntilANewClusterIsRecovered()
       throws Exception {
-    Path trust = Files.createFile(directory.resolve("trusted.keys"));
-    Path memory = Files.createDirectory(directory.resolve("witness"));
-    InetSocketAddress loopback = new InetSocketAddress(InetAddress.getLoopbackAddress(), 0);
-    try (Witness witness =
-            new Witness(
-                new Witness.Parts(memory, FileCosigner.in(memory), null, trust, List.of()),
-                line -> {});
-        WitnessServer server = new WitnessServer(witness, loopback, null);
-        LocalCluster cluster = clusterWith(server, witness.key()).start()) {
-      TrustedKeys trusted;
+    try (LocalWitness witness = new LocalWitness(directory);
+        LocalCluster cluster =
+            LocalCluster.create(directory.resolve("cluster"), ClusterOptions.threeNodes())) {
+      for (NodeProcess node : cluster.nodes()) {
+        witness.configure(node);
+      }
+      cluster.start();
       try (QuorumkeepClient client = cluster.client(LocalCluster.ADMIN, Checks.PATIENCE)) {
         client.admin().createKey(Requests.createKey(KEY));
-        String keys =
-            String.join(
-                "\n",
-                client
-                    .admin()
-                    .listCheckpointKeys(ListCheckpointKeysRequest.getDefaultInstance())
-                    .getKeysList());
-        Files.writeString(trust, keys);
-        trusted = TrustedKeys.parse(keys + "\n" + witness.key());
+        var unused = witness.cosign(client);
       }
       List<Path> yesterday = copyDisks(cluster);
       Checkpoint witnessed;
       try (QuorumkeepClient client = cluster.client(LocalCluster.ADMIN, Checks.PATIENCE)) {
         client.admin().suspendKey(SuspendKeyRequest.newBuilder().setName(KEY).build());
-        witnessed = trusted.verify(fresh(client));
+        witnessed = witness.cosign(client);
       }
       Path file = cluster.node("node-1").data().resolve("checkpoints");
       await()
@@ -83,11 +62,13 @@ class SetBackIT {
         assertThat(node.readiness())
             .containsPattern("records \\d+ to " + witnessed.sequence() + " are missing");
         assertThat(node.isReady()).isFalse();
-        await().atMost(Checks.PATIENCE).untilAsserted(() -> assertRefuses(cluster, node));
+        await()
+            .atMost(Checks.PATIENCE)
+            .untilAsserted(() -> assertRefuses(cluster, node, "CLUSTER_SET_BACK"));
       }
       assertThat(CommandRun.ofClient(cluster, "cluster", "status").output())
           .contains("are missing");
-      assertRecoversUnderAnotherName(cluster, witnessed);
+      assertRecoversOnHold(cluster, witness, witnessed);
       assertEmptyDisksFormNoCluster(cluster, witnessed);
     }
   }
@@ -103,13 +84,6 @@ class SetBackIT {
           .until(node::readiness, text -> text.contains("holds a checkpoint of cluster " + id));
       assertThat(node.isReady()).isFalse();
     }
-  }
-
-  private LocalCluster clusterWith(WitnessServer server, VerifierKey key) {
-    String witnesses = "[{url: \"" + server.address() + "\", key: \"" + key + "\"}]";
-    return LocalCluster.create(
-        directory.resolve("cluster"),
-        ClusterOptions.threeNodes().withEnvironment("QUORUMKEEP_AUDIT_WITNESSES", witnesses));
   }
 
   /** As a snapshot of the disks would be, while the nodes stand still. */
@@ -139,18 +113,19 @@ class SetBackIT {
     cluster.nodes().forEach(NodeProcess::start);
   }
 
-  private static void assertRefuses(LocalCluster cluster, NodeProcess node) {
+  private static void assertRefuses(LocalCluster cluster, NodeProcess node, String reason) {
     try (QuorumkeepClient client = cluster.client(LocalCluster.ADMIN, node.clientAddress())) {
       assertThatThrownBy(() -> client.retrieve(KEY).close())
           .isInstanceOfSatisfying(
-              QuorumkeepException.class, e -> assertThat(e.reason()).isEqualTo("CLUSTER_SET_BACK"));
+              QuorumkeepException.class, e -> assertThat(e.reason()).isEqualTo(reason));
     }
   }
 
-  private static void assertRecoversUnderAnotherName(LocalCluster cluster, Checkpoint old)
-      throws IOException {
+  private static void assertRecoversOnHold(
+      LocalCluster cluster, LocalWitness witness, Checkpoint old) throws IOException {
     cluster.nodes().forEach(NodeProcess::kill);
     NodeProcess recovered = cluster.successor("recovered");
+    witness.configure(recovered);
     String from = cluster.node("node-1").data().toString();
     CommandRun recover =
         CommandRun.ofServer(
@@ -159,18 +134,13 @@ class SetBackIT {
     recovered.start();
     LocalCluster.awaitReady(recovered);
 
+    await()
+        .atMost(Checks.PATIENCE)
+        .untilAsserted(() -> assertRefuses(cluster, recovered, "LOSS_NOT_ACCEPTED"));
     try (QuorumkeepClient client = cluster.client(LocalCluster.ADMIN, recovered.clientAddress())) {
-      Checkpoint next = Checkpoint.parse(fresh(client.withDeadline(Checks.PATIENCE)).text());
+      Checkpoint next = witness.cosign(client.withDeadline(Checks.PATIENCE));
       assertThat(next.origin()).isNotEqualTo(old.origin());
-      assertThat(next.firstSequence()).isGreaterThan(old.firstSequence());
+      assertThat(next.firstSequence()).as("the tree goes on").isEqualTo(old.firstSequence());
     }
-  }
-
-  private static SignedNote fresh(QuorumkeepClient client) {
-    return SignedNote.parse(
-        client
-            .admin()
-            .getCheckpoint(GetCheckpointRequest.newBuilder().setFresh(true).build())
-            .getCheckpoint());
   }
 }
