@@ -96,5 +96,7 @@ enum SeededBug {
   /** Only the node that takes a request asks whether its credential or token still holds. */
   LOGIN_JUDGED_AT_EDGE,
   /** A node refuses a secret or a token that it has not heard of yet. */
-  LOGIN_REFUSED_WITHOUT_CATCHING_UP
+  LOGIN_REFUSED_WITHOUT_CATCHING_UP,
+  /** A restore is not given the audit records that followed its backup. */
+  RESTORE_WITHOUT_TRAIL
 }

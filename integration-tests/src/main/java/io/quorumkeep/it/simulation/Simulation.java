@@ -51,6 +51,7 @@ public final class Simulation {
   private final World world;
   private final SimWorkload workload;
   private final SimHolder holder;
+  private final RestoreDrill drill;
   private final List<SimNode> nodes = new ArrayList<>();
   private final List<SimClient> clients = new ArrayList<>();
   private int events;
@@ -141,6 +142,7 @@ public final class Simulation {
     this.nemesis = new Nemesis(world, nodes, dice.split());
     nemesis.start();
     this.holder = new SimHolder(world, nodes, dice.split());
+    this.drill = new RestoreDrill(world, nodes, dice.split());
   }
 
   private static ByteString bootstrap(byte[] firstSecret) {
@@ -190,6 +192,7 @@ public final class Simulation {
         journal.violated(
             "R6", otherwise + " after " + loop.nowNanos() / SECOND + " s: " + unrest());
       }
+      drill.backUpIfDue(workload.made());
     }
   }
 
@@ -256,6 +259,7 @@ public final class Simulation {
       }
     }
     checkEvents(truth.store());
+    drill.restore(latest());
   }
 
   private void checkEvents(InMemoryKeyValueStore one) {

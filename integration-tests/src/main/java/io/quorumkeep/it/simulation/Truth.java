@@ -157,6 +157,11 @@ final class Truth {
     return records.get(Math.toIntExact(sequence - 1));
   }
 
+  /** The head of the chain after a record. */
+  ChainHead head(long sequence) {
+    return heads.get(Math.toIntExact(sequence));
+  }
+
   /** A record appears in the topic after the one with sequence {@code before}. */
   void published(long before, ExportedRecord record) {
     long sequence = record.record().sequence();
@@ -168,11 +173,7 @@ final class Truth {
       journal.violated("A2", "the topic has record " + sequence + ", which was not committed");
       return;
     }
-    ExportedRecord right =
-        json.export(
-            record(sequence),
-            heads.get(Math.toIntExact(before)),
-            heads.get(Math.toIntExact(sequence)));
+    ExportedRecord right = json.export(record(sequence), head(before), head(sequence));
     if (!Arrays.equals(right.json(), record.json()) || !right.head().equals(record.head())) {
       journal.violated("A2", "the topic has another record " + sequence + " than the state");
     }

@@ -150,6 +150,27 @@ class SimulationTest {
   }
 
   @Test
+  void givenTrailIsWithheld_whenRestored_thenEachKindOfHarmIsFound() {
+    Set<String> missing =
+        new TreeSet<>(
+            List.of(
+                "PERMISSION_DENIED",
+                "KEY_STATE_FORBIDS",
+                "DESTRUCTION_SCHEDULED",
+                "credential",
+                "key name"));
+    for (long seed = 1; !missing.isEmpty() && seed <= SEEDS_TO_FIND_A_BUG; seed++) {
+      for (String found :
+          Simulation.run(seed, SeededBug.RESTORE_WITHOUT_TRAIL, null).violations()) {
+        assertThat(found).startsWith("R17: ");
+        missing.removeIf(found::contains);
+      }
+    }
+
+    assertThat(missing).isEmpty();
+  }
+
+  @Test
   void givenSeed_whenRunAgainHereAndElsewhere_thenEveryStepIsTheSame(@TempDir Path directory)
       throws IOException, InterruptedException {
     List<String> here = new ArrayList<>();

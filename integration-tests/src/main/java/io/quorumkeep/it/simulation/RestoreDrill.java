@@ -1,0 +1,124 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorumkeep.it.simulation;
+
+import io.quorumkeep.node.api.replicated.Operations;
+import io.quorumkeep.node.backup.Succession;
+import io.quorumkeep.node.codec.JcaSha256;
+import io.quorumkeep.node.crypto.EpochSecrets;
+import io.quorumkeep.node.domain.Principal;
+import io.quorumkeep.node.domain.erasure.ErasureState;
+import io.quorumkeep.node.replication.LostRecords;
+import io.quorumkeep.node.replication.RestoreEntry;
+import io.quorumkeep.node.seal.EpochStore;
+import io.quorumkeep.node.store.InMemoryKeyValueStore;
+import io.quorumkeep.node.store.KeyValueStore;
+import io.quorumkeep.node.store.Rows;
+import io.quorumkeep.node.store.StateReader;
+import io.quorumkeep.node.store.Table;
+import java.time.Instant;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Backs a node up at a seeded moment, and restores that at the end with the records that followed.
+ * It only reads the cluster, and schedules nothing, so a run is the same with and without it.
+ */
+final class RestoreDrill {
+  private final World world;
+  private final List<SimNode> nodes;
+  private final Dice dice;
+  private final int dueAfterOperations;
+  private @Nullable Backup backup;
+
+  private record Backup(InMemoryKeyValueStore store, EpochSecrets secrets) {}
+
+  RestoreDrill(World world, List<SimNode> nodes, Dice dice) {
+    this.world = world;
+    this.nodes = nodes;
+    this.dice = dice;
+    this.dueAfterOperations = dice.below(world.plan().operations());
+  }
+
+  /** Tries one node at a time, until one is up and has the secrets. */
+  void backUpIfDue(int operations) {
+    if (backup == null && operations >= dueAfterOperations) {
+      backup = backUp(dice.pick(nodes));
+    }
+  }
+
+  private static @Nullable Backup backUp(SimNode node) {
+    if (!node.isUp() || node.isSealed() || node.facts().appliedIndex() == 0) {
+      return null;
+    }
+    ErasureState erasure = new StateReader(node.store()).erasure();
+    EpochSecrets needed = new EpochSecrets();
+    try (EpochSecrets all = node.epochStore().load()) {
+      for (int epoch : erasure.secrets().keySet()) {
+        if (epoch == erasure.epoch() || erasure.materials().byEpoch().containsKey(epoch)) {
+          if (!all.has(epoch, Simulation.CLUSTER, erasure.secrets().get(epoch))) {
+            needed.close();
+            return null;
+          }
+          needed.put(epoch, all, epoch);
+        }
+      }
+    }
+    return new Backup(copy(node.store()), needed);
+  }
+
+  /** Row by row, because a checkpoint would change what the next crash can lose. */
+  private static InMemoryKeyValueStore copy(Rows rows) {
+    InMemoryKeyValueStore copy = new InMemoryKeyValueStore();
+    try (KeyValueStore.Batch batch = copy.begin()) {
+      for (Table table : Table.values()) {
+        rows.scan(
+            table,
+            new byte[0],
+            (key, value) -> {
+              batch.put(table, key, value);
+              return true;
+            });
+      }
+      batch.commit();
+    }
+    return copy;
+  }
+
+  /** Restores the backup, and compares the result with the cluster, which has come to rest. */
+  void restore(Instant now) {
+    Backup taken = backup;
+    if (taken == null) {
+      world.journal().violated("R17", "no node could be backed up");
+      return;
+    }
+    InMemoryKeyValueStore store = taken.store();
+    try (KeyValueStore.View before = store.view();
+        EpochSecrets secrets = taken.secrets()) {
+      RestoreEntry.Cause cause =
+          new RestoreEntry.Cause(
+              "RESTORE_BACKUP",
+              "n1",
+              new Principal(Simulation.NODES + "n1"),
+              List.of(),
+              now,
+              /* hold= */ false);
+      EpochStore file =
+          new SimEpochStore(nodes.get(0), world.journal(), dice, SeededBug.NONE, new byte[0]);
+      var unused =
+          new Succession(store, file, dice::fill, Simulation.rules(Operations.all()))
+              .begin(cause, trailAfter(store), secrets);
+      new RestoreChecks(world.journal(), world.truth().store(), store, now).check(before);
+    } catch (RuntimeException e) {
+      world.journal().violated("R17", "the restore fails: " + e);
+    }
+  }
+
+  private LostRecords trailAfter(InMemoryKeyValueStore store) {
+    LostRecords lost = new LostRecords(store, new JcaSha256());
+    long published = world.bug() == SeededBug.RESTORE_WITHOUT_TRAIL ? 0 : world.topic().size();
+    for (long sequence = 1; sequence <= published; sequence++) {
+      lost.add(world.truth().record(sequence), world.truth().head(sequence));
+    }
+    return lost;
+  }
+}
