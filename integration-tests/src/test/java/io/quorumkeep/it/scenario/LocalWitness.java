@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorumkeep.it.scenario;
 
-
 import io.quorumkeep.audit.Checkpoint;
 import io.quorumkeep.audit.SignedNote;
 import io.quorumkeep.client.QuorumkeepClient;

@@ -142,7 +142,9 @@ final class RestoredKeys {
   }
 
   private Repetition revoke(LostChange change, KeyState before, KeyCommand suspend) {
-    RevocationReason reason = RevocationReason.valueOf(change.detail("reason"));
+    String named = change.detail("reason");
+    RevocationReason reason =
+        named.isEmpty() ? RevocationReason.UNSPECIFIED : RevocationReason.valueOf(named);
     if (before == KeyState.COMPROMISED
         || (before == KeyState.DEACTIVATED && !reason.isCompromise())) {
       return Repetition.NEEDLESS;
