@@ -250,7 +250,9 @@ public final class Replica implements AutoCloseable {
 
   /** Behind the door: all other operations. */
   public Api api() {
-    Workshop workshop =
+    return new Api(
+        Operations.all(),
+        submissions,
         new Workshop(
             materials,
             new Images(materials, new StateReader(store), imagePorts()),
@@ -265,12 +267,9 @@ public final class Replica implements AutoCloseable {
             shares,
             seals,
             roster.changes(),
-            backups);
-    return new Api(
-        Operations.all(),
-        submissions,
-        workshop,
+            backups),
         () -> stateMachine.features().rules(),
+        origin -> stateMachine.grants().at(ports.time().now(), origin.source()),
         thread(Job.ARCHIVE));
   }
 

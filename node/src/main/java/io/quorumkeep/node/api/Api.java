@@ -3,6 +3,7 @@ package io.quorumkeep.node.api;
 
 import com.google.protobuf.Message;
 import io.quorumkeep.node.api.replicated.Canonical;
+import io.quorumkeep.node.api.replicated.ErrorCatalog;
 import io.quorumkeep.node.api.replicated.LocalOperation;
 import io.quorumkeep.node.api.replicated.LongPrincipals;
 import io.quorumkeep.node.api.replicated.Operation;
@@ -23,9 +24,12 @@ import io.quorumkeep.node.domain.batch.CommandBody;
 import io.quorumkeep.node.domain.batch.Intent;
 import io.quorumkeep.node.domain.batch.Outcome;
 import io.quorumkeep.node.domain.batch.Settled;
+import io.quorumkeep.node.domain.key.KeyCommand;
+import io.quorumkeep.node.domain.policy.Grants;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
+import java.util.function.Function;
 import java.util.function.IntSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -50,6 +54,7 @@ public final class Api {
   private final Submissions submissions;
   private final Workshop workshop;
   private final IntSupplier featureLevel;
+  private final Function<Origin, Grants> grants;
   private final Executor worker;
   private final MissingImages missing;
   private final LateRecords lateRecords;
@@ -59,6 +64,7 @@ public final class Api {
    * Serves these operations.
    *
    * @param featureLevel the rules that are in force here
+   * @param grants as this node has them now, for a request of that origin
    * @param worker where images for the archive are made, since public-key cryptography takes its
    *     time
    */
@@ -67,11 +73,13 @@ public final class Api {
       Submissions submissions,
       Workshop workshop,
       IntSupplier featureLevel,
+      Function<Origin, Grants> grants,
       Executor worker) {
     this.operations = operations;
     this.submissions = submissions;
     this.workshop = workshop;
     this.featureLevel = featureLevel;
+    this.grants = grants;
     this.worker = worker;
     this.missing = new MissingImages(submissions, workshop, worker);
     this.lateRecords = new LateRecords(submissions, worker);
@@ -97,7 +105,15 @@ public final class Api {
   private <Q extends Message, A extends Message> CompletableFuture<A> answer(
       Operations.Entry<Q, A> entry, Caller caller, Q request) {
     if (entry.operation() instanceof LocalOperation<Q, A> local) {
-      Login login = caller.origin().login();
+      Login login = caller.origin().withoutCertificate().login();
+      if (login != null && local.needsCertificate()) {
+        entry.schema().wipe(request);
+        logRefusal(entry, caller);
+        return CompletableFuture.failedFuture(
+            RefusedException.of(
+                ErrorCatalog.PERMISSION_DENIED,
+                "this needs a client certificate: send it without a JWT, credential or token"));
+      }
       return login == null || !login.isRevocable()
           ? answerHere(entry, local, caller, request)
           : confirm(caller)
@@ -108,7 +124,7 @@ public final class Api {
     try {
       Asking<Q, A> asking = asking(entry, caller, request);
       answer =
-          submit(asking, null, MAX_ATTEMPTS)
+          submit(asking)
               .thenCompose(
                   outcome -> {
                     Rejection rejection = outcome.rejection();
@@ -125,10 +141,7 @@ public final class Api {
 
   /** Asks the log whether the login of a caller still holds. */
   private CompletableFuture<Void> confirm(Caller caller) {
-    return submissions
-        .submit(
-            new Submissions.Request(caller.origin(), caller.id(), 0, caller.timeout()),
-            NodeCommands.BARRIER)
+    return barrier(caller.origin(), caller.id(), caller.timeout())
         .thenAccept(
             outcome -> {
               Rejection rejection = outcome.rejection();
@@ -136,6 +149,11 @@ public final class Api {
                 throw RefusedException.of(rejection);
               }
             });
+  }
+
+  private CompletableFuture<Outcome> barrier(Origin origin, RequestId id, Duration timeout) {
+    return submissions.submit(
+        new Submissions.Request(origin, id, 0, timeout), NodeCommands.BARRIER);
   }
 
   /** Answers what must work without a leader, and puts it on record afterwards. */
@@ -176,12 +194,16 @@ public final class Api {
               entry.schema().wipe(request);
               if (failure != null) {
                 held.release();
-                LOG.warn(
-                    "operation {} of {} was refused here, without a record",
-                    entry.schema().number(),
-                    caller.origin().principal());
+                logRefusal(entry, caller);
               }
             });
+  }
+
+  private static void logRefusal(Operations.Entry<?, ?> entry, Caller caller) {
+    LOG.warn(
+        "operation {} of {} was refused here, without a record",
+        entry.schema().number(),
+        caller.origin().principal());
   }
 
   /** The feature level that is in force here. */
@@ -192,7 +214,7 @@ public final class Api {
   /** Sends a request through the log, and returns what became of it there. For tests and tools. */
   public CompletableFuture<Outcome> submit(Caller caller, Message request) {
     try {
-      return submit(asking(operations.of(request), caller, request), null, MAX_ATTEMPTS);
+      return submit(asking(operations.of(request), caller, request));
     } catch (RuntimeException e) {
       return CompletableFuture.failedFuture(e);
     }
@@ -203,9 +225,14 @@ public final class Api {
    *
    * @param request with its defaults filled in, and with its secrets
    * @param logged the same without id and secrets
+   * @param deadline after which no costly work is begun for it
    */
   private record Asking<Q extends Message, A extends Message>(
-      Operations.Entry<Q, A> entry, Submissions.Request submission, Q request, Q logged) {}
+      Operations.Entry<Q, A> entry,
+      Submissions.Request submission,
+      Q request,
+      Q logged,
+      long deadline) {}
 
   private <Q extends Message, A extends Message> Asking<Q, A> asking(
       Operations.Entry<Q, A> entry, Caller caller, Q request) {
@@ -218,7 +245,41 @@ public final class Api {
         entry,
         new Submissions.Request(caller.origin(), caller.id(), hash, caller.timeout()),
         complete,
-        entry.schema().logged(complete));
+        entry.schema().logged(complete),
+        submissions.deadline(submissions.nanos(), caller.timeout()));
+  }
+
+  /**
+   * Makes no key material for a caller whom the grants refuse. The log still judges and records his
+   * request, in the same steps whether or not the key exists.
+   */
+  private <Q extends Message, A extends Message> CompletableFuture<Outcome> submit(
+      Asking<Q, A> asking) {
+    Settled standIn = asking.entry().operation().standIn();
+    if (standIn == null || isGranted(asking, standIn)) {
+      return submit(asking, null, MAX_ATTEMPTS);
+    }
+    // This node may not have applied a new grant yet.
+    Submissions.Request request = asking.submission();
+    return barrier(request.origin(), request.id(), request.timeout())
+        .thenCompose(
+            passed ->
+                isGranted(asking, standIn)
+                    ? submit(asking, null, MAX_ATTEMPTS)
+                    : propose(asking, standIn, MAX_ATTEMPTS));
+  }
+
+  private <Q extends Message, A extends Message> boolean isGranted(
+      Asking<Q, A> asking, Settled standIn) {
+    Origin origin = asking.submission().origin();
+    return asking.entry().operation().read(asking.logged(), standIn)
+            instanceof Intent.ChangeKey change
+        && grants
+            .apply(origin)
+            .allow(
+                origin.principal(),
+                asking.entry().schema().permissions().get(0),
+                change.command().name().toString());
   }
 
   /** Settles, checks and submits, again and again while the log sends the request back. */
@@ -232,11 +293,22 @@ public final class Api {
     if (!operation.settlesSlowly(asking.request(), workshop)) {
       return propose(asking, operation.settle(asking.request(), workshop, refused), attempts);
     }
-    Supplier<Settled> settle = () -> operation.settle(asking.request(), workshop, refused);
+    Supplier<Settled> settle =
+        () -> {
+          dropIfLate(asking);
+          return operation.settle(asking.request(), workshop, refused);
+        };
     return slow.during(
             asking.submission().origin().principal(),
             () -> CompletableFuture.supplyAsync(settle, worker))
         .thenCompose(settled -> propose(asking, settled, attempts));
+  }
+
+  /** Ends a request that has waited for the worker until its deadline. */
+  private void dropIfLate(Asking<?, ?> asking) {
+    if (submissions.nanos() - asking.deadline() >= 0) {
+      throw new RequestFailedException(RequestFailure.OVERLOADED);
+    }
   }
 
   private <Q extends Message, A extends Message> CompletableFuture<Outcome> propose(
@@ -259,7 +331,16 @@ public final class Api {
                   ? missing
                       .make(
                           asking.submission(), change, asking.entry().schema().permissions().get(0))
-                      .thenComposeAsync(made -> submit(asking, reason, attempts - 1), worker)
+                      .thenComposeAsync(
+                          made -> {
+                            // Only this command makes its image when it is settled.
+                            if (change instanceof Intent.ChangeKey of
+                                && of.command() instanceof KeyCommand.Archive) {
+                              dropIfLate(asking);
+                            }
+                            return submit(asking, reason, attempts - 1);
+                          },
+                          worker)
                   : CompletableFuture.completedFuture(outcome);
             });
   }

@@ -173,14 +173,14 @@ final class HttpConnection extends ChannelInboundHandlerAdapter {
     int most = parts.settings().maxBodyBytes();
     long length =
         HttpUtil.isTransferEncodingChunked(head) ? most : HttpUtil.getContentLength(head, 0L);
-    Payloads.Held room = length > most ? null : connections.room(this, (int) length);
-    if (room == null) {
-      refuseEarly(call, length > most ? HttpErrors.bodyTooLong(most) : HttpErrors.overloaded());
+    if (length > most) {
+      refuseEarly(call, HttpErrors.bodyTooLong(most));
       return;
     }
-    exchange =
-        new Exchange(
-            call, new RequestBody((int) length, room), HttpUtil.isKeepAlive(head), stepBegan);
+    boolean isCertified = Objects.requireNonNull(peer).certified() != null;
+    RequestBody body =
+        new RequestBody((int) length, bytes -> connections.room(this, isCertified, bytes));
+    exchange = new Exchange(call, body, HttpUtil.isKeepAlive(head), stepBegan);
     if (HttpUtil.is100ContinueExpected(head)) {
       var unused =
           channel.writeAndFlush(
@@ -191,8 +191,10 @@ final class HttpConnection extends ChannelInboundHandlerAdapter {
   private void receive(Exchange current, HttpContent piece) {
     if (piece.decoderResult().isFailure()) {
       refuseEarly(current.call(), HttpErrors.malformed());
-    } else if (!current.body().add(piece.content())) {
+    } else if (!current.body().fits(piece.content())) {
       refuseEarly(current.call(), HttpErrors.bodyTooLong(parts.settings().maxBodyBytes()));
+    } else if (!current.body().add(piece.content())) {
+      refuseEarly(current.call(), HttpErrors.overloaded());
     } else if (piece instanceof LastHttpContent) {
       go(Step.ANSWERING);
       current.call().arrived(current.body().whole());
@@ -229,7 +231,10 @@ final class HttpConnection extends ChannelInboundHandlerAdapter {
         current.keepsAlive()
             && !connections.isDraining()
             && stepBegan - opened < parts.settings().maxConnectionAge().toNanos();
-    Payloads.Held room = failure == null ? connections.room(this, answer.body().length) : null;
+    Payloads.Held room =
+        failure == null
+            ? connections.room(this, /* isTrusted= */ true, answer.body().length)
+            : null;
     HttpRefusal refusal = null;
     if (failure != null) {
       refusal = HttpErrors.of(failure);

@@ -29,6 +29,8 @@ final class HttpConnections {
   /** A body up to this size needs no room: the number of connections bounds those. */
   static final int SMALL_BODY = 16 << 10;
 
+  private static final int MAX_BODIES = 8_192;
+  private static final long ROOM_BYTES = 32L << 20;
   private static final int IPV6_NETWORK_BYTES = 8;
   private static final DateTimeFormatter DATE =
       DateTimeFormatter.ofPattern("EEE, dd MMM yyyy HH:mm:ss 'GMT'", Locale.US)
@@ -36,7 +38,8 @@ final class HttpConnections {
 
   private final HttpPlane.Parts parts;
   private final Map<String, Set<HttpConnection>> byCaller = new HashMap<>();
-  private final Payloads bodies = new Payloads();
+  private final Payloads trusted = new Payloads(MAX_BODIES, ROOM_BYTES);
+  private final Payloads untrusted = new Payloads(MAX_BODIES, ROOM_BYTES);
   private final CompletableFuture<@Nullable Void> drained = new CompletableFuture<>();
   private int total;
   private boolean draining;
@@ -104,8 +107,14 @@ final class HttpConnections {
     }
   }
 
-  /** Takes room for a body. Null if there is none. */
-  Payloads.@Nullable Held room(HttpConnection connection, int bytes) {
+  /**
+   * Takes room for a body. Null if there is none.
+   *
+   * @param isTrusted whether it is an answer, or comes with a client certificate. Those have room
+   *     of their own, which strangers cannot fill
+   */
+  Payloads.@Nullable Held room(HttpConnection connection, boolean isTrusted, int bytes) {
+    Payloads bodies = isTrusted ? trusted : untrusted;
     return bytes <= SMALL_BODY ? () -> {} : bodies.take(connection.caller(), bytes);
   }
 

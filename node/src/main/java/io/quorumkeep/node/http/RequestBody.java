@@ -4,11 +4,14 @@ package io.quorumkeep.node.http;
 import io.grpc.netty.shaded.io.netty.buffer.ByteBuf;
 import io.quorumkeep.node.commit.Payloads;
 import java.util.Arrays;
+import java.util.function.IntFunction;
+import org.jspecify.annotations.Nullable;
 
-/** The body of a request while it arrives. Memory is taken as bytes come, and is overwritten. */
+/** The body of a request while it arrives. Room is taken as bytes come. They are overwritten. */
 final class RequestBody {
   private final int maxBytes;
-  private final Payloads.Held room;
+  private final IntFunction<Payloads.@Nullable Held> room;
+  private Payloads.@Nullable Held held;
   private byte[] bytes;
   private int size;
 
@@ -16,21 +19,30 @@ final class RequestBody {
    * Begins a body.
    *
    * @param maxBytes as many as its caller announced, or else as many as a body may have
+   * @param room takes room for so many bytes, or gives null
    */
-  RequestBody(int maxBytes, Payloads.Held room) {
+  RequestBody(int maxBytes, IntFunction<Payloads.@Nullable Held> room) {
     this.maxBytes = maxBytes;
     this.room = room;
     this.bytes = new byte[Math.min(maxBytes, HttpConnections.SMALL_BODY)];
   }
 
-  /** Adds a piece. False if that makes it too long. */
+  /** Whether it would not be too long with this piece. */
+  boolean fits(ByteBuf piece) {
+    return piece.readableBytes() <= maxBytes - size;
+  }
+
+  /** Adds a piece that fits. False if there is no room for it; then the body must be ended. */
   boolean add(ByteBuf piece) {
     int length = piece.readableBytes();
-    if (length > maxBytes - size) {
-      return false;
-    }
     if (length > bytes.length - size) {
-      resize((int) Math.min(maxBytes, 2L * (size + length)));
+      int capacity = (int) Math.min(maxBytes, 2L * (size + length));
+      release();
+      held = room.apply(capacity);
+      if (held == null) {
+        return false;
+      }
+      resize(capacity);
     }
     piece.readBytes(bytes, size, length);
     size += length;
@@ -48,7 +60,14 @@ final class RequestBody {
   /** Overwrites it, and gives its room back; once. */
   void end() {
     Arrays.fill(bytes, (byte) 0);
-    room.release();
+    release();
+  }
+
+  private void release() {
+    if (held != null) {
+      held.release();
+      held = null;
+    }
   }
 
   private void resize(int length) {

@@ -44,6 +44,9 @@ class HttpPlaneTest {
   private static final int PLACES = 8;
   private static final String ECHO = "POST /echo HTTP/1.1\r\nContent-Length: 2\r\n\r\nhi";
   private static final String HOLD = "GET /hold HTTP/1.1\r\n\r\n";
+  private static final String LARGE =
+      "POST /echo HTTP/1.1\r\nContent-Length: " + HttpFixture.MAX_BODY + "\r\n\r\n";
+  private static final String LARGE_BODY = "x".repeat(HttpFixture.MAX_BODY);
 
   @TempDir Path directory;
   private final AtomicLong nanos = new AtomicLong();
@@ -143,25 +146,37 @@ class HttpPlaneTest {
   }
 
   @Test
-  void givenAnAddressThatAnnouncesManyLargeBodies_whenTheyNeverCome_thenOnlyItIsRefusedForAWhile()
+  void givenManyLargeBodiesThatAreOnlyAnnounced_whenAnotherComes_thenItHasRoom()
       throws IOException {
     http.close();
     http = serve(SingleNode.start(), 256);
-    String large =
-        "POST /echo HTTP/1.1\r\nExpect: 100-continue\r\nContent-Length: "
-            + HttpFixture.MAX_BODY
-            + "\r\n\r\n";
-    Socket first = send(connect(2), large);
-    String last = answer(first);
-    for (int i = 0; i < 100 && last.startsWith("HTTP/1.1 100"); i++) {
-      last = answer(send(connect(2), large));
+    String announced = LARGE.replace("Content-", "Expect: 100-continue\r\nContent-");
+
+    for (int i = 0; i < 70; i++) {
+      assertThat(answer(send(connect(2), announced))).startsWith("HTTP/1.1 100");
     }
 
-    assertThat(last).startsWith("HTTP/1.1 429").contains("Retry-After: 1");
-    assertThat(answer(send(connect(3), large))).startsWith("HTTP/1.1 100");
-    nanos.addAndGet(Duration.ofSeconds(11).toNanos());
-    assertThat(isClosed(first)).isTrue();
-    await().until(() -> answer(send(connect(2), large)).startsWith("HTTP/1.1 100"));
+    assertThat(answer(send(connect(2), LARGE + LARGE_BODY))).startsWith("HTTP/1.1 200");
+  }
+
+  @Test
+  void givenAnAddressWhoseBodiesFillItsShare_whenItSendsMore_thenOnlyItIsRefusedForAWhile()
+      throws IOException {
+    http.close();
+    http = serve(SingleNode.start(), 256);
+    String held = LARGE.replace("/echo", "/hold") + LARGE_BODY;
+    for (int i = 1; i <= 32; i++) {
+      int arrived = i;
+      send(connect(2), held);
+      await().pollInterval(Duration.ofMillis(2)).until(() -> bodies.size() == arrived);
+    }
+
+    assertThat(answer(send(connect(2), held)))
+        .startsWith("HTTP/1.1 429")
+        .contains("Retry-After: 1");
+    assertThat(answer(send(connect(3), LARGE + LARGE_BODY))).startsWith("HTTP/1.1 200");
+    released.complete(null);
+    await().until(() -> answer(send(connect(2), LARGE + LARGE_BODY)).startsWith("HTTP/1.1 200"));
   }
 
   @Test

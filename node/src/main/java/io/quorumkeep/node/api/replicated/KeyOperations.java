@@ -55,6 +55,10 @@ import org.jspecify.annotations.Nullable;
 final class KeyOperations {
   private static final int MAX_RANDOM_BYTES = 1_024;
 
+  /** Never becomes a key: at every feature level, the log takes only the current epoch. */
+  private static final WrappedMaterial NO_MATERIAL =
+      new WrappedMaterial(Integer.MAX_VALUE, new byte[1]);
+
   private KeyOperations() {}
 
   static void declare(Operations to) {
@@ -210,6 +214,11 @@ final class KeyOperations {
     }
 
     @Override
+    public Settled standIn() {
+      return Settled.ofMaterial(NO_MATERIAL, 0);
+    }
+
+    @Override
     public boolean settlesSlowly(CreateKeyRequest request, Workshop workshop) {
       KeyAlgorithm algorithm = KeyMessages.algorithm("algorithm", request.getAlgorithmValue());
       return !algorithm.isSecretKey();
@@ -249,6 +258,11 @@ final class KeyOperations {
    * log decides which number is next: if another rotation comes first, new material is made.
    */
   private static final class Rotate implements Operation<RotateKeyRequest, RotateKeyResponse> {
+    @Override
+    public Settled standIn() {
+      return Settled.ofMaterial(NO_MATERIAL, 1);
+    }
+
     @Override
     public boolean settlesSlowly(RotateKeyRequest request, Workshop workshop) {
       Key key = workshop.queries().stored(ReplicatedFields.keyName(request.getName()));

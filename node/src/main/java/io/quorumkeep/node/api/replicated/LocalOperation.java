@@ -20,6 +20,11 @@ public interface LocalOperation<Q extends Message, A extends Message> extends Op
    */
   record Done<Q extends Message, A extends Message>(A answer, @Nullable Q record) {}
 
+  /** Whether a JWT, a credential or a token is not enough to ask for it. */
+  default boolean needsCertificate() {
+    return false;
+  }
+
   /** Carries a request out. The future fails with {@link RefusedException} if it is refused. */
   CompletableFuture<Done<Q, A>> answerHere(Q request, Workshop workshop);
 

@@ -36,6 +36,15 @@ public interface Operation<Q extends Message, A extends Message> {
   }
 
   /**
+   * What to submit in place of {@link #settle} for a caller whom the grants refuse, so that the log
+   * records the refusal at no cost. The log must send it back if it allows the request after all.
+   * Null if settling is cheap and independent of what exists.
+   */
+  default @Nullable Settled standIn() {
+    return null;
+  }
+
+  /**
    * Settles what the log cannot: whatever is random or secret.
    *
    * @param refused why the log sent the request back to be repaired; null at first

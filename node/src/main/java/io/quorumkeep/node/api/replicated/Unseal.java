@@ -13,6 +13,12 @@ import java.util.concurrent.CompletionException;
 
 /** Takes one share of the unseal key. */
 final class Unseal implements LocalOperation<UnsealRequest, UnsealResponse> {
+  /** No grant is checked, and one false share makes the nodes forget the true ones. */
+  @Override
+  public boolean needsCertificate() {
+    return true;
+  }
+
   @Override
   public CompletableFuture<Done<UnsealRequest, UnsealResponse>> answerHere(
       UnsealRequest request, Workshop workshop) {
