@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import com.google.protobuf.ByteString;
+import io.grpc.Deadline;
 import io.grpc.ManagedChannel;
 import io.grpc.Status;
 import io.grpc.Status.Code;
@@ -14,6 +15,7 @@ import io.grpc.netty.shaded.io.netty.channel.EventLoopGroup;
 import io.grpc.netty.shaded.io.netty.channel.MultiThreadIoEventLoopGroup;
 import io.grpc.netty.shaded.io.netty.channel.nio.NioIoHandler;
 import io.quorumkeep.client.QuorumkeepClient;
+import io.quorumkeep.client.VersionedCiphertext;
 import io.quorumkeep.client.cli.InProcessCli;
 import io.quorumkeep.kubernetes.v2.DecryptSeedRequest;
 import io.quorumkeep.kubernetes.v2.EncryptSeedRequest;
@@ -39,6 +41,7 @@ import java.nio.channels.SocketChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -80,16 +83,18 @@ class KmsProviderTest {
     socket = home.resolve("run/kms.sock");
     admin("key create kubernetes/one --exportable false");
     admin(GRANT + "encrypt,decrypt");
-    Map<String, String> settings = cluster.environment("kms");
-    client =
-        QuorumkeepClient.builder()
-            .nodes(settings.getOrDefault("QUORUMKEEP_NODES", ""))
-            .identity(
-                Path.of(settings.getOrDefault("QUORUMKEEP_CERT", "")),
-                Path.of(settings.getOrDefault("QUORUMKEEP_KEY", "")))
-            .trust(Path.of(settings.getOrDefault("QUORUMKEEP_CA", "")))
-            .build();
+    client = connect(cluster.environment("kms"));
     opened.push(client);
+  }
+
+  private static QuorumkeepClient connect(Map<String, String> settings) {
+    return QuorumkeepClient.builder()
+        .nodes(settings.getOrDefault("QUORUMKEEP_NODES", ""))
+        .identity(
+            Path.of(settings.getOrDefault("QUORUMKEEP_CERT", "")),
+            Path.of(settings.getOrDefault("QUORUMKEEP_KEY", "")))
+        .trust(Path.of(settings.getOrDefault("QUORUMKEEP_CA", "")))
+        .build();
   }
 
   @AfterEach
@@ -105,17 +110,18 @@ class KmsProviderTest {
   @Test
   void givenRotation_whenAsked_thenTheIdIsNewAndOldSeedsStillOpen() throws IOException {
     start(KEY);
-    assertThat(log.get(1)).as("tried before it listens").endsWith(KEY + "/versions/1");
+    assertThat(log.get(1)).as("tried before it listens").contains(KEY + "/versions/1@");
     EncryptedSeed old = encrypt();
 
     admin("key rotate kubernetes/one");
 
-    assertThat(old.getKeyId()).isEqualTo(KEY + "/versions/1");
-    assertThat(encrypt().getKeyId()).isEqualTo(KEY + "/versions/2");
+    assertThat(old.getKeyId()).startsWith(KEY + "/versions/1@");
+    String id = encrypt().getKeyId();
+    assertThat(id).startsWith(KEY + "/versions/2@");
     assertThat(status())
         .returns("v2", ProviderStatus::getVersion)
         .returns("ok", ProviderStatus::getHealthz)
-        .returns(KEY + "/versions/2", ProviderStatus::getKeyId);
+        .returns(id, ProviderStatus::getKeyId);
     assertThat(decrypt(old)).isEqualTo(SEED);
     assertThat(page("/metrics").body())
         .contains(
@@ -123,6 +129,45 @@ class KmsProviderTest {
             "quorumkeep_kms_key_version 2.0",
             "quorumkeep_kms_request_seconds_count{code=\"OK\",method=\"Encrypt\"} 2");
     assertThat(String.join("\n", log)).doesNotContain(SEED.toStringUtf8());
+  }
+
+  @Test
+  void givenOtherMaterialUnderTheSameName_whenAsked_thenTheIdDiffers() throws IOException {
+    start(KEY);
+    try (ApiFixture other = ApiFixture.of(SingleNode.start())) {
+      List<String> create = List.of("key", "create", "kubernetes/one");
+      assertThat(InProcessCli.run(other.environment("admin"), home, create).exitCode()).isZero();
+      try (QuorumkeepClient admin = connect(other.environment("admin"))) {
+        Deadline end = Deadline.after(20, TimeUnit.SECONDS);
+
+        assertThat(new SeedCipher(admin, KEY).encrypt(SEED, end).getKeyId())
+            .startsWith(KEY + "/versions/1@")
+            .isNotEqualTo(status().getKeyId());
+      }
+    }
+  }
+
+  @Test
+  void givenIdOfAnOlderProvider_whenDecrypted_thenTheSeedOpens() throws IOException {
+    start(KEY);
+
+    EncryptedSeed old = encrypt().toBuilder().setKeyId(KEY + "/versions/1").build();
+
+    assertThat(decrypt(old)).isEqualTo(SEED);
+  }
+
+  @Test
+  void givenOlderAndNewerNodes_whenTheyAnswerInTurn_thenTheIdChangesOnlyOnce() {
+    KeyIds ids = new KeyIds();
+    String first = KEY + "/versions/1";
+    String second = KEY + "/versions/2";
+    byte[] none = new byte[0];
+
+    assertThat(ids.of(new VersionedCiphertext(first, none))).isEqualTo(first);
+    String id = ids.of(new VersionedCiphertext(first, none, Instant.EPOCH));
+    assertThat(id).isEqualTo(first + "@1970-01-01T00:00:00Z");
+    assertThat(ids.of(new VersionedCiphertext(first, none))).isEqualTo(id);
+    assertThat(ids.of(new VersionedCiphertext(second, none))).isEqualTo(second);
   }
 
   @Test
@@ -134,7 +179,7 @@ class KmsProviderTest {
 
     start("namespaces/kubernetes/keys/two");
 
-    assertThat(status().getKeyId()).isEqualTo("namespaces/kubernetes/keys/two/versions/1");
+    assertThat(status().getKeyId()).startsWith("namespaces/kubernetes/keys/two/versions/1@");
     assertThat(decrypt(old)).isEqualTo(SEED);
   }
 
@@ -191,7 +236,7 @@ class KmsProviderTest {
     ProviderStatus status = impatientStatus();
 
     assertThat(status.getHealthz()).contains("no node answered");
-    assertThat(status.getKeyId()).isEqualTo(KEY + "/versions/1");
+    assertThat(status.getKeyId()).startsWith(KEY + "/versions/1@");
     node.releaseLog();
     assertThat(status().getHealthz()).isEqualTo("ok");
   }

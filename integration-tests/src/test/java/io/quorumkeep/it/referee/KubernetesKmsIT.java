@@ -71,13 +71,13 @@ class KubernetesKmsIT {
     assertThat(api.stored("configmaps/default/plain")).as("what is not encrypted").contains(TEXT);
     assertThat(api.stored("secrets/default/" + first))
         .startsWith("k8s:enc:kms:v2:quorumkeep:")
-        .contains(KEY + "/versions/1")
+        .contains(KEY + "/versions/1@")
         .doesNotContain(TEXT, BASE64);
 
     cluster.whileLeaderIsDead(
         () -> {
           cluster.admin().rotateKey(RotateKeyRequest.newBuilder().setName(KEY).build());
-          awaitSecretUnder(KEY + "/versions/2");
+          awaitSecretUnder(KEY + "/versions/2@");
         });
     String second = "secret-" + written;
 

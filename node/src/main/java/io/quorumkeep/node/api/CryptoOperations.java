@@ -7,6 +7,7 @@ import io.quorumkeep.node.api.replicated.ErrorCatalog;
 import io.quorumkeep.node.api.replicated.KeyUsageMessages;
 import io.quorumkeep.node.api.replicated.RefusedException;
 import io.quorumkeep.node.api.replicated.ReplicatedFields;
+import io.quorumkeep.node.api.replicated.TimeMessages;
 import io.quorumkeep.node.crypto.RefusedInputException;
 import io.quorumkeep.node.crypto.SecretBytes;
 import io.quorumkeep.node.crypto.algorithm.Agreement;
@@ -80,6 +81,7 @@ final class CryptoOperations {
           byte[] associatedData = bytes(request.getAssociatedData());
           try {
             return EncryptResponse.newBuilder()
+                .setVersionCreateTime(TimeMessages.of(key.createdAt()))
                 .setCiphertext(
                     wrap(
                         Encrypting.encrypt(

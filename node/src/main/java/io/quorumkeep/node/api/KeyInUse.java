@@ -14,6 +14,7 @@ import io.quorumkeep.node.domain.key.KeyAlgorithm;
 import io.quorumkeep.node.domain.key.KeyUsages;
 import io.quorumkeep.node.use.UseResult;
 import java.nio.ByteBuffer;
+import java.time.Instant;
 import java.util.List;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -112,6 +113,10 @@ final class KeyInUse implements AutoCloseable {
 
   KeyVersionName name() {
     return name;
+  }
+
+  Instant createdAt() {
+    return use.version().createdAt();
   }
 
   /** The name as a text. */

@@ -32,7 +32,8 @@ final class KmsMetrics {
   }
 
   private static long version(String keyId) {
-    return keyId.isEmpty() ? 0 : Long.parseLong(keyId.substring(keyId.lastIndexOf('/') + 1));
+    String name = KeyIds.versionName(keyId);
+    return name.isEmpty() ? 0 : Long.parseLong(name.substring(name.lastIndexOf('/') + 1));
   }
 
   void answered(String method, Status.Code code, long nanos) {

@@ -16,7 +16,7 @@ import io.quorumkeep.kubernetes.v2.EncryptedSeed;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 
-/** Has the cluster encrypt and decrypt seeds. A key id of Kubernetes is the name of a version. */
+/** Has the cluster encrypt and decrypt seeds. */
 final class SeedCipher {
   /** Every seed in etcd is bound to this, so it can never change. */
   private static final byte[] ASSOCIATED_DATA = "purpose=kubernetes-kms".getBytes(UTF_8);
@@ -26,6 +26,7 @@ final class SeedCipher {
 
   private final QuorumkeepClient client;
   private final String key;
+  private final KeyIds ids = new KeyIds();
 
   SeedCipher(QuorumkeepClient client, String key) {
     this.client = client;
@@ -42,13 +43,14 @@ final class SeedCipher {
     }
     return EncryptedSeed.newBuilder()
         .setCiphertext(ByteString.copyFrom(answer.ciphertext()))
-        .setKeyId(answer.keyVersion())
+        .setKeyId(ids.of(answer))
         .build();
   }
 
   /** The id may be that of a key which the provider had earlier. The grants decide about it. */
   DecryptedSeed decrypt(String keyId, ByteString ciphertext, Deadline end) {
-    byte[] seed = until(end).decrypt(keyId, ciphertext.toByteArray(), ASSOCIATED_DATA);
+    byte[] seed =
+        until(end).decrypt(KeyIds.versionName(keyId), ciphertext.toByteArray(), ASSOCIATED_DATA);
     return DecryptedSeed.newBuilder().setPlaintext(UnsafeByteOperations.unsafeWrap(seed)).build();
   }
 

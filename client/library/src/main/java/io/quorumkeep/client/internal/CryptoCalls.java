@@ -4,6 +4,7 @@ package io.quorumkeep.client.internal;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Descriptors.Descriptor;
 import com.google.protobuf.Message;
+import com.google.protobuf.Timestamp;
 import com.google.protobuf.UnsafeByteOperations;
 import io.grpc.MethodDescriptor;
 import io.quorumkeep.client.DataKey;
@@ -24,6 +25,7 @@ import io.quorumkeep.v1.ProveUseRequest;
 import io.quorumkeep.v1.SignRequest;
 import io.quorumkeep.v1.SignResponse;
 import io.quorumkeep.v1.VerifyRequest;
+import java.time.Instant;
 import java.util.function.Consumer;
 
 /** Has the cluster compute, for services that know no messages. */
@@ -61,7 +63,13 @@ public final class CryptoCalls {
             .setAssociatedData(lend(associatedData))
             .build();
     EncryptResponse answer = call(CryptoServiceGrpc.getEncryptMethod(), request);
-    return new VersionedCiphertext(answer.getName(), answer.getCiphertext().toByteArray());
+    Timestamp made = answer.getVersionCreateTime();
+    return new VersionedCiphertext(
+        answer.getName(),
+        answer.getCiphertext().toByteArray(),
+        answer.hasVersionCreateTime()
+            ? Instant.ofEpochSecond(made.getSeconds(), made.getNanos())
+            : null);
   }
 
   /** Decrypts; {@code key} is empty if the ciphertext says which it needs. */
