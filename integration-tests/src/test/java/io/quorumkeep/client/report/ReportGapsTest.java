@@ -8,6 +8,7 @@ import io.quorumkeep.client.cli.InProcessCli;
 import io.quorumkeep.node.store.AuditRows;
 import io.quorumkeep.node.store.KeyValueStore;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -67,6 +68,40 @@ class ReportGapsTest {
             .retrieveAll(Collections.nCopies(100, "namespaces/pay/keys/card"))
             .forEach(result -> result.orElseThrow().close());
       }
+    }
+  }
+
+  @Test
+  void givenAuditorWhoMayOnlyReadTheTrail_whenReported_thenHiddenTablesAreNotCalledEmpty() {
+    cluster.grant("auditor", "*", "read-audit");
+
+    assertThat(cluster.attempt("auditor", "report all").printed())
+        .contains(
+            "Keys that were not destroyed when the report was made:\nNot known",
+            "Current versions when the report was made:\nNot known",
+            "by algorithm:\nNot known",
+            "Grants when the report was made:\nNot known",
+            "Certificates of erasure:\nNot known",
+            "Imports:\nNone found.");
+    assertThat(cluster.attempt("admin", "report all").printed())
+        .contains("Certificates of erasure:\nNone found.")
+        .doesNotContain("see what is missing");
+  }
+
+  @Test
+  void givenPeriodBeforeTheCluster_whenReported_thenThatIsAnException() {
+    assertThat(exceptions("--period 2029"))
+        .contains("No cluster", "so it did not exist in the period.");
+    assertThat(exceptions("--from 2029-12-01 --to 2030-02-01"))
+        .contains("No cluster", "so it did not exist in the first part of the period.");
+    assertThat(exceptions("--period 2030")).doesNotContain("No cluster");
+  }
+
+  private String exceptions(String period) {
+    try {
+      return Files.readString(cluster.report("admin", "pci 3.7.2 " + period, ReportFormat.CSV));
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
     }
   }
 

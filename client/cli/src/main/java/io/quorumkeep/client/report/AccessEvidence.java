@@ -86,6 +86,7 @@ final class AccessEvidence {
         "Grant, Effect, Principal, On, Permissions, Conditions, Since, Last use",
         grants,
         grant -> line(grant, created.applyAsLong(grant.getName()), uses.get(grant.getName())));
+    draft.incompleteIf(holdings.lacksGrants());
     draft.events("Changes of grants", fact -> fact.did("CREATE_GRANT", "REVOKE_GRANT"));
     draft.events(
         "Changes of credentials", fact -> fact.did("ISSUE_CREDENTIAL", "REVOKE_CREDENTIAL"));
@@ -189,14 +190,18 @@ final class AccessEvidence {
 
   private static Report.Line act(Fact fact, List<Fact> before) {
     List<Fact> all = Stream.concat(before.stream(), Stream.of(fact)).toList();
-    String approvers = fact.detail("approved_by");
+    List<String> lapsed = List.of(fact.detail("lapsed_approvals").split(",", -1));
+    String approvers =
+        Stream.of(fact.detail("approved_by").split(",", -1))
+            .filter(approver -> !lapsed.contains(approver))
+            .collect(Collectors.joining(", "));
     return Report.Line.of(
         all.stream().map(Fact::sequence).toList(),
         fact.when(),
         fact.act(),
         fact.subject(),
         fact.principal(),
-        approvers.isEmpty() ? "NOBODY" : approvers.replace(",", ", "),
+        approvers.isEmpty() ? "NOBODY" : approvers,
         all.stream()
             .map(each -> each.detail("reason"))
             .filter(reason -> !reason.isEmpty())

@@ -25,15 +25,16 @@ final class CustodyEvidence {
             .collect(Collectors.toCollection(TreeSet::new));
     Map<String, Fact> latest = new TreeMap<>();
     Sample<Fact> ofPeriod = draft.sample();
-    holdings.keptRecords(
-        fact -> {
-          if (fact.did("RECORD_ROOT_KEY")) {
-            latest.put(fact.record().getNode(), fact);
-            if (draft.period().contains(fact.time())) {
-              ofPeriod.add(() -> fact);
-            }
-          }
-        });
+    boolean read =
+        holdings.keptRecords(
+            fact -> {
+              if (fact.did("RECORD_ROOT_KEY")) {
+                latest.put(fact.record().getNode(), fact);
+                if (draft.period().contains(fact.time())) {
+                  ofPeriod.add(() -> fact);
+                }
+              }
+            });
     Sample<String> nodes = draft.sample();
     (members.isEmpty() ? latest.keySet() : members).forEach(node -> nodes.add(() -> node));
     draft.note("A line shows what a node said when 'quorumkeep evidence root-key' was run.");
@@ -45,8 +46,10 @@ final class CustodyEvidence {
         node ->
             Optional.ofNullable(latest.get(node))
                 .map(CustodyEvidence::protection)
-                .orElse(Report.Line.of(List.of(), node, "NEVER", "", "")));
+                .orElse(Report.Line.of(List.of(), node, read ? "NEVER" : "not known", "", "")));
+    draft.incompleteIf(!read || members.isEmpty());
     draft.table("What nodes said in the period", columns, ofPeriod, CustodyEvidence::protection);
+    draft.incompleteIf(!read);
     draft.events(
         "Seals and new root keys", fact -> fact.did("SEAL", "LIFT_SEAL", "ROTATE_ROOT_KEYS"));
   }
@@ -65,17 +68,18 @@ final class CustodyEvidence {
   static void custodians(Draft draft, Holdings holdings) {
     Map<String, Fact> accepted = new LinkedHashMap<>();
     Map<String, Fact> ended = new HashMap<>();
-    holdings.keptRecords(
-        fact -> {
-          String acceptance = fact.detail("acceptance");
-          if (fact.did("ACCEPT_CUSTODY") && fact.time().isBefore(draft.period().to())) {
-            accepted.put(Long.toString(fact.sequence()), fact);
-          } else if (fact.did("END_CUSTODY") && fact.time().isBefore(draft.period().from())) {
-            accepted.remove(acceptance);
-          } else if (fact.did("END_CUSTODY") && accepted.containsKey(acceptance)) {
-            ended.putIfAbsent(acceptance, fact);
-          }
-        });
+    boolean read =
+        holdings.keptRecords(
+            fact -> {
+              String acceptance = fact.detail("acceptance");
+              if (fact.did("ACCEPT_CUSTODY") && fact.time().isBefore(draft.period().to())) {
+                accepted.put(Long.toString(fact.sequence()), fact);
+              } else if (fact.did("END_CUSTODY") && fact.time().isBefore(draft.period().from())) {
+                accepted.remove(acceptance);
+              } else if (fact.did("END_CUSTODY") && accepted.containsKey(acceptance)) {
+                ended.putIfAbsent(acceptance, fact);
+              }
+            });
     Sample<Fact> custodians = draft.sample();
     accepted.values().forEach(fact -> custodians.add(() -> fact));
     draft.note("A line shows what the principal entered. This report does not verify it.");
@@ -84,6 +88,7 @@ final class CustodyEvidence {
         "Person, Principal, Keeps, Accepted, Duties, Ended",
         custodians,
         fact -> custodian(fact, Optional.ofNullable(ended.get(Long.toString(fact.sequence())))));
+    draft.incompleteIf(!read);
   }
 
   private static Report.Line custodian(Fact accepted, Optional<Fact> end) {
@@ -100,12 +105,13 @@ final class CustodyEvidence {
 
   static void recovery(Draft draft, Holdings holdings) {
     Sample<Fact> drills = draft.sample();
-    holdings.keptRecords(
-        fact -> {
-          if (fact.did("RECORD_DRILL") && draft.period().contains(began(fact))) {
-            drills.add(() -> fact);
-          }
-        });
+    boolean read =
+        holdings.keptRecords(
+            fact -> {
+              if (fact.did("RECORD_DRILL") && draft.period().contains(began(fact))) {
+                drills.add(() -> fact);
+              }
+            });
     draft.note("This report does not verify drills, or that a backup was finished.");
     draft.table(
         "Drills",
@@ -121,10 +127,10 @@ final class CustodyEvidence {
                 fact.detail("participants"),
                 fact.detail("findings"),
                 fact.when() + " by " + fact.principal()));
+    draft.incompleteIf(!read);
     draft.events("Backups", fact -> fact.did("CREATE_BACKUP"));
     draft.events("Images in the archive", fact -> fact.did("ARCHIVE_KEY", "EXPORT_ARCHIVE"));
-    draft.events(
-        "Recoveries", fact -> fact.did("RECOVER_KEY", "RESTORE_BACKUP", "RECOVER_CLUSTER"));
+    draft.events("Recoveries", fact -> fact.did("RECOVER_KEY") || fact.isRestore());
   }
 
   private static Instant began(Fact drill) {

@@ -89,6 +89,17 @@ final class Draft {
     tables.add(() -> new Report.Table(title, List.of(columns.split(", ", -1)), lines.get(), 0));
   }
 
+  /** Marks the table that was added last, if not all that belongs in it could be read. */
+  void incompleteIf(boolean incomplete) {
+    Supplier<Report.Table> last = tables.remove(tables.size() - 1);
+    tables.add(
+        () -> {
+          Report.Table table = last.get();
+          return new Report.Table(
+              table.title(), table.columns(), table.lines(), table.leftOut(), incomplete);
+        });
+  }
+
   <T> Sample<T> sample() {
     return new Sample<>(scope.maxLines());
   }

@@ -66,17 +66,11 @@ final class ExceptionEvidence {
 
   List<Report.Line> finish(TrailWalk trail) {
     List<Report.Line> lines = new ArrayList<>();
-    add(
-        lines,
-        "Restore",
-        trail.restores().cuts(),
-        cut ->
-            Report.Line.of(
-                cut.records(),
-                cut.text()
-                    + (cut.overlaps(period)
-                        ? " The cut falls into the period."
-                        : " The cut is outside the period.")));
+    for (RestoreHistory.Cut cut : trail.restores().cuts()) {
+      lines.add(
+          Report.Line.of(cut.records(), "Restore", cut.text() + " " + cut.relationTo(period)));
+    }
+    addLeftOut(lines, "Restore", trail.restores().leftOut());
     trail
         .all()
         .first()
@@ -150,8 +144,12 @@ final class ExceptionEvidence {
     items.kept().stream()
         .map(sentence)
         .forEach(line -> lines.add(Report.Line.of(line.records(), kind, line.cells().get(0))));
-    if (items.leftOut() > 0) {
-      lines.add(Report.Line.of(List.of(), kind, "There are " + items.leftOut() + " more."));
+    addLeftOut(lines, kind, items.leftOut());
+  }
+
+  private static void addLeftOut(List<Report.Line> lines, String kind, long leftOut) {
+    if (leftOut > 0) {
+      lines.add(Report.Line.of(List.of(), kind, "There are " + leftOut + " more."));
     }
   }
 }

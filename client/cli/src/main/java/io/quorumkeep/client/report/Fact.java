@@ -9,19 +9,46 @@ import io.quorumkeep.v1.Decision;
 import java.time.Instant;
 import java.util.Arrays;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
-/** An audit record, with the questions that reports ask of it. */
-record Fact(AuditRecord record) {
+/**
+ * An audit record, with the questions that reports ask of it.
+ *
+ * @param resumed of a {@linkplain #isBackdated backdated} restore, the time of the next record
+ */
+record Fact(AuditRecord record, @Nullable Instant resumed) {
+  Fact(AuditRecord record) {
+    this(record, null);
+  }
+
+  boolean isRestore() {
+    return did("RESTORE_BACKUP", "RECOVER_CLUSTER");
+  }
+
+  /** The time of the state that a restore went back to. */
+  Instant restoredTime() {
+    String said = detail("backup_time") + detail("last_time");
+    return said.isEmpty() ? Times.instant(record.getTime()) : Instant.parse(said);
+  }
+
+  /** Older builds gave the record of a restore the time of the restored state. */
+  boolean isBackdated() {
+    return isRestore() && !Times.instant(record.getTime()).isAfter(restoredTime());
+  }
+
   long sequence() {
     return record.getSequence();
   }
 
   Instant time() {
-    return Times.instant(record.getTime());
+    return resumed == null ? Times.instant(record.getTime()) : resumed;
   }
 
   String when() {
-    return Wording.time(time());
+    if (resumed != null) {
+      return "by " + Wording.time(resumed);
+    }
+    return isBackdated() ? "not recorded" : Wording.time(time());
   }
 
   String operation() {

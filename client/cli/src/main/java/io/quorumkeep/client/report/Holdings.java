@@ -63,6 +63,8 @@ final class Holdings {
   private final Map<KeyAlgorithm, Long> livingKeys = new EnumMap<>(KeyAlgorithm.class);
   private final Map<String, KeyVersion> versions = new HashMap<>();
   private final Sample<String> closedNamespaces = new Sample<>(MOST_NAMED);
+  private boolean lacksKeys;
+  private boolean lacksGrants;
   private @Nullable Sample<Key> keys;
   private @Nullable List<Grant> grants;
   private @Nullable GetClusterStatusResponse status;
@@ -94,7 +96,7 @@ final class Holdings {
     if (status == null) {
       status = GetClusterStatusResponse.getDefaultInstance();
       unlessDenied(
-          "the members of the cluster (read-cluster)",
+          "the members and restores of the cluster (read-cluster)",
           () -> status = admin.getClusterStatus(GetClusterStatusRequest.getDefaultInstance()));
     }
     return status;
@@ -104,10 +106,12 @@ final class Holdings {
   Sample<Key> keys() {
     if (keys == null) {
       Sample<Key> found = new Sample<>(scope.maxLines());
-      unlessDenied(
-          "which namespaces there are, and so no key (list-keys)",
-          () -> namespaces().forEach(namespace -> readKeys(namespace, found)));
+      lacksKeys =
+          !unlessDenied(
+              "which namespaces there are, and so no key (list-keys)",
+              () -> namespaces().forEach(namespace -> readKeys(namespace, found)));
       if (!closedNamespaces.kept().isEmpty()) {
+        lacksKeys = true;
         long more = closedNamespaces.leftOut();
         hidden(
             "the keys of "
@@ -116,15 +120,26 @@ final class Holdings {
                 + " (list-keys)");
       }
       if (scope.namespace().isEmpty() && grants().stream().noneMatch(this::listsAllKeys)) {
+        lacksKeys = true;
         gaps.add(
             "Namespaces may be missing: the maker of this report sees no grant that lets him list"
                 + " them all.");
       }
-      noteDenies(Permission.PERMISSION_LIST_KEYS, "the keys ");
+      lacksKeys |= noteDenies(Permission.PERMISSION_LIST_KEYS, "the keys ");
       readVersions(found.kept());
       keys = found;
     }
     return keys;
+  }
+
+  /** Whether some may be missing in {@link #keys}, once those were read. */
+  boolean lacksKeys() {
+    return lacksKeys;
+  }
+
+  /** The same for {@link #grants}. */
+  boolean lacksGrants() {
+    return lacksGrants;
   }
 
   /** A key with something that was due, and has not happened. */
@@ -179,25 +194,27 @@ final class Holdings {
     if (grants == null) {
       grants = List.of();
       ListGrantsRequest.Builder request = ListGrantsRequest.newBuilder().setPageSize(PAGE);
-      unlessDenied(
-          "the grants, nor what they hide from him (list-grants)",
-          () ->
-              grants =
-                  Pages.of(
-                          token -> admin.listGrants(request.setPageToken(token).build()),
-                          ListGrantsResponse::getNextPageToken)
-                      .flatMap(page -> page.getGrantsList().stream())
-                      .filter(grant -> scope.includes(grant.getResource()))
-                      .toList());
-      noteDenies(Permission.PERMISSION_LIST_GRANTS, "the grants that allow something on ");
+      lacksGrants =
+          !unlessDenied(
+              "the grants, nor what they hide from him (list-grants)",
+              () ->
+                  grants =
+                      Pages.of(
+                              token -> admin.listGrants(request.setPageToken(token).build()),
+                              ListGrantsResponse::getNextPageToken)
+                          .flatMap(page -> page.getGrantsList().stream())
+                          .filter(grant -> scope.includes(grant.getResource()))
+                          .toList());
+      lacksGrants |=
+          noteDenies(Permission.PERMISSION_LIST_GRANTS, "the grants that allow something on ");
     }
     return grants;
   }
 
-  /** Shows a reader the certificates of erasure, the newest first. */
-  void certificates(Consumer<ErasureCertificate> reader) {
+  /** Shows a reader the certificates of erasure, the newest first; false if it cannot. */
+  boolean certificates(Consumer<ErasureCertificate> reader) {
     ListErasuresRequest.Builder request = ListErasuresRequest.newBuilder().setPageSize(PAGE);
-    unlessDenied(
+    return unlessDenied(
         "the certificates of erasure (read-cluster)",
         () ->
             Pages.of(
@@ -206,10 +223,10 @@ final class Holdings {
                 .forEach(page -> page.getCertificatesList().forEach(reader)));
   }
 
-  /** Shows a reader the records that are kept for ever, the oldest first. */
-  void keptRecords(Consumer<Fact> reader) {
+  /** Shows a reader the records that are kept for ever, the oldest first; false if it cannot. */
+  boolean keptRecords(Consumer<Fact> reader) {
     ListKeptRecordsRequest.Builder request = ListKeptRecordsRequest.newBuilder().setPageSize(PAGE);
-    unlessDenied(
+    return unlessDenied(
         "the records of root keys, custodians and drills (read-audit)",
         () ->
             Pages.of(
@@ -293,19 +310,24 @@ final class Holdings {
   }
 
   /** The cluster leaves out of a list what a deny hides, and does not say so. */
-  private void noteDenies(Permission permission, String what) {
+  private boolean noteDenies(Permission permission, String what) {
+    boolean any = false;
     for (Grant grant : grants()) {
       if (grant.getEffect() == Effect.EFFECT_DENY
           && grant.getPermissionsList().contains(permission)
           && covers(grant.getPrincipal(), principal)) {
         hidden(what + Wording.name(grant.getResource()) + " while " + grant.getName() + " counts");
+        any = true;
       }
     }
+    return any;
   }
 
-  private void unlessDenied(String what, Runnable reading) {
+  /** Returns whether it was read. */
+  private boolean unlessDenied(String what, Runnable reading) {
     try {
       reading.run();
+      return true;
     } catch (QuorumkeepException.PermissionDenied e) {
       hidden(what);
     } catch (QuorumkeepException e) {
@@ -314,6 +336,7 @@ final class Holdings {
       }
       gaps.add("The feature level of the cluster is too low to show " + what + ".");
     }
+    return false;
   }
 
   private void hidden(String what) {

@@ -49,7 +49,7 @@ final class IntegrityEvidence {
         count.records(),
         what,
         count.total()
-            + count.first().map(first -> ", from " + first.when()).orElse("")
+            + count.first().map(first -> ", from " + Wording.time(first.time())).orElse("")
             + count.last().map(last -> " to " + last.when()).orElse(""));
   }
 
@@ -60,7 +60,7 @@ final class IntegrityEvidence {
         Report.Line.of(
             List.of(chain.firstSequence(), chain.lastSequence()),
             "Verified",
-            trail.restores().lastSequence() > 0
+            trail.restores().lastSequence() >= chain.firstSequence()
                 ? "records "
                     + chain.firstSequence()
                     + " to "

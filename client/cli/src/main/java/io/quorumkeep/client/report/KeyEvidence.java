@@ -52,6 +52,7 @@ final class KeyEvidence {
                 Wording.time(key.getCreateTime(), ""),
                 date(holdings.version(key), KeyVersion::getProtectStopTime),
                 key.getExportable() ? "yes" : "no"));
+    draft.incompleteIf(holdings.lacksKeys());
   }
 
   static void cryptoperiods(Draft draft, Holdings holdings) {
@@ -73,6 +74,7 @@ final class KeyEvidence {
                 date(holdings.version(key), KeyVersion::getDeactivationTime),
                 Wording.time(key.getNextRotationTime(), "not planned"),
                 holdings.version(key).map(v -> standing(key, v, holdings.now())).orElse(HIDDEN)));
+    draft.incompleteIf(holdings.lacksKeys());
     draft.events(
         "Activations, rotations, warnings and ends",
         fact ->
@@ -172,6 +174,7 @@ final class KeyEvidence {
                           AlgorithmFacts.againstQuantumComputers(count.getKey()));
                     })
                 .toList());
+    draft.incompleteIf(holdings.lacksKeys());
     draft.tally(
         "Key exchanges of connections",
         "Key exchange",

@@ -80,7 +80,7 @@ public interface Layout {
     }
     if (table.leftOut() > 0) {
       warning(table.remark());
-    } else if (table.lines().isEmpty()) {
+    } else if (!table.remark().isEmpty()) {
       paragraph(table.remark());
     }
   }

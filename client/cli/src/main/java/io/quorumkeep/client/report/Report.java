@@ -50,8 +50,15 @@ public record Report(
    * Lines of one kind.
    *
    * @param leftOut how many more there would be
+   * @param incomplete whether the maker of the report could not read all that belongs here
    */
-  public record Table(String title, List<String> columns, List<Line> lines, long leftOut) {
+  public record Table(
+      String title, List<String> columns, List<Line> lines, long leftOut, boolean incomplete) {
+    /** A table for which everything could be read. */
+    public Table(String title, List<String> columns, List<Line> lines, long leftOut) {
+      this(title, columns, lines, leftOut, false);
+    }
+
     /** The columns, and the one with the records. */
     public List<String> headings() {
       return Stream.concat(columns.stream(), Stream.of("Records")).toList();
@@ -61,6 +68,10 @@ public record Report(
     public String remark() {
       if (leftOut > 0) {
         return "Left out: " + leftOut + " more.";
+      }
+      if (incomplete) {
+        return (lines.isEmpty() ? "Not known" : "There may be more")
+            + ": see what is missing in this report.";
       }
       return lines.isEmpty() ? "None found." : "";
     }
@@ -140,7 +151,8 @@ public record Report(
       List<Table> tables = new ArrayList<>();
       for (Table table : section.tables()) {
         List<Line> lines = table.lines().stream().map(line -> line.provenBy(proven)).toList();
-        tables.add(new Table(table.title(), table.columns(), lines, table.leftOut()));
+        tables.add(
+            new Table(table.title(), table.columns(), lines, table.leftOut(), table.incomplete()));
       }
       marked.add(new Section(section.id(), section.title(), section.notes(), tables));
     }

@@ -147,6 +147,7 @@ public final class Reporter {
     }
 
     Report finish(String cluster) {
+      holdings.status().getRestoresList().forEach(trail.restores()::accept);
       List<Report.Section> sections = new ArrayList<>();
       drafts.forEach((topic, draft) -> sections.add(draft.finish(topic)));
       Instant made = trail.all().last().orElseThrow().time();

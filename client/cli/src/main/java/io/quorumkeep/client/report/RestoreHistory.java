@@ -1,114 +1,181 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorumkeep.client.report;
 
+import io.quorumkeep.client.admin.Times;
 import io.quorumkeep.v1.AuditRecord;
+import io.quorumkeep.v1.Restore;
 import java.time.Instant;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** The restores and recoveries in an audit trail, with what each is known to have lost. */
+/** The restores and recoveries of a cluster, with what each is known to have lost. */
 public final class RestoreHistory {
   private static final int MOST_NAMED = 1_000;
+  private static final long UNKNOWN = -1;
 
   private final Sample<Cut> cuts = new Sample<>(MOST_NAMED);
   private @Nullable Cut latest;
+  private long lastSequence;
 
   /** Takes the next record. Records may be missing in between, or come twice. */
   public void accept(AuditRecord record) {
     Fact fact = new Fact(record);
-    if (latest != null && fact.sequence() <= latest.restore.sequence()) {
+    if (latest != null && fact.sequence() <= latest.sequence) {
       return;
     }
     if (latest != null) {
       latest.follow(fact);
     }
-    if (fact.did("RESTORE_BACKUP", "RECOVER_CLUSTER")) {
-      Cut cut = new Cut(fact);
-      cuts.add(() -> cut);
-      latest = cut;
+    if (fact.isRestore()) {
+      latest = add(new Cut(fact));
     }
+  }
+
+  /** Takes a restore of the cluster's status, which outlasts its record. Call it after records. */
+  public void accept(Restore restore) {
+    cuts.kept().stream()
+        .filter(cut -> cut.is(restore))
+        .findFirst()
+        .orElseGet(() -> add(new Cut(restore)))
+        .complete(restore);
+  }
+
+  private Cut add(Cut cut) {
+    cuts.add(() -> cut);
+    lastSequence = Math.max(lastSequence, cut.sequence);
+    return cut;
   }
 
   /** What each restore lost, the oldest first. */
   public List<String> descriptions() {
-    return cuts.kept().stream().map(Cut::text).toList();
+    return cuts().stream().map(Cut::text).toList();
   }
 
-  Sample<Cut> cuts() {
-    return cuts;
+  /** The oldest first. */
+  List<Cut> cuts() {
+    return cuts.kept().stream().sorted(Comparator.comparingLong(cut -> cut.sequence)).toList();
   }
 
-  /** The record of the last restore; 0 if there is none. */
+  long leftOut() {
+    return cuts.leftOut();
+  }
+
+  /** The record of the last restore; 0 if none is known. */
   long lastSequence() {
-    return latest == null ? 0 : latest.restore.sequence();
+    return lastSequence;
   }
 
-  /** One restore, and what later records add to it. */
+  /** One restore, and what later records and the status add to it. */
   static final class Cut {
-    private final Fact restore;
-    private Fact loss;
-    private @Nullable Fact accepted;
+    private final String kind;
 
-    /** Older builds gave the record of a restore the time of the restored state. */
+    /** 0 if it is not known. */
+    private final long sequence;
+
+    private final String formerCluster;
+    private final @Nullable Instant stateTime;
     private @Nullable Instant resumed;
+    private long lost = UNKNOWN;
+    private long replayed = UNKNOWN;
+    private long acceptedIn;
+    private String acceptedBy = "An administrator";
+    private boolean held;
 
     private Cut(Fact restore) {
-      this.restore = restore;
-      this.loss = restore;
+      kind = restore.did("RESTORE_BACKUP") ? "A restore" : "A recovery";
+      sequence = restore.sequence();
+      formerCluster = restore.detail("former_cluster_id");
+      stateTime = restore.restoredTime();
+      resumed = restore.isBackdated() ? null : restore.time();
+      lost = count(restore, "lost_records");
+      replayed = count(restore, "replayed_records");
+    }
+
+    private Cut(Restore restore) {
+      kind = "A restore or recovery";
+      sequence = restore.getAuditSequence();
+      formerCluster = restore.getFormerClusterId();
+      stateTime = restore.hasStateTime() ? Times.instant(restore.getStateTime()) : null;
+    }
+
+    private boolean is(Restore restore) {
+      return restore.getAuditSequence() > 0
+          ? restore.getAuditSequence() == sequence
+          : !formerCluster.isEmpty() && formerCluster.equals(restore.getFormerClusterId());
     }
 
     private void follow(Fact fact) {
-      if (fact.sequence() == restore.sequence() + 1) {
+      if (resumed == null && fact.sequence() == sequence + 1) {
         resumed = fact.time();
       }
-      if (fact.did("REPORT_LOSS", "ACCEPT_LOSS") && lost(fact) > Math.max(0, lost(loss))) {
-        loss = fact;
-      }
       if (fact.did("ACCEPT_LOSS")) {
-        accepted = fact;
+        long accepted = count(fact, "lost_records");
+        // To accept an unknown loss does not make it 0.
+        lost = accepted > 0 ? Math.max(lost, accepted) : lost;
+        acceptedIn = fact.sequence();
+        acceptedBy = fact.principal();
       }
     }
 
-    /** Negative if it is not known. */
-    private static long lost(Fact fact) {
-      String count = fact.detail("lost_records");
-      return count.matches("[0-9]{1,18}") ? Long.parseLong(count) : -1;
+    private void complete(Restore restore) {
+      if (restore.hasRestoreTime()) {
+        resumed = Times.instant(restore.getRestoreTime());
+      }
+      if (restore.getLossKnown()) {
+        lost = Math.max(lost, restore.getLostRecords());
+        replayed = Math.max(replayed, restore.getReplayedRecords());
+      }
+      if (acceptedIn == 0) {
+        acceptedIn = restore.getAcceptedIn();
+      }
+      held = restore.getHeld() && acceptedIn <= restore.getAcceptedIn();
     }
 
-    private Instant stateTime() {
-      String said = restore.detail("backup_time") + restore.detail("last_time");
-      return said.isEmpty() ? restore.time() : Instant.parse(said);
+    private static long count(Fact fact, String detail) {
+      String count = fact.detail(detail);
+      return count.matches("[0-9]{1,18}") ? Long.parseLong(count) : UNKNOWN;
     }
 
-    boolean overlaps(ReportPeriod period) {
-      return stateTime().isBefore(period.to())
-          && (resumed == null || !resumed.isBefore(period.from()));
+    /** Whether the lost time overlaps a period, as a sentence. */
+    String relationTo(ReportPeriod period) {
+      if ((stateTime != null && !stateTime.isBefore(period.to()))
+          || (resumed != null && resumed.isBefore(period.from()))) {
+        return "The cut is outside the period.";
+      }
+      return stateTime == null || resumed == null
+          ? "The cut may fall into the period."
+          : "The cut falls into the period.";
     }
 
     List<Long> records() {
-      return List.of(
-          restore.sequence(), loss.sequence(), accepted == null ? 0 : accepted.sequence());
+      return List.of(sequence, acceptedIn);
     }
 
     String text() {
-      String replayed = restore.detail("replayed_records");
-      return (restore.did("RESTORE_BACKUP") ? "A restore" : "A recovery")
-          + " cut the trail before record "
-          + restore.sequence()
-          + ": the cluster went back to its state of "
-          + Wording.time(stateTime())
+      return kind
+          + " cut the trail"
+          + (sequence == 0 ? "" : " before record " + sequence)
+          + ": the cluster went back to "
+          + (stateTime == null ? "an earlier state" : "its state of " + Wording.time(stateTime))
           + Optional.ofNullable(resumed)
               .map(at -> ", and went on at " + Wording.time(at))
               .orElse("")
           + ". "
-          + (lost(loss) < 0
-              ? "The number of lost records is UNKNOWN."
-              : lost(loss) == 0
-                  ? "No lost record is known, but unpublished ones may be lost."
-                  : "Lost records: at least " + lost(loss) + ".")
-          + (replayed.isEmpty() ? "" : " Replayed for their restrictions: " + replayed + ".")
-          + (accepted == null ? "" : " " + accepted.principal() + " accepted the loss.");
+          + loss()
+          + (replayed == UNKNOWN ? "" : " Replayed for their restrictions: " + replayed + ".")
+          + (acceptedIn == 0 ? "" : " " + acceptedBy + " accepted the loss.")
+          + (held ? " ON HOLD: uses of keys are refused until the loss is accepted." : "");
+    }
+
+    private String loss() {
+      if (lost == UNKNOWN) {
+        return "The number of lost records is UNKNOWN.";
+      }
+      return lost == 0
+          ? "No lost record is known, but unpublished ones may be lost."
+          : "Lost records: at least " + lost + ".";
     }
   }
 }

@@ -18,12 +18,13 @@ final class RetirementEvidence {
 
   static void retirement(Draft draft, Holdings holdings) {
     Sample<ErasureCertificate> certificates = draft.sample();
-    holdings.certificates(
-        certificate -> {
-          if (draft.period().contains(Times.instant(certificate.getCompleteTime()))) {
-            certificates.add(() -> certificate);
-          }
-        });
+    boolean read =
+        holdings.certificates(
+            certificate -> {
+              if (draft.period().contains(Times.instant(certificate.getCompleteTime()))) {
+                certificates.add(() -> certificate);
+              }
+            });
     Map<String, List<Long>> attested = new HashMap<>();
     certificates.kept().forEach(each -> attested.put(epoch(each), new ArrayList<>()));
     draft.watch(
@@ -52,6 +53,7 @@ final class RetirementEvidence {
                     .map(Attestation::getNode)
                     .collect(Collectors.joining(", ")),
                 certificate.getReason()));
+    draft.incompleteIf(!read);
   }
 
   /** Attestations name the epoch after the one whose secret is gone. */

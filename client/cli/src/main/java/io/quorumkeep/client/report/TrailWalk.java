@@ -27,6 +27,7 @@ final class TrailWalk {
   private final RestoreHistory restores = new RestoreHistory();
   private AuditChainVerifier chain = new AuditChainVerifier();
   private long deletedMeanwhile;
+  private @Nullable Fact undated;
   private @Nullable Checkpoint checkpoint;
 
   TrailWalk(QuorumkeepAdmin admin, ReportPeriod period) {
@@ -71,12 +72,27 @@ final class TrailWalk {
       }
       for (ClaimedRecord claimed : ClaimedRecord.of(page)) {
         if (claimed.record().getSequence() <= end) {
-          reader.accept(verified(claimed));
+          show(verified(claimed), reader);
         }
       }
       next = page.getNextSequence();
       progress.accept(
           "read the audit trail up to record " + Math.min(next - 1, end) + " of " + end);
+    }
+    if (undated != null) {
+      reader.accept(undated);
+      undated = null;
+    }
+  }
+
+  /** A backdated restore waits for the next record, which tells by when it was done. */
+  private void show(Fact fact, Consumer<Fact> reader) {
+    if (undated != null) {
+      reader.accept(fact.isBackdated() ? undated : new Fact(undated.record(), fact.time()));
+    }
+    undated = fact.isBackdated() ? fact : null;
+    if (undated == null) {
+      reader.accept(fact);
     }
   }
 
@@ -136,7 +152,7 @@ final class TrailWalk {
               + " of the period. Its oldest audit record is "
               + oldest.sequence()
               + ", of "
-              + oldest.when()
+              + Wording.time(oldest.time())
               + ". What happened before that is missing here, but for custodians, drills, root keys"
               + " and certificates of erasure. Look for it in the audit topic or files.");
     }
@@ -144,7 +160,8 @@ final class TrailWalk {
       gaps.add(
           "Restores before record "
               + chain.summary().firstSequence()
-              + " may be missing among the exceptions, because those records are deleted.");
+              + " are among the exceptions only if the status of the cluster names them, because"
+              + " those records are deleted.");
     }
     if (deletedMeanwhile > 0) {
       gaps.add(

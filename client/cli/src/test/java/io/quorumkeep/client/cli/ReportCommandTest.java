@@ -10,8 +10,10 @@ import io.quorumkeep.v1.AuditRecord;
 import io.quorumkeep.v1.GetClusterStatusResponse;
 import io.quorumkeep.v1.ListAuditRecordsRequest;
 import io.quorumkeep.v1.ListAuditRecordsResponse;
+import io.quorumkeep.v1.ListGrantsResponse;
 import io.quorumkeep.v1.ListKeptRecordsResponse;
 import io.quorumkeep.v1.ListNamespacesResponse;
+import io.quorumkeep.v1.Restore;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -41,6 +43,7 @@ class ReportCommandTest {
         "ListNamespaces", request -> Optional.of(ListNamespacesResponse.getDefaultInstance()));
     cluster.onAll(
         "ListKeptRecords", request -> Optional.of(ListKeptRecordsResponse.getDefaultInstance()));
+    cluster.onAll("ListGrants", request -> Optional.of(ListGrantsResponse.getDefaultInstance()));
     cli = CliRun.of(cluster, home);
   }
 
@@ -100,6 +103,37 @@ class ReportCommandTest {
     assertThat(cli.run("audit", "verify")).isZero();
 
     assertThat(cli.err()).contains("cut the trail before record 10", "UNKNOWN");
+  }
+
+  @Test
+  void givenRestoreWhoseRecordIsDeleted_whenReported_thenTheStatusNamesItWithItsLoss() {
+    Collections.copy(trail, AuditTrails.restoredTrail(COUNT, "lost_records", "40"));
+    oldestAfterFirstPage = 1_301;
+    Restore.Builder restore = Restore.newBuilder().setLossKnown(true);
+    GetClusterStatusResponse status =
+        GetClusterStatusResponse.newBuilder()
+            .addRestores(restore.setAuditSequence(10).setLostRecords(40))
+            .addRestores(restore.setAuditSequence(1_200).setLostRecords(77))
+            .build();
+    cluster.onAll("GetClusterStatus", request -> Optional.of(status));
+
+    assertThat(cli.run("report", "pci", "10.3")).as(cli.err()).isZero();
+
+    assertThat(cli.out().replaceAll("\\s+", " "))
+        .containsOnlyOnce(" 40.")
+        .containsSubsequence("Exceptions", " 40.", "A restore or recovery", " 77.", "Requirements");
+  }
+
+  @Test
+  void givenRestoreOfAnOlderBuild_whenReported_thenItIsDatedByTheNextRecord() {
+    Collections.copy(
+        trail, AuditTrails.restoredTrail(COUNT, "backup_time", "2026-03-01T12:00:00.010Z"));
+
+    assertThat(cli.run("report", "hipaa", "--from", "2026-03-01T12:00:00.011Z"))
+        .as(cli.err())
+        .isZero();
+
+    assertThat(cli.out()).containsPattern("by 2026-03-01 12:00:00 +RESTORE_BACKUP");
   }
 
   private ListAuditRecordsResponse page(Object asked) {
