@@ -1,7 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorumkeep.client.cli;
 
+import io.quorumkeep.client.admin.Pages;
+import io.quorumkeep.v1.Grant;
 import io.quorumkeep.v1.GrantServiceGrpc;
+import io.quorumkeep.v1.ListGrantsRequest;
+import io.quorumkeep.v1.ListGrantsResponse;
+import java.time.Instant;
 import java.util.List;
 
 /** Commands about who may do what. */
@@ -18,11 +23,36 @@ final class GrantCommands {
                 .about("GRANT", Names::grant, "Its name, such as payments-read."),
             "",
             Flag::required),
-        CliCommand.calling("list", GrantServiceGrpc.getListGrantsMethod(), "Lists all grants."),
+        CliCommand.calling("list", GrantServiceGrpc.getListGrantsMethod(), "Lists all grants.")
+            .does(GrantCommands::list),
         CliCommand.calling("revoke", GrantServiceGrpc.getRevokeGrantMethod(), "Takes a grant back.")
             .about("GRANT", Names::grant, "payments-read, or grants/payments-read.")
             .guardedAs("revoke-grant")
             .asking("Revoking %s takes effect at once."));
+  }
+
+  /** The answer does not carry the time of the cluster, so the local clock decides on expiry. */
+  private static ExitCode list(Invocation invocation) {
+    if (invocation.output().isJson()) {
+      return invocation.call(GrantServiceGrpc.getListGrantsMethod());
+    }
+    ListGrantsRequest.Builder request = invocation.fill(ListGrantsRequest.newBuilder());
+    List<Grant> grants =
+        Pages.of(
+                token -> invocation.admin().listGrants(request.setPageToken(token).build()),
+                ListGrantsResponse::getNextPageToken)
+            .flatMap(page -> page.getGrantsList().stream())
+            .toList();
+    Instant now = Instant.now();
+    List<String> states =
+        grants.stream()
+            .map(grant -> EffectiveState.isExpired(grant, now) ? "EXPIRED" : "-")
+            .toList();
+    TextTable table = Output.rows(Grant.getDescriptor(), grants);
+    invocation
+        .output()
+        .print(states.contains("EXPIRED") ? table.withColumn("STATE", states) : table);
+    return ExitCode.OK;
   }
 
   /** The flags that describe a grant, which is in the request at {@code path}. */

@@ -144,6 +144,7 @@ final class Output {
     TextTable fields = new TextTable("FIELD", "VALUE");
     List<TextTable> lists = new ArrayList<>();
     addFields(message, "", fields, lists);
+    EffectiveState.ofVersionIn(message).ifPresent(state -> fields.row("effective state", state));
     fields.print(out, headers);
     for (TextTable list : lists) {
       out.println();
@@ -171,7 +172,7 @@ final class Output {
     }
   }
 
-  private static TextTable rows(Descriptor type, List<? extends Message> messages) {
+  static TextTable rows(Descriptor type, List<? extends Message> messages) {
     List<String> paths =
         COLUMNS.containsKey(type.getName())
             ? Stream.of(COLUMNS.getOrDefault(type.getName(), "").split(" ", -1))

@@ -4,10 +4,15 @@ package io.quorumkeep.client.cli;
 import io.quorumkeep.client.ErrorCode;
 import io.quorumkeep.client.QuorumkeepClient;
 import io.quorumkeep.client.QuorumkeepException;
+import io.quorumkeep.client.report.RestoreHistory;
 import io.quorumkeep.v1.ClusterServiceGrpc;
+import io.quorumkeep.v1.GetClusterStatusRequest;
+import io.quorumkeep.v1.GetClusterStatusResponse;
 import io.quorumkeep.v1.GetNodeStatusRequest;
 import io.quorumkeep.v1.GetNodeStatusResponse;
 import io.quorumkeep.v1.MemberContact;
+import io.quorumkeep.v1.Restore;
+import java.io.PrintStream;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -55,7 +60,7 @@ final class StatusCommand {
       invocation.terminal().out().println();
     }
     if (older || led) {
-      return invocation.call(ClusterServiceGrpc.getGetClusterStatusMethod());
+      return showCluster(invocation);
     }
     Optional<QuorumkeepException> refusal =
         failures.stream().filter(failure -> !isSilence(failure)).findFirst();
@@ -65,7 +70,7 @@ final class StatusCommand {
     if (canElect(answers)) {
       invocation.message("no node leads yet; waiting for an election …");
       try {
-        return invocation.call(ClusterServiceGrpc.getGetClusterStatusMethod());
+        return showCluster(invocation);
       } catch (QuorumkeepException.Unavailable | QuorumkeepException.DeadlineExceeded e) {
         invocation.message(e.failure().description());
       }
@@ -84,6 +89,31 @@ final class StatusCommand {
             + " than half of the voters must run and reach each other. On the machine of a node,"
             + " 'quorumkeep doctor --config FILE' says what is wrong with it");
     return ExitCode.UNAVAILABLE;
+  }
+
+  private static ExitCode showCluster(Invocation invocation) {
+    GetClusterStatusResponse status =
+        invocation
+            .admin()
+            .getClusterStatus(invocation.fill(GetClusterStatusRequest.newBuilder()).build());
+    if (invocation.output().isJson()) {
+      invocation.output().print(status);
+      return ExitCode.OK;
+    }
+    invocation.output().print(status.toBuilder().clearRestores().build());
+    RestoreHistory restores = new RestoreHistory();
+    status.getRestoresList().forEach(restores::accept);
+    PrintStream out = invocation.terminal().out();
+    for (String restore : restores.descriptions()) {
+      out.println();
+      out.println(restore.replace(". ", ".\n  "));
+    }
+    if (status.getRestoresList().stream().anyMatch(Restore::getHeld)) {
+      invocation.message(
+          "to end the hold, repeat the revocations that were lost, then run 'quorumkeep cluster"
+              + " accept-loss'");
+    }
+    return ExitCode.OK;
   }
 
   /** Whether a node may be missing. Otherwise it runs, and something else is wrong. */

@@ -4,6 +4,7 @@ package io.quorumkeep.client.cli;
 import java.io.PrintStream;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 
 /** Columns of text, as wide as they need to be, two spaces apart. */
 final class TextTable {
@@ -19,6 +20,19 @@ final class TextTable {
   TextTable row(String... cells) {
     rows.add(List.of(cells));
     return this;
+  }
+
+  /** The same with one more column, which has a cell for each row. */
+  TextTable withColumn(String header, List<String> cells) {
+    TextTable wider = new TextTable(append(headers, header));
+    for (int row = 0; row < rows.size(); row++) {
+      wider.row(append(rows.get(row), cells.get(row)));
+    }
+    return wider;
+  }
+
+  private static String[] append(List<String> cells, String last) {
+    return Stream.concat(cells.stream(), Stream.of(last)).toArray(String[]::new);
   }
 
   void print(PrintStream out, boolean withHeaders) {

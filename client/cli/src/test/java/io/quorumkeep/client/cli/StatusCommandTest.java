@@ -11,6 +11,7 @@ import io.quorumkeep.v1.GetClusterStatusRequest;
 import io.quorumkeep.v1.GetClusterStatusResponse;
 import io.quorumkeep.v1.GetNodeStatusResponse;
 import io.quorumkeep.v1.MemberContact;
+import io.quorumkeep.v1.Restore;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
@@ -77,6 +78,31 @@ class StatusCommandTest {
         .containsPattern("node-2 +127.0.0.1:2 +leader +node-2")
         .containsPattern("cluster id +c1");
     assertThat(cli.err()).isEmpty();
+  }
+
+  @Test
+  void givenRestores_whenAsked_thenEachIsToldWithItsLossAndTheHold() {
+    GetClusterStatusResponse status =
+        GetClusterStatusResponse.newBuilder()
+            .addRestores(Restore.newBuilder().setFormerClusterId("c0"))
+            .addRestores(
+                Restore.newBuilder()
+                    .setAuditSequence(70)
+                    .setStateTime(NOON)
+                    .setLossKnown(true)
+                    .setLostRecords(40)
+                    .setHeld(true))
+            .build();
+    cluster.onAll("GetClusterStatus", request -> Optional.of(status));
+    cluster.onAll("GetNodeStatus", request -> Optional.of(seenBy("node-1", "node-1")));
+    CliRun cli = CliRun.of(cluster, home);
+
+    assertThat(cli.run("cluster", "status")).as(cli.err()).isZero();
+
+    assertThat(cli.out())
+        .containsSubsequence("UNKNOWN", "record 70", "2026-03-01 12:00:00", "least 40", "ON HOLD")
+        .doesNotContain("LOSS KNOWN");
+    assertThat(cli.err()).contains("quorumkeep cluster accept-loss");
   }
 
   @Test
