@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorumkeep.node;
 
+import io.quorumkeep.node.api.DataLimits;
 import io.quorumkeep.node.api.Door;
 import io.quorumkeep.node.auth.Logins;
 import io.quorumkeep.node.commit.OutboxBound;
@@ -150,7 +151,7 @@ public final class Node implements AutoCloseable {
             config.audit(), replica.store(), () -> replica.raft().log().status().isLeader());
     this.calculators = calculators();
     this.traces = Traces.of(System.getenv());
-    Door door = replica.door(calculators);
+    Door door = replica.door(calculators, new DataLimits(config.limits().maxMessageBytes()));
     this.api = apiServer(config, door);
     this.issuers = Issuers.start(config.issuers());
     this.http = Optional.ofNullable(config.http().listen()).map(at -> httpPlane(config, at, door));

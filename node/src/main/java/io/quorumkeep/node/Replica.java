@@ -3,6 +3,7 @@ package io.quorumkeep.node;
 
 import io.quorumkeep.node.api.Api;
 import io.quorumkeep.node.api.Computations;
+import io.quorumkeep.node.api.DataLimits;
 import io.quorumkeep.node.api.Door;
 import io.quorumkeep.node.api.KeysInUse;
 import io.quorumkeep.node.api.replicated.Operations;
@@ -219,8 +220,8 @@ public final class Replica implements AutoCloseable {
   }
 
   /** The entry for all requests. Public-key cryptography runs on {@code calculators}. */
-  public Door door(Executor calculators) {
-    return new Door(api(), computations(calculators), retrieval(), ports.entropy());
+  public Door door(Executor calculators, DataLimits limits) {
+    return new Door(api(), computations(calculators), retrieval(), ports.entropy(), limits);
   }
 
   /** What the secrets and tokens of callers are checked with. */
@@ -232,7 +233,6 @@ public final class Replica implements AutoCloseable {
         catchUp::await);
   }
 
-  /** Behind the door: retrieves keys. */
   public Retrieval retrieval() {
     return new Retrieval(submissions, materials);
   }

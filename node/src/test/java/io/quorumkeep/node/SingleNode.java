@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import io.quorumkeep.node.api.Api;
 import io.quorumkeep.node.api.ApiClient;
 import io.quorumkeep.node.api.Computations;
+import io.quorumkeep.node.api.DataLimits;
 import io.quorumkeep.node.api.Door;
 import io.quorumkeep.node.api.replicated.Operations;
 import io.quorumkeep.node.auth.Logins;
@@ -243,7 +244,7 @@ public final class SingleNode implements AutoCloseable {
   }
 
   public Door door() {
-    return new Door(api(), computations(), retrieval(), new SystemEntropy());
+    return new Door(api(), computations(), retrieval(), new SystemEntropy(), DataLimits.DEFAULTS);
   }
 
   public Logins.Parts logins() {

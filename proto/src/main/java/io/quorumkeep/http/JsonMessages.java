@@ -11,8 +11,11 @@ import com.google.rpc.BadRequest;
 import com.google.rpc.ErrorInfo;
 import com.google.rpc.RequestInfo;
 import com.google.rpc.RetryInfo;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 
 /**
@@ -36,7 +39,7 @@ public final class JsonMessages {
   }
 
   /**
-   * The request that path, query and body describe. What the path says counts most.
+   * The request that path, query and body describe. They must not contradict each other.
    *
    * @param query the decoded parameters; a nested field is named as in {@code at.sequence}
    * @throws HttpRefusal if they describe none
@@ -51,10 +54,16 @@ public final class JsonMessages {
     JsonRequestReader reader = new JsonRequestReader();
     try {
       reader.merge(request, JsonValue.parse(body));
-      query.forEach((name, texts) -> reader.set(request, name, values(name, texts)));
-      match
-          .fields()
-          .forEach((name, text) -> reader.set(request, name, values(name, List.of(text))));
+      Set<String> seen = new HashSet<>();
+      query.forEach(
+          (name, texts) -> {
+            // A field has two spellings, as in pageSize and page_size.
+            if (!seen.add(name.replace("_", "").toLowerCase(Locale.ROOT))) {
+              throw JsonValue.of(name, "").refusal("may be given only once");
+            }
+            reader.set(request, name, values(name, texts));
+          });
+      match.fields().forEach((name, text) -> reader.setFromPath(request, name, text));
       return request.build();
     } catch (HttpRefusal e) {
       reader.wipe();

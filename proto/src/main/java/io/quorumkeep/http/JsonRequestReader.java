@@ -7,8 +7,10 @@ import com.google.protobuf.Descriptors.EnumDescriptor;
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Descriptors.OneofDescriptor;
 import com.google.protobuf.Message;
+import com.google.protobuf.MessageOrBuilder;
 import com.google.protobuf.UnsafeByteOperations;
 import io.quorumkeep.text.Base64Form;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -21,7 +23,7 @@ final class JsonRequestReader {
 
   /** Sets the fields that a JSON object names. */
   void merge(Message.Builder message, JsonValue object) {
-    Map<String, JsonValue> fields = object.fields();
+    Map<String, JsonValue> fields = ReturnedAnswers.inputs(message.getDescriptorForType(), object);
     fields.forEach(
         (name, value) -> {
           FieldDescriptor field = field(message.getDescriptorForType(), name, value);
@@ -70,6 +72,25 @@ final class JsonRequestReader {
     }
   }
 
+  /**
+   * Sets a field from the path. Body and query may repeat it, or name a version to process with.
+   */
+  void setFromPath(Message.Builder message, String path, String text) {
+    Object given = message;
+    for (String name : path.split("\\.", -1)) {
+      MessageOrBuilder holder = (MessageOrBuilder) given;
+      given = holder.getField(holder.getDescriptorForType().findFieldByName(name));
+    }
+    JsonValue value = JsonValue.of(path, text);
+    String other = given instanceof String said ? said : "";
+    if (other.isEmpty() || other.equals(text)) {
+      set(message, path, List.of(value));
+    } else if (!other.startsWith(text + "/versions/")
+        || !ReturnedAnswers.areTakenBy(message.getDescriptorForType())) {
+      throw value.refusal("differs from the path: leave it out");
+    }
+  }
+
   /** Overwrites all bytes that were read, for a request that nobody will get. */
   void wipe() {
     decoded.forEach(bytes -> Arrays.fill(bytes, (byte) 0));
@@ -101,6 +122,9 @@ final class JsonRequestReader {
     map.fields()
         .forEach(
             (key, value) -> {
+              if (!StandardCharsets.UTF_8.newEncoder().canEncode(key)) {
+                throw map.refusal("must have names that are valid UTF-8");
+              }
               Message.Builder entry = message.newBuilderForField(field);
               put(entry, pair.findFieldByName("value"), value);
               entry.setField(pair.findFieldByName("key"), key);

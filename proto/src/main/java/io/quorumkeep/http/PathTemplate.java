@@ -69,6 +69,7 @@ final class PathTemplate {
     if (raw.contains("%2F") || raw.contains("%2f")) {
       throw HttpRefusal.invalid(field, "write the slashes of a name as they are, not as %2F");
     }
+    PercentEscapes.requireUtf8(raw);
     try {
       return URLDecoder.decode(raw.replace("+", "%2B"), StandardCharsets.UTF_8);
     } catch (IllegalArgumentException e) {

@@ -5,6 +5,7 @@ import com.google.protobuf.Message;
 import io.quorumkeep.node.Replica;
 import io.quorumkeep.node.api.Api;
 import io.quorumkeep.node.api.Computations;
+import io.quorumkeep.node.api.DataLimits;
 import io.quorumkeep.node.api.Door;
 import io.quorumkeep.node.api.replicated.ErrorCatalog;
 import io.quorumkeep.node.api.replicated.RefusedException;
@@ -84,7 +85,7 @@ final class SimEdge {
     this.retrieval = replica.retrieval();
     this.computations = replica.computations(Runnable::run);
     this.api = replica.api();
-    this.door = replica.door(Runnable::run);
+    this.door = replica.door(Runnable::run, DataLimits.DEFAULTS);
     Logins.Parts parts = replica.logins();
     this.logins =
         new Logins(

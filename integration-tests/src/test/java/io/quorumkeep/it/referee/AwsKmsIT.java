@@ -189,6 +189,7 @@ class AwsKmsIT {
             "DECRYPT",
             "DECRYPT INPUT_REFUSED",
             "GENERATE_DATA_KEY PERMISSION_DENIED",
+            "GET_KEY",
             "SUSPEND_KEY",
             "DECRYPT KEY_STATE_FORBIDS");
     assertThat(user.python(BOTO3 + "print(refusal(kms.describe_key, KeyId='card'))"))

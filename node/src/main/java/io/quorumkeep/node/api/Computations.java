@@ -6,6 +6,7 @@ import com.google.protobuf.Descriptors.Descriptor;
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Descriptors.MethodDescriptor;
 import com.google.protobuf.Message;
+import io.quorumkeep.node.api.replicated.ErrorCatalog;
 import io.quorumkeep.node.api.replicated.Operations;
 import io.quorumkeep.node.api.replicated.RefusedException;
 import io.quorumkeep.node.api.replicated.Schema;
@@ -15,9 +16,11 @@ import io.quorumkeep.node.commit.RequestFailure;
 import io.quorumkeep.node.commit.Submissions;
 import io.quorumkeep.node.crypto.RefusedInputException;
 import io.quorumkeep.node.domain.Origin;
+import io.quorumkeep.node.domain.Rejection;
 import io.quorumkeep.node.domain.RequestId;
 import io.quorumkeep.node.domain.batch.CommandBody;
 import io.quorumkeep.node.domain.key.UseKind;
+import io.quorumkeep.node.domain.key.UseRules;
 import io.quorumkeep.node.domain.policy.FieldsMet;
 import io.quorumkeep.node.domain.policy.Grant;
 import io.quorumkeep.node.domain.policy.Grants;
@@ -36,6 +39,7 @@ import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.IntSupplier;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Serves the crypto service. Each request goes the same way: the log judges the use of each key and
@@ -95,6 +99,7 @@ public final class Computations {
    * An operation.
    *
    * @param schemes the fields of the request that name schemes, in the order of the uses
+   * @param version the field of the request for the version that is to protect, if it has one
    * @param name the field of the answer that names the version
    * @param sequence the field of the answer for the number of the audit record
    */
@@ -103,14 +108,29 @@ public final class Computations {
       UseKind kind,
       Computation<Q> computation,
       List<FieldDescriptor> schemes,
+      @Nullable FieldDescriptor version,
       FieldDescriptor name,
       FieldDescriptor sequence) {
+
+    int expectedVersion(Q request) {
+      int expected = version == null ? 0 : (int) request.getField(version);
+      if (expected < 0) {
+        throw RefusedException.ofField(
+            ErrorCatalog.INVALID_ARGUMENT, "key_version", "key_version must not be negative");
+      }
+      return expected;
+    }
 
     Message answer(Q request, List<KeyInUse> keys) {
       for (int i = 0; i < schemes.size(); i++) {
         keys.get(i).limitTo((List<?>) request.getField(schemes.get(i)));
       }
       KeyInUse last = keys.get(keys.size() - 1);
+      // At a feature level at which the log cannot judge this.
+      Rejection other = UseRules.unlessCurrent(expectedVersion(request), last.name().version());
+      if (other != null) {
+        throw RefusedException.of(other);
+      }
       return computation
           .compute(request, keys)
           .setField(name, last.fullName())
@@ -132,6 +152,7 @@ public final class Computations {
                 .map(method.getInputType()::findFieldByName)
                 .filter(Objects::nonNull)
                 .toList(),
+            method.getInputType().findFieldByName("key_version"),
             method.getOutputType().findFieldByName("name"),
             method.getOutputType().findFieldByName("audit_sequence")));
   }
@@ -324,7 +345,11 @@ public final class Computations {
       try {
         entry.schema().gate().check(request, level);
         places.clear();
-        for (CommandBody.Use use : entry.computation().uses(request)) {
+        int expected = entry.expectedVersion(request);
+        for (CommandBody.Use asked : entry.computation().uses(request)) {
+          boolean expects =
+              expected != 0 && asked.kind().protects() && level >= CommandBody.Use.EXPECTS_SINCE;
+          CommandBody.Use use = expects ? asked.expecting(expected) : asked;
           CommandBody.Use told = known.lookIntoUses() ? compared(use, places.size(), known) : use;
           places.add(shared.add(told, submission.id()));
         }

@@ -17,7 +17,7 @@ import java.util.concurrent.CompletionException;
 
 /** Serves {@code Compute}: many computations in one call, each with an outcome of its own. */
 final class ComputeItems {
-  private static final int MAX_ITEMS = 256;
+  static final int MAX_ITEMS = 256;
 
   private final Computations computations;
   private final RequestIdReader ids;

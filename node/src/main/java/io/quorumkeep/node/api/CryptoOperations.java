@@ -185,7 +185,8 @@ final class CryptoOperations {
         VerifyRequest.getDefaultInstance(),
         request -> process(UseKind.VERIFY, request.getName()),
         (request, key) -> {
-          Signing scheme = key.scheme(Signing.class);
+          Signing usual = key.scheme(Signing.class);
+          Signing scheme = request.getAnySaltLength() ? usual.withAnySalt() : usual;
           byte[] signature = bytes(request.getSignature());
           requireValid(
               request.hasDigest()

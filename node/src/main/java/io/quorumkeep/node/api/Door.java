@@ -37,8 +37,11 @@ public final class Door {
   private final Computations computations;
   private final ComputeItems items;
   private final Retrievals retrievals;
+  private final DataLimits limits;
 
-  public Door(Api api, Computations computations, Retrieval retrieval, Entropy entropy) {
+  public Door(
+      Api api, Computations computations, Retrieval retrieval, Entropy entropy, DataLimits limits) {
+    this.limits = limits;
     this.ids = new RequestIdReader(entropy);
     this.api = api;
     this.computations = computations;
@@ -59,6 +62,7 @@ public final class Door {
       Origin origin, Duration timeout, Message request, Function<A, T> reader) {
     Reply<A, T> reply = new Reply<>(reader);
     try {
+      limits.check(request, request instanceof ComputeRequest || computations.takes(request));
       Origin admitted = admit(origin, request);
       if (request instanceof RetrieveKeyRequest one) {
         Retrieval.Item item = retrievals.item(one);

@@ -1,13 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorumkeep.node.grpc;
 
+import io.quorumkeep.node.api.DataLimits;
 import java.time.Duration;
 
 /**
  * What the client plane takes from one client, and from all. Whatever is beyond is refused, or the
  * connection is closed.
  *
- * @param maxMessageBytes of one request
+ * @param maxMessageBytes of one request; the crypto service has the {@link DataLimits} instead
  * @param maxMetadataBytes of the headers of one call
  * @param maxCallsPerConnection calls that a connection may have under way
  * @param maxConnectionsPerPrincipal connections of one principal
@@ -30,7 +31,7 @@ public record ApiLimits(
     Duration handshakeTimeout) {
   public static final ApiLimits DEFAULTS =
       new ApiLimits(
-          256 * 1024,
+          DataLimits.DEFAULTS.maxMessageBytes(),
           8 * 1024,
           2_048,
           64,
@@ -50,6 +51,10 @@ public record ApiLimits(
     requirePositive(resetWindow.toSeconds(), "resetWindow");
     requirePositive(keepAlive.toMillis(), "keepAlive");
     requirePositive(handshakeTimeout.toMillis(), "handshakeTimeout");
+  }
+
+  int maxCryptoRequestBytes() {
+    return new DataLimits(maxMessageBytes).maxCryptoRequestBytes();
   }
 
   private static void requirePositive(long value, String name) {

@@ -19,6 +19,7 @@ import io.quorumkeep.node.transport.WipedBuffers;
 import io.quorumkeep.tls.HandshakeCounts;
 import io.quorumkeep.tls.TlsFiles;
 import io.quorumkeep.tls.TlsIdentity;
+import io.quorumkeep.v1.CryptoServiceGrpc;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -39,9 +40,6 @@ import org.slf4j.LoggerFactory;
 public final class ApiServer implements AutoCloseable {
   private static final Logger log = LoggerFactory.getLogger(ApiServer.class);
   private static final int FLOW_CONTROL_WINDOW = 4 << 20;
-
-  /** What gRPC takes beyond the limit, to answer it with a reason rather than to cut it off. */
-  private static final int TRANSPORT_FACTOR = 4;
 
   private final ApiServerSettings settings;
   private final HealthStatusManager health = new HealthStatusManager();
@@ -73,7 +71,10 @@ public final class ApiServer implements AutoCloseable {
     NettyServerBuilder builder = transport();
     settings.tracers().forEach(builder::addStreamTracerFactory);
     for (ServerServiceDefinition service : services) {
-      builder.addService(GuardedService.around(service, limits.maxMessageBytes(), observer));
+      boolean isCrypto =
+          service.getServiceDescriptor().getName().equals(CryptoServiceGrpc.SERVICE_NAME);
+      int maxBytes = isCrypto ? limits.maxCryptoRequestBytes() : limits.maxMessageBytes();
+      builder.addService(GuardedService.around(service, maxBytes, observer));
     }
     this.server =
         builder
@@ -100,7 +101,8 @@ public final class ApiServer implements AutoCloseable {
         .workerEventLoopGroup(loops.group())
         .withChildOption(ChannelOption.ALLOCATOR, new WipedBuffers())
         .flowControlWindow(FLOW_CONTROL_WINDOW)
-        .maxInboundMessageSize(TRANSPORT_FACTOR * limits.maxMessageBytes())
+        // Somewhat more than any service takes, to answer with a reason rather than to cut off.
+        .maxInboundMessageSize(limits.maxCryptoRequestBytes() + limits.maxMessageBytes())
         .maxInboundMetadataSize(limits.maxMetadataBytes())
         .maxConcurrentCallsPerConnection(limits.maxCallsPerConnection())
         .maxRstFramesPerWindow(

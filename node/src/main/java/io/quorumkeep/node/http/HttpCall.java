@@ -5,6 +5,7 @@ import com.google.protobuf.Message;
 import io.grpc.netty.shaded.io.netty.handler.codec.http.HttpRequest;
 import io.grpc.netty.shaded.io.netty.handler.codec.http.QueryStringDecoder;
 import io.quorumkeep.http.HttpRefusal;
+import io.quorumkeep.http.PercentEscapes;
 import io.quorumkeep.node.api.Door;
 import io.quorumkeep.node.auth.Authentication;
 import io.quorumkeep.node.auth.Identity;
@@ -62,6 +63,7 @@ public final class HttpCall {
    * @throws HttpRefusal if they cannot be decoded
    */
   public Map<String, List<String>> query() {
+    PercentEscapes.requireUtf8(target.rawQuery());
     try {
       return target.parameters();
     } catch (IllegalArgumentException e) {

@@ -61,7 +61,8 @@ final class UseJudge {
   Outcome judge(Command command, CommandBody.Use use) {
     String resource = use.name().toString();
     Key key = state.key(use.name());
-    int number = key != null && use.version() == 0 ? key.currentVersion() : use.version();
+    boolean isOfCurrent = use.version() == 0 || use.kind().protects();
+    int number = key != null && isOfCurrent ? key.currentVersion() : use.version();
     KeyVersion version = state.versionOf(key, number);
     Principal principal = command.origin().principal();
     Permission permission = use.kind().permission();
@@ -85,6 +86,9 @@ final class UseJudge {
     Rejection rejection = Judgement.NOT_PERMITTED;
     if (grants.allow(principal, permission, resource)) {
       rejection = rejection(use, grants, principal, key, version);
+      if (rejection == null) {
+        rejection = UseRules.unlessCurrent(use.version(), number);
+      }
       Grant counting = rejection == null ? grants.counting(principal, permission, resource) : null;
       if (counting != null) {
         details = count(counting, use, details);

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorumkeep.node.setup;
 
+import io.quorumkeep.node.api.DataLimits;
 import io.quorumkeep.node.auth.Authentication;
 import io.quorumkeep.node.config.HostAndPort;
 import io.quorumkeep.node.config.NodeConfig;
@@ -19,9 +20,6 @@ import java.util.function.BooleanSupplier;
 
 /** Makes the HTTP plane with its protocols. */
 public final class Fronts {
-  /** Base64 and the names of fields make a request larger than it is over gRPC. */
-  private static final int BODY_FACTOR = 2;
-
   private Fronts() {}
 
   /** The protocols, in the order in which they are asked. JSON takes all that is left. */
@@ -44,7 +42,7 @@ public final class Fronts {
         new InetSocketAddress(listen.host(), listen.port()),
         config.cluster().trustDomain(),
         new TlsFiles(client.certificate(), client.privateKey(), client.clientCa()),
-        BODY_FACTOR * limits.maxMessageBytes(),
+        new DataLimits(limits.maxMessageBytes()).maxBodyBytes(),
         ApiLimits.DEFAULTS.maxConnections(),
         limits.handshakeTimeout(),
         limits.requestTimeout(),

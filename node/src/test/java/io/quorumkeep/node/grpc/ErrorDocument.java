@@ -31,7 +31,7 @@ final class ErrorDocument {
       say whether the request took effect. Send it again with the same `request_id`: a change then takes effect only once.
 
       **Too large or too busy?** Both have the code `RESOURCE_EXHAUSTED`. A request that is too large has the reason
-      `MESSAGE_TOO_LARGE`, and to wait does not help. If it is larger than four times the limit, gRPC refuses it before the
+      `MESSAGE_TOO_LARGE`, and to wait does not help. If it is far larger than any limit, gRPC refuses it before the
       node sees it. Then there is no `ErrorInfo`, and the message begins with `gRPC message exceeds maximum size`.
 
       ## All reasons

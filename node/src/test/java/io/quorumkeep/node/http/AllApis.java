@@ -33,7 +33,7 @@ final class AllApis implements AutoCloseable {
 
   AllApis(Path directory) {
     SingleNode node = SingleNode.start();
-    http = HttpFixture.of(node, directory);
+    http = HttpFixture.withLargeBodies(node, directory);
     grpc = ApiFixture.of(node);
     aws = KmsUser.of(http, "admin");
   }

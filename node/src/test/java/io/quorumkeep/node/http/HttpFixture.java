@@ -2,6 +2,7 @@
 package io.quorumkeep.node.http;
 
 import io.quorumkeep.node.SingleNode;
+import io.quorumkeep.node.api.DataLimits;
 import io.quorumkeep.node.auth.Logins;
 import io.quorumkeep.node.crypto.bc.CertifiedKey;
 import io.quorumkeep.node.grpc.TestPki;
@@ -40,13 +41,23 @@ public final class HttpFixture implements AutoCloseable {
   private final HttpPlane plane;
 
   HttpFixture(SingleNode node, Path directory, List<Front> fronts, int maxConnections, Time time) {
+    this(node, directory, fronts, maxConnections, time, MAX_BODY);
+  }
+
+  private HttpFixture(
+      SingleNode node,
+      Path directory,
+      List<Front> fronts,
+      int maxConnections,
+      Time time,
+      int maxBody) {
     this.node = node;
     HttpSettings settings =
         new HttpSettings(
             new InetSocketAddress(InetAddress.getLoopbackAddress(), 0),
             TestPki.DOMAIN,
             pki.serverFiles(directory),
-            MAX_BODY,
+            maxBody,
             maxConnections,
             PATIENCE,
             PATIENCE,
@@ -69,6 +80,13 @@ public final class HttpFixture implements AutoCloseable {
   public static HttpFixture of(SingleNode node, Path directory, Logins logins) {
     return new HttpFixture(
         node, directory, Fronts.all(logins, node::isReady), 256, new SystemTime());
+  }
+
+  /** The same with bodies as large as a node takes by default. */
+  static HttpFixture withLargeBodies(SingleNode node, Path directory) {
+    List<Front> fronts = Fronts.all(new Logins(node.logins()), node::isReady);
+    return new HttpFixture(
+        node, directory, fronts, 256, new SystemTime(), DataLimits.DEFAULTS.maxBodyBytes());
   }
 
   public SingleNode node() {

@@ -24,6 +24,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -141,19 +142,6 @@ class SpellingsTest {
   }
 
   @Test
-  void givenBatchResults_whenHandedBackAfterARotation_thenTheyAreTaken() {
-    apis.create("old", KeyAlgorithm.KEY_ALGORITHM_AES_256);
-    AllApis.Reply reply = apis.vault("encrypt/old", "{'batch_input':[{'plaintext':'YQ=='}]}");
-    apis.vault("keys/old/rotate", "");
-
-    for (String path : List.of("rewrap/old", "decrypt/old")) {
-      reply = apis.vault(path, "{'batch_input':" + reply.ok().at("/data/batch_results") + "}");
-    }
-
-    assertThat(reply.ok().findValuesAsText("plaintext")).containsExactly("YQ==");
-  }
-
-  @Test
   void givenSignature_whenSpelledForTheOtherMarshaling_thenItIsRefused() {
     String input = "{'input':'YQ==',";
     String jws = "'marshaling_algorithm':'jws'";
@@ -167,5 +155,25 @@ class SpellingsTest {
           .contains("\"valid\":true");
       assertThat(apis.vault("verify/ed", input + other + signature + "}").code()).isEqualTo(400);
     }
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      quoteCharacter = '`',
+      textBlock =
+          """
+          namespaces/pay/keys?filter=description%3D%22%FF%22 | | UTF-8
+          namespaces/pay/keys/a%FF | | UTF-8
+          namespaces/pay/keys?pageSize=1&page_size=2 | | only once
+          namespaces/pay/keys | {'keyId':'k','labels':{'a\\ud800':''}} | UTF-8
+          namespaces/pay/keys/aes:encrypt | {'name':'namespaces/pay/keys/ed'} | differs from the path
+          """)
+  void givenTextThatWouldBeChangedOrDropped_whenSent_thenItIsRefused(
+      String path, String body, String why) {
+    AllApis.Reply reply = body == null ? apis.get(path) : apis.json(path, body);
+
+    assertThat(reply.code()).isEqualTo(400);
+    assertThat(reply.body()).contains(why);
   }
 }

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorumkeep.client.cli;
 
+import io.quorumkeep.text.Base64Form;
 import io.quorumkeep.text.PemBlock;
 import io.quorumkeep.text.SavedText;
 import java.io.ByteArrayInputStream;
@@ -8,7 +9,6 @@ import java.nio.charset.StandardCharsets;
 import java.security.cert.CertificateException;
 import java.security.cert.CertificateFactory;
 import java.util.Arrays;
-import java.util.Base64;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Set;
@@ -48,8 +48,12 @@ final class SavedBytes {
 
   /** In either alphabet, with line breaks anywhere. */
   static byte[] ofBase64(String text) {
-    return Base64.getDecoder()
-        .decode(text.replaceAll("\\s", "").replace('-', '+').replace('_', '/'));
+    byte[] bytes =
+        Base64Form.EITHER.decode(text.replaceAll("\\s", "").getBytes(StandardCharsets.UTF_8));
+    if (bytes == null) {
+      throw new IllegalArgumentException("not " + Base64Form.EITHER.rule());
+    }
+    return bytes;
   }
 
   private static byte[] ofPem(byte[] saved) {

@@ -2,6 +2,7 @@
 package io.quorumkeep.client.file;
 
 import io.quorumkeep.client.Signature;
+import io.quorumkeep.text.Base64Form;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.Locale;
@@ -48,15 +49,12 @@ record FileSignature(String keyVersion, String algorithm, String digest, byte[] 
     if (!matcher.matches()) {
       throw new DamagedFileException("this is not the signature of a file by Quorumkeep");
     }
-    try {
-      return new FileSignature(
-          matcher.group(1),
-          matcher.group(2),
-          matcher.group(3),
-          Base64.getMimeDecoder().decode(matcher.group(4)));
-    } catch (IllegalArgumentException e) {
+    String letters = matcher.group(4).replaceAll("\\s", "");
+    byte[] signature = Base64Form.EITHER.decode(letters.getBytes(StandardCharsets.US_ASCII));
+    if (signature == null) {
       throw new DamagedFileException("the signature file was changed or cut short");
     }
+    return new FileSignature(matcher.group(1), matcher.group(2), matcher.group(3), signature);
   }
 
   /** The message, and the signature of it. */

@@ -57,7 +57,11 @@ final class AsymmetricSchemes {
   private static Scheme pss(int number, String digest, PssEncoding encoding, String... keyLabels) {
     RsaPss pss = new RsaPss(encoding);
     return new DigestSigning(
-        SchemeId.of(number, "RSA-PSS-" + digest, keyLabels), digest, pss::sign, pss::verify);
+        SchemeId.of(number, "RSA-PSS-" + digest, keyLabels),
+        digest,
+        pss::sign,
+        pss::verify,
+        pss::verifyAnySalt);
   }
 
   private static Scheme pkcs1(int number, String digest, RsaPkcs1 pkcs1, String... sizes) {

@@ -6,8 +6,14 @@ import io.quorumkeep.node.crypto.RefusedInputException;
 import io.quorumkeep.node.crypto.SecretBytes;
 
 /** Signatures of digests: whoever has a long message need only send its digest. */
-record DigestSigning(SchemeId id, String digest, Signer signer, Verifier verifier)
+record DigestSigning(
+    SchemeId id, String digest, Signer signer, Verifier verifier, Verifier ofAnySalt)
     implements Signing {
+
+  /** A scheme without a salt. */
+  DigestSigning(SchemeId id, String digest, Signer signer, Verifier verifier) {
+    this(id, digest, signer, verifier, verifier);
+  }
 
   /** Signs with a private key in PKCS#8. */
   @FunctionalInterface
@@ -19,6 +25,11 @@ record DigestSigning(SchemeId id, String digest, Signer signer, Verifier verifie
   @FunctionalInterface
   interface Verifier {
     boolean verify(byte[] publicKeyDer, byte[] input, byte[] signature);
+  }
+
+  @Override
+  public Signing withAnySalt() {
+    return new DigestSigning(id, digest, signer, ofAnySalt);
   }
 
   @Override

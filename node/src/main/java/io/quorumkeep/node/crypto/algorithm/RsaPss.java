@@ -15,9 +15,20 @@ record RsaPss(PssEncoding encoding) {
   }
 
   boolean verify(byte[] publicKeyDer, byte[] hash, byte[] signature) {
+    return matches(publicKeyDer, hash, signature, /* anySalt= */ false);
+  }
+
+  boolean verifyAnySalt(byte[] publicKeyDer, byte[] hash, byte[] signature) {
+    return matches(publicKeyDer, hash, signature, /* anySalt= */ true);
+  }
+
+  private boolean matches(byte[] publicKeyDer, byte[] hash, byte[] signature, boolean anySalt) {
     try {
       RSAPublicKey key = RsaKeys.readPublic(publicKeyDer);
-      return encoding.matches(key.getModulus(), hash, RsaKeys.recover(key, signature));
+      byte[] block = RsaKeys.recover(key, signature);
+      return anySalt
+          ? encoding.matchesWithAnySalt(key.getModulus(), hash, block)
+          : encoding.matches(key.getModulus(), hash, block);
     } catch (RefusedInputException e) {
       return false;
     }

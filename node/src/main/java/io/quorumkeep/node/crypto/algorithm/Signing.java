@@ -13,6 +13,11 @@ public interface Signing extends Scheme {
   /** Whether {@code signature} is one of {@code message}. A malformed key or signature is not. */
   boolean verify(byte[] publicKeyDer, byte[] message, byte[] signature);
 
+  /** This scheme, verifying signatures with a salt of any length. Only RSA-PSS has a salt. */
+  default Signing withAnySalt() {
+    return this;
+  }
+
   /**
    * The digest that is signed in place of the message, such as {@code SHA-256}. Null if this scheme
    * needs the message itself; then the two methods below cannot be used.

@@ -13,6 +13,8 @@ import org.bouncycastle.crypto.Digest;
 import org.bouncycastle.crypto.digests.SHA256Digest;
 import org.bouncycastle.crypto.digests.SHA384Digest;
 import org.bouncycastle.crypto.digests.SHA512Digest;
+import org.bouncycastle.crypto.generators.MGF1BytesGenerator;
+import org.bouncycastle.crypto.params.MGFParameters;
 import org.bouncycastle.crypto.params.ParametersWithRandom;
 import org.bouncycastle.crypto.params.RSAKeyParameters;
 import org.bouncycastle.crypto.signers.PSSSigner;
@@ -34,7 +36,7 @@ public final class PssEncoding {
 
   /** The block to be signed, for a digest. */
   public byte[] encode(BigInteger modulus, Entropy entropy, byte[] hash) {
-    PSSSigner signer = signer();
+    PSSSigner signer = signer(digest.get().getDigestSize());
     signer.init(
         /* forSigning= */ true, new ParametersWithRandom(key(modulus), new EntropyRandom(entropy)));
     signer.update(hash, 0, hash.length);
@@ -47,16 +49,37 @@ public final class PssEncoding {
 
   /** Whether {@code block} is an encoding of this digest. */
   public boolean matches(BigInteger modulus, byte[] hash, byte[] block) {
-    PSSSigner signer = signer();
+    return matches(signer(digest.get().getDigestSize()), modulus, hash, block);
+  }
+
+  private static boolean matches(PSSSigner signer, BigInteger modulus, byte[] hash, byte[] block) {
     signer.init(/* forSigning= */ false, key(modulus));
     signer.update(hash, 0, hash.length);
     return signer.verifySignature(block);
   }
 
-  private PSSSigner signer() {
-    Digest hash = digest.get();
+  /** The same for a salt of any length. The block shows it: the salt follows zeros and a one. */
+  public boolean matchesWithAnySalt(BigInteger modulus, byte[] hash, byte[] block) {
+    int bits = modulus.bitLength() - 1;
+    int length = (bits + Byte.SIZE - 1) / Byte.SIZE;
+    int start = block.length - length;
+    int hashBytes = digest.get().getDigestSize();
+    byte[] mask = new byte[length - hashBytes - 1];
+    MGF1BytesGenerator mgf = new MGF1BytesGenerator(digest.get());
+    mgf.init(new MGFParameters(block, start + mask.length, hashBytes));
+    mgf.generateBytes(mask, 0, mask.length);
+    mask[0] = (byte) (mask[0] & (0xff >>> (length * Byte.SIZE - bits)));
+    for (int i = 0; i < mask.length; i++) {
+      if (mask[i] != block[start + i]) {
+        return matches(signer(mask.length - i - 1), modulus, hash, block);
+      }
+    }
+    return false;
+  }
+
+  private PSSSigner signer(int saltBytes) {
     return PSSSigner.createRawSigner(
-        new Plain(), hash, digest.get(), hash.getDigestSize(), PSSSigner.TRAILER_IMPLICIT);
+        new Plain(), digest.get(), digest.get(), saltBytes, PSSSigner.TRAILER_IMPLICIT);
   }
 
   /** Only the length of the modulus counts here. */

@@ -24,7 +24,8 @@ public sealed interface CommandBody {
    * The use of a key by a caller. Each one that arrives is judged and recorded anew.
    *
    * @param version 0 for the current one, which is the only one that protects; only a release for
-   *     processing always names its version
+   *     processing always names its version. A computation that protects may name the one that it
+   *     expects
    * @param operations how many operations the use is for. If it protects nothing, 0 stands for one,
    *     and only what releases no material can be for several
    * @param bytes how many bytes it is to protect, if the caller knows
@@ -38,10 +39,13 @@ public sealed interface CommandBody {
       long bytes,
       @Nullable FieldsMet fieldsMet)
       implements CommandBody {
+    /** From this feature level on, a computation that protects may name a version. */
+    public static final int EXPECTS_SINCE = 11;
+
     public Use {
       boolean good =
           kind.protects()
-              ? version == 0 && operations > 0 && bytes >= 0
+              ? (version == 0 || (version > 0 && !kind.releases())) && operations > 0 && bytes >= 0
               : version >= 0
                   && bytes == 0
                   && (operations == 0 || (operations > 1 && !kind.releases()));
@@ -52,6 +56,11 @@ public sealed interface CommandBody {
 
     public Use(KeyName name, int version, UseKind kind, long operations, long bytes) {
       this(name, version, kind, operations, bytes, null);
+    }
+
+    /** This use, to be refused unless the current version has this number. */
+    public Use expecting(int number) {
+      return new Use(name, number, kind, operations, bytes, fieldsMet);
     }
 
     public Use meeting(FieldsMet met) {

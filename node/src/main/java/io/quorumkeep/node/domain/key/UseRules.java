@@ -90,4 +90,17 @@ public final class UseRules {
       case PRE_ACTIVE, SUSPENDED, DESTROYED -> false;
     };
   }
+
+  /**
+   * Refuses a caller who wants another version than the current one to protect his data.
+   *
+   * @param expected 0 for whichever is current
+   */
+  public static @Nullable Rejection unlessCurrent(int expected, int current) {
+    return expected == 0 || expected == current
+        ? null
+        : new Rejection(
+            Reason.INVALID_ARGUMENT,
+            "\"key_version\" must be 0 or " + current + ": only the latest version protects data");
+  }
 }

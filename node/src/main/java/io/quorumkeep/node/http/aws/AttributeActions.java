@@ -14,6 +14,7 @@ import io.quorumkeep.v1.RotateKeyRequest;
 import io.quorumkeep.v1.UpdateKeyRequest;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiConsumer;
@@ -46,9 +47,14 @@ final class AttributeActions {
   static Map<String, String> labels(JsonValue tags) {
     Map<String, String> labels = new TreeMap<>();
     for (JsonValue tag : tags.list()) {
+      if (!Set.of("TagKey", "TagValue").containsAll(tag.fields().keySet())) {
+        throw tags.refusal("must have only TagKey and TagValue in each tag");
+      }
       try {
         Label label = new Label(tag.get("TagKey").text(), tag.get("TagValue").text());
-        labels.put(label.name(), label.value());
+        if (labels.put(label.name(), label.value()) != null) {
+          throw AwsError.TAG.because("two tags have the same TagKey: give each once");
+        }
       } catch (IllegalArgumentException e) {
         throw AwsError.TAG.because("tags are labels here, and " + e.getMessage());
       }
@@ -69,13 +75,20 @@ final class AttributeActions {
   }
 
   private static CompletableFuture<HttpAnswer> tag(KmsCall call) {
-    Map<String, String> labels = labels(call.get("Tags"));
+    Map<String, String> labels = labels(required(call, "Tags"));
     return edit(call, "labels", key -> key.putAllLabels(labels), MAX_ATTEMPTS);
   }
 
   private static CompletableFuture<HttpAnswer> untag(KmsCall call) {
-    List<String> names = call.get("TagKeys").list().stream().map(JsonValue::text).toList();
+    List<String> names = required(call, "TagKeys").list().stream().map(JsonValue::text).toList();
     return edit(call, "labels", key -> names.forEach(key::removeLabels), MAX_ATTEMPTS);
+  }
+
+  private static JsonValue required(KmsCall call, String name) {
+    if (!call.get(name).isPresent()) {
+      throw call.get(name).refusal("must be given");
+    }
+    return call.get(name);
   }
 
   private static CompletableFuture<HttpAnswer> tags(KmsCall call) {
@@ -133,6 +146,7 @@ final class AttributeActions {
     return call.readKey(name.resource())
         .thenCompose(
             key -> {
+              KmsCall.requireNotPending(key);
               checkRotates(key);
               return call.use(
                   RotateKeyRequest.newBuilder()

@@ -11,9 +11,12 @@ import java.util.List;
  *
  * @param hashBits the length of the digest
  * @param isJws whether signatures are written as in a JSON Web Signature
+ * @param isAnySalt whether a PSS signature to verify may have a salt of any length
  */
-record SignatureOptions(int hashBits, boolean isPrehashed, boolean isPkcs1, boolean isJws) {
+record SignatureOptions(
+    int hashBits, boolean isPrehashed, boolean isPkcs1, boolean isJws, boolean isAnySalt) {
   static final String HASH = "hash_algorithm";
+  private static final String USUAL_HASH = "sha2-256";
   private static final int USUAL_HASH_BITS = 256;
 
   /** These have no hash to choose, so they fit only if the caller has left it as it is. */
@@ -30,18 +33,28 @@ record SignatureOptions(int hashBits, boolean isPrehashed, boolean isPkcs1, bool
   /** Reads them from the body. Vault takes the hash from the path too, and by an older name. */
   static SignatureOptions read(TransitCall call, String hashInPath) {
     JsonValue body = call.body();
-    String name = VaultParameters.isSet(body.get(HASH)) ? HASH : "algorithm";
+    JsonValue older =
+        VaultParameters.merge(body.get("algorithm"), "algorithm", hashInPath, USUAL_HASH);
+    JsonValue newer = VaultParameters.merge(body.get(HASH), HASH, hashInPath, USUAL_HASH);
     String hash =
-        VaultParameters.oneOf(call.parameter(name, hashInPath), "sha2-256", "sha2-384", "sha2-512");
+        VaultParameters.oneOf(
+            VaultParameters.isSet(body.get(HASH))
+                ? VaultParameters.merge(older, HASH, newer.text(), USUAL_HASH)
+                : older,
+            USUAL_HASH,
+            "sha2-384",
+            "sha2-512");
     int bits = Integer.parseInt(hash.substring("sha2-".length()));
-    // A salt is as long as the digest. Vault takes 0 for auto, and -1 for hash.
-    VaultParameters.oneOf(
-        body.get("salt_length"), "auto", "hash", "0", "-1", Integer.toString(bits / Byte.SIZE));
+    // A new salt is as long as the digest. Vault takes 0 for auto, and -1 for hash.
+    String salt =
+        VaultParameters.oneOf(
+            body.get("salt_length"), "auto", "hash", "0", "-1", Integer.toString(bits / Byte.SIZE));
     return new SignatureOptions(
         bits,
         body.get("prehashed").flag(false),
         !VaultParameters.oneOf(body.get("signature_algorithm"), "pss", "pkcs1v15").equals("pss"),
-        VaultParameters.oneOf(body.get("marshaling_algorithm"), "asn1", "jws").equals("jws"));
+        VaultParameters.oneOf(body.get("marshaling_algorithm"), "asn1", "jws").equals("jws"),
+        salt.equals("auto") || salt.equals("0"));
   }
 
   List<String> signatureSchemes() {

@@ -12,8 +12,9 @@ import java.util.function.Function;
  * A request to a mount, from a caller who is known.
  *
  * @param mount the namespace
+ * @param keyId of the key in the path; empty if the path has none
  */
-record TransitCall(HttpCall http, Identity who, String mount, JsonValue body) {
+record TransitCall(HttpCall http, Identity who, String mount, String keyId, JsonValue body) {
   String namespace() {
     return "namespaces/" + mount;
   }
@@ -23,9 +24,12 @@ record TransitCall(HttpCall http, Identity who, String mount, JsonValue body) {
     return namespace() + "/keys/" + key;
   }
 
-  /** A parameter that may also stand in the path, where it wins. */
-  JsonValue parameter(String name, String inPath) {
-    return inPath.isEmpty() ? body.get(name) : JsonValue.of(name, inPath);
+  /** Refuses a body or an item that names another key than the path. */
+  void requireOwnName(JsonValue object) {
+    JsonValue name = object.get("name");
+    if (VaultParameters.isSet(name) && !name.text().equals(keyId)) {
+      throw name.refusal("differs from the key in the path: leave it out");
+    }
   }
 
   <A extends Message, T> CompletableFuture<T> ask(Message request, Function<A, T> reader) {

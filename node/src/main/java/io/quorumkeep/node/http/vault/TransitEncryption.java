@@ -18,6 +18,7 @@ import io.quorumkeep.v1.ReEncryptRequest;
 import io.quorumkeep.v1.ReEncryptResponse;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
@@ -31,7 +32,6 @@ final class TransitEncryption {
   private static final int MAX_RANDOM_BYTES = 1_024;
   private static final byte[] HEX = "0123456789abcdef".getBytes(StandardCharsets.US_ASCII);
 
-  /** "type" is the kind of key that Vault would create if there is none. Here that is an error. */
   private static final TransitOperation ENCRYPT =
       new TransitOperation(
           Set.of(VERSION, PADDING, "type"), Set.of("plaintext", CONTEXT, ASSOCIATED, VERSION), 400);
@@ -48,20 +48,45 @@ final class TransitEncryption {
 
   static CompletableFuture<HttpAnswer> encrypt(TransitCall call, String key) {
     requireOaep(call);
-    long usual = call.body().get(VERSION).number(0);
+    int usual = VaultParameters.version(call.body(), 0);
+    List<String> schemes = schemesOf(call.body().get("type"));
     return ENCRYPT.answer(
         call,
         item -> {
-          long version = item.get(VERSION).number(usual);
           return TransitItem.of(
               EncryptRequest.newBuilder()
+                  .setKeyVersion(VaultParameters.version(item, usual))
+                  .addAllSchemes(schemes)
                   .setName(call.keyName(key))
                   .setAssociatedData(associatedData(item))
                   .setPlaintext(VaultParameters.bytes(item.get("plaintext")))
                   .build(),
               EncryptResponse.class,
-              answer -> ciphertext(answer.getName(), answer.getCiphertext(), version));
+              answer -> ciphertext(answer.getName(), answer.getCiphertext()));
         });
+  }
+
+  /**
+   * In Vault, "type" is the kind of key to create if there is none. Here the key must exist, and
+   * have that cipher. Generated clients send the default with every key, so it says nothing.
+   */
+  private static List<String> schemesOf(JsonValue type) {
+    return switch (VaultParameters.oneOf(
+        type,
+        "aes256-gcm96",
+        "aes192-gcm96",
+        "aes128-gcm96",
+        "chacha20-poly1305",
+        "xchacha20-poly1305",
+        "rsa-2048",
+        "rsa-3072",
+        "rsa-4096")) {
+      case "aes192-gcm96", "aes128-gcm96" -> List.of("AES-GCM");
+      case "chacha20-poly1305" -> List.of("ChaCha20-Poly1305");
+      case "xchacha20-poly1305" -> List.of("XChaCha20-Poly1305");
+      case "aes256-gcm96" -> List.of();
+      default -> List.of("RSA-OAEP-SHA-256");
+    };
   }
 
   /** The door is told the version of the key in the path, so it opens nothing of another key. */
@@ -83,18 +108,19 @@ final class TransitEncryption {
   }
 
   static CompletableFuture<HttpAnswer> rewrap(TransitCall call, String key) {
-    long usual = call.body().get(VERSION).number(0);
+    int usual = VaultParameters.version(call.body(), 0);
     boolean isBatch = call.body().get("batch_input").isPresent();
     return REWRAP.answer(
         call,
         item -> {
           VersionedBytes given = VersionedBytes.read(item.get("ciphertext"));
           // The ciphertext's own version came with it in an answer, and names no target.
-          long named = item.get(VERSION).number(usual);
-          long version = named != given.version() ? named : isBatch ? usual : 0;
+          int named = VaultParameters.version(item, usual);
+          int version = named != given.version() ? named : isBatch ? usual : 0;
           ByteString associatedData = associatedData(item);
           return TransitItem.of(
               ReEncryptRequest.newBuilder()
+                  .setKeyVersion(version)
                   .setName(call.keyName(key))
                   .setSource(given.versionOf(call.keyName(key)))
                   .setCiphertext(given.bytes())
@@ -102,7 +128,7 @@ final class TransitEncryption {
                   .setNewAssociatedData(associatedData)
                   .build(),
               ReEncryptResponse.class,
-              answer -> ciphertext(answer.getName(), answer.getCiphertext(), version));
+              answer -> ciphertext(answer.getName(), answer.getCiphertext()));
         });
   }
 
@@ -114,17 +140,17 @@ final class TransitEncryption {
         VaultParameters.oneOf(JsonValue.of("the form", form), "plaintext", "wrapped")
             .equals("plaintext");
     int bits = Integer.parseInt(VaultParameters.oneOf(body.get("bits"), "256", "128", "512"));
-    long version = body.get(VERSION).number(0);
+    int version = VaultParameters.version(body, 0);
     return call.ask(
         GenerateDataKeyRequest.newBuilder()
+            .setKeyVersion(version)
             .setName(call.keyName(key))
             .setLength(bits / Byte.SIZE)
             .setAssociatedData(associatedData(body))
             .setWithoutPlaintext(!isShown)
             .build(),
         (GenerateDataKeyResponse answer) -> {
-          Consumer<JsonOutput> wrapped =
-              ciphertext(answer.getName(), answer.getCiphertext(), version);
+          Consumer<JsonOutput> wrapped = ciphertext(answer.getName(), answer.getCiphertext());
           return VaultAnswers.data(
               isShown
                   ? wrapped.andThen(out -> out.base64("plaintext", answer.getPlaintext()))
@@ -136,9 +162,13 @@ final class TransitEncryption {
   static CompletableFuture<HttpAnswer> random(TransitCall call, String first, String second) {
     VaultParameters.requireOnly(call.body(), Set.of("bytes", "format", "source"));
     boolean hasSource = !second.isEmpty() || first.chars().anyMatch(Character::isLetter);
-    VaultParameters.oneOf(call.parameter("source", hasSource ? first : ""), "platform");
+    VaultParameters.oneOf(
+        VaultParameters.merge(
+            call.body().get("source"), "source", hasSource ? first : "", "platform"),
+        "platform");
     boolean isHex = VaultParameters.oneOf(call.body().get("format"), "base64", "hex").equals("hex");
-    JsonValue bytes = call.parameter("bytes", hasSource ? second : first);
+    JsonValue bytes =
+        VaultParameters.merge(call.body().get("bytes"), "bytes", hasSource ? second : first, "32");
     long length = bytes.number(32);
     if (length < 1 || length > MAX_RANDOM_BYTES) {
       throw bytes.refusal("must be from 1 to " + MAX_RANDOM_BYTES);
@@ -179,8 +209,8 @@ final class TransitEncryption {
     VaultParameters.oneOf(call.body().get(PADDING), "oaep");
   }
 
-  private static Consumer<JsonOutput> ciphertext(String name, ByteString bytes, long version) {
-    VersionedBytes made = VersionedBytes.madeBy(name, bytes).require(version);
+  private static Consumer<JsonOutput> ciphertext(String name, ByteString bytes) {
+    VersionedBytes made = VersionedBytes.madeBy(name, bytes);
     return out -> out.text("ciphertext", made.text()).number(VERSION, made.version());
   }
 }

@@ -30,16 +30,19 @@ record TransitItem(
     return new TransitItem(request, result.compose(answer::cast), null);
   }
 
-  CompletableFuture<HttpAnswer> askAlone(TransitCall call) {
+  CompletableFuture<HttpAnswer> askAlone(TransitCall call, String reference) {
+    Consumer<JsonOutput> echo =
+        reference.isEmpty() ? out -> {} : out -> out.text("reference", reference);
     CompletableFuture<HttpAnswer> asked =
-        call.ask(request, (Message answer) -> VaultAnswers.data(result.apply(answer)));
+        call.ask(
+            request, (Message answer) -> VaultAnswers.data(echo.andThen(result.apply(answer))));
     Consumer<JsonOutput> outcome = forged;
     return outcome == null
         ? asked
         : VaultAnswers.recover(
             asked,
             Set.of(VaultAnswers.INPUT_REFUSED),
-            () -> CompletableFuture.completedFuture(VaultAnswers.data(outcome)));
+            () -> CompletableFuture.completedFuture(VaultAnswers.data(echo.andThen(outcome))));
   }
 
   ComputeItem inBatch() {

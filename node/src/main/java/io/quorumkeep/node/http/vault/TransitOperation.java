@@ -8,6 +8,7 @@ import io.quorumkeep.node.http.HttpAnswer;
 import io.quorumkeep.v1.ComputeRequest;
 import io.quorumkeep.v1.ComputeResponse;
 import io.quorumkeep.v1.ComputeResult;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
@@ -28,10 +29,7 @@ record TransitOperation(Set<String> options, Set<String> fields, int failure) {
   private static final int MAX_ITEMS = 256;
   private static final String BATCH = "batch_input";
   private static final String PARTIAL = "partial_failure_response_code";
-
-  /** Older clients must send these even beside a batch, so Vault passes them over there. */
-  private static final Set<String> BESIDE_BATCH =
-      Set.of(BATCH, PARTIAL, "plaintext", "ciphertext", "input", "signature");
+  private static final String REFERENCE = "reference";
 
   /**
    * Answers a call.
@@ -42,15 +40,16 @@ record TransitOperation(Set<String> options, Set<String> fields, int failure) {
     JsonValue body = call.body();
     JsonValue batch = body.get(BATCH);
     if (!batch.isPresent()) {
-      VaultParameters.requireOnly(body, options, fields);
-      return reader.apply(body).askAlone(call);
+      VaultParameters.requireOnly(body, options, fieldsOf(body));
+      String reference = body.get(REFERENCE).text("");
+      return reader.apply(body).askAlone(call, reference);
     }
-    VaultParameters.requireOnly(body, options, BESIDE_BATCH);
+    VaultParameters.requireOnly(body, options, Set.of(BATCH, PARTIAL));
     if (batch.list().isEmpty() || batch.list().size() > MAX_ITEMS) {
       throw batch.refusal("must have 1 to " + MAX_ITEMS + " items");
     }
     int partial = VaultParameters.code(body.get(PARTIAL), failure);
-    List<Row> rows = batch.list().stream().map(item -> row(item, reader)).toList();
+    List<Row> rows = batch.list().stream().map(item -> row(call, item, reader)).toList();
     List<Row> asked = rows.stream().filter(row -> row.item != null).toList();
     if (asked.isEmpty()) {
       return CompletableFuture.completedFuture(results(rows, partial));
@@ -67,11 +66,22 @@ record TransitOperation(Set<String> options, Set<String> fields, int failure) {
         });
   }
 
-  private Row row(JsonValue item, Function<JsonValue, TransitItem> reader) {
+  /** An answer of datakey may be handed back as it came, with the plaintext. */
+  private Set<String> fieldsOf(JsonValue item) {
+    Set<String> all = new HashSet<>(fields);
+    all.add(REFERENCE);
+    if (fields.contains("ciphertext") && item.get("key_version").isPresent()) {
+      all.add("plaintext");
+    }
+    return all;
+  }
+
+  private Row row(TransitCall call, JsonValue item, Function<JsonValue, TransitItem> reader) {
     Row row = new Row();
     try {
-      row.reference = item.get("reference").text("");
-      VaultParameters.requireOnly(item, fields, Set.of("reference"));
+      row.reference = item.get(REFERENCE).text("");
+      VaultParameters.requireOnly(item, fieldsOf(item));
+      call.requireOwnName(item);
       row.item = reader.apply(item);
     } catch (HttpRefusal refusal) {
       row.fail(refusal);
@@ -115,7 +125,7 @@ record TransitOperation(Set<String> options, Set<String> fields, int failure) {
     }
 
     void write(JsonOutput out) {
-      result.accept(out.text("reference", reference));
+      result.accept(out.text(REFERENCE, reference));
     }
   }
 }

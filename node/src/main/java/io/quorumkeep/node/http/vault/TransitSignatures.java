@@ -2,6 +2,7 @@
 package io.quorumkeep.node.http.vault;
 
 import com.google.protobuf.ByteString;
+import io.quorumkeep.http.HttpRefusal;
 import io.quorumkeep.http.JsonValue;
 import io.quorumkeep.node.http.HttpAnswer;
 import io.quorumkeep.text.Base64Form;
@@ -45,13 +46,13 @@ final class TransitSignatures {
   private final TransitCall call;
   private final String keyName;
   private final SignatureOptions options;
-  private final long version;
+  private final int version;
 
   TransitSignatures(TransitCall call, String key, String hashInPath) {
     this.call = call;
     this.keyName = call.keyName(key);
     this.options = SignatureOptions.read(call, hashInPath);
-    this.version = call.body().get(VERSION).number(0);
+    this.version = VaultParameters.version(call.body(), 0);
   }
 
   CompletableFuture<HttpAnswer> sign() {
@@ -81,7 +82,10 @@ final class TransitSignatures {
 
   private TransitItem signing(JsonValue item, int width) {
     SignRequest.Builder request =
-        SignRequest.newBuilder().setName(keyName).addAllSchemes(options.signatureSchemes());
+        SignRequest.newBuilder()
+            .setName(keyName)
+            .setKeyVersion(version)
+            .addAllSchemes(options.signatureSchemes());
     ByteString input = input(item);
     return TransitItem.of(
         (options.isPrehashed() ? request.setDigest(input) : request.setMessage(input)).build(),
@@ -89,7 +93,7 @@ final class TransitSignatures {
         answer -> {
           ByteString der = answer.getSignature();
           ByteString bytes = width == 0 ? der : JwsSignatures.fromDer(der, width);
-          VersionedBytes made = VersionedBytes.madeBy(answer.getName(), bytes).require(version);
+          VersionedBytes made = VersionedBytes.madeBy(answer.getName(), bytes);
           String text =
               options.isJws() ? made.text(Base64.getUrlEncoder().withoutPadding()) : made.text();
           return out -> out.text("signature", text).number(VERSION, made.version());
@@ -99,14 +103,14 @@ final class TransitSignatures {
   private TransitItem authenticating(JsonValue item) {
     return TransitItem.of(
         GenerateMacRequest.newBuilder()
+            .setKeyVersion(version)
             .setName(keyName)
             .addSchemes(options.macScheme())
             .setData(input(item))
             .build(),
         GenerateMacResponse.class,
         answer -> {
-          String text =
-              VersionedBytes.madeBy(answer.getName(), answer.getMac()).require(version).text();
+          String text = VersionedBytes.madeBy(answer.getName(), answer.getMac()).text();
           return out -> out.text("hmac", text);
         });
   }
@@ -129,12 +133,14 @@ final class TransitSignatures {
         VerifyRequest.newBuilder()
             .setName(given.versionOf(keyName))
             .addAllSchemes(options.signatureSchemes())
+            .setAnySaltLength(options.isAnySalt())
             .setSignature(width == 0 ? given.bytes() : JwsSignatures.toDer(given.bytes(), width));
     ByteString input = input(item);
     return (options.isPrehashed() ? request.setDigest(input) : request.setMessage(input)).build();
   }
 
   private VerifyMacRequest ofMac(JsonValue item) {
+    requireNoSignatureOptions();
     VersionedBytes given = VersionedBytes.read(item.get("hmac")).of(item);
     return VerifyMacRequest.newBuilder()
         .setName(given.versionOf(keyName))
@@ -142,6 +148,13 @@ final class TransitSignatures {
         .setData(VaultParameters.bytes(item.get(INPUT)))
         .setMac(given.bytes())
         .build();
+  }
+
+  private void requireNoSignatureOptions() {
+    if (options.isPrehashed() || options.isPkcs1() || options.isJws()) {
+      throw HttpRefusal.invalid(
+          "", "prehashed, signature_algorithm and marshaling_algorithm are only for signatures");
+    }
   }
 
   private ByteString input(JsonValue item) {

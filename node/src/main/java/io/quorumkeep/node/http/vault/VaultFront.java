@@ -19,6 +19,7 @@ public final class VaultFront implements Front {
   static final String TOKEN = "X-Vault-Token";
   private static final String ROOT = "/v1/";
   private static final int MAX_SEGMENTS = 8;
+  private static final Set<String> TRUE = Set.of("true", "True", "TRUE", "t", "T", "1");
 
   /** Each would change the answer. */
   private static final List<String> UNSUPPORTED_HEADERS =
@@ -59,9 +60,12 @@ public final class VaultFront implements Front {
   @Override
   public CompletableFuture<HttpAnswer> answer(HttpCall call) {
     for (String header : UNSUPPORTED_HEADERS) {
-      if (!call.header(header).isEmpty()) {
+      if (call.headers(header).stream().anyMatch(value -> !value.isEmpty())) {
         throw HttpRefusal.invalid("", "the header " + header + " is not supported: leave it out");
       }
+    }
+    if (Set.copyOf(call.headers(TOKEN)).size() > 1) {
+      throw HttpRefusal.invalid("", "send the header " + TOKEN + " only once");
     }
     List<String> path = segments(call.rawPath());
     return switch (path.get(0)) {
@@ -120,21 +124,30 @@ public final class VaultFront implements Front {
     if (!operation.equals("lookup-self") || !call.verb().equals("GET")) {
       requireWrite(call);
     }
+    requireNoQuery(call);
     return tokens.caller(call).thenCompose(who -> self.apply(call, who));
   }
 
   private static CompletableFuture<HttpAnswer> transit(
       HttpCall http, Identity who, List<String> path) {
-    TransitCall call = new TransitCall(http, who, path.get(0), VaultParameters.of(http));
     String first = path.size() > 2 ? path.get(2) : "";
     String second = path.size() > 3 ? path.get(3) : "";
     // The operation, and how many segments follow it.
     String shape = path.get(1) + "/" + (path.size() - 2);
+    String key =
+        switch (path.get(1)) {
+          case "datakey" -> second;
+          case "random" -> "";
+          default -> first;
+        };
+    TransitCall call = new TransitCall(http, who, path.get(0), key, VaultParameters.of(http));
     if (shape.equals("keys/0")) {
       requireList(http);
       return TransitKeys.list(call);
     }
     if (shape.equals("keys/1") && http.verb().equals("GET")) {
+      requireNoOthers(call);
+      VaultParameters.requireOnly(call.body(), Set.of());
       return TransitKeyReading.read(call, first);
     }
     Supplier<CompletableFuture<HttpAnswer>> write =
@@ -157,7 +170,19 @@ public final class VaultFront implements Front {
           }
         };
     requireWrite(http);
+    requireNoOthers(call);
     return write.get();
+  }
+
+  private static void requireNoOthers(TransitCall call) {
+    requireNoQuery(call.http());
+    call.requireOwnName(call.body());
+  }
+
+  private static void requireNoQuery(HttpCall call) {
+    if (!call.query().isEmpty()) {
+      throw HttpRefusal.invalid("", "this path takes no query: put the parameters in the body");
+    }
   }
 
   private static void requireRead(HttpCall call) {
@@ -178,6 +203,9 @@ public final class VaultFront implements Front {
     }
     if (!Set.of("list").containsAll(call.query().keySet())) {
       throw HttpRefusal.invalid("", "a list has no pages here: leave out all but \"list\"");
+    }
+    if (!TRUE.containsAll(call.query().getOrDefault("list", List.of()))) {
+      throw HttpRefusal.invalid("list", "this path can only be listed: send list=true");
     }
   }
 }

@@ -36,7 +36,7 @@ final class VaultParameters {
 
   /**
    * Refuses each field that is set and not known. Many clients send all that Vault has, with empty
-   * values, and some repeat the name of the key, where Vault goes by the path.
+   * values, and some repeat the name of the key, which {@link TransitCall#requireOwnName} checks.
    */
   static void requireOnly(JsonValue object, Set<String> known) {
     requireOnly(object, known, Set.of());
@@ -53,6 +53,32 @@ final class VaultParameters {
                 throw value.refusal("is not supported here: leave it out");
               }
             });
+  }
+
+  /**
+   * A parameter that may be given in a second place too, such as the path. The two must agree.
+   *
+   * @param other what the second place says; may be empty
+   * @param usual the default, which generated clients send beside what their user said
+   */
+  static JsonValue merge(JsonValue value, String name, String other, String usual) {
+    if (other.isEmpty()) {
+      return value;
+    }
+    if (isSet(value) && !value.text().equals(other) && !value.text().equals(usual)) {
+      throw value.refusal("differs from what the request says elsewhere: give it once");
+    }
+    return JsonValue.of(name, other);
+  }
+
+  /** The {@code key_version} of a body or an item; 0 stands for the latest. */
+  static int version(JsonValue object, int usual) {
+    JsonValue value = object.get("key_version");
+    long version = value.number(usual);
+    if (version < 0 || version > Integer.MAX_VALUE) {
+      throw value.refusal("must be 0 or the number of a version");
+    }
+    return (int) version;
   }
 
   /** The text of a parameter that must be one of these. The first is the default. */

@@ -85,6 +85,7 @@ final class VaultTokens {
   }
 
   static CompletableFuture<HttpAnswer> lookUp(HttpCall call, Identity who) {
+    VaultParameters.requireOnly(VaultParameters.of(call), Set.of());
     return call.ask(
         who,
         GetTokenRequest.getDefaultInstance(),
@@ -126,6 +127,7 @@ final class VaultTokens {
   }
 
   static CompletableFuture<HttpAnswer> revoke(HttpCall call, Identity who) {
+    VaultParameters.requireOnly(VaultParameters.of(call), Set.of());
     return call.ask(
         who, RevokeTokenRequest.getDefaultInstance(), answer -> VaultAnswers.noContent());
   }

@@ -2,7 +2,6 @@
 package io.quorumkeep.node.http.vault;
 
 import com.google.protobuf.ByteString;
-import io.quorumkeep.http.HttpRefusal;
 import io.quorumkeep.http.JsonValue;
 import io.quorumkeep.text.Base64Form;
 import java.util.Base64;
@@ -48,21 +47,6 @@ record VersionedBytes(int version, ByteString bytes) {
   /** The name of this version of a key. */
   String versionOf(String keyName) {
     return keyName + "/versions/" + version;
-  }
-
-  /**
-   * Refuses the result if the caller asked for another version. Only the current one protects, and
-   * only the answer of the door says for sure which one that was.
-   *
-   * @param asked 0 for the current version
-   */
-  VersionedBytes require(long asked) {
-    if (asked != 0 && asked != version) {
-      throw HttpRefusal.invalid(
-          "key_version",
-          "\"key_version\" must be 0 or " + version + ": only the latest version protects data");
-    }
-    return this;
   }
 
   String text() {

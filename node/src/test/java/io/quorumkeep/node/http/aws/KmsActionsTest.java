@@ -332,6 +332,10 @@ class KmsActionsTest {
           CreateKey   | 'KeySpec':'RSA_2048'                              | UnsupportedOperation
           CreateKey   | 'KeySpec':'ECC_NIST_P256'                         | Validation
           CreateKey   | 'Tags':[{'TagKey':'Name','TagValue':'x'}]         | Tag
+          CreateKey   | 'Tags':[{'TagKey':'a','TagValue':'x'},{'TagKey':'a','TagValue':'y'}] | Tag
+          CreateKey   | 'Tags':[{'TagKey':'a','TagValue':'x','Scope':'y'}] | Validation
+          TagResource | 'KeyId':'%s'                                      | Validation
+          UntagResource | 'KeyId':'%s'                                    | Validation
           CreateGrant | 'KeyId':'%s'                                      | UnsupportedOperation
           ListKeys    | 'Marker':'x'                                      | InvalidMarker
           GenerateDataKey | 'KeyId':'%s','NumberOfBytes':0                | Validation
