@@ -142,6 +142,12 @@ public final class QuorumkeepClient implements AutoCloseable {
 
   /** Encrypts as {@link #encrypt} does, and also tells which version of the key was used. */
   public VersionedCiphertext encryptVersioned(String key, byte[] plaintext, byte[] context) {
+    DatedCiphertext answer = encryptDated(key, plaintext, context);
+    return new VersionedCiphertext(answer.keyVersion(), answer.ciphertext());
+  }
+
+  /** Encrypts as {@link #encryptVersioned} does, and also tells when the version was made. */
+  public DatedCiphertext encryptDated(String key, byte[] plaintext, byte[] context) {
     return crypto().encrypt(key, plaintext, context);
   }
 

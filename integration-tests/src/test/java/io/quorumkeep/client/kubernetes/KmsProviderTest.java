@@ -14,8 +14,8 @@ import io.grpc.Status.Code;
 import io.grpc.netty.shaded.io.netty.channel.EventLoopGroup;
 import io.grpc.netty.shaded.io.netty.channel.MultiThreadIoEventLoopGroup;
 import io.grpc.netty.shaded.io.netty.channel.nio.NioIoHandler;
+import io.quorumkeep.client.DatedCiphertext;
 import io.quorumkeep.client.QuorumkeepClient;
-import io.quorumkeep.client.VersionedCiphertext;
 import io.quorumkeep.client.cli.InProcessCli;
 import io.quorumkeep.kubernetes.v2.DecryptSeedRequest;
 import io.quorumkeep.kubernetes.v2.EncryptSeedRequest;
@@ -163,11 +163,11 @@ class KmsProviderTest {
     String second = KEY + "/versions/2";
     byte[] none = new byte[0];
 
-    assertThat(ids.of(new VersionedCiphertext(first, none))).isEqualTo(first);
-    String id = ids.of(new VersionedCiphertext(first, none, Instant.EPOCH));
+    assertThat(ids.of(new DatedCiphertext(first, none, null))).isEqualTo(first);
+    String id = ids.of(new DatedCiphertext(first, none, Instant.EPOCH));
     assertThat(id).isEqualTo(first + "@1970-01-01T00:00:00Z");
-    assertThat(ids.of(new VersionedCiphertext(first, none))).isEqualTo(id);
-    assertThat(ids.of(new VersionedCiphertext(second, none))).isEqualTo(second);
+    assertThat(ids.of(new DatedCiphertext(first, none, null))).isEqualTo(id);
+    assertThat(ids.of(new DatedCiphertext(second, none, null))).isEqualTo(second);
   }
 
   @Test

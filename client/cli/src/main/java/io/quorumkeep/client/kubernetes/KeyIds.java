@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorumkeep.client.kubernetes;
 
-import io.quorumkeep.client.VersionedCiphertext;
+import io.quorumkeep.client.DatedCiphertext;
 import java.time.Instant;
 
 /**
@@ -13,7 +13,7 @@ final class KeyIds {
   private String last = "";
 
   /** An older node sends no time. The id then stays, so that it does not flap during an upgrade. */
-  synchronized String of(VersionedCiphertext answer) {
+  synchronized String of(DatedCiphertext answer) {
     Instant created = answer.versionCreateTime();
     if (created != null) {
       last = answer.keyVersion() + "@" + created;

@@ -6,11 +6,11 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.UnsafeByteOperations;
 import io.grpc.Deadline;
+import io.quorumkeep.client.DatedCiphertext;
 import io.quorumkeep.client.ErrorCode;
 import io.quorumkeep.client.Failure;
 import io.quorumkeep.client.QuorumkeepClient;
 import io.quorumkeep.client.QuorumkeepException;
-import io.quorumkeep.client.VersionedCiphertext;
 import io.quorumkeep.kubernetes.v2.DecryptedSeed;
 import io.quorumkeep.kubernetes.v2.EncryptedSeed;
 import java.time.Duration;
@@ -35,8 +35,7 @@ final class SeedCipher {
 
   /** The id comes with the ciphertext, so a rotation cannot come between the two. */
   EncryptedSeed encrypt(ByteString seed, Deadline end) {
-    VersionedCiphertext answer =
-        until(end).encryptVersioned(key, seed.toByteArray(), ASSOCIATED_DATA);
+    DatedCiphertext answer = until(end).encryptDated(key, seed.toByteArray(), ASSOCIATED_DATA);
     if (answer.ciphertext().length > MAX_CIPHERTEXT_BYTES) {
       String problem = "the ciphertexts of " + key + " are too long for Kubernetes; use an AES key";
       throw QuorumkeepException.of(Failure.of(ErrorCode.FAILED_PRECONDITION, problem, ""), null);

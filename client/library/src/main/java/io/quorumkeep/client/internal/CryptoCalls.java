@@ -8,9 +8,9 @@ import com.google.protobuf.Timestamp;
 import com.google.protobuf.UnsafeByteOperations;
 import io.grpc.MethodDescriptor;
 import io.quorumkeep.client.DataKey;
+import io.quorumkeep.client.DatedCiphertext;
 import io.quorumkeep.client.Signature;
 import io.quorumkeep.client.UseReceipt;
-import io.quorumkeep.client.VersionedCiphertext;
 import io.quorumkeep.client.VersionedPublicKey;
 import io.quorumkeep.v1.CheckpointServiceGrpc;
 import io.quorumkeep.v1.CryptoServiceGrpc;
@@ -55,7 +55,7 @@ public final class CryptoCalls {
     return UnsafeByteOperations.unsafeWrap(bytes);
   }
 
-  public VersionedCiphertext encrypt(String key, byte[] plaintext, byte[] associatedData) {
+  public DatedCiphertext encrypt(String key, byte[] plaintext, byte[] associatedData) {
     EncryptRequest request =
         EncryptRequest.newBuilder()
             .setName(key)
@@ -64,7 +64,7 @@ public final class CryptoCalls {
             .build();
     EncryptResponse answer = call(CryptoServiceGrpc.getEncryptMethod(), request);
     Timestamp made = answer.getVersionCreateTime();
-    return new VersionedCiphertext(
+    return new DatedCiphertext(
         answer.getName(),
         answer.getCiphertext().toByteArray(),
         answer.hasVersionCreateTime()
