@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorumkeep.it.scenario;
 
+import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
@@ -69,11 +70,11 @@ class RestoreIT {
   /** The node that commands and clients talk to. */
   private static NodeProcess node;
 
-  private static String revokedSecret;
-  private static String validSecret;
-  private static String revokedToken;
-  private static byte[] ofFirstVersion;
-  private static byte[] ofLostVersion;
+  private static String revokedSecret = "";
+  private static String validSecret = "";
+  private static String revokedToken = "";
+  private static byte[] ofFirstVersion = new byte[0];
+  private static byte[] ofLostVersion = new byte[0];
   private static long earlierRecord;
   private static long witnessed;
 
@@ -190,7 +191,9 @@ class RestoreIT {
 
       Restore accepted = shownByConsole(admin);
       assertThat(accepted.getHeld()).isFalse();
-      assertThat(Checks.verifiedTrail(admin).get(accepted.getAcceptedIn()).getOperation())
+      assertThat(
+              requireNonNull(Checks.verifiedTrail(admin).get(accepted.getAcceptedIn()))
+                  .getOperation())
           .isEqualTo("ACCEPT_LOSS");
       assertThat(admin.decrypt(ofFirstVersion, NO_CONTEXT)).isEqualTo(PLAINTEXT);
       assertThat(admin.admin().rotateKey(Requests.rotateKey(KEYS + "card")).getKey())
@@ -254,7 +257,7 @@ class RestoreIT {
     assertThat(shown.getReplayedRecords()).isEqualTo(lost);
     assertThat(shown.getHeld()).isFalse();
 
-    AuditRecord record = Checks.verifiedTrail(admin).get(shown.getAuditSequence());
+    AuditRecord record = requireNonNull(Checks.verifiedTrail(admin).get(shown.getAuditSequence()));
     assertThat(record.getOperation()).isEqualTo("RESTORE_BACKUP");
     assertThat(record.getTime().getSeconds()).isGreaterThanOrEqualTo(restoredAt.getEpochSecond());
     await()

@@ -15,7 +15,6 @@ import io.quorumkeep.v1.ReEncryptRequest;
 import io.quorumkeep.v1.SignRequest;
 import io.quorumkeep.v1.WrapKeyRequest;
 import java.util.List;
-import java.util.Set;
 
 /**
  * How much data one call may carry, over any API. A call may hand back more than a call may
@@ -32,8 +31,8 @@ public record DataLimits(int maxMessageBytes) {
   /** The names, request ids and framing of a full batch. */
   private static final int ENVELOPE_BYTES = ComputeItems.MAX_ITEMS << 10;
 
-  private static final Set<Class<?>> PROTECTING =
-      Set.of(
+  private static final List<Class<?>> PROTECTING =
+      List.of(
           EncryptRequest.class,
           GenerateDataKeyRequest.class,
           GenerateDataKeyPairRequest.class,

@@ -103,7 +103,8 @@ class TransitParametersTest {
       VaultCaller.Reply batch =
           caller.write(
               "t/encrypt/k",
-              "{'key_version':1,'batch_input':[{'plaintext':''},{'plaintext':'','key_version':2}]}");
+              "{'key_version':1,"
+                  + "'batch_input':[{'plaintext':''},{'plaintext':'','key_version':2}]}");
       assertThat(batch.at("data.batch_results.0.error").text()).contains("must be 0 or 2");
       assertThat(batch.at("data.batch_results.1.ciphertext").text()).startsWith("vault:v2:");
     }
