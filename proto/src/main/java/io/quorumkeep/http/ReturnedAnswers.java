@@ -13,7 +13,7 @@ final class ReturnedAnswers {
 
   private static final String RE_ENCRYPT = "ReEncryptRequest";
   private static final Set<String> BESIDE_CIPHERTEXT =
-      Set.of("source", "plaintext", "publicKey", "privateKey");
+      Set.of("source", "plaintext", "publicKey", "privateKey", "versionCreateTime");
 
   /** By request: the fields of the answers that it takes which are no input for it. */
   private static final Map<String, Set<String>> OUTPUTS =

@@ -63,6 +63,9 @@ enum Advice {
       "KEY_NOT_EXPORTABLE"),
   CURRENT("rotate the key first, or destroy the whole key", "CURRENT_VERSION"),
   KEEP("if it is still needed, 'quorumkeep key keep KEY' cancels that", "DESTRUCTION_SCHEDULED"),
+  ACCEPT(
+      "an administrator repeats the lost revocations, and runs 'quorumkeep cluster accept-loss'",
+      "LOSS_NOT_ACCEPTED"),
   NOTHING("nothing: it is as you want it", "DESTRUCTION_NOT_SCHEDULED", "FEATURE_LEVEL_NOT_HIGHER"),
   USAGE(
       "use another key; 'quorumkeep key get KEY' shows what this one is for", "KEY_USAGE_FORBIDS"),

@@ -27,7 +27,7 @@ class JsonOverHttpTest {
           GET /v1/namespaces/a/keys/b:at?at.sequence=7                |  | name: "namespaces/a/keys/b" at { sequence: 7 }
           GET /v1/cluster?stateDigest=true                            |  | state_digest: true
           POST /v1/grants/a:revoke                                    |  | name: "grants/a"
-          POST /v1/grants/a:revoke | {"name":"grants/b"}                 | name: "grants/a"
+          POST /v1/grants/a:revoke | {"name":"grants/a"}                 | name: "grants/a"
           PATCH /v1/namespaces/a/keys/b | {"key":{"labels":{"x":"y"}},"updateMask":"labels"} | key { name: "namespaces/a/keys/b" labels { key: "x" value: "y" } } update_mask { paths: "labels" }
           """)
   void givenARequest_whenRead_thenItIsItsMessage(String line, String body, String message) {
@@ -49,6 +49,7 @@ class JsonOverHttpTest {
           GET /v1/grants                            | {}                    | in the query
           GET /v1/namespaces/a%2Fkeys%2Fb/keys      |                       | slashes
           GET /v1/namespaces/a%/keys                |                       | hex digits
+          POST /v1/grants/a:revoke                  | {"name":"grants/b"}   | differs from the path
           POST /v1/grants?grantId=a                 | {}                    | in the body
           POST /v1/grants                           | []                    | one JSON object
           POST /v1/grants                           | {} {}                 | one JSON object
