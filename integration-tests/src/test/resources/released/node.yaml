@@ -31,6 +31,8 @@ issuers:
   - name: spire
     audience: keys
     keysFile: files/bundle.json
+    people: true
+    maxLifetime: 12h
     rules:
       - claims: {sub: "spiffe://example.org/{path...}"}
         principal: spiffe://example.org/{path...}
@@ -41,7 +43,7 @@ seal:
   tokens:
     - {library: files/pkcs11.so, slot: 12, key: root-2, pinFile: files/pin}
     - {library: files/pkcs11.so, pinFile: files/pin}
-bootstrap: {admin: "spiffe://example.org/people/admin"}
+bootstrap: {admin: "spiffe://example.org/people/admin", abandonCluster: 6f9619ff-8b86-4d01-b42d-00cf4fc964ff}
 audit:
   kafka:
     bootstrapServers: "k1:9092,k2:9092"
