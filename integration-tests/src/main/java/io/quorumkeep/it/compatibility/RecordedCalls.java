@@ -5,6 +5,9 @@ import com.google.protobuf.Message;
 import io.grpc.MethodDescriptor;
 import io.quorumkeep.client.admin.QuorumkeepAdmin;
 import io.quorumkeep.http.Routes;
+import io.quorumkeep.v1.Grant;
+import io.quorumkeep.v1.ListGrantsResponse;
+import io.quorumkeep.v1.Permission;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -24,6 +27,8 @@ import java.util.stream.IntStream;
 final class RecordedCalls {
   /** Each use has an audit record of its own. */
   private static final String SEQUENCE = "audit_sequence";
+
+  private static final String ADMIN = "grants/bootstrap-admin";
 
   private final QuorumkeepAdmin cluster;
   private final List<String> lines = new ArrayList<>();
@@ -57,12 +62,33 @@ final class RecordedCalls {
       MethodDescriptor<Message, Message> method = method(parts[0]);
       Message request = method.parseRequest(bytes(parts[1]));
       Message before = method.parseResponse(bytes(parts[2]));
-      Message now = cluster.call(method, request);
+      Message now = withoutNewPermissions(before, cluster.call(method, request));
       if (!holds(before, now)) {
         differences.add(parts[0] + " " + request + "\nwas " + before + "\nand is " + now);
       }
     }
     return differences;
+  }
+
+  /** When the feature level rises, also by a restore, the administrator gets its permissions. */
+  private static Message withoutNewPermissions(Message before, Message now) {
+    if (!(before instanceof ListGrantsResponse had) || !(now instanceof ListGrantsResponse has)) {
+      return now;
+    }
+    List<Permission> known =
+        had.getGrantsList().stream()
+            .filter(grant -> grant.getName().equals(ADMIN))
+            .flatMap(grant -> grant.getPermissionsList().stream())
+            .toList();
+    ListGrantsResponse.Builder seen = has.toBuilder();
+    for (Grant.Builder grant : seen.getGrantsBuilderList()) {
+      if (grant.getName().equals(ADMIN)) {
+        List<Permission> kept =
+            grant.getPermissionsList().stream().filter(known::contains).toList();
+        grant.clearPermissions().addAllPermissions(kept);
+      }
+    }
+    return seen.build();
   }
 
   @SuppressWarnings("unchecked") // A service has no other methods.
