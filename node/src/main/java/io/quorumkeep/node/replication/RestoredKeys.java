@@ -41,6 +41,9 @@ final class RestoredKeys {
   /** What was active in the restored state, and may thus be reactivated. */
   private final Set<String> wasActive = new TreeSet<>();
 
+  /** What is only suspended, although it was to be destroyed. It must stay so. */
+  private final Set<String> standIns = new TreeSet<>();
+
   RestoredKeys(
       LiveState state, EntryWork work, RestoreEntry.Recorder recorder, Principal principal) {
     this.state = state;
@@ -114,31 +117,46 @@ final class RestoredKeys {
     KeyCommand suspend = new KeyCommand.Suspend(key.name(), number, WHY);
     boolean isPlanned = destruction(key, number) != null;
     boolean isUnusable = isPlanned || before == KeyState.SUSPENDED;
-    return switch (operation) {
-      case SUSPEND_KEY ->
-          before == KeyState.SUSPENDED ? Repetition.NEEDLESS : first(change, suspend);
-      case REVOKE_KEY -> revoke(change, before, suspend);
-      // A backup is also for keys that were destroyed by mistake, so none is destroyed again.
-      case DESTROY_KEY ->
-          isUnusable
-              ? Repetition.NEEDLESS
-              : first(change, suspend, plan(change, KeyCommand.ScheduleDestruction.LONGEST));
-      case SCHEDULE_DESTRUCTION ->
-          isPlanned
-              ? Repetition.NEEDLESS
-              : first(change, plan(change, Duration.parse(change.detail("after"))), suspend);
-      case CANCEL_DESTRUCTION ->
-          isPlanned
-              ? first(change, new KeyCommand.CancelDestruction(key.name(), number, WHY))
-              : Repetition.NEEDLESS;
-      case REACTIVATE_KEY ->
-          wasActive.contains(target)
-                  && apply(change, new KeyCommand.Reactivate(key.name(), number, WHY))
-              ? Repetition.REPEATED
-              : Repetition.LOST;
-      case UPDATE_KEY -> tighten(change, key);
-      default -> Repetition.LOST;
-    };
+    if (standIns.contains(target)) {
+      if (operation == Permission.REACTIVATE_KEY) {
+        return Repetition.LOST;
+      }
+      // A revoked version may decrypt, and a suspended one may not.
+      if (operation == Permission.REVOKE_KEY) {
+        return Repetition.FAILED;
+      }
+    }
+    Repetition done =
+        switch (operation) {
+          case SUSPEND_KEY ->
+              before == KeyState.SUSPENDED ? Repetition.NEEDLESS : first(change, suspend);
+          case REVOKE_KEY -> revoke(change, before, suspend);
+          // A backup is also for keys that were destroyed by mistake, so none is destroyed again.
+          case DESTROY_KEY ->
+              isUnusable
+                  ? Repetition.NEEDLESS
+                  : first(change, suspend, plan(change, KeyCommand.ScheduleDestruction.LONGEST));
+          case SCHEDULE_DESTRUCTION ->
+              isPlanned
+                  ? Repetition.NEEDLESS
+                  : first(change, plan(change, Duration.parse(change.detail("after"))), suspend);
+          case CANCEL_DESTRUCTION ->
+              isPlanned
+                  ? first(change, new KeyCommand.CancelDestruction(key.name(), number, WHY))
+                  : Repetition.NEEDLESS;
+          case REACTIVATE_KEY ->
+              wasActive.contains(target)
+                      && apply(change, new KeyCommand.Reactivate(key.name(), number, WHY))
+                  ? Repetition.REPEATED
+                  : Repetition.LOST;
+          case UPDATE_KEY -> tighten(change, key);
+          default -> Repetition.LOST;
+        };
+    if (operation == Permission.SCHEDULE_DESTRUCTION
+        && destruction(state.existing(key.name()), number) == null) {
+      standIns.add(target);
+    }
+    return done;
   }
 
   private Repetition revoke(LostChange change, KeyState before, KeyCommand suspend) {
