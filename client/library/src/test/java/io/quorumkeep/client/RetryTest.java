@@ -122,7 +122,11 @@ class RetryTest {
     boolean lastUnderWay = failure instanceof QuorumkeepException.DeadlineExceeded;
     assertThat(failure.reason()).isEqualTo(lastUnderWay ? "DEADLINE_EXCEEDED" : "NO_LEADER");
     assertThat(failure.outcomeUnknown()).isEqualTo(lastUnderWay);
-    assertThat(failure.failure().attempts()).isEqualTo(requestIds().size()).isGreaterThan(2);
+    // That attempt may not have reached its node yet.
+    int arrived = requestIds().size();
+    assertThat(failure.failure().attempts())
+        .isBetween(arrived, lastUnderWay ? arrived + 1 : arrived)
+        .isGreaterThan(2);
   }
 
   @Test
