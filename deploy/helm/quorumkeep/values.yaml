@@ -1,5 +1,5 @@
 # Two values have no default, because nobody can guess them: image.repository, and one way to open
-# the root key under "seal". docs/kubernetes.md leads through an installation.
+# the root key under "seal". docs/operations/kubernetes.md leads through an installation.
 
 image:
   # Where your cluster pulls the image from. deploy/bin/image makes it.
@@ -12,7 +12,7 @@ image:
   # Names of secrets for a registry that asks for a password.
   pullSecrets: []
 
-# How many nodes run. docs/kubernetes.md says what it means to change this.
+# How many nodes run. docs/operations/kubernetes.md says what it means to change this.
 replicas: 3
 
 # Whether the members of the cluster follow "replicas": new pods come in by themselves, and those with
@@ -49,10 +49,10 @@ cluster:
 admin: ""
 
 # The id of an earlier cluster whose keys you give up, so that empty disks may form a new one.
-# See "Empty disks" in docs/operations.md.
+# See "Empty disks" in docs/operations/operations.md.
 abandonCluster: ""
 
-# What opens the root key: see docs/root-of-trust.md. Choose at least one.
+# What opens the root key: see docs/operations/root-of-trust.md. Choose at least one.
 seal:
   # The file that "quorumkeep unseal-key" wrote: --set-file seal.unsealKey=unseal-key.pem
   # It is no secret. People have the shares.
@@ -65,10 +65,10 @@ seal:
   pinSecret: ""
 
 # For backups and the archive: certificates of recovery keys, each under a name of your choice, such as
-# --set-file recoveryCertificates.main=recovery.pem. They are no secrets; docs/archive.md explains them.
+# --set-file recoveryCertificates.main=recovery.pem. They are no secrets; docs/guides/archive.md explains them.
 recoveryCertificates: {}
 
-# Backups by a CronJob. docs/kubernetes.md says what it needs before it can work.
+# Backups by a CronJob. docs/operations/kubernetes.md says what it needs before it can work.
 backup:
   # When, as in cron and in UTC, such as "30 2 * * *". Empty: never.
   schedule: ""
@@ -88,7 +88,7 @@ backup:
     # Empty: the default class of your cluster.
     className: ""
 
-# Lets OTHER Kubernetes clusters encrypt their secrets with this one: see docs/kubernetes-kms.md. Never do
+# Lets OTHER Kubernetes clusters encrypt their secrets with this one: see docs/guides/kubernetes-kms.md. Never do
 # that for the cluster that these nodes run in, because they need its secrets to start.
 kubernetesKms:
   # Their names, such as [production]. Each uses the key kubernetes/NAME. It gets a certificate in the secret
@@ -100,7 +100,7 @@ kubernetesKms:
 certificates:
   # true: cert-manager makes all certificates. false: you make these secrets, each with tls.crt,
   # tls.key (PKCS#8) and ca.crt: FULLNAME-client, and FULLNAME-peer-0, FULLNAME-peer-1 and so on.
-  # docs/kubernetes.md lists them all.
+  # docs/operations/kubernetes.md lists them all.
   issue: true
   # Who signs the certificates of nodes for clients, and those of clients: {name, kind, group} of a
   # cert-manager issuer. Empty: an authority of this cluster's own.
@@ -121,7 +121,7 @@ certificates:
   dnsNames: []
 
 # Everything else in the configuration of the nodes, with the names and defaults of
-# docs/configuration.md. Example: config.audit.kafka.bootstrapServers
+# docs/reference/configuration.md. Example: config.audit.kafka.bootstrapServers
 config: {}
 
 # A secret with the key "jaas.conf", if Kafka asks for a password. It has a section KafkaClient.
@@ -184,5 +184,5 @@ monitoring:
   dashboard: false
   # Labels by which your Prometheus finds monitors and alerts, such as {release: prometheus}.
   labels: {}
-  # Where your people read docs/runbooks.md. Alerts link to it.
-  runbooks: docs/runbooks.md
+  # Where your people read docs/operations/runbooks.md. Alerts link to it.
+  runbooks: docs/operations/runbooks.md

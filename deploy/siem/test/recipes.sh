@@ -5,7 +5,7 @@ vrl_version=0.40.0
 
 # The commands are taken from the page, so that they stay true.
 test_first_look() {
-  sed -n '/^## A first look/,/^```$/p' "$root/docs/siem.md" | sed "1,/^\`\`\`sh/d; \$d; s/kafka-1:9092/$broker/" >look.sh
+  sed -n '/^## A first look/,/^```$/p' "$root/docs/operations/siem.md" | sed "1,/^\`\`\`sh/d; \$d; s/kafka-1:9092/$broker/" >look.sh
   PATH=$root/deploy/bin:$PATH bash -euo pipefail look.sh >look.log
   grep -q 'payments.*salaries.*PERMISSION_DENIED' look.log || die "the first look shows no refusal"
   grep -q ' 2 .*payments.*keys/k20$' look.log || die "the first look does not count the retrievals"

@@ -1,4 +1,4 @@
-# Alert rules for Prometheus. docs/runbooks.md says what to do about each.
+# Alert rules for Prometheus. docs/operations/runbooks.md says what to do about each.
 # The job of a cluster must have a name of its own that contains "quorumkeep", and ask all nodes. In
 # Kubernetes, a pod without an address is no target, so its series end instead of turning 0.
 groups:
@@ -13,7 +13,7 @@ groups:
         annotations:
           summary: A node does not answer.
           description: "{{ or $labels.instance (printf `A node of %s` $labels.job) }} has not answered for 5 minutes."
-          runbook_url: docs/runbooks.md#quorumkeepnodedown
+          runbook_url: docs/operations/runbooks.md#quorumkeepnodedown
 
       - alert: QuorumkeepNodeRestarts
         expr: changes(process_start_time_seconds{job=~".*quorumkeep.*"}[1h]) >= 3
@@ -21,7 +21,7 @@ groups:
         annotations:
           summary: A node restarts again and again.
           description: "{{ $labels.instance }} has started {{ $value }} times within an hour."
-          runbook_url: docs/runbooks.md#quorumkeepnoderestarts
+          runbook_url: docs/operations/runbooks.md#quorumkeepnoderestarts
 
       - alert: QuorumkeepNoQuorum
         expr: |
@@ -35,7 +35,7 @@ groups:
         annotations:
           summary: A majority of the nodes is down, so nobody can use a key.
           description: "Only {{ $value }} nodes of {{ $labels.job }} answer."
-          runbook_url: docs/runbooks.md#quorumkeepnoquorum
+          runbook_url: docs/operations/runbooks.md#quorumkeepnoquorum
 
       - alert: QuorumkeepNoLeader
         expr: max by (job) (quorumkeep_raft_is_leader) == 0
@@ -44,7 +44,7 @@ groups:
         annotations:
           summary: No node leads, so nobody can use a key.
           description: "The nodes of {{ $labels.job }} answer, but none of them has led for a minute."
-          runbook_url: docs/runbooks.md#quorumkeepnoleader
+          runbook_url: docs/operations/runbooks.md#quorumkeepnoleader
 
       - alert: QuorumkeepLeaderChanges
         expr: max by (job) (increase(quorumkeep_raft_leader_changes_total[15m])) >= 4
@@ -53,7 +53,7 @@ groups:
         annotations:
           summary: The leader changes often.
           description: "{{ $labels.job }} had {{ $value | humanize }} new leaders in 15 minutes."
-          runbook_url: docs/runbooks.md#quorumkeepleaderchanges
+          runbook_url: docs/operations/runbooks.md#quorumkeepleaderchanges
 
       - alert: QuorumkeepNodeBehind
         expr: |
@@ -64,7 +64,7 @@ groups:
         annotations:
           summary: A node does not keep up.
           description: "{{ $labels.instance }} is {{ $value }} log entries behind."
-          runbook_url: docs/runbooks.md#quorumkeepnodebehind
+          runbook_url: docs/operations/runbooks.md#quorumkeepnodebehind
 
       - alert: QuorumkeepRequestsFail
         expr: |
@@ -75,7 +75,7 @@ groups:
         annotations:
           summary: Requests fail that should not.
           description: "{{ $value | humanizePercentage }} of the requests to {{ $labels.job }} fail."
-          runbook_url: docs/runbooks.md#quorumkeeprequestsfail
+          runbook_url: docs/operations/runbooks.md#quorumkeeprequestsfail
 
       - alert: QuorumkeepSlow
         expr: |
@@ -86,7 +86,7 @@ groups:
         annotations:
           summary: Requests are slow.
           description: "One of 100 requests to {{ $labels.job }} takes longer than {{ $value | humanizeDuration }}."
-          runbook_url: docs/runbooks.md#quorumkeepslow
+          runbook_url: docs/operations/runbooks.md#quorumkeepslow
 
       - alert: QuorumkeepNodeSealed
         expr: quorumkeep_sealed == 1
@@ -95,7 +95,7 @@ groups:
         annotations:
           summary: A node is sealed.
           description: "{{ $labels.instance }} does not have the secrets that it needs to work with keys."
-          runbook_url: docs/runbooks.md#quorumkeepnodesealed
+          runbook_url: docs/operations/runbooks.md#quorumkeepnodesealed
 
       - alert: QuorumkeepClusterSealed
         expr: min by (job) (quorumkeep_sealed) == 1
@@ -104,7 +104,7 @@ groups:
         annotations:
           summary: All nodes are sealed, so nobody can use a key.
           description: "{{ $labels.job }} waits for its root key."
-          runbook_url: docs/runbooks.md#quorumkeepclustersealed
+          runbook_url: docs/operations/runbooks.md#quorumkeepclustersealed
 
       - alert: QuorumkeepSetBack
         expr: max by (job) (quorumkeep_set_back) == 1
@@ -112,7 +112,7 @@ groups:
         annotations:
           summary: The cluster was set back to older data, and serves nobody.
           description: "A witness of {{ $labels.job }} knows audit records that the cluster does not have."
-          runbook_url: docs/runbooks.md#quorumkeepsetback
+          runbook_url: docs/operations/runbooks.md#quorumkeepsetback
 
       - alert: QuorumkeepWitnessFails
         expr: quorumkeep_witnesses_failing > 0
@@ -121,7 +121,7 @@ groups:
         annotations:
           summary: A witness does not answer, or does not cosign.
           description: "{{ $labels.instance }} cannot use {{ $value }} of its witnesses."
-          runbook_url: docs/runbooks.md#quorumkeepwitnessfails
+          runbook_url: docs/operations/runbooks.md#quorumkeepwitnessfails
 
       - alert: QuorumkeepAuditLate
         expr: max by (job) (quorumkeep_audit_outbox_oldest_seconds) > 60
@@ -130,7 +130,7 @@ groups:
         annotations:
           summary: Audit records are not published.
           description: "The oldest record of {{ $labels.job }} has waited for {{ $value | humanizeDuration }}."
-          runbook_url: docs/runbooks.md#quorumkeepauditlate
+          runbook_url: docs/operations/runbooks.md#quorumkeepauditlate
 
       - alert: QuorumkeepAuditStopped
         expr: max by (job) (quorumkeep_audit_outbox_oldest_seconds) > 3600
@@ -139,7 +139,7 @@ groups:
         annotations:
           summary: No audit records have been published for an hour.
           description: "If too many of them wait, {{ $labels.job }} refuses all requests."
-          runbook_url: docs/runbooks.md#quorumkeepauditstopped
+          runbook_url: docs/operations/runbooks.md#quorumkeepauditstopped
 
       - alert: QuorumkeepCertificateEnds
         expr: quorumkeep_cert_expiry_timestamp_seconds - time() < 21 * 86400
@@ -148,7 +148,7 @@ groups:
         annotations:
           summary: A certificate ends within three weeks.
           description: "The certificate {{ $labels.use }} of {{ $labels.instance }} ends in {{ $value | humanizeDuration }}."
-          runbook_url: docs/runbooks.md#quorumkeepcertificateends
+          runbook_url: docs/operations/runbooks.md#quorumkeepcertificateends
 
       - alert: QuorumkeepCertificateEndsNow
         expr: quorumkeep_cert_expiry_timestamp_seconds - time() < 3 * 86400
@@ -156,7 +156,7 @@ groups:
         annotations:
           summary: A certificate ends within three days.
           description: "The certificate {{ $labels.use }} of {{ $labels.instance }} ends in {{ $value | humanizeDuration }}."
-          runbook_url: docs/runbooks.md#quorumkeepcertificateendsnow
+          runbook_url: docs/operations/runbooks.md#quorumkeepcertificateendsnow
 
       - alert: QuorumkeepClocksDiffer
         expr: abs(quorumkeep_clock_ahead_seconds) > 1
@@ -165,7 +165,7 @@ groups:
         annotations:
           summary: The clocks of two nodes differ.
           description: "The clock of {{ $labels.instance }} differs from that of {{ $labels.member }} by {{ $value }} seconds."
-          runbook_url: docs/runbooks.md#quorumkeepclocksdiffer
+          runbook_url: docs/operations/runbooks.md#quorumkeepclocksdiffer
 
       - alert: QuorumkeepErasureWaits
         expr: max by (job) (quorumkeep_erasure_phase) > 0
@@ -174,7 +174,7 @@ groups:
         annotations:
           summary: An erasure does not come to its end.
           description: "Keys of {{ $labels.job }} that were destroyed can still be recovered from old disks."
-          runbook_url: docs/runbooks.md#quorumkeeperasurewaits
+          runbook_url: docs/operations/runbooks.md#quorumkeeperasurewaits
 
       - alert: QuorumkeepManyDenied
         expr: sum by (job) (rate(quorumkeep_authz_denied_total[5m])) > 1
@@ -183,7 +183,7 @@ groups:
         annotations:
           summary: Somebody asks again and again for what is not allowed.
           description: "{{ $labels.job }} refuses {{ $value | humanize }} requests a second."
-          runbook_url: docs/runbooks.md#quorumkeepmanydenied
+          runbook_url: docs/operations/runbooks.md#quorumkeepmanydenied
 
       - alert: QuorumkeepHandshakesFail
         expr: sum by (job) (rate(quorumkeep_handshakes_failed_total[5m])) > 1
@@ -192,7 +192,7 @@ groups:
         annotations:
           summary: Many connections fail before they are made.
           description: "{{ $value | humanize }} TLS handshakes a second fail at {{ $labels.job }}."
-          runbook_url: docs/runbooks.md#quorumkeephandshakesfail
+          runbook_url: docs/operations/runbooks.md#quorumkeephandshakesfail
 
       - alert: QuorumkeepFilesRunOut
         expr: |
@@ -203,7 +203,7 @@ groups:
         annotations:
           summary: A node can soon open no more files and connections.
           description: "{{ $labels.instance }} uses {{ $value | humanizePercentage }} of what it may open."
-          runbook_url: docs/runbooks.md#quorumkeepfilesrunout
+          runbook_url: docs/operations/runbooks.md#quorumkeepfilesrunout
 
       - alert: QuorumkeepDiskFills
         expr: quorumkeep_disk_free_bytes / quorumkeep_disk_size_bytes < 0.2
@@ -212,7 +212,7 @@ groups:
         annotations:
           summary: The disk of a node is almost full.
           description: "{{ $labels.instance }} has {{ $value | humanizePercentage }} of its disk left. It stops when nothing is."
-          runbook_url: docs/runbooks.md#quorumkeepdiskfills
+          runbook_url: docs/operations/runbooks.md#quorumkeepdiskfills
 
       - alert: QuorumkeepVersionsDiffer
         expr: count by (job) (count by (job, version) (last_over_time(quorumkeep_build_info[2h]))) > 1
@@ -221,4 +221,4 @@ groups:
         annotations:
           summary: An upgrade was not finished.
           description: "{{ $value }} versions have run in {{ $labels.job }} for a week."
-          runbook_url: docs/runbooks.md#quorumkeepversionsdiffer
+          runbook_url: docs/operations/runbooks.md#quorumkeepversionsdiffer

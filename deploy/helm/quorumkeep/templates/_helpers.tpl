@@ -94,7 +94,7 @@ bootstrap: {admin: {{ include "quorumkeep.admin" . | quote }}{{ with .Values.aba
 seal:
 {{- with .Values.seal }}
 {{- if not (or .unsealKey .passphraseSecret .tokens) }}
-{{- fail "choose what opens the root key: --set-file seal.unsealKey=unseal-key.pem, with the file that quorumkeep unseal-key writes; docs/root-of-trust.md names the other ways" }}
+{{- fail "choose what opens the root key: --set-file seal.unsealKey=unseal-key.pem, with the file that quorumkeep unseal-key writes; docs/operations/root-of-trust.md names the other ways" }}
 {{- end }}
 {{- if .unsealKey }}
   unsealKey: unseal-key.pem

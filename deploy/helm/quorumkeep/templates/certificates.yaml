@@ -29,7 +29,7 @@ spec:
     {{- end }}
 {{- if .Values.certificates.admin }}
 ---
-# The first administrator. Whoever reads this secret can do everything: see docs/kubernetes.md.
+# The first administrator. Whoever reads this secret can do everything: see docs/operations/kubernetes.md.
 apiVersion: cert-manager.io/v1
 kind: Certificate
 metadata:

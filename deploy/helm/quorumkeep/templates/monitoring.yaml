@@ -22,7 +22,7 @@ metadata:
   labels: {{- include "quorumkeep.labels" . | nindent 4 }}
     {{- with .Values.monitoring.labels }}{{ toYaml . | nindent 4 }}{{ end }}
 spec:
-  {{- .Files.Get "files/alerts.yaml" | replace "docs/runbooks.md" .Values.monitoring.runbooks | nindent 2 }}
+  {{- .Files.Get "files/alerts.yaml" | replace "docs/operations/runbooks.md" .Values.monitoring.runbooks | nindent 2 }}
 {{- end }}
 {{- if .Values.monitoring.dashboard }}
 ---

@@ -53,7 +53,7 @@ tests:
             exp_annotations:
               summary: A node does not answer.
               description: "A node of pay/quorumkeep has not answered for 5 minutes."
-              runbook_url: docs/runbooks.md#quorumkeepnodedown
+              runbook_url: docs/operations/runbooks.md#quorumkeepnodedown
   - name: two nodes without series
     interval: 1m
     input_series:

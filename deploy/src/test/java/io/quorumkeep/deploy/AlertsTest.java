@@ -51,7 +51,7 @@ class AlertsTest {
   @Test
   void givenAlerts_whenListed_thenEachHasATestAndARunbook() throws IOException {
     String tests = Files.readString(TESTS.get(0)) + Files.readString(TESTS.get(1));
-    List<String> sections = Files.readAllLines(DOCS.resolve("runbooks.md"));
+    List<String> sections = Files.readAllLines(DOCS.resolve("operations/runbooks.md"));
 
     List<String> names = new ArrayList<>();
     for (JsonNode rule : yaml(RULES).at("/groups/0/rules")) {
@@ -60,7 +60,7 @@ class AlertsTest {
       assertThat(tests).contains("  - name: " + name + "\n");
       assertThat(sections).contains("## " + name);
       assertThat(rule.at("/annotations/runbook_url").asText())
-          .isEqualTo("docs/runbooks.md#" + name.toLowerCase(Locale.ROOT));
+          .isEqualTo("docs/operations/runbooks.md#" + name.toLowerCase(Locale.ROOT));
       assertThat(rule.at("/labels/severity").asText()).isIn("critical", "warning", "info");
     }
 
@@ -70,11 +70,11 @@ class AlertsTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"files/alerts.yaml", "files/dashboard.json", "../../../docs/runbooks.md"})
+  @ValueSource(strings = {"files/alerts.yaml", "files/dashboard.json", "../../../docs/operations/runbooks.md"})
   void givenMetricNames_whenSearchedInTheHandbook_thenAllOfThemExist(String file)
       throws IOException {
     TreeSet<String> documented = new TreeSet<>();
-    metrics(DOCS.resolve("metrics.md")).forEach(documented::add);
+    metrics(DOCS.resolve("reference/metrics.md")).forEach(documented::add);
 
     TreeSet<String> unknown = new TreeSet<>(metrics(Chart.DIRECTORY.resolve(file)));
     assertThat(unknown).isNotEmpty();

@@ -135,7 +135,7 @@ class NodeConfigTest {
     leaves("", schema.at("/properties/config"), keys);
 
     TreeSet<String> documented = new TreeSet<>();
-    for (String line : Files.readAllLines(Path.of("../docs/configuration.md"))) {
+    for (String line : Files.readAllLines(Path.of("../docs/reference/configuration.md"))) {
       var row = ROW.matcher(line);
       if (row.matches()
           && keys.stream().anyMatch(key -> section(key).equals(section(row.group(1))))) {

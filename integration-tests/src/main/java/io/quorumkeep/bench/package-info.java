@@ -5,7 +5,7 @@
  *
  * <p>{@link io.quorumkeep.bench.BenchMain} reads the options; a {@link io.quorumkeep.bench.Target}
  * is what is loaded, a {@link io.quorumkeep.bench.Load} keeps a number of calls under way and
- * measures them. docs/performance.md has figures and how to read them.
+ * measures them. docs/reference/performance.md has figures and how to read them.
  */
 @NullMarked
 package io.quorumkeep.bench;

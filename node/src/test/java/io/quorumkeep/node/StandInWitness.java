@@ -31,7 +31,7 @@ final class StandInWitness implements AutoCloseable {
   /** In place of a status: the connection is closed without an answer. */
   static final int NO_ANSWER = -1;
 
-  /** docs/witnesses.md says how they differ. */
+  /** docs/operations/witnesses.md says how they differ. */
   enum Maker {
     QUORUMKEEP,
     OMNIWITNESS,

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 /**
  * What a backup consists of, and the places where one is kept, for those who write, check and
- * restore it: {@code docs/formats.md} has the bytes.
+ * restore it: {@code docs/internals/formats.md} has the bytes.
  *
  * <p>Nothing here keeps a key. Whoever opens a backup brings the cipher along.
  */

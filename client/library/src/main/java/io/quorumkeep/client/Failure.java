@@ -10,7 +10,7 @@ import java.util.TreeMap;
 /**
  * All that is known about a failure.
  *
- * @param reason the cause, for programs: one of the names in docs/errors.md, or the name of the
+ * @param reason the cause, for programs: one of the names in docs/reference/errors.md, or the name of the
  *     code if no node answered
  * @param description the cause, for people; the words may change
  * @param metadata the variables of the description, by name

@@ -193,7 +193,7 @@ public final class QuorumkeepClient implements AutoCloseable {
 
   /**
    * Signs a message by its digest, which the caller computes. RSA and EC keys can do that; the hash
-   * function is that of their scheme in docs/algorithms.md.
+   * function is that of their scheme in docs/reference/algorithms.md.
    */
   public Signature signDigest(String key, byte[] digest) {
     return crypto().signDigest(key, digest);

@@ -56,7 +56,7 @@ class DocumentedExamplesTest {
   @Test
   void givenExamplesOfThePageAboutTheClient_whenCompiled_thenThereIsNoError(@TempDir Path classes)
       throws IOException {
-    assertThat(errors("Example", around(examples("docs/client.md")), classes)).isEmpty();
+    assertThat(errors("Example", around(examples("docs/guides/client.md")), classes)).isEmpty();
   }
 
   @Test
@@ -68,13 +68,13 @@ class DocumentedExamplesTest {
   @Test
   void givenProgramForNewcomers_whenCompiled_thenThereIsNoError(@TempDir Path classes)
       throws IOException {
-    assertThat(errors("Payments", examples("docs/getting-started.md"), classes)).isEmpty();
+    assertThat(errors("Payments", examples("docs/guides/getting-started.md"), classes)).isEmpty();
   }
 
   @Test
   void givenDependencyOnThePageAboutTheClient_whenCopied_thenItHasTheVersionOfThisBuild()
       throws IOException {
-    assertThat(version("docs/client.md")).isEqualTo(version("pom.xml"));
+    assertThat(version("docs/guides/client.md")).isEqualTo(version("pom.xml"));
   }
 
   private static String version(String file) throws IOException {

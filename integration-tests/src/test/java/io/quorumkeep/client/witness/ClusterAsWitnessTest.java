@@ -27,7 +27,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A witness whose key and memory are in another cluster, set up as docs/witnesses.md says. */
+/** A witness whose key and memory are in another cluster, set up as docs/operations/witnesses.md says. */
 class ClusterAsWitnessTest {
   private static final String ORIGIN = Checkpoint.originOf("0198f3c0-7f11-7d52-9c1e-1f0f3a5b7c9d");
   private static final String NAMESPACE = "namespaces/witness";

@@ -32,15 +32,15 @@ final class HandbookSurface {
   static Set<String> lines() {
     HandbookSurface surface = new HandbookSurface();
     matches(
-        "configuration.md",
+        "reference/configuration.md",
         KEY,
         row -> surface.lines.add(("key " + row.group(1) + " " + row.group(2)).strip()));
-    matches("cli.md", SETTING, name -> surface.lines.add("setting " + name.group(1)));
+    matches("reference/cli.md", SETTING, name -> surface.lines.add("setting " + name.group(1)));
     matches(
-        "errors.md",
+        "reference/errors.md",
         REASON,
         row -> surface.lines.add("reason " + row.group(1) + " " + row.group(2)));
-    matches("metrics.md", METRIC, surface::addMetric);
+    matches("reference/metrics.md", METRIC, surface::addMetric);
     surface.addFields("audit record", auditRecord());
     return surface.lines;
   }

@@ -23,7 +23,7 @@ import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Runs docs/aws-kms.md, and the clients of AWS KMS. Each test has a namespace and a credential. */
+/** Runs docs/guides/aws-kms.md, and the clients of AWS KMS. Each test has a namespace and a credential. */
 @RealClients
 class AwsKmsIT {
   private static final Duration PATIENCE = Duration.ofSeconds(90);
@@ -39,7 +39,7 @@ class AwsKmsIT {
               return error.response["Error"]["Code"]
       """;
 
-  private final Page page = new Page("aws-kms.md");
+  private final Page page = new Page("guides/aws-kms.md");
   private SharedCluster cluster;
   private Workstation user;
   private String namespace = "aws-demo";

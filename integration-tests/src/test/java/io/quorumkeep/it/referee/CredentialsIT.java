@@ -26,7 +26,7 @@ class CredentialsIT {
   @Test
   void givenThePage_whenPasted_thenItsCredentialLogsInUntilItIsRevoked(
       SharedCluster cluster, Workstation user) {
-    Page page = new Page("credentials.md");
+    Page page = new Page("guides/credentials.md");
     String logIn = logIn(cluster.url(), "$VAULT_ROLE_ID", "$VAULT_SECRET_ID");
 
     assertThat(user.sh(SETTINGS + page.sh("") + logIn)).endsWith("200");

@@ -7,10 +7,10 @@ import io.quorumkeep.it.cluster.Workstation;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Runs docs/json.md. */
+/** Runs docs/guides/json.md. */
 @RealClients
 class CurlIT {
-  private final Page page = new Page("json.md");
+  private final Page page = new Page("guides/json.md");
 
   @Test
   void givenThePage_whenItsLinesRunAndTheLeaderDies_thenAllWorksAndIsRecorded(

@@ -12,7 +12,7 @@ import java.nio.file.Files;
 import java.nio.file.StandardOpenOption;
 import org.junit.jupiter.api.Test;
 
-/** The tokens of a real API server of Kubernetes, as docs/issuers.md has it. */
+/** The tokens of a real API server of Kubernetes, as docs/guides/issuers.md has it. */
 @RealClients
 class IssuersIT {
   private static final String ENCRYPT =
@@ -25,7 +25,7 @@ class IssuersIT {
   @Test
   void givenServiceAccount_whenThePageIsFollowed_thenItsTokenIsItsPrincipal(
       SharedCluster cluster, Workstation user) throws Exception {
-    Page page = new Page("issuers.md");
+    Page page = new Page("guides/issuers.md");
     KubeApiServer kubernetes = new KubeApiServer(user, "");
     kubernetes.awaitReady();
     kubernetes.openDiscovery();

@@ -17,7 +17,7 @@ import java.util.Base64;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** A real API server encrypts its secrets, set up as docs/kubernetes-kms.md says. */
+/** A real API server encrypts its secrets, set up as docs/guides/kubernetes-kms.md says. */
 @RealClients
 class KubernetesKmsIT {
   private static final String CLIENT = "kubernetes-production";
@@ -50,7 +50,7 @@ class KubernetesKmsIT {
     user = workstation;
     nodes = cluster.local();
     socket = user.home().resolve("kms.sock");
-    user.sh(new Page("kubernetes-kms.md").sh(""));
+    user.sh(new Page("guides/kubernetes-kms.md").sh(""));
     nodes.addClient(CLIENT);
     startProvider();
     Path example =

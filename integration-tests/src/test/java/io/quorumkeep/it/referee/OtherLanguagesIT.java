@@ -13,14 +13,14 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Runs docs/other-languages.md. Each program runs twice, and so meets its own key. */
+/** Runs docs/guides/other-languages.md. Each program runs twice, and so meets its own key. */
 @RealClients
 class OtherLanguagesIT {
   /** A port on which no node listens comes first, as if that node had died. */
   private static final String ONE_NODE_IS_DEAD =
       "QUORUMKEEP_NODES=${VAULT_ADDR#http://},$QUORUMKEEP_NODES ";
 
-  private final Page page = new Page("other-languages.md");
+  private final Page page = new Page("guides/other-languages.md");
 
   @BeforeEach
   void linkTheBuild(Workstation user) throws IOException {

@@ -23,7 +23,7 @@ final class Page {
   private final List<Line> lines = new ArrayList<>();
 
   /**
-   * @param name such as "vault.md"
+   * @param name such as "guides/vault.md"
    */
   Page(String name) {
     this.name = name;

@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Test;
 /** Unmodified programs that are made for Vault's transit engine, and the page about them. */
 @RealClients
 class VaultClientsIT {
-  private static final Page PAGE = new Page("vault.md");
+  private static final Page PAGE = new Page("guides/vault.md");
   private static final Duration PATIENCE = Duration.ofSeconds(90);
   private static final String HVAC =
       """

@@ -14,11 +14,11 @@ import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Runs every command of docs/operations.md, from the first one to the last. */
+/** Runs every command of docs/operations/operations.md, from the first one to the last. */
 @Alone
 class OperationsPageIT {
   private static final Path PAGE =
-      Path.of(System.getProperty("basedir", "."), "../docs/operations.md");
+      Path.of(System.getProperty("basedir", "."), "../docs/operations/operations.md");
 
   private static final String COMMAND = "quorumkeep ";
   private static final String START = "server";

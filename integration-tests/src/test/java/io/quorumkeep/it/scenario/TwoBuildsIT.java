@@ -29,7 +29,7 @@ import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** An upgrade, as docs/upgrades.md describes it: an older and a newer build side by side. */
+/** An upgrade, as docs/operations/upgrades.md describes it: an older and a newer build side by side. */
 class TwoBuildsIT {
   /** The last level that the schema names; {@link #something} came with it. */
   private static final int LEVEL = 6;

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * What a secret key encrypted: a header that says which version and scheme it was, and the body
  * that the scheme made. The header is authenticated together with the data of the caller, so
- * neither can be exchanged. docs/formats.md has the bytes.
+ * neither can be exchanged. docs/internals/formats.md has the bytes.
  *
  * @param header its bytes as they stand
  */

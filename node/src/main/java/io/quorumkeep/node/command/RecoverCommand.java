@@ -35,7 +35,7 @@ import picocli.CommandLine.Option;
       "For a cluster that lost the disks of most members for good. Makes the first member of a new"
           + " cluster from the data directory of a member that is left, which must be stopped.",
       "The directory stays as it is. If you can start most members again, do that instead:"
-          + " see docs/backup.md."
+          + " see docs/operations/backup.md."
     })
 public final class RecoverCommand implements Callable<Integer> {
   private static final String OPERATION = "RECOVER_CLUSTER";

@@ -26,7 +26,7 @@ import picocli.CommandLine.Option;
     description = {
       "Makes the first member of a new cluster from a backup, in its empty data directory.",
       "The new cluster has another id, and never talks to members of the old one: see"
-          + " docs/backup.md."
+          + " docs/operations/backup.md."
     })
 public final class RestoreCommand implements Callable<Integer> {
   private static final int MAX_KEY_BYTES = 4096;

@@ -33,7 +33,7 @@ public final class ServerCommand implements Callable<Integer> {
       converter = FileOption.class,
       required = true,
       paramLabel = "FILE",
-      description = "The configuration: see docs/configuration.md.")
+      description = "The configuration: see docs/reference/configuration.md.")
   private Path config = Path.of("node.yaml");
 
   @Spec private CommandSpec spec = CommandSpec.create();

@@ -25,7 +25,7 @@ import picocli.CommandLine.Spec;
     description = {
       "Makes an unseal key, and prints the shares of it once, or encrypts them for their owners.",
       "Name the file as seal.unsealKey in the configuration of each node, and restart one node"
-          + " after the other: see docs/root-of-trust.md."
+          + " after the other: see docs/operations/root-of-trust.md."
     })
 public final class UnsealKeyCommand implements Callable<Integer> {
   private static final int WRONG = 1;

@@ -3,7 +3,7 @@ package io.quorumkeep.node.commit;
 
 /**
  * Why a request got no decision. With the reasons of a rejection these are the catalogue that
- * programs branch on (docs/errors.md).
+ * programs branch on (docs/reference/errors.md).
  */
 public enum RequestFailure {
   /** No leader took the request in time. It had no effect and will have none. */

@@ -75,7 +75,7 @@ public final class ConfigWriter {
     return String.format(
         Locale.ROOT,
         """
-    # One node of a Quorumkeep cluster. docs/configuration.md explains every key.
+    # One node of a Quorumkeep cluster. docs/reference/configuration.md explains every key.
     # Relative paths start from this file's directory.
     node: "%1$s"
     cluster:
@@ -99,7 +99,7 @@ public final class ConfigWriter {
     # Who may do everything in a new cluster. Ignored once it exists.
     bootstrap:
       admin: "spiffe://%3$s/admin"
-    # Who can open images of mirrored keys; see docs/archive.md.
+    # Who can open images of mirrored keys; see docs/guides/archive.md.
     archive:
       recipients:
         - "pki/recovery.pem"

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Everything an operator can set, with the defaults filled in and every path absolute. {@code
- * docs/configuration.md} explains each.
+ * docs/reference/configuration.md} explains each.
  *
  * @param node this node's name for life; if none of the {@code members} has it, the node comes into
  *     a cluster that exists

@@ -9,7 +9,7 @@ import java.util.List;
 /**
  * The key under which the parts of one backup are encrypted. It is made for that backup, kept off
  * the heap while the backup is written or read, and sealed to the recovery recipients together with
- * the epoch secrets that the state needs. {@code docs/formats.md} has the bytes.
+ * the epoch secrets that the state needs. {@code docs/internals/formats.md} has the bytes.
  */
 public final class BackupKey implements AutoCloseable {
   private static final int MAGIC = 0x514b424b; // "QKBK"

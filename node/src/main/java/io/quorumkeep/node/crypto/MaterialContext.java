@@ -29,7 +29,7 @@ public record MaterialContext(
 
   /**
    * The one encoding of this context in {@code epoch}: every field with its length, so that no two
-   * contexts share one. {@code docs/formats.md} lists the bytes.
+   * contexts share one. {@code docs/internals/formats.md} lists the bytes.
    */
   byte[] encode(byte format, int epoch) {
     byte[] cluster = clusterId.getBytes(StandardCharsets.UTF_8);

@@ -43,7 +43,7 @@ record CertificateExamination(NodeConfig config, Instant now) implements Doctor.
     } catch (IllegalArgumentException e) {
       return List.of(
           Finding.broken(
-              plane, String.valueOf(e.getMessage()), "see docs/configuration.md#certificates"));
+              plane, String.valueOf(e.getMessage()), "see docs/reference/configuration.md#certificates"));
     }
     List<Finding> findings = new ArrayList<>();
     findings.add(life(plane, "certificate", identity.certificate(), RENEW));
@@ -53,7 +53,7 @@ record CertificateExamination(NodeConfig config, Instant now) implements Doctor.
               plane,
               "authority " + authority.getSubjectX500Principal(),
               authority,
-              "add its successor to the file first; see docs/operations.md#certificates"));
+              "add its successor to the file first; see docs/operations/operations.md#certificates"));
     }
     if (!names(identity.certificate(), host)) {
       findings.add(

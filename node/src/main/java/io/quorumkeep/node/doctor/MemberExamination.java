@@ -46,7 +46,7 @@ record MemberExamination(NodeConfig config, boolean running) implements Doctor.E
           Finding.broken(
               "peer plane",
               String.valueOf(e.getMessage()),
-              "see docs/configuration.md#certificates"));
+              "see docs/reference/configuration.md#certificates"));
     }
     return findings;
   }

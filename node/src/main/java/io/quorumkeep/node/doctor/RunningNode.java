@@ -49,7 +49,7 @@ record RunningNode(String metrics, String readiness) {
                 "runs version " + version.group(1) + ", and " + installed + " is installed",
                 "restart it to finish the upgrade"));
     for (String line : readiness.lines().toList()) {
-      String repair = "docs/metrics.md#health says what to do";
+      String repair = "docs/reference/metrics.md#health says what to do";
       if (line.startsWith("[-]")) {
         findings.add(Finding.broken("readiness", line.substring(3), repair));
       } else if (line.startsWith("[!]")) {

@@ -3,7 +3,7 @@ package io.quorumkeep.node.domain;
 
 /**
  * Why a request was not carried out. A closed catalogue: programs branch on these names, so one
- * that was released keeps its meaning. docs/errors.md explains each.
+ * that was released keeps its meaning. docs/reference/errors.md explains each.
  */
 public enum Reason {
   /** No grant allows it, or one denies it. Decided before the resource is looked at. */

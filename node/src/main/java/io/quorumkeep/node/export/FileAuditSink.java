@@ -228,7 +228,7 @@ public final class FileAuditSink implements AuditSink {
         + size
         + " bytes instead of "
         + length
-        + ". To rotate it, move it away; docs/audit.md has an example";
+        + ". To rotate it, move it away; docs/operations/audit.md has an example";
   }
 
   /** Moves the file out of the way as it is: somebody may want to know what happened to it. */

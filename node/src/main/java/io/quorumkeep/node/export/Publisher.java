@@ -233,7 +233,7 @@ public final class Publisher {
     if (!halted || Integer.bitCount(failures) == 1) {
       LOG.error(
           "audit records are not published until somebody acts: \"When publishing stops\" in"
-              + " docs/audit.md says what to do. Attempt {}; the next follows in {} s",
+              + " docs/operations/audit.md says what to do. Attempt {}; the next follows in {} s",
           failures,
           settings.backOffMax().toSeconds(),
           cause);

@@ -7,7 +7,7 @@
  * file, in {@code export.kafka} the one that writes a topic. What a sink holds already is learnt
  * from the sink and from nowhere else: that is why every record is there once, whatever failed.
  * {@link io.quorumkeep.node.export.RecordJson} is the one outer form of a record, described in
- * docs/audit.md. Nothing in this package may change state or decide anything.
+ * docs/operations/audit.md. Nothing in this package may change state or decide anything.
  */
 @NullMarked
 package io.quorumkeep.node.export;

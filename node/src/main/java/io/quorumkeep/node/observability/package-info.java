@@ -12,7 +12,7 @@
  * <p>Nothing secret is reachable here. Names of keys, principals and namespaces never become
  * labels: their number has no bound, and they say who does what.
  *
- * <p>docs/metrics.md lists every metric, and a test compares it with a scrape. This package looks
+ * <p>docs/reference/metrics.md lists every metric, and a test compares it with a scrape. This package looks
  * at most others, and only the composition root knows it.
  */
 @NullMarked

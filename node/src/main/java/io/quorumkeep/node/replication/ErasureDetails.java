@@ -17,7 +17,7 @@ import java.util.stream.Collectors;
 final class ErasureDetails {
   private ErasureDetails() {}
 
-  /** The operation, as in docs/erasure.md. */
+  /** The operation, as in docs/guides/erasure.md. */
   static String operation(ErasureCommand step) {
     return step instanceof ErasureCommand.Start
         ? Permission.FINALIZE_DESTRUCTION.name()

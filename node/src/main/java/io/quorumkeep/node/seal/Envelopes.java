@@ -11,7 +11,7 @@ import java.util.Map;
 
 /**
  * What stands before everything that a root key protects: the fingerprint of the key, and the key
- * itself in one envelope for each provider, by the name of the provider. {@code docs/formats.md}
+ * itself in one envelope for each provider, by the name of the provider. {@code docs/internals/formats.md}
  * has the bytes.
  */
 final class Envelopes {

@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  * <p>It protects a stolen disk without the passphrase and nothing more: whoever can read both has
  * the root. What is sealed starts with a header that holds the costs and the salt, so they can be
  * raised later; the header is authenticated. The root key is derived when it is first needed, kept
- * off the heap, and never stored. {@code docs/formats.md} has the bytes.
+ * off the heap, and never stored. {@code docs/internals/formats.md} has the bytes.
  */
 public final class PassphraseSeal implements Seal {
   private static final int MAGIC = 0x514b5053; // "QKPS"

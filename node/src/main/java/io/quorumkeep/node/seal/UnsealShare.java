@@ -11,7 +11,7 @@ import java.util.Arrays;
 
 /**
  * One person's share of an unseal key, as text of 12 groups of 6 characters. {@code
- * docs/formats.md} has the bytes.
+ * docs/internals/formats.md} has the bytes.
  *
  * @param keyId of the unseal key
  * @param index from 1

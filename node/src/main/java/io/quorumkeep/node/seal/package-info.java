@@ -15,7 +15,7 @@
  * <p>Depends on {@code crypto} only. Nothing here keeps material in a field.
  *
  * <p><b>What is encrypted carries its root key with it</b>, in one envelope for each provider that
- * can open it (docs/root-of-trust.md). So the epoch file and the list of who can open it change in
+ * can open it (docs/operations/root-of-trust.md). So the epoch file and the list of who can open it change in
  * one write, and a provider that was taken away opens nothing new.
  *
  * <p><b>A node needs no root key to start.</b> Without one it applies the log and answers what

@@ -3,7 +3,7 @@ package io.quorumkeep.node.store;
 
 /**
  * The kinds of rows, each with a number for life. A number that falls out of use is never given
- * again; docs/formats.md says what a row of each holds.
+ * again; docs/internals/formats.md says what a row of each holds.
  */
 public enum Table {
   /**

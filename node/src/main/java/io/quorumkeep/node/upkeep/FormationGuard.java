@@ -63,10 +63,10 @@ final class FormationGuard {
     }
     return "refusing to form a blank cluster: "
         + String.join("; ", facts)
-        + ". To get its keys back, stop all nodes and restore it: see docs/backup.md. To begin anew"
+        + ". To get its keys back, stop all nodes and restore it: see docs/operations/backup.md. To begin anew"
         + " without its keys, "
         + String.join(" and ", steps)
-        + " on every node, and restart them: see docs/operations.md#empty-disks";
+        + " on every node, and restart them: see docs/operations/operations.md#empty-disks";
   }
 
   /** What is known of one source. */

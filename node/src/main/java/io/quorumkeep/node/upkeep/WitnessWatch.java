@@ -122,7 +122,7 @@ public final class WitnessWatch implements Admission {
 
   private void setBack() {
     refusal = RequestFailure.CLUSTER_SET_BACK;
-    LOG.error("{}. This node serves nobody: see docs/checkpoints.md", problem());
+    LOG.error("{}. This node serves nobody: see docs/operations/checkpoints.md", problem());
   }
 
   private void conclude() {

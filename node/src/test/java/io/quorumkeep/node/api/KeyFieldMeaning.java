@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorumkeep.node.api;
 
-/** What docs/key-states.md says about each field of a key. */
+/** What docs/reference/key-states.md says about each field of a key. */
 final class KeyFieldMeaning {
   private KeyFieldMeaning() {}
 
@@ -23,7 +23,7 @@ final class KeyFieldMeaning {
       case "deletable" -> "Whether the key and its versions may be destroyed.";
       case "exportable" -> "Whether its material may leave the cluster.";
       case "mirrored" ->
-          "Whether each version gets an [archive image](archive.md) before it is revoked or"
+          "Whether each version gets an [archive image](../guides/archive.md) before it is revoked or"
               + " destroyed.";
       case "rotation_policy" -> "When the key is rotated by itself.";
       case "usage_budget" -> "How many operations and bytes a version may protect.";

@@ -41,7 +41,7 @@ import java.util.StringJoiner;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Fills the tables of docs/key-states.md. Each cell is an answer of the code: a state and a command
+ * Fills the tables of docs/reference/key-states.md. Each cell is an answer of the code: a state and a command
  * are put together and decided, an attribute is edited, a version is asked for.
  */
 final class LifeDocument {

@@ -9,9 +9,9 @@ import java.nio.file.Path;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-/** The tables of docs/key-states.md stand between markers; the text around them is written. */
+/** The tables of docs/reference/key-states.md stand between markers; the text around them is written. */
 class LifeDocumentTest {
-  private static final Path PAGE = Path.of("..", "docs", "key-states.md");
+  private static final Path PAGE = Path.of("..", "docs", "reference/key-states.md");
 
   @Test
   void givenTables_whenMadeFromTheCode_thenThePageHasTheSame() throws IOException {

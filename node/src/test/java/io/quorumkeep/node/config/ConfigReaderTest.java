@@ -776,7 +776,7 @@ class ConfigReaderTest {
     Path file = Files.writeString(directory.resolve("node.yaml"), FULL);
     ConfigSource source = ConfigReader.newSource(file, Map.of());
     ConfigReader.read(file, source);
-    List<String> handbook = Files.readAllLines(Path.of("../docs/configuration.md"));
+    List<String> handbook = Files.readAllLines(Path.of("../docs/reference/configuration.md"));
 
     assertThat(source.keys()).hasSizeGreaterThan(35);
     source

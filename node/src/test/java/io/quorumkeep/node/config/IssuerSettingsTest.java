@@ -113,7 +113,7 @@ class IssuerSettingsTest {
 
   @Test
   void givenExamplesOfThePage_whenRead_thenOnlyTheirFilesAreMissing() throws IOException {
-    String page = Files.readString(Path.of("../docs/issuers.md"));
+    String page = Files.readString(Path.of("../docs/guides/issuers.md"));
     String[] blocks =
         page.replace("quorumkeep.local", "example.org").split("```yaml\nissuers:", -1);
 

@@ -88,7 +88,7 @@ class ErrorCatalogTest {
 
   @Test
   void givenCatalogue_whenComparedWithItsPage_thenThePageSaysTheSame() throws IOException {
-    Path page = Path.of("..", "docs", "errors.md");
+    Path page = Path.of("..", "docs", "reference/errors.md");
     if (Boolean.getBoolean("quorumkeep.regenerate")) {
       Files.createDirectories(page.getParent());
       Files.writeString(page, ErrorDocument.text());

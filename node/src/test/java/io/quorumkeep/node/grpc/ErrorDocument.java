@@ -4,7 +4,7 @@ package io.quorumkeep.node.grpc;
 import io.quorumkeep.node.api.replicated.ErrorCatalog;
 import java.time.Duration;
 
-/** Writes docs/errors.md from the catalogue. */
+/** Writes docs/reference/errors.md from the catalogue. */
 final class ErrorDocument {
   private static final String START =
       """

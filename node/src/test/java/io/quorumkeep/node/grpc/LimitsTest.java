@@ -103,7 +103,7 @@ class LimitsTest {
             StatusRuntimeException.class, () -> keys.getKey(ofSize(2 * 1024 * 1024)));
 
     assertThat(failure.getStatus().getCode()).isEqualTo(Status.Code.RESOURCE_EXHAUSTED);
-    // By these words clients know it, as docs/errors.md says: gRPC gives no reason.
+    // By these words clients know it, as docs/reference/errors.md says: gRPC gives no reason.
     assertThat(failure.getStatus().getDescription())
         .startsWith("gRPC message exceeds maximum size");
   }

@@ -127,7 +127,7 @@ class SpellingsTest {
 
     Matcher recipe =
         Pattern.compile("(?s)```sh\ncontext=tenant1\n(.*?)```")
-            .matcher(Files.readString(Path.of("../docs/upgrades.md")));
+            .matcher(Files.readString(Path.of("../docs/operations/upgrades.md")));
     assertThat(recipe.find()).isTrue();
     ProcessBuilder shell = new ProcessBuilder("bash", "-euo", "pipefail", "-c", recipe.group(1));
     shell.environment().put("context", context);

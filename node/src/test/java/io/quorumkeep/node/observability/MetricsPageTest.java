@@ -14,10 +14,10 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 
-/** Compares docs/metrics.md with what a node shows. */
+/** Compares docs/reference/metrics.md with what a node shows. */
 class MetricsPageTest {
   private static final Path PAGE =
-      Path.of(System.getProperty("basedir", "."), "..", "docs", "metrics.md");
+      Path.of(System.getProperty("basedir", "."), "..", "docs", "reference/metrics.md");
 
   /** A row of a table: name, perhaps a dagger, type, labels, meaning. */
   private static final Pattern ROW =

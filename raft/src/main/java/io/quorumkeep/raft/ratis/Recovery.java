@@ -65,7 +65,7 @@ final class Recovery {
                 + group.getParent()
                 + " is that of a cluster with another name or trust domain. Keep it, and write"
                 + " both into the configuration as they were. If nobody changed them, an older"
-                + " build read them otherwise: docs/upgrades.md says how");
+                + " build read them otherwise: docs/operations/upgrades.md says how");
       }
     }
   }

@@ -11,7 +11,7 @@ import java.util.stream.Stream;
 
 /**
  * What helps against a refusal, by its reason. Reasons share an entry if the same helps against all
- * of them; those of docs/errors.md all have one.
+ * of them; those of docs/reference/errors.md all have one.
  */
 enum Advice {
   GRANT(
@@ -121,7 +121,7 @@ enum Advice {
   CURRENT_IMAGE(
       "fetch the current image with 'quorumkeep archive get', and recover from that",
       "RECOVERY_MISMATCH"),
-  RECIPIENTS("set archive.recipients on every node; see docs/archive.md", "ARCHIVE_NOT_CONFIGURED"),
+  RECIPIENTS("set archive.recipients on every node; see docs/guides/archive.md", "ARCHIVE_NOT_CONFIGURED"),
   LONGER("repeat the command with a longer --timeout; each try gets further", "IMAGES_INCOMPLETE"),
   ERASURE("'quorumkeep erasure status --watch' shows when it is complete", "ERASURE_RUNNING"),
   BACKUP("begin a new backup", "BACKUP_NOT_FOUND"),
@@ -142,13 +142,13 @@ enum Advice {
   ISSUER("'quorumkeep doctor' on a node says why it cannot read the keys", "ISSUER_UNAVAILABLE"),
   PUBLISHING(
       "repeat the command when audit records are published again; see 'When publishing stops' in"
-          + " docs/audit.md",
+          + " docs/operations/audit.md",
       "AUDIT_OUTBOX_FULL"),
   SEAL("'quorumkeep cluster seal-status' says what it waits for", "SEALED"),
   RESERVED_KEY("use another key; the cluster needs this one for itself", "KEY_RESERVED"),
   OWN_RECORD("check the number of the record, and the key after --use-of", "RECORD_NOT_FOUND"),
   WITNESS(
-      "'quorumkeep cluster status' says what the witnesses answer; see docs/checkpoints.md",
+      "'quorumkeep cluster status' says what the witnesses answer; see docs/operations/checkpoints.md",
       "WITNESS_NOT_HEARD",
       "CLUSTER_SET_BACK"),
   OTHER_NODE(

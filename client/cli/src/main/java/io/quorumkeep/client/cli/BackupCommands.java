@@ -26,7 +26,7 @@ final class BackupCommands {
         CliCommand.of(
                 "create",
                 "Writes a backup of all state, as it is now, to a new place, and checks it.",
-                "Nobody can read it without a recovery key: docs/backup.md.")
+                "Nobody can read it without a recovery key: docs/operations/backup.md.")
             .filling(CreateBackupRequest.getDefaultInstance())
             .flag("--to", "PLACE", Places.NEW + " {time} in it stands for the time.")
             .last(Flag::required)

@@ -42,7 +42,7 @@ final class KeyCommands {
                 KeyServiceGrpc.getListKeysMethod(),
                 "Lists the keys of a namespace by name.")
             .about("NAMESPACE", Names::namespace, "pay, or namespaces/pay.")
-            .field("--filter", "Such as 'state = ACTIVE AND labels.team = \"pay\"'; see find.md.")
+            .field("--filter", "Such as 'state = ACTIVE AND labels.team = \"pay\"'; see docs/guides/find.md.")
             .field("--due-before", "Only those for which something is due before this time.")
             .field("--unused-since", "Only those that nobody has used since this time.")
             .sets("--reverse", "order_by", "name desc", "From the last name to the first."),
@@ -124,7 +124,7 @@ final class KeyCommands {
             .about("KEY", Names::key, KEY)
             .field(
                 "--algorithm",
-                "AES_256, ED25519, EC_P256, ML_DSA_65 …; see algorithms.md. Default: AES_256.")
+                "AES_256, ED25519, EC_P256, ML_DSA_65 …; see docs/reference/algorithms.md. Default: AES_256.")
             .last(flag -> flag.defaultsTo("AES_256"))
             .field(
                 "--usage",

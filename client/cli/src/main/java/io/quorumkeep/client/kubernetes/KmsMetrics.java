@@ -10,7 +10,7 @@ import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.LongStream;
 
-/** The metrics of the provider. docs/kubernetes-kms.md lists them. */
+/** The metrics of the provider. docs/guides/kubernetes-kms.md lists them. */
 final class KmsMetrics {
   static final String CONTENT_TYPE = "text/plain; version=0.0.4; charset=utf-8";
 

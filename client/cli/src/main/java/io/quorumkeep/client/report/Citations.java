@@ -19,7 +19,7 @@ import java.util.function.Consumer;
 /**
  * The proofs of the records that a report names, under one checkpoint.
  *
- * @param bytes as docs/report.md describes them
+ * @param bytes as docs/guides/report.md describes them
  * @param gaps say why records have no proof
  */
 @SuppressWarnings("ArrayRecordComponent") // They are never compared.

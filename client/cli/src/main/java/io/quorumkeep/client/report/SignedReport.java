@@ -23,7 +23,7 @@ import java.util.List;
 import java.util.regex.Pattern;
 
 /**
- * The file of a report, taken apart as docs/report.md describes. This knows no format: each has an
+ * The file of a report, taken apart as docs/guides/report.md describes. This knows no format: each has an
  * anchor line where it does no harm, and the proofs stand before it in lines of the same form.
  */
 public final class SignedReport {

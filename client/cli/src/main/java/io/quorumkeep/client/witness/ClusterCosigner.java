@@ -43,7 +43,7 @@ public final class ClusterCosigner implements Cosigner {
     }
     if (!signature.keyVersion().equals(version.keyVersion())) {
       throw new IOException(
-          key + " was rotated, and a new key is a new witness; see docs/witnesses.md");
+          key + " was rotated, and a new key is a new witness; see docs/operations/witnesses.md");
     }
     return signature.bytes();
   }

@@ -27,7 +27,7 @@ class AdviceTest {
 
   @Test
   void givenCatalogueOfErrors_whenRead_thenEachReasonHasItsAdvice() throws IOException {
-    String catalogue = Files.readString(Path.of("../../docs/errors.md"));
+    String catalogue = Files.readString(Path.of("../../docs/reference/errors.md"));
     List<String> reasons =
         ROW.matcher(catalogue).results().map((MatchResult row) -> row.group(1)).toList();
 

@@ -31,7 +31,7 @@ import javax.crypto.Cipher;
 import javax.crypto.spec.GCMParameterSpec;
 import javax.crypto.spec.SecretKeySpec;
 
-/** Has a fake cluster give backups as a node does, written once more from docs/formats.md. */
+/** Has a fake cluster give backups as a node does, written once more from docs/internals/formats.md. */
 final class FakeBackups {
   static final String CLUSTER_ID = "6f1f6a3e-9f5e-4f0e-8d6b-0a3c1c5a7e11";
 

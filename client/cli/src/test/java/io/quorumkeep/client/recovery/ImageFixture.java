@@ -27,7 +27,7 @@ import org.bouncycastle.jce.provider.BouncyCastleProvider;
 import org.bouncycastle.operator.OutputAEADEncryptor;
 import org.bouncycastle.operator.jcajce.JcaAlgorithmParametersConverter;
 
-/** Images as a node makes them, written down here once more from docs/formats.md. */
+/** Images as a node makes them, written down here once more from docs/internals/formats.md. */
 public final class ImageFixture {
   /** The material in every image made here. */
   public static final byte[] MATERIAL = "0123456789abcdef".getBytes(StandardCharsets.US_ASCII);

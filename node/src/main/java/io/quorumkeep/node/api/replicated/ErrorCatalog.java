@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Every error that a client can meet: the name is {@code ErrorInfo.reason}, which programs branch
- * on. Released names keep their meaning and their code. docs/errors.md is made from this.
+ * on. Released names keep their meaning and their code. docs/reference/errors.md is made from this.
  */
 public enum ErrorCatalog {
   PERMISSION_DENIED(
@@ -224,7 +224,7 @@ public enum ErrorCatalog {
       Code.FAILED_PRECONDITION,
       "The data directory of a node is that of a member that has left the cluster. Only nodes are"
           + " told so.",
-      "Empty the data directory, and allow the node to come in: see [Members](members.md)."),
+      "Empty the data directory, and allow the node to come in: see [Members](../operations/members.md)."),
   LAST_MEMBER(
       Code.FAILED_PRECONDITION,
       "The node cannot leave, because no other member that votes would be left.",
@@ -267,7 +267,7 @@ public enum ErrorCatalog {
       Duration.ofSeconds(1),
       "Too many audit records wait to be published to the audit topic or file. The cluster refuses"
           + " requests until some of them are published.",
-      "Retry later. Operators: see [When publishing stops](audit.md#when-publishing-stops)."),
+      "Retry later. Operators: see [When publishing stops](../operations/audit.md#when-publishing-stops)."),
   SEALED(
       Code.UNAVAILABLE,
       Duration.ofSeconds(1),
@@ -318,7 +318,7 @@ public enum ErrorCatalog {
       Code.FAILED_PRECONDITION,
       "The version needs an image in the archive, or a backup was asked for, but this node has no"
           + " recovery recipient to encrypt it for. Nothing was changed.",
-      "Operators: set archive.recipients on every node (see [Archive and recovery](archive.md)),"
+      "Operators: set archive.recipients on every node (see [Archive and recovery](../guides/archive.md)),"
           + " then send the request again. To destroy or revoke the key without an image, switch"
           + " mirroring off first."),
   LOSS_NOT_ACCEPTED(
@@ -326,11 +326,11 @@ public enum ErrorCatalog {
       "The cluster was restored, and may lack revocations that were made after" + " the backup.",
       "Operators: repeat them, then run `quorumkeep cluster accept-loss` (see"
           + " [Backup and"
-          + " restore](backup.md#accept-the-loss))."),
+          + " restore](../operations/backup.md#accept-the-loss))."),
   LOGIN_ENDED(
       Code.UNAUTHENTICATED,
       "The credential or token that the request came with was revoked, or has expired.",
-      "Log in again, or ask for a new credential (see [Credentials](credentials.md))."),
+      "Log in again, or ask for a new credential (see [Credentials](../guides/credentials.md))."),
   CREDENTIAL_NOT_FOUND(
       Code.NOT_FOUND, "No credential has this name.", "Check the name with ListCredentials."),
   CREDENTIAL_ALREADY_EXISTS(
@@ -366,7 +366,7 @@ public enum ErrorCatalog {
       Code.FAILED_PRECONDITION,
       "The request uses an operation, a field or a value that the feature level of the cluster does"
           + " not know yet, or that this node is too old for. The request had no effect.",
-      "Upgrade all nodes, then raise the feature level (see [Upgrades](upgrades.md)). Or leave"
+      "Upgrade all nodes, then raise the feature level (see [Upgrades](../operations/upgrades.md)). Or leave"
           + " out what is new."),
   FEATURE_LEVEL_NOT_HIGHER(
       Code.FAILED_PRECONDITION,

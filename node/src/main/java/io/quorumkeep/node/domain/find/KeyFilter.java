@@ -21,7 +21,7 @@ public final class KeyFilter {
   /**
    * Reads a filter; an empty one matches every key.
    *
-   * @param text terms joined by AND, as docs/find.md has them; at most {@link #MAX_LENGTH}
+   * @param text terms joined by AND, as docs/guides/find.md has them; at most {@link #MAX_LENGTH}
    *     characters and 16 terms
    * @param namespace the one whose keys are asked for
    * @throws IllegalArgumentException if it is no filter: at which character, and what should be

@@ -8,7 +8,7 @@ import java.util.Set;
 
 /**
  * What kind of key. What can be done with it, and how its material is made, is in {@code
- * crypto.algorithm}; docs/algorithms.md has the tables.
+ * crypto.algorithm}; docs/reference/algorithms.md has the tables.
  */
 public enum KeyAlgorithm {
   AES_128(1, 128, Sets.AES),

@@ -7,7 +7,7 @@ import java.util.Arrays;
  * Key material as it is stored: under the secret of an epoch, useless without it.
  *
  * @param epoch which epoch secret opens it, from 1
- * @param blob opaque here; docs/formats.md has the bytes. Not copied: nobody changes it
+ * @param blob opaque here; docs/internals/formats.md has the bytes. Not copied: nobody changes it
  */
 public record WrappedMaterial(int epoch, byte[] blob) {
   /** Bytes of a blob. */

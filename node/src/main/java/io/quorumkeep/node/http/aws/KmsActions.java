@@ -41,7 +41,7 @@ final class KmsActions {
     Action action = byTarget.get(target);
     if (action == null) {
       throw AwsError.UNSUPPORTED_OPERATION.because(
-          shown(target) + " is not served; docs/aws-kms.md lists what is");
+          shown(target) + " is not served; docs/guides/aws-kms.md lists what is");
     }
     call.parameters()
         .fields()

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// The actions that lead a key or a version through its life: docs/key-states.md.
+// The actions that lead a key or a version through its life: docs/reference/key-states.md.
 
 import { h } from '/lib/preact.js';
 import { post } from '../model/api.js';

@@ -13,7 +13,7 @@ export function takeSecret() {
   return Boolean(secret);
 }
 
-/** A request that failed. `reason` is one of docs/errors.md, if the cluster gave one. */
+/** A request that failed. `reason` is one of docs/reference/errors.md, if the cluster gave one. */
 export class Failure extends Error {
   constructor(message, reason = '') {
     super(message);

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// Verifies the hash chain of the audit trail, as docs/formats.md describes it. It uses nothing
+// Verifies the hash chain of the audit trail, as docs/internals/formats.md describes it. It uses nothing
 // but the browser, so it trusts neither the cluster nor the command in between.
 
 const FORMAT = 1;

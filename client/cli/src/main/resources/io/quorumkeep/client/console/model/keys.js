@@ -15,7 +15,7 @@ const withDates = (page) => page.keys.map((key, index) => ({ ...key, ...page.dat
 
 const literal = (text) => `"${text.replace(/["\\]/g, '\\$&')}"`;
 
-/** The filter of docs/find.md. A label is "team" or "team=pay". */
+/** The filter of docs/guides/find.md. A label is "team" or "team=pay". */
 export function filterOf({ name, state, owner, label }) {
   const [, labelName, labelValue] = /^([^=]*)(?:=(.*))?$/s.exec(label ?? '');
   return [

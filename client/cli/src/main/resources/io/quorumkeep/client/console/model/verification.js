@@ -11,7 +11,7 @@ const CHECKPOINT_MS = 60_000;
 
 const RESTORES = ['RESTORE_BACKUP', 'RECOVER_CLUSTER'];
 
-/** The last checkpoint of docs/formats.md. It is empty if there is none, or has an `error`. */
+/** The last checkpoint of docs/internals/formats.md. It is empty if there is none, or has an `error`. */
 async function lastCheckpoint(signal) {
   try {
     const { checkpoint } = await get('/v1/checkpoint', {}, signal);
