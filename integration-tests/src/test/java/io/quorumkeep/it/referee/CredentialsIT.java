@@ -30,7 +30,7 @@ class CredentialsIT {
     String logIn = logIn(cluster.url(), "$VAULT_ROLE_ID", "$VAULT_SECRET_ID");
 
     assertThat(user.sh(SETTINGS + page.sh("") + logIn)).endsWith("200");
-    user.sh(page.sh("Change it, and end it"));
+    user.sh(page.sh("Rotate, extend and revoke"));
 
     assertThat(user.sh(SETTINGS + "source next.env\n" + logIn)).doesNotEndWith("200");
   }

@@ -15,13 +15,13 @@ class CurlIT {
   @Test
   void givenThePage_whenItsLinesRunAndTheLeaderDies_thenAllWorksAndIsRecorded(
       SharedCluster cluster, Workstation user) {
-    assertThat(user.sh(page.sh("", "Without a certificate")).lines())
+    assertThat(user.sh(page.sh("", "Bearer authentication")).lines())
         .containsExactly("namespaces/shop/keys/orders", "hello", "KEY_STATE_ACTIVE");
 
     String first = page.sh("");
     String function = first.substring(0, first.indexOf("\n}\n") + 3);
     cluster.whileLeaderIsDead(
-        () -> assertThat(user.sh(function + page.sh("When a node dies"))).isEqualTo("2"));
+        () -> assertThat(user.sh(function + page.sh("Idempotent retries"))).isEqualTo("2"));
 
     List<String> recorded =
         cluster.records("namespaces/shop/keys/orders").stream()

@@ -182,7 +182,7 @@ class VaultClientsIT {
     reach(cluster, user, "transit-vault");
     user.sh(
         "QUORUMKEEP_URL=$URL QUORUMKEEP_CA=$CA QUORUMKEEP_CERT=$CERT QUORUMKEEP_KEY=$KEY\n"
-            + PAGE.sh("Unseal a Vault"));
+            + PAGE.sh("Vault auto-unseal"));
     String address = "127.0.0.1:" + Ports.free(1).get(0);
     user.set("VAULT_ADDR", "http://" + address);
     user.write(
