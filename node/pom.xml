@@ -199,7 +199,6 @@
       <plugin>
         <groupId>org.jacoco</groupId>
         <artifactId>jacoco-maven-plugin</artifactId>
-        <version>0.8.15</version>
         <configuration>
           <!-- Only these have a floor, and measuring the others takes time. -->
           <includes>
