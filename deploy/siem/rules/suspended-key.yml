@@ -1,20 +1,12 @@
-title: Quorumkeep Key Suspended
-id: 96d8839c-b119-4115-8583-c5cedc8956a5
-name: quorumkeep_key_suspended
-status: test
-logsource:
-  product: quorumkeep
-  service: audit
-detection:
-  suspended:
-    api.operation: SuspendKey
-    status_id: 1
-  condition: suspended
----
-title: Quorumkeep Use Forbidden by the State of a Key
+title: Quorumkeep Use of a Suspended or Revoked Key
 id: b0907fb7-37e5-47f6-9a1a-15f49ef2ce51
-name: quorumkeep_use_forbidden
+related:
+  - id: 0a9639d5-7b20-44df-9ec8-d5e2ec534401
+    type: obsolete
 status: test
+description: >-
+  Somebody tried to use a key whose state forbids it. The record does not name the state; "quorumkeep key get"
+  shows it.
 logsource:
   product: quorumkeep
   service: audit
@@ -42,18 +34,6 @@ detection:
       - GetPublicKey
       - ImportMaterial
   condition: forbidden
----
-title: Quorumkeep Use of a Suspended Key
-id: 0a9639d5-7b20-44df-9ec8-d5e2ec534401
-status: test
-description: >-
-  Somebody tried to use a key after its suspension, and was refused. The record of the refusal does not name
-  the state of the key, so the rule looks for the suspension before it.
-correlation:
-  type: temporal_ordered
-  rules: [quorumkeep_key_suspended, quorumkeep_use_forbidden]
-  group-by: [resource_uid]
-  timespan: 7d
 falsepositives:
-  - The key was revoked after its suspension, and is refused for that reason.
+  - A service uses a key that is not yet active, or has expired.
 level: medium

@@ -12,10 +12,11 @@ detection:
     api.operation: CreateGrant
     status_id: 1
     grant_effect: ALLOW
+  # Not endswith: an escaped asterisk does not survive conversion for Splunk and Elastic.
   wide_resource:
-    grant_resource|endswith: '\*'
+    grant_resource|re: '.*[*]'
   wide_principal:
-    grant_principal|endswith: '\*'
+    grant_principal|re: '.*[*]'
   wide_permission:
     grant_permissions|contains: [CREATE_GRANT, APPROVE_PROPOSAL]
   deny_revoked:

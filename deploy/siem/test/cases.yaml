@@ -16,17 +16,14 @@ mass-retrieval:
     the last only looked at: [*nineteen, payments GetKey k20 OK]
 suspended-key:
   fires:
-    retrieval: [admin SuspendKey k1 OK, payments RetrieveKey k1 KEY_STATE_FORBIDS +1s]
-    encryption days later: [admin SuspendKey k1 OK, admin Encrypt k1 KEY_STATE_FORBIDS +6d]
+    retrieval: [payments RetrieveKey k1 KEY_STATE_FORBIDS]
+    encryption weeks later: [admin SuspendKey k1 OK, admin Encrypt k1 KEY_STATE_FORBIDS +20d]
     suspended version: [admin SuspendKey k3 OK, payments RetrieveKey k3 KEY_STATE_FORBIDS +1s]
-  silent:
-    another key: [admin SuspendKey k1 OK, payments RetrieveKey k2 KEY_STATE_FORBIDS +1s]
     revoked key: [admin RevokeKey k2 OK, payments RetrieveKey k2 KEY_STATE_FORBIDS +1s]
-    suspension denied: [payments SuspendKey k2 PERMISSION_DENIED, payments RetrieveKey k2 KEY_STATE_FORBIDS +1s]
-    refused before: [payments RetrieveKey k1 KEY_STATE_FORBIDS, admin SuspendKey k1 OK +1s]
+  silent:
     usable again: [admin SuspendKey k1 OK, payments RetrieveKey k1 OK +1s]
     not a use: [admin SuspendKey k1 OK, admin ActivateKey k1 KEY_STATE_FORBIDS +1s]
-    after the window: [admin SuspendKey k1 OK, payments RetrieveKey k1 KEY_STATE_FORBIDS +8d]
+    no permission: [payments RetrieveKey salaries PERMISSION_DENIED]
 wider-grant:
   fires:
     all keys: [admin CreateGrant everything OK]

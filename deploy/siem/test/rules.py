@@ -86,6 +86,7 @@ def query_of(rule):
 
 def fires(query, columns, events):
     with closing(sqlite3.connect(":memory:")) as database:
+        database.create_function("regexp", 2, lambda pattern, value: bool(value and re.search(pattern, value)))
         database.execute(f"CREATE TABLE logs ({', '.join(f'`{name}`' for name in columns)})")
         rows = [[event.get(name) for name in columns] for event in events]
         database.executemany(f"INSERT INTO logs VALUES ({', '.join('?' * len(columns))})", rows)
