@@ -6,12 +6,19 @@
   <version>0.1.0-SNAPSHOT</version>
   <packaging>pom</packaging>
   <modules>
-    <module>proto</module>
+    <module>proto/api</module>
+    <module>proto/internal</module>
+    <module>proto/common</module>
     <module>raft</module>
     <module>node</module>
     <module>client/library</module>
     <module>client/adapters</module>
     <module>client/audit</module>
+    <module>client/server</module>
+    <module>client/report</module>
+    <module>client/console</module>
+    <module>client/witness</module>
+    <module>client/kubernetes-kms</module>
     <module>client/cli</module>
     <module>integration-tests/kafka-broker</module>
     <module>integration-tests</module>
@@ -131,8 +138,24 @@
       </dependency>
       <dependency>
         <groupId>io.quorumkeep</groupId>
+        <artifactId>quorumkeep-api</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.quorumkeep</groupId>
+        <artifactId>quorumkeep-internal-proto</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.quorumkeep</groupId>
         <artifactId>quorumkeep-proto</artifactId>
         <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.quorumkeep</groupId>
+        <artifactId>quorumkeep-proto</artifactId>
+        <version>${project.version}</version>
+        <type>test-jar</type>
       </dependency>
       <dependency>
         <groupId>io.quorumkeep</groupId>
@@ -170,6 +193,31 @@
         <artifactId>quorumkeep-audit</artifactId>
         <version>${project.version}</version>
         <type>test-jar</type>
+      </dependency>
+      <dependency>
+        <groupId>io.quorumkeep</groupId>
+        <artifactId>quorumkeep-http-server</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.quorumkeep</groupId>
+        <artifactId>quorumkeep-report</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.quorumkeep</groupId>
+        <artifactId>quorumkeep-console</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.quorumkeep</groupId>
+        <artifactId>quorumkeep-witness</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.quorumkeep</groupId>
+        <artifactId>quorumkeep-kubernetes-kms</artifactId>
+        <version>${project.version}</version>
       </dependency>
       <dependency>
         <groupId>io.quorumkeep</groupId>
@@ -401,6 +449,17 @@
           <artifactId>jacoco-maven-plugin</artifactId>
           <version>0.8.15</version>
         </plugin>
+        <plugin>
+          <groupId>org.xolstice.maven.plugins</groupId>
+          <artifactId>protobuf-maven-plugin</artifactId>
+          <version>0.6.1</version>
+          <configuration>
+            <protocArtifact>com.google.protobuf:protoc:${version.protobuf}:exe:${os.detected.classifier}</protocArtifact>
+            <pluginId>grpc-java</pluginId>
+            <pluginArtifact>io.grpc:protoc-gen-grpc-java:${version.grpc}:exe:${os.detected.classifier}</pluginArtifact>
+            <pluginParameter>@generated=omit</pluginParameter>
+          </configuration>
+        </plugin>
       </plugins>
     </pluginManagement>
     <plugins>
@@ -598,6 +657,13 @@
         </dependencies>
       </plugin>
     </plugins>
+    <extensions>
+      <extension>
+        <groupId>kr.motd.maven</groupId>
+        <artifactId>os-maven-plugin</artifactId>
+        <version>1.7.1</version>
+      </extension>
+    </extensions>
   </build>
   <profiles>
     <profile>

@@ -20,6 +20,10 @@
     </dependency>
     <dependency>
       <groupId>io.quorumkeep</groupId>
+      <artifactId>quorumkeep-internal-proto</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.quorumkeep</groupId>
       <artifactId>quorumkeep-raft</artifactId>
     </dependency>
     <dependency>

@@ -24,11 +24,23 @@
     </dependency>
     <dependency>
       <groupId>io.quorumkeep</groupId>
-      <artifactId>quorumkeep-proto</artifactId>
+      <artifactId>quorumkeep-report</artifactId>
     </dependency>
     <dependency>
-      <groupId>com.google.errorprone</groupId>
-      <artifactId>error_prone_annotations</artifactId>
+      <groupId>io.quorumkeep</groupId>
+      <artifactId>quorumkeep-console</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.quorumkeep</groupId>
+      <artifactId>quorumkeep-witness</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.quorumkeep</groupId>
+      <artifactId>quorumkeep-kubernetes-kms</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.quorumkeep</groupId>
+      <artifactId>quorumkeep-proto</artifactId>
     </dependency>
     <dependency>
       <groupId>com.google.code.gson</groupId>
@@ -45,36 +57,6 @@
     <dependency>
       <groupId>io.grpc</groupId>
       <artifactId>grpc-api</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>io.grpc</groupId>
-      <artifactId>grpc-netty-shaded</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>io.grpc</groupId>
-      <artifactId>grpc-stub</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>io.micrometer</groupId>
-      <artifactId>micrometer-core</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>io.micrometer</groupId>
-      <artifactId>micrometer-registry-prometheus</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>com.google.api.grpc</groupId>
-      <artifactId>proto-google-common-protos</artifactId>
-    </dependency>
-    <!-- The only library of the pages of the console. -->
-    <dependency>
-      <groupId>org.webjars.npm</groupId>
-      <artifactId>preact</artifactId>
-      <scope>runtime</scope>
-    </dependency>
-    <dependency>
-      <groupId>org.apache.pdfbox</groupId>
-      <artifactId>pdfbox</artifactId>
     </dependency>
     <dependency>
       <groupId>org.bouncycastle</groupId>
@@ -147,6 +129,12 @@
       <scope>test</scope>
     </dependency>
     <dependency>
+      <groupId>io.quorumkeep</groupId>
+      <artifactId>quorumkeep-proto</artifactId>
+      <type>test-jar</type>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
       <groupId>org.junit.jupiter</groupId>
       <artifactId>junit-jupiter</artifactId>
       <scope>test</scope>
@@ -161,14 +149,19 @@
       <artifactId>archunit-junit5</artifactId>
       <scope>test</scope>
     </dependency>
-    <dependency>
-      <groupId>org.awaitility</groupId>
-      <artifactId>awaitility</artifactId>
-      <scope>test</scope>
-    </dependency>
   </dependencies>
   <build>
     <plugins>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-jar-plugin</artifactId>
+        <configuration>
+          <excludes>
+            <!-- Pages left by a build of an older commit would shadow those of the console's jar. -->
+            <exclude>io/quorumkeep/client/console/**</exclude>
+          </excludes>
+        </configuration>
+      </plugin>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-dependency-plugin</artifactId>

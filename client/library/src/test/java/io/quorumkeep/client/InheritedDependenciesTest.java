@@ -37,6 +37,7 @@ class InheritedDependenciesTest {
         bytes.put(file.getFileName().toString().replaceFirst("-[0-9].*", ""), Files.size(file));
       }
     }
+    bytes.remove("quorumkeep-api");
     bytes.remove("quorumkeep-proto");
     long total = bytes.values().stream().mapToLong(Long::longValue).sum();
     System.out.printf(Locale.ROOT, "The client brings %d bytes in %d jars.%n", total, bytes.size());

@@ -7,7 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import io.quorumkeep.client.fake.FakeNode;
-import io.quorumkeep.client.fake.TestPki;
+import io.quorumkeep.tls.TestPki;
 import io.quorumkeep.v1.GetClusterStatusRequest;
 import io.quorumkeep.v1.GetClusterStatusResponse;
 import java.io.IOException;

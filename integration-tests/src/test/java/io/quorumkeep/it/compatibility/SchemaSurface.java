@@ -10,10 +10,13 @@ import com.google.protobuf.Descriptors.ServiceDescriptor;
 import com.google.protobuf.GeneratedFile;
 import com.google.protobuf.MessageOrBuilder;
 import com.google.protobuf.TextFormat;
+import io.quorumkeep.kubernetes.v2.ProviderStatusRequest;
+import io.quorumkeep.log.v1.Entry;
 import io.quorumkeep.v1.Key;
 import java.util.Locale;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 
 /**
  * All messages and services. Those between nodes and in the store are known by their numbers alone,
@@ -28,11 +31,10 @@ final class SchemaSurface {
 
   static Set<String> lines() {
     SchemaSurface surface = new SchemaSurface();
-    for (Class<?> type : JavaSurface.classesBeside(Key.class)) {
-      if (GeneratedFile.class.isAssignableFrom(type)) {
-        surface.add(file(type));
-      }
-    }
+    Stream.of(Key.class, Entry.class, ProviderStatusRequest.class)
+        .flatMap(message -> JavaSurface.classesBeside(message).stream())
+        .filter(GeneratedFile.class::isAssignableFrom)
+        .forEach(type -> surface.add(file(type)));
     return surface.lines;
   }
 

@@ -12,7 +12,9 @@ import java.util.concurrent.TimeUnit;
  * commit before the one that first named the level in the schema.
  */
 final class OlderBuild {
-  private static final String SCHEMA = "proto/src/main/proto";
+  /** A Git pathspec that also matches where older commits keep the schema. */
+  private static final String SCHEMA = "proto/*.proto";
+
   private static final String LIBRARIES = "libraries";
   private static final int MINUTES_TO_BUILD = 10;
 

@@ -119,7 +119,7 @@ class RepositoryTest {
 
   private static Path root() {
     Path directory = Path.of("").toAbsolutePath();
-    while (!Files.exists(directory.resolve("proto/pom.xml"))) {
+    while (!Files.exists(directory.resolve("proto/api/pom.xml"))) {
       directory = directory.getParent();
       if (directory == null) {
         throw new IllegalStateException("these tests run inside a checkout of the project");

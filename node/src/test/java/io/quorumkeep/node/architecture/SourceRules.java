@@ -48,7 +48,7 @@ final class SourceRules {
       if (file.endsWith("Test.java")) {
         find(broken, SLEEP, line, at + " sleeps in a test");
       }
-      if (file.startsWith("client/cli/")) {
+      if (file.startsWith("client/")) {
         find(
             broken,
             OWN_POOL,

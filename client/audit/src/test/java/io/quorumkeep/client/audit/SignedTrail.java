@@ -7,6 +7,7 @@ import io.quorumkeep.audit.Checkpoint;
 import io.quorumkeep.audit.MerkleProofs;
 import io.quorumkeep.audit.NoteText;
 import io.quorumkeep.audit.RecordProof;
+import io.quorumkeep.audit.ReferenceTree;
 import io.quorumkeep.audit.SignedNote;
 import io.quorumkeep.audit.VerifierKey;
 import java.time.Instant;

@@ -2,7 +2,7 @@
 package io.quorumkeep.client.cli;
 
 import io.quorumkeep.client.fake.FakeCluster;
-import io.quorumkeep.client.fake.TestPki;
+import io.quorumkeep.tls.TestPki;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;

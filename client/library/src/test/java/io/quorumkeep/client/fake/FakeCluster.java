@@ -4,6 +4,7 @@ package io.quorumkeep.client.fake;
 import com.google.protobuf.Message;
 import io.quorumkeep.client.QuorumkeepClient;
 import io.quorumkeep.client.QuorumkeepClientBuilder;
+import io.quorumkeep.tls.TestPki;
 import io.quorumkeep.v1.GetClusterStatusRequest;
 import io.quorumkeep.v1.GetClusterStatusResponse;
 import java.nio.file.Path;

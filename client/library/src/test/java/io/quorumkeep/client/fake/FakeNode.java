@@ -14,6 +14,7 @@ import io.grpc.netty.shaded.io.netty.handler.ssl.ClientAuth;
 import io.grpc.stub.ServerCallStreamObserver;
 import io.grpc.stub.ServerCalls;
 import io.grpc.stub.StreamObserver;
+import io.quorumkeep.tls.TestPki;
 import io.quorumkeep.v1.ArchiveServiceGrpc;
 import io.quorumkeep.v1.AuditServiceGrpc;
 import io.quorumkeep.v1.BackupServiceGrpc;
