@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.quorumkeep.client.cli.io.Terminal;
 import io.quorumkeep.node.SingleNode;
 import io.quorumkeep.node.grpc.ApiFixture;
 import java.io.ByteArrayOutputStream;

@@ -1,6 +1,36 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorumkeep.client.cli;
 
+import io.quorumkeep.client.cli.access.AccessCommands;
+import io.quorumkeep.client.cli.access.CredentialCommands;
+import io.quorumkeep.client.cli.access.GovernanceCommands;
+import io.quorumkeep.client.cli.access.GrantCommands;
+import io.quorumkeep.client.cli.archive.ArchiveCommands;
+import io.quorumkeep.client.cli.archive.RecoveryKeyCommands;
+import io.quorumkeep.client.cli.args.Flag;
+import io.quorumkeep.client.cli.args.UsageException;
+import io.quorumkeep.client.cli.audit.AuditCommands;
+import io.quorumkeep.client.cli.audit.CheckpointCommands;
+import io.quorumkeep.client.cli.audit.EvidenceCommands;
+import io.quorumkeep.client.cli.audit.ReportCommands;
+import io.quorumkeep.client.cli.backup.BackupCommands;
+import io.quorumkeep.client.cli.cluster.ClusterCommands;
+import io.quorumkeep.client.cli.cluster.ErasureCommands;
+import io.quorumkeep.client.cli.command.CliCommand;
+import io.quorumkeep.client.cli.command.ErrorReport;
+import io.quorumkeep.client.cli.command.Invocation;
+import io.quorumkeep.client.cli.command.Settings;
+import io.quorumkeep.client.cli.crypto.CryptoCommands;
+import io.quorumkeep.client.cli.crypto.FileCommands;
+import io.quorumkeep.client.cli.io.Destination;
+import io.quorumkeep.client.cli.io.ExitCode;
+import io.quorumkeep.client.cli.io.Output;
+import io.quorumkeep.client.cli.io.Terminal;
+import io.quorumkeep.client.cli.io.TerminalDetection;
+import io.quorumkeep.client.cli.key.KeyCommands;
+import io.quorumkeep.client.cli.server.ConsoleCommand;
+import io.quorumkeep.client.cli.server.KubernetesKmsCommand;
+import io.quorumkeep.client.cli.server.WitnessCommand;
 import java.io.BufferedOutputStream;
 import java.io.FileDescriptor;
 import java.io.FileOutputStream;

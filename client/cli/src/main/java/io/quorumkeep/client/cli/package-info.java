@@ -4,9 +4,10 @@
  * and scripts.
  *
  * <p>Start at {@link io.quorumkeep.client.cli.QuorumkeepCli}. What a command gives goes to standard
- * output, everything else to standard error; {@link io.quorumkeep.client.cli.ExitCode} says how it
- * ended. This is the one package of the client that may print, and it prints through {@link
- * io.quorumkeep.client.cli.Terminal} only, so that tests see what a user sees.
+ * output, everything else to standard error; {@link io.quorumkeep.client.cli.io.ExitCode} says how
+ * it ended. Its subpackages are not a public API. This is the one part of the client that may
+ * print, and it prints through {@link io.quorumkeep.client.cli.io.Terminal} only, so that tests see
+ * what a user sees.
  */
 @NullMarked
 package io.quorumkeep.client.cli;

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorumkeep.client.cli;
 
+import io.quorumkeep.client.cli.io.Terminal;
 import io.quorumkeep.client.fake.FakeCluster;
 import io.quorumkeep.tls.TestPki;
 import java.io.ByteArrayInputStream;
@@ -15,7 +16,7 @@ import java.util.List;
 import java.util.Map;
 
 /** Runs commands as a user would, and keeps what the user would see. */
-final class CliRun {
+public final class CliRun {
   private final Path home;
   private final Map<String, String> environment = new HashMap<>();
   private boolean terminal;
@@ -24,12 +25,12 @@ final class CliRun {
   private final ByteArrayOutputStream out = new ByteArrayOutputStream();
   private final ByteArrayOutputStream err = new ByteArrayOutputStream();
 
-  CliRun(Path home) {
+  public CliRun(Path home) {
     this.home = home;
   }
 
   /** With an environment that leads to {@code cluster}. */
-  static CliRun of(FakeCluster cluster, Path home) {
+  public static CliRun of(FakeCluster cluster, Path home) {
     return new CliRun(home)
         .with("QUORUMKEEP_NODES", cluster.addresses())
         .with("QUORUMKEEP_CA", cluster.authority().toString())
@@ -38,18 +39,18 @@ final class CliRun {
         .with("QUORUMKEEP_TIMEOUT", "10s");
   }
 
-  CliRun with(String variable, String value) {
+  public CliRun with(String variable, String value) {
     environment.put(variable, value);
     return this;
   }
 
-  CliRun without(String variable) {
+  public CliRun without(String variable) {
     environment.remove(variable);
     return this;
   }
 
   /** At a terminal, where somebody types {@code text}. */
-  CliRun atTerminal(String text) {
+  public CliRun atTerminal(String text) {
     terminal = true;
     input = text.getBytes(StandardCharsets.UTF_8);
     return this;
@@ -62,7 +63,7 @@ final class CliRun {
   }
 
   /** With this on standard input, which is no terminal. */
-  CliRun reading(byte[] content) {
+  public CliRun reading(byte[] content) {
     terminal = false;
     input = content;
     return this;
@@ -74,7 +75,7 @@ final class CliRun {
    * @param script of bash, in which {@code "$@"} is the command
    * @return all that it printed, and its exit code in the last line
    */
-  String runInShell(String script, String... args) throws IOException, InterruptedException {
+  public String runInShell(String script, String... args) throws IOException, InterruptedException {
     List<String> command = new ArrayList<>(List.of("bash", "-c", script + "; echo $?", "bash"));
     command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
     command.addAll(List.of("-XX:TieredStopAtLevel=1", "-Xmx256m", "-cp"));
@@ -90,7 +91,7 @@ final class CliRun {
     return printed;
   }
 
-  int run(String... args) {
+  public int run(String... args) {
     out.reset();
     err.reset();
     return QuorumkeepCli.run(
@@ -106,15 +107,15 @@ final class CliRun {
         args);
   }
 
-  byte[] rawOut() {
+  public byte[] rawOut() {
     return out.toByteArray();
   }
 
-  String out() {
+  public String out() {
     return out.toString(StandardCharsets.UTF_8);
   }
 
-  String err() {
+  public String err() {
     return err.toString(StandardCharsets.UTF_8);
   }
 }

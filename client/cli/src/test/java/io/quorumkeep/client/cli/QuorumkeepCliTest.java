@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.Message;
 import io.grpc.Status.Code;
+import io.quorumkeep.client.cli.io.ExitCode;
 import io.quorumkeep.client.fake.Answers;
 import io.quorumkeep.client.fake.FakeCluster;
 import io.quorumkeep.client.fake.Refusals;

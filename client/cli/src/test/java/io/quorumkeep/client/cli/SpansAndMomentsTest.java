@@ -5,6 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.protobuf.Message;
+import io.quorumkeep.client.cli.args.Durations;
+import io.quorumkeep.client.cli.args.Moments;
+import io.quorumkeep.client.cli.args.UsageException;
 import io.quorumkeep.client.fake.Answers;
 import io.quorumkeep.client.fake.FakeCluster;
 import io.quorumkeep.v1.CreateKeyRequest;

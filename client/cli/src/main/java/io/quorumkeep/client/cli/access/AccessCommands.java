@@ -1,0 +1,95 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorumkeep.client.cli.access;
+
+import io.quorumkeep.client.admin.Scans;
+import io.quorumkeep.client.cli.args.CommonHelp;
+import io.quorumkeep.client.cli.args.Flag;
+import io.quorumkeep.client.cli.args.Moments;
+import io.quorumkeep.client.cli.args.Names;
+import io.quorumkeep.client.cli.args.UsageException;
+import io.quorumkeep.client.cli.command.CliCommand;
+import io.quorumkeep.client.cli.command.Invocation;
+import io.quorumkeep.client.cli.io.ExitCode;
+import io.quorumkeep.v1.CheckAccessRequest;
+import io.quorumkeep.v1.DryRunGrantRequest;
+import io.quorumkeep.v1.HistoryServiceGrpc;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** Commands about what the grants mean, and would have meant. */
+public final class AccessCommands {
+  private static final List<String> GRANT = List.of("--principal", "--resource", "--permission");
+
+  private static final List<String> CONDITIONS =
+      List.of("--until", "--hours", "--network", "--associated-data", "--uses-per-day");
+
+  private AccessCommands() {}
+
+  public static List<CliCommand> all() {
+    return List.of(
+        CliCommand.of(
+                "check",
+                "Says whether a principal could do something to a key at a moment.",
+                "Done in either case: look at the answer, not at the exit code.")
+            .filling(CheckAccessRequest.getDefaultInstance())
+            .about("KEY", Names::keyOrVersion, CommonHelp.KEY_OR_VERSION)
+            .field("--principal", "Who.")
+            .last(Flag::required)
+            .flag("--at", "MOMENT", Moments.FORM)
+            .last(Flag::required)
+            .field("--permission", "retrieve-key, rotate-key, … Default: to retrieve it.")
+            .field("--source-address", "The caller's IP address, for grants with --network.")
+            .field("--associated-data", "For grants that ask for fields: tenant=acme,table=cards.")
+            .does(AccessCommands::check),
+        ExplainCommand.command(),
+        GrantCommands.grant(
+                CliCommand.of(
+                        "dry-run",
+                        "Counts the uses on record that would end otherwise if the grants were"
+                            + " changed.",
+                        "Changes nothing. Give --revoke, or --principal, --resource and"
+                            + " --permission of a grant.")
+                    .filling(DryRunGrantRequest.getDefaultInstance())
+                    .field("--revoke", "A grant to take back.")
+                    .last(flag -> flag.named(Names::grant)),
+                "create.",
+                flag -> flag)
+            .field("--from", "from_sequence", "The first audit record. Default: the oldest.")
+            .field("--to", "to_sequence", "The last audit record. Default: the newest.")
+            .field("--examples", "max_examples", "How many to show, up to 100. Default: 10.")
+            .last(flag -> flag.defaultsTo("10"))
+            .does(AccessCommands::dryRun));
+  }
+
+  private static ExitCode check(Invocation invocation) {
+    return invocation.call(
+        HistoryServiceGrpc.getCheckAccessMethod(),
+        invocation
+            .fill(CheckAccessRequest.newBuilder())
+            .setAt(Moments.parse(invocation.text("--at").orElseThrow()))
+            .build());
+  }
+
+  private static ExitCode dryRun(Invocation invocation) {
+    boolean revokes = invocation.has("--revoke");
+    if (revokes && Stream.concat(GRANT.stream(), CONDITIONS.stream()).anyMatch(invocation::has)) {
+      throw new UsageException("one change at a time: --revoke stands alone");
+    }
+    if (!revokes && !GRANT.stream().allMatch(invocation::has)) {
+      throw new UsageException(
+          "say which change: --revoke GRANT, or --principal, --resource and --permission");
+    }
+    DryRunGrantRequest.Builder request = invocation.fillFlags(DryRunGrantRequest.newBuilder());
+    if (revokes) {
+      request.setRevoke(Names.grant(invocation.text("--revoke").orElseThrow()));
+    }
+    invocation
+        .output()
+        .print(Scans.dryRun(invocation.admin(), request.build(), invocation::progress));
+    if (!invocation.output().isJson()) {
+      invocation.message(
+          "only uses of keys are counted, not requests such as reading the trail or managing keys");
+    }
+    return ExitCode.OK;
+  }
+}

@@ -1,0 +1,192 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorumkeep.client.cli.access;
+
+import io.quorumkeep.client.cli.args.CommonHelp;
+import io.quorumkeep.client.cli.args.Fields;
+import io.quorumkeep.client.cli.args.Names;
+import io.quorumkeep.client.cli.args.UsageException;
+import io.quorumkeep.client.cli.command.CliCommand;
+import io.quorumkeep.client.cli.command.Invocation;
+import io.quorumkeep.client.cli.command.Policies;
+import io.quorumkeep.client.cli.io.ExitCode;
+import io.quorumkeep.client.cli.io.Output;
+import io.quorumkeep.v1.CreateProposalRequest;
+import io.quorumkeep.v1.GetProposalRequest;
+import io.quorumkeep.v1.GovernanceServiceGrpc;
+import io.quorumkeep.v1.GuardedAction;
+import io.quorumkeep.v1.GuardedOperation;
+import io.quorumkeep.v1.KeyServiceGrpc;
+import io.quorumkeep.v1.Proposal;
+import io.quorumkeep.v1.SetNamespacePolicyRequest;
+import java.util.List;
+import java.util.UUID;
+
+/** Commands about policies of namespaces, and about operations that need more than one person. */
+public final class GovernanceCommands {
+  private static final String NAMESPACE = "pay, or namespaces/pay.";
+  private static final String PROPOSAL = "lower-it, or proposals/lower-it.";
+
+  private GovernanceCommands() {}
+
+  public static List<CliCommand> ofNamespaces() {
+    return List.of(
+        CliCommand.calling(
+            "list",
+            KeyServiceGrpc.getListNamespacesMethod(),
+            "Lists the namespaces whose keys you may list."),
+        CliCommand.group(
+            "policy",
+            "Shows or sets the policy: how strong keys are, and what needs approval.",
+            GovernanceCommands::ofPolicies));
+  }
+
+  private static List<CliCommand> ofPolicies() {
+    return List.of(
+        CliCommand.calling(
+                "get",
+                GovernanceServiceGrpc.getGetNamespacePolicyMethod(),
+                "Shows the policy in force.")
+            .about("NAMESPACE", Names::namespace, NAMESPACE),
+        Policies.addTo(
+                CliCommand.of(
+                        "set",
+                        "Changes the policy; what is not named stays as it is.",
+                        "To ask for less than now needs a proposal that others approved: with"
+                            + " --proposal alone, what was proposed is set.")
+                    .filling(SetNamespacePolicyRequest.getDefaultInstance())
+                    .about("NAMESPACE", Names::namespace, NAMESPACE),
+                "policy")
+            .guardedAs("set-namespace-policy")
+            .field("--reason", CommonHelp.WHY)
+            .flag("--dry-run", "", "Show what would be set, and set nothing.")
+            .does(GovernanceCommands::setPolicy));
+  }
+
+  public static List<CliCommand> ofProposals() {
+    return List.of(
+        create(),
+        CliCommand.calling(
+                "approve",
+                GovernanceServiceGrpc.getApproveProposalMethod(),
+                "Shows a proposal, asks, and approves of it.")
+            .about("PROPOSAL", Names::proposal, PROPOSAL)
+            .field("--reason", CommonHelp.WHY)
+            .flag("--yes", "", "Neither show nor ask.")
+            .does(GovernanceCommands::approve),
+        CliCommand.calling(
+                "withdraw",
+                GovernanceServiceGrpc.getWithdrawProposalMethod(),
+                "Ends a proposal without effect: your own, or one you might approve of.")
+            .about("PROPOSAL", Names::proposal, PROPOSAL)
+            .field("--reason", CommonHelp.WHY)
+            .asking("Withdrawing %s ends it."),
+        CliCommand.calling(
+                "get", GovernanceServiceGrpc.getGetProposalMethod(), "Shows all of a proposal.")
+            .about("PROPOSAL", Names::proposal, PROPOSAL),
+        CliCommand.calling(
+                "list", GovernanceServiceGrpc.getListProposalsMethod(), "Lists proposals by name.")
+            .field("--state", "Only pending, approved, expired, withdrawn or consumed ones."));
+  }
+
+  private static ExitCode setPolicy(Invocation invocation) {
+    boolean changes = Policies.areGiven(invocation);
+    if (!changes && !invocation.has("--proposal")) {
+      throw new UsageException("nothing to change: see set --help");
+    }
+    SetNamespacePolicyRequest.Builder request = SetNamespacePolicyRequest.newBuilder();
+    if (changes) {
+      request.setPolicy(Policies.inForce(invocation, invocation.subject()));
+    }
+    invocation.fill(request);
+    if (!changes) {
+      request.setPolicy(proposal(invocation, request.getProposal()).getAction().getPolicy());
+    }
+    if (invocation.has("--dry-run")) {
+      invocation.message("nothing was set; this would be:");
+      invocation.output().print(request.getPolicy());
+      return ExitCode.OK;
+    }
+    return invocation.call(GovernanceServiceGrpc.getSetNamespacePolicyMethod(), request.build());
+  }
+
+  private static CliCommand create() {
+    return Policies.addTo(
+            CliCommand.of(
+                    "create",
+                    "Asks others to approve of one operation on one thing. Once they did, carry it"
+                        + " out with the --proposal option of that operation.",
+                    "For set-namespace-policy the options say what is to change of the policy in"
+                        + " force.")
+                .filling(CreateProposalRequest.getDefaultInstance())
+                .argument(
+                    "OPERATION",
+                    "destroy-key, recover-key, export-archive, set-namespace-policy or"
+                        + " revoke-grant.")
+                .argument(
+                    "RESOURCE",
+                    "pay/card, pay/card/3, a namespace or a grant; as the operation takes.")
+                .field("--id", "proposal_id", "Its name. Default: one that is made up.")
+                .field("--reason", CommonHelp.WHY)
+                .field("--lifetime", "How long it lives, such as 2h; at most what the policy says.")
+                .field(
+                    "--digest",
+                    "action.digest",
+                    "SHA-256 of what else the operation depends on, in hexadecimal."),
+            "action.policy")
+        .flag("--dry-run", "", "Show what would be proposed, and send nothing.")
+        .does(GovernanceCommands::propose);
+  }
+
+  private static ExitCode propose(Invocation invocation) {
+    GuardedAction.Builder action = GuardedAction.newBuilder();
+    Fields.set(action, "operation", List.of(invocation.argument(0)));
+    String resource = resource(action.getOperation(), invocation.argument(1));
+    boolean ofPolicy =
+        action.getOperation() == GuardedOperation.GUARDED_OPERATION_SET_NAMESPACE_POLICY;
+    if (ofPolicy != Policies.areGiven(invocation)) {
+      throw new UsageException(
+          "set-namespace-policy, and nothing else, needs to be told what is to change");
+    }
+    if (ofPolicy) {
+      action.setPolicy(Policies.inForce(invocation, resource));
+    }
+    CreateProposalRequest.Builder request =
+        CreateProposalRequest.newBuilder()
+            .setProposalId("p-" + UUID.randomUUID())
+            .setAction(action.setResource(resource));
+    invocation.fillFlags(request);
+    if (invocation.has("--dry-run")) {
+      invocation.message("nothing was proposed; this would be:");
+      invocation.output().print(request.getAction());
+      return ExitCode.OK;
+    }
+    return invocation.call(GovernanceServiceGrpc.getCreateProposalMethod(), request.build());
+  }
+
+  private static String resource(GuardedOperation operation, String text) {
+    return switch (operation) {
+      case GUARDED_OPERATION_SET_NAMESPACE_POLICY -> Names.namespace(text);
+      case GUARDED_OPERATION_REVOKE_GRANT -> Names.grant(text);
+      case GUARDED_OPERATION_EXPORT_ARCHIVE ->
+          text.equals("*") || text.contains("/") ? Names.resource(text) : Names.namespace(text);
+      default -> Names.keyOrVersion(text);
+    };
+  }
+
+  private static ExitCode approve(Invocation invocation) {
+    if (!invocation.has("--yes")) {
+      // What a proposal says never changes, so what is shown here is what is approved.
+      new Output(invocation.terminal().err(), false, true)
+          .print(proposal(invocation, invocation.subject()));
+      invocation.confirm("Approving lets its proposer do this.", invocation.subject());
+    }
+    return invocation.call(GovernanceServiceGrpc.getApproveProposalMethod());
+  }
+
+  private static Proposal proposal(Invocation invocation, String name) {
+    return invocation
+        .admin()
+        .getProposal(GetProposalRequest.newBuilder().setName(name).build())
+        .getProposal();
+  }
+}

@@ -1,0 +1,99 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorumkeep.client.cli.access;
+
+import io.quorumkeep.client.admin.Pages;
+import io.quorumkeep.client.cli.args.Flag;
+import io.quorumkeep.client.cli.args.Names;
+import io.quorumkeep.client.cli.command.CliCommand;
+import io.quorumkeep.client.cli.command.Invocation;
+import io.quorumkeep.client.cli.io.EffectiveState;
+import io.quorumkeep.client.cli.io.ExitCode;
+import io.quorumkeep.client.cli.io.Output;
+import io.quorumkeep.client.cli.io.TextTable;
+import io.quorumkeep.v1.Grant;
+import io.quorumkeep.v1.GrantServiceGrpc;
+import io.quorumkeep.v1.ListGrantsRequest;
+import io.quorumkeep.v1.ListGrantsResponse;
+import java.time.Instant;
+import java.util.List;
+
+/** Commands about who may do what. */
+public final class GrantCommands {
+  private GrantCommands() {}
+
+  public static List<CliCommand> all() {
+    return List.of(
+        grant(
+            CliCommand.calling(
+                    "create",
+                    GrantServiceGrpc.getCreateGrantMethod(),
+                    "Allows, or with --deny forbids, something.")
+                .about("GRANT", Names::grant, "Its name, such as payments-read."),
+            "",
+            Flag::required),
+        CliCommand.calling("list", GrantServiceGrpc.getListGrantsMethod(), "Lists all grants.")
+            .does(GrantCommands::list),
+        CliCommand.calling("revoke", GrantServiceGrpc.getRevokeGrantMethod(), "Takes a grant back.")
+            .about("GRANT", Names::grant, "payments-read, or grants/payments-read.")
+            .guardedAs("revoke-grant")
+            .asking("Revoking %s takes effect at once."));
+  }
+
+  /** The answer does not carry the time of the cluster, so the local clock decides on expiry. */
+  private static ExitCode list(Invocation invocation) {
+    if (invocation.output().isJson()) {
+      return invocation.call(GrantServiceGrpc.getListGrantsMethod());
+    }
+    ListGrantsRequest.Builder request = invocation.fill(ListGrantsRequest.newBuilder());
+    List<Grant> grants =
+        Pages.of(
+                token -> invocation.admin().listGrants(request.setPageToken(token).build()),
+                ListGrantsResponse::getNextPageToken)
+            .flatMap(page -> page.getGrantsList().stream())
+            .toList();
+    Instant now = Instant.now();
+    List<String> states =
+        grants.stream()
+            .map(grant -> EffectiveState.isExpired(grant, now) ? "EXPIRED" : "-")
+            .toList();
+    TextTable table = Output.rows(Grant.getDescriptor(), grants);
+    invocation
+        .output()
+        .print(states.contains("EXPIRED") ? table.withColumn("STATE", states) : table);
+    return ExitCode.OK;
+  }
+
+  /** The flags that describe a grant, which is in the request at {@code path}. */
+  static CliCommand grant(
+      CliCommand command, String path, java.util.function.UnaryOperator<Flag> each) {
+    return command
+        .field("--principal", path + "principal", "Who; a path may end with /*.")
+        .last(each)
+        .field("--resource", path + "resource", "pay/card, pay/card-*, pay/*, or * for everything.")
+        .last(flag -> each.apply(flag.named(Names::resource)))
+        .field(
+            "--permission",
+            path + "permissions",
+            "retrieve-key, create-key, …; several separated by commas.")
+        .last(each)
+        .sets("--deny", path + "effect", "deny", "Forbid it, whatever else allows it.")
+        .last(flag -> flag.defaultsTo("allow"))
+        .field("--until", path + "conditions.expire_time", "From then on it no longer counts.")
+        .field(
+            "--hours",
+            path + "conditions.hours",
+            "It counts only then: 'Mon-Fri 08:00-18:00 +01:00', 'Sat 22:00-06:00 UTC'.")
+        .field(
+            "--network",
+            path + "conditions.networks",
+            "It counts only for connections from there: 10.1.0.0/16, 2001:db8::/32.")
+        .field(
+            "--associated-data",
+            path + "conditions.associated_data",
+            "It counts only if the associated data has these fields: tenant=acme,table.")
+        .field(
+            "--uses-per-day",
+            path + "conditions.uses_per_day",
+            "It allows so many uses of keys on each day of UTC.");
+  }
+}

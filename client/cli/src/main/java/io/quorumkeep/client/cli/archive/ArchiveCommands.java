@@ -1,0 +1,119 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorumkeep.client.cli.archive;
+
+import io.quorumkeep.client.cli.args.CommonHelp;
+import io.quorumkeep.client.cli.args.Flag;
+import io.quorumkeep.client.cli.args.Names;
+import io.quorumkeep.client.cli.args.UsageException;
+import io.quorumkeep.client.cli.command.CliCommand;
+import io.quorumkeep.client.cli.command.Invocation;
+import io.quorumkeep.client.cli.io.Destination;
+import io.quorumkeep.client.cli.io.ExitCode;
+import io.quorumkeep.client.cli.io.Values;
+import io.quorumkeep.client.recovery.OpenedImage;
+import io.quorumkeep.v1.ArchiveServiceGrpc;
+import io.quorumkeep.v1.GetImageRequest;
+import io.quorumkeep.v1.GetImageResponse;
+import io.quorumkeep.v1.VerifyImageRequest;
+import io.quorumkeep.v1.VerifyImageResponse;
+import java.io.IOException;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+/** Commands about images of key versions. */
+public final class ArchiveCommands {
+  private ArchiveCommands() {}
+
+  public static List<CliCommand> all() {
+    return List.of(
+        CliCommand.calling(
+                "list",
+                ArchiveServiceGrpc.getListImagesMethod(),
+                "Lists the images of a key, or of a namespace.")
+            .about("PARENT", Names::parent, "pay, pay/card, or a full name."),
+        CliCommand.of("get", "Exports an image to a new file. It opens only with a recovery key.")
+            .filling(GetImageRequest.getDefaultInstance())
+            .about("VERSION", Names::version, CommonHelp.VERSION)
+            .flag("--out", "FILE", "A new file that only you can read.")
+            .last(Flag::required)
+            .guardedAs("export-archive")
+            .does(ArchiveCommands::get),
+        CliCommand.of("verify", "Has a node check an image, and says who can open it.")
+            .about("VERSION", Names::version, CommonHelp.VERSION)
+            .does(ArchiveCommands::verify),
+        CliCommand.calling(
+                "create",
+                ArchiveServiceGrpc.getArchiveKeyVersionMethod(),
+                "Makes an image of a version now, or anew for the recipients of now.")
+            .about("VERSION", Names::version, CommonHelp.VERSION),
+        CliCommand.calling(
+                "delete",
+                ArchiveServiceGrpc.getDeleteImageMethod(),
+                "Removes the image of a destroyed version, which nothing brings back then.")
+            .about("VERSION", Names::version, CommonHelp.VERSION)
+            .field("--reason", CommonHelp.WHY)
+            .guardedAs("destroy-key")
+            .asking("Without its image %s can never be recovered."),
+        RecoveryKeyFlags.addTo(
+            CliCommand.of(
+                    "open",
+                    "Opens an image here, to see that it opens and what it is of. Asks no cluster,"
+                        + " and prints",
+                    "no material: 'quorumkeep key recover' gives it back to its cluster.")
+                .argument("IMAGE", "A file from 'archive get'.")
+                .does(ArchiveCommands::open)));
+  }
+
+  private static ExitCode get(Invocation invocation) throws IOException {
+    Destination to =
+        Destination.ofSecret(invocation.terminal(), invocation.text("--out").orElseThrow())
+            .butNoTerminal(Destination.NO_BYTES);
+    return to.take(
+        out -> {
+          GetImageResponse answer =
+              invocation.admin().getImage(invocation.fill(GetImageRequest.newBuilder()).build());
+          byte[] content = answer.getContent().toByteArray();
+          if (!OpenedImage.digestOf(content)
+              .equals(Values.hex(answer.getImage().getImageDigest()))) {
+            throw new UsageException(
+                "the image that came is not the one on record; nothing was kept");
+          }
+          out.write(content);
+          if (!to.isStandard()) {
+            invocation.output().print(answer.getImage());
+          }
+          return "";
+        });
+  }
+
+  private static ExitCode verify(Invocation invocation) {
+    VerifyImageResponse answer =
+        invocation
+            .admin()
+            .verifyImage(VerifyImageRequest.newBuilder().setName(invocation.subject()).build());
+    invocation.output().print(answer);
+    if (!answer.getIntact()) {
+      invocation.message("the image is not what was archived");
+      return ExitCode.VERIFICATION_FAILED;
+    }
+    return ExitCode.OK;
+  }
+
+  private static ExitCode open(Invocation invocation) {
+    try (OpenedImage opened = RecoveryKeyFlags.open(invocation, invocation.argument(0))) {
+      print(invocation, opened);
+    }
+    return ExitCode.OK;
+  }
+
+  public static void print(Invocation invocation, OpenedImage opened) {
+    Map<String, Object> values = new LinkedHashMap<>();
+    values.put("name", opened.name());
+    values.put("clusterId", opened.clusterId());
+    values.put("algorithm", opened.algorithm());
+    values.put("materialBytes", opened.materialBytes());
+    values.put("commitment", opened.commitment());
+    invocation.output().print(values);
+  }
+}

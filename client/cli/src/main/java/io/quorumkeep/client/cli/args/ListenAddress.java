@@ -1,0 +1,28 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorumkeep.client.cli.args;
+
+import java.net.InetSocketAddress;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** Reads where a command is to listen. */
+public final class ListenAddress {
+  private static final Pattern ADDRESS = Pattern.compile("(\\[.+]|[^:]+):([0-9]{1,5})");
+  private static final int LAST_PORT = 65_535;
+
+  private ListenAddress() {}
+
+  public static InetSocketAddress parse(String flag, String text, String example) {
+    Matcher parts = ADDRESS.matcher(text);
+    if (!parts.matches() || Integer.parseInt(parts.group(2)) > LAST_PORT) {
+      throw new UsageException(
+          flag + " takes an address such as " + example + ", not \"" + text + "\"");
+    }
+    InetSocketAddress address =
+        new InetSocketAddress(parts.group(1), Integer.parseInt(parts.group(2)));
+    if (address.isUnresolved()) {
+      throw new UsageException(flag + " names the host " + parts.group(1) + ", which is unknown");
+    }
+    return address;
+  }
+}

@@ -1,0 +1,262 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorumkeep.client.cli.audit;
+
+import com.google.protobuf.ByteString;
+import io.quorumkeep.audit.Checkpoint;
+import io.quorumkeep.audit.RecordProof;
+import io.quorumkeep.audit.SignedNote;
+import io.quorumkeep.audit.VerifierKey;
+import io.quorumkeep.client.UseReceipt;
+import io.quorumkeep.client.audit.CanonicalEncoding;
+import io.quorumkeep.client.audit.CheckpointComparison;
+import io.quorumkeep.client.audit.CheckpointFile;
+import io.quorumkeep.client.audit.TrustedKeys;
+import io.quorumkeep.client.cli.args.Fields;
+import io.quorumkeep.client.cli.args.Flag;
+import io.quorumkeep.client.cli.args.Names;
+import io.quorumkeep.client.cli.args.UsageException;
+import io.quorumkeep.client.cli.command.CliCommand;
+import io.quorumkeep.client.cli.command.EvidenceException;
+import io.quorumkeep.client.cli.command.Invocation;
+import io.quorumkeep.client.cli.io.ExitCode;
+import io.quorumkeep.client.cli.io.Values;
+import io.quorumkeep.text.SavedText;
+import io.quorumkeep.v1.AuditRecord;
+import io.quorumkeep.v1.GetCheckpointRequest;
+import io.quorumkeep.v1.ListCheckpointKeysRequest;
+import io.quorumkeep.v1.ProveAuditRecordsRequest;
+import io.quorumkeep.v1.ProveAuditRecordsResponse;
+import java.io.EOFException;
+import java.io.IOException;
+import java.io.InputStream;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.zip.ZipException;
+
+/** Commands that get checkpoints and proofs from a cluster, and check them without one. */
+public final class CheckpointCommands {
+  /** Of {@code audit verify}. */
+  static final Flag CHECKPOINTS =
+      new Flag(
+              "--checkpoints",
+              "FILE",
+              "Fail unless the trail agrees with these checkpoints, and reaches the last one."
+                  + " May be repeated.",
+              null)
+          .repeated();
+
+  private static final String OUT = "Write to a new file. Default: the output.";
+  private static final int MOST_BYTES = 4 << 20;
+  private static final int PROGRESS_EVERY = 2_000;
+
+  /** A checkpoint whose signatures are good. */
+  private record Signed(Checkpoint checkpoint, List<VerifierKey> signers) {}
+
+  private CheckpointCommands() {}
+
+  public static List<CliCommand> all() {
+    return List.of(
+        CliCommand.of("keys", "Prints the public keys of checkpoints, as a file for --trust.")
+            .flag("--out", "FILE", OUT)
+            .does(CheckpointCommands::keys),
+        CliCommand.of("checkpoint", "Prints the last checkpoint that the cluster has signed.")
+            .flag("--fresh", "", "Have a new one signed, which covers all records up to now.")
+            .flag("--out", "FILE", OUT)
+            .does(CheckpointCommands::checkpoint),
+        CliCommand.of("prove", "Prints the proof that a record is in the audit trail.")
+            .argument("SEQUENCE", "The number of the record.")
+            .flag(
+                "--use-of",
+                "KEY",
+                "The record is your own use of this key. Then you need not be allowed to read the"
+                    + " trail.")
+            .flag("--out", "FILE", OUT)
+            .does(CheckpointCommands::prove),
+        CliCommand.of("check-proof", "Checks a proof, and shows its record. Talks to no cluster.")
+            .argument("FILE", "What 'audit prove' printed, or - for standard input.")
+            .with(trust().required())
+            .does(CheckpointCommands::checkProof),
+        CliCommand.of(
+                "check-checkpoint",
+                "Checks the signatures of checkpoints, and shows the newest. Talks to no cluster.",
+                "'audit verify --checkpoints' also holds the records against them.")
+            .argument("FILE", "One checkpoint or many, or - for standard input.")
+            .with(trust().required())
+            .does(CheckpointCommands::checkCheckpoints));
+  }
+
+  static Flag trust() {
+    String text =
+        "The keys that must have signed: what 'audit keys' printed, and those of witnesses. May be"
+            + " repeated.";
+    return new Flag("--trust", "FILE", text, null).repeated();
+  }
+
+  private static ExitCode keys(Invocation invocation) throws IOException {
+    List<String> keys =
+        invocation
+            .admin()
+            .listCheckpointKeys(ListCheckpointKeysRequest.getDefaultInstance())
+            .getKeysList();
+    if (keys.isEmpty()) {
+      return notFound(
+          invocation,
+          "the cluster has no keys for checkpoints yet; 'audit checkpoint --fresh' makes them");
+    }
+    return invocation.write(String.join("\n", keys) + "\n");
+  }
+
+  private static ExitCode checkpoint(Invocation invocation) throws IOException {
+    GetCheckpointRequest request =
+        GetCheckpointRequest.newBuilder().setFresh(invocation.has("--fresh")).build();
+    String note = invocation.admin().getCheckpoint(request).getCheckpoint();
+    return note.isEmpty()
+        ? notFound(invocation, "the cluster has signed no checkpoint yet; use --fresh")
+        : invocation.write(note);
+  }
+
+  private static ExitCode prove(Invocation invocation) throws IOException {
+    long sequence = Fields.number(invocation.argument(0), Long.MAX_VALUE);
+    Optional<String> key = invocation.text("--use-of").map(Names::keyOrVersion);
+    if (key.isPresent()) {
+      return invocation.write(invocation.client().prove(new UseReceipt(key.get(), sequence)));
+    }
+    ProveAuditRecordsResponse answer =
+        invocation
+            .admin()
+            .proveAuditRecords(
+                ProveAuditRecordsRequest.newBuilder().addSequences(sequence).build());
+    if (answer.getPaths(0).getCanonical().isEmpty()) {
+      return notFound(
+          invocation,
+          "record "
+              + sequence
+              + " cannot be proved: the node does not hold it, or it is older than the Merkle tree;"
+              + " 'audit verify --checkpoints' checks such records in an exported trail");
+    }
+    return invocation.write(
+        RecordProof.of(answer.getPaths(0), SignedNote.parse(answer.getCheckpoint())).toString());
+  }
+
+  private static ExitCode notFound(Invocation invocation, String problem) {
+    invocation.message("error: " + problem);
+    return ExitCode.NOT_FOUND;
+  }
+
+  private static ExitCode checkProof(Invocation invocation) {
+    TrustedKeys trusted = trusted(invocation);
+    String text =
+        SavedText.of(invocation.inputs().read(invocation.argument(0), MOST_BYTES, "a proof"));
+    AuditRecord record;
+    Signed signed;
+    try {
+      RecordProof proof = RecordProof.parse(text.replace("\r\n", "\n").stripTrailing() + "\n");
+      signed = new Signed(trusted.verify(proof), trusted.signersOf(proof.note()));
+      record =
+          CanonicalEncoding.decode(proof.canonical()).toBuilder()
+              .setChainHead(ByteString.copyFrom(proof.head()))
+              .build();
+    } catch (IllegalArgumentException e) {
+      throw new EvidenceException("the proof is refused: " + e.getMessage(), e);
+    }
+    invocation.output().print(record);
+    invocation.message(
+        "ok: record "
+            + record.getSequence()
+            + " is covered by the checkpoint of "
+            + signed.checkpoint().time());
+    signed.signers().forEach(key -> invocation.message("signed by " + key.signer()));
+    return ExitCode.OK;
+  }
+
+  private static ExitCode checkCheckpoints(Invocation invocation) throws IOException {
+    List<Signed> all = read(invocation, invocation.argument(0), trusted(invocation));
+    Signed newest = all.get(0);
+    Map<String, Checkpoint> bySequence = new HashMap<>();
+    for (Signed each : all) {
+      Checkpoint one = each.checkpoint();
+      Checkpoint other = bySequence.put(one.origin() + " " + one.sequence(), one);
+      if (other != null && !other.hasTrailOf(one)) {
+        throw new EvidenceException(
+            "the cluster has signed two different trails up to record " + one.sequence(), null);
+      }
+      newest = one.time().isBefore(newest.checkpoint().time()) ? newest : each;
+    }
+    Checkpoint checkpoint = newest.checkpoint();
+    Map<String, Object> values = new LinkedHashMap<>();
+    values.put("verified", true);
+    values.put("checkpoints", all.size());
+    values.put("origin", checkpoint.origin());
+    values.put("sequence", checkpoint.sequence());
+    values.put("time", checkpoint.time());
+    values.put("head", Values.hex(ByteString.copyFrom(checkpoint.chainHead())));
+    values.put(
+        "signedBy",
+        newest.signers().stream().map(VerifierKey::signer).collect(Collectors.joining(", ")));
+    invocation.output().print(values);
+    return ExitCode.OK;
+  }
+
+  /** What {@code audit verify} is to hold the trail against. */
+  static Optional<CheckpointComparison> comparison(Invocation invocation) throws IOException {
+    if (invocation.has("--checkpoints") != invocation.has("--trust")) {
+      throw new UsageException("give both --checkpoints and --trust, or neither");
+    }
+    if (!invocation.has("--checkpoints")) {
+      return Optional.empty();
+    }
+    TrustedKeys trusted = trusted(invocation);
+    List<Checkpoint> all = new ArrayList<>();
+    for (String file : invocation.texts("--checkpoints")) {
+      read(invocation, file, trusted).forEach(signed -> all.add(signed.checkpoint()));
+    }
+    return Optional.of(new CheckpointComparison(all));
+  }
+
+  /** The keys in the files of {@link #trust}. */
+  static TrustedKeys trusted(Invocation invocation) {
+    List<VerifierKey> keys = new ArrayList<>();
+    for (String file : invocation.texts("--trust")) {
+      String text = SavedText.of(invocation.inputs().read(file, MOST_BYTES, "a file of keys"));
+      try {
+        keys.addAll(TrustedKeys.parse(text).keys());
+      } catch (IllegalArgumentException e) {
+        throw new UsageException("the file " + file + ", " + e.getMessage(), e);
+      }
+    }
+    TrustedKeys trusted = new TrustedKeys(keys.stream().distinct().toList());
+    if (trusted.ofClusters().keys().isEmpty()) {
+      throw new UsageException("--trust names no key of a cluster; 'audit keys' prints them");
+    }
+    return trusted;
+  }
+
+  /** At least one. */
+  private static List<Signed> read(Invocation invocation, String name, TrustedKeys trusted)
+      throws IOException {
+    List<Signed> all = new ArrayList<>();
+    try (InputStream in = invocation.inputs().open(name)) {
+      CheckpointFile file = new CheckpointFile(in);
+      for (Optional<SignedNote> note = file.next(); note.isPresent(); note = file.next()) {
+        all.add(new Signed(trusted.verify(note.get()), trusted.signersOf(note.get())));
+        if (all.size() % PROGRESS_EVERY == 0) {
+          invocation.message("checked " + all.size() + " checkpoints …");
+        }
+      }
+    } catch (IllegalArgumentException e) {
+      throw new EvidenceException(
+          "checkpoint " + (all.size() + 1) + " of " + name + " is refused: " + e.getMessage(), e);
+    } catch (EOFException | ZipException e) {
+      throw new EvidenceException("the compressed file " + name + " is cut off or damaged", e);
+    }
+    if (all.isEmpty()) {
+      throw new UsageException("the file " + name + " holds no checkpoint");
+    }
+    return all;
+  }
+}

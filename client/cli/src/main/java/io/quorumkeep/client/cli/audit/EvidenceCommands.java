@@ -1,0 +1,169 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorumkeep.client.cli.audit;
+
+import io.quorumkeep.audit.MerkleProofs;
+import io.quorumkeep.client.QuorumkeepClient;
+import io.quorumkeep.client.QuorumkeepException;
+import io.quorumkeep.client.admin.Pages;
+import io.quorumkeep.client.admin.Times;
+import io.quorumkeep.client.cli.args.Flag;
+import io.quorumkeep.client.cli.command.CliCommand;
+import io.quorumkeep.client.cli.command.Invocation;
+import io.quorumkeep.client.cli.io.ExitCode;
+import io.quorumkeep.client.cli.io.TextTable;
+import io.quorumkeep.tls.KeyExchange;
+import io.quorumkeep.v1.AcceptCustodyRequest;
+import io.quorumkeep.v1.AuditRecord;
+import io.quorumkeep.v1.EndCustodyRequest;
+import io.quorumkeep.v1.GetNodeStatusRequest;
+import io.quorumkeep.v1.ListKeptRecordsRequest;
+import io.quorumkeep.v1.ListKeptRecordsResponse;
+import io.quorumkeep.v1.MemberContact;
+import io.quorumkeep.v1.RecordDrillRequest;
+import io.quorumkeep.v1.RecordRootKeyRequest;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Commands that put on record what auditors ask for, and what no other command tells. */
+public final class EvidenceCommands {
+  private static final int PAGE = 1_000;
+
+  private EvidenceCommands() {}
+
+  public static List<CliCommand> all() {
+    return List.of(
+        CliCommand.of(
+                "accept-custody", "Says that you understand and accept the duties of a custodian.")
+            .filling(AcceptCustodyRequest.getDefaultInstance())
+            .field("--person", "Your name.")
+            .last(Flag::required)
+            .field("--custody", "What you keep, such as 'share 2 of the unseal key'.")
+            .last(Flag::required)
+            .field("--duties", "What you accept, or the title of the document that says it.")
+            .last(Flag::required)
+            .flag("--document", "FILE", "That document. Only its SHA-256 goes on record.")
+            .does(EvidenceCommands::accept),
+        CliCommand.of("end-custody", "Says that somebody is no custodian any more.")
+            .filling(EndCustodyRequest.getDefaultInstance())
+            .field("--acceptance", "The record of his acceptance, as 'evidence list' shows it.")
+            .last(Flag::required)
+            .field("--reason", "Why, for the record.")
+            .does(EvidenceCommands::end),
+        CliCommand.of("drill", "Says that a recovery was practised, and how that went.")
+            .filling(RecordDrillRequest.getDefaultInstance())
+            .field("--exercise", "What was practised, such as 'restore of the backup of 4 May'.")
+            .last(Flag::required)
+            .field("--outcome", "passed or failed.")
+            .last(Flag::required)
+            .field("--began", "start_time", "When it began. Default: now.")
+            .field("--duration", "How long the recovery took.")
+            .field("--participants", "Who took part.")
+            .field("--findings", "What was learnt.")
+            .does(EvidenceCommands::drill),
+        CliCommand.of("root-key", "Has each member say what can open its root key.")
+            .does(EvidenceCommands::rootKeys),
+        CliCommand.of("list", "Lists all that these commands put on record, the oldest first.")
+            .does(EvidenceCommands::list));
+  }
+
+  private static TextTable table(Stream<AuditRecord> records) {
+    TextTable table =
+        new TextTable("SEQUENCE", "TIME", "OPERATION", "RESOURCE", "PRINCIPAL", "NODE", "DETAILS");
+    records.forEach(
+        record ->
+            table.row(
+                Long.toString(record.getSequence()),
+                Times.instant(record.getTime()).toString(),
+                (record.getOperation() + " " + record.getReason()).strip(),
+                record.getResource()
+                    + (record.getVersion() == 0 ? "" : "/versions/" + record.getVersion()),
+                record.getPrincipal(),
+                record.getNode(),
+                record.getDetailsList().stream()
+                    .filter(detail -> !detail.getName().equals(KeyExchange.DETAIL))
+                    .map(detail -> detail.getName() + "=" + detail.getValue())
+                    .collect(Collectors.joining("; "))));
+    return table;
+  }
+
+  private static ExitCode accept(Invocation invocation) {
+    AcceptCustodyRequest.Builder request = invocation.fillFlags(AcceptCustodyRequest.newBuilder());
+    invocation
+        .text("--document")
+        .map(file -> MerkleProofs.sha256(invocation.inputs().read(file)))
+        .ifPresent(digest -> request.setDocumentSha256(HexFormat.of().formatHex(digest)));
+    return print(
+        invocation, Stream.of(invocation.admin().acceptCustody(request.build()).getRecord()));
+  }
+
+  private static ExitCode end(Invocation invocation) {
+    EndCustodyRequest request = invocation.fillFlags(EndCustodyRequest.newBuilder()).build();
+    return print(invocation, Stream.of(invocation.admin().endCustody(request).getRecord()));
+  }
+
+  private static ExitCode drill(Invocation invocation) {
+    RecordDrillRequest request = invocation.fillFlags(RecordDrillRequest.newBuilder()).build();
+    return print(invocation, Stream.of(invocation.admin().recordDrill(request).getRecord()));
+  }
+
+  /** Whichever node answers first speaks for itself. The others are asked at their own address. */
+  private static ExitCode rootKeys(Invocation invocation) {
+    RecordRootKeyRequest request = RecordRootKeyRequest.getDefaultInstance();
+    Map<String, AuditRecord> said = new TreeMap<>();
+    AuditRecord first = invocation.admin().recordRootKey(request).getRecord();
+    said.put(first.getNode(), first);
+    List<MemberContact> members =
+        invocation
+            .admin()
+            .getNodeStatus(GetNodeStatusRequest.getDefaultInstance())
+            .getMembersList();
+    for (MemberContact member : members) {
+      if (!said.containsKey(member.getNode()) && !member.getClientAddress().isEmpty()) {
+        try (QuorumkeepClient node = invocation.clientOf(member.getClientAddress())) {
+          AuditRecord record = node.admin().recordRootKey(request).getRecord();
+          said.put(record.getNode(), record);
+        } catch (QuorumkeepException e) {
+          invocation.message(member.getNode() + ": " + e.failure().description());
+        }
+      }
+    }
+    ExitCode printed = print(invocation, said.values().stream());
+    List<String> silent =
+        members.stream()
+            .map(MemberContact::getNode)
+            .filter(node -> !said.containsKey(node))
+            .toList();
+    if (silent.isEmpty()) {
+      return printed;
+    }
+    invocation.message(
+        "error: nothing is on record from "
+            + String.join(", ", silent)
+            + "; run this again when you can reach each member");
+    return ExitCode.UNAVAILABLE;
+  }
+
+  private static ExitCode list(Invocation invocation) {
+    ListKeptRecordsRequest.Builder request = ListKeptRecordsRequest.newBuilder().setPageSize(PAGE);
+    return print(
+        invocation,
+        Pages.of(
+                token -> invocation.admin().listKeptRecords(request.setPageToken(token).build()),
+                ListKeptRecordsResponse::getNextPageToken)
+            .flatMap(page -> page.getRecordsList().stream()));
+  }
+
+  /** Prints records with their details. */
+  static ExitCode print(Invocation invocation, Stream<AuditRecord> records) {
+    if (invocation.output().isJson()) {
+      invocation.output().printAll(AuditRecord.getDescriptor(), records);
+    } else {
+      invocation.output().print(table(records));
+    }
+    return ExitCode.OK;
+  }
+}

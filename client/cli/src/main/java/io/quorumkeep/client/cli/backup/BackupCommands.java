@@ -1,0 +1,183 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorumkeep.client.cli.backup;
+
+import io.quorumkeep.backup.BackupDescription;
+import io.quorumkeep.backup.BackupFiles;
+import io.quorumkeep.backup.Folder;
+import io.quorumkeep.client.cli.archive.RecoveryKeyFlags;
+import io.quorumkeep.client.cli.args.CommonHelp;
+import io.quorumkeep.client.cli.args.Flag;
+import io.quorumkeep.client.cli.args.UsageException;
+import io.quorumkeep.client.cli.command.CliCommand;
+import io.quorumkeep.client.cli.command.Invocation;
+import io.quorumkeep.client.cli.io.Destination;
+import io.quorumkeep.client.cli.io.ExitCode;
+import io.quorumkeep.client.cli.io.Inputs;
+import io.quorumkeep.client.cli.io.Progress;
+import io.quorumkeep.client.recovery.OpenedBackupKeys;
+import io.quorumkeep.v1.CreateBackupRequest;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.NoSuchFileException;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+/** Commands about backups. A node restores them: 'quorumkeep restore'. */
+public final class BackupCommands {
+  private static final String BACKUP = "The backup: " + Places.FORM + ".";
+  private static final String BACKUPS = "What the backups are in: " + Places.FORM + ".";
+  private static final int READ_BYTES = 1 << 20;
+
+  private BackupCommands() {}
+
+  public static List<CliCommand> all() {
+    return List.of(
+        CliCommand.of(
+                "create",
+                "Writes a backup of all state, as it is now, to a new place, and checks it.",
+                "Nobody can read it without a recovery key: docs/operations/backup.md.")
+            .filling(CreateBackupRequest.getDefaultInstance())
+            .flag("--to", "PLACE", Places.NEW + " {time} in it stands for the time.")
+            .last(Flag::required)
+            .flag("--rate", "MIB", "The most that is read in a second, in MiB. Default: no limit.")
+            .field("--reason", CommonHelp.WHY)
+            .does(invocation -> new NewBackup(invocation).write()),
+        RecoveryKeyFlags.addTo(
+            CliCommand.of(
+                    "verify",
+                    "Checks that a backup is whole. With the recovery key, opens all of it, too.",
+                    "Asks no cluster.")
+                .argument("BACKUP", BACKUP)
+                .does(BackupCommands::verify)),
+        RecoveryKeyFlags.addTo(
+            CliCommand.of(
+                    "unlock",
+                    "Opens the keys of a backup, for 'quorumkeep restore'. Asks no cluster.",
+                    "Whoever has them and the backup has every key of the cluster.")
+                .argument("BACKUP", BACKUP)
+                .flag("--out", "FILE", "A new file that only you can read. Default: a pipe.")
+                .does(BackupCommands::unlock)),
+        CliCommand.of(
+                "copy", "Copies a backup to a new place, and checks the copy.", "Asks no cluster.")
+            .argument("FROM", BACKUP)
+            .argument("TO", Places.NEW)
+            .does(BackupCommands::copy),
+        CliCommand.of(
+                "expire",
+                "Destroys the keys of backups that could bring back what an erasure has erased.",
+                "Nobody can read these backups afterwards. At least one other backup must be left.")
+            .argument("PLACE", BACKUPS)
+            .flag("--yes", "", "Do not ask.")
+            .does(invocation -> new BackupExpiry(invocation).run()),
+        CliCommand.of(
+                "prune", "Deletes all but the newest backups of each cluster.", "Asks no cluster.")
+            .argument("PLACE", BACKUPS)
+            .flag("--keep", "NUMBER", "How many stay.")
+            .last(Flag::required)
+            .flag(
+                "--unfinished",
+                "",
+                "Delete what interrupted backups left, too. Only if no backup is made now.")
+            .flag(
+                BackupInventory.SKIP_DAMAGED,
+                "",
+                "End well although a backup is damaged. It stays.")
+            .flag("--yes", "", "Do not ask.")
+            .does(invocation -> new OldBackups(invocation).delete()));
+  }
+
+  private static ExitCode verify(Invocation invocation) throws IOException {
+    BackupFiles files = new BackupFiles(Places.at(invocation.argument(0)));
+    BackupDescription description = verify(invocation, files);
+    boolean opens = invocation.has("--recovery-key") || invocation.has("--share");
+    if (opens) {
+      open(invocation, files, description);
+    }
+    print(invocation, description, opens);
+    return ExitCode.OK;
+  }
+
+  private static ExitCode copy(Invocation invocation) throws IOException {
+    Folder from = Places.at(invocation.argument(0));
+    BackupFiles copy = new BackupFiles(Places.at(invocation.argument(1)));
+    make(
+        copy.folder(),
+        to -> {
+          for (String file : BackupFiles.IN_ORDER) {
+            try (InputStream in = from.read(file)) {
+              to.write(file, in::transferTo);
+            }
+          }
+        });
+    print(invocation, verify(invocation, copy), false);
+    return ExitCode.OK;
+  }
+
+  /** Makes a folder and fills it, or leaves nothing and says why. */
+  static void make(Folder folder, Places.Filling filling) {
+    try {
+      Places.make(folder, filling);
+    } catch (IOException e) {
+      throw new UsageException(
+          "the backup " + folder + " cannot be made: " + Destination.reason(e), e);
+    }
+  }
+
+  /** Reads all files, and shows how far it is. */
+  static BackupDescription verify(Invocation invocation, BackupFiles files) throws IOException {
+    try (Progress progress = new Progress(invocation.terminal(), size(files))) {
+      return files.verify(progress::at);
+    }
+  }
+
+  /** 0 if there is no state: that is for the check to say. */
+  private static long size(BackupFiles files) throws IOException {
+    try {
+      return files.folder().size(BackupFiles.STATE);
+    } catch (NoSuchFileException e) {
+      return 0;
+    }
+  }
+
+  private static void open(Invocation invocation, BackupFiles files, BackupDescription description)
+      throws IOException {
+    byte[] buffer = new byte[READ_BYTES];
+    long total = 0;
+    try (OpenedBackupKeys keys = RecoveryKeyFlags.key(invocation).openBackup(files.sealedKeys());
+        InputStream rows = files.open(keys.cipher(description));
+        Progress progress = new Progress(invocation.terminal(), size(files))) {
+      for (int read = rows.read(buffer); read >= 0; read = rows.read(buffer)) {
+        total += read;
+        progress.at(total);
+      }
+    }
+  }
+
+  static void print(Invocation invocation, BackupDescription description, boolean opens) {
+    Map<String, Object> values = new LinkedHashMap<>();
+    values.put("clusterId", description.clusterId());
+    values.put("cluster", description.cluster());
+    values.put("time", description.takenAt().toString());
+    values.put("index", description.index());
+    values.put("auditSequence", description.auditSequence());
+    values.put("epochs", description.epochs().toString());
+    values.put("opened", opens);
+    invocation.output().print(values);
+  }
+
+  private static ExitCode unlock(Invocation invocation) throws IOException {
+    return Destination.ofSecret(
+            invocation.terminal(), invocation.text("--out").orElse(Inputs.STANDARD))
+        .butNoTerminal(Destination.NO_BYTES)
+        .take(
+            out -> {
+              BackupFiles files = new BackupFiles(Places.at(invocation.argument(0)));
+              try (OpenedBackupKeys keys =
+                  RecoveryKeyFlags.key(invocation).openBackup(files.sealedKeys())) {
+                out.write(keys.mapPayload(bytes -> bytes));
+              }
+              return "";
+            });
+  }
+}

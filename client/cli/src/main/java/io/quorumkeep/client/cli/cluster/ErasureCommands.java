@@ -1,0 +1,77 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorumkeep.client.cli.cluster;
+
+import io.quorumkeep.client.cli.command.CliCommand;
+import io.quorumkeep.client.cli.command.Invocation;
+import io.quorumkeep.client.cli.io.ExitCode;
+import io.quorumkeep.v1.Erasure;
+import io.quorumkeep.v1.ErasurePhase;
+import io.quorumkeep.v1.ErasureServiceGrpc;
+import io.quorumkeep.v1.GetErasureRequest;
+import java.time.Duration;
+import java.util.List;
+import java.util.Locale;
+import java.util.concurrent.TimeUnit;
+
+/** Commands about making destruction final. */
+public final class ErasureCommands {
+  /** Not shorter: each look is a record of the audit trail. */
+  private static final Duration WATCH_PERIOD = Duration.ofSeconds(2);
+
+  private ErasureCommands() {}
+
+  public static List<CliCommand> all() {
+    return List.of(
+        CliCommand.calling(
+                "finalize",
+                ErasureServiceGrpc.getFinalizeDestructionMethod(),
+                "Begins to erase the material of all versions destroyed so far.")
+            .field("--reason", "Why, for the certificate.")
+            .flag("--dry-run", "", "Only tell what it would cover.")
+            .flag("--yes", "", "Do not ask.")
+            .does(ErasureCommands::finalizeDestruction),
+        CliCommand.of("status", "Shows how far the erasure is.")
+            .flag("--watch,-w", "", "Go on until none is under way.")
+            .does(ErasureCommands::status),
+        CliCommand.calling(
+            "list",
+            ErasureServiceGrpc.getListErasuresMethod(),
+            "Lists the certificates, the newest first."));
+  }
+
+  private static ExitCode finalizeDestruction(Invocation invocation) {
+    Erasure before = look(invocation);
+    String coverage =
+        String.format(
+            Locale.ROOT,
+            "It covers %d destroyed versions, and wraps the material of %d others anew.",
+            before.getDestroyedVersions(),
+            before.getMaterials());
+    if (invocation.has("--dry-run")) {
+      invocation.message(coverage + " Nothing was done.");
+      invocation.output().print(before);
+      return ExitCode.OK;
+    }
+    String epoch = "epoch-" + before.getEpoch();
+    invocation.confirm(
+        coverage + " The secret of " + epoch + " is then overwritten everywhere.", epoch);
+    return invocation.call(ErasureServiceGrpc.getFinalizeDestructionMethod());
+  }
+
+  private static ExitCode status(Invocation invocation) throws InterruptedException {
+    Erasure erasure = look(invocation);
+    invocation.output().print(erasure);
+    while (invocation.has("--watch")
+        && erasure.getPhase() != ErasurePhase.ERASURE_PHASE_IDLE
+        && !invocation.terminal().out().checkError()) {
+      TimeUnit.MILLISECONDS.sleep(WATCH_PERIOD.toMillis());
+      erasure = look(invocation);
+      invocation.output().print(erasure);
+    }
+    return ExitCode.OK;
+  }
+
+  private static Erasure look(Invocation invocation) {
+    return invocation.admin().getErasure(GetErasureRequest.getDefaultInstance()).getErasure();
+  }
+}

@@ -1,0 +1,220 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorumkeep.client.cli.cluster;
+
+import io.quorumkeep.client.ErrorCode;
+import io.quorumkeep.client.QuorumkeepClient;
+import io.quorumkeep.client.QuorumkeepException;
+import io.quorumkeep.client.cli.command.CliCommand;
+import io.quorumkeep.client.cli.command.Invocation;
+import io.quorumkeep.client.cli.io.ExitCode;
+import io.quorumkeep.client.report.RestoreHistory;
+import io.quorumkeep.v1.ClusterServiceGrpc;
+import io.quorumkeep.v1.GetClusterStatusRequest;
+import io.quorumkeep.v1.GetClusterStatusResponse;
+import io.quorumkeep.v1.GetNodeStatusRequest;
+import io.quorumkeep.v1.GetNodeStatusResponse;
+import io.quorumkeep.v1.MemberContact;
+import io.quorumkeep.v1.Restore;
+import java.io.PrintStream;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Shows the cluster. It asks each node by itself first, so it has an answer when the cluster has
+ * none. Then it asks the cluster, if there is one.
+ */
+final class StatusCommand {
+  private static final long NOTICE_SECONDS = 2;
+
+  private StatusCommand() {}
+
+  static CliCommand command() {
+    return CliCommand.of(
+            "status",
+            "Shows each node, and the cluster as one of them sees it.",
+            "Works without a quorum too: it says who is missing since when, and what to do.")
+        .filling(Invocation.prototype(ClusterServiceGrpc.getGetClusterStatusMethod()))
+        .sets("--digest", "state_digest", "true", "With a digest of all of that node's state.")
+        .does(StatusCommand::run);
+  }
+
+  private static ExitCode run(Invocation invocation) {
+    List<Asked> nodes = askAll(invocation);
+    List<GetNodeStatusResponse> answers =
+        nodes.stream().map(Asked::answer).filter(Objects::nonNull).toList();
+    List<QuorumkeepException> failures =
+        nodes.stream().map(Asked::failure).filter(Objects::nonNull).toList();
+    boolean older = failures.stream().anyMatch(e -> e.code() == ErrorCode.UNIMPLEMENTED);
+    boolean led = answers.stream().anyMatch(answer -> !answer.getLeader().isEmpty());
+    boolean json = invocation.output().isJson();
+    if (!json && !answers.isEmpty()) {
+      show(invocation, answers);
+      invocation.terminal().out().println();
+    }
+    if (older || led) {
+      return showCluster(invocation);
+    }
+    Optional<QuorumkeepException> refusal =
+        failures.stream().filter(failure -> !isSilence(failure)).findFirst();
+    if (answers.isEmpty() && refusal.isPresent()) {
+      throw refusal.get();
+    }
+    if (canElect(answers)) {
+      invocation.message("no node leads yet; waiting for an election …");
+      try {
+        return showCluster(invocation);
+      } catch (QuorumkeepException.Unavailable | QuorumkeepException.DeadlineExceeded e) {
+        invocation.message(e.failure().description());
+      }
+    }
+    if (json) {
+      invocation.output().printAll(GetNodeStatusResponse.getDescriptor(), answers.stream());
+    }
+    for (Asked node : nodes) {
+      QuorumkeepException why = node.failure();
+      if (why != null) {
+        invocation.message(node.address() + ": " + why.failure().description());
+      }
+    }
+    invocation.message(
+        "no node leads, so the cluster answers no request. Start the nodes that are missing: more"
+            + " than half of the voters must run and reach each other. On the machine of a node,"
+            + " 'quorumkeep doctor --config FILE' says what is wrong with it");
+    return ExitCode.UNAVAILABLE;
+  }
+
+  private static ExitCode showCluster(Invocation invocation) {
+    GetClusterStatusResponse status =
+        invocation
+            .admin()
+            .getClusterStatus(invocation.fill(GetClusterStatusRequest.newBuilder()).build());
+    if (invocation.output().isJson()) {
+      invocation.output().print(status);
+      return ExitCode.OK;
+    }
+    invocation.output().print(status.toBuilder().clearRestores().build());
+    RestoreHistory restores = new RestoreHistory();
+    status.getRestoresList().forEach(restores::accept);
+    PrintStream out = invocation.terminal().out();
+    for (String restore : restores.descriptions()) {
+      out.println();
+      out.println(restore.replace(". ", ".\n  "));
+    }
+    if (status.getRestoresList().stream().anyMatch(Restore::getHeld)) {
+      invocation.message(
+          "to end the hold, repeat the revocations that were lost, then run 'quorumkeep cluster"
+              + " accept-loss'");
+    }
+    return ExitCode.OK;
+  }
+
+  /** Whether a node may be missing. Otherwise it runs, and something else is wrong. */
+  private static boolean isSilence(QuorumkeepException failure) {
+    return failure.reason().equals(ErrorCode.UNAVAILABLE.name())
+        || failure.reason().equals(ErrorCode.DEADLINE_EXCEEDED.name());
+  }
+
+  /** Whether enough voters run. Then they soon have a leader, unless they do not reach others. */
+  private static boolean canElect(List<GetNodeStatusResponse> answers) {
+    Set<String> running =
+        answers.stream().map(GetNodeStatusResponse::getNode).collect(Collectors.toSet());
+    return answers.stream()
+        .map(
+            answer ->
+                answer.getMembersList().stream()
+                    .filter(MemberContact::getVoter)
+                    .map(MemberContact::getNode)
+                    .toList())
+        .anyMatch(voters -> 2 * voters.stream().filter(running::contains).count() > voters.size());
+  }
+
+  /** The nodes that the user knows, and then those that they know. */
+  private static List<Asked> askAll(Invocation invocation) {
+    List<Asked> asked = new ArrayList<>(ask(invocation, invocation.nodes()));
+    Set<String> known =
+        asked.stream()
+            .map(Asked::answer)
+            .filter(Objects::nonNull)
+            .map(GetNodeStatusResponse::getNode)
+            .collect(Collectors.toCollection(TreeSet::new));
+    Set<String> others = new TreeSet<>();
+    for (Asked node : asked) {
+      GetNodeStatusResponse answer = node.answer();
+      if (answer != null) {
+        answer.getMembersList().stream()
+            .filter(member -> !known.contains(member.getNode()))
+            .map(MemberContact::getClientAddress)
+            .forEach(others::add);
+      }
+    }
+    others.removeAll(invocation.nodes());
+    asked.addAll(ask(invocation, List.copyOf(others)));
+    return asked;
+  }
+
+  private static List<Asked> ask(Invocation invocation, List<String> addresses) {
+    if (addresses.isEmpty()) {
+      return List.of();
+    }
+    ExecutorService threads = Executors.newFixedThreadPool(addresses.size());
+    try {
+      List<CompletableFuture<Asked>> answers =
+          addresses.stream()
+              .map(
+                  address -> CompletableFuture.supplyAsync(() -> ask(invocation, address), threads))
+              .toList();
+      CompletableFuture.delayedExecutor(NOTICE_SECONDS, TimeUnit.SECONDS)
+          .execute(() -> sayWhoIsSilent(invocation, addresses, answers));
+      return answers.stream().map(CompletableFuture::join).toList();
+    } finally {
+      threads.shutdown();
+    }
+  }
+
+  private static void sayWhoIsSilent(
+      Invocation invocation, List<String> addresses, List<CompletableFuture<Asked>> answers) {
+    String silent =
+        IntStream.range(0, addresses.size())
+            .filter(i -> !answers.get(i).isDone())
+            .mapToObj(addresses::get)
+            .collect(Collectors.joining(", "));
+    if (!silent.isEmpty()) {
+      invocation.message("waiting for an answer of " + silent + " …");
+    }
+  }
+
+  private static Asked ask(Invocation invocation, String address) {
+    try (QuorumkeepClient client = invocation.clientOf(address)) {
+      return new Asked(
+          address, client.admin().getNodeStatus(GetNodeStatusRequest.getDefaultInstance()), null);
+    } catch (QuorumkeepException e) {
+      return new Asked(address, null, e);
+    }
+  }
+
+  private static void show(Invocation invocation, List<GetNodeStatusResponse> answers) {
+    invocation.output().print(new NodeTable(answers).table());
+    for (GetNodeStatusResponse answer : answers) {
+      answer
+          .getProblemsList()
+          .forEach(problem -> invocation.message(answer.getNode() + ": " + problem));
+    }
+  }
+
+  /** What a node said, or else why it said nothing. */
+  private record Asked(
+      String address,
+      @Nullable GetNodeStatusResponse answer,
+      @Nullable QuorumkeepException failure) {}
+}

@@ -1,0 +1,278 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorumkeep.client.cli.command;
+
+import io.quorumkeep.client.ErrorCode;
+import io.quorumkeep.client.QuorumkeepException;
+import io.quorumkeep.client.cli.args.Flag;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * What helps against a refusal, by its reason. Reasons share an entry if the same helps against all
+ * of them; those of docs/reference/errors.md all have one.
+ */
+enum Advice {
+  GRANT(
+      "ask for a grant; 'quorumkeep grant create --help' shows its form",
+      "PERMISSION_DENIED",
+      "ALREADY_BOOTSTRAPPED"),
+  IDENTITY(
+      "check --cert: it must be a certificate for clients, with one SPIFFE id of the trust domain"
+          + " of the cluster",
+      "INVALID_IDENTITY"),
+  KEY_NAME("check the name; 'quorumkeep key list NAMESPACE' shows what there is", "KEY_NOT_FOUND"),
+  VERSION_NUMBER(
+      "check the number; 'quorumkeep key get KEY' shows the current version",
+      "KEY_VERSION_NOT_FOUND"),
+  NEW_KEY_NAME(
+      "choose another name, because names are never used twice; with --if-missing, the key that is"
+          + " there is shown",
+      "KEY_ALREADY_EXISTS"),
+  KEY_STATE(
+      "'quorumkeep key get KEY' shows the state; 'key activate' or 'key reactivate' may help",
+      "KEY_STATE_FORBIDS"),
+  PERIOD(
+      "'quorumkeep key get KEY' shows the periods; 'quorumkeep key rotate KEY' makes a new version",
+      "OUTSIDE_CRYPTOPERIOD"),
+  BUDGET(
+      "'quorumkeep key rotate KEY' makes a new version with a new budget",
+      "USAGE_BUDGET_EXHAUSTED"),
+  NEW_KEY("create a new key, and use it from now on", "TOO_MANY_VERSIONS"),
+  CHANGED(
+      "somebody else changed the key: look at it with 'quorumkeep key get KEY', and repeat the"
+          + " command if you still want the change",
+      "ETAG_MISMATCH"),
+  REPEAT(
+      "repeat the command",
+      "REQUEST_ID_REUSED",
+      "VERSION_TAKEN",
+      "ARCHIVE_IMAGE_REQUIRED",
+      "EPOCH_STALE",
+      "TOO_MUCH_CONTENTION",
+      "SHUTTING_DOWN",
+      "OUTCOME_UNKNOWN",
+      "CANCELLED"),
+  DELETABLE(
+      "if nobody needs the key, 'quorumkeep key update KEY --deletable true' allows it",
+      "KEY_NOT_DELETABLE"),
+  EXPORTABLE(
+      "have the cluster use the key: see 'quorumkeep crypto --help'; or allow it with 'quorumkeep"
+          + " key update KEY --exportable true'",
+      "KEY_NOT_EXPORTABLE"),
+  CURRENT("rotate the key first, or destroy the whole key", "CURRENT_VERSION"),
+  KEEP("if it is still needed, 'quorumkeep key keep KEY' cancels that", "DESTRUCTION_SCHEDULED"),
+  ACCEPT(
+      "an administrator repeats the lost revocations, and runs 'quorumkeep cluster accept-loss'",
+      "LOSS_NOT_ACCEPTED"),
+  NOTHING("nothing: it is as you want it", "DESTRUCTION_NOT_SCHEDULED", "FEATURE_LEVEL_NOT_HIGHER"),
+  USAGE(
+      "use another key; 'quorumkeep key get KEY' shows what this one is for", "KEY_USAGE_FORBIDS"),
+  INPUT(
+      "check that the input is complete, and that the key and --associated-data are the same as"
+          + " before",
+      "INPUT_REFUSED"),
+  EMPTY_INPUT("check --in: there was nothing to read", "EMPTY"),
+  TEXT_INPUT("decode it first, for example with 'base64 -d'", "TEXT"),
+  OTHER_INPUT(
+      "check that --in is what 'quorumkeep crypto encrypt' wrote; 'quorumkeep file decrypt' opens"
+          + " what 'file encrypt' wrote, and --with-key what a public key encrypted",
+      "UNKNOWN_FORMAT"),
+  SIZE(
+      "give less at once; 'quorumkeep file encrypt' and 'quorumkeep file sign' take files of any"
+          + " size",
+      "MESSAGE_TOO_LARGE",
+      "RESOURCE_EXHAUSTED"),
+  ALIAS_NAME("check the name of the alias", "ALIAS_NOT_FOUND", "ALIAS_ALREADY_EXISTS"),
+  GRANT_NAME("'quorumkeep grant list' shows all grants", "GRANT_NOT_FOUND"),
+  NEW_GRANT_NAME("choose another name, or revoke that grant first", "GRANT_ALREADY_EXISTS"),
+  FEWER_ALIASES("delete aliases that are not needed", "TOO_MANY_ALIASES"),
+  FEWER_GRANTS(
+      "revoke grants that are not needed, or replace several by one with a pattern such as pay/*",
+      "TOO_MANY_GRANTS"),
+  CREDENTIAL_NAME("'quorumkeep credential list' shows all credentials", "CREDENTIAL_NOT_FOUND"),
+  NEW_CREDENTIAL_NAME(
+      "choose another name; 'quorumkeep credential rotate' gives this one a new secret",
+      "CREDENTIAL_ALREADY_EXISTS"),
+  FEWER_CREDENTIALS(
+      "revoke those that have expired; 'quorumkeep credential list' shows them",
+      "TOO_MANY_CREDENTIALS"),
+  TOKEN_ID("check the id; a token that has expired needs no revocation", "TOKEN_NOT_FOUND"),
+  NEW_LOGIN("log in again, or ask for a new credential", "LOGIN_ENDED"),
+  SECOND_ADMINISTRATOR(
+      "first grant create-grant or approve-proposal for the resource '*' to another principal",
+      "LAST_ADMINISTRATOR"),
+  PROPOSAL_NAME("'quorumkeep proposal list' shows all proposals", "PROPOSAL_NOT_FOUND"),
+  NEW_PROPOSAL_NAME("choose another name with --id", "PROPOSAL_ALREADY_EXISTS"),
+  FEWER_PROPOSALS(
+      "'quorumkeep proposal list --state pending' shows the open ones; withdraw what is not needed",
+      "TOO_MANY_PROPOSALS"),
+  OTHER_APPROVERS("if it needs more approvals, ask other principals", "ALREADY_APPROVED"),
+  POLICY(
+      "choose another --algorithm; 'quorumkeep namespace policy get NAMESPACE' shows what is"
+          + " allowed",
+      "ALGORITHM_FORBIDDEN",
+      "STRENGTH_TOO_LOW"),
+  IMAGE(
+      "'quorumkeep archive list NAMESPACE' shows the images, and 'quorumkeep archive create' makes"
+          + " one",
+      "IMAGE_NOT_FOUND"),
+  CURRENT_IMAGE(
+      "fetch the current image with 'quorumkeep archive get', and recover from that",
+      "RECOVERY_MISMATCH"),
+  RECIPIENTS(
+      "set archive.recipients on every node; see docs/guides/archive.md", "ARCHIVE_NOT_CONFIGURED"),
+  LONGER("repeat the command with a longer --timeout; each try gets further", "IMAGES_INCOMPLETE"),
+  ERASURE("'quorumkeep erasure status --watch' shows when it is complete", "ERASURE_RUNNING"),
+  BACKUP("begin a new backup", "BACKUP_NOT_FOUND"),
+  MEMBERS("'quorumkeep cluster status' shows the members", "MEMBER_EXISTS", "MEMBER_NOT_FOUND"),
+  INVITE(
+      "'quorumkeep cluster member add NODE' lets a node come in; its data directory must be empty",
+      "MEMBER_NOT_INVITED",
+      "MEMBER_REMOVED"),
+  ANOTHER_MEMBER("add another node first, and wait until it votes", "LAST_MEMBER"),
+  FEWER_MEMBERS("remove a member first", "TOO_MANY_MEMBERS"),
+  QUORUM(
+      "check --nodes; 'quorumkeep cluster status' says which nodes are missing and what they lack;"
+          + " a busy cluster may need a longer --timeout",
+      "NO_LEADER",
+      "UNAVAILABLE",
+      "DEADLINE_EXCEEDED"),
+  PAUSE("wait a little, then repeat the command", "OVERLOADED"),
+  ISSUER("'quorumkeep doctor' on a node says why it cannot read the keys", "ISSUER_UNAVAILABLE"),
+  PUBLISHING(
+      "repeat the command when audit records are published again; see 'When publishing stops' in"
+          + " docs/operations/audit.md",
+      "AUDIT_OUTBOX_FULL"),
+  SEAL("'quorumkeep cluster seal-status' says what it waits for", "SEALED"),
+  RESERVED_KEY("use another key; the cluster needs this one for itself", "KEY_RESERVED"),
+  OWN_RECORD("check the number of the record, and the key after --use-of", "RECORD_NOT_FOUND"),
+  WITNESS(
+      "'quorumkeep cluster status' says what the witnesses answer; see docs/operations/checkpoints.md",
+      "WITNESS_NOT_HEARD",
+      "CLUSTER_SET_BACK"),
+  OTHER_NODE(
+      "repeat the command, so that another node answers; the log of this node says what is wrong",
+      "MATERIAL_UNREADABLE",
+      "INTERNAL"),
+  LEVEL(
+      "'quorumkeep cluster upgrade status' shows which node is behind, and what to do",
+      "FEATURE_NOT_ENABLED",
+      "FEATURE_LEVEL_NOT_SUPPORTED",
+      "REFUSED_BY_LEADER"),
+  SAME_BUILD(
+      "use a command line and nodes of the same version",
+      "UNIMPLEMENTED",
+      "UNKNOWN_ENUM_VALUE",
+      "INVALID_REQUEST_ID",
+      "INVALID_PAGE_TOKEN",
+      "MALFORMED_MESSAGE",
+      "SERVICE_UNKNOWN"),
+  CORRECT(
+      "correct the command; --help shows what it takes",
+      "INVALID_ARGUMENT",
+      "INVALID_NAME",
+      "TOO_MANY_ITEMS"),
+  PROPOSE(
+      "run 'quorumkeep proposal create {command} --id NAME', let others run 'quorumkeep proposal"
+          + " approve NAME', then repeat the command with --proposal NAME",
+      "APPROVAL_REQUIRED"),
+  APPROVE("let others run 'quorumkeep proposal approve {proposal}'", "APPROVALS_MISSING"),
+  ANOTHER_APPROVER(
+      "let another principal run 'quorumkeep proposal approve {proposal}'", "SELF_APPROVAL"),
+  PROPOSAL(
+      "'quorumkeep proposal get {proposal}' shows what it is good for; create a new one if you"
+          + " still want this",
+      "PROPOSAL_MISMATCH",
+      "PROPOSAL_EXPIRED",
+      "PROPOSAL_CLOSED"),
+  NODE_DATES(
+      "renew the certificate of the node; if its dates are right, correct the clock of this"
+          + " machine",
+      "NODE_EXPIRED",
+      "NODE_NOT_YET_VALID"),
+  OWN_DATES(
+      "look at the dates with 'openssl x509 -noout -dates -in FILE' for the file of --cert; if they"
+          + " are right, correct the clock of this machine or of the node",
+      "CALLER_NOT_VALID_NOW"),
+  OWN_AUTHORITY(
+      "check --cert: it must come from an authority that the nodes trust for clients",
+      "CALLER_REFUSED"),
+  AUTHORITY(
+      "name with --ca the authority that made the certificates of the nodes",
+      "NODE_OF_OTHER_AUTHORITY"),
+  HOST("write in --nodes a name or address that the certificate has", "NODE_OF_OTHER_NAME"),
+  PORT(
+      "check the port in --nodes: it must be the one for clients, usually 7443",
+      "NO_TLS",
+      "OLD_TLS"),
+  TLS(
+      "check --ca, --cert and that --nodes are the names in the nodes' certificates",
+      "TLS_HANDSHAKE_FAILED"),
+  REPORT("only nodes ask for this: report it", "NOT_DUE", "ERASURE_STEP_REFUSED");
+
+  private static final Map<String, String> BY_REASON = new HashMap<>();
+
+  static {
+    for (Advice each : values()) {
+      each.reasons.forEach(reason -> BY_REASON.put(reason, each.text));
+    }
+  }
+
+  private final String text;
+
+  @SuppressWarnings("ImmutableEnumChecker") // all of them are made by List.of
+  private final List<String> reasons;
+
+  Advice(String text, String... reasons) {
+    this.text = text;
+    this.reasons = List.of(reasons);
+  }
+
+  /** What helps against this refusal of this command. A newer node may have a newer reason. */
+  static String on(QuorumkeepException failure, Invocation invocation) {
+    Map<String, String> details = failure.metadata();
+    String text =
+        Stream.of(
+                details.getOrDefault("tls", ""),
+                details.getOrDefault("input", ""),
+                failure.reason())
+            .filter(BY_REASON::containsKey)
+            .findFirst()
+            .map(BY_REASON::get)
+            .orElseGet(() -> byCode(failure.code()));
+    Optional<Flag> wrong = invocation.command().flagOf(details.getOrDefault("field", ""));
+    if (text.equals(CORRECT.text) && wrong.isPresent()) {
+      return "correct " + wrong.get().name() + "; --help shows what it takes";
+    }
+    // Not every command has these.
+    return text.contains("{")
+        ? text.replace("{command}", invocation.proposable())
+            .replace("{proposal}", invocation.proposal())
+        : text;
+  }
+
+  /** Whether there is an entry for the reason itself. */
+  static boolean knows(String reason) {
+    return BY_REASON.containsKey(reason);
+  }
+
+  private static String byCode(ErrorCode code) {
+    Advice advice =
+        switch (code) {
+          case NOT_FOUND -> KEY_NAME;
+          case ALREADY_EXISTS -> NEW_KEY_NAME;
+          case PERMISSION_DENIED -> GRANT;
+          case UNAUTHENTICATED -> IDENTITY;
+          case FAILED_PRECONDITION, UNIMPLEMENTED -> SAME_BUILD;
+          case ABORTED, CANCELLED -> REPEAT;
+          case RESOURCE_EXHAUSTED -> PAUSE;
+          case UNAVAILABLE, DEADLINE_EXCEEDED -> QUORUM;
+          case INVALID_ARGUMENT -> CORRECT;
+          case INTERNAL -> OTHER_NODE;
+        };
+    return advice.text;
+  }
+}

@@ -1,0 +1,104 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorumkeep.client.cli.crypto;
+
+import io.quorumkeep.client.cli.args.CommonHelp;
+import io.quorumkeep.client.cli.args.Names;
+import io.quorumkeep.client.cli.args.UsageException;
+import io.quorumkeep.client.cli.command.CliCommand;
+import io.quorumkeep.client.cli.command.Invocation;
+import io.quorumkeep.client.cli.io.Destination;
+import io.quorumkeep.client.cli.io.ExitCode;
+import io.quorumkeep.client.cli.io.Inputs;
+import io.quorumkeep.client.cli.io.Progress;
+import io.quorumkeep.client.file.EncryptedFiles;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.util.List;
+import java.util.function.LongConsumer;
+
+/** Commands for files of any size. */
+public final class FileCommands {
+  private static final String SUFFIX = ".qk";
+
+  private FileCommands() {}
+
+  public static List<CliCommand> all() {
+    return List.of(
+        CliCommand.of(
+                "encrypt",
+                "Encrypts a file of any size.",
+                "With the key pair of another service, only that service can decrypt it.")
+            .about("KEY", Names::key, CommonHelp.KEY)
+            .argument("FILE", "The file to encrypt, or - for standard input.")
+            .flag("--out", "FILE", "Default: the name of the file with " + SUFFIX + " added.")
+            .does(FileCommands::encrypt),
+        CliCommand.of(
+                "decrypt",
+                "Decrypts a file that 'file encrypt' made.",
+                "With --out -, the content goes to standard output as it comes. If the file was"
+                    + " changed or cut short, the output ends before that place, and the exit code"
+                    + " is not 0: then throw away what came.")
+            .argument("FILE", "The file to decrypt, or -. It says itself which key it needs.")
+            .flag("--out", "FILE", "Default: the name of the file without " + SUFFIX + ".")
+            .does(FileCommands::decrypt),
+        SigningCommands.sign(),
+        SigningCommands.verify());
+  }
+
+  private static ExitCode encrypt(Invocation invocation) throws IOException {
+    String file = invocation.argument(1);
+    EncryptedFiles files = new EncryptedFiles(NativeCiphers.connect(invocation));
+    return write(
+        invocation,
+        file,
+        target(invocation, file, SUFFIX),
+        (in, out, progress) -> files.encrypt(invocation.subject(), in, out, progress));
+  }
+
+  private static ExitCode decrypt(Invocation invocation) throws IOException {
+    String file = invocation.argument(0);
+    String target =
+        invocation
+            .text("--out")
+            .orElseGet(
+                () -> {
+                  if (!Inputs.isStandard(file) && !file.endsWith(SUFFIX)) {
+                    throw new UsageException("say with --out where the plaintext is to go");
+                  }
+                  return Inputs.isStandard(file)
+                      ? Inputs.STANDARD
+                      : file.substring(0, file.length() - SUFFIX.length());
+                });
+    return write(
+        invocation, file, target, new EncryptedFiles(NativeCiphers.connect(invocation))::decrypt);
+  }
+
+  /** Where to put what is made of a file, unless the user says it: beside it, or into a pipe. */
+  static String target(Invocation invocation, String file, String suffix) {
+    return invocation
+        .text("--out")
+        .orElse(Inputs.isStandard(file) ? Inputs.STANDARD : file + suffix);
+  }
+
+  /** Reads a stream and writes another. */
+  @FunctionalInterface
+  private interface Conversion {
+    void run(InputStream in, OutputStream out, LongConsumer progress) throws IOException;
+  }
+
+  private static ExitCode write(
+      Invocation invocation, String source, String target, Conversion conversion)
+      throws IOException {
+    return Destination.ofSecret(invocation.terminal(), target)
+        .butNoTerminal(Destination.NO_BYTES)
+        .take(
+            out -> {
+              try (InputStream in = invocation.inputs().open(source);
+                  Progress progress = new Progress(invocation.terminal(), Inputs.size(source))) {
+                conversion.run(in, out, progress::at);
+              }
+              return "";
+            });
+  }
+}

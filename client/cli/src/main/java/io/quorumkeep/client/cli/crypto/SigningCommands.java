@@ -1,0 +1,90 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorumkeep.client.cli.crypto;
+
+import io.quorumkeep.client.cli.args.CommonHelp;
+import io.quorumkeep.client.cli.args.Names;
+import io.quorumkeep.client.cli.args.UsageException;
+import io.quorumkeep.client.cli.command.CliCommand;
+import io.quorumkeep.client.cli.command.Invocation;
+import io.quorumkeep.client.cli.io.Destination;
+import io.quorumkeep.client.cli.io.ExitCode;
+import io.quorumkeep.client.cli.io.Inputs;
+import io.quorumkeep.client.cli.io.Progress;
+import io.quorumkeep.client.file.SignedFiles;
+import io.quorumkeep.text.SavedText;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.util.Optional;
+
+/** Commands that sign files of any size, and say who signed them. */
+final class SigningCommands {
+  private static final String SUFFIX = ".sig";
+  private static final int MOST_SIGNATURE_BYTES = 1 << 20;
+
+  private SigningCommands() {}
+
+  static CliCommand sign() {
+    return CliCommand.of(
+            "sign",
+            "Signs a file of any size, with a private key that stays in the cluster.",
+            "The file itself is not sent, only its digest.")
+        .about("KEY", Names::key, CommonHelp.KEY)
+        .argument("FILE", "The file to sign, or - for standard input.")
+        .flag("--out", "FILE", "Default: the name of the file with " + SUFFIX + " added.")
+        .does(SigningCommands::sign);
+  }
+
+  static CliCommand verify() {
+    return CliCommand.of(
+            "verify",
+            "Verifies what 'file sign' made, and says who signed.",
+            "Whoever may use some key to sign can make a valid signature: look at the name, or give"
+                + " --signer.")
+        .argument("FILE", "The file that was signed, or - for standard input.")
+        .flag("--signature", "FILE", "Default: the name of the file with " + SUFFIX + " added.")
+        .flag("--signer", "KEY", "Fail if another key signed, or another version if you name one.")
+        .does(SigningCommands::verify);
+  }
+
+  private static ExitCode sign(Invocation invocation) throws IOException {
+    String file = invocation.argument(1);
+    SignedFiles files = new SignedFiles(NativeCiphers.connect(invocation));
+    return Destination.at(invocation.terminal(), FileCommands.target(invocation, file, SUFFIX))
+        .take(
+            out -> {
+              try (InputStream in = invocation.inputs().open(file);
+                  Progress progress = new Progress(invocation.terminal(), Inputs.size(file))) {
+                String signature = files.sign(invocation.subject(), in, progress::at);
+                out.write(signature.getBytes(StandardCharsets.UTF_8));
+              }
+              return "";
+            });
+  }
+
+  private static ExitCode verify(Invocation invocation) throws IOException {
+    String file = invocation.argument(0);
+    Optional<String> beside = invocation.text("--signature");
+    if (beside.isEmpty() && Inputs.isStandard(file)) {
+      throw new UsageException("say with --signature where the signature is");
+    }
+    String signature =
+        SavedText.of(
+            invocation
+                .inputs()
+                .read(beside.orElse(file + SUFFIX), MOST_SIGNATURE_BYTES, "a signature"));
+    SignedFiles files = new SignedFiles(NativeCiphers.connect(invocation));
+    String signer;
+    try (InputStream in = invocation.inputs().open(file);
+        Progress progress = new Progress(invocation.terminal(), Inputs.size(file))) {
+      signer = files.verify(in, signature, progress::at);
+    }
+    String wanted = invocation.text("--signer").map(Names::keyOrVersion).orElse(signer);
+    if (!signer.equals(wanted) && !signer.startsWith(wanted + "/versions/")) {
+      throw new UsageException(
+          "the file was signed by " + Names.brief(signer) + ", not by " + wanted);
+    }
+    invocation.message("the signature is valid: " + Names.brief(signer) + " signed the file");
+    return ExitCode.OK;
+  }
+}

@@ -1,0 +1,278 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorumkeep.client.cli.key;
+
+import static io.quorumkeep.client.cli.args.CommonHelp.KEY;
+import static io.quorumkeep.client.cli.args.CommonHelp.KEY_OR_VERSION;
+import static io.quorumkeep.client.cli.args.CommonHelp.VERSION;
+import static io.quorumkeep.client.cli.args.CommonHelp.WHY;
+
+import com.google.protobuf.ByteString;
+import com.google.protobuf.UnsafeByteOperations;
+import io.quorumkeep.client.QuorumkeepException;
+import io.quorumkeep.client.admin.Scans;
+import io.quorumkeep.client.cli.args.Flag;
+import io.quorumkeep.client.cli.args.Moments;
+import io.quorumkeep.client.cli.args.Names;
+import io.quorumkeep.client.cli.args.UsageException;
+import io.quorumkeep.client.cli.command.CliCommand;
+import io.quorumkeep.client.cli.command.Invocation;
+import io.quorumkeep.client.cli.io.ExitCode;
+import io.quorumkeep.client.cli.io.SavedBytes;
+import io.quorumkeep.v1.CreateKeyRequest;
+import io.quorumkeep.v1.CryptoServiceGrpc;
+import io.quorumkeep.v1.GetKeyAtRequest;
+import io.quorumkeep.v1.GetKeyRequest;
+import io.quorumkeep.v1.HistoryServiceGrpc;
+import io.quorumkeep.v1.ImportMaterialRequest;
+import io.quorumkeep.v1.ImportMaterialResponse;
+import io.quorumkeep.v1.Key;
+import io.quorumkeep.v1.KeyServiceGrpc;
+import io.quorumkeep.v1.Recipient;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** Commands about keys. Those that are more than one request have classes of their own. */
+public final class KeyCommands {
+  private KeyCommands() {}
+
+  public static List<CliCommand> all() {
+    return List.of(
+        create(),
+        CliCommand.of("get", "Shows a key and its current version, or the one named.")
+            .filling(GetKeyRequest.getDefaultInstance())
+            .about("KEY", Names::keyOrVersion, KEY_OR_VERSION)
+            .sets("--stale", "allow_stale", "true", "Ask one node, which may lag, and no quorum.")
+            .flag("--at", "MOMENT", "As it was. " + Moments.FORM)
+            .does(KeyCommands::get),
+        CliCommand.calling(
+                "list",
+                KeyServiceGrpc.getListKeysMethod(),
+                "Lists the keys of a namespace by name.")
+            .about("NAMESPACE", Names::namespace, "pay, or namespaces/pay.")
+            .field(
+                "--filter",
+                "Such as 'state = ACTIVE AND labels.team = \"pay\"'; see docs/guides/find.md.")
+            .field("--due-before", "Only those for which something is due before this time.")
+            .field("--unused-since", "Only those that nobody has used since this time.")
+            .sets("--reverse", "order_by", "name desc", "From the last name to the first."),
+        CliCommand.calling(
+                "activate", KeyServiceGrpc.getActivateKeyMethod(), "Makes a pre-active key usable.")
+            .about("KEY", Names::key, KEY)
+            .field("--reason", WHY),
+        CliCommand.calling(
+                "rotate",
+                KeyServiceGrpc.getRotateKeyMethod(),
+                "Makes a new version, and makes it the current one.")
+            .about("KEY", Names::key, KEY)
+            .field("--reason", WHY),
+        CliCommand.calling(
+                "suspend",
+                KeyServiceGrpc.getSuspendKeyMethod(),
+                "Revokes a key or version, reversibly.")
+            .about("KEY", Names::keyOrVersion, KEY_OR_VERSION)
+            .field("--reason", WHY)
+            .reporting("suspended"),
+        CliCommand.calling(
+                "reactivate",
+                KeyServiceGrpc.getReactivateKeyMethod(),
+                "Makes a suspended or deactivated one usable again.")
+            .about("KEY", Names::keyOrVersion, KEY_OR_VERSION)
+            .field("--reason", WHY)
+            .reporting("reactivated"),
+        KeyUpdate.command(),
+        CliCommand.calling(
+                "revoke",
+                KeyServiceGrpc.getRevokeKeyMethod(),
+                "Deactivates a key or version; for a compromise, for ever.")
+            .about("KEY", Names::keyOrVersion, KEY_OR_VERSION)
+            .field(
+                "--reason",
+                "key-compromise, ca-compromise, affiliation-changed, superseded,"
+                    + " cessation-of-operation, privilege-withdrawn or unspecified.")
+            .last(Flag::required)
+            .field(
+                "--compromised-at",
+                "compromise_time",
+                "When a compromise is thought to have happened, as RFC 3339.")
+            .asking("Revoking %s stops its use.")
+            .reporting("revoked"),
+        KeyRetrieval.command(),
+        KeyRecovery.command(),
+        KeyDestruction.command(),
+        CliCommand.calling(
+                "keep",
+                KeyServiceGrpc.getCancelDestructionMethod(),
+                "Takes the planned destruction of a key or version back.")
+            .about("KEY", Names::keyOrVersion, KEY_OR_VERSION)
+            .field("--reason", WHY)
+            .reporting("kept"),
+        CliCommand.calling(
+                "history",
+                HistoryServiceGrpc.getListKeyEventsMethod(),
+                "Shows what happened to a key, oldest first.")
+            .about("KEY", Names::key, KEY),
+        CliCommand.calling(
+                "random-bytes",
+                KeyServiceGrpc.getGenerateRandomBytesMethod(),
+                "Prints random bytes of a node, in base64.")
+            .field("--length", "How many bytes, 1 to 1,024. Default: 32.")
+            .last(flag -> flag.defaultsTo("32")),
+        CliCommand.of(
+                "recipients", "Shows who received a version, how often, and when first and last.")
+            .about("VERSION", Names::version, VERSION)
+            .does(KeyCommands::recipients),
+        KeyUsesCommand.command());
+  }
+
+  private static CliCommand create() {
+    CliCommand command =
+        CliCommand.calling(
+                "create",
+                KeyServiceGrpc.getCreateKeyMethod(),
+                "Creates a key with its first version.")
+            .about("KEY", Names::key, KEY)
+            .field(
+                "--algorithm",
+                "AES_256, ED25519, EC_P256, ML_DSA_65 …; see docs/reference/algorithms.md. Default: AES_256.")
+            .last(flag -> flag.defaultsTo("AES_256"))
+            .field(
+                "--usage",
+                "usages",
+                "encrypt, decrypt, sign, verify, wrap-key, unwrap-key, mac-generate, mac-verify,"
+                    + " derive-key or key-agreement; may be repeated for one purpose. Default: the"
+                    + " usual one of the algorithm.")
+            .sets("--pre-active", "pre_active", "true", "Leave it unusable until it is activated.")
+            .field("--activate-at", "activation_time", "Activate it by itself then, as RFC 3339.")
+            .sets(
+                "--without-end",
+                "without_end",
+                "true",
+                "No usage periods, instead of those of NIST SP 800-57.")
+            .field("--label", "labels", "May be repeated.")
+            .flag("--wrapped-material", "FILE", "Import this material, instead of making new.")
+            .flag("--wrapped-for", "KEY", "The key pair that it was wrapped for.")
+            .flag("--if-missing", "", "If there is such a key, show it, and change nothing.")
+            .field("--reason", WHY);
+    return attributes(command).does(KeyCommands::create);
+  }
+
+  private static ExitCode create(Invocation invocation) {
+    if (Stream.of("--protect-for", "--process-for")
+        .anyMatch(flag -> invocation.texts(flag).contains("none"))) {
+      throw new UsageException("a new key without end needs --without-end");
+    }
+    try {
+      return createNew(invocation);
+    } catch (QuorumkeepException e) {
+      if (!invocation.has("--if-missing") || !e.reason().equals("KEY_ALREADY_EXISTS")) {
+        throw e;
+      }
+      return invocation.call(
+          KeyServiceGrpc.getGetKeyMethod(),
+          GetKeyRequest.newBuilder().setName(invocation.subject()).build());
+    }
+  }
+
+  private static ExitCode createNew(Invocation invocation) {
+    if (!invocation.has("--wrapped-material")) {
+      return invocation.call(KeyServiceGrpc.getCreateKeyMethod());
+    }
+    CreateKeyRequest.Builder request = invocation.fill(CreateKeyRequest.newBuilder());
+    return invocation.call(
+        KeyServiceGrpc.getCreateKeyMethod(),
+        request.setSealedMaterial(imported(invocation, request)).build());
+  }
+
+  /** Has the material opened and sealed for the new key, and shows how to recognise it. */
+  private static ByteString imported(Invocation invocation, CreateKeyRequest.Builder request) {
+    String pair =
+        invocation
+            .text("--wrapped-for")
+            .orElseThrow(() -> new UsageException("--wrapped-material needs --wrapped-for"));
+    byte[] wrapped = invocation.inputs().read(invocation.text("--wrapped-material").orElseThrow());
+    ImportMaterialResponse opened =
+        invocation
+            .admin()
+            .call(
+                CryptoServiceGrpc.getImportMaterialMethod(),
+                ImportMaterialRequest.newBuilder()
+                    .setName(Names.keyOrVersion(pair))
+                    .setWrappedMaterial(UnsafeByteOperations.unsafeWrap(SavedBytes.of(wrapped)))
+                    .setKey(invocation.subject())
+                    .setAlgorithm(request.getAlgorithm())
+                    .addAllUsages(request.getUsagesList())
+                    .build());
+    invocation.message(
+        "SHA-256 of the material, or of the public key: "
+            + HexFormat.of().formatHex(opened.getFingerprint().toByteArray()));
+    return opened.getSealedMaterial();
+  }
+
+  /** The attributes that can be given to a new key and changed later. */
+  static CliCommand attributes(CliCommand command) {
+    return command
+        .field(
+            "--protect-for",
+            "originator_usage_period",
+            "How long a new version may protect, such as 90d.")
+        .field(
+            "--process-for",
+            "recipient_usage_period",
+            "How long a new version may process, such as 365d.")
+        .field("--owner", "Who is responsible for the key.")
+        .field("--description", "For people.")
+        .field("--deletable", "Whether it, or a version of it, may be destroyed.")
+        .field("--exportable", "Whether its material may leave the cluster.")
+        .field(
+            "--mirrored",
+            "Whether a version needs an archive image before it is revoked or destroyed.")
+        .field(
+            "--rotate-every",
+            "rotation_policy.period",
+            "Rotate by itself after this time, such as 90d, or none.")
+        .field(
+            "--rotate-after-operations",
+            "rotation_policy.max_operations",
+            "Rotate by itself after so many operations of a version; 0 for no bound.")
+        .field(
+            "--rotate-after-bytes",
+            "rotation_policy.max_bytes",
+            "Rotate by itself after so many bytes of a version; 0 for no bound.")
+        .field(
+            "--max-operations",
+            "usage_budget.max_operations",
+            "A version protects no more often; 0 for as often as is safe.")
+        .field(
+            "--max-bytes",
+            "usage_budget.max_bytes",
+            "A version protects no more bytes; 0 for no bound.");
+  }
+
+  private static ExitCode get(Invocation invocation) {
+    if (!invocation.has("--at")) {
+      return invocation.call(KeyServiceGrpc.getGetKeyMethod());
+    }
+    return invocation.call(
+        HistoryServiceGrpc.getGetKeyAtMethod(),
+        GetKeyAtRequest.newBuilder()
+            .setName(invocation.subject())
+            .setAt(Moments.parse(invocation.text("--at").orElseThrow()))
+            .build());
+  }
+
+  private static ExitCode recipients(Invocation invocation) {
+    List<Recipient> all =
+        Scans.recipients(invocation.admin(), invocation.subject(), invocation::progress);
+    invocation.output().printAll(Recipient.getDescriptor(), all.stream());
+    return ExitCode.OK;
+  }
+
+  /** The key of a request's subject, which may be a version. */
+  static Key of(Invocation invocation) {
+    return invocation
+        .admin()
+        .getKey(GetKeyRequest.newBuilder().setName(invocation.subject()).build())
+        .getKey();
+  }
+}

@@ -1,0 +1,123 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorumkeep.client.cli.key;
+
+import io.quorumkeep.client.admin.Times;
+import io.quorumkeep.client.cli.args.CommonHelp;
+import io.quorumkeep.client.cli.args.Flag;
+import io.quorumkeep.client.cli.args.Names;
+import io.quorumkeep.client.cli.args.UsageException;
+import io.quorumkeep.client.cli.command.CliCommand;
+import io.quorumkeep.client.cli.command.Invocation;
+import io.quorumkeep.client.cli.io.ExitCode;
+import io.quorumkeep.v1.DestroyKeyRequest;
+import io.quorumkeep.v1.GetKeyRequest;
+import io.quorumkeep.v1.GetKeyResponse;
+import io.quorumkeep.v1.Key;
+import io.quorumkeep.v1.KeyServiceGrpc;
+import io.quorumkeep.v1.KeyState;
+import io.quorumkeep.v1.KeyVersion;
+import java.util.Locale;
+import java.util.Optional;
+
+/** Destroys a key or a version: in some time, so that it can be taken back, or at once. */
+final class KeyDestruction {
+  private static final String MIRRORED =
+      "It is mirrored: versions without an image in the archive get one first, and without that"
+          + " nothing is destroyed. To destroy it for good, switch mirroring off before:"
+          + " key update --mirrored false";
+
+  private KeyDestruction() {}
+
+  static CliCommand command() {
+    return CliCommand.of(
+            "destroy",
+            "Plans the destruction of a key with all its versions, or of one version.",
+            "Until then it is not dispensed, and key keep takes it back. With --now it is gone at",
+            "once, which needs an approved proposal. Material is unrecoverable after erasure"
+                + " finalize.")
+        .filling(DestroyKeyRequest.getDefaultInstance())
+        .about("KEY", Names::keyOrVersion, CommonHelp.KEY_OR_VERSION)
+        .with(new Flag("--in", "SPAN", "When, from 7d to 365d. Default: 30d.", "after"))
+        .flag("--now", "", "At once.")
+        .guardedAs("destroy-key")
+        .field("--reason", CommonHelp.WHY)
+        .flag("--dry-run", "", "Show what it is, who used it last and what would be refused.")
+        .flag("--yes", "", "Do not ask.")
+        .does(KeyDestruction::run);
+  }
+
+  private static ExitCode run(Invocation invocation) {
+    boolean now = invocation.has("--now");
+    if (now && invocation.has("--in")) {
+      throw new UsageException("--now or --in, not both");
+    }
+    if (!now && invocation.has("--proposal")) {
+      throw new UsageException("--proposal is for --now");
+    }
+    boolean dryRun = invocation.has("--dry-run");
+    if (dryRun || !invocation.has("--yes")) {
+      GetKeyResponse found =
+          invocation
+              .admin()
+              .getKey(GetKeyRequest.newBuilder().setName(invocation.subject()).build());
+      invocation.message(lastUse(found.getVersion()));
+      if (found.getKey().getMirrored()) {
+        invocation.message(MIRRORED);
+      }
+      if (dryRun) {
+        return dryRun(invocation, found);
+      }
+      invocation.confirm(
+          now
+              ? "Destroying " + invocation.subject() + " cannot be taken back."
+              : "Planning its destruction.",
+          invocation.subject());
+    }
+    return now
+        ? invocation.call(KeyServiceGrpc.getDestroyKeyMethod())
+        : invocation.call(KeyServiceGrpc.getScheduleDestructionMethod());
+  }
+
+  private static ExitCode dryRun(Invocation invocation, GetKeyResponse found) {
+    invocation.output().print(found);
+    Optional<String> refusal = refusal(invocation, found);
+    invocation.message(
+        refusal.map(why -> "the cluster would refuse: " + why).orElse("nothing was changed"));
+    return refusal.isPresent() ? ExitCode.CONFLICT : ExitCode.OK;
+  }
+
+  /** Why the cluster would refuse, as far as that can be read. */
+  private static Optional<String> refusal(Invocation invocation, GetKeyResponse found) {
+    Key key = found.getKey();
+    KeyVersion version = found.getVersion();
+    boolean whole = invocation.subject().equals(key.getName());
+    boolean planned =
+        whole ? key.hasScheduledDestructionTime() : version.hasScheduledDestructionTime();
+    if (key.getState() == KeyState.KEY_STATE_DESTROYED
+        || (!whole && version.getState() == KeyState.KEY_STATE_DESTROYED)) {
+      return Optional.of("it is destroyed already");
+    }
+    if (!key.getDeletable()) {
+      return Optional.of("the key is not deletable; 'key update --deletable true' changes that");
+    }
+    if (!whole && version.getName().endsWith("/" + key.getCurrentVersion())) {
+      return Optional.of("the version is the current one; rotate the key first, or destroy it");
+    }
+    if (planned && !invocation.has("--now")) {
+      return Optional.of("its destruction is planned already");
+    }
+    return Optional.empty();
+  }
+
+  private static String lastUse(KeyVersion version) {
+    return version.getLastUsePrincipal().isEmpty()
+        ? version.getName() + " was never used, as far as is recorded"
+        : String.format(
+            Locale.ROOT,
+            "%s was used last by %s at %s, audit sequence %d",
+            version.getName(),
+            version.getLastUsePrincipal(),
+            Times.instant(version.getLastUseTime()),
+            version.getLastUseSequence());
+  }
+}

@@ -1,0 +1,166 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorumkeep.client.cli.audit;
+
+import static java.nio.charset.StandardCharsets.UTF_16LE;
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.quorumkeep.audit.Checkpoint;
+import io.quorumkeep.client.audit.AuditTrails;
+import io.quorumkeep.client.audit.ClaimedRecord;
+import io.quorumkeep.client.audit.SignedTrail;
+import io.quorumkeep.client.cli.CliRun;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Function;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The commands that check evidence without a cluster. */
+class CheckpointCommandTest {
+  private static final List<Function<String, byte[]>> WAYS_TO_SAVE =
+      List.of(
+          text -> ("\uFEFF" + text.replace("\n", "\r\n")).getBytes(UTF_8),
+          text -> ("\uFEFF" + text.replace("\n", "\r\n")).getBytes(UTF_16LE),
+          text -> text.strip().getBytes(UTF_8),
+          text -> (text + "\n\n").getBytes(UTF_8));
+
+  private final SignedTrail cluster = SignedTrail.honest();
+  private final List<ClaimedRecord> trail = cluster.records();
+  private final String checkpoints = "" + cluster.note(1) + cluster.note(13) + cluster.note(32);
+
+  @TempDir Path home;
+  private CliRun cli;
+  private String keys;
+
+  @BeforeEach
+  void start() throws IOException {
+    cli = new CliRun(home);
+    keys = file(cluster.keys());
+  }
+
+  @Test
+  void givenProof_whenChecked_thenItsRecordAndItsSignersAreShown() throws IOException {
+    String proof = file(cluster.proof(8, 11).toString());
+
+    assertThat(cli.run("audit", "check-proof", proof, "--trust", keys)).isZero();
+
+    assertThat(cli.out())
+        .contains(trail.get(7).record().getRequestId(), AuditTrails.head(trail.get(7)));
+    assertThat(cli.err()).contains("ok: record 8", "(Ed25519)", "(ML-DSA-65)");
+  }
+
+  @Test
+  void givenChangedProof_whenChecked_thenNothingOfItIsShown() throws IOException {
+    String proof = file(cluster.proof(8, 11).toString().replace("index 5", "index 4"));
+
+    assertThat(cli.run("audit", "check-proof", proof, "--trust", keys)).isEqualTo(7);
+
+    assertThat(cli.out()).isEmpty();
+    assertThat(cli.err()).contains("the proof is refused");
+  }
+
+  @Test
+  void givenFilesAsPeopleSaveThem_whenChecked_thenTheyAreNoForgeries() throws IOException {
+    for (Function<String, byte[]> saved : WAYS_TO_SAVE) {
+      String trust = Files.write(home.resolve("keys"), saved.apply(cluster.keys())).toString();
+
+      cli.reading(saved.apply(cluster.proof(8, 11).toString()));
+      assertThat(cli.run("audit", "check-proof", "-", "--trust", trust)).as(cli.err()).isZero();
+      cli.reading(saved.apply(checkpoints));
+      assertThat(cli.run("audit", "check-checkpoint", "-", "--trust", trust, "-o", "json"))
+          .isZero();
+      assertThat(cli.out()).contains("\"checkpoints\":\"3\"", "\"sequence\":\"34\"");
+    }
+  }
+
+  @Test
+  void givenCheckpoints_whenOneIsChangedOrContradictsAnother_thenTheyAreRefused()
+      throws IOException {
+    assertThat(check(checkpoints.replace("sequence 15", "sequence 16"))).isEqualTo(7);
+    assertThat(cli.err()).contains("checkpoint 2 of", "is wrong");
+    assertThat(check(checkpoints + cluster.forked().note(13))).isEqualTo(7);
+    assertThat(cli.err()).contains("two different trails up to record 15");
+    assertThat(check(checkpoints + "x".repeat(1 << 20))).isEqualTo(7);
+    assertThat(check("")).isEqualTo(1);
+  }
+
+  @Test
+  void givenFileWithoutUsableKeys_whenTrusted_thenThatIsAMistakeAndNoForgery() throws IOException {
+    keys = file("# none yet\n");
+    assertThat(check(checkpoints)).isEqualTo(1);
+    keys = file(cluster.keys() + "nonsense\n");
+    assertThat(check(checkpoints)).isEqualTo(1);
+    assertThat(cli.err()).contains("line 3");
+  }
+
+  @Test
+  void givenTrueTrailInFilesThatOverlap_whenVerified_thenHeadsAndRootsAgree() throws IOException {
+    String repeated = checkpoints + cluster.note(13);
+
+    assertThat(verify(repeated, List.of(trail.subList(0, 20), trail.subList(10, 40)))).isZero();
+
+    assertThat(cli.err()).contains("up to 34 (chain heads compared: 4, Merkle roots compared: 4)");
+  }
+
+  @Test
+  void givenTrailFromTheMiddle_whenVerified_thenItSaysWhatWasNotCompared() throws IOException {
+    assertThat(verify(checkpoints, List.of(trail.subList(10, 40)))).isZero();
+
+    assertThat(cli.err()).contains("heads compared: 2", "roots compared: 0", "than the records: 1");
+  }
+
+  @Test
+  void givenTrailThatIsWholeByItself_whenCutShortOrWrittenAnew_thenItIsRefused()
+      throws IOException {
+    List<ClaimedRecord> forged = cluster.forked().records();
+
+    assertThat(verify(checkpoints, List.of(trail.subList(0, 33)))).isEqualTo(7);
+    assertThat(cli.out()).startsWith("broken at 34: the trail ends too early");
+    assertThat(verify(checkpoints, List.of(forged))).isEqualTo(7);
+    assertThat(cli.out()).startsWith("broken at 3:").contains("another chain head");
+    assertThat(verify(checkpoints, List.of(forged.subList(34, 40)))).isEqualTo(7);
+    assertThat(cli.out()).contains("all checkpoints are older");
+  }
+
+  @Test
+  void givenCheckpointWithTheRootOfAnotherTrail_whenVerified_thenItIsRefused() throws IOException {
+    Checkpoint real = cluster.checkpoint(13);
+    byte[] root = cluster.forked().checkpoint(13).root();
+    Checkpoint lie =
+        new Checkpoint(
+            real.origin(), 13, root, 15, real.chainHead(), real.stateDigest(), real.time());
+
+    assertThat(verify(cluster.sign(lie).toString(), List.of(trail))).isEqualTo(7);
+
+    assertThat(cli.out()).contains("another Merkle root");
+  }
+
+  @Test
+  void givenOnlyKeysOrOnlyCheckpoints_whenVerified_thenItAsksForBoth() {
+    assertThat(cli.run("audit", "verify", "--file", keys, "--trust", keys)).isEqualTo(1);
+
+    assertThat(cli.err()).contains("both --checkpoints and --trust");
+  }
+
+  private int check(String notes) throws IOException {
+    return cli.run("audit", "check-checkpoint", file(notes), "--trust", keys);
+  }
+
+  private int verify(String notes, List<List<ClaimedRecord>> files) throws IOException {
+    List<String> words =
+        new ArrayList<>(List.of("audit", "verify", "--checkpoints", file(notes), "--trust", keys));
+    for (List<ClaimedRecord> records : files) {
+      words.addAll(List.of("--file", file(AuditTrails.ndjson(records))));
+    }
+    return cli.run(words.toArray(String[]::new));
+  }
+
+  private String file(String text) throws IOException {
+    return Files.writeString(Files.createTempFile(home, "evidence", ""), text).toString();
+  }
+}
