@@ -20,7 +20,8 @@
     <module>client/witness</module>
     <module>client/kubernetes-kms</module>
     <module>client/cli</module>
-    <module>integration-tests/kafka-broker</module>
+    <module>deploy/kafka-broker</module>
+    <module>deploy/dev</module>
     <module>integration-tests</module>
     <module>deploy</module>
   </modules>
@@ -222,6 +223,11 @@
       <dependency>
         <groupId>io.quorumkeep</groupId>
         <artifactId>quorumkeep-cli</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.quorumkeep</groupId>
+        <artifactId>quorumkeep-dev</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

@@ -7,7 +7,7 @@
     <version>0.1.0-SNAPSHOT</version>
   </parent>
   <artifactId>quorumkeep-integration-tests</artifactId>
-  <description>The system from outside: clusters of real processes, simulation and the benchmark.</description>
+  <description>The system from outside: scenarios on real processes, simulation and the benchmark.</description>
   <properties>
     <!-- A tag. The tests with real clients are for "deploy/bin/verify clients", which installs them. -->
     <scenarios.without>clients</scenarios.without>
@@ -53,6 +53,10 @@
     <dependency>
       <groupId>io.quorumkeep</groupId>
       <artifactId>quorumkeep-cli</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.quorumkeep</groupId>
+      <artifactId>quorumkeep-dev</artifactId>
     </dependency>
     <dependency>
       <groupId>org.apache.kafka</groupId>
@@ -104,18 +108,6 @@
       <artifactId>slf4j-api</artifactId>
     </dependency>
     <dependency>
-      <groupId>io.quorumkeep</groupId>
-      <artifactId>quorumkeep-kafka-broker</artifactId>
-      <type>pom</type>
-      <scope>test</scope>
-      <exclusions>
-        <exclusion>
-          <groupId>*</groupId>
-          <artifactId>*</artifactId>
-        </exclusion>
-      </exclusions>
-    </dependency>
-    <dependency>
       <groupId>org.seleniumhq.selenium</groupId>
       <artifactId>selenium-chrome-driver</artifactId>
       <scope>test</scope>
@@ -142,14 +134,6 @@
     </dependency>
   </dependencies>
   <build>
-    <resources>
-      <resource>
-        <directory>../deploy</directory>
-        <includes>
-          <include>node.flags</include>
-        </includes>
-      </resource>
-    </resources>
     <plugins>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
@@ -229,7 +213,7 @@
             <phase>package</phase>
             <configuration>
               <includeScope>runtime</includeScope>
-              <outputDirectory>${project.build.directory}/lib</outputDirectory>
+              <outputDirectory>${project.build.directory}/dependencies</outputDirectory>
             </configuration>
           </execution>
         </executions>

@@ -3,7 +3,7 @@
 
 set -euo pipefail
 root=$(CDPATH='' cd "$(dirname "${BASH_SOURCE[0]}")/../.." && pwd)
-stamp=$root/integration-tests/target/built
+stamp=$root/deploy/dev/target/built
 source "$root/deploy/bin/launch.sh"
 use_utf8
 
@@ -90,10 +90,21 @@ build() {
     say "building (the first time takes a few minutes) …"
     # Every new JDK warns of something else. That must stop nobody but a developer, who runs "verify".
     (cd "$root" && mvn -B -q --threads 2 -DskipTests -Dcyclonedx.skip -Dfail.warn=false package) >&2 || die "the build failed"
-    touch "$stamp"
+    mark_built
   fi
   exec 9<&-
   need_java
+}
+
+mark_built() {
+  # Earlier releases documented this class path.
+  local link=$root/integration-tests/target/lib
+  if [ ! -L "$link" ]; then
+    rm -rf "$link"
+    mkdir -p "${link%/*}"
+    ln -s ../../deploy/dev/target/lib "$link"
+  fi
+  touch "$stamp" "$@"
 }
 
 # For commands that use what was built as it is, so that they disturb no node that runs. They build only if
@@ -115,7 +126,7 @@ need_built() {
 }
 
 # Maven has done that, whoever started it.
-is_packaged() { compgen -G "$root/integration-tests/target/quorumkeep-*.jar" >/dev/null; }
+is_packaged() { compgen -G "$root/deploy/dev/target/quorumkeep-*.jar" >/dev/null; }
 
 need_java() { find_java java || install_packages jdk; }
 
@@ -183,9 +194,16 @@ run_tool() {
     -cp "$(expanded_class_path)" "$main" "$@"
 }
 
+# Runs a main class of deploy/dev. These mostly wait for other processes.
+run_dev() {
+  local jars=("$root"/deploy/dev/target/{quorumkeep-dev-*,lib/*}.jar)
+  exec "$JAVA_HOME/bin/java" -Xmx1g -XX:+UseSerialGC -XX:TieredStopAtLevel=1 --enable-native-access=ALL-UNNAMED \
+    -cp "$(IFS=: && printf '%s' "${jars[*]}")" "$@"
+}
+
 # Tools start processes with their own class path, so it is spelled out.
 expanded_class_path() {
   local path=$root/integration-tests/target/classes jar
-  for jar in "$root"/integration-tests/target/lib/*.jar; do path=$path:$jar; done
+  for jar in "$root"/integration-tests/target/dependencies/*.jar; do path=$path:$jar; done
   printf '%s' "$path"
 }

@@ -33,7 +33,7 @@ await() { # WHAT COMMAND …
 }
 
 start_broker() {
-  local jars="$root/integration-tests/kafka-broker/target/lib/*"
+  local jars="$root/deploy/kafka-broker/target/lib/*"
   cat >broker.properties <<TEXT
 process.roles=broker,controller
 node.id=1

@@ -54,7 +54,7 @@ class LauncherTest {
   void givenRuntimeWithoutCompiler_whenDemoStarts_thenOnlyJdkIsInstalled() throws Exception {
     machine.debian(17);
     machine.java("jvm/17-jre", "17.0.1", "java");
-    machine.program("mvn", "echo Java version: 17.0.1; mkdir -p \"$PWD/integration-tests/target\"");
+    machine.program("mvn", "echo Java version: 17.0.1; mkdir -p \"$PWD/deploy/dev/target\"");
 
     Machine.Run run = machine.run(Map.of(), "demo");
 
@@ -210,7 +210,7 @@ class LauncherTest {
   @Test
   void givenNothingBuilt_whenConfigurationIsMade_thenItBuilds() throws Exception {
     machine.java("jvm/21", "21.0.1", "java", "javac");
-    machine.program("mvn", "echo Java version: 21.0.1; mkdir -p \"$PWD/integration-tests/target\"");
+    machine.program("mvn", "echo Java version: 21.0.1; mkdir -p \"$PWD/deploy/dev/target\"");
 
     Machine.Run run = machine.run(Map.of(), "quorumkeep", "init");
 

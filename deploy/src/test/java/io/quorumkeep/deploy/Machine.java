@@ -19,7 +19,7 @@ import java.util.stream.Stream;
  */
 final class Machine {
   private static final String ORDINARY =
-      "awk bash cat cp cut dirname env find flock grep head id locale mkdir nice ps readlink"
+      "awk bash cat cp cut dirname env find flock grep head id ln locale mkdir nice ps readlink"
           + " rm sed sh sleep sort tail touch uname";
 
   private final Path home;
@@ -45,13 +45,13 @@ final class Machine {
 
   /** Makes the project look built. */
   void build() throws IOException {
-    write(project.resolve("integration-tests/target/built"), "");
+    write(project.resolve("deploy/dev/target/built"), "");
     write(project.resolve("client/cli/target/quorumkeep-cli-1.jar"), "");
   }
 
   /** Adds a file that was built so many seconds after 1970. */
   Path built(String name, int seconds) throws IOException {
-    Path file = project.resolve("integration-tests/target").resolve(name);
+    Path file = project.resolve("deploy/dev/target").resolve(name);
     write(file, "");
     return Files.setLastModifiedTime(file, FileTime.from(seconds, TimeUnit.SECONDS)).toRealPath();
   }
@@ -82,7 +82,7 @@ final class Machine {
     program(
         home.resolve("packages/maven/bin/mvn"),
         "mvn with $JAVA_HOME:",
-        "echo Java version: 17.0.1\nmkdir -p " + project + "/integration-tests/target");
+        "echo Java version: 17.0.1\nmkdir -p " + project + "/deploy/dev/target");
     program("apt-cache", found.toString());
     program(
         "apt-get",

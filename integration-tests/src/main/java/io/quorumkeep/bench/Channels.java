@@ -10,7 +10,7 @@ import io.grpc.netty.shaded.io.netty.channel.epoll.EpollIoHandler;
 import io.grpc.netty.shaded.io.netty.channel.epoll.EpollSocketChannel;
 import io.grpc.netty.shaded.io.netty.handler.ssl.SslContext;
 import io.grpc.netty.shaded.io.netty.handler.ssl.SslContextBuilder;
-import io.quorumkeep.it.cluster.LocalCluster;
+import io.quorumkeep.dev.cluster.LocalCluster;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.util.ArrayList;

@@ -3,8 +3,8 @@ package io.quorumkeep.bench;
 
 import io.quorumkeep.bench.Interleaved.Contender;
 import io.quorumkeep.bench.Interleaved.Work;
-import io.quorumkeep.it.cluster.ClusterOptions;
-import io.quorumkeep.it.cluster.LocalCluster;
+import io.quorumkeep.dev.cluster.ClusterOptions;
+import io.quorumkeep.dev.cluster.LocalCluster;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Path;

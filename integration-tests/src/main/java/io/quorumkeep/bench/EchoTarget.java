@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorumkeep.bench;
 
-import io.quorumkeep.it.cluster.LocalCluster;
-import io.quorumkeep.raft.testing.Ports;
+import io.quorumkeep.dev.cluster.LocalCluster;
+import io.quorumkeep.raft.local.Ports;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;

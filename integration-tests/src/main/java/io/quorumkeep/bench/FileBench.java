@@ -3,10 +3,10 @@ package io.quorumkeep.bench;
 
 import io.quorumkeep.client.QuorumkeepClient;
 import io.quorumkeep.client.file.EncryptedFiles;
-import io.quorumkeep.it.cluster.ClusterOptions;
-import io.quorumkeep.it.cluster.CommandRun;
-import io.quorumkeep.it.cluster.LocalCluster;
-import io.quorumkeep.it.cluster.Requests;
+import io.quorumkeep.dev.cluster.ClusterOptions;
+import io.quorumkeep.dev.cluster.CommandRun;
+import io.quorumkeep.dev.cluster.LocalCluster;
+import io.quorumkeep.dev.cluster.Requests;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;

@@ -4,7 +4,7 @@ package io.quorumkeep.bench;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.quorumkeep.it.cluster.LocalCluster;
+import io.quorumkeep.dev.cluster.LocalCluster;
 import java.io.IOException;
 import java.util.Locale;
 import java.util.UUID;

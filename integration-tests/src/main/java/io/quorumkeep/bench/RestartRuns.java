@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorumkeep.bench;
 
-import io.quorumkeep.it.cluster.LocalCluster;
+import io.quorumkeep.dev.cluster.LocalCluster;
 import java.util.Locale;
 import java.util.function.Supplier;
 

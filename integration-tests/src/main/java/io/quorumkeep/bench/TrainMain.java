@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorumkeep.bench;
 
-import io.quorumkeep.it.cluster.ClassArchive;
-import io.quorumkeep.it.cluster.ClusterOptions;
-import io.quorumkeep.it.cluster.LocalCluster;
-import io.quorumkeep.it.cluster.Training;
+import io.quorumkeep.dev.cluster.ClassArchive;
+import io.quorumkeep.dev.cluster.ClusterOptions;
+import io.quorumkeep.dev.cluster.LocalCluster;
+import io.quorumkeep.dev.cluster.Training;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

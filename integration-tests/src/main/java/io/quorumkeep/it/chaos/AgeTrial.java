@@ -3,12 +3,12 @@ package io.quorumkeep.it.chaos;
 
 import io.quorumkeep.client.QuorumkeepClient;
 import io.quorumkeep.client.audit.AuditTopic;
-import io.quorumkeep.it.cluster.Await;
-import io.quorumkeep.it.cluster.ClusterOptions;
-import io.quorumkeep.it.cluster.KafkaBroker;
-import io.quorumkeep.it.cluster.LocalCluster;
-import io.quorumkeep.it.cluster.NodeProcess;
-import io.quorumkeep.it.cluster.Requests;
+import io.quorumkeep.dev.cluster.Await;
+import io.quorumkeep.dev.cluster.ClusterOptions;
+import io.quorumkeep.dev.cluster.KafkaBroker;
+import io.quorumkeep.dev.cluster.LocalCluster;
+import io.quorumkeep.dev.cluster.NodeProcess;
+import io.quorumkeep.dev.cluster.Requests;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Files;

@@ -2,9 +2,9 @@
 package io.quorumkeep.it.chaos;
 
 import io.quorumkeep.client.QuorumkeepClient;
-import io.quorumkeep.it.cluster.ClusterOptions;
-import io.quorumkeep.it.cluster.LocalCluster;
-import io.quorumkeep.it.cluster.Requests;
+import io.quorumkeep.dev.cluster.ClusterOptions;
+import io.quorumkeep.dev.cluster.LocalCluster;
+import io.quorumkeep.dev.cluster.Requests;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -3,8 +3,8 @@ package io.quorumkeep.it.chaos;
 
 import io.quorumkeep.client.QuorumkeepClient;
 import io.quorumkeep.client.QuorumkeepException;
-import io.quorumkeep.it.cluster.Await;
-import io.quorumkeep.it.cluster.Requests;
+import io.quorumkeep.dev.cluster.Await;
+import io.quorumkeep.dev.cluster.Requests;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;

@@ -3,9 +3,9 @@ package io.quorumkeep.it.chaos;
 
 import io.quorumkeep.client.QuorumkeepClient;
 import io.quorumkeep.client.admin.QuorumkeepAdmin;
-import io.quorumkeep.it.cluster.Await;
-import io.quorumkeep.it.cluster.LocalCluster;
-import io.quorumkeep.it.cluster.Requests;
+import io.quorumkeep.dev.cluster.Await;
+import io.quorumkeep.dev.cluster.LocalCluster;
+import io.quorumkeep.dev.cluster.Requests;
 import io.quorumkeep.v1.ErasurePhase;
 import io.quorumkeep.v1.FinalizeDestructionRequest;
 import io.quorumkeep.v1.GetErasureRequest;

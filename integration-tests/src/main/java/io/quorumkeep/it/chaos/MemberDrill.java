@@ -2,9 +2,9 @@
 package io.quorumkeep.it.chaos;
 
 import io.quorumkeep.client.admin.QuorumkeepAdmin;
-import io.quorumkeep.it.cluster.Await;
-import io.quorumkeep.it.cluster.LocalCluster;
-import io.quorumkeep.it.cluster.NodeProcess;
+import io.quorumkeep.dev.cluster.Await;
+import io.quorumkeep.dev.cluster.LocalCluster;
+import io.quorumkeep.dev.cluster.NodeProcess;
 import io.quorumkeep.v1.AddMemberRequest;
 import io.quorumkeep.v1.GetClusterStatusRequest;
 import io.quorumkeep.v1.Member;

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorumkeep.it.chaos;
 
-import io.quorumkeep.it.cluster.Await;
-import io.quorumkeep.it.cluster.LocalCluster;
-import io.quorumkeep.it.cluster.NodeProcess;
+import io.quorumkeep.dev.cluster.Await;
+import io.quorumkeep.dev.cluster.LocalCluster;
+import io.quorumkeep.dev.cluster.NodeProcess;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.time.Duration;

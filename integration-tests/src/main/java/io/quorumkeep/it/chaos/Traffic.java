@@ -5,7 +5,7 @@ import io.quorumkeep.client.Failure;
 import io.quorumkeep.client.QuorumkeepClient;
 import io.quorumkeep.client.QuorumkeepException;
 import io.quorumkeep.client.RetrievedKey;
-import io.quorumkeep.it.cluster.Await;
+import io.quorumkeep.dev.cluster.Await;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.Deque;

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorumkeep.it.chaos;
 
-import io.quorumkeep.it.cluster.LocalCluster;
-import io.quorumkeep.it.cluster.NodeProcess;
+import io.quorumkeep.dev.cluster.LocalCluster;
+import io.quorumkeep.dev.cluster.NodeProcess;
 
 /** What can happen to a node. */
 enum Trouble {

@@ -3,7 +3,7 @@ package io.quorumkeep.it.chaos;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.quorumkeep.it.cluster.NodeProcess;
+import io.quorumkeep.dev.cluster.NodeProcess;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;

@@ -7,8 +7,8 @@ import static io.quorumkeep.it.compatibility.RecordedHttpCalls.call;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.quorumkeep.client.admin.QuorumkeepAdmin;
-import io.quorumkeep.it.cluster.Await;
-import io.quorumkeep.it.cluster.LocalCluster;
+import io.quorumkeep.dev.cluster.Await;
+import io.quorumkeep.dev.cluster.LocalCluster;
 import io.quorumkeep.it.compatibility.HttpCaller.Call;
 import io.quorumkeep.v1.CreateCredentialRequest;
 import io.quorumkeep.v1.CreateTokenRequest;

@@ -2,7 +2,7 @@
 package io.quorumkeep.it.compatibility;
 
 import io.quorumkeep.client.cli.QuorumkeepCli;
-import io.quorumkeep.it.cluster.DevMain;
+import io.quorumkeep.dev.DevMain;
 import io.quorumkeep.node.Main;
 import java.lang.reflect.Method;
 import java.util.Set;

@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.quorumkeep.client.cli.InProcessCli;
+import io.quorumkeep.dev.cluster.CommandRun;
+import io.quorumkeep.dev.cluster.LocalCluster;
 import io.quorumkeep.it.chaos.Checks;
-import io.quorumkeep.it.cluster.CommandRun;
-import io.quorumkeep.it.cluster.LocalCluster;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;

@@ -7,7 +7,7 @@ import io.quorumkeep.audit.MerkleProofs;
 import io.quorumkeep.client.witness.FileCosigner;
 import io.quorumkeep.client.witness.Witness;
 import io.quorumkeep.client.witness.WitnessServer;
-import io.quorumkeep.it.cluster.ClusterOptions;
+import io.quorumkeep.dev.cluster.ClusterOptions;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.InetAddress;

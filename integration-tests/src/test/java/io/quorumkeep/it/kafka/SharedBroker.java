@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorumkeep.it.kafka;
 
-import io.quorumkeep.it.cluster.KafkaBroker;
+import io.quorumkeep.dev.cluster.KafkaBroker;
 import io.quorumkeep.node.export.kafka.KafkaSinkSettings;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.quorumkeep.client.admin.QuorumkeepAdmin;
-import io.quorumkeep.it.cluster.ShellJob;
-import io.quorumkeep.it.cluster.Workstation;
-import io.quorumkeep.raft.testing.Ports;
+import io.quorumkeep.dev.cluster.ShellJob;
+import io.quorumkeep.dev.cluster.Workstation;
+import io.quorumkeep.raft.local.Ports;
 import io.quorumkeep.v1.AuditRecord;
 import io.quorumkeep.v1.CreateCredentialRequest;
 import io.quorumkeep.v1.CreateCredentialResponse;

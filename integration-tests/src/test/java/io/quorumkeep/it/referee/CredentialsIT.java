@@ -4,8 +4,8 @@ package io.quorumkeep.it.referee;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorumkeep.client.admin.QuorumkeepAdmin;
-import io.quorumkeep.it.cluster.NodeProcess;
-import io.quorumkeep.it.cluster.Workstation;
+import io.quorumkeep.dev.cluster.NodeProcess;
+import io.quorumkeep.dev.cluster.Workstation;
 import io.quorumkeep.v1.CreateCredentialRequest;
 import io.quorumkeep.v1.FinalizeDestructionRequest;
 import io.quorumkeep.v1.ListErasuresRequest;

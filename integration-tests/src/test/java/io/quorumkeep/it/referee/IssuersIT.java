@@ -4,10 +4,10 @@ package io.quorumkeep.it.referee;
 import static io.quorumkeep.it.referee.SharedCluster.detail;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorumkeep.it.cluster.CommandRun;
-import io.quorumkeep.it.cluster.LocalCluster;
-import io.quorumkeep.it.cluster.NodeProcess;
-import io.quorumkeep.it.cluster.Workstation;
+import io.quorumkeep.dev.cluster.CommandRun;
+import io.quorumkeep.dev.cluster.LocalCluster;
+import io.quorumkeep.dev.cluster.NodeProcess;
+import io.quorumkeep.dev.cluster.Workstation;
 import java.nio.file.Files;
 import java.nio.file.StandardOpenOption;
 import org.junit.jupiter.api.Test;

@@ -6,9 +6,9 @@ import static org.awaitility.Awaitility.await;
 
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
-import io.quorumkeep.it.cluster.ShellJob;
-import io.quorumkeep.it.cluster.Workstation;
-import io.quorumkeep.raft.testing.Ports;
+import io.quorumkeep.dev.cluster.ShellJob;
+import io.quorumkeep.dev.cluster.Workstation;
+import io.quorumkeep.raft.local.Ports;
 import io.quorumkeep.tls.Pem;
 import java.io.IOException;
 import java.net.URI;

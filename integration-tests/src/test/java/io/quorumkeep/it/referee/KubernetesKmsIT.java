@@ -5,10 +5,10 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.quorumkeep.it.cluster.LocalCluster;
-import io.quorumkeep.it.cluster.ShellJob;
-import io.quorumkeep.it.cluster.Workstation;
-import io.quorumkeep.raft.testing.Ports;
+import io.quorumkeep.dev.cluster.LocalCluster;
+import io.quorumkeep.dev.cluster.ShellJob;
+import io.quorumkeep.dev.cluster.Workstation;
+import io.quorumkeep.raft.local.Ports;
 import io.quorumkeep.v1.RotateKeyRequest;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -3,7 +3,7 @@ package io.quorumkeep.it.referee;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorumkeep.it.cluster.Workstation;
+import io.quorumkeep.dev.cluster.Workstation;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

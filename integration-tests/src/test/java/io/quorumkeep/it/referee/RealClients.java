@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorumkeep.it.referee;
 
-import io.quorumkeep.it.cluster.Workstation;
+import io.quorumkeep.dev.cluster.Workstation;
 import io.quorumkeep.it.scenario.Alone;
 import java.lang.annotation.ElementType;
 import java.lang.annotation.Retention;

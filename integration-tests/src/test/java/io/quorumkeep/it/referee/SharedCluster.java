@@ -3,11 +3,11 @@ package io.quorumkeep.it.referee;
 
 import io.quorumkeep.client.QuorumkeepClient;
 import io.quorumkeep.client.admin.QuorumkeepAdmin;
-import io.quorumkeep.it.cluster.ClusterOptions;
-import io.quorumkeep.it.cluster.LocalCluster;
-import io.quorumkeep.it.cluster.NodeProcess;
-import io.quorumkeep.it.cluster.VerifiedTrail;
-import io.quorumkeep.it.cluster.Workstation;
+import io.quorumkeep.dev.cluster.ClusterOptions;
+import io.quorumkeep.dev.cluster.LocalCluster;
+import io.quorumkeep.dev.cluster.NodeProcess;
+import io.quorumkeep.dev.cluster.VerifiedTrail;
+import io.quorumkeep.dev.cluster.Workstation;
 import io.quorumkeep.v1.AuditDetail;
 import io.quorumkeep.v1.AuditRecord;
 import java.io.IOException;

@@ -4,10 +4,10 @@ package io.quorumkeep.it.referee;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.quorumkeep.it.cluster.LocalCluster;
-import io.quorumkeep.it.cluster.ShellJob;
-import io.quorumkeep.it.cluster.Workstation;
-import io.quorumkeep.raft.testing.Ports;
+import io.quorumkeep.dev.cluster.LocalCluster;
+import io.quorumkeep.dev.cluster.ShellJob;
+import io.quorumkeep.dev.cluster.Workstation;
+import io.quorumkeep.raft.local.Ports;
 import io.quorumkeep.v1.AuditRecord;
 import io.quorumkeep.v1.CreateGrantRequest;
 import io.quorumkeep.v1.CreateKeyRequest;

@@ -5,11 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorumkeep.client.QuorumkeepClient;
 import io.quorumkeep.client.QuorumkeepException;
+import io.quorumkeep.dev.cluster.Await;
+import io.quorumkeep.dev.cluster.LocalCluster;
+import io.quorumkeep.dev.cluster.NodeProcess;
+import io.quorumkeep.dev.cluster.Requests;
 import io.quorumkeep.it.chaos.Checks;
-import io.quorumkeep.it.cluster.Await;
-import io.quorumkeep.it.cluster.LocalCluster;
-import io.quorumkeep.it.cluster.NodeProcess;
-import io.quorumkeep.it.cluster.Requests;
 import io.quorumkeep.v1.AuditRecord;
 import io.quorumkeep.v1.UsageBudget;
 import java.time.Duration;

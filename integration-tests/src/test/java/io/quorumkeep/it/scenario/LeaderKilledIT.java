@@ -5,13 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.quorumkeep.client.QuorumkeepClient;
+import io.quorumkeep.dev.cluster.ClusterOptions;
+import io.quorumkeep.dev.cluster.LocalCluster;
+import io.quorumkeep.dev.cluster.NodeProcess;
+import io.quorumkeep.dev.cluster.Requests;
 import io.quorumkeep.it.chaos.Checks;
 import io.quorumkeep.it.chaos.Creating;
 import io.quorumkeep.it.chaos.Traffic;
-import io.quorumkeep.it.cluster.ClusterOptions;
-import io.quorumkeep.it.cluster.LocalCluster;
-import io.quorumkeep.it.cluster.NodeProcess;
-import io.quorumkeep.it.cluster.Requests;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;

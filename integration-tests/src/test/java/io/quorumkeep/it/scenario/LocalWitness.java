@@ -8,7 +8,7 @@ import io.quorumkeep.client.audit.TrustedKeys;
 import io.quorumkeep.client.witness.FileCosigner;
 import io.quorumkeep.client.witness.Witness;
 import io.quorumkeep.client.witness.WitnessServer;
-import io.quorumkeep.it.cluster.NodeProcess;
+import io.quorumkeep.dev.cluster.NodeProcess;
 import io.quorumkeep.v1.GetCheckpointRequest;
 import io.quorumkeep.v1.ListCheckpointKeysRequest;
 import java.io.IOException;

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorumkeep.it.scenario;
 
-import io.quorumkeep.it.cluster.LocalCluster;
+import io.quorumkeep.dev.cluster.LocalCluster;
 import java.lang.annotation.ElementType;
 import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;

@@ -3,9 +3,9 @@ package io.quorumkeep.it.scenario;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorumkeep.it.cluster.ClusterOptions;
-import io.quorumkeep.it.cluster.CommandRun;
-import io.quorumkeep.it.cluster.LocalCluster;
+import io.quorumkeep.dev.cluster.ClusterOptions;
+import io.quorumkeep.dev.cluster.CommandRun;
+import io.quorumkeep.dev.cluster.LocalCluster;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -6,10 +6,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorumkeep.client.QuorumkeepClient;
 import io.quorumkeep.client.RetrievedKey;
+import io.quorumkeep.dev.cluster.ClusterOptions;
+import io.quorumkeep.dev.cluster.LocalCluster;
+import io.quorumkeep.dev.cluster.Requests;
 import io.quorumkeep.it.chaos.Checks;
-import io.quorumkeep.it.cluster.ClusterOptions;
-import io.quorumkeep.it.cluster.LocalCluster;
-import io.quorumkeep.it.cluster.Requests;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

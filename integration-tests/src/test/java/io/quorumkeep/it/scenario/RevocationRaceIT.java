@@ -6,11 +6,11 @@ import static org.awaitility.Awaitility.await;
 
 import io.quorumkeep.client.QuorumkeepClient;
 import io.quorumkeep.client.admin.QuorumkeepAdmin;
+import io.quorumkeep.dev.cluster.LocalCluster;
+import io.quorumkeep.dev.cluster.NodeProcess;
+import io.quorumkeep.dev.cluster.Requests;
 import io.quorumkeep.it.chaos.Checks;
 import io.quorumkeep.it.chaos.Traffic;
-import io.quorumkeep.it.cluster.LocalCluster;
-import io.quorumkeep.it.cluster.NodeProcess;
-import io.quorumkeep.it.cluster.Requests;
 import io.quorumkeep.v1.RevocationReason;
 import io.quorumkeep.v1.SuspendKeyRequest;
 import java.util.ArrayList;

@@ -12,6 +12,7 @@ import io.quorumkeep.raft.RaftNode;
 import io.quorumkeep.raft.config.ElectionTimeouts;
 import io.quorumkeep.raft.config.LogLimits;
 import io.quorumkeep.raft.config.RaftSettings;
+import io.quorumkeep.raft.local.Ports;
 import io.quorumkeep.raft.ratis.RatisNode;
 import java.nio.file.Path;
 import java.time.Duration;

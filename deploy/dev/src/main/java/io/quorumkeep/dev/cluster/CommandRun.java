@@ -1,0 +1,99 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorumkeep.dev.cluster;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * A command that ran as a process of its own, to its end.
+ *
+ * @param output what it wrote, errors among it
+ */
+public record CommandRun(int exitCode, String output) {
+  private static final Room USUAL = new Room(List.of(), Duration.ofSeconds(60));
+  private static final String CLIENT = "io.quorumkeep.client.cli.QuorumkeepCli";
+  private static final String SERVER = "io.quorumkeep.node.Main";
+
+  /**
+   * What a command may take.
+   *
+   * @param jvmFlags after the usual ones
+   */
+  public record Room(List<String> jvmFlags, Duration patience) {
+    public Room {
+      jvmFlags = List.copyOf(jvmFlags);
+    }
+  }
+
+  /** A command that talks to a cluster as its administrator. */
+  public static CommandRun ofClient(LocalCluster cluster, String... arguments) throws IOException {
+    return ofClient(cluster, USUAL, arguments);
+  }
+
+  /** As above, for a command with much to do. */
+  public static CommandRun ofClient(LocalCluster cluster, Room room, String... arguments)
+      throws IOException {
+    List<String> all = new ArrayList<>(List.of(arguments));
+    all.addAll(connection(cluster));
+    return run(CLIENT, room, all);
+  }
+
+  /** A command that finds its cluster by a settings file. */
+  public static CommandRun withSettings(Path file, String... arguments) throws IOException {
+    List<String> all = new ArrayList<>(List.of(arguments));
+    all.add("--config=" + file);
+    return run(CLIENT, USUAL, all);
+  }
+
+  /** What tells a command to talk to a cluster as its administrator. */
+  public static List<String> connection(LocalCluster cluster) {
+    return List.of(
+        "--nodes=" + cluster.addresses(),
+        "--ca=" + cluster.clientCa(),
+        "--cert=" + cluster.clientCertificate(LocalCluster.ADMIN),
+        "--key=" + cluster.clientKey(LocalCluster.ADMIN));
+  }
+
+  /** A command of the server's side. */
+  public static CommandRun ofServer(String... arguments) throws IOException {
+    return ofServer(USUAL, arguments);
+  }
+
+  /** As above, for a command with much to do. */
+  public static CommandRun ofServer(Room room, String... arguments) throws IOException {
+    return run(SERVER, room, List.of(arguments));
+  }
+
+  private static CommandRun run(String main, Room room, List<String> arguments) throws IOException {
+    List<String> command = new ArrayList<>();
+    command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
+    command.addAll(List.of("-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC"));
+    command.addAll(room.jvmFlags());
+    command.addAll(ClassArchive.flags(ClassArchive.classPath()));
+    command.addAll(List.of("-cp", ClassArchive.classPath(), main));
+    command.addAll(arguments);
+    Path output = Files.createTempFile("command", ".log");
+    try {
+      ProcessBuilder builder =
+          new ProcessBuilder(command).redirectErrorStream(true).redirectOutput(output.toFile());
+      // As the launchers set it.
+      builder.environment().put("LC_ALL", "C.UTF-8");
+      Process process = builder.start();
+      if (!process.waitFor(room.patience().toSeconds(), TimeUnit.SECONDS)) {
+        process.destroyForcibly();
+        throw new IllegalStateException(main + " does not end:\n" + Files.readString(output));
+      }
+      return new CommandRun(process.exitValue(), Files.readString(output));
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      throw new IllegalStateException("interrupted while a command ran", e);
+    } finally {
+      Files.delete(output);
+    }
+  }
+}

@@ -1,0 +1,415 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorumkeep.dev.cluster;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.quorumkeep.node.config.ConfigReader;
+import io.quorumkeep.node.config.NodeConfig;
+import io.quorumkeep.raft.local.Ports;
+import io.quorumkeep.v1.Member;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/** One node of a local cluster, as a process of its own. */
+public final class NodeProcess {
+  /**
+   * What every node gets, wherever it runs, with a heap for a small machine, and with one compiler:
+   * see {@link ClusterOptions#FULL_SPEED}.
+   */
+  private static final List<String> USUAL_FLAGS = usualFlags();
+
+  /**
+   * UTF-8, as the launchers set it. The rest is for the memory of RocksDB: few arenas, and what it
+   * gave back is kept for the next write buffer instead of being fetched from the kernel page by
+   * page.
+   */
+  private static final Map<String, String> USUAL_ENVIRONMENT =
+      Map.of(
+          "LC_ALL", "C.UTF-8",
+          "MALLOC_ARENA_MAX", "2",
+          "MALLOC_MMAP_THRESHOLD_", "33554432",
+          "MALLOC_TRIM_THRESHOLD_", "268435456");
+
+  private static final String MAIN = "io.quorumkeep.node.Main";
+  private static final String PEER_ADDRESS = "QUORUMKEEP_PEER_ADDRESS";
+  private static final String CLIENT_ADDRESS = "QUORUMKEEP_CLIENT_ADDRESS";
+  private static final String MEMBERS = "members:\n";
+  private static final Pattern HTTP_PLANE = Pattern.compile("(?m)^http: \\{listen: \"(.+?)\"");
+  private static final Duration PROBE_TIMEOUT = Duration.ofSeconds(2);
+  private static final Duration STOP_PATIENCE = Duration.ofSeconds(30);
+  private static final HttpClient HTTP =
+      HttpClient.newBuilder().connectTimeout(PROBE_TIMEOUT).build();
+
+  /** If somebody stops this process, the nodes that it runs are asked to stop as well. */
+  private static final Set<Process> RUNNING = ConcurrentHashMap.newKeySet();
+
+  static {
+    Runtime.getRuntime()
+        .addShutdownHook(
+            new Thread(
+                () -> {
+                  RUNNING.forEach(Process::destroy);
+                  RUNNING.forEach(NodeProcess::goOn);
+                },
+                "stop-nodes"));
+  }
+
+  private final Plan plan;
+  private final Map<String, String> environment;
+  private String classPath = ClassArchive.classPath();
+  private @Nullable Process process;
+
+  /**
+   * Where a node stands.
+   *
+   * @param directory holds its configuration, data and output
+   */
+  record Plan(
+      String name,
+      Path directory,
+      Path config,
+      int clientPort,
+      int operationsPort,
+      List<String> jvmFlags,
+      Map<String, String> environment) {}
+
+  NodeProcess(Plan plan) {
+    this.plan = plan;
+    this.environment = new TreeMap<>(plan.environment());
+  }
+
+  /** What nodes tell Java about compiling single methods. Commands with much to do say the same. */
+  public static List<String> compileCommands() {
+    return USUAL_FLAGS.stream().filter(flag -> flag.startsWith("-XX:CompileCommand=")).toList();
+  }
+
+  public String name() {
+    return plan.name();
+  }
+
+  /** host:port of its client plane. */
+  public String clientAddress() {
+    return "127.0.0.1:" + plan.clientPort();
+  }
+
+  /** Gives it an HTTP plane on loopback from the next start on, unless it has one. */
+  public void openHttp() {
+    if (!HTTP_PLANE.matcher(configText()).find()) {
+      String line = "http: {listen: \"127.0.0.1:" + Ports.free(1).get(0) + "\"}\n";
+      try {
+        Files.writeString(config(), line, StandardOpenOption.APPEND);
+      } catch (IOException e) {
+        throw new UncheckedIOException("cannot change the configuration of " + name(), e);
+      }
+    }
+  }
+
+  /** Where its HTTP plane is, such as {@code https://127.0.0.1:7446}. */
+  public String url() {
+    Matcher line = HTTP_PLANE.matcher(configText());
+    if (!line.find()) {
+      throw new IllegalStateException(name() + " has no HTTP plane");
+    }
+    return "https://" + line.group(1);
+  }
+
+  private String configText() {
+    try {
+      return Files.readString(config());
+    } catch (IOException e) {
+      throw new UncheckedIOException("cannot read the configuration of " + name(), e);
+    }
+  }
+
+  public int operationsPort() {
+    return plan.operationsPort();
+  }
+
+  /** What it runs in. */
+  public Path directory() {
+    return plan.directory();
+  }
+
+  public Path config() {
+    return plan.config();
+  }
+
+  /** Where its data is: log, store, snapshots, and the audit file if there is one. */
+  public Path data() {
+    return plan.directory().resolve("data");
+  }
+
+  /** What it printed. */
+  public Path output() {
+    return plan.directory().resolve("output.log");
+  }
+
+  /** Gives it another build, which runs from the next start on. */
+  public void install(String otherClassPath) {
+    boolean isThisBuild = otherClassPath.equals(System.getProperty("java.class.path"));
+    classPath = isThisBuild ? ClassArchive.classPath() : otherClassPath;
+  }
+
+  /** Names the others in its configuration. Without data, it asks one of them who belongs to it. */
+  public void introduce(List<Member> members) {
+    NodeConfig.Member self = ConfigReader.read(config(), environment).self();
+    environment.put(PEER_ADDRESS, self.peerAddress().toString());
+    environment.put(CLIENT_ADDRESS, self.clientAddress().toString());
+    String others =
+        members.stream()
+            // One that is only invited has not said yet how it is reached.
+            .filter(each -> !each.getNode().equals(name()) && !each.getPeerAddress().isEmpty())
+            .map(
+                each ->
+                    LocalCluster.member(
+                        each.getNode(), each.getPeerAddress(), each.getClientAddress()))
+            .collect(Collectors.joining());
+    try {
+      String before = Files.readString(config());
+      String after =
+          before.substring(0, before.indexOf(MEMBERS) + MEMBERS.length())
+              + others
+              + before.substring(before.indexOf("client:\n"));
+      Files.writeString(config(), after);
+    } catch (IOException e) {
+      throw new UncheckedIOException("cannot change the configuration of " + name(), e);
+    }
+  }
+
+  /** Gives it another port for the other nodes, from the next start on. */
+  public void move() {
+    environment.put(PEER_ADDRESS, "127.0.0.1:" + Ports.free(1).get(0));
+  }
+
+  /** Deletes its data, as if it got a new disk. It must not run. */
+  public void loseDisk() {
+    if (isAlive()) {
+      throw new IllegalStateException(name() + " still runs");
+    }
+    try {
+      LocalCluster.delete(data());
+    } catch (IOException e) {
+      throw new UncheckedIOException("cannot delete the data of " + name(), e);
+    }
+  }
+
+  /** Starts it, and does not wait. */
+  public void start() {
+    start(classPath, ClassArchive.flags(classPath));
+  }
+
+  void start(String jars, List<String> moreFlags) {
+    if (isAlive()) {
+      throw new IllegalStateException(name() + " runs already");
+    }
+    List<String> command = new ArrayList<>();
+    command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
+    command.addAll(USUAL_FLAGS);
+    command.addAll(plan.jvmFlags());
+    command.addAll(moreFlags);
+    command.addAll(List.of("-cp", jars, MAIN, "server"));
+    command.addAll(List.of("--config", plan.config().toString()));
+    ProcessBuilder builder =
+        new ProcessBuilder(command)
+            .directory(plan.directory().toFile())
+            .redirectErrorStream(true)
+            .redirectOutput(ProcessBuilder.Redirect.appendTo(output().toFile()));
+    builder.environment().putAll(USUAL_ENVIRONMENT);
+    builder.environment().putAll(environment);
+    try {
+      Process started = builder.start();
+      process = started;
+      RUNNING.add(started);
+      var unused = started.onExit().thenAccept(RUNNING::remove);
+    } catch (IOException e) {
+      throw new UncheckedIOException("cannot start " + name(), e);
+    }
+  }
+
+  public boolean isAlive() {
+    return process != null && process.isAlive();
+  }
+
+  public long pid() {
+    return running().pid();
+  }
+
+  /** Ends it with SIGKILL and waits until it is gone. */
+  public void kill() {
+    end(running().destroyForcibly());
+  }
+
+  /** Asks it to stop with SIGTERM and waits. */
+  public void stop() {
+    if (isAlive()) {
+      Process current = running();
+      current.destroy();
+      end(current);
+    }
+  }
+
+  /** Asks it to stop with SIGTERM, and does not wait. */
+  void askToStop() {
+    if (isAlive()) {
+      running().destroy();
+    }
+  }
+
+  /** Stops its threads with SIGSTOP; its connections stay open. */
+  public void pause() {
+    signal("-STOP");
+  }
+
+  public void resume() {
+    signal("-CONT");
+  }
+
+  /**
+   * Lets its writes fail from now on, as on a full disk: those that go beyond the first {@code
+   * bytes} of a file (RLIMIT_FSIZE, so the error is EFBIG and not ENOSPC). A restart lifts it.
+   */
+  public void failWritesBeyond(long bytes) {
+    run("prlimit", "--pid", Long.toString(pid()), "--fsize=" + bytes + ":");
+  }
+
+  /** Waits until it has ended by itself, and returns its exit status. */
+  public int awaitExit(Duration patience) {
+    Process current = running();
+    end(current, patience);
+    return current.exitValue();
+  }
+
+  /** Whether it says that it can serve. */
+  public boolean isReady() {
+    return isAlive() && get("/readyz") != null;
+  }
+
+  /** What it says about being able to serve, check by check; "" if it says nothing. */
+  public String readiness() {
+    HttpResponse<String> answer = ask("/readyz?verbose", PROBE_TIMEOUT);
+    return answer == null ? "" : answer.body();
+  }
+
+  /** The body of a page of its operations plane, or null if the answer is not 200. */
+  public @Nullable String get(String page) {
+    return get(page, PROBE_TIMEOUT);
+  }
+
+  /** As above, for a page that takes long to make. */
+  public @Nullable String get(String page, Duration patience) {
+    HttpResponse<String> answer = ask(page, patience);
+    return answer != null && answer.statusCode() == 200 ? answer.body() : null;
+  }
+
+  private @Nullable HttpResponse<String> ask(String page, Duration patience) {
+    HttpRequest request =
+        HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + plan.operationsPort() + page))
+            .timeout(patience)
+            .build();
+    try {
+      return HTTP.send(request, HttpResponse.BodyHandlers.ofString());
+    } catch (IOException e) {
+      return null;
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      return null;
+    }
+  }
+
+  /** The end of what it printed, for a message. */
+  public String lastOutput() {
+    try {
+      List<String> lines = Files.readAllLines(output());
+      return String.join("\n", lines.subList(Math.max(0, lines.size() - 30), lines.size()));
+    } catch (IOException e) {
+      return "(no output: " + e.getMessage() + ")";
+    }
+  }
+
+  @Override
+  public String toString() {
+    return name();
+  }
+
+  private static List<String> usualFlags() {
+    List<String> flags = new ArrayList<>();
+    flags.addAll(List.of("-Xms512m", "-Xmx1536m", "-XX:TieredStopAtLevel=1"));
+    try (InputStream file = NodeProcess.class.getResourceAsStream("/node.flags")) {
+      String text = new String(Objects.requireNonNull(file).readAllBytes(), UTF_8);
+      text.lines().filter(line -> !line.startsWith("#")).forEach(flags::add);
+    } catch (IOException e) {
+      throw new UncheckedIOException("cannot read node.flags", e);
+    }
+    return List.copyOf(flags);
+  }
+
+  private Process running() {
+    if (process == null) {
+      throw new IllegalStateException(name() + " was not started");
+    }
+    return process;
+  }
+
+  private void signal(String signal) {
+    run("kill", signal, Long.toString(pid()));
+  }
+
+  /** One that is paused does not notice that it is to stop before it goes on. */
+  private static void goOn(Process node) {
+    try {
+      new ProcessBuilder("kill", "-CONT", Long.toString(node.pid())).start();
+    } catch (IOException e) {
+      throw new UncheckedIOException("process " + node.pid() + " may run on", e);
+    }
+  }
+
+  private void run(String... command) {
+    try {
+      Process tool = new ProcessBuilder(command).inheritIO().start();
+      end(tool);
+      if (tool.exitValue() != 0) {
+        throw new IllegalStateException(command[0] + " of " + name() + " failed");
+      }
+    } catch (IOException e) {
+      throw new UncheckedIOException("cannot run " + command[0] + " for " + name(), e);
+    }
+  }
+
+  private static void end(Process process) {
+    end(process, STOP_PATIENCE);
+  }
+
+  private static void end(Process process, Duration patience) {
+    try {
+      if (!process.waitFor(patience.toMillis(), TimeUnit.MILLISECONDS)) {
+        process.destroyForcibly();
+        throw new IllegalStateException("process " + process.pid() + " did not end in time");
+      }
+    } catch (InterruptedException e) {
+      process.destroyForcibly();
+      Thread.currentThread().interrupt();
+      throw new IllegalStateException("interrupted while a process ends", e);
+    }
+  }
+}

@@ -1,0 +1,171 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorumkeep.dev.demo;
+
+import io.quorumkeep.client.QuorumkeepClient;
+import io.quorumkeep.client.admin.QuorumkeepAdmin;
+import io.quorumkeep.client.audit.ChainSummary;
+import io.quorumkeep.dev.cluster.ClusterOptions;
+import io.quorumkeep.dev.cluster.LocalCluster;
+import io.quorumkeep.dev.cluster.VerifiedTrail;
+import io.quorumkeep.v1.AuditRecord;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.GeneralSecurityException;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.Callable;
+import picocli.CommandLine;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Parameters;
+
+/** Shows step by step what a cluster does, and checks each step: a demonstration that can fail. */
+@Command(
+    name = "demo",
+    mixinStandardHelpOptions = true,
+    description = "Starts three nodes on loopback and shows, step by step, what a cluster does.")
+public final class DemoMain implements Callable<Integer> {
+  private static final Duration PATIENCE = Duration.ofSeconds(20);
+
+  /** These share a cluster. So each has a namespace and clients of its own, and leaves it whole. */
+  private static final Set<Which> TOGETHER = Set.of(Which.TOUR, Which.LIFECYCLE, Which.CRYPTO);
+
+  private final DemoSteps steps =
+      new DemoSteps(new PrintWriter(System.out, true, StandardCharsets.UTF_8));
+
+  @Parameters(
+      paramLabel = "WHICH",
+      defaultValue = "tour",
+      description =
+          "One or more of these. tour (the default); lifecycle: the life of a key to its erasure;"
+              + " crypto: what the cluster computes with keys; operate: it grows, loses a disk,"
+              + " and is restored; clients: five programs of others use it, unmodified.")
+  private Set<Which> wanted = EnumSet.noneOf(Which.class);
+
+  /** The demonstrations. */
+  enum Which {
+    TOUR,
+    LIFECYCLE,
+    CRYPTO,
+    OPERATE,
+    CLIENTS
+  }
+
+  public static void main(String[] arguments) {
+    System.exit(
+        new CommandLine(new DemoMain())
+            .setCaseInsensitiveEnumValuesAllowed(true)
+            .execute(arguments));
+  }
+
+  @Override
+  public Integer call() throws IOException, GeneralSecurityException, InterruptedException {
+    Path directory = Files.createTempDirectory("quorumkeep-demo-");
+    try {
+      if (!Collections.disjoint(wanted, TOGETHER)) {
+        together(directory.resolve("together"));
+      }
+      if (wanted.contains(Which.OPERATE)) {
+        operate(directory.resolve("operate"));
+      }
+      if (wanted.contains(Which.CLIENTS)) {
+        clients(directory.resolve("clients"));
+      }
+    } finally {
+      LocalCluster.delete(directory);
+    }
+    steps.end();
+    return 0;
+  }
+
+  private void together(Path directory)
+      throws IOException, GeneralSecurityException, InterruptedException {
+    steps.step("three processes, each with its own certificates, log and store");
+    try (LocalCluster cluster =
+            LocalCluster.create(directory, ClusterOptions.threeNodes()).start();
+        QuorumkeepClient admin = cluster.client(LocalCluster.ADMIN)) {
+      steps.show("clients reach them at " + cluster.addresses());
+      if (wanted.contains(Which.TOUR)) {
+        try (QuorumkeepClient payments = newClient(cluster, TourDemo.PAYMENTS);
+            QuorumkeepClient approver = newClient(cluster, TourDemo.APPROVER)) {
+          new TourDemo(steps, cluster, admin, payments, approver.admin()).run();
+        }
+      }
+      if (wanted.contains(Which.LIFECYCLE)) {
+        lifecycle(cluster, admin.admin());
+      }
+      if (wanted.contains(Which.CRYPTO)) {
+        try (QuorumkeepClient service = newClient(cluster, CryptoDemo.SERVICE);
+            QuorumkeepClient books = newClient(cluster, CryptoDemo.BOOKS)) {
+          CryptoDemo demo = new CryptoDemo(steps, admin.admin(), service, books, directory);
+          demo.run();
+          demo.seal(cluster::awaitReady);
+        }
+      }
+      audit(admin.admin());
+    }
+  }
+
+  private void lifecycle(LocalCluster cluster, QuorumkeepAdmin admin) {
+    try (QuorumkeepClient service = newClient(cluster, LifecycleDemo.SERVICE);
+        QuorumkeepClient approver = newClient(cluster, LifecycleDemo.APPROVER)) {
+      ErasureDemo erasure =
+          new ErasureDemo(steps, cluster.recoveryKey(), admin, service, approver.admin());
+      erasure.prepare();
+      new LifecycleDemo(steps, admin, service, approver.admin()).run();
+      erasure.run();
+    }
+  }
+
+  private static QuorumkeepClient newClient(LocalCluster cluster, String name) {
+    cluster.addClient(name);
+    return cluster.client(name);
+  }
+
+  private void operate(Path directory) throws IOException {
+    steps.step("one process is a cluster already");
+    ClusterOptions one = new ClusterOptions(1, null, List.of(), Map.of());
+    try (LocalCluster cluster = LocalCluster.create(directory.resolve("cluster"), one).start()) {
+      new OperateDemo(steps, cluster, directory).run(one);
+    }
+  }
+
+  private void clients(Path directory) throws IOException {
+    steps.step("three processes, each with its HTTP plane");
+    try (LocalCluster cluster =
+            LocalCluster.create(directory, ClusterOptions.threeNodes()).openHttp().start();
+        QuorumkeepClient admin = cluster.client(LocalCluster.ADMIN, PATIENCE)) {
+      cluster.addClient(TourDemo.PAYMENTS);
+      new ClientsDemo(steps, cluster, admin.admin())
+          .run(directory.resolve("user"), TourDemo.PAYMENTS);
+    }
+  }
+
+  private void audit(QuorumkeepAdmin admin) {
+    steps.step(
+        "the audit trail: every use, change and refusal, in the order in which they happened");
+    ChainSummary summary = VerifiedTrail.read(admin, this::print);
+    steps.show("chain of " + summary.records() + " records verified, head " + summary.head());
+  }
+
+  private void print(AuditRecord it) {
+    String version = it.getVersion() == 0 ? "" : " v" + it.getVersion();
+    steps.show(
+        String.format(
+            Locale.ROOT,
+            "%4d  %-8s %-20s %-28s %s %s",
+            it.getSequence(),
+            DemoSteps.name(it.getDecision()),
+            it.getOperation(),
+            it.getResource() + version,
+            it.getPrincipal(),
+            it.getReason()));
+  }
+}

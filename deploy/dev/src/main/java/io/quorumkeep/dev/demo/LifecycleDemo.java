@@ -1,0 +1,297 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorumkeep.dev.demo;
+
+import com.google.protobuf.FieldMask;
+import io.quorumkeep.client.QuorumkeepClient;
+import io.quorumkeep.client.RetrievedKey;
+import io.quorumkeep.client.UseAmount;
+import io.quorumkeep.client.admin.Pages;
+import io.quorumkeep.client.admin.QuorumkeepAdmin;
+import io.quorumkeep.client.admin.ScanProgress;
+import io.quorumkeep.client.admin.Scans;
+import io.quorumkeep.client.admin.Times;
+import io.quorumkeep.dev.cluster.LocalCluster;
+import io.quorumkeep.dev.cluster.Requests;
+import io.quorumkeep.v1.CancelDestructionRequest;
+import io.quorumkeep.v1.CheckAccessRequest;
+import io.quorumkeep.v1.CheckAccessResponse;
+import io.quorumkeep.v1.GetClusterStatusRequest;
+import io.quorumkeep.v1.GetKeyAtRequest;
+import io.quorumkeep.v1.GuardedOperation;
+import io.quorumkeep.v1.Key;
+import io.quorumkeep.v1.KeyState;
+import io.quorumkeep.v1.ListKeysRequest;
+import io.quorumkeep.v1.ListKeysResponse;
+import io.quorumkeep.v1.Moment;
+import io.quorumkeep.v1.Permission;
+import io.quorumkeep.v1.ProposalState;
+import io.quorumkeep.v1.ReactivateKeyRequest;
+import io.quorumkeep.v1.Recipient;
+import io.quorumkeep.v1.RevocationReason;
+import io.quorumkeep.v1.RotationPolicy;
+import io.quorumkeep.v1.ScheduleDestructionRequest;
+import io.quorumkeep.v1.ScheduleDestructionResponse;
+import io.quorumkeep.v1.SuspendKeyRequest;
+import io.quorumkeep.v1.UpdateKeyRequest;
+import io.quorumkeep.v1.UsageBudget;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.locks.LockSupport;
+
+/** The life of a few keys, from their creation to their destruction. */
+final class LifecycleDemo {
+  /** The service that uses the keys. */
+  static final String SERVICE = "checkout";
+
+  /** The second person. */
+  static final String APPROVER = "officer";
+
+  /** Where its keys are. */
+  static final String NAMESPACE = "namespaces/shop";
+
+  private static final String CARD = NAMESPACE + "/keys/card";
+  private static final String BATCH = NAMESPACE + "/keys/batch";
+  private static final com.google.protobuf.Duration EVERY = Times.duration(Duration.ofSeconds(3));
+  private static final Duration PATIENCE = Duration.ofSeconds(30);
+  private static final long LOOK_NANOS = Duration.ofMillis(200).toNanos();
+  private static final int BUDGET = 5;
+
+  private final DemoSteps steps;
+  private final QuorumkeepAdmin admin;
+  private final QuorumkeepClient service;
+  private final QuorumkeepAdmin approver;
+
+  LifecycleDemo(
+      DemoSteps steps, QuorumkeepAdmin admin, QuorumkeepClient service, QuorumkeepAdmin approver) {
+    this.steps = steps;
+    this.admin = admin;
+    this.service = service;
+    this.approver = approver;
+  }
+
+  void run() {
+    create();
+    rotatesByItself();
+    budget();
+    suspend();
+    long before = recipients();
+    deactivate();
+    find();
+    past(before);
+    planDestruction();
+    destroyAtOnce();
+  }
+
+  private void create() {
+    steps.step("a key with an owner, labels, and a rotation every three seconds");
+    Key key =
+        admin
+            .createKey(
+                Requests.newKey(CARD)
+                    .putLabels("team", "shop")
+                    .setOwner("team-shop")
+                    .setDescription("card numbers")
+                    .setRotationPolicy(RotationPolicy.newBuilder().setPeriod(EVERY))
+                    .build())
+            .getKey();
+    steps.show(
+        key.getName()
+            + " is "
+            + DemoSteps.name(key.getState())
+            + ", answered for by "
+            + key.getOwner());
+    steps.show(
+        "it protects for "
+            + Times.duration(key.getOriginatorUsagePeriod()).toDays()
+            + " days and processes for "
+            + Times.duration(key.getRecipientUsagePeriod()).toDays()
+            + " days, as NIST SP 800-57 suggests");
+    admin.createGrant(
+        Requests.allow(
+            SERVICE,
+            "*",
+            Permission.PERMISSION_RETRIEVE_KEY,
+            Permission.PERMISSION_RETRIEVE_KEY_VERSION));
+  }
+
+  private void rotatesByItself() {
+    steps.step("nobody rotates it, and it is rotated");
+    long deadline = System.nanoTime() + PATIENCE.toNanos();
+    Key key = admin.getKey(Requests.getKey(CARD)).getKey();
+    while (key.getCurrentVersion() < 2 && System.nanoTime() < deadline) {
+      LockSupport.parkNanos(LOOK_NANOS);
+      key = admin.getKey(Requests.getKey(CARD)).getKey();
+    }
+    steps.expect(
+        key.getCurrentVersion() >= 2, "version " + key.getCurrentVersion() + " is current");
+    // From here on the steps say which version they mean.
+    admin.updateKey(
+        UpdateKeyRequest.newBuilder()
+            .setKey(Key.newBuilder().setName(CARD).setEtag(key.getEtag()))
+            .setUpdateMask(FieldMask.newBuilder().addPaths("rotation_policy"))
+            .setReason("the demonstration goes on")
+            .build());
+    steps.show("from now on it rotates only when asked");
+  }
+
+  private void budget() {
+    steps.step("a key that may protect five times");
+    admin.createKey(
+        Requests.newKey(BATCH)
+            .putLabels("team", "batch")
+            .setUsageBudget(UsageBudget.newBuilder().setMaxOperations(BUDGET))
+            .build());
+    service.retrieve(BATCH, new UseAmount(BUDGET, 0)).close();
+    steps.show("the service retrieved it for " + BUDGET + " operations");
+    String refusal = DemoSteps.reasonOf(() -> service.retrieve(BATCH).close());
+    steps.expect(refusal.equals("USAGE_BUDGET_EXHAUSTED"), "one more is refused: " + refusal);
+    admin.rotateKey(Requests.rotateKey(BATCH));
+    service.retrieve(BATCH).close();
+    steps.show("after a rotation it is dispensed again: the new version has used nothing");
+  }
+
+  private void suspend() {
+    steps.step("suspended, it does nothing; reactivated, it does all that it did");
+    admin.suspendKey(SuspendKeyRequest.newBuilder().setName(CARD).build());
+    String refusal = DemoSteps.reasonOf(() -> service.retrieve(CARD).close());
+    steps.expect(refusal.equals("KEY_STATE_FORBIDS"), "the service is refused: " + refusal);
+    admin.reactivateKey(ReactivateKeyRequest.newBuilder().setName(CARD).build());
+    try (RetrievedKey key = service.retrieve(CARD)) {
+      steps.show("version " + key.version() + " is dispensed again");
+    }
+  }
+
+  /** Returns the audit sequence of a release before the revocation. */
+  private long recipients() {
+    steps.step("blast radius: who received the current version of it?");
+    RetrievedKey last = service.retrieve(CARD);
+    long sequence = last.auditSequence();
+    String version = last.name();
+    last.close();
+    List<Recipient> all = Scans.recipients(admin, version, ScanProgress.NONE);
+    for (Recipient who : all) {
+      steps.show(
+          who.getPrincipal()
+              + " "
+              + who.getCount()
+              + " times, last under audit record "
+              + who.getLastSequence());
+    }
+    steps.expect(
+        all.stream().anyMatch(who -> who.getPrincipal().equals(LocalCluster.principal(SERVICE))),
+        "that is all, and the trail proves it");
+    return sequence;
+  }
+
+  private void deactivate() {
+    steps.step("deactivated, it opens what is old and protects nothing new");
+    admin.revokeKey(Requests.revokeKey(CARD, RevocationReason.REVOCATION_REASON_SUPERSEDED));
+    String refusal = DemoSteps.reasonOf(() -> service.retrieve(CARD).close());
+    steps.expect(refusal.equals("KEY_STATE_FORBIDS"), "without a number: " + refusal);
+    try (RetrievedKey old = service.retrieve(CARD, 1)) {
+      steps.show("version " + old.version() + ", by its number, is dispensed to decrypt");
+    }
+  }
+
+  private void find() {
+    steps.step("find keys by what they are");
+    String filter = "state = DEACTIVATED AND labels.team = \"shop\"";
+    ListKeysRequest.Builder request =
+        ListKeysRequest.newBuilder().setParent(NAMESPACE).setFilter(filter);
+    List<String> names =
+        Pages.of(
+                token -> admin.listKeys(request.setPageToken(token).build()),
+                ListKeysResponse::getNextPageToken)
+            .flatMap(page -> page.getKeysList().stream())
+            .map(Key::getName)
+            .toList();
+    steps.show(filter);
+    steps.expect(names.equals(List.of(CARD)), "matches " + names);
+  }
+
+  private void past(long before) {
+    steps.step("the past: what was it before the revocation, and who could have had it?");
+    KeyState then =
+        admin
+            .getKeyAt(GetKeyAtRequest.newBuilder().setName(CARD).setAt(after(before)).build())
+            .getKey()
+            .getState();
+    steps.expect(
+        then == KeyState.KEY_STATE_ACTIVE,
+        "after audit record " + before + " it was " + DemoSteps.name(then));
+    steps.expect(access(before).getAllowed(), "the service could have retrieved it");
+    long now =
+        admin.getClusterStatus(GetClusterStatusRequest.getDefaultInstance()).getAuditSequence();
+    CheckAccessResponse can = access(now);
+    steps.expect(
+        !can.getAllowed(), "after audit record " + now + " it could not: " + can.getReason());
+  }
+
+  private CheckAccessResponse access(long sequence) {
+    return admin.checkAccess(
+        CheckAccessRequest.newBuilder()
+            .setPrincipal(LocalCluster.principal(SERVICE))
+            .setName(CARD)
+            .setAt(after(sequence))
+            .build());
+  }
+
+  private static Moment after(long sequence) {
+    return Moment.newBuilder().setSequence(sequence).build();
+  }
+
+  private void planDestruction() {
+    steps.step("a destruction is planned, with a warning, and taken back");
+    ScheduleDestructionResponse planned =
+        admin.scheduleDestruction(
+            ScheduleDestructionRequest.newBuilder()
+                .setName(BATCH)
+                .setAfter(Times.duration(Duration.ofDays(7)))
+                .setReason("no longer used")
+                .build());
+    String user = planned.getVersion().getLastUsePrincipal();
+    steps.expect(
+        user.equals(LocalCluster.principal(SERVICE)), "the answer warns: " + user + " used it");
+    steps.expect(
+        planned.getKey().hasScheduledDestructionTime(),
+        "it goes " + Times.instant(planned.getKey().getScheduledDestructionTime()));
+    String refusal = DemoSteps.reasonOf(() -> service.retrieve(BATCH).close());
+    steps.expect(refusal.equals("DESTRUCTION_SCHEDULED"), "until then nobody gets it: " + refusal);
+    admin.cancelDestruction(
+        CancelDestructionRequest.newBuilder()
+            .setName(BATCH)
+            .setReason("the service needs it")
+            .build());
+    service.retrieve(BATCH).close();
+    steps.show("cancelled, and the service has it again");
+  }
+
+  private void destroyAtOnce() {
+    steps.step("destroyed at once: that takes two persons");
+    admin.createGrant(Requests.allowToApprove(APPROVER));
+    String alone = DemoSteps.reasonOf(() -> admin.destroyKey(Requests.destroyKey(CARD, "")));
+    steps.expect(alone.equals("APPROVAL_REQUIRED"), "alone it is refused: " + alone);
+    String proposal =
+        admin
+            .createProposal(
+                Requests.propose(
+                    "destroy-card", GuardedOperation.GUARDED_OPERATION_DESTROY_KEY, CARD))
+            .getProposal()
+            .getName();
+    String self = DemoSteps.reasonOf(() -> admin.approveProposal(Requests.approve(proposal)));
+    steps.expect(self.equals("SELF_APPROVAL"), "nor can one approve of oneself: " + self);
+    ProposalState state =
+        approver.approveProposal(Requests.approve(proposal)).getProposal().getState();
+    steps.expect(
+        state == ProposalState.PROPOSAL_STATE_APPROVED,
+        LocalCluster.principal(APPROVER) + " approves");
+    Key gone = admin.destroyKey(Requests.destroyKey(CARD, proposal)).getKey();
+    steps.expect(
+        gone.getState() == KeyState.KEY_STATE_DESTROYED,
+        gone.getName() + " is " + DemoSteps.name(gone.getState()));
+    String retrieval = DemoSteps.reasonOf(() -> service.retrieve(CARD, 1).close());
+    steps.expect(retrieval.equals("KEY_STATE_FORBIDS"), "it is refused for ever: " + retrieval);
+    String again = DemoSteps.reasonOf(() -> admin.createKey(Requests.createKey(CARD)));
+    steps.expect(again.equals("KEY_ALREADY_EXISTS"), "its name is not used again: " + again);
+  }
+}
