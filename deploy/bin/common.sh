@@ -4,6 +4,7 @@
 set -euo pipefail
 root=$(CDPATH='' cd "$(dirname "${BASH_SOURCE[0]}")/../.." && pwd)
 stamp=$root/deploy/dev/target/built
+tools_stamp=$root/integration-tests/target/built
 source "$root/deploy/bin/launch.sh"
 use_utf8
 
@@ -79,21 +80,59 @@ need_tools() {
     die "mvn does not run with the Java of $JAVA_HOME: look into ~/.mavenrc and /etc/mavenrc"
 }
 
-# Builds without tests if a source is newer than what was built. One launcher builds at a time.
+# Builds the product if one of its sources has changed. The static checks are left to "verify".
 build() {
   exec 9<"$root"
   flock 9
-  if [ ! -f "$stamp" ] || [ -n "$(find "$root" -name target -prune -o -newer "$stamp" \
-    \( -name '*.java' -o -name '*.proto' -o -name pom.xml -o -name node.flags -o -path '*/src/main/resources/*' \) \
-    -print -quit)" ]; then
-    need_tools
-    say "building (the first time takes a few minutes) …"
-    # Every new JDK warns of something else. That must stop nobody but a developer, who runs "verify".
-    (cd "$root" && mvn -B -q --threads 2 -DskipTests -Dcyclonedx.skip -Dfail.warn=false package) >&2 || die "the build failed"
+  if is_stale "$stamp" -o -path '*/src/test' -o -name integration-tests; then
+    quick_build -Dquick --projects deploy/dev --also-make
     mark_built
   fi
   exec 9<&-
   need_java
+}
+
+# Also compiles the tests and the tools of integration-tests, which use test fixtures.
+build_tools() {
+  exec 9<"$root"
+  flock 9
+  if is_stale "$tools_stamp"; then
+    quick_build -Dquick=tests -DskipTests --projects integration-tests --also-make
+    mark_built "$tools_stamp"
+  fi
+  exec 9<&-
+  need_java
+}
+
+is_stale() { # STAMP [-o FIND-TEST-FOR-IGNORED-FOLDERS …]
+  [ ! -f "$1" ] || [ -n "$(find "$root" -mindepth 1 \( -name target "${@:2}" \) -prune -o -newer "$1" \
+    \( -name '*.java' -o -name '*.proto' -o -name pom.xml -o -name node.flags -o -path '*/src/main/resources/*' \) \
+    -print -quit)" ]
+}
+
+quick_build() { # MAVEN-ARGUMENT …
+  local log=$root/target/build.log begin=$SECONDS
+  need_tools
+  mkdir -p "$root/target"
+  say "building Quorumkeep …"
+  (cd "$root" && MAVEN_OPTS="-Xms768m ${MAVEN_OPTS:-}" mvn -B --threads 2 "$@" package) 2>&1 |
+    tee "$log" | show_progress || {
+    grep '\[ERROR\]' "$log" >&2 || tail -n 20 "$log" >&2
+    die "the build failed. Maven's output is in $log"
+  }
+  say "built in $((SECONDS - begin)) s"
+}
+
+# Reduces Maven's output to one line per module, and one per 100 downloads.
+show_progress() {
+  local line downloads=0 module='Building (quorumkeep-[a-z-]+) .*(\[[0-9]+/[0-9]+\])'
+  while IFS= read -r line; do
+    if [[ $line =~ $module ]]; then
+      say "  ${BASH_REMATCH[2]} ${BASH_REMATCH[1]}"
+    elif [[ $line = *"Downloaded from "* ]] && ((++downloads % 100 == 0)); then
+      say "  downloaded $downloads files"
+    fi
+  done
 }
 
 mark_built() {

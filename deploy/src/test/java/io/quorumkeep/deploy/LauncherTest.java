@@ -40,13 +40,7 @@ class LauncherTest {
     assertThat(run.output()).contains("missing on this machine: JDK 17 or later, maven");
     assertThat(machine.calls())
         .anyMatch(call -> call.endsWith(INSTALL + "openjdk-21-jdk-headless maven"))
-        .anyMatch(
-            call ->
-                call.startsWith(
-                    "mvn with "
-                        + home
-                        + "/jvm/21: -B -q --threads 2 -DskipTests"
-                        + " -Dcyclonedx.skip -Dfail.warn=false"))
+        .anyMatch(call -> call.startsWith("mvn with " + home + "/jvm/21: -B --threads 2 -Dquick "))
         .anyMatch(call -> call.startsWith("java 21.0.1 in C.UTF-8:") && call.endsWith("DemoMain"));
   }
 
@@ -218,6 +212,49 @@ class LauncherTest {
     assertThat(machine.calls())
         .anyMatch(call -> call.contains("mvn") && call.endsWith("package"))
         .anyMatch(call -> call.endsWith("Main init"));
+  }
+
+  @Test
+  void givenFirstCommand_whenBuilt_thenTheClassPathOfEarlierReleasesHasTheJars() throws Exception {
+    machine.debian(17);
+    Path jar = machine.built("lib/client.jar", 1);
+
+    machine.run(Map.of(), "demo");
+
+    Path documented = home.resolve("project/integration-tests/target/lib/client.jar");
+    assertThat(documented.toRealPath()).isEqualTo(jar);
+  }
+
+  @Test
+  void givenOnlyTheProductBuilt_whenToolRunsTwice_thenTestsAreCompiledOnce() throws Exception {
+    machine.debian(17);
+
+    for (String launcher : List.of("demo", "sim", "sim", "demo")) {
+      assertThat(machine.run(Map.of(), launcher).exitCode()).isZero();
+    }
+
+    assertThat(machine.calls())
+        .filteredOn(call -> call.endsWith(" package"))
+        .map(call -> call.contains("-Dquick=tests"))
+        .containsExactly(false, true);
+  }
+
+  @Test
+  void givenCompileError_whenDemoStarts_thenItShowsProgressAndTheError() throws Exception {
+    machine.java("jvm/17", "17.0.1", "java", "javac");
+    machine.program(
+        "mvn",
+        """
+        echo Java version: 17.0.1
+        echo '[INFO] Building quorumkeep-node 1.0    [4/9]'
+        echo '[ERROR] cannot find symbol'
+        exit 1
+        """);
+
+    Machine.Run run = machine.run(Map.of(), "demo");
+
+    assertThat(run.exitCode()).isOne();
+    assertThat(run.output()).contains("[4/9] quorumkeep-node", "cannot find symbol", "build.log");
   }
 
   @Test

@@ -20,7 +20,7 @@ import java.util.stream.Stream;
 final class Machine {
   private static final String ORDINARY =
       "awk bash cat cp cut dirname env find flock grep head id ln locale mkdir nice ps readlink"
-          + " rm sed sh sleep sort tail touch uname";
+          + " rm sed sh sleep sort tail tee touch uname";
 
   private final Path home;
   private final Path project;
