@@ -207,7 +207,7 @@
           <!-- Only these have a floor, and measuring the others takes time. -->
           <includes>
             <include>io/quorumkeep/node/domain/**</include>
-            <include>io/quorumkeep/node/codec/**</include>
+            <include>io/quorumkeep/node/state/codec/**</include>
           </includes>
         </configuration>
         <executions>
@@ -230,7 +230,7 @@
                   <includes>
                     <include>io.quorumkeep.node.domain</include>
                     <include>io.quorumkeep.node.domain.*</include>
-                    <include>io.quorumkeep.node.codec</include>
+                    <include>io.quorumkeep.node.state.codec</include>
                   </includes>
                   <limits>
                     <limit>

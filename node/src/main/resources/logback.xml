@@ -5,11 +5,11 @@
      A line break in a message is never one in the log, so that nobody can write a log line that was
      never logged. -->
 <configuration>
-  <define name="format" class="io.quorumkeep.node.observability.LogSetting">
+  <define name="format" class="io.quorumkeep.node.server.observability.LogSetting">
     <reads>QUORUMKEEP_LOG_FORMAT</reads>
     <otherwise>text</otherwise>
   </define>
-  <define name="level" class="io.quorumkeep.node.observability.LogSetting">
+  <define name="level" class="io.quorumkeep.node.server.observability.LogSetting">
     <reads>QUORUMKEEP_LOG_LEVEL</reads>
     <otherwise>INFO</otherwise>
   </define>

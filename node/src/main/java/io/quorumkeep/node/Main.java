@@ -1,13 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorumkeep.node;
 
-import io.quorumkeep.node.command.DebugCommand;
-import io.quorumkeep.node.command.DoctorCommand;
-import io.quorumkeep.node.command.InitCommand;
-import io.quorumkeep.node.command.RecoverCommand;
-import io.quorumkeep.node.command.RestoreCommand;
-import io.quorumkeep.node.command.ServerCommand;
-import io.quorumkeep.node.command.UnsealKeyCommand;
+import io.quorumkeep.node.server.command.DebugCommand;
+import io.quorumkeep.node.server.command.DoctorCommand;
+import io.quorumkeep.node.server.command.InitCommand;
+import io.quorumkeep.node.server.command.RecoverCommand;
+import io.quorumkeep.node.server.command.RestoreCommand;
+import io.quorumkeep.node.server.command.ServerCommand;
+import io.quorumkeep.node.server.command.UnsealKeyCommand;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorumkeep.node;
 
-import io.quorumkeep.node.time.Time;
+import io.quorumkeep.node.runtime.time.Time;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;

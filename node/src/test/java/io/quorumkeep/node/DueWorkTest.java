@@ -3,12 +3,12 @@ package io.quorumkeep.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorumkeep.node.store.Rows;
-import io.quorumkeep.node.store.StateReader;
-import io.quorumkeep.node.store.StoreException;
-import io.quorumkeep.node.store.Table;
-import io.quorumkeep.node.time.Scheduler;
-import io.quorumkeep.node.upkeep.DueWork;
+import io.quorumkeep.node.keys.lifecycle.DueWork;
+import io.quorumkeep.node.runtime.time.Scheduler;
+import io.quorumkeep.node.state.store.Rows;
+import io.quorumkeep.node.state.store.StateReader;
+import io.quorumkeep.node.state.store.StoreException;
+import io.quorumkeep.node.state.store.Table;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Queue;

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.quorumkeep.node.api.ApiClient;
-import io.quorumkeep.node.commit.Submissions;
 import io.quorumkeep.node.domain.KeyName;
 import io.quorumkeep.node.domain.Origin;
 import io.quorumkeep.node.domain.RequestId;
@@ -17,7 +16,8 @@ import io.quorumkeep.node.domain.key.KeyAttributes;
 import io.quorumkeep.node.domain.key.KeyCommand;
 import io.quorumkeep.node.domain.key.KeyUsages;
 import io.quorumkeep.node.domain.key.UsagePeriods;
-import io.quorumkeep.node.store.StateReader;
+import io.quorumkeep.node.state.commit.Submissions;
+import io.quorumkeep.node.state.store.StateReader;
 import io.quorumkeep.raft.PeerId;
 import java.nio.file.Path;
 import java.time.Duration;

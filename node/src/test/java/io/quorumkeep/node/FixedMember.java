@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorumkeep.node;
 
+import io.quorumkeep.node.cluster.formation.ClusterFormation;
 import io.quorumkeep.node.domain.Principal;
 import io.quorumkeep.node.domain.member.Contact;
-import io.quorumkeep.node.setup.ReplicaSettings;
-import io.quorumkeep.node.upkeep.ClusterFormation;
+import io.quorumkeep.node.server.setup.ReplicaSettings;
 import io.quorumkeep.raft.LogHistory;
 import io.quorumkeep.raft.Peer;
 import io.quorumkeep.raft.PeerChannel;

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorumkeep.node;
 
-import io.quorumkeep.node.time.Scheduler;
+import io.quorumkeep.node.runtime.time.Scheduler;
 import java.time.Duration;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;

@@ -5,7 +5,7 @@ import io.quorumkeep.audit.Checkpoint;
 import io.quorumkeep.audit.MerkleProofs;
 import io.quorumkeep.audit.SignedNote;
 import io.quorumkeep.audit.VerifierKey;
-import io.quorumkeep.node.witness.RemoteWitness;
+import io.quorumkeep.node.audit.witness.RemoteWitness;
 import java.nio.ByteBuffer;
 import java.security.GeneralSecurityException;
 import java.security.KeyPair;

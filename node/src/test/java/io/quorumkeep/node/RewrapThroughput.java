@@ -2,7 +2,6 @@
 package io.quorumkeep.node;
 
 import io.quorumkeep.node.api.ApiClient;
-import io.quorumkeep.node.commit.Submissions;
 import io.quorumkeep.node.domain.KeyName;
 import io.quorumkeep.node.domain.Origin;
 import io.quorumkeep.node.domain.RequestId;
@@ -13,6 +12,7 @@ import io.quorumkeep.node.domain.key.KeyAlgorithm;
 import io.quorumkeep.node.domain.key.KeyAttributes;
 import io.quorumkeep.node.domain.key.KeyUsages;
 import io.quorumkeep.node.domain.key.UsagePeriods;
+import io.quorumkeep.node.state.commit.Submissions;
 import io.quorumkeep.v1.FinalizeDestructionRequest;
 import java.nio.file.Files;
 import java.time.Duration;

@@ -2,8 +2,6 @@
 package io.quorumkeep.it.simulation;
 
 import io.quorumkeep.it.simulation.ConditionsModel.Situation;
-import io.quorumkeep.node.codec.Stored;
-import io.quorumkeep.node.commit.RequestFailure;
 import io.quorumkeep.node.domain.KeyName;
 import io.quorumkeep.node.domain.KeyVersionName;
 import io.quorumkeep.node.domain.Reason;
@@ -15,8 +13,10 @@ import io.quorumkeep.node.domain.key.Key;
 import io.quorumkeep.node.domain.key.KeyVersion;
 import io.quorumkeep.node.domain.key.WrappedMaterial;
 import io.quorumkeep.node.domain.policy.DailyUses;
-import io.quorumkeep.node.store.RowKeys;
-import io.quorumkeep.node.store.Table;
+import io.quorumkeep.node.state.codec.Stored;
+import io.quorumkeep.node.state.commit.RequestFailure;
+import io.quorumkeep.node.state.store.RowKeys;
+import io.quorumkeep.node.state.store.Table;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.ArrayList;

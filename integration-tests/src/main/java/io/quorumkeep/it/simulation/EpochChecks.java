@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorumkeep.it.simulation;
 
-import io.quorumkeep.node.codec.Stored;
 import io.quorumkeep.node.domain.ClusterSeal;
 import io.quorumkeep.node.domain.audit.AuditRecord;
 import io.quorumkeep.node.domain.erasure.ErasureRun;
 import io.quorumkeep.node.domain.key.WrappedMaterial;
-import io.quorumkeep.node.store.Table;
+import io.quorumkeep.node.state.codec.Stored;
+import io.quorumkeep.node.state.store.Table;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

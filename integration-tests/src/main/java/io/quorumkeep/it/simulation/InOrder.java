@@ -2,7 +2,7 @@
 package io.quorumkeep.it.simulation;
 
 import io.quorumkeep.it.simulation.EventLoop.Scope;
-import io.quorumkeep.node.time.Scheduler;
+import io.quorumkeep.node.runtime.time.Scheduler;
 import java.time.Duration;
 
 /** A thread of a process: runs what it is given in order, each a little later. */

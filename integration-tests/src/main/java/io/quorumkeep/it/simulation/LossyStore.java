@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorumkeep.it.simulation;
 
-import io.quorumkeep.node.store.KeyValueStore;
-import io.quorumkeep.node.store.Rows;
-import io.quorumkeep.node.store.Table;
+import io.quorumkeep.node.state.store.KeyValueStore;
+import io.quorumkeep.node.state.store.Rows;
+import io.quorumkeep.node.state.store.Table;
 import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorumkeep.it.simulation;
 
-import io.quorumkeep.node.commit.BatchSettings;
+import io.quorumkeep.node.state.commit.BatchSettings;
 import io.quorumkeep.raft.PeerId;
 import java.time.Duration;
 import java.util.EnumMap;

@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorumkeep.it.simulation;
 
-import io.quorumkeep.node.commit.RequestFailure;
 import io.quorumkeep.node.domain.Reason;
 import io.quorumkeep.node.domain.Rejection;
 import io.quorumkeep.node.domain.batch.Outcome;
+import io.quorumkeep.node.state.commit.RequestFailure;
 import org.jspecify.annotations.Nullable;
 
 /** What a node answered. */

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorumkeep.it.simulation;
 
-import io.quorumkeep.node.codec.Stored;
 import io.quorumkeep.node.domain.KeyName;
 import io.quorumkeep.node.domain.Permission;
 import io.quorumkeep.node.domain.Principal;
@@ -21,9 +20,10 @@ import io.quorumkeep.node.domain.policy.DailyUses;
 import io.quorumkeep.node.domain.policy.Demand;
 import io.quorumkeep.node.domain.policy.Grant;
 import io.quorumkeep.node.domain.policy.Grants;
-import io.quorumkeep.node.store.Rows;
-import io.quorumkeep.node.store.StateReader;
-import io.quorumkeep.node.store.Table;
+import io.quorumkeep.node.state.codec.Stored;
+import io.quorumkeep.node.state.store.Rows;
+import io.quorumkeep.node.state.store.StateReader;
+import io.quorumkeep.node.state.store.Table;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;

@@ -1,20 +1,20 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorumkeep.it.simulation;
 
-import io.quorumkeep.node.api.replicated.Operations;
-import io.quorumkeep.node.backup.Succession;
-import io.quorumkeep.node.codec.JcaSha256;
+import io.quorumkeep.node.api.operations.Operations;
+import io.quorumkeep.node.cluster.backup.Succession;
 import io.quorumkeep.node.crypto.EpochSecrets;
 import io.quorumkeep.node.domain.Principal;
 import io.quorumkeep.node.domain.erasure.ErasureState;
-import io.quorumkeep.node.replication.LostRecords;
-import io.quorumkeep.node.replication.RestoreEntry;
-import io.quorumkeep.node.seal.EpochStore;
-import io.quorumkeep.node.store.InMemoryKeyValueStore;
-import io.quorumkeep.node.store.KeyValueStore;
-import io.quorumkeep.node.store.Rows;
-import io.quorumkeep.node.store.StateReader;
-import io.quorumkeep.node.store.Table;
+import io.quorumkeep.node.keys.seal.EpochStore;
+import io.quorumkeep.node.state.codec.JcaSha256;
+import io.quorumkeep.node.state.machine.LostRecords;
+import io.quorumkeep.node.state.machine.RestoreEntry;
+import io.quorumkeep.node.state.store.InMemoryKeyValueStore;
+import io.quorumkeep.node.state.store.KeyValueStore;
+import io.quorumkeep.node.state.store.Rows;
+import io.quorumkeep.node.state.store.StateReader;
+import io.quorumkeep.node.state.store.Table;
 import java.time.Instant;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

@@ -2,7 +2,7 @@
 package io.quorumkeep.it.simulation;
 
 import io.quorumkeep.it.simulation.EventLoop.Scope;
-import io.quorumkeep.node.commit.RequestFailure;
+import io.quorumkeep.node.state.commit.RequestFailure;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

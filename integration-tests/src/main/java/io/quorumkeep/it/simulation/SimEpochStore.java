@@ -3,8 +3,8 @@ package io.quorumkeep.it.simulation;
 
 import io.quorumkeep.node.crypto.EpochSecrets;
 import io.quorumkeep.node.crypto.SecretBytes;
-import io.quorumkeep.node.seal.EpochFileException;
-import io.quorumkeep.node.seal.EpochStore;
+import io.quorumkeep.node.keys.seal.EpochFileException;
+import io.quorumkeep.node.keys.seal.EpochStore;
 import java.util.List;
 import java.util.Set;
 import java.util.SortedMap;

@@ -3,11 +3,11 @@ package io.quorumkeep.it.simulation;
 
 import com.google.protobuf.ByteString;
 import io.quorumkeep.it.simulation.EventLoop.Scope;
-import io.quorumkeep.node.codec.ClusterFacts;
 import io.quorumkeep.node.domain.key.Key;
 import io.quorumkeep.node.domain.key.KeyVersion;
 import io.quorumkeep.node.domain.key.WrappedMaterial;
-import io.quorumkeep.node.store.InMemoryKeyValueStore;
+import io.quorumkeep.node.state.codec.ClusterFacts;
+import io.quorumkeep.node.state.store.InMemoryKeyValueStore;
 import io.quorumkeep.raft.LogHistory;
 import io.quorumkeep.raft.LogPosition;
 import io.quorumkeep.raft.PeerId;

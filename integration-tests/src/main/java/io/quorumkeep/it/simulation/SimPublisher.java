@@ -2,15 +2,15 @@
 package io.quorumkeep.it.simulation;
 
 import io.quorumkeep.it.simulation.EventLoop.Scope;
-import io.quorumkeep.node.codec.JcaSha256;
-import io.quorumkeep.node.commit.NodeCommands;
+import io.quorumkeep.node.audit.export.ChainName;
+import io.quorumkeep.node.audit.export.Publisher;
+import io.quorumkeep.node.audit.export.PublisherListener;
+import io.quorumkeep.node.audit.export.PublisherSettings;
+import io.quorumkeep.node.audit.export.RecordJson;
+import io.quorumkeep.node.audit.export.SinkException;
 import io.quorumkeep.node.domain.batch.CommandBody;
-import io.quorumkeep.node.export.ChainName;
-import io.quorumkeep.node.export.Publisher;
-import io.quorumkeep.node.export.PublisherListener;
-import io.quorumkeep.node.export.PublisherSettings;
-import io.quorumkeep.node.export.RecordJson;
-import io.quorumkeep.node.export.SinkException;
+import io.quorumkeep.node.state.codec.JcaSha256;
+import io.quorumkeep.node.state.commit.NodeCommands;
 import java.time.Duration;
 
 /** The publisher of one process. */

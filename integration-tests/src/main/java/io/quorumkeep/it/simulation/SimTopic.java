@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorumkeep.it.simulation;
 
+import io.quorumkeep.node.audit.export.AuditSink;
+import io.quorumkeep.node.audit.export.ExportedRecord;
+import io.quorumkeep.node.audit.export.SinkException;
+import io.quorumkeep.node.audit.export.SinkException.Kind;
 import io.quorumkeep.node.domain.audit.ChainHead;
-import io.quorumkeep.node.export.AuditSink;
-import io.quorumkeep.node.export.ExportedRecord;
-import io.quorumkeep.node.export.SinkException;
-import io.quorumkeep.node.export.SinkException.Kind;
 import java.util.List;
 
 /**

@@ -2,9 +2,7 @@
 package io.quorumkeep.it.simulation;
 
 import com.google.protobuf.ByteString;
-import io.quorumkeep.node.api.replicated.Operations;
-import io.quorumkeep.node.codec.JcaSha256;
-import io.quorumkeep.node.codec.LogCodec;
+import io.quorumkeep.node.api.operations.Operations;
 import io.quorumkeep.node.crypto.EpochSecrets;
 import io.quorumkeep.node.crypto.SecretBytes;
 import io.quorumkeep.node.domain.CorruptLogException;
@@ -15,10 +13,12 @@ import io.quorumkeep.node.domain.batch.Batch;
 import io.quorumkeep.node.domain.batch.Command;
 import io.quorumkeep.node.domain.batch.CommandBody;
 import io.quorumkeep.node.domain.erasure.ErasureRun;
-import io.quorumkeep.node.replication.ClusterStateMachine;
-import io.quorumkeep.node.replication.EventReplay;
-import io.quorumkeep.node.store.InMemoryKeyValueStore;
-import io.quorumkeep.node.store.MemoryDisk;
+import io.quorumkeep.node.state.codec.JcaSha256;
+import io.quorumkeep.node.state.codec.LogCodec;
+import io.quorumkeep.node.state.machine.ClusterStateMachine;
+import io.quorumkeep.node.state.machine.EventReplay;
+import io.quorumkeep.node.state.store.InMemoryKeyValueStore;
+import io.quorumkeep.node.state.store.MemoryDisk;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorumkeep.it.simulation;
 
-import io.quorumkeep.node.store.MemoryDisk;
+import io.quorumkeep.node.state.store.MemoryDisk;
 
 /** What all nodes of a run share. */
 record World(

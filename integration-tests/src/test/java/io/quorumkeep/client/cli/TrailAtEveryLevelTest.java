@@ -7,7 +7,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.quorumkeep.client.cli.io.Terminal;
 import io.quorumkeep.node.SingleNode;
-import io.quorumkeep.node.grpc.ApiFixture;
+import io.quorumkeep.node.transport.grpc.ApiFixture;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;

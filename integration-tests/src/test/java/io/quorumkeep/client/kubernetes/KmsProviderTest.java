@@ -24,7 +24,7 @@ import io.quorumkeep.kubernetes.v2.KeyManagementServiceGrpc;
 import io.quorumkeep.kubernetes.v2.ProviderStatus;
 import io.quorumkeep.kubernetes.v2.ProviderStatusRequest;
 import io.quorumkeep.node.SingleNode;
-import io.quorumkeep.node.grpc.ApiFixture;
+import io.quorumkeep.node.transport.grpc.ApiFixture;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;

@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorumkeep.client.QuorumkeepClient;
 import io.quorumkeep.client.cli.InProcessCli;
-import io.quorumkeep.node.store.AuditRows;
-import io.quorumkeep.node.store.KeyValueStore;
+import io.quorumkeep.node.state.store.AuditRows;
+import io.quorumkeep.node.state.store.KeyValueStore;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;

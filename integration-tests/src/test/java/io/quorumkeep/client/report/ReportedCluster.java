@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.quorumkeep.client.QuorumkeepClient;
 import io.quorumkeep.client.cli.InProcessCli;
 import io.quorumkeep.node.SingleNode;
-import io.quorumkeep.node.grpc.ApiFixture;
+import io.quorumkeep.node.transport.grpc.ApiFixture;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;

@@ -14,7 +14,7 @@ import io.quorumkeep.client.QuorumkeepClient;
 import io.quorumkeep.client.audit.TrustedKeys;
 import io.quorumkeep.client.cli.InProcessCli;
 import io.quorumkeep.node.SingleNode;
-import io.quorumkeep.node.grpc.ApiFixture;
+import io.quorumkeep.node.transport.grpc.ApiFixture;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -6,8 +6,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.quorumkeep.client.audit.AuditChainVerifier;
 import io.quorumkeep.client.audit.ChainSummary;
 import io.quorumkeep.client.audit.JsonAuditRecords;
-import io.quorumkeep.node.export.AuditTrail;
-import io.quorumkeep.node.export.ExportedRecord;
+import io.quorumkeep.node.audit.export.AuditTrail;
+import io.quorumkeep.node.audit.export.ExportedRecord;
 import java.util.HexFormat;
 import org.junit.jupiter.api.Test;
 

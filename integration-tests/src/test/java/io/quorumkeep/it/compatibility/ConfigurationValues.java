@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorumkeep.it.compatibility;
 
-import io.quorumkeep.node.config.ConfigReader;
-import io.quorumkeep.node.config.HostAndPort;
+import io.quorumkeep.node.runtime.config.ConfigReader;
+import io.quorumkeep.node.runtime.config.HostAndPort;
 import java.io.IOException;
 import java.lang.reflect.RecordComponent;
 import java.nio.file.Files;

@@ -8,7 +8,7 @@ import io.quorumkeep.client.QuorumkeepClient;
 import io.quorumkeep.client.cli.InProcessCli;
 import io.quorumkeep.client.console.ConsoleServer;
 import io.quorumkeep.node.SingleNode;
-import io.quorumkeep.node.grpc.ApiFixture;
+import io.quorumkeep.node.transport.grpc.ApiFixture;
 import io.quorumkeep.v1.AuditRecord;
 import io.quorumkeep.v1.AuditServiceGrpc;
 import io.quorumkeep.v1.CheckpointServiceGrpc;

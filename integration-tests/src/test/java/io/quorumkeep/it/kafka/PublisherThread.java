@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorumkeep.it.kafka;
 
-import io.quorumkeep.node.export.AuditSink;
-import io.quorumkeep.node.export.AuditTrail;
-import io.quorumkeep.node.export.Publisher;
-import io.quorumkeep.node.export.PublisherListener;
-import io.quorumkeep.node.export.PublisherSettings;
-import io.quorumkeep.node.export.SinkException;
+import io.quorumkeep.node.audit.export.AuditSink;
+import io.quorumkeep.node.audit.export.AuditTrail;
+import io.quorumkeep.node.audit.export.Publisher;
+import io.quorumkeep.node.audit.export.PublisherListener;
+import io.quorumkeep.node.audit.export.PublisherSettings;
+import io.quorumkeep.node.audit.export.SinkException;
 import java.util.Random;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;

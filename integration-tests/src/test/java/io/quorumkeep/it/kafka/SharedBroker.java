@@ -2,7 +2,7 @@
 package io.quorumkeep.it.kafka;
 
 import io.quorumkeep.dev.cluster.KafkaBroker;
-import io.quorumkeep.node.export.kafka.KafkaSinkSettings;
+import io.quorumkeep.node.audit.export.kafka.KafkaSinkSettings;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

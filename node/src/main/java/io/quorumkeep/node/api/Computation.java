@@ -2,7 +2,7 @@
 package io.quorumkeep.node.api;
 
 import com.google.protobuf.Message;
-import io.quorumkeep.node.api.replicated.RefusedException;
+import io.quorumkeep.node.api.operations.RefusedException;
 import io.quorumkeep.node.domain.batch.CommandBody;
 import java.util.List;
 

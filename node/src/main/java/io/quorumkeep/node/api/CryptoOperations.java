@@ -3,11 +3,11 @@ package io.quorumkeep.node.api;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.UnsafeByteOperations;
-import io.quorumkeep.node.api.replicated.ErrorCatalog;
-import io.quorumkeep.node.api.replicated.KeyUsageMessages;
-import io.quorumkeep.node.api.replicated.RefusedException;
-import io.quorumkeep.node.api.replicated.ReplicatedFields;
-import io.quorumkeep.node.api.replicated.TimeMessages;
+import io.quorumkeep.node.api.operations.ErrorCatalog;
+import io.quorumkeep.node.api.operations.KeyUsageMessages;
+import io.quorumkeep.node.api.operations.RefusedException;
+import io.quorumkeep.node.api.operations.ReplicatedFields;
+import io.quorumkeep.node.api.operations.TimeMessages;
 import io.quorumkeep.node.crypto.RefusedInputException;
 import io.quorumkeep.node.crypto.SecretBytes;
 import io.quorumkeep.node.crypto.algorithm.Agreement;

@@ -3,8 +3,8 @@ package io.quorumkeep.node.api;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Message;
-import io.quorumkeep.node.api.replicated.ErrorCatalog;
-import io.quorumkeep.node.api.replicated.RefusedException;
+import io.quorumkeep.node.api.operations.ErrorCatalog;
+import io.quorumkeep.node.api.operations.RefusedException;
 import io.quorumkeep.v1.ComputeItem;
 import io.quorumkeep.v1.ComputeRequest;
 import io.quorumkeep.v1.EncryptRequest;

@@ -4,7 +4,7 @@ package io.quorumkeep.node.api;
 import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.rpc.ErrorInfo;
 import com.google.rpc.Status;
-import io.quorumkeep.node.api.replicated.ErrorCatalog;
+import io.quorumkeep.node.api.operations.ErrorCatalog;
 
 /** Why a request got no answer, in the form that every front tells its callers. */
 public final class DoorException extends RuntimeException {

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorumkeep.node.api;
 
-import io.quorumkeep.node.api.replicated.ErrorCatalog;
-import io.quorumkeep.node.api.replicated.RefusedException;
-import io.quorumkeep.node.api.replicated.ReplicatedFields;
+import io.quorumkeep.node.api.operations.ErrorCatalog;
+import io.quorumkeep.node.api.operations.RefusedException;
+import io.quorumkeep.node.api.operations.ReplicatedFields;
 import io.quorumkeep.node.crypto.RefusedInputException;
 import io.quorumkeep.node.crypto.algorithm.Encryption;
 import io.quorumkeep.node.crypto.algorithm.Schemes;

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorumkeep.node.api;
 
-import io.quorumkeep.node.api.replicated.ErrorCatalog;
-import io.quorumkeep.node.api.replicated.RefusedException;
+import io.quorumkeep.node.api.operations.ErrorCatalog;
+import io.quorumkeep.node.api.operations.RefusedException;
 import io.quorumkeep.node.crypto.Entropy;
 import io.quorumkeep.node.crypto.SecretBytes;
 import io.quorumkeep.node.crypto.algorithm.Encryption;
@@ -12,7 +12,7 @@ import io.quorumkeep.node.crypto.algorithm.Schemes;
 import io.quorumkeep.node.domain.KeyVersionName;
 import io.quorumkeep.node.domain.key.KeyAlgorithm;
 import io.quorumkeep.node.domain.key.KeyUsages;
-import io.quorumkeep.node.use.UseResult;
+import io.quorumkeep.node.keys.material.UseResult;
 import java.nio.ByteBuffer;
 import java.time.Instant;
 import java.util.List;

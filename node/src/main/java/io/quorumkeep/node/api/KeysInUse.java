@@ -1,13 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorumkeep.node.api;
 
-import io.quorumkeep.node.commit.RequestFailedException;
 import io.quorumkeep.node.crypto.Entropy;
 import io.quorumkeep.node.crypto.SecretBytes;
 import io.quorumkeep.node.crypto.algorithm.OpenKey;
-import io.quorumkeep.node.use.ExpandedKeys;
-import io.quorumkeep.node.use.Materials;
-import io.quorumkeep.node.use.UseResult;
+import io.quorumkeep.node.keys.material.ExpandedKeys;
+import io.quorumkeep.node.keys.material.Materials;
+import io.quorumkeep.node.keys.material.UseResult;
+import io.quorumkeep.node.state.commit.RequestFailedException;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.function.Consumer;

@@ -1,14 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorumkeep.node.api;
 
-import io.quorumkeep.node.commit.NodeCommands;
-import io.quorumkeep.node.commit.Payloads;
-import io.quorumkeep.node.commit.RequestFailedException;
-import io.quorumkeep.node.commit.RequestFailure;
-import io.quorumkeep.node.commit.Submissions;
 import io.quorumkeep.node.domain.Principal;
 import io.quorumkeep.node.domain.batch.CommandBody;
 import io.quorumkeep.node.domain.batch.Outcome;
+import io.quorumkeep.node.state.commit.NodeCommands;
+import io.quorumkeep.node.state.commit.Payloads;
+import io.quorumkeep.node.state.commit.RequestFailedException;
+import io.quorumkeep.node.state.commit.RequestFailure;
+import io.quorumkeep.node.state.commit.Submissions;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;

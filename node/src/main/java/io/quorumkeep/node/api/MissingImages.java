@@ -1,12 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorumkeep.node.api;
 
-import io.quorumkeep.node.api.replicated.ArchiveOperations;
-import io.quorumkeep.node.api.replicated.Canonical;
-import io.quorumkeep.node.api.replicated.Workshop;
-import io.quorumkeep.node.commit.RequestFailedException;
-import io.quorumkeep.node.commit.RequestFailure;
-import io.quorumkeep.node.commit.Submissions;
+import io.quorumkeep.node.api.operations.ArchiveOperations;
+import io.quorumkeep.node.api.operations.Canonical;
+import io.quorumkeep.node.api.operations.Workshop;
 import io.quorumkeep.node.domain.KeyVersionName;
 import io.quorumkeep.node.domain.Permission;
 import io.quorumkeep.node.domain.batch.CommandBody;
@@ -14,6 +11,9 @@ import io.quorumkeep.node.domain.batch.Intent;
 import io.quorumkeep.node.domain.batch.Outcome;
 import io.quorumkeep.node.domain.batch.Settled;
 import io.quorumkeep.node.domain.key.KeyCommand;
+import io.quorumkeep.node.state.commit.RequestFailedException;
+import io.quorumkeep.node.state.commit.RequestFailure;
+import io.quorumkeep.node.state.commit.Submissions;
 import io.quorumkeep.v1.ArchiveKeyVersionRequest;
 import java.time.Duration;
 import java.util.ArrayList;

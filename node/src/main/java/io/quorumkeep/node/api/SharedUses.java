@@ -1,13 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorumkeep.node.api;
 
-import io.quorumkeep.node.api.replicated.Operations;
+import io.quorumkeep.node.api.operations.Operations;
 import io.quorumkeep.node.domain.KeyName;
 import io.quorumkeep.node.domain.RequestId;
 import io.quorumkeep.node.domain.batch.CommandBody;
 import io.quorumkeep.node.domain.key.UseKind;
 import io.quorumkeep.node.domain.policy.FieldsMet;
-import io.quorumkeep.node.use.Uses;
+import io.quorumkeep.node.keys.material.Uses;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;

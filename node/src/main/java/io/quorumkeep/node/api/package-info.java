@@ -4,7 +4,7 @@
  *
  * <p>Fronts know only {@link io.quorumkeep.node.api.Door}. Behind it, {@code Computations} computes
  * with keys, and {@code CryptoOperations} has a row for each computation. {@code Api} serves the
- * operations of {@code api.replicated}.
+ * operations of {@code api.operations}.
  *
  * <p>Knows no transport.
  *

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 /**
- * What the two planes for clients share: TLS, the threads of connections, and buffers that are
- * overwritten. Knows no request.
+ * The gRPC and HTTP servers for clients. They decode requests, authenticate callers and pass both
+ * to {@code api}. They make no access decisions.
  */
 @NullMarked
 package io.quorumkeep.node.transport;

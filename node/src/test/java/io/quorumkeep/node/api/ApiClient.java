@@ -2,7 +2,6 @@
 package io.quorumkeep.node.api;
 
 import com.google.protobuf.Message;
-import io.quorumkeep.node.commit.Submissions;
 import io.quorumkeep.node.domain.KeyName;
 import io.quorumkeep.node.domain.KeyVersionName;
 import io.quorumkeep.node.domain.batch.Outcome;
@@ -11,6 +10,7 @@ import io.quorumkeep.node.domain.key.KeyAttributes;
 import io.quorumkeep.node.domain.key.KeyCommand;
 import io.quorumkeep.node.domain.key.KeyUsages;
 import io.quorumkeep.node.domain.key.WrappedMaterial;
+import io.quorumkeep.node.state.commit.Submissions;
 import java.time.Instant;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;

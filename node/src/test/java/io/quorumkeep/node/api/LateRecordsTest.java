@@ -4,10 +4,10 @@ package io.quorumkeep.node.api;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorumkeep.node.SingleNode;
-import io.quorumkeep.node.commit.Submissions;
 import io.quorumkeep.node.domain.Origin;
 import io.quorumkeep.node.domain.RequestId;
 import io.quorumkeep.node.domain.batch.Settled;
+import io.quorumkeep.node.state.commit.Submissions;
 import io.quorumkeep.v1.UnsealRequest;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;

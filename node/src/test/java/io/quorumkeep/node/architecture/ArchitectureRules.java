@@ -57,7 +57,7 @@ record ArchitectureRules(String root) {
 
   /** What starts a node and puts it together. */
   static DescribedPredicate<JavaClass> areCompositionRoot(String root) {
-    return resideInAnyPackage(root, root + ".command", root + ".setup");
+    return resideInAnyPackage(root, root + ".server.command", root + ".server.setup");
   }
 
   private ArchRule domain() {
@@ -95,8 +95,8 @@ record ArchitectureRules(String root) {
                 .orShould()
                 .dependOnClassesThat(belongToAnyOf(Clock.class)),
             "domain.ReadsClock",
-            "codec.ReadsClock",
-            "replication.ReadsClock"));
+            "state.codec.ReadsClock",
+            "state.machine.ReadsClock"));
     rules.add(
         ArchitectureRule.of(
             "what is replicated draws no random number",
@@ -115,7 +115,7 @@ record ArchitectureRules(String root) {
                 .dependOnClassesThat()
                 .haveFullyQualifiedName("java.security.SecureRandom"),
             "domain.DrawsRandomNumber",
-            "replication.DrawsRandomNumber"));
+            "state.machine.DrawsRandomNumber"));
     rules.add(
         ArchitectureRule.of(
             "what is replicated asks nothing of its machine",
@@ -145,7 +145,7 @@ record ArchitectureRules(String root) {
                 .dependOnClassesThat(belongToAnyOf(HashMap.class, HashSet.class))
                 .because("every node must iterate in the same order"),
             "domain.UsesUnorderedCollection",
-            "codec.UsesUnorderedCollection"));
+            "state.codec.UsesUnorderedCollection"));
     rules.add(
         ArchitectureRule.of(
             "what is replicated uses no salted collection",
@@ -168,15 +168,20 @@ record ArchitectureRules(String root) {
   /** Requests are read by the same code where they arrive and where the log is applied. */
   private DescribedPredicate<JavaClass> areReplicated() {
     return resideInAnyPackage(
-        root + ".domain..", root + ".codec..", root + ".replication..", root + ".api..");
+        root + ".domain..", root + ".state.codec..", root + ".state.machine..", root + ".api", root + ".api.operations..");
   }
 
   private void addForms(List<ArchitectureRule> rules) {
     rules.add(
         ArchitectureRule.of(
+            "there are no cycles between areas",
+            slices().matching(root + ".(*)..").should().beFreeOfCycles(),
+            "domain.Part"));
+    rules.add(
+        ArchitectureRule.of(
             "there are no cycles between packages",
             slices().matching(root + ".(**)").should().beFreeOfCycles(),
-            "store.Part"));
+            "state.store.Part"));
     rules.add(
         ArchitectureRule.of(
             "nobody depends on the composition root",
@@ -184,7 +189,7 @@ record ArchitectureRules(String root) {
                 .that(not(areCompositionRoot(root)))
                 .should()
                 .dependOnClassesThat(areCompositionRoot(root)),
-            "commit.UsesRoot"));
+            "state.commit.UsesRoot"));
     rules.add(
         ArchitectureRule.of(
             "secrets are never state",
@@ -195,7 +200,7 @@ record ArchitectureRules(String root) {
                 .beDeclaredInClassesThat()
                 .resideInAPackage(root + ".crypto..")
                 .allowEmptyShould(true),
-            "seal.KeepsSecret"));
+            "keys.seal.KeepsSecret"));
     rules.add(
         ArchitectureRule.of(
             "every package is null-marked",
@@ -228,7 +233,7 @@ record ArchitectureRules(String root) {
                         "an annotation of an injector",
                         annotation ->
                             annotation.getRawType().getSimpleName().matches("Inject|Autowired"))),
-            "commit.IsInjected"));
+            "state.commit.IsInjected"));
     rules.add(
         ArchitectureRule.of(
             "no static field can change",
@@ -238,7 +243,7 @@ record ArchitectureRules(String root) {
                 .and(describe("are written by hand", field -> !isGenerated(field.getModifiers())))
                 .should()
                 .beFinal(),
-            "commit.KeepsStaticState"));
+            "state.commit.KeepsStaticState"));
     rules.add(
         ArchitectureRule.of(
             "only entry points write to the standard streams",
@@ -250,20 +255,20 @@ record ArchitectureRules(String root) {
                 .accessField(System.class, "err")
                 .orShould()
                 .callMethod(Throwable.class, "printStackTrace"),
-            "commit.Prints"));
+            "state.commit.Prints"));
     rules.add(
         ArchitectureRule.of(
             "there is one way to log",
             noClasses().should().dependOnClassesThat().resideInAPackage("java.util.logging.."),
-            "commit.LogsElsewhere"));
+            "state.commit.LogsElsewhere"));
     rules.add(
         ArchitectureRule.of(
             "names say what a class is",
             noClasses().should().haveNameMatching(".*(Utils?|Helper|Manager|Impl)"),
-            "commit.Names$KeyUtil",
-            "commit.Names$KeyHelper",
-            "commit.Names$KeyManager",
-            "commit.Names$KeyImpl"));
+            "state.commit.Names$KeyUtil",
+            "state.commit.Names$KeyHelper",
+            "state.commit.Names$KeyManager",
+            "state.commit.Names$KeyImpl"));
   }
 
   private boolean isClosed(JavaClass type) {

@@ -76,7 +76,7 @@ class ArchitectureTest {
   @Test
   void givenImports_whenCounted_thenTheyAreProductionCode() {
     assertThat(NODE_CLASSES.contain(NODE + ".domain.key.KeyDecider")).isTrue();
-    assertThat(NODE_CLASSES.contain(NODE + ".codec.LogCodec")).isTrue();
+    assertThat(NODE_CLASSES.contain(NODE + ".state.codec.LogCodec")).isTrue();
     assertThat(NODE_CLASSES.contain(ArchitectureTest.class)).isFalse();
     assertThat(RAFT_CLASSES.contain("io.quorumkeep.raft.ReplicatedLog")).isTrue();
     assertThat(RAFT_CLASSES.stream().filter(type -> type.getSimpleName().endsWith("Test")))

@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 
 /**
  * Which package may use which. The composition root is no layer: it uses all.
@@ -18,34 +19,47 @@ import java.util.Map;
 record Layers(String root) {
   private static final Map<String, List<String>> MAY_USE = new LinkedHashMap<>();
 
+  /** The background controllers form one layer, which is named after the first of them. */
+  private static final List<String> CONTROLLER_PACKAGES =
+      List.of(
+          "cluster.membership",
+          "cluster.formation",
+          "cluster.health",
+          "keys.lifecycle",
+          "keys.erasure",
+          "keys.unseal",
+          "audit.checkpoint");
+
+  private static final String CONTROLLERS = CONTROLLER_PACKAGES.get(0);
+
   static {
-    MAY_USE.put("grpc", List.of("api", "auth", "transport", "domain"));
-    MAY_USE.put("http", List.of("api", "auth", "transport", "commit", "time", "domain"));
-    MAY_USE.put("transport", List.of());
-    MAY_USE.put("api", List.of("commit", "use", "query", "upkeep", "backup", "domain", "crypto"));
-    MAY_USE.put("auth", List.of("use", "domain", "crypto"));
+    MAY_USE.put("transport.grpc", List.of("api", "api.auth", "transport.netty", "domain"));
+    MAY_USE.put("transport.http", List.of("api", "api.auth", "transport.netty", "state.commit", "runtime.time", "domain"));
+    MAY_USE.put("transport.netty", List.of());
+    MAY_USE.put("api", List.of("state.commit", "keys.material", "state.query", CONTROLLERS, "cluster.backup", "domain", "crypto"));
+    MAY_USE.put("api.auth", List.of("keys.material", "domain", "crypto"));
     MAY_USE.put(
-        "upkeep", List.of("commit", "use", "time", "domain", "codec", "store", "seal", "crypto"));
+        CONTROLLERS, List.of("state.commit", "keys.material", "runtime.time", "domain", "state.codec", "state.store", "keys.seal", "crypto"));
     MAY_USE.put(
-        "backup",
-        List.of("replication", "commit", "time", "domain", "codec", "store", "seal", "crypto"));
-    MAY_USE.put("query", List.of("commit", "time", "domain", "codec", "store", "crypto"));
-    MAY_USE.put("use", List.of("commit", "domain", "store", "crypto"));
-    MAY_USE.put("commit", List.of("time", "domain", "codec", "crypto"));
-    MAY_USE.put("time", List.of());
-    MAY_USE.put("replication", List.of("domain", "codec", "store"));
-    MAY_USE.put("export", List.of("domain", "codec", "store"));
-    MAY_USE.put("store", List.of("domain", "codec"));
-    MAY_USE.put("codec", List.of("domain"));
-    MAY_USE.put("seal", List.of("crypto"));
+        "cluster.backup",
+        List.of("state.machine", "state.commit", "runtime.time", "domain", "state.codec", "state.store", "keys.seal", "crypto"));
+    MAY_USE.put("state.query", List.of("state.commit", "runtime.time", "domain", "state.codec", "state.store", "crypto"));
+    MAY_USE.put("keys.material", List.of("state.commit", "domain", "state.store", "crypto"));
+    MAY_USE.put("state.commit", List.of("runtime.time", "domain", "state.codec", "crypto"));
+    MAY_USE.put("runtime.time", List.of());
+    MAY_USE.put("state.machine", List.of("domain", "state.codec", "state.store"));
+    MAY_USE.put("audit.export", List.of("domain", "state.codec", "state.store"));
+    MAY_USE.put("state.store", List.of("domain", "state.codec"));
+    MAY_USE.put("state.codec", List.of("domain"));
+    MAY_USE.put("keys.seal", List.of("crypto"));
     MAY_USE.put("crypto", List.of());
-    MAY_USE.put("config", List.of());
+    MAY_USE.put("runtime.config", List.of());
     MAY_USE.put("domain", List.of());
     // It watches; nobody but the composition root knows that it does.
     MAY_USE.put(
-        "observability",
+        "server.observability",
         List.of(
-            "commit", "upkeep", "codec", "domain", "export", "transport", "replication", "store"));
+            "state.commit", CONTROLLERS, "state.codec", "domain", "audit.export", "transport.netty", "state.machine", "state.store"));
   }
 
   /** One rule for each layer, found broken by the class Part of that layer among the violators. */
@@ -63,17 +77,21 @@ record Layers(String root) {
     String[] forbidden =
         MAY_USE.keySet().stream()
             .filter(other -> !other.equals(layer) && !used.contains(other))
-            .map(this::packageOf)
+            .flatMap(this::packagesOf)
             .toArray(String[]::new);
     return noClasses()
         .that()
-        .resideInAPackage(packageOf(layer))
+        .resideInAnyPackage(packagesOf(layer).toArray(String[]::new))
         .should()
         .dependOnClassesThat(resideInAnyPackage(forbidden))
         .allowEmptyShould(true);
   }
 
-  private String packageOf(String layer) {
-    return root + "." + layer + "..";
+  private Stream<String> packagesOf(String layer) {
+    if (layer.equals("api")) {
+      return Stream.of(root + ".api", root + ".api.operations..");
+    }
+    return (layer.equals(CONTROLLERS) ? CONTROLLER_PACKAGES.stream() : Stream.of(layer))
+        .map(name -> root + "." + name + "..");
   }
 }

@@ -20,32 +20,35 @@ record Libraries(String root) {
 
   List<ArchitectureRule> rules() {
     return List.of(
-        only("io.grpc..", "grpc..", "http..", "transport..", "observability.."),
-        only("io.quorumkeep.v1..", "api..", "grpc..", "http.."),
-        only("org.rocksdb..", "store.rocksdb.."),
+        only("io.grpc..", "transport.grpc..", "transport.http..", "transport.netty..", "server.observability.."),
+        only("io.quorumkeep.v1..", "api", "api.operations..", "transport.grpc..", "transport.http.."),
+        only("org.rocksdb..", "state.store.rocksdb.."),
         only("org.bouncycastle..", "crypto.bc.."),
-        only("org.apache.kafka..", "export.kafka.."),
-        only("io.quorumkeep.log.v1..", "codec.."),
-        only("io.micrometer..", "observability.."),
-        only("com.fasterxml.jackson..", "config..", "export..", "kubernetes.."),
+        only("org.apache.kafka..", "audit.export.kafka.."),
+        only("io.quorumkeep.log.v1..", "state.codec.."),
+        only("io.micrometer..", "server.observability.."),
+        only("com.fasterxml.jackson..", "runtime.config..", "audit.export..", "cluster.kubernetes.."),
         only("picocli.."),
         only("org.apache.ratis.."),
         only(
             "io.quorumkeep.raft..",
-            "backup..",
-            "commit..",
-            "query..",
-            "upkeep..",
-            "doctor..",
-            "observability..",
-            "replication.."),
+            "cluster..",
+            "state.commit..",
+            "state.query..",
+            "keys.lifecycle..",
+            "keys.erasure..",
+            "keys.unseal..",
+            "audit.checkpoint..",
+            "server.doctor..",
+            "server.observability..",
+            "state.machine.."),
         ArchitectureRule.of(
             "only the composition root and the doctor use the engine behind the ports of the log",
             noClasses()
                 .that(
                     not(
                         ArchitectureRules.areCompositionRoot(root)
-                            .or(resideInAPackage(root + ".doctor.."))))
+                            .or(resideInAPackage(root + ".server.doctor.."))))
                 .should()
                 .dependOnClassesThat()
                 .resideInAnyPackage("io.quorumkeep.raft.*.."),

@@ -3,10 +3,10 @@ package io.quorumkeep.dev.cluster;
 
 import io.quorumkeep.client.QuorumkeepClient;
 import io.quorumkeep.client.QuorumkeepClientBuilder;
-import io.quorumkeep.node.config.ConfigReader;
-import io.quorumkeep.node.config.NodeConfig;
 import io.quorumkeep.node.crypto.bc.DevelopmentPki;
 import io.quorumkeep.node.crypto.bc.PkiWriter;
+import io.quorumkeep.node.runtime.config.ConfigReader;
+import io.quorumkeep.node.runtime.config.NodeConfig;
 import io.quorumkeep.raft.local.Ports;
 import java.io.IOException;
 import java.io.UncheckedIOException;

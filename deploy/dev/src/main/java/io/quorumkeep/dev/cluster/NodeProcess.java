@@ -3,8 +3,8 @@ package io.quorumkeep.dev.cluster;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.quorumkeep.node.config.ConfigReader;
-import io.quorumkeep.node.config.NodeConfig;
+import io.quorumkeep.node.runtime.config.ConfigReader;
+import io.quorumkeep.node.runtime.config.NodeConfig;
 import io.quorumkeep.raft.local.Ports;
 import io.quorumkeep.v1.Member;
 import java.io.IOException;

@@ -2,4 +2,4 @@
 package io.quorumkeep.node.architecture.violators.api;
 
 /** Uses a layer that api may not use. */
-public record Part(io.quorumkeep.node.architecture.violators.store.Part other) {}
+public record Part(io.quorumkeep.node.architecture.violators.state.store.Part other) {}

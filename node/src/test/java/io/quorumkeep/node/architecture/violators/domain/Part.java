@@ -2,4 +2,4 @@
 package io.quorumkeep.node.architecture.violators.domain;
 
 /** Uses a layer that domain may not use. */
-public record Part(io.quorumkeep.node.architecture.violators.codec.Part other) {}
+public record Part(io.quorumkeep.node.architecture.violators.state.codec.Part other) {}

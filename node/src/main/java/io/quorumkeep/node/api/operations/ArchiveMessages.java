@@ -1,0 +1,46 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorumkeep.node.api.operations;
+
+import com.google.protobuf.ByteString;
+import com.google.protobuf.UnsafeByteOperations;
+import io.quorumkeep.node.domain.KeyVersionName;
+import io.quorumkeep.node.domain.key.StoredImage;
+import io.quorumkeep.node.state.query.ArchiveQueries;
+import io.quorumkeep.v1.ArchiveImage;
+import io.quorumkeep.v1.ArchiveRecipient;
+import io.quorumkeep.v1.VerifyImageResponse;
+
+/** Images as messages have them, and fields of requests about them. */
+final class ArchiveMessages {
+  private ArchiveMessages() {}
+
+  static ArchiveImage image(StoredImage stored) {
+    return ArchiveImage.newBuilder()
+        .setName(new KeyVersionName(stored.name(), stored.version()).toString())
+        .setImageDigest(bytes(stored.image().digest().bytes()))
+        .setCommitment(bytes(stored.image().commitment().bytes()))
+        .setArchiveTime(TimeMessages.of(stored.archivedAt()))
+        .setSizeBytes(stored.image().content().length)
+        .build();
+  }
+
+  static VerifyImageResponse verified(ArchiveQueries.Verification found) {
+    VerifyImageResponse.Builder response =
+        VerifyImageResponse.newBuilder().setImage(image(found.image())).setIntact(found.intact());
+    found
+        .recipients()
+        .forEach(
+            recipient ->
+                response.addRecipients(
+                    ArchiveRecipient.newBuilder()
+                        .setIssuer(recipient.issuer())
+                        .setSerialNumber(recipient.serialNumber())
+                        .setInImage(recipient.inImage())
+                        .setConfigured(recipient.configured())));
+    return response.build();
+  }
+
+  private static ByteString bytes(byte[] bytes) {
+    return UnsafeByteOperations.unsafeWrap(bytes);
+  }
+}

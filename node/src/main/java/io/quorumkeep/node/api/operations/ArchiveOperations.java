@@ -1,0 +1,215 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorumkeep.node.api.operations;
+
+import com.google.protobuf.UnsafeByteOperations;
+import io.quorumkeep.node.domain.KeyName;
+import io.quorumkeep.node.domain.KeyVersionName;
+import io.quorumkeep.node.domain.Permission;
+import io.quorumkeep.node.domain.Reason;
+import io.quorumkeep.node.domain.batch.Intent;
+import io.quorumkeep.node.domain.batch.Outcome;
+import io.quorumkeep.node.domain.batch.Settled;
+import io.quorumkeep.node.domain.key.KeyCommand;
+import io.quorumkeep.node.domain.key.StoredImage;
+import io.quorumkeep.v1.ArchiveImage;
+import io.quorumkeep.v1.ArchiveKeyVersionRequest;
+import io.quorumkeep.v1.ArchiveKeyVersionResponse;
+import io.quorumkeep.v1.DeleteImageRequest;
+import io.quorumkeep.v1.DeleteImageResponse;
+import io.quorumkeep.v1.GetImageRequest;
+import io.quorumkeep.v1.GetImageResponse;
+import io.quorumkeep.v1.ListImagesRequest;
+import io.quorumkeep.v1.ListImagesResponse;
+import io.quorumkeep.v1.RecoverKeyVersionRequest;
+import io.quorumkeep.v1.RecoverKeyVersionResponse;
+import io.quorumkeep.v1.VerifyImageRequest;
+import io.quorumkeep.v1.VerifyImageResponse;
+import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
+
+/** The operations of {@code ArchiveService}. */
+public final class ArchiveOperations {
+  /** The number of {@code ArchiveKeyVersion}, which nodes also ask for by themselves. */
+  public static final int ARCHIVE_KEY_VERSION = 53;
+
+  private ArchiveOperations() {}
+
+  static void declare(Operations to) {
+    to.add(
+        ArchiveKeyVersionRequest.getDefaultInstance(),
+        ArchiveKeyVersionResponse.getDefaultInstance(),
+        new ArchiveKeyVersion());
+    to.add(
+        RecoverKeyVersionRequest.getDefaultInstance(),
+        RecoverKeyVersionResponse.getDefaultInstance(),
+        new Recover());
+    to.add(
+        GetImageRequest.getDefaultInstance(), GetImageResponse.getDefaultInstance(), new Export());
+    to.change(
+        DeleteImageRequest.getDefaultInstance(),
+        DeleteImageResponse.getDefaultInstance(),
+        request -> {
+          KeyVersionName name = ReplicatedFields.version(request.getName());
+          String proposal = ReplicatedFields.optionalProposal(request.getProposal());
+          String reason = ReplicatedFields.reason(request.getReason());
+          return new Intent.ChangeKey(
+              new KeyCommand.DeleteImage(name.key(), name.version(), proposal, reason));
+        });
+    to.question(
+        VerifyImageRequest.getDefaultInstance(),
+        VerifyImageResponse.getDefaultInstance(),
+        request -> {
+          KeyVersionName name = ReplicatedFields.version(request.getName());
+          return (sight, workshop) ->
+              ArchiveMessages.verified(RefusedException.valueOf(workshop.archive().verify(name)));
+        });
+    to.question(
+        ListImagesRequest.getDefaultInstance(),
+        ListImagesResponse.getDefaultInstance(),
+        ArchiveOperations::list);
+  }
+
+  private static Operations.Reply<ListImagesResponse> list(ListImagesRequest request) {
+    PageRequest page = PageRequest.of(request, request.getPageSize(), request.getPageToken());
+    KeyName key = parentKey(request.getParent());
+    String namespace =
+        key == null ? ReplicatedFields.namespace(request.getParent()) : key.namespace();
+    KeyVersionName after = after(namespace, page.afterText());
+    return (sight, workshop) -> {
+      Page<StoredImage, ArchiveImage> found =
+          page.of(
+              workshop.archive().list(namespace, key, after, page.size() + 1, sight),
+              ArchiveMessages::image);
+      return ListImagesResponse.newBuilder()
+          .addAllImages(found.messages())
+          .setNextPageToken(found.next(last -> last.name().key() + "." + last.version()))
+          .build();
+    };
+  }
+
+  /** Null if the parent is a namespace. */
+  private static @Nullable KeyName parentKey(String parent) {
+    if (!parent.contains("/keys/")) {
+      return null;
+    }
+    KeyVersionName key = ReplicatedFields.keyVersionName("parent", parent);
+    if (key.version() != 0) {
+      throw RefusedException.ofField(
+          ErrorCatalog.INVALID_NAME, "parent", "a parent is a namespace or a key, not a version");
+    }
+    return key.key();
+  }
+
+  private static @Nullable KeyVersionName after(String namespace, String text) {
+    if (text.isEmpty()) {
+      return null;
+    }
+    int dot = text.lastIndexOf('.');
+    try {
+      KeyName name = new KeyName(namespace, text.substring(0, Math.max(0, dot)));
+      return KeyVersionName.parse(name + "/versions/" + text.substring(dot + 1));
+    } catch (IllegalArgumentException e) {
+      throw PageRequest.invalid();
+    }
+  }
+
+  /** Makes the image only after the log has said that it may be made. */
+  private static final class ArchiveKeyVersion
+      implements Operation<ArchiveKeyVersionRequest, ArchiveKeyVersionResponse> {
+    @Override
+    public Settled settle(
+        ArchiveKeyVersionRequest request, Workshop workshop, @Nullable Reason refused) {
+      return refused == Reason.ARCHIVE_IMAGE_REQUIRED
+          ? Settled.ofImage(
+              workshop.images().make(ReplicatedFields.version(request.getName())), null)
+          : Settled.NOTHING;
+    }
+
+    @Override
+    public Intent.Change read(ArchiveKeyVersionRequest request, Settled settled) {
+      KeyVersionName name = ReplicatedFields.version(request.getName());
+      Permission permission = settled.imageFor();
+      return new Intent.ChangeKey(
+          new KeyCommand.Archive(
+              name.key(),
+              name.version(),
+              settled.image(),
+              permission == null ? Permission.ARCHIVE_KEY : permission));
+    }
+
+    @Override
+    public CompletableFuture<ArchiveKeyVersionResponse> answer(
+        ArchiveKeyVersionRequest request, Outcome outcome, Workshop workshop) {
+      return workshop
+          .queries()
+          .read(
+              () ->
+                  ArchiveKeyVersionResponse.newBuilder()
+                      .setImage(ArchiveMessages.image(image(request.getName(), workshop)))
+                      .build());
+    }
+  }
+
+  private static StoredImage image(String name, Workshop workshop) {
+    return RefusedException.valueOf(workshop.archive().image(ReplicatedFields.version(name)));
+  }
+
+  /** Wraps the material in the payload for its version again. The payload never enters the log. */
+  private static final class Recover
+      implements Operation<RecoverKeyVersionRequest, RecoverKeyVersionResponse> {
+    @Override
+    public Settled settle(
+        RecoverKeyVersionRequest request, Workshop workshop, @Nullable Reason refused) {
+      KeyVersionName name = ReplicatedFields.version(request.getName());
+      if (request.getPayload().isEmpty()) {
+        throw ReplicatedFields.unset("payload");
+      }
+      return ReplicatedFields.value(
+          "payload", () -> workshop.materials().recover(name, request.getPayload().toByteArray()));
+    }
+
+    @Override
+    public Intent.Change read(RecoverKeyVersionRequest request, Settled settled) {
+      KeyVersionName name = ReplicatedFields.version(request.getName());
+      return new Intent.ChangeKey(
+          new KeyCommand.Recover(
+              name.key(),
+              name.version(),
+              ReplicatedFields.settled(settled.commitment()),
+              settled.material(),
+              ReplicatedFields.optionalProposal(request.getProposal()),
+              ReplicatedFields.reason(request.getReason())));
+    }
+
+    @Override
+    public CompletableFuture<RecoverKeyVersionResponse> answer(
+        RecoverKeyVersionRequest request, Outcome outcome, Workshop workshop) {
+      return CompletableFuture.completedFuture(
+          Operations.showing(RecoverKeyVersionResponse.getDefaultInstance(), outcome));
+    }
+  }
+
+  /** Changes nothing, but may need a proposal that others approved. */
+  private static final class Export implements Operation<GetImageRequest, GetImageResponse> {
+    @Override
+    public Intent.Change read(GetImageRequest request, Settled settled) {
+      var unused = ReplicatedFields.version(request.getName());
+      return new Intent.Read(ReplicatedFields.optionalProposal(request.getProposal()));
+    }
+
+    @Override
+    public CompletableFuture<GetImageResponse> answer(
+        GetImageRequest request, Outcome outcome, Workshop workshop) {
+      return workshop
+          .queries()
+          .read(
+              () -> {
+                StoredImage image = image(request.getName(), workshop);
+                return GetImageResponse.newBuilder()
+                    .setImage(ArchiveMessages.image(image))
+                    .setContent(UnsafeByteOperations.unsafeWrap(image.image().content()))
+                    .build();
+              });
+    }
+  }
+}

@@ -1,0 +1,73 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorumkeep.node.api.operations;
+
+import com.google.protobuf.UnsafeByteOperations;
+import io.quorumkeep.node.cluster.backup.Backups;
+import io.quorumkeep.v1.CreateBackupRequest;
+import io.quorumkeep.v1.CreateBackupResponse;
+import io.quorumkeep.v1.ReadBackupRequest;
+import io.quorumkeep.v1.ReadBackupResponse;
+import java.util.concurrent.CompletableFuture;
+import java.util.regex.Pattern;
+
+/** The operations of {@code BackupService}. */
+final class BackupOperations {
+  private static final Pattern NAME = Pattern.compile("[^/ ]{1,64}/[0-9a-f]{32}");
+
+  private BackupOperations() {}
+
+  static void declare(Operations to) {
+    to.longQuestion(
+        CreateBackupRequest.getDefaultInstance(),
+        CreateBackupResponse.getDefaultInstance(),
+        request -> {
+          var unused = ReplicatedFields.reason(request.getReason());
+          return (sight, workshop) ->
+              workshop.backups().begin().thenApply(BackupOperations::message);
+        });
+    to.add(
+        ReadBackupRequest.getDefaultInstance(),
+        ReadBackupResponse.getDefaultInstance(),
+        new Read());
+  }
+
+  private static CreateBackupResponse message(Backups.Begun begun) {
+    return CreateBackupResponse.newBuilder()
+        .setBackup(begun.name())
+        .setDescription(begun.description().text())
+        .setSealedKeys(UnsafeByteOperations.unsafeWrap(begun.sealedKeys()))
+        .build();
+  }
+
+  /** Goes past the log: there is a part for each megabyte, and all of them are encrypted. */
+  private static final class Read implements LocalOperation<ReadBackupRequest, ReadBackupResponse> {
+    @Override
+    public CompletableFuture<Done<ReadBackupRequest, ReadBackupResponse>> answerHere(
+        ReadBackupRequest request, Workshop workshop) {
+      if (!NAME.matcher(request.getBackup()).matches() || request.getPart() < 0) {
+        return CompletableFuture.failedFuture(
+            RefusedException.ofField(
+                ErrorCatalog.INVALID_ARGUMENT,
+                "backup",
+                "name the backup as CreateBackup did, and a part from 0"));
+      }
+      return workshop
+          .backups()
+          .read(request.getBackup(), request.getPart())
+          .thenApply(
+              piece -> {
+                if (piece == null) {
+                  throw RefusedException.of(
+                      ErrorCatalog.BACKUP_NOT_FOUND, "no node has this part of this backup");
+                }
+                return new Done<>(
+                    ReadBackupResponse.newBuilder()
+                        .setContent(piece.content())
+                        .setLast(piece.last())
+                        .setProgress(piece.progress())
+                        .build(),
+                    null);
+              });
+    }
+  }
+}

@@ -1,0 +1,178 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorumkeep.node.api.operations;
+
+import com.google.protobuf.ByteString;
+import io.quorumkeep.audit.Checkpoint;
+import io.quorumkeep.audit.RecordProof;
+import io.quorumkeep.audit.SignedNote;
+import io.quorumkeep.audit.VerifierKey;
+import io.quorumkeep.node.audit.checkpoint.ProofQueries;
+import io.quorumkeep.node.domain.KeyName;
+import io.quorumkeep.node.domain.Principal;
+import io.quorumkeep.node.domain.Rejection;
+import io.quorumkeep.node.domain.audit.AuditDecision;
+import io.quorumkeep.node.domain.audit.AuditRecord;
+import io.quorumkeep.v1.GetCheckpointRequest;
+import io.quorumkeep.v1.GetCheckpointResponse;
+import io.quorumkeep.v1.ListCheckpointKeysRequest;
+import io.quorumkeep.v1.ListCheckpointKeysResponse;
+import io.quorumkeep.v1.ProveAuditRecordsRequest;
+import io.quorumkeep.v1.ProveAuditRecordsResponse;
+import io.quorumkeep.v1.ProveUseRequest;
+import io.quorumkeep.v1.ProveUseResponse;
+import io.quorumkeep.v1.RecordPath;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+
+/** The operations of {@code CheckpointService}. */
+final class CheckpointOperations {
+  private static final int MAX_RECORDS = 100;
+
+  private CheckpointOperations() {}
+
+  static void declare(Operations to) {
+    to.longQuestion(
+        GetCheckpointRequest.getDefaultInstance(),
+        GetCheckpointResponse.getDefaultInstance(),
+        request ->
+            (sight, workshop) ->
+                workshop
+                    .proofs()
+                    .admit(
+                        sight.principal(),
+                        () -> covering(request.getFresh() ? Long.MAX_VALUE : 0, workshop))
+                    .thenApply(
+                        note -> GetCheckpointResponse.newBuilder().setCheckpoint(note).build()));
+    to.longQuestion(
+        ListCheckpointKeysRequest.getDefaultInstance(),
+        ListCheckpointKeysResponse.getDefaultInstance(),
+        request ->
+            (sight, workshop) -> workshop.proofs().admit(sight.principal(), () -> keys(workshop)));
+    to.longQuestion(
+        ProveAuditRecordsRequest.getDefaultInstance(),
+        ProveAuditRecordsResponse.getDefaultInstance(),
+        request -> {
+          List<Long> sequences = request.getSequencesList();
+          require(
+              !sequences.isEmpty()
+                  && sequences.size() <= MAX_RECORDS
+                  && Collections.min(sequences) > 0,
+              "sequences",
+              "name 1 to " + MAX_RECORDS + " records, which are numbered from 1");
+          require(request.getTreeSize() >= 0, "tree_size", "a size is not negative");
+          return (sight, workshop) ->
+              workshop
+                  .proofs()
+                  .admit(
+                      sight.principal(), () -> prove(sequences, request.getTreeSize(), workshop));
+        });
+    to.longQuestion(
+        ProveUseRequest.getDefaultInstance(),
+        ProveUseResponse.getDefaultInstance(),
+        request -> {
+          KeyName key = ReplicatedFields.keyName(request.getName());
+          require(request.getSequence() > 0, "sequence", "records are numbered from 1");
+          return (sight, workshop) ->
+              workshop
+                  .proofs()
+                  .admit(
+                      sight.principal(),
+                      () -> proveUse(request.getSequence(), key, sight.principal(), workshop));
+        });
+  }
+
+  /** The first checkpoint makes the keys. */
+  private static CompletableFuture<ListCheckpointKeysResponse> keys(Workshop workshop) {
+    return covering(1, workshop)
+        .thenCompose(note -> workshop.notary().keys())
+        .thenApply(
+            keys ->
+                ListCheckpointKeysResponse.newBuilder()
+                    .addAllKeys(keys.stream().map(VerifierKey::toString).toList())
+                    .build());
+  }
+
+  private static CompletableFuture<ProveAuditRecordsResponse> prove(
+      List<Long> sequences, long treeSize, Workshop workshop) {
+    return covering(treeSize == 0 ? Collections.max(sequences) : 0, workshop)
+        .thenApply(
+            note -> {
+              ProveAuditRecordsResponse.Builder answer = ProveAuditRecordsResponse.newBuilder();
+              long size = treeSize == 0 ? size(note) : treeSize;
+              for (Optional<ProofQueries.Path> path : workshop.proofs().paths(sequences, size)) {
+                answer.addPaths(
+                    path.map(CheckpointOperations::message)
+                        .orElseGet(RecordPath::newBuilder)
+                        .setSequence(sequences.get(answer.getPathsCount())));
+              }
+              return answer.setCheckpoint(treeSize == 0 ? note : "").build();
+            });
+  }
+
+  /** The refusal is the same for a record of somebody else and for one that is not there. */
+  private static CompletableFuture<ProveUseResponse> proveUse(
+      long sequence, KeyName key, Principal caller, Workshop workshop) {
+    ProofQueries proofs = workshop.proofs();
+    return CompletableFuture.supplyAsync(() -> proofs.record(sequence), proofs.reader())
+        .thenCompose(
+            record -> {
+              if (record == null || !isOwnUse(record, key, caller)) {
+                throw RefusedException.of(ErrorCatalog.RECORD_NOT_FOUND);
+              }
+              return covering(sequence, workshop);
+            })
+        .thenApply(
+            note -> {
+              ProofQueries.Path path =
+                  proofs
+                      .paths(List.of(sequence), size(note))
+                      .get(0)
+                      .orElseThrow(() -> RefusedException.of(ErrorCatalog.RECORD_NOT_FOUND));
+              RecordProof proof = RecordProof.of(message(path).build(), SignedNote.parse(note));
+              return ProveUseResponse.newBuilder().setProof(proof.toString()).build();
+            });
+  }
+
+  /** The record of a denial names grants, which the caller may not be allowed to know. */
+  private static boolean isOwnUse(AuditRecord record, KeyName key, Principal caller) {
+    return record.principal().equals(caller.uri())
+        && record.resource().equals(key.toString())
+        && record.decision() == AuditDecision.ALLOWED;
+  }
+
+  /** The last checkpoint once it covers a record. What follows runs where proofs are made. */
+  private static CompletableFuture<String> covering(long sequence, Workshop workshop) {
+    return workshop
+        .notary()
+        .cover(sequence)
+        .thenApplyAsync(
+            outcome -> {
+              Rejection rejection = outcome.rejection();
+              if (rejection != null) {
+                throw RefusedException.of(rejection);
+              }
+              return workshop.proofs().checkpoint();
+            },
+            workshop.proofs().reader());
+  }
+
+  private static long size(String note) {
+    return Checkpoint.parse(SignedNote.parse(note).text()).size();
+  }
+
+  private static RecordPath.Builder message(ProofQueries.Path path) {
+    return RecordPath.newBuilder()
+        .setCanonical(ByteString.copyFrom(path.canonical()))
+        .setPreviousHead(ByteString.copyFrom(path.before().digest()))
+        .setIndex(path.index())
+        .addAllHashes(path.hashes().stream().map(ByteString::copyFrom).toList());
+  }
+
+  private static void require(boolean good, String field, String description) {
+    if (!good) {
+      throw RefusedException.ofField(ErrorCatalog.INVALID_ARGUMENT, field, description);
+    }
+  }
+}

@@ -1,0 +1,184 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorumkeep.node.api.operations;
+
+import com.google.protobuf.ByteString;
+import com.google.protobuf.Message;
+import io.quorumkeep.node.domain.Digest;
+import io.quorumkeep.node.domain.Login;
+import io.quorumkeep.node.domain.Reason;
+import io.quorumkeep.node.domain.batch.Intent;
+import io.quorumkeep.node.domain.batch.Outcome;
+import io.quorumkeep.node.domain.batch.Settled;
+import io.quorumkeep.node.domain.credential.Credential;
+import io.quorumkeep.node.domain.credential.CredentialCommand;
+import io.quorumkeep.node.domain.credential.CredentialSecret;
+import io.quorumkeep.v1.CreateCredentialRequest;
+import io.quorumkeep.v1.CreateCredentialResponse;
+import io.quorumkeep.v1.ListCredentialsRequest;
+import io.quorumkeep.v1.ListCredentialsResponse;
+import io.quorumkeep.v1.ProlongCredentialRequest;
+import io.quorumkeep.v1.ProlongCredentialResponse;
+import io.quorumkeep.v1.RevokeCredentialRequest;
+import io.quorumkeep.v1.RevokeCredentialResponse;
+import io.quorumkeep.v1.RotateCredentialRequest;
+import io.quorumkeep.v1.RotateCredentialResponse;
+import java.time.Duration;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.BiFunction;
+import org.jspecify.annotations.Nullable;
+
+/** The operations of {@code CredentialService} that are about credentials. */
+final class CredentialOperations {
+  private static final Duration USUAL_LIFETIME = Duration.ofDays(365);
+  private static final Duration USUAL_OVERLAP = Duration.ofDays(1);
+  private static final Duration SHORTEST = Duration.ofSeconds(1);
+  private static final Duration LONGEST = Duration.ofDays(3_650);
+
+  private CredentialOperations() {}
+
+  static void declare(Operations to) {
+    to.add(
+        CreateCredentialRequest.getDefaultInstance(),
+        CreateCredentialResponse.getDefaultInstance(),
+        new Issue<>(
+            CredentialOperations::create,
+            (credential, secret) ->
+                CreateCredentialResponse.newBuilder()
+                    .setCredential(credential)
+                    .setSecret(secret)
+                    .build()));
+    to.add(
+        RotateCredentialRequest.getDefaultInstance(),
+        RotateCredentialResponse.getDefaultInstance(),
+        new Issue<>(
+            CredentialOperations::rotate,
+            (credential, secret) ->
+                RotateCredentialResponse.newBuilder()
+                    .setCredential(credential)
+                    .setSecret(secret)
+                    .build()));
+    to.change(
+        ProlongCredentialRequest.getDefaultInstance(),
+        ProlongCredentialResponse.getDefaultInstance(),
+        request ->
+            new Intent.ChangeCredential(
+                new CredentialCommand.Prolong(
+                    id(request.getName(), request.getReason()),
+                    request.hasLifetime() ? lifetime(request.getLifetime()) : USUAL_LIFETIME)));
+    to.change(
+        RevokeCredentialRequest.getDefaultInstance(),
+        RevokeCredentialResponse.getDefaultInstance(),
+        request ->
+            new Intent.ChangeCredential(
+                new CredentialCommand.Revoke(
+                    id(request.getName(), request.getReason()), request.getPreviousOnly())));
+    to.question(
+        ListCredentialsRequest.getDefaultInstance(),
+        ListCredentialsResponse.getDefaultInstance(),
+        CredentialOperations::list);
+  }
+
+  private static CredentialCommand create(
+      CreateCredentialRequest request, CredentialCommand.Seed seed) {
+    var unused = ReplicatedFields.reason(request.getReason());
+    return new CredentialCommand.Create(
+        ReplicatedFields.resourceId("credential_id", request.getCredentialId(), "a credential"),
+        ReplicatedFields.principal("principal", request.getPrincipal()),
+        request.hasLifetime() ? lifetime(request.getLifetime()) : USUAL_LIFETIME,
+        seed);
+  }
+
+  private static CredentialCommand rotate(
+      RotateCredentialRequest request, CredentialCommand.Seed seed) {
+    return new CredentialCommand.Rotate(
+        id(request.getName(), request.getReason()),
+        request.hasOverlap() ? span("overlap", request.getOverlap(), Duration.ZERO) : USUAL_OVERLAP,
+        seed);
+  }
+
+  private static Operations.Reply<ListCredentialsResponse> list(ListCredentialsRequest request) {
+    PageRequest asked = PageRequest.of(request, request.getPageSize(), request.getPageToken());
+    String after = asked.afterId();
+    return (sight, workshop) -> {
+      Page<Credential, io.quorumkeep.v1.Credential> page =
+          asked.of(
+              workshop.queries().credentials(after, asked.size() + 1),
+              CredentialOperations::message);
+      return ListCredentialsResponse.newBuilder()
+          .addAllCredentials(page.messages())
+          .setNextPageToken(page.next(Credential::id))
+          .build();
+    };
+  }
+
+  /** The id in the name of a credential. The reason is only checked. */
+  private static String id(String name, String reason) {
+    var unused = ReplicatedFields.reason(reason);
+    if (!name.startsWith(Login.CREDENTIALS)) {
+      throw RefusedException.ofField(
+          ErrorCatalog.INVALID_NAME,
+          "name",
+          "the name of a credential has the form credentials/{credential}");
+    }
+    return ReplicatedFields.resourceId(
+        "name", name.substring(Login.CREDENTIALS.length()), "a credential");
+  }
+
+  private static Duration lifetime(com.google.protobuf.Duration asked) {
+    return span("lifetime", asked, SHORTEST);
+  }
+
+  private static Duration span(String field, com.google.protobuf.Duration asked, Duration least) {
+    Duration span = ReplicatedFields.duration(field, asked);
+    if (span.compareTo(least) < 0 || span.compareTo(LONGEST) > 0) {
+      throw RefusedException.ofField(
+          ErrorCatalog.INVALID_ARGUMENT,
+          field,
+          field + " is from " + least.toSeconds() + " s to " + LONGEST.toDays() + " days");
+    }
+    return span;
+  }
+
+  static io.quorumkeep.v1.Credential message(Credential credential) {
+    io.quorumkeep.v1.Credential.Builder message =
+        io.quorumkeep.v1.Credential.newBuilder()
+            .setName(Login.CREDENTIALS + credential.id())
+            .setPrincipal(credential.principal().uri())
+            .setCreateTime(TimeMessages.of(credential.createdAt()))
+            .setExpireTime(TimeMessages.of(credential.expiresAt()))
+            .setIssuer(credential.current().issuer().uri())
+            .setIssueTime(TimeMessages.of(credential.current().issuedAt()));
+    CredentialSecret previous = credential.previous();
+    if (previous != null) {
+      message.setPreviousExpireTime(TimeMessages.of(previous.endsAt()));
+    }
+    return message.build();
+  }
+
+  /** Settles a new secret, and shows it when the log has allowed and recorded that. */
+  private record Issue<Q extends Message, A extends Message>(
+      BiFunction<Q, CredentialCommand.Seed, CredentialCommand> command,
+      BiFunction<io.quorumkeep.v1.Credential, ByteString, A> response)
+      implements Operation<Q, A> {
+    @Override
+    public Settled settle(Q request, Workshop workshop, @Nullable Reason refused) {
+      return workshop.secrets().settle();
+    }
+
+    @Override
+    public Intent.Change read(Q request, Settled settled) {
+      Digest salt = ReplicatedFields.settled(settled.nonce());
+      return new Intent.ChangeCredential(
+          command.apply(request, new CredentialCommand.Seed(salt, settled.material())));
+    }
+
+    @Override
+    public CompletableFuture<A> answer(Q request, Outcome outcome, Workshop workshop) {
+      Credential credential = (Credential) Objects.requireNonNull(outcome.resource());
+      ByteString secret = workshop.secrets().lend(credential.current(), ByteString::copyFrom);
+      return CompletableFuture.completedFuture(
+          response.apply(message(credential), Objects.requireNonNull(secret)));
+    }
+  }
+}

@@ -1,0 +1,483 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorumkeep.node.api.operations;
+
+import com.google.rpc.Code;
+import io.quorumkeep.node.domain.Reason;
+import io.quorumkeep.node.state.commit.RequestFailure;
+import java.time.Duration;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Every error that a client can meet: the name is {@code ErrorInfo.reason}, which programs branch
+ * on. Released names keep their meaning and their code. docs/reference/errors.md is made from this.
+ */
+public enum ErrorCatalog {
+  PERMISSION_DENIED(
+      Code.PERMISSION_DENIED,
+      "No grant allows the operation on this resource, or a grant denies it. This is checked before"
+          + " the resource is looked up, so the error does not say whether the resource exists.",
+      "Ask an administrator for a grant. A retry does not help."),
+  KEY_NOT_FOUND(
+      Code.NOT_FOUND, "There is no key with this name.", "Check the name, or create the key."),
+  KEY_ALREADY_EXISTS(
+      Code.ALREADY_EXISTS,
+      "There is a key with this name, or there was one. The name of a destroyed key is never used"
+          + " again.",
+      "Choose another name, or use the existing key."),
+  KEY_VERSION_NOT_FOUND(
+      Code.NOT_FOUND, "The key has no version with this number.", "Check the number."),
+  KEY_STATE_FORBIDS(
+      Code.FAILED_PRECONDITION,
+      "The key or the version is in a state that does not allow the operation.",
+      "Read the state with GetKey. Then activate or reactivate the key, or use another version."),
+  ETAG_MISMATCH(
+      Code.ABORTED,
+      "The key was changed after the etag in the request was read.",
+      "Read the key again, decide whether you still want the change, and send it with the new"
+          + " etag."),
+  OUTSIDE_CRYPTOPERIOD(
+      Code.FAILED_PRECONDITION,
+      "The version is not active yet, or the period in which it may be used like this is over.",
+      "Rotate the key, and use the new version."),
+  ALIAS_NOT_FOUND(
+      Code.NOT_FOUND, "The namespace has no alias with this id.", "Check the id with ListAliases."),
+  ALIAS_ALREADY_EXISTS(
+      Code.ALREADY_EXISTS,
+      "The namespace has an alias with this id.",
+      "Choose another id, or set replace to let the alias name another key."),
+  GRANT_NOT_FOUND(
+      Code.NOT_FOUND, "There is no grant with this name.", "Check the name with ListGrants."),
+  GRANT_ALREADY_EXISTS(
+      Code.ALREADY_EXISTS,
+      "There is a grant with this name.",
+      "Choose another name, or revoke the existing grant first."),
+  TOO_MANY_ALIASES(
+      Code.FAILED_PRECONDITION,
+      "The namespace holds as many aliases as it can. The message gives the limit.",
+      "Delete aliases that are not needed."),
+  TOO_MANY_GRANTS(
+      Code.FAILED_PRECONDITION,
+      "The cluster holds as many grants as it can. The message gives the limit.",
+      "Revoke grants that are not needed, or replace several grants by one with a pattern."),
+  LAST_ADMINISTRATOR(
+      Code.FAILED_PRECONDITION,
+      "After this change, nobody could create grants for all resources, and no two principals"
+          + " together could revoke a grant that denies. The grants could then never be repaired.",
+      "First give another principal CREATE_GRANT or APPROVE_PROPOSAL for all resources."),
+  TOO_MANY_VERSIONS(
+      Code.FAILED_PRECONDITION,
+      "The key has as many versions as a key can have. The message gives the limit.",
+      "Create a new key, and use it from now on."),
+  REQUEST_ID_REUSED(
+      Code.ABORTED,
+      "The request_id was used for a different request within the last 24 hours.",
+      "Use a new request_id for each new request. Repeat one only to send the same request again."),
+  ALREADY_BOOTSTRAPPED(
+      Code.FAILED_PRECONDITION,
+      "The cluster already has its first administrator.",
+      "Ask an administrator for a grant."),
+  VERSION_TAKEN(
+      Code.ABORTED,
+      "Another rotation of the key was faster. The node repeats the request by itself, so callers"
+          + " should not see this error.",
+      "Retry with the same request_id."),
+  KEY_NOT_DELETABLE(
+      Code.FAILED_PRECONDITION,
+      "The key is protected against destruction: its attribute deletable is false.",
+      "If the key is no longer needed, set deletable to true with UpdateKey first."),
+  KEY_NOT_EXPORTABLE(
+      Code.FAILED_PRECONDITION,
+      "The material of the key must not leave the cluster: its attribute exportable is false.",
+      "Use another key, or set exportable to true with UpdateKey."),
+  CURRENT_VERSION(
+      Code.FAILED_PRECONDITION,
+      "The version is the current one. The current version can only be destroyed together with its"
+          + " key.",
+      "Rotate the key first, or destroy the whole key."),
+  DESTRUCTION_SCHEDULED(
+      Code.FAILED_PRECONDITION,
+      "The key or the version is scheduled for destruction, and cannot be used until then.",
+      "If it is still needed, cancel the destruction."),
+  DESTRUCTION_NOT_SCHEDULED(
+      Code.FAILED_PRECONDITION,
+      "The key or the version is not scheduled for destruction.",
+      "Nothing: there is no destruction to cancel."),
+  KEY_USAGE_FORBIDS(
+      Code.FAILED_PRECONDITION,
+      "The key is for something else. Its usages were fixed when it was created.",
+      "Use a key for this purpose. GetKey shows the usages of a key."),
+  KEY_RESERVED(
+      Code.FAILED_PRECONDITION,
+      "The cluster needs this key for itself: to sign checkpoints, or to derive the secrets of"
+          + " credentials. Callers can read it and rotate it. With a key of checkpoints they can"
+          + " also verify, and revoke its earlier versions.",
+      "Use another key."),
+  RECORD_NOT_FOUND(
+      Code.NOT_FOUND,
+      "No record of the caller's use of this key has this number, or it is too old to be proved.",
+      "Name the key and the audit sequence as the answer to the use named them."),
+  INPUT_REFUSED(
+      Code.INVALID_ARGUMENT,
+      "The input is not a ciphertext, signature, authentication code or wrapped key of"
+          + " this version, or it was changed, or the associated data differs. The error does"
+          + " not say which, because that would help a forger. For obvious mistakes, `input` in"
+          + " the metadata of ErrorInfo is `EMPTY`, `TEXT` (base64 or PEM in place of the bytes)"
+          + " or `UNKNOWN_FORMAT` (not in the format of ciphertexts of secret keys).",
+      "Check that the bytes are complete, that the associated data is the same as before, and that"
+          + " the version is the right one. If all of that is so, treat it as an attack."),
+  USAGE_BUDGET_EXHAUSTED(
+      Code.RESOURCE_EXHAUSTED,
+      "The current version has protected as many operations or bytes as it is allowed to.",
+      "Rotate the key. A rotation policy can do that before the budget is used up."),
+  NOT_DUE(
+      Code.FAILED_PRECONDITION,
+      "A node asked for a scheduled change that is not due. Only nodes ask for these, so callers"
+          + " should not see this error.",
+      "Report it."),
+  APPROVAL_REQUIRED(
+      Code.FAILED_PRECONDITION,
+      "The operation needs the approval of other principals, and the request does not name a"
+          + " proposal.",
+      "Create a proposal, ask others to approve it, and send the request again with the name of the"
+          + " proposal."),
+  APPROVALS_MISSING(
+      Code.FAILED_PRECONDITION,
+      "The proposal does not have enough approvals. The message says how many it has and how many"
+          + " it needs. An approval stops counting when its approver loses the permission to"
+          + " approve.",
+      "Ask others to approve it, and send the request again. The proposal stays valid."),
+  PROPOSAL_MISMATCH(
+      Code.FAILED_PRECONDITION,
+      "The proposal is for another operation, resource, version or content, or another principal"
+          + " created it. Only its creator can carry out a proposal.",
+      "Send exactly what was proposed, or create a new proposal."),
+  PROPOSAL_NOT_FOUND(
+      Code.NOT_FOUND, "There is no proposal with this name.", "Check the name with ListProposals."),
+  PROPOSAL_ALREADY_EXISTS(
+      Code.ALREADY_EXISTS,
+      "There is a proposal with this name, or there was one. Names of proposals are never used"
+          + " again.",
+      "Choose another name."),
+  PROPOSAL_EXPIRED(
+      Code.FAILED_PRECONDITION,
+      "The proposal has expired. It can no longer be approved or carried out.",
+      "Create a new proposal."),
+  PROPOSAL_CLOSED(
+      Code.FAILED_PRECONDITION,
+      "The proposal was carried out or withdrawn, or it holds as many approvals as it can.",
+      "Read it with GetProposal. If the operation is still wanted, create a new proposal."),
+  TOO_MANY_PROPOSALS(
+      Code.FAILED_PRECONDITION,
+      "Too many proposals are open, either in the whole cluster or from this principal. The message"
+          + " says which, and gives the limit.",
+      "Withdraw or carry out open proposals, or wait until some have expired."),
+  SELF_APPROVAL(
+      Code.FAILED_PRECONDITION,
+      "You created this proposal, and nobody can approve a proposal of their own.",
+      "Ask another principal to approve it."),
+  ALREADY_APPROVED(
+      Code.FAILED_PRECONDITION,
+      "You have already approved this proposal.",
+      "Nothing. If more approvals are needed, ask other principals."),
+  ALGORITHM_FORBIDDEN(
+      Code.FAILED_PRECONDITION,
+      "The policy of the namespace does not allow new keys with this algorithm.",
+      "Choose an algorithm that GetNamespacePolicy lists."),
+  STRENGTH_TOO_LOW(
+      Code.FAILED_PRECONDITION,
+      "The policy of the namespace asks for more bits of security than this algorithm has (NIST SP"
+          + " 800-57 Part 1 Rev. 5, section 5.6.1).",
+      "Choose a stronger algorithm."),
+  ARCHIVE_IMAGE_REQUIRED(
+      Code.FAILED_PRECONDITION,
+      "A version of the mirrored key has no image in the archive yet. The node makes the image and"
+          + " repeats the request by itself, so callers should not see this error.",
+      "Retry with the same request_id."),
+  IMAGE_NOT_FOUND(
+      Code.NOT_FOUND,
+      "The archive has no image of this version.",
+      "See with ListImages which versions have one. If the version is not destroyed, make an image"
+          + " with ArchiveKeyVersion."),
+  RECOVERY_MISMATCH(
+      Code.FAILED_PRECONDITION,
+      "The payload is not what was archived for this version. It belongs to another version, key or"
+          + " cluster, or to an image that was replaced later.",
+      "Export the current image, decrypt it, and send its content unchanged."),
+  ERASURE_RUNNING(
+      Code.FAILED_PRECONDITION,
+      "An erasure is running, and only one can run at a time.",
+      "Follow it with GetErasure, and start the next one when it is complete."),
+  MEMBER_EXISTS(
+      Code.ALREADY_EXISTS,
+      "A node of this name belongs to the cluster already, or was allowed to come in.",
+      "Read the members with GetClusterStatus. To replace a node, add one of another name."),
+  MEMBER_NOT_FOUND(
+      Code.NOT_FOUND,
+      "No node of this name belongs to the cluster.",
+      "Read the members with GetClusterStatus."),
+  MEMBER_NOT_INVITED(
+      Code.FAILED_PRECONDITION,
+      "A node asks to come into the cluster, and no administrator has allowed it. Only nodes are"
+          + " told so.",
+      "Run `quorumkeep cluster member add NAME`. The node then comes in by itself."),
+  MEMBER_REMOVED(
+      Code.FAILED_PRECONDITION,
+      "The data directory of a node is that of a member that has left the cluster. Only nodes are"
+          + " told so.",
+      "Empty the data directory, and allow the node to come in: see [Members](../operations/members.md)."),
+  LAST_MEMBER(
+      Code.FAILED_PRECONDITION,
+      "The node cannot leave, because no other member that votes would be left.",
+      "Add another node first, and wait until it votes."),
+  TOO_MANY_MEMBERS(
+      Code.RESOURCE_EXHAUSTED,
+      "The cluster has reached its limit of members.",
+      "Remove one first."),
+  EPOCH_STALE(
+      Code.ABORTED,
+      "An erasure changed the epoch while the node encrypted key material. The node repeats the"
+          + " request by itself, so callers should not see this error.",
+      "Retry with the same request_id."),
+  ERASURE_STEP_REFUSED(
+      Code.FAILED_PRECONDITION,
+      "A node asked for a step of an erasure that is already done or not possible yet. Only nodes"
+          + " ask for these, so callers should not see this error.",
+      "Nothing."),
+
+  NO_LEADER(
+      Code.UNAVAILABLE,
+      Duration.ofMillis(100),
+      "The cluster has no leader, or the leader did not take the request in time. The request had"
+          + " no effect and will have none.",
+      "Retry, at another node if there is one. Operators: /readyz of each node says what is"
+          + " wrong."),
+  OVERLOADED(
+      Code.RESOURCE_EXHAUSTED,
+      Duration.ofMillis(100),
+      "Too many requests are waiting at this node, either in total or from this principal. The"
+          + " request had no effect.",
+      "Retry after the pause in RetryInfo, and send fewer requests at the same time."),
+  REFUSED_BY_LEADER(
+      Code.FAILED_PRECONDITION,
+      "The leader runs an older version than the node that took the request, and does not"
+          + " understand it. The request had no effect.",
+      "Retry when all nodes run the same version."),
+  AUDIT_OUTBOX_FULL(
+      Code.UNAVAILABLE,
+      Duration.ofSeconds(1),
+      "Too many audit records wait to be published to the audit topic or file. The cluster refuses"
+          + " requests until some of them are published.",
+      "Retry later. Operators: see [When publishing stops](../operations/audit.md#when-publishing-stops)."),
+  SEALED(
+      Code.UNAVAILABLE,
+      Duration.ofSeconds(1),
+      "The node does not have the current secret that protects key material, so it can neither read"
+          + " nor create keys. Or the whole cluster was sealed by command.",
+      "Retry, at another node if there is one. Operators: `quorumkeep cluster seal-status`, /readyz"
+          + " and the log of the node say why."),
+  WITNESS_NOT_HEARD(
+      Code.UNAVAILABLE,
+      Duration.ofSeconds(1),
+      "The node has just started, and no witness has told it yet that the cluster was not set back."
+          + " The request had no effect.",
+      "Retry at another node. If all say so, /readyz of a node says why."),
+  ISSUER_UNAVAILABLE(
+      Code.UNAVAILABLE,
+      Duration.ofSeconds(1),
+      "The node cannot read the keys of the issuer of this token, so it cannot check it.",
+      "Retry later, or at another node. On the node, \"quorumkeep doctor\" says what is wrong."),
+  CLUSTER_SET_BACK(
+      Code.FAILED_PRECONDITION,
+      "A witness holds a checkpoint of audit records that the cluster does not have, so the cluster"
+          + " was set back to older data. It serves nobody.",
+      "Tell the operators: /readyz and the log of each node say what is missing."),
+  SHUTTING_DOWN(
+      Code.UNAVAILABLE,
+      Duration.ofMillis(100),
+      "The node is stopping. The request had no effect.",
+      "Retry at another node."),
+  OUTCOME_UNKNOWN(
+      Code.UNAVAILABLE,
+      Duration.ofMillis(100),
+      "The request may have taken effect, or may still do so. The metadata of ErrorInfo says"
+          + " outcome=UNKNOWN.",
+      "Retry with the same request_id. A change then takes effect only once, and the answer tells"
+          + " you its outcome."),
+  TOO_MUCH_CONTENTION(
+      Code.ABORTED,
+      Duration.ofMillis(100),
+      "Other changes came first each time that the node tried this one. The request had no effect.",
+      "Retry after the pause in RetryInfo."),
+  MATERIAL_UNREADABLE(
+      Code.INTERNAL,
+      "The request was allowed and recorded, but this node cannot decrypt its copy of the key"
+          + " material. No material left the node.",
+      "Retry at another node. Operators: the log of the node names the key. Check the disk and the"
+          + " epoch file of the node."),
+  ARCHIVE_NOT_CONFIGURED(
+      Code.FAILED_PRECONDITION,
+      "The version needs an image in the archive, or a backup was asked for, but this node has no"
+          + " recovery recipient to encrypt it for. Nothing was changed.",
+      "Operators: set archive.recipients on every node (see [Archive and recovery](../guides/archive.md)),"
+          + " then send the request again. To destroy or revoke the key without an image, switch"
+          + " mirroring off first."),
+  LOSS_NOT_ACCEPTED(
+      Code.FAILED_PRECONDITION,
+      "The cluster was restored, and may lack revocations that were made after" + " the backup.",
+      "Operators: repeat them, then run `quorumkeep cluster accept-loss` (see"
+          + " [Backup and"
+          + " restore](../operations/backup.md#accept-the-loss))."),
+  LOGIN_ENDED(
+      Code.UNAUTHENTICATED,
+      "The credential or token that the request came with was revoked, or has expired.",
+      "Log in again, or ask for a new credential (see [Credentials](../guides/credentials.md))."),
+  CREDENTIAL_NOT_FOUND(
+      Code.NOT_FOUND, "No credential has this name.", "Check the name with ListCredentials."),
+  CREDENTIAL_ALREADY_EXISTS(
+      Code.ALREADY_EXISTS,
+      "There is a credential with this name.",
+      "Choose another name. To get a new secret for this credential, rotate it."),
+  TOO_MANY_CREDENTIALS(
+      Code.FAILED_PRECONDITION,
+      "The cluster holds as many credentials as it may: 10,000.",
+      "Revoke those that have expired, or that nobody needs."),
+  TOKEN_NOT_FOUND(
+      Code.NOT_FOUND,
+      "No token has this id, or the request is about the caller's own token and came with none.",
+      "Check the id. A token that has expired needs no revocation."),
+  BACKUP_NOT_FOUND(
+      Code.NOT_FOUND,
+      "No node has this part of this backup. A node forgets a backup when it restarts, and when"
+          + " nobody has read from it for a minute.",
+      "Begin a new backup."),
+  IMAGES_INCOMPLETE(
+      Code.UNAVAILABLE,
+      Duration.ofSeconds(1),
+      "Many versions of the mirrored key had no image in the archive, and there was not enough time"
+          + " to make them all. Nothing else was changed.",
+      "Retry, with a later deadline if you can. The images that were made stay, so each try gets"
+          + " further."),
+
+  INVALID_ARGUMENT(
+      Code.INVALID_ARGUMENT,
+      "A field is missing, malformed or out of range. BadRequest names the field.",
+      "Correct the request. A retry does not help."),
+  FEATURE_NOT_ENABLED(
+      Code.FAILED_PRECONDITION,
+      "The request uses an operation, a field or a value that the feature level of the cluster does"
+          + " not know yet, or that this node is too old for. The request had no effect.",
+      "Upgrade all nodes, then raise the feature level (see [Upgrades](../operations/upgrades.md)). Or leave"
+          + " out what is new."),
+  FEATURE_LEVEL_NOT_HIGHER(
+      Code.FAILED_PRECONDITION,
+      "The cluster already has this feature level, or a higher one. The level never goes down.",
+      "Read the level with GetClusterStatus."),
+  FEATURE_LEVEL_NOT_SUPPORTED(
+      Code.FAILED_PRECONDITION,
+      "A member runs a build that does not support the feature level, or has not said yet what it"
+          + " supports. The message names the member.",
+      "Upgrade that member, and ask again once it runs."),
+  INVALID_NAME(
+      Code.INVALID_ARGUMENT,
+      "The name of a resource, a principal or a pattern does not have the right form. BadRequest"
+          + " names the field.",
+      "Correct the name. A retry does not help."),
+  INVALID_REQUEST_ID(
+      Code.INVALID_ARGUMENT,
+      "The request_id is not a UUID of 36 characters.",
+      "Send a UUID, or leave the field empty. If it is empty, the node makes one up, and a retry"
+          + " counts as a new request."),
+  INVALID_PAGE_TOKEN(
+      Code.INVALID_ARGUMENT,
+      "The page_token does not belong to this list.",
+      "Send the next_page_token of the previous page and leave all other fields as they were, or"
+          + " start again without a token."),
+  UNKNOWN_ENUM_VALUE(
+      Code.INVALID_ARGUMENT,
+      "A field has a value that this version of the server does not know. BadRequest names the"
+          + " field.",
+      "Correct the request, or upgrade the cluster first."),
+  TOO_MANY_ITEMS(
+      Code.INVALID_ARGUMENT,
+      "The request holds more items than one request may.",
+      "Split the request, or use StreamRetrieveKeys."),
+  MALFORMED_MESSAGE(
+      Code.INVALID_ARGUMENT,
+      "The server could not read the message, or the call had no message.",
+      "Use the published schema. A retry does not help."),
+  MESSAGE_TOO_LARGE(
+      Code.RESOURCE_EXHAUSTED,
+      "The message is larger than the server accepts, or larger than an entry of its log can be."
+          + " The request had no effect. The metadata of ErrorInfo says as `limit` how many bytes a"
+          + " request may have.",
+      "Split the request. Data of any size can be encrypted with `quorumkeep file encrypt`. A retry"
+          + " does not help."),
+  INVALID_IDENTITY(
+      Code.UNAUTHENTICATED,
+      "The client certificate does not identify a client. It must be a certificate for clients, and"
+          + " must have exactly one URI name: a SPIFFE id in the trust domain of the cluster.",
+      "Connect with another certificate."),
+  CANCELLED(Code.CANCELLED, "The caller cancelled the call.", "Nothing."),
+  DEADLINE_EXCEEDED(
+      Code.DEADLINE_EXCEEDED,
+      "The deadline passed before the server took the request. If the client itself reports this"
+          + " error, the request may still have taken effect.",
+      "Retry with the same request_id and a later deadline."),
+  UNIMPLEMENTED(
+      Code.UNIMPLEMENTED,
+      "The server does not have this method.",
+      "Upgrade the cluster before its clients."),
+  SERVICE_UNKNOWN(
+      Code.NOT_FOUND,
+      "The health check asks for a service that the server does not have.",
+      "Ask for the empty name, or for one of the services of quorumkeep.v1."),
+  INTERNAL(
+      Code.INTERNAL,
+      "An unexpected error. The outcome is unknown. The error gives no details on purpose; the log"
+          + " of the node has them, under the request id in RequestInfo.",
+      "Retry at another node, with the same request_id. If it fails there too, report it with the"
+          + " request id.");
+
+  private final Code code;
+  private final @Nullable Duration retryAfter;
+  private final String meaning;
+  private final String action;
+
+  ErrorCatalog(Code code, String meaning, String action) {
+    this(code, null, meaning, action);
+  }
+
+  ErrorCatalog(Code code, @Nullable Duration retryAfter, String meaning, String action) {
+    this.code = code;
+    this.retryAfter = retryAfter;
+    this.meaning = meaning;
+    this.action = action;
+  }
+
+  /** The entry of a rejection; there is one of the same name for each. */
+  public static ErrorCatalog of(Reason reason) {
+    return valueOf(reason.name());
+  }
+
+  /** The entry of a failure; there is one of the same name for each. */
+  public static ErrorCatalog of(RequestFailure failure) {
+    return valueOf(failure.name());
+  }
+
+  public Code code() {
+    return code;
+  }
+
+  /** When to try again, or null if that is of no use or not for the server to say. */
+  public @Nullable Duration retryAfter() {
+    return retryAfter;
+  }
+
+  public String meaning() {
+    return meaning;
+  }
+
+  public String action() {
+    return action;
+  }
+}

@@ -1,0 +1,203 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorumkeep.node.api.operations;
+
+import com.google.protobuf.Message;
+import io.quorumkeep.node.domain.audit.AuditRecord;
+import io.quorumkeep.node.domain.batch.Intent;
+import io.quorumkeep.node.domain.batch.Outcome;
+import io.quorumkeep.node.domain.batch.Settled;
+import io.quorumkeep.node.keys.unseal.ShareEntry;
+import io.quorumkeep.v1.AcceptCustodyRequest;
+import io.quorumkeep.v1.AcceptCustodyResponse;
+import io.quorumkeep.v1.DrillOutcome;
+import io.quorumkeep.v1.EndCustodyRequest;
+import io.quorumkeep.v1.EndCustodyResponse;
+import io.quorumkeep.v1.ListKeptRecordsRequest;
+import io.quorumkeep.v1.ListKeptRecordsResponse;
+import io.quorumkeep.v1.RecordDrillRequest;
+import io.quorumkeep.v1.RecordDrillResponse;
+import io.quorumkeep.v1.RecordRootKeyRequest;
+import io.quorumkeep.v1.RecordRootKeyResponse;
+import io.quorumkeep.v1.SignReportRequest;
+import io.quorumkeep.v1.SignReportResponse;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
+import java.util.regex.Pattern;
+
+/** The operations of {@code EvidenceService}. */
+final class EvidenceOperations {
+  private static final int LINE = 256;
+  private static final int PARAGRAPH = 1_024;
+  private static final Pattern SHA256 = Pattern.compile("[0-9a-f]{64}");
+
+  private EvidenceOperations() {}
+
+  static void declare(Operations to) {
+    to.add(
+        SignReportRequest.getDefaultInstance(),
+        SignReportResponse.getDefaultInstance(),
+        new SignReport());
+    to.add(
+        AcceptCustodyRequest.getDefaultInstance(),
+        AcceptCustodyResponse.getDefaultInstance(),
+        new Statement<>(
+            EvidenceOperations::acceptance,
+            record -> AcceptCustodyResponse.newBuilder().setRecord(record).build()));
+    to.add(
+        EndCustodyRequest.getDefaultInstance(),
+        EndCustodyResponse.getDefaultInstance(),
+        new Statement<>(
+            EvidenceOperations::end,
+            record -> EndCustodyResponse.newBuilder().setRecord(record).build()));
+    to.add(
+        RecordDrillRequest.getDefaultInstance(),
+        RecordDrillResponse.getDefaultInstance(),
+        new Statement<>(
+            EvidenceOperations::drill,
+            record -> RecordDrillResponse.newBuilder().setRecord(record).build()));
+    to.add(
+        RecordRootKeyRequest.getDefaultInstance(),
+        RecordRootKeyResponse.getDefaultInstance(),
+        new RecordRootKey());
+    to.question(
+        ListKeptRecordsRequest.getDefaultInstance(),
+        ListKeptRecordsResponse.getDefaultInstance(),
+        EvidenceOperations::list);
+  }
+
+  private static Intent.Change acceptance(AcceptCustodyRequest request) {
+    requireText("person", request.getPerson(), LINE);
+    requireText("custody", request.getCustody(), LINE);
+    requireText("duties", request.getDuties(), PARAGRAPH);
+    if (!request.getDocumentSha256().isEmpty()) {
+      requireDigest("document_sha256", request.getDocumentSha256());
+    }
+    return Intent.Testify.KEPT;
+  }
+
+  private static Intent.Change end(EndCustodyRequest request) {
+    var unused = ReplicatedFields.reason(request.getReason());
+    if (request.getAcceptance() < 1) {
+      throw ReplicatedFields.unset("acceptance");
+    }
+    return new Intent.Testify(/* kept= */ true, request.getAcceptance());
+  }
+
+  private static Intent.Change drill(RecordDrillRequest request) {
+    requireText("exercise", request.getExercise(), LINE);
+    if (request.getOutcome() == DrillOutcome.UNRECOGNIZED) {
+      throw ReplicatedFields.unknownEnum("outcome", request.getOutcomeValue());
+    }
+    if (request.getOutcome() == DrillOutcome.DRILL_OUTCOME_UNSPECIFIED) {
+      throw ReplicatedFields.unset("outcome");
+    }
+    if (request.hasStartTime()) {
+      var unused = ReplicatedFields.timestamp("start_time", request.getStartTime());
+    }
+    if (ReplicatedFields.duration("duration", request.getDuration()).isNegative()) {
+      throw RefusedException.ofField(
+          ErrorCatalog.INVALID_ARGUMENT, "duration", "a duration is not negative");
+    }
+    var unusedParticipants = ReplicatedFields.text("participants", request.getParticipants(), LINE);
+    var unusedFindings = ReplicatedFields.text("findings", request.getFindings(), PARAGRAPH);
+    return Intent.Testify.KEPT;
+  }
+
+  private static Operations.Reply<ListKeptRecordsResponse> list(ListKeptRecordsRequest request) {
+    PageRequest page = PageRequest.of(request, request.getPageSize(), request.getPageToken());
+    long after = page.afterNumbers()[0];
+    return (sight, workshop) -> {
+      Page<AuditRecord, io.quorumkeep.v1.AuditRecord> found =
+          page.of(
+              workshop.queries().keptRecords(after, page.size() + 1), ListAuditRecords::unchained);
+      return ListKeptRecordsResponse.newBuilder()
+          .addAllRecords(found.messages())
+          .setNextPageToken(found.next(last -> last.sequence() + "-0"))
+          .build();
+    };
+  }
+
+  private static void requireText(String field, String text, int maxLength) {
+    if (ReplicatedFields.text(field, text, maxLength).isBlank()) {
+      throw ReplicatedFields.unset(field);
+    }
+  }
+
+  private static void requireDigest(String field, String text) {
+    if (!SHA256.matcher(text).matches()) {
+      throw RefusedException.ofField(
+          ErrorCatalog.INVALID_ARGUMENT, field, field + " is 64 lower-case hexadecimal digits");
+    }
+  }
+
+  private static CompletableFuture<io.quorumkeep.v1.AuditRecord> kept(
+      Outcome outcome, Workshop workshop) {
+    return workshop
+        .queries()
+        .read(
+            () ->
+                ListAuditRecords.unchained(
+                    workshop.queries().keptRecords(outcome.sequence() - 1, 1).get(0)));
+  }
+
+  /** Something that the caller says. The answer is the record of it, which is kept. */
+  private record Statement<Q extends Message, A extends Message>(
+      Function<Q, Intent.Change> check, Function<io.quorumkeep.v1.AuditRecord, A> showing)
+      implements Operation<Q, A> {
+    @Override
+    public Intent.Change read(Q request, Settled settled) {
+      return check.apply(request);
+    }
+
+    @Override
+    public CompletableFuture<A> answer(Q request, Outcome outcome, Workshop workshop) {
+      return kept(outcome, workshop).thenApply(showing);
+    }
+  }
+
+  /** The record is not kept: the report carries it. */
+  private static final class SignReport
+      implements Operation<SignReportRequest, SignReportResponse> {
+    @Override
+    public Intent.Change read(SignReportRequest request, Settled settled) {
+      requireDigest("content_sha256", request.getContentSha256());
+      requireDigest("citations_sha256", request.getCitationsSha256());
+      var unused = ReplicatedFields.text("title", request.getTitle(), LINE);
+      return new Intent.Testify(/* kept= */ false, 0);
+    }
+
+    @Override
+    public CompletableFuture<SignReportResponse> answer(
+        SignReportRequest request, Outcome outcome, Workshop workshop) {
+      return CompletableFuture.completedFuture(
+          SignReportResponse.newBuilder().setSequence(outcome.sequence()).build());
+    }
+  }
+
+  /** The node speaks here, and not the caller. */
+  private static final class RecordRootKey
+      implements Operation<RecordRootKeyRequest, RecordRootKeyResponse> {
+    @Override
+    public RecordRootKeyRequest complete(RecordRootKeyRequest request, Workshop workshop) {
+      ShareEntry.Protection protection = workshop.shares().protection();
+      return request.toBuilder()
+          .clearProviders()
+          .addAllProviders(protection.providers())
+          .setShares(protection.shares())
+          .setThreshold(protection.threshold())
+          .build();
+    }
+
+    @Override
+    public Intent.Change read(RecordRootKeyRequest request, Settled settled) {
+      return Intent.Testify.KEPT;
+    }
+
+    @Override
+    public CompletableFuture<RecordRootKeyResponse> answer(
+        RecordRootKeyRequest request, Outcome outcome, Workshop workshop) {
+      return kept(outcome, workshop)
+          .thenApply(record -> RecordRootKeyResponse.newBuilder().setRecord(record).build());
+    }
+  }
+}

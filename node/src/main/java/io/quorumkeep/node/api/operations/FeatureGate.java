@@ -1,0 +1,129 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorumkeep.node.api.operations;
+
+import com.google.protobuf.Descriptors.Descriptor;
+import com.google.protobuf.Descriptors.EnumValueDescriptor;
+import com.google.protobuf.Descriptors.FieldDescriptor;
+import com.google.protobuf.Message;
+import io.quorumkeep.node.domain.feature.Features;
+import io.quorumkeep.v1.FeatureLevelProto;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * Refuses requests that use what the feature level of the cluster does not know: a method, a field
+ * or a value of an enum that came later, or a field that even this build does not know. So nothing
+ * that a caller asks for is left out in silence, and no member meets a request that it cannot read.
+ */
+public final class FeatureGate {
+  private final int since;
+  private final Type request;
+
+  /**
+   * What is known of a type of messages, so that a request is only walked through if it can hold
+   * something later: each node checks each request.
+   *
+   * @param latest the highest level that the type speaks of, not counting messages within
+   * @param inside the fields that hold messages
+   */
+  private record Type(int latest, Map<FieldDescriptor, Type> inside) {
+    static Type of(Descriptor type) {
+      int latest = Features.FIRST;
+      Map<FieldDescriptor, Type> inside = new LinkedHashMap<>();
+      for (FieldDescriptor field : type.getFields()) {
+        latest = Math.max(latest, field.getOptions().getExtension(FeatureLevelProto.fieldSince));
+        if (field.getJavaType() == FieldDescriptor.JavaType.ENUM) {
+          for (EnumValueDescriptor value : field.getEnumType().getValues()) {
+            latest =
+                Math.max(latest, value.getOptions().getExtension(FeatureLevelProto.valueSince));
+          }
+        } else if (field.getJavaType() == FieldDescriptor.JavaType.MESSAGE) {
+          inside.put(field, of(field.getMessageType()));
+        }
+      }
+      return new Type(latest, inside);
+    }
+
+    int highest() {
+      return inside.values().stream().mapToInt(Type::highest).reduce(latest, Math::max);
+    }
+  }
+
+  /**
+   * For one method.
+   *
+   * @param since the level with which it came
+   */
+  FeatureGate(int since, Descriptor request) {
+    this.since = since;
+    this.request = Type.of(request);
+  }
+
+  /** The highest level that the schema of the method speaks of. */
+  int highest() {
+    return Math.max(since, request.highest());
+  }
+
+  /**
+   * Checks a request against a level.
+   *
+   * @throws RefusedException if it uses something later
+   */
+  public void check(Message message, int level) {
+    if (since > level) {
+      throw refused("this operation", since, level);
+    }
+    check(request, message, level);
+  }
+
+  private static void check(Type type, Message message, int level) {
+    if (!message.getUnknownFields().asMap().isEmpty()) {
+      throw RefusedException.ofField(
+          ErrorCatalog.FEATURE_NOT_ENABLED,
+          message.getDescriptorForType().getName(),
+          "this node does not know field "
+              + message.getUnknownFields().asMap().keySet().stream().sorted().findFirst().orElse(0)
+              + " of the message: it is older than the client");
+    }
+    if (type.latest > level) {
+      message.getAllFields().forEach((field, value) -> check(field, value, level));
+    }
+    type.inside.forEach(
+        (field, inner) -> {
+          if (field.isRepeated()) {
+            for (int i = 0; i < message.getRepeatedFieldCount(field); i++) {
+              check(inner, (Message) message.getRepeatedField(field, i), level);
+            }
+          } else if (message.hasField(field)) {
+            check(inner, (Message) message.getField(field), level);
+          }
+        });
+  }
+
+  private static void check(FieldDescriptor field, Object value, int level) {
+    int fieldSince = field.getOptions().getExtension(FeatureLevelProto.fieldSince);
+    if (fieldSince > level) {
+      throw refused(field.getName(), fieldSince, level);
+    }
+    for (Object one : value instanceof List<?> all ? all : List.of(value)) {
+      if (one instanceof EnumValueDescriptor named) {
+        int valueSince = named.getOptions().getExtension(FeatureLevelProto.valueSince);
+        if (valueSince > level) {
+          throw refused(field.getName() + " = " + named.getName(), valueSince, level);
+        }
+      }
+    }
+  }
+
+  private static RefusedException refused(String what, int since, int level) {
+    return RefusedException.of(
+        ErrorCatalog.FEATURE_NOT_ENABLED,
+        what
+            + " needs feature level "
+            + since
+            + ", and the cluster is at "
+            + level
+            + ": upgrade all nodes, then raise the level");
+  }
+}

@@ -1,0 +1,18 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorumkeep.node.api.operations;
+
+import io.quorumkeep.v1.GetSealStatusRequest;
+import io.quorumkeep.v1.GetSealStatusResponse;
+import java.util.concurrent.CompletableFuture;
+
+/** Says whether this node is sealed. */
+final class GetSealStatus implements LocalOperation<GetSealStatusRequest, GetSealStatusResponse> {
+  @Override
+  public CompletableFuture<Done<GetSealStatusRequest, GetSealStatusResponse>> answerHere(
+      GetSealStatusRequest request, Workshop workshop) {
+    return CompletableFuture.completedFuture(
+        new Done<>(
+            GetSealStatusResponse.newBuilder().setStatus(Unseal.status(workshop.shares())).build(),
+            null));
+  }
+}

@@ -1,0 +1,148 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorumkeep.node.api.operations;
+
+import io.quorumkeep.node.domain.Permission;
+import io.quorumkeep.node.domain.policy.AssociatedField;
+import io.quorumkeep.node.domain.policy.Conditions;
+import io.quorumkeep.node.domain.policy.Effect;
+import io.quorumkeep.node.domain.policy.Grant;
+import io.quorumkeep.node.domain.policy.Network;
+import io.quorumkeep.node.domain.policy.PolicyCommand;
+import io.quorumkeep.node.domain.policy.PrincipalPattern;
+import io.quorumkeep.node.domain.policy.ResourcePattern;
+import io.quorumkeep.node.domain.policy.WeeklyHours;
+import io.quorumkeep.v1.CreateGrantRequest;
+import io.quorumkeep.v1.GrantConditions;
+import java.time.Instant;
+import java.util.EnumSet;
+import java.util.List;
+
+/** Grants as messages have them. */
+final class GrantMessages {
+  private GrantMessages() {}
+
+  static io.quorumkeep.v1.Grant grant(Grant grant) {
+    io.quorumkeep.v1.Grant.Builder out =
+        io.quorumkeep.v1.Grant.newBuilder()
+            .setName("grants/" + grant.id())
+            .setPrincipal(grant.principal().text())
+            .setResource(grant.resource().text())
+            .setEffect(effect(grant.effect()))
+            .setCreateTime(TimeMessages.of(grant.createdAt()))
+            .setCreator(grant.creator());
+    grant.permissions().forEach(permission -> out.addPermissionsValue(permission.number()));
+    if (!grant.conditions().isEmpty()) {
+      out.setConditions(message(grant.conditions()));
+    }
+    return out.build();
+  }
+
+  private static GrantConditions message(Conditions conditions) {
+    GrantConditions.Builder out = GrantConditions.newBuilder();
+    Instant expiresAt = conditions.expiresAt();
+    if (expiresAt != null) {
+      out.setExpireTime(TimeMessages.of(expiresAt));
+    }
+    conditions.hours().forEach(hours -> out.addHours(hours.text()));
+    conditions.networks().forEach(network -> out.addNetworks(network.text()));
+    conditions.associatedData().forEach(field -> out.addAssociatedData(field.text()));
+    if (conditions.usesPerDay() > 0) {
+      out.setUsesPerDay(conditions.usesPerDay());
+    }
+    return out.build();
+  }
+
+  /**
+   * What a request asks for.
+   *
+   * @throws RefusedException if a field is not as it must be
+   */
+  static PolicyCommand.Create create(CreateGrantRequest request) {
+    return new PolicyCommand.Create(
+        ReplicatedFields.resourceId("grant_id", request.getGrantId(), "a grant"),
+        principal(request.getPrincipal()),
+        resource(request.getResource()),
+        permissions(request.getPermissionsValueList()),
+        effect(request.getEffectValue()),
+        conditions(request));
+  }
+
+  private static Conditions conditions(CreateGrantRequest request) {
+    GrantConditions asked = request.getConditions();
+    Instant expiresAt =
+        asked.hasExpireTime()
+            ? ReplicatedFields.timestamp("conditions.expire_time", asked.getExpireTime())
+            : null;
+    if (asked.hasUsesPerDay() && asked.getUsesPerDay() < 1) {
+      throw RefusedException.ofField(
+          ErrorCatalog.INVALID_ARGUMENT,
+          "conditions",
+          "uses_per_day is at least 1; leave it out to allow any number of uses");
+    }
+    try {
+      Conditions conditions =
+          new Conditions(
+              expiresAt,
+              asked.getHoursList().stream().map(WeeklyHours::parse).toList(),
+              asked.getNetworksList().stream().map(Network::parse).toList(),
+              asked.getAssociatedDataList().stream().map(AssociatedField::parse).toList(),
+              asked.getUsesPerDay());
+      conditions.check(
+          permissions(request.getPermissionsValueList()), effect(request.getEffectValue()));
+      return conditions;
+    } catch (IllegalArgumentException e) {
+      throw RefusedException.ofField(ErrorCatalog.INVALID_ARGUMENT, "conditions", e);
+    }
+  }
+
+  private static PrincipalPattern principal(String text) {
+    try {
+      return new PrincipalPattern(text);
+    } catch (IllegalArgumentException e) {
+      throw RefusedException.ofField(ErrorCatalog.INVALID_NAME, "principal", e);
+    }
+  }
+
+  private static ResourcePattern resource(String text) {
+    try {
+      return new ResourcePattern(text);
+    } catch (IllegalArgumentException e) {
+      throw RefusedException.ofField(ErrorCatalog.INVALID_NAME, "resource", e);
+    }
+  }
+
+  static List<Permission> permissions(List<Integer> numbers) {
+    if (numbers.isEmpty()) {
+      throw ReplicatedFields.unset("permissions");
+    }
+    EnumSet<Permission> permissions = EnumSet.noneOf(Permission.class);
+    for (int number : numbers) {
+      if (number == io.quorumkeep.v1.Permission.PERMISSION_UNSPECIFIED_VALUE) {
+        throw ReplicatedFields.unset("permissions");
+      }
+      Permission permission = Permission.ofNumber(number);
+      if (permission == null) {
+        throw ReplicatedFields.unknownEnum("permissions", number);
+      }
+      permissions.add(permission);
+    }
+    return List.copyOf(permissions);
+  }
+
+  private static Effect effect(int number) {
+    return switch (number) {
+      case io.quorumkeep.v1.Effect.EFFECT_ALLOW_VALUE -> Effect.ALLOW;
+      case io.quorumkeep.v1.Effect.EFFECT_DENY_VALUE -> Effect.DENY;
+      case io.quorumkeep.v1.Effect.EFFECT_UNSPECIFIED_VALUE ->
+          throw ReplicatedFields.unset("effect");
+      default -> throw ReplicatedFields.unknownEnum("effect", number);
+    };
+  }
+
+  private static io.quorumkeep.v1.Effect effect(Effect effect) {
+    return switch (effect) {
+      case ALLOW -> io.quorumkeep.v1.Effect.EFFECT_ALLOW;
+      case DENY -> io.quorumkeep.v1.Effect.EFFECT_DENY;
+    };
+  }
+}

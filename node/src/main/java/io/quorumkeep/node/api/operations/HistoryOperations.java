@@ -1,0 +1,151 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorumkeep.node.api.operations;
+
+import io.quorumkeep.node.domain.KeyName;
+import io.quorumkeep.node.domain.KeyVersionName;
+import io.quorumkeep.node.domain.history.Access;
+import io.quorumkeep.node.domain.policy.PolicyCommand;
+import io.quorumkeep.node.state.query.Queries;
+import io.quorumkeep.node.state.query.history.HistoryQueries.Past;
+import io.quorumkeep.node.state.query.history.HistoryQueries.Range;
+import io.quorumkeep.node.state.query.history.KeyEvents;
+import io.quorumkeep.node.state.query.history.Moment;
+import io.quorumkeep.node.state.query.history.TrailPage;
+import io.quorumkeep.v1.CheckAccessRequest;
+import io.quorumkeep.v1.CheckAccessResponse;
+import io.quorumkeep.v1.DryRunGrantRequest;
+import io.quorumkeep.v1.DryRunGrantResponse;
+import io.quorumkeep.v1.GetKeyAtRequest;
+import io.quorumkeep.v1.GetKeyAtResponse;
+import io.quorumkeep.v1.ListKeyEventsRequest;
+import io.quorumkeep.v1.ListKeyEventsResponse;
+import io.quorumkeep.v1.ListKeyUsesRequest;
+import io.quorumkeep.v1.ListKeyUsesResponse;
+import io.quorumkeep.v1.ListRecipientsRequest;
+import io.quorumkeep.v1.ListRecipientsResponse;
+import java.util.List;
+
+/** The operations of {@code HistoryService}. */
+final class HistoryOperations {
+  private static final int MAX_ORDINAL = 0xff;
+
+  private HistoryOperations() {}
+
+  static void declare(Operations to) {
+    to.longQuestion(
+        GetKeyAtRequest.getDefaultInstance(),
+        GetKeyAtResponse.getDefaultInstance(),
+        request -> {
+          KeyVersionName name = ReplicatedFields.keyVersionName(request.getName());
+          Moment moment = HistoryRequests.moment(request.getAt());
+          return (sight, workshop) ->
+              workshop
+                  .history()
+                  .key(name, moment)
+                  .thenApply(found -> HistoryMessages.key(value("at", found)));
+        });
+    to.longQuestion(
+        ListKeyEventsRequest.getDefaultInstance(),
+        ListKeyEventsResponse.getDefaultInstance(),
+        request -> {
+          KeyName name = ReplicatedFields.keyName(request.getName());
+          PageRequest page = PageRequest.of(request, request.getPageSize(), request.getPageToken());
+          KeyEvents.Position after = position(page);
+          return (sight, workshop) ->
+              workshop
+                  .history()
+                  .events(name, after, page.size() + 1)
+                  .thenApply(
+                      found -> HistoryMessages.events(page, RefusedException.valueOf(found)));
+        });
+    to.longQuestion(
+        CheckAccessRequest.getDefaultInstance(),
+        CheckAccessResponse.getDefaultInstance(),
+        request -> {
+          KeyVersionName name = ReplicatedFields.keyVersionName(request.getName());
+          Access access = HistoryRequests.access(request, name);
+          Moment moment = HistoryRequests.moment(request.getAt());
+          return (sight, workshop) ->
+              workshop
+                  .history()
+                  .access(access, name, moment)
+                  .thenApply(found -> HistoryMessages.access(value("at", found)));
+        });
+    to.longQuestion(
+        ListRecipientsRequest.getDefaultInstance(),
+        ListRecipientsResponse.getDefaultInstance(),
+        request -> {
+          KeyVersionName version = ReplicatedFields.version(request.getName());
+          PageRequest page = PageRequest.of(request, 0, request.getPageToken());
+          Range range = range(page, new Range(0, 0));
+          return (sight, workshop) ->
+              workshop
+                  .history()
+                  .recipients(version, range)
+                  .thenApply(found -> HistoryMessages.recipients(page, value("page_token", found)));
+        });
+    to.longQuestion(
+        ListKeyUsesRequest.getDefaultInstance(),
+        ListKeyUsesResponse.getDefaultInstance(),
+        request -> {
+          KeyUseLists list = KeyUseLists.of(request);
+          Range range = range(list.page(), new Range(0, 0));
+          return (sight, workshop) ->
+              workshop
+                  .history()
+                  .uses(list.key(), list.since(), list.until(), range)
+                  .thenApply(found -> list.response(value("page_token", found)));
+        });
+    to.longQuestion(
+        DryRunGrantRequest.getDefaultInstance(),
+        DryRunGrantResponse.getDefaultInstance(),
+        request -> {
+          PolicyCommand change = HistoryRequests.change(request);
+          int examples = HistoryRequests.examples(request.getMaxExamples());
+          PageRequest page = PageRequest.of(request, 0, request.getPageToken());
+          Range range = range(page, HistoryRequests.range(request));
+          List<Long> counts = page.carried();
+          return (sight, workshop) ->
+              workshop
+                  .history()
+                  .dryRun(sight, change, range, counts, examples)
+                  .thenApply(found -> HistoryMessages.dryRun(page, value("to_sequence", found)));
+        });
+  }
+
+  private static KeyEvents.Position position(PageRequest page) {
+    long[] numbers = page.afterNumbers();
+    if (numbers[1] > MAX_ORDINAL) {
+      throw PageRequest.invalid();
+    }
+    return new KeyEvents.Position(numbers[0], (int) numbers[1]);
+  }
+
+  /** Where a walk over the trail goes on, or {@code first} if it begins. */
+  private static Range range(PageRequest page, Range first) {
+    long[] numbers = page.afterNumbers();
+    if (numbers[0] > 0 && numbers[1] < numbers[0]) {
+      throw PageRequest.invalid();
+    }
+    return numbers[0] == 0 ? first : new Range(numbers[0], numbers[1]);
+  }
+
+  /** The token of the page after this one; empty if there is none. */
+  static String next(PageRequest request, TrailPage page, List<Long> carried) {
+    return page.more() ? request.token(page.to() + 1 + "-" + page.end(), carried) : "";
+  }
+
+  /**
+   * The value of an answer.
+   *
+   * @param field which field is to blame if the question makes no sense
+   */
+  private static <T> T value(String field, Queries.Answer<Past<T>> answer) {
+    Past<T> past = RefusedException.valueOf(answer);
+    T value = past.value();
+    if (value == null) {
+      throw RefusedException.ofField(ErrorCatalog.INVALID_ARGUMENT, field, past.complaint());
+    }
+    return value;
+  }
+}

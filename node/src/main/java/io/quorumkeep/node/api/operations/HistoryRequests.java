@@ -1,0 +1,133 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorumkeep.node.api.operations;
+
+import io.quorumkeep.node.domain.KeyVersionName;
+import io.quorumkeep.node.domain.Permission;
+import io.quorumkeep.node.domain.history.Access;
+import io.quorumkeep.node.domain.policy.AssociatedField;
+import io.quorumkeep.node.domain.policy.DailyUses;
+import io.quorumkeep.node.domain.policy.Demand;
+import io.quorumkeep.node.domain.policy.Network;
+import io.quorumkeep.node.domain.policy.PolicyCommand;
+import io.quorumkeep.node.state.query.history.HistoryQueries.Range;
+import io.quorumkeep.node.state.query.history.Moment;
+import io.quorumkeep.v1.CheckAccessRequest;
+import io.quorumkeep.v1.CreateGrantRequest;
+import io.quorumkeep.v1.DryRunGrantRequest;
+import io.quorumkeep.v1.Grant;
+import java.util.List;
+
+/**
+ * Reads requests about the past. Each method throws {@link RefusedException}, naming the field, if
+ * it is not as it must be.
+ */
+final class HistoryRequests {
+  static final int MAX_EXAMPLES = 100;
+
+  private HistoryRequests() {}
+
+  static Moment moment(io.quorumkeep.v1.Moment moment) {
+    return switch (moment.getAtCase()) {
+      case TIME -> new Moment.AtTime(ReplicatedFields.timestamp("at", moment.getTime()));
+      case SEQUENCE -> {
+        if (moment.getSequence() < 1) {
+          throw RefusedException.ofField(
+              ErrorCatalog.INVALID_ARGUMENT, "at", "audit records are numbered from 1");
+        }
+        yield new Moment.AtSequence(moment.getSequence());
+      }
+      case AT_NOT_SET -> throw ReplicatedFields.unset("at");
+    };
+  }
+
+  static Access access(CheckAccessRequest request, KeyVersionName name) {
+    Permission asked = permission(request.getPermissionValue(), name);
+    boolean byNumber = asked == Permission.RETRIEVE_KEY_VERSION;
+    if (byNumber != name.version() > 0 && (byNumber || asked == Permission.RETRIEVE_KEY)) {
+      throw RefusedException.ofField(
+          ErrorCatalog.INVALID_ARGUMENT,
+          "permission",
+          "RETRIEVE_KEY is for the name of a key, RETRIEVE_KEY_VERSION for that of a version");
+    }
+    return new Access(
+        ReplicatedFields.principal("principal", request.getPrincipal()),
+        asked,
+        name.key().toString(),
+        source(request.getSourceAddress()),
+        demand(request));
+  }
+
+  /** The counts of past days are not kept, so it is taken for the first use of its day. */
+  private static Demand demand(CheckAccessRequest request) {
+    List<AssociatedField> fields =
+        AssociatedField.allIn(request.getAssociatedDataBytes().toByteArray());
+    if (fields == null) {
+      throw RefusedException.ofField(
+          ErrorCatalog.INVALID_ARGUMENT,
+          "associated_data",
+          "write fields such as tenant=acme,table=cards, without blanks, and each name once");
+    }
+    return new Demand(1, (field, effect) -> field.isMetBy(fields), grant -> DailyUses.NONE);
+  }
+
+  private static String source(String address) {
+    if (!address.isEmpty() && Network.address(address) == null) {
+      throw RefusedException.ofField(
+          ErrorCatalog.INVALID_ARGUMENT,
+          "source_address",
+          "write one IP address, such as 10.1.2.3");
+    }
+    return address.isEmpty() ? "" : address + ":0";
+  }
+
+  private static Permission permission(int number, KeyVersionName name) {
+    if (number == io.quorumkeep.v1.Permission.PERMISSION_UNSPECIFIED_VALUE) {
+      return name.version() == 0 ? Permission.RETRIEVE_KEY : Permission.RETRIEVE_KEY_VERSION;
+    }
+    return GrantMessages.permissions(List.of(number)).get(0);
+  }
+
+  /** The change that is to be tried. */
+  static PolicyCommand change(DryRunGrantRequest request) {
+    return switch (request.getChangeCase()) {
+      case CREATE -> create(request.getCreate(), "dry-run");
+      case REVOKE -> new PolicyCommand.Revoke(ReplicatedFields.grantName(request.getRevoke()));
+      case CHANGE_NOT_SET -> throw ReplicatedFields.unset("change");
+    };
+  }
+
+  private static PolicyCommand create(Grant grant, String otherwise) {
+    String id = grant.getName().isEmpty() ? otherwise : ReplicatedFields.grantName(grant.getName());
+    return GrantMessages.create(
+        CreateGrantRequest.newBuilder()
+            .setGrantId(id)
+            .setPrincipal(grant.getPrincipal())
+            .setResource(grant.getResource())
+            .addAllPermissionsValue(grant.getPermissionsValueList())
+            .setEffectValue(grant.getEffectValue())
+            .setConditions(grant.getConditions())
+            .build());
+  }
+
+  static Range range(DryRunGrantRequest request) {
+    long from = request.getFromSequence();
+    long to = request.getToSequence();
+    if (from < 0 || to < 0 || (to > 0 && from > to)) {
+      throw RefusedException.ofField(
+          ErrorCatalog.INVALID_ARGUMENT,
+          from < 0 ? "from_sequence" : "to_sequence",
+          "a range of audit records begins at 1 and does not end before it begins");
+    }
+    return new Range(from, to);
+  }
+
+  static int examples(int asked) {
+    if (asked < 0 || asked > MAX_EXAMPLES) {
+      throw RefusedException.ofField(
+          ErrorCatalog.INVALID_ARGUMENT,
+          "max_examples",
+          "there are from 0 to " + MAX_EXAMPLES + " examples on a page");
+    }
+    return asked;
+  }
+}

@@ -1,0 +1,352 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorumkeep.node.api.operations;
+
+import com.google.protobuf.ByteString;
+import io.quorumkeep.node.domain.KeyName;
+import io.quorumkeep.node.domain.KeyVersionName;
+import io.quorumkeep.node.domain.Reason;
+import io.quorumkeep.node.domain.batch.Intent;
+import io.quorumkeep.node.domain.batch.Outcome;
+import io.quorumkeep.node.domain.batch.Settled;
+import io.quorumkeep.node.domain.key.Key;
+import io.quorumkeep.node.domain.key.KeyAlgorithm;
+import io.quorumkeep.node.domain.key.KeyCommand;
+import io.quorumkeep.node.domain.key.KeyUsages;
+import io.quorumkeep.node.domain.key.RevocationReason;
+import io.quorumkeep.node.domain.key.WrappedMaterial;
+import io.quorumkeep.node.keys.material.Materials;
+import io.quorumkeep.node.state.query.Queries;
+import io.quorumkeep.v1.ActivateKeyRequest;
+import io.quorumkeep.v1.ActivateKeyResponse;
+import io.quorumkeep.v1.CancelDestructionRequest;
+import io.quorumkeep.v1.CancelDestructionResponse;
+import io.quorumkeep.v1.CreateKeyRequest;
+import io.quorumkeep.v1.CreateKeyResponse;
+import io.quorumkeep.v1.DestroyKeyRequest;
+import io.quorumkeep.v1.DestroyKeyResponse;
+import io.quorumkeep.v1.GenerateRandomBytesRequest;
+import io.quorumkeep.v1.GenerateRandomBytesResponse;
+import io.quorumkeep.v1.GetKeyRequest;
+import io.quorumkeep.v1.GetKeyResponse;
+import io.quorumkeep.v1.ListKeysRequest;
+import io.quorumkeep.v1.ListKeysResponse;
+import io.quorumkeep.v1.ListNamespacesRequest;
+import io.quorumkeep.v1.ListNamespacesResponse;
+import io.quorumkeep.v1.Namespace;
+import io.quorumkeep.v1.ReactivateKeyRequest;
+import io.quorumkeep.v1.ReactivateKeyResponse;
+import io.quorumkeep.v1.RevokeKeyRequest;
+import io.quorumkeep.v1.RevokeKeyResponse;
+import io.quorumkeep.v1.RotateKeyRequest;
+import io.quorumkeep.v1.RotateKeyResponse;
+import io.quorumkeep.v1.ScheduleDestructionRequest;
+import io.quorumkeep.v1.ScheduleDestructionResponse;
+import io.quorumkeep.v1.SuspendKeyRequest;
+import io.quorumkeep.v1.SuspendKeyResponse;
+import io.quorumkeep.v1.UpdateKeyRequest;
+import io.quorumkeep.v1.UpdateKeyResponse;
+import java.time.Instant;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/** The operations of {@code KeyService}. */
+final class KeyOperations {
+  private static final int MAX_RANDOM_BYTES = 1_024;
+
+  /** Never becomes a key: at every feature level, the log takes only the current epoch. */
+  private static final WrappedMaterial NO_MATERIAL =
+      new WrappedMaterial(Integer.MAX_VALUE, new byte[1]);
+
+  private KeyOperations() {}
+
+  static void declare(Operations to) {
+    to.add(
+        CreateKeyRequest.getDefaultInstance(),
+        CreateKeyResponse.getDefaultInstance(),
+        new Create());
+    to.add(
+        RotateKeyRequest.getDefaultInstance(),
+        RotateKeyResponse.getDefaultInstance(),
+        new Rotate());
+    to.change(
+        ActivateKeyRequest.getDefaultInstance(),
+        ActivateKeyResponse.getDefaultInstance(),
+        key(
+            request -> {
+              var unused = ReplicatedFields.reason(request.getReason());
+              return new KeyCommand.Activate(ReplicatedFields.keyName(request.getName()));
+            }));
+    to.change(
+        SuspendKeyRequest.getDefaultInstance(),
+        SuspendKeyResponse.getDefaultInstance(),
+        key(request -> named(request.getName(), request.getReason(), KeyCommand.Suspend::new)));
+    to.change(
+        ReactivateKeyRequest.getDefaultInstance(),
+        ReactivateKeyResponse.getDefaultInstance(),
+        key(request -> named(request.getName(), request.getReason(), KeyCommand.Reactivate::new)));
+    to.change(
+        RevokeKeyRequest.getDefaultInstance(),
+        RevokeKeyResponse.getDefaultInstance(),
+        key(KeyOperations::revoke));
+    to.change(
+        UpdateKeyRequest.getDefaultInstance(),
+        UpdateKeyResponse.getDefaultInstance(),
+        key(KeyUpdates::of));
+    to.add(
+        ScheduleDestructionRequest.getDefaultInstance(),
+        ScheduleDestructionResponse.getDefaultInstance(),
+        new ScheduleDestruction());
+    to.change(
+        CancelDestructionRequest.getDefaultInstance(),
+        CancelDestructionResponse.getDefaultInstance(),
+        key(
+            request ->
+                named(request.getName(), request.getReason(), KeyCommand.CancelDestruction::new)));
+    to.change(
+        DestroyKeyRequest.getDefaultInstance(),
+        DestroyKeyResponse.getDefaultInstance(),
+        key(
+            request -> {
+              KeyVersionName name = ReplicatedFields.keyVersionName(request.getName());
+              String proposal = ReplicatedFields.optionalProposal(request.getProposal());
+              String reason = ReplicatedFields.reason(request.getReason());
+              return new KeyCommand.Destroy(name.key(), name.version(), proposal, reason);
+            }));
+    // An answer that may lag is allowed to be up to date.
+    to.question(
+        GetKeyRequest.getDefaultInstance(),
+        GetKeyResponse.getDefaultInstance(),
+        request -> {
+          KeyVersionName name = ReplicatedFields.keyVersionName(request.getName());
+          return (sight, workshop) -> {
+            Queries.KeyAnswer found = RefusedException.valueOf(workshop.queries().key(name));
+            return GetKeyResponse.newBuilder()
+                .setKey(KeyMessages.key(found.key()))
+                .setVersion(KeyMessages.version(found))
+                .build();
+          };
+        });
+    to.question(
+        GenerateRandomBytesRequest.getDefaultInstance(),
+        GenerateRandomBytesResponse.getDefaultInstance(),
+        KeyOperations::randomBytes);
+    to.question(
+        ListKeysRequest.getDefaultInstance(),
+        ListKeysResponse.getDefaultInstance(),
+        request -> {
+          KeyLists list = KeyLists.of(request);
+          return (sight, workshop) ->
+              list.response(workshop.queries().keys(list.search(), list.page().size() + 1, sight));
+        });
+    to.question(
+        ListNamespacesRequest.getDefaultInstance(),
+        ListNamespacesResponse.getDefaultInstance(),
+        KeyOperations::namespaces);
+  }
+
+  private static Operations.Reply<ListNamespacesResponse> namespaces(
+      ListNamespacesRequest request) {
+    PageRequest asked = PageRequest.of(request, request.getPageSize(), request.getPageToken());
+    String after = asked.afterId();
+    return (sight, workshop) -> {
+      Page<String, Namespace> page =
+          asked.of(
+              workshop.queries().namespaces(after, asked.size() + 1, sight),
+              name -> Namespace.newBuilder().setName("namespaces/" + name).build());
+      return ListNamespacesResponse.newBuilder()
+          .addAllNamespaces(page.messages())
+          .setNextPageToken(page.next(name -> name))
+          .build();
+    };
+  }
+
+  private static Operations.Reply<GenerateRandomBytesResponse> randomBytes(
+      GenerateRandomBytesRequest request) {
+    int length = request.getLength();
+    if (length < 1 || length > MAX_RANDOM_BYTES) {
+      throw RefusedException.ofField(
+          ErrorCatalog.INVALID_ARGUMENT, "length", "length is 1 to " + MAX_RANDOM_BYTES);
+    }
+    return (sight, workshop) ->
+        GenerateRandomBytesResponse.newBuilder()
+            .setData(workshop.materials().randomBytes(length, ByteString::copyFrom))
+            .build();
+  }
+
+  private static <Q> Function<Q, Intent.Change> key(Function<Q, KeyCommand> read) {
+    return request -> new Intent.ChangeKey(read.apply(request));
+  }
+
+  /** Makes a command that says no more than which key or version is meant, and why. */
+  private static KeyCommand named(String text, String reason, Named command) {
+    KeyVersionName name = ReplicatedFields.keyVersionName(text);
+    return command.of(name.key(), name.version(), ReplicatedFields.reason(reason));
+  }
+
+  @FunctionalInterface
+  private interface Named {
+    KeyCommand of(KeyName key, int version, String reason);
+  }
+
+  private static KeyCommand revoke(RevokeKeyRequest request) {
+    KeyVersionName name = ReplicatedFields.keyVersionName(request.getName());
+    RevocationReason reason = KeyMessages.reason("reason", request.getReasonValue());
+    Instant compromisedAt =
+        request.hasCompromiseTime()
+            ? ReplicatedFields.timestamp("compromise_time", request.getCompromiseTime())
+            : null;
+    if (compromisedAt != null && !reason.isCompromise()) {
+      throw RefusedException.ofField(
+          ErrorCatalog.INVALID_ARGUMENT,
+          "compromise_time",
+          "compromise_time is for the reasons that are a compromise");
+    }
+    return new KeyCommand.Revoke(name.key(), name.version(), reason, compromisedAt);
+  }
+
+  /** Settles the material of the first version. */
+  private static final class Create implements Operation<CreateKeyRequest, CreateKeyResponse> {
+    @Override
+    public CreateKeyRequest complete(CreateKeyRequest request, Workshop workshop) {
+      return NewKeys.complete(request);
+    }
+
+    @Override
+    public Settled standIn() {
+      return Settled.ofMaterial(NO_MATERIAL, 0);
+    }
+
+    @Override
+    public boolean settlesSlowly(CreateKeyRequest request, Workshop workshop) {
+      KeyAlgorithm algorithm = KeyMessages.algorithm("algorithm", request.getAlgorithmValue());
+      return !algorithm.isSecretKey();
+    }
+
+    @Override
+    public Settled settle(CreateKeyRequest request, Workshop workshop, @Nullable Reason refused) {
+      KeyName name = NewKeys.name(request);
+      KeyAlgorithm algorithm = KeyMessages.algorithm("algorithm", request.getAlgorithmValue());
+      KeyUsages usages = KeyUsageMessages.usages(request);
+      Materials materials = workshop.materials();
+      byte[] sealed = request.getSealedMaterial().toByteArray();
+      WrappedMaterial material =
+          sealed.length == 0
+              ? materials.generate(name, 1, algorithm, usages)
+              : ReplicatedFields.value(
+                  "sealed_material", () -> materials.adopt(name, algorithm, usages, sealed));
+      return Settled.ofMaterial(material, 0);
+    }
+
+    @Override
+    public Intent.Change read(CreateKeyRequest request, Settled settled) {
+      return new Intent.ChangeKey(
+          NewKeys.of(request, ReplicatedFields.settled(settled.material())));
+    }
+
+    @Override
+    public CompletableFuture<CreateKeyResponse> answer(
+        CreateKeyRequest request, Outcome outcome, Workshop workshop) {
+      return CompletableFuture.completedFuture(
+          Operations.showing(CreateKeyResponse.getDefaultInstance(), outcome));
+    }
+  }
+
+  /**
+   * Settles the material of the next version. It is bound to the number of that version before the
+   * log decides which number is next: if another rotation comes first, new material is made.
+   */
+  private static final class Rotate implements Operation<RotateKeyRequest, RotateKeyResponse> {
+    @Override
+    public Settled standIn() {
+      return Settled.ofMaterial(NO_MATERIAL, 1);
+    }
+
+    @Override
+    public boolean settlesSlowly(RotateKeyRequest request, Workshop workshop) {
+      Key key = workshop.queries().stored(ReplicatedFields.keyName(request.getName()));
+      return key != null && !key.algorithm().isSecretKey();
+    }
+
+    @Override
+    public Settled settle(RotateKeyRequest request, Workshop workshop, @Nullable Reason refused) {
+      KeyName name = ReplicatedFields.keyName(request.getName());
+      Key key = workshop.queries().stored(name);
+      int next = key == null ? 1 : workshop.queries().nextVersion(key);
+      // If there is no such key, the log says so, after it has judged the permission.
+      return key == null
+          ? Settled.ofMaterial(
+              workshop
+                  .materials()
+                  .generate(name, 1, KeyAlgorithm.AES_256, KeyUsages.DATA_ENCRYPTION),
+              1)
+          : Settled.ofMaterial(workshop.materials().generateNext(key, next), next);
+    }
+
+    @Override
+    public Intent.Change read(RotateKeyRequest request, Settled settled) {
+      return new Intent.ChangeKey(
+          new KeyCommand.Rotate(
+              ReplicatedFields.keyName(request.getName()),
+              settled.newVersion(),
+              ReplicatedFields.settled(settled.material()),
+              ReplicatedFields.reason(request.getReason())));
+    }
+
+    @Override
+    public CompletableFuture<RotateKeyResponse> answer(
+        RotateKeyRequest request, Outcome outcome, Workshop workshop) {
+      return CompletableFuture.completedFuture(
+          Operations.showing(RotateKeyResponse.getDefaultInstance(), outcome));
+    }
+  }
+
+  /** Answers with the last use of the version: does anybody need it still? */
+  private static final class ScheduleDestruction
+      implements Operation<ScheduleDestructionRequest, ScheduleDestructionResponse> {
+    @Override
+    public ScheduleDestructionRequest complete(
+        ScheduleDestructionRequest request, Workshop workshop) {
+      return request.hasAfter()
+          ? request
+          : request.toBuilder()
+              .setAfter(TimeMessages.of(KeyCommand.ScheduleDestruction.DEFAULT))
+              .build();
+    }
+
+    @Override
+    public Intent.Change read(ScheduleDestructionRequest request, Settled settled) {
+      KeyVersionName name = ReplicatedFields.keyVersionName(request.getName());
+      String reason = ReplicatedFields.reason(request.getReason());
+      return new Intent.ChangeKey(
+          ReplicatedFields.value(
+              "after",
+              () ->
+                  new KeyCommand.ScheduleDestruction(
+                      name.key(),
+                      name.version(),
+                      ReplicatedFields.duration("after", request.getAfter()),
+                      reason)));
+    }
+
+    @Override
+    public CompletableFuture<ScheduleDestructionResponse> answer(
+        ScheduleDestructionRequest request, Outcome outcome, Workshop workshop) {
+      Key key = (Key) Objects.requireNonNull(outcome.resource());
+      return workshop
+          .queries()
+          .read(
+              () ->
+                  ScheduleDestructionResponse.newBuilder()
+                      .setKey(KeyMessages.key(key))
+                      .setVersion(
+                          KeyMessages.version(
+                              RefusedException.valueOf(
+                                  workshop
+                                      .queries()
+                                      .key(ReplicatedFields.keyVersionName(request.getName())))))
+                      .build());
+    }
+  }
+}

@@ -1,0 +1,66 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorumkeep.node.api.operations;
+
+import com.google.protobuf.Message;
+import io.quorumkeep.node.domain.Reason;
+import io.quorumkeep.node.domain.batch.Intent;
+import io.quorumkeep.node.domain.batch.Outcome;
+import io.quorumkeep.node.domain.batch.Settled;
+import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What is special about one operation of the public API. All the rest is the same for every
+ * operation and written once: {@code Api} on the node that takes the request, and {@code
+ * RequestJudge} where the log is applied.
+ *
+ * @param <Q> the request message
+ * @param <A> the answer
+ */
+public interface Operation<Q extends Message, A extends Message> {
+  /**
+   * Fills in defaults that depend on more than the field itself, and what only this node knows.
+   * Only the node that takes the request does this: a default that changes later must not change
+   * what the log says.
+   */
+  default Q complete(Q request, Workshop workshop) {
+    return request;
+  }
+
+  /**
+   * Whether to settle this takes up to seconds, so that it must not be done on the thread of a
+   * connection: other callers wait for that one.
+   */
+  default boolean settlesSlowly(Q request, Workshop workshop) {
+    return false;
+  }
+
+  /**
+   * What to submit in place of {@link #settle} for a caller whom the grants refuse, so that the log
+   * records the refusal at no cost. The log must send it back if it allows the request after all.
+   * Null if settling is cheap and independent of what exists.
+   */
+  default @Nullable Settled standIn() {
+    return null;
+  }
+
+  /**
+   * Settles what the log cannot: whatever is random or secret.
+   *
+   * @param refused why the log sent the request back to be repaired; null at first
+   */
+  default Settled settle(Q request, Workshop workshop, @Nullable Reason refused) {
+    return Settled.NOTHING;
+  }
+
+  /**
+   * Reads a request and checks each of its fields. The node that takes the request does this, and
+   * every node that applies it, so it must come to the same everywhere.
+   *
+   * @throws RefusedException if a field is not as it must be
+   */
+  Intent.Change read(Q request, Settled settled);
+
+  /** Makes the answer to a request that was accepted. */
+  CompletableFuture<A> answer(Q request, Outcome outcome, Workshop workshop);
+}

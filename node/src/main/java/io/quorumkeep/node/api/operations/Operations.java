@@ -1,0 +1,292 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorumkeep.node.api.operations;
+
+import com.google.protobuf.Descriptors.Descriptor;
+import com.google.protobuf.Descriptors.FieldDescriptor;
+import com.google.protobuf.Descriptors.MethodDescriptor;
+import com.google.protobuf.Descriptors.ServiceDescriptor;
+import com.google.protobuf.InvalidProtocolBufferException;
+import com.google.protobuf.Message;
+import io.quorumkeep.node.domain.Digest;
+import io.quorumkeep.node.domain.Origin;
+import io.quorumkeep.node.domain.Permission;
+import io.quorumkeep.node.domain.Principal;
+import io.quorumkeep.node.domain.Reason;
+import io.quorumkeep.node.domain.Rejection;
+import io.quorumkeep.node.domain.Resource;
+import io.quorumkeep.node.domain.audit.AuditRecord.Detail;
+import io.quorumkeep.node.domain.batch.CommandBody;
+import io.quorumkeep.node.domain.batch.Intent;
+import io.quorumkeep.node.domain.batch.Outcome;
+import io.quorumkeep.node.domain.batch.RequestReader;
+import io.quorumkeep.node.domain.batch.Settled;
+import io.quorumkeep.node.domain.governance.Sight;
+import io.quorumkeep.node.domain.key.KeyImage;
+import io.quorumkeep.node.domain.policy.Denial;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The catalogue of the public API: every operation with what the schema says of it. Each service
+ * declares its operations in a class of its own, such as {@link KeyOperations}.
+ */
+public final class Operations implements RequestReader {
+  /** From this feature level on, items of a call that process with a key share a record too. */
+  public static final int SHARED_PROCESSING_SINCE = 5;
+
+  /** For changes of the rules that no method, field or value in the schema speaks of. */
+  private static final int HIGHEST_LEVEL_OF_RULES =
+      Collections.max(
+          List.of(
+              SHARED_PROCESSING_SINCE,
+              Principal.LONG_SINCE,
+              Denial.RECORDED_SINCE,
+              Origin.FRONTS_SINCE));
+
+  private static final Operations ALL = declareAll();
+
+  private final Map<Descriptor, Entry<?, ?>> byRequest = new LinkedHashMap<>();
+  private final Map<Integer, Entry<?, ?>> byNumber = new LinkedHashMap<>();
+  private int highestLevel = HIGHEST_LEVEL_OF_RULES;
+
+  /** An operation with its messages, and what the schema says of it. */
+  public record Entry<Q extends Message, A extends Message>(
+      Schema schema, Q request, A answer, Operation<Q, A> operation) {}
+
+  private Operations() {}
+
+  /** All operations that this build knows. */
+  public static Operations all() {
+    return ALL;
+  }
+
+  private static Operations declareAll() {
+    Operations all = new Operations();
+    KeyOperations.declare(all);
+    AliasOperations.declare(all);
+    GrantOperations.declare(all);
+    CredentialOperations.declare(all);
+    TokenOperations.declare(all);
+    GovernanceOperations.declare(all);
+    ArchiveOperations.declare(all);
+    ErasureOperations.declare(all);
+    HistoryOperations.declare(all);
+    ClusterOperations.declare(all);
+    MemberOperations.declare(all);
+    BackupOperations.declare(all);
+    CheckpointOperations.declare(all);
+    EvidenceOperations.declare(all);
+    return all;
+  }
+
+  /** The highest feature level that this build supports. */
+  public int highestLevel() {
+    return highestLevel;
+  }
+
+  /**
+   * Declares an operation.
+   *
+   * @param request the default instance of its request message
+   * @param answer the default instance of its answer
+   */
+  <Q extends Message, A extends Message> void add(Q request, A answer, Operation<Q, A> operation) {
+    Schema schema = new Schema(methodOf(request.getDescriptorForType()));
+    Entry<Q, A> entry = new Entry<>(schema, request, answer, operation);
+    byRequest.put(request.getDescriptorForType(), entry);
+    if (byNumber.put(schema.number(), entry) != null || schema.number() < 1) {
+      throw new IllegalArgumentException(
+          "another operation has the number " + schema.number() + ", or it is none");
+    }
+    highestLevel = Math.max(highestLevel, schema.gate().highest());
+  }
+
+  public static MethodDescriptor methodOf(Descriptor request) {
+    for (ServiceDescriptor service : request.getFile().getServices()) {
+      for (MethodDescriptor method : service.getMethods()) {
+        if (method.getInputType().equals(request)) {
+          return method;
+        }
+      }
+    }
+    throw new IllegalArgumentException("no method takes a " + request.getFullName());
+  }
+
+  /** Declares a change whose answer shows what was changed. */
+  <Q extends Message, A extends Message> void change(
+      Q request, A answer, Function<Q, Intent.Change> read) {
+    add(request, answer, new Change<>(answer, read));
+  }
+
+  /**
+   * Declares a question, which changes nothing.
+   *
+   * @param read reads the fields of the request, checks them, and says how it is answered: on a
+   *     thread that may read rows
+   */
+  <Q extends Message, A extends Message> void question(
+      Q request, A answer, Function<Q, Reply<A>> read) {
+    longQuestion(
+        request,
+        answer,
+        asked -> {
+          Reply<A> reply = read.apply(asked);
+          return (sight, workshop) -> workshop.queries().read(() -> reply.to(sight, workshop));
+        });
+  }
+
+  /** As {@link #question}, for one that sees to its thread itself. */
+  <Q extends Message, A extends Message> void longQuestion(
+      Q request, A answer, Function<Q, Reply<CompletableFuture<A>>> read) {
+    add(request, answer, new Question<>(read));
+  }
+
+  /** Answers a question of somebody who was authorised. */
+  @FunctionalInterface
+  interface Reply<A> {
+    A to(Sight sight, Workshop workshop);
+  }
+
+  /** A change that needs nothing but its request. */
+  record Change<Q extends Message, A extends Message>(A answer, Function<Q, Intent.Change> read)
+      implements Operation<Q, A> {
+    @Override
+    public Intent.Change read(Q request, Settled settled) {
+      return read.apply(request);
+    }
+
+    @Override
+    public CompletableFuture<A> answer(Q request, Outcome outcome, Workshop workshop) {
+      return CompletableFuture.completedFuture(showing(answer, outcome));
+    }
+  }
+
+  private record Question<Q extends Message, A extends Message>(
+      Function<Q, Reply<CompletableFuture<A>>> read) implements Operation<Q, A> {
+    @Override
+    public Intent.Change read(Q request, Settled settled) {
+      var unused = read.apply(request);
+      return Intent.Read.FREE;
+    }
+
+    @Override
+    public CompletableFuture<A> answer(Q request, Outcome outcome, Workshop workshop) {
+      return read.apply(request).to(Objects.requireNonNull(outcome.sight()), workshop);
+    }
+  }
+
+  /** The answer that shows what was changed, in its only field of that type. */
+  static <A extends Message> A showing(A answer, Outcome outcome) {
+    Resource resource = outcome.resource();
+    if (resource == null) {
+      throw new IllegalStateException("a request was accepted, but with nothing to answer");
+    }
+    Message shown = Resources.message(resource);
+    Message.Builder builder = answer.newBuilderForType();
+    for (FieldDescriptor field : answer.getDescriptorForType().getFields()) {
+      if (field.getJavaType() == FieldDescriptor.JavaType.MESSAGE
+          && field.getMessageType().equals(shown.getDescriptorForType())) {
+        builder.setField(field, shown);
+      }
+    }
+    @SuppressWarnings("unchecked") // a builder makes what it came from
+    A built = (A) builder.build();
+    return built;
+  }
+
+  /** What was declared for a request, whose type is known to be {@code Q}. */
+  @SuppressWarnings("unchecked") // add() keeps both under the type of the request
+  public <Q extends Message, A extends Message> Entry<Q, A> of(Q request) {
+    Entry<?, ?> entry = byRequest.get(request.getDescriptorForType());
+    if (entry == null) {
+      throw new IllegalArgumentException(
+          "no operation takes a " + request.getDescriptorForType().getFullName());
+    }
+    return (Entry<Q, A>) entry;
+  }
+
+  /** Whether a method is served by {@code Api}, and not a use of keys. */
+  public boolean has(MethodDescriptor method) {
+    return byRequest.containsKey(method.getInputType());
+  }
+
+  /** The permission that names a request in audit records; null for a use of keys. */
+  public @Nullable Permission permissionOf(Message request) {
+    Entry<?, ?> entry = byRequest.get(request.getDescriptorForType());
+    return entry == null ? null : entry.schema().permissions().get(0);
+  }
+
+  /** What a method asks for; empty if the schema names nothing. */
+  public static List<Permission> permissionsOf(MethodDescriptor method) {
+    return new Schema(method).permissions();
+  }
+
+  /**
+   * Reads a request from the log. What cannot be read is refused alike by a build that is too old
+   * for it and by one that knows that the feature level is too low.
+   */
+  @Override
+  public Intent read(CommandBody.Request request, int featureLevel) {
+    Entry<?, ?> entry = byNumber.get(request.operation());
+    return entry == null || entry.schema().since() > featureLevel
+        ? unreadable(Reason.FEATURE_NOT_ENABLED)
+        : read(entry, request, featureLevel);
+  }
+
+  private static <Q extends Message> Intent read(
+      Entry<Q, ?> entry, CommandBody.Request request, int featureLevel) {
+    Q message;
+    try {
+      @SuppressWarnings("unchecked") // the parser of a message makes messages of its type
+      Q parsed = (Q) entry.request().getParserForType().parseFrom(request.message());
+      message = parsed;
+      entry.schema().gate().check(message, featureLevel);
+    } catch (InvalidProtocolBufferException e) {
+      return unreadable(Reason.INVALID_ARGUMENT);
+    } catch (RefusedException e) {
+      return unreadable(Reason.FEATURE_NOT_ENABLED);
+    }
+    Intent.Subject subject = entry.schema().subject(message, details(request.settled()));
+    try {
+      LongPrincipals.check(message, featureLevel);
+      return new Intent(subject, entry.operation().read(message, request.settled()));
+    } catch (RefusedException e) {
+      return new Intent(
+          subject, new Intent.Unreadable(new Rejection(Reason.INVALID_ARGUMENT, e.description())));
+    }
+  }
+
+  private static Intent unreadable(Reason reason) {
+    return new Intent(
+        new Intent.Subject(Permission.READ_CLUSTER, "*", 0, List.of()),
+        new Intent.Unreadable(new Rejection(reason, "")));
+  }
+
+  private static List<Detail> details(Settled settled) {
+    List<Detail> details = new ArrayList<>();
+    KeyImage image = settled.image();
+    if (image != null) {
+      details.add(new Detail("image_digest", image.digest().toString()));
+      details.add(new Detail("commitment", image.commitment().toString()));
+    }
+    Permission imageFor = settled.imageFor();
+    if (imageFor != null) {
+      details.add(new Detail("made_for", imageFor.name()));
+    }
+    Digest commitment = settled.commitment();
+    if (commitment != null) {
+      details.add(new Detail("commitment", commitment.toString()));
+    }
+    if (!settled.members().isEmpty()) {
+      details.add(new Detail("members", String.join(",", settled.members())));
+    }
+    return details;
+  }
+}

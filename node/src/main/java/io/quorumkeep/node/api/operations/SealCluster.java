@@ -1,0 +1,32 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorumkeep.node.api.operations;
+
+import io.quorumkeep.node.domain.batch.Intent;
+import io.quorumkeep.node.domain.batch.Outcome;
+import io.quorumkeep.node.domain.batch.Settled;
+import io.quorumkeep.v1.SealRequest;
+import io.quorumkeep.v1.SealResponse;
+import java.util.concurrent.CompletableFuture;
+
+/** Seals the whole cluster, and says which members have carried it out. */
+final class SealCluster implements Operation<SealRequest, SealResponse> {
+  @Override
+  public Intent.Change read(SealRequest request, Settled settled) {
+    var unused = ReplicatedFields.reason(request.getReason());
+    return new Intent.Seal();
+  }
+
+  @Override
+  public CompletableFuture<SealResponse> answer(
+      SealRequest request, Outcome outcome, Workshop workshop) {
+    return workshop
+        .seals()
+        .confirm()
+        .thenApply(
+            report ->
+                SealResponse.newBuilder()
+                    .addAllSealedNodes(report.done())
+                    .addAllUnconfirmedNodes(report.unconfirmed())
+                    .build());
+  }
+}

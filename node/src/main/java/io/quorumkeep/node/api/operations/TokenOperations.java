@@ -1,0 +1,192 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorumkeep.node.api.operations;
+
+import com.google.protobuf.ByteString;
+import io.quorumkeep.node.crypto.LoginSecrets;
+import io.quorumkeep.node.crypto.SecretBytes;
+import io.quorumkeep.node.domain.Digest;
+import io.quorumkeep.node.domain.Reason;
+import io.quorumkeep.node.domain.batch.Intent;
+import io.quorumkeep.node.domain.batch.Outcome;
+import io.quorumkeep.node.domain.batch.Settled;
+import io.quorumkeep.node.domain.credential.LoginToken;
+import io.quorumkeep.node.domain.credential.RevokedTokens;
+import io.quorumkeep.node.domain.credential.TokenCommand;
+import io.quorumkeep.node.domain.credential.TokenFilter;
+import io.quorumkeep.v1.CreateTokenRequest;
+import io.quorumkeep.v1.CreateTokenResponse;
+import io.quorumkeep.v1.GetTokenRequest;
+import io.quorumkeep.v1.GetTokenResponse;
+import io.quorumkeep.v1.ListTokensRequest;
+import io.quorumkeep.v1.ListTokensResponse;
+import io.quorumkeep.v1.RenewTokenRequest;
+import io.quorumkeep.v1.RenewTokenResponse;
+import io.quorumkeep.v1.RevokeTokenRequest;
+import io.quorumkeep.v1.RevokeTokenResponse;
+import io.quorumkeep.v1.RevokeTokensRequest;
+import io.quorumkeep.v1.RevokeTokensResponse;
+import java.time.Duration;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The operations of {@code CredentialService} that are about tokens. A login has no request id: a
+ * remembered answer could give the token of one credential to the holder of another.
+ */
+final class TokenOperations {
+  private static final Duration USUAL_LIFETIME = Duration.ofHours(1);
+  private static final Pattern ID = Pattern.compile("([0-9a-f]{32})?");
+  private static final Pattern ISSUER = Pattern.compile("(issuers/[a-z0-9][a-z0-9-]{0,62})?");
+
+  private TokenOperations() {}
+
+  static void declare(Operations to) {
+    to.add(
+        CreateTokenRequest.getDefaultInstance(),
+        CreateTokenResponse.getDefaultInstance(),
+        new Create());
+    to.change(
+        GetTokenRequest.getDefaultInstance(),
+        GetTokenResponse.getDefaultInstance(),
+        request -> new Intent.ChangeToken(new TokenCommand.Get()));
+    to.change(
+        RenewTokenRequest.getDefaultInstance(),
+        RenewTokenResponse.getDefaultInstance(),
+        request ->
+            new Intent.ChangeToken(
+                new TokenCommand.Renew(
+                    request.hasLifetime() ? lifetime(request.getLifetime()) : null)));
+    to.change(
+        RevokeTokenRequest.getDefaultInstance(),
+        RevokeTokenResponse.getDefaultInstance(),
+        request -> new Intent.ChangeToken(new TokenCommand.Revoke(id(request.getTokenId()))));
+    to.question(
+        ListTokensRequest.getDefaultInstance(),
+        ListTokensResponse.getDefaultInstance(),
+        TokenOperations::list);
+    to.add(
+        RevokeTokensRequest.getDefaultInstance(),
+        RevokeTokensResponse.getDefaultInstance(),
+        new RevokeAll());
+  }
+
+  private static Operations.Reply<ListTokensResponse> list(ListTokensRequest request) {
+    TokenFilter filter = filter(request.getIssuer(), request.getPrincipal());
+    PageRequest asked = PageRequest.of(request, request.getPageSize(), request.getPageToken());
+    String after = asked.afterId();
+    return (sight, workshop) -> {
+      Page<LoginToken, io.quorumkeep.v1.Token> page =
+          asked.of(
+              workshop.queries().tokens(filter, after, asked.size() + 1), TokenOperations::message);
+      return ListTokensResponse.newBuilder()
+          .addAllTokens(page.messages())
+          .setNextPageToken(page.next(LoginToken::id))
+          .build();
+    };
+  }
+
+  private static TokenFilter filter(String issuer, String principal) {
+    if (!ISSUER.matcher(issuer).matches()) {
+      throw RefusedException.ofField(
+          ErrorCatalog.INVALID_NAME,
+          "issuer",
+          "expected issuers/{issuer}, with the name that the issuer has in the configuration");
+    }
+    try {
+      return TokenFilter.of(issuer, principal);
+    } catch (IllegalArgumentException e) {
+      throw RefusedException.ofField(ErrorCatalog.INVALID_NAME, "principal", e);
+    }
+  }
+
+  private static String id(String text) {
+    if (!ID.matcher(text).matches()) {
+      throw RefusedException.ofField(
+          ErrorCatalog.INVALID_NAME,
+          "token_id",
+          "the id of a token has 32 hexadecimal digits, as audit records show it");
+    }
+    return text;
+  }
+
+  private static Duration lifetime(com.google.protobuf.Duration asked) {
+    Duration lifetime = ReplicatedFields.duration("lifetime", asked);
+    if (lifetime.toSeconds() < 1) {
+      throw RefusedException.ofField(
+          ErrorCatalog.INVALID_ARGUMENT, "lifetime", "a token lives for one second at least");
+    }
+    return lifetime;
+  }
+
+  static io.quorumkeep.v1.Token message(LoginToken token) {
+    String credential = token.source().credential();
+    return io.quorumkeep.v1.Token.newBuilder()
+        .setTokenId(token.id())
+        .setPrincipal(token.principal().uri())
+        .setCredential(credential.isEmpty() ? "certificate" : credential)
+        .setCreateTime(TimeMessages.of(token.createdAt()))
+        .setRenewTime(TimeMessages.of(token.renewedAt()))
+        .setExpireTime(TimeMessages.of(token.expiresAt()))
+        .setLifetime(TimeMessages.of(token.lifetime()))
+        .build();
+  }
+
+  /** Draws the token. The log gets only its digest. */
+  private static final class Create implements Operation<CreateTokenRequest, CreateTokenResponse> {
+    @Override
+    public CreateTokenRequest complete(CreateTokenRequest request, Workshop workshop) {
+      try (SecretBytes token =
+          workshop.materials().randomBytes(LoginSecrets.RANDOM_BYTES, LoginSecrets::token)) {
+        return request.toBuilder().setSecret(token.lend(ByteString::copyFrom)).build();
+      }
+    }
+
+    @Override
+    public Settled settle(CreateTokenRequest request, Workshop workshop, @Nullable Reason refused) {
+      try (SecretBytes token = SecretBytes.takeOwnership(request.getSecret().toByteArray())) {
+        return Settled.ofNonce(new Digest(token.lend(LoginSecrets::digest)), null);
+      }
+    }
+
+    @Override
+    public Intent.Change read(CreateTokenRequest request, Settled settled) {
+      return new Intent.ChangeToken(
+          new TokenCommand.Create(
+              LoginSecrets.tokenId(ReplicatedFields.settled(settled.nonce()).bytes()),
+              request.hasLifetime() ? lifetime(request.getLifetime()) : USUAL_LIFETIME));
+    }
+
+    @Override
+    public CompletableFuture<CreateTokenResponse> answer(
+        CreateTokenRequest request, Outcome outcome, Workshop workshop) {
+      return CompletableFuture.completedFuture(
+          Operations.showing(CreateTokenResponse.getDefaultInstance(), outcome).toBuilder()
+              .setSecret(request.getSecret())
+              .build());
+    }
+  }
+
+  private static final class RevokeAll
+      implements Operation<RevokeTokensRequest, RevokeTokensResponse> {
+    @Override
+    public Intent.Change read(RevokeTokensRequest request, Settled settled) {
+      var unused = ReplicatedFields.reason(request.getReason());
+      if (request.getIssuer().isEmpty() && request.getPrincipal().isEmpty()) {
+        throw RefusedException.ofField(
+            ErrorCatalog.INVALID_ARGUMENT, "principal", "name an issuer, a principal or both");
+      }
+      return new Intent.ChangeToken(
+          new TokenCommand.RevokeAll(filter(request.getIssuer(), request.getPrincipal())));
+    }
+
+    @Override
+    public CompletableFuture<RevokeTokensResponse> answer(
+        RevokeTokensRequest request, Outcome outcome, Workshop workshop) {
+      RevokedTokens revoked = (RevokedTokens) Objects.requireNonNull(outcome.resource());
+      return CompletableFuture.completedFuture(
+          RevokeTokensResponse.newBuilder().setRevokedTokens(revoked.count()).build());
+    }
+  }
+}

@@ -1,0 +1,56 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorumkeep.node.crypto.algorithm;
+
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Tries all quick algorithms after the start of a node, one after the other. It rests nine times as
+ * long as it works, because a node that starts has better things to do with its processors. Nobody
+ * needs to wait for it: what is used earlier, or slow, is tried when it is used.
+ */
+public final class BackgroundSelfTest implements AutoCloseable {
+  private static final Logger LOG = LoggerFactory.getLogger(BackgroundSelfTest.class);
+  private static final int REST = 9;
+  private static final long FIRST_REST_NANOS = TimeUnit.SECONDS.toNanos(2);
+
+  private final AlgorithmSelfTest algorithms;
+  private final CountDownLatch stopped = new CountDownLatch(1);
+
+  private BackgroundSelfTest(AlgorithmSelfTest algorithms) {
+    this.algorithms = algorithms;
+  }
+
+  /** Begins on a thread of its own. */
+  public static BackgroundSelfTest start(AlgorithmSelfTest algorithms) {
+    BackgroundSelfTest test = new BackgroundSelfTest(algorithms);
+    Thread thread = new Thread(test::run, "self-test");
+    thread.setDaemon(true);
+    thread.start();
+    return test;
+  }
+
+  private void run() {
+    try {
+      long rest = FIRST_REST_NANOS;
+      while (!stopped.await(rest, TimeUnit.NANOSECONDS)) {
+        long begin = System.nanoTime();
+        if (!algorithms.tryNext()) {
+          LOG.info("all quick algorithms were tried");
+          return;
+        }
+        rest = REST * (System.nanoTime() - begin);
+      }
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    }
+  }
+
+  /** Does not wait for an algorithm that is being tried. */
+  @Override
+  public void close() {
+    stopped.countDown();
+  }
+}

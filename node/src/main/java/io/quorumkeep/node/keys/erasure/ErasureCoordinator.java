@@ -1,0 +1,481 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorumkeep.node.keys.erasure;
+
+import com.google.protobuf.ByteString;
+import com.google.protobuf.UnsafeByteOperations;
+import io.quorumkeep.node.crypto.EpochSecrets;
+import io.quorumkeep.node.domain.Rejection;
+import io.quorumkeep.node.domain.batch.CommandBody;
+import io.quorumkeep.node.domain.batch.Outcome;
+import io.quorumkeep.node.domain.erasure.EpochOffer;
+import io.quorumkeep.node.domain.erasure.ErasureCommand;
+import io.quorumkeep.node.domain.erasure.ErasureDecider;
+import io.quorumkeep.node.domain.erasure.ErasurePhase;
+import io.quorumkeep.node.domain.erasure.ErasureRun;
+import io.quorumkeep.node.domain.erasure.ErasureState;
+import io.quorumkeep.node.domain.erasure.RewrapItem;
+import io.quorumkeep.node.keys.seal.EpochFileException;
+import io.quorumkeep.node.keys.seal.HandoverException;
+import io.quorumkeep.node.runtime.time.Loop;
+import io.quorumkeep.raft.LogHistory;
+import io.quorumkeep.raft.PeerChannel;
+import io.quorumkeep.raft.PeerId;
+import io.quorumkeep.raft.ReplicatedLog;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.BiConsumer;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Keeps the epoch secrets of this node as the log has them, and drives erasures: as a member, to
+ * get the secrets that it lacks, and to forget the old ones; as the leader, to make the next one,
+ * to turn the epoch and to move what lives.
+ *
+ * <p>It remembers nothing that matters. Every look begins with the replicated state and with the
+ * secrets that this node has, and takes the one step that is missing, so it goes on after a crash
+ * and on another leader. It begins after a barrier: with the state of before a restart it might
+ * take a secret that is current by now for one that came to nothing, and destroy it.
+ *
+ * <p>Confined to one scheduler, which writes to the epoch file and so may block for a moment.
+ */
+public final class ErasureCoordinator {
+  /** The request for epoch secrets. */
+  public static final String REQUEST_METHOD = "RequestEpochSecrets";
+
+  private static final Logger LOG = LoggerFactory.getLogger(ErasureCoordinator.class);
+  private static final Duration TICK = Duration.ofMillis(250);
+  private static final Duration PROPOSAL_TIMEOUT = Duration.ofSeconds(10);
+
+  /** Looks after which an epoch turns though a member lacks its secret: about three seconds. */
+  private static final int GRACE_TICKS = 12;
+
+  /** Looks after which a leader offers another secret, when nobody gives it the one on offer. */
+  private static final int FETCH_TICKS = 40;
+
+  /** Looks between two attempts at what failed for a reason that lasts: about a minute. */
+  private static final int REST_TICKS = 240;
+
+  /** Looks that are left out when the epoch file cannot be written: about ten seconds. */
+  private static final int FILE_REST_TICKS = 40;
+
+  /** Rewrap commands under way: enough for a full round of the log. */
+  private static final int WINDOW = 8;
+
+  /** Requests of others under way from which on there is one at a time. */
+  private static final int BUSY = 32;
+
+  private final Identity identity;
+  private final ErasureParts parts;
+  private final Loop loop;
+  private final EpochFetch missing;
+  private final Rewrapping rewrapping;
+  private @Nullable ReplicatedLog log;
+  private @Nullable PeerChannel channel;
+  private boolean current;
+  private boolean busy;
+  private boolean pausing;
+  private int rewrapsInFlight;
+  private int majorityTicks;
+  private int fetchTicks;
+  private int scheduleTicks = REST_TICKS;
+  private int restTicks;
+  private int fileRestTicks;
+
+  /**
+   * Who this node is.
+   *
+   * @param name as a member
+   * @param members all members at the moment, this one among them
+   * @param scheduled whether to begin an erasure each day that versions were destroyed
+   */
+  public record Identity(PeerId name, Supplier<List<PeerId>> members, boolean scheduled) {}
+
+  public ErasureCoordinator(Identity identity, ErasureParts parts) {
+    this.identity = identity;
+    this.parts = parts;
+    this.loop = new Loop(parts.scheduler(), TICK);
+    this.missing = new EpochFetch(parts);
+    this.rewrapping = new Rewrapping(parts.store(), parts.materials(), parts.commands().largest());
+  }
+
+  /** Begins to look. */
+  public void start(ReplicatedLog replicatedLog, PeerChannel peers) {
+    log = replicatedLog;
+    channel = peers;
+    loop.start(this::tick);
+  }
+
+  /** Ends. What is under way comes to nothing here, and goes on elsewhere or after a restart. */
+  public void stop() {
+    loop.stop();
+  }
+
+  /**
+   * Answers {@link #REQUEST_METHOD}: those of the secrets asked for that this node has.
+   *
+   * @throws HandoverException if this node has those of another cluster
+   */
+  public ByteString onRequest(ByteString request) {
+    return UnsafeByteOperations.unsafeWrap(parts.vault().answer(request.toByteArray()));
+  }
+
+  private void tick() {
+    pausing = false;
+    countTicks();
+    look();
+  }
+
+  private void countTicks() {
+    ErasureRun run = parts.epochs().get().run();
+    boolean waitsToTurn =
+        run != null && run.phase() == ErasurePhase.DISTRIBUTING && run.isHeldByMajority();
+    majorityTicks = waitsToTurn ? majorityTicks + 1 : 0;
+    fetchTicks = run != null && missing.lacksOffer(run) ? fetchTicks + 1 : 0;
+    scheduleTicks++;
+    restTicks = Math.max(0, restTicks - 1);
+    fileRestTicks = Math.max(0, fileRestTicks - 1);
+  }
+
+  /** Takes the step that is missing, if there is one. */
+  private void look() {
+    if (loop.isStopped() || busy || fileRestTicks > 0 || !mayHaveSecrets()) {
+      return;
+    }
+    try {
+      String clusterId = parts.facts().get().clusterId();
+      parts.vault().begun(clusterId, parts.epochs().get().secrets().get(EpochSecrets.FIRST));
+      if (!current) {
+        if (!pausing) {
+          catchUp();
+        }
+        return;
+      }
+      ErasureState state = parts.epochs().get();
+      if (parts.admission().check() != null) {
+        // Getting secrets destroys nothing, and the node needs them to unseal.
+        if (missing.lacksSecret(state)) {
+          fetch();
+        }
+        return;
+      }
+      tidy(state);
+      if (!takePart(state) && leads()) {
+        lead(state);
+      }
+    } catch (EpochFileException e) {
+      rest(e);
+    }
+  }
+
+  private void rest(EpochFileException e) {
+    LOG.error("the epoch secrets cannot be stored; this is tried again soon", e);
+    fileRestTicks = FILE_REST_TICKS;
+  }
+
+  /** Whether there is a cluster that is not sealed, and no other one's secrets are in the way. */
+  private boolean mayHaveSecrets() {
+    String clusterId = parts.facts().get().clusterId();
+    if (clusterId.isEmpty() || isLocked()) {
+      return false;
+    }
+    String conflict = parts.vault().conflictWith(clusterId);
+    if (!conflict.isEmpty() && restTicks == 0) {
+      LOG.error("this node is sealed: {}", conflict);
+      restTicks = REST_TICKS;
+    }
+    return conflict.isEmpty();
+  }
+
+  private boolean isLocked() {
+    return parts.vault().lock().order() != 0;
+  }
+
+  private boolean leads() {
+    ReplicatedLog known = log;
+    return known != null && known.status().isLeader();
+  }
+
+  private void catchUp() {
+    await(
+        parts.commands().barrier(),
+        (outcome, failure) -> {
+          current = failure == null;
+          pausing = failure != null;
+        });
+  }
+
+  // ---- as a member ----
+
+  /** Forgets secrets that nothing is, or will be, wrapped under. */
+  private void tidy(ErasureState state) {
+    ErasureRun run = state.run();
+    boolean done = run == null || run.isAttestedBy(self()) || !isMember(run);
+    if (done && !missing.lacksSecret(state) && state.needsNothingBefore(state.epoch())) {
+      forgetBefore(state.epoch());
+    }
+  }
+
+  private void forgetBefore(int epoch) {
+    for (int old : parts.vault().secrets().epochs()) {
+      if (old < epoch) {
+        parts.vault().forget(old);
+        LOG.info("overwrote the secret of epoch {}", old);
+      }
+    }
+  }
+
+  /** Whether this member had something to do, or has not what it needs yet. */
+  private boolean takePart(ErasureState state) {
+    ErasureRun run = state.run();
+    if (missing.lacksSecret(state)) {
+      if (run != null && mayReplaceOffer(run) && leads()) {
+        return false;
+      }
+      fetch();
+      return true;
+    }
+    EpochOffer offer = run == null ? null : run.offer();
+    if (run == null || offer == null || !isMember(run)) {
+      return false;
+    }
+    if (!run.holders().contains(self())) {
+      propose(new ErasureCommand.HoldEpoch(run.toEpoch(), self(), offer.fingerprint()));
+      return true;
+    }
+    if (run.phase() == ErasurePhase.PURGING && !run.isAttestedBy(self())) {
+      purge(run);
+      return true;
+    }
+    return false;
+  }
+
+  private boolean mayReplaceOffer(ErasureRun run) {
+    return !parts.vault().isSealed()
+        && run.phase() == ErasurePhase.DISTRIBUTING
+        && fetchTicks >= FETCH_TICKS
+        && !run.isHeldByMajority();
+  }
+
+  /** Asks the others for what is missing. */
+  private void fetch() {
+    PeerChannel known = channel;
+    if (pausing || known == null) {
+      return;
+    }
+    pausing = true;
+    await(missing.fetch(known, others()), (done, failure) -> {});
+  }
+
+  /**
+   * Gives up history, forgets the old epoch, and says so, in this order: a crash in between repeats
+   * what was done, and nothing is attested that was not.
+   */
+  private void purge(ErasureRun run) {
+    if (pausing) {
+      return;
+    }
+    pausing = true;
+    await(
+        parts.history().drop(),
+        (history, failure) -> {
+          if (history == null || history.snapshotIndex() < run.purgeIndex()) {
+            LOG.warn("cannot give up history before index {} yet", run.purgeIndex(), failure);
+          } else {
+            attest(run, history);
+          }
+        });
+  }
+
+  private void attest(ErasureRun run, LogHistory history) {
+    if (parts.vault().isSealed()) {
+      // Nothing is in memory, so nothing would be overwritten on disk.
+      return;
+    }
+    if (parts.admission().check() != null) {
+      return;
+    }
+    forgetBefore(run.toEpoch());
+    propose(
+        new ErasureCommand.AttestErasure(
+            run.toEpoch(), self(), history.snapshotIndex(), history.firstLogIndex()));
+  }
+
+  // ---- as the leader ----
+
+  private void lead(ErasureState state) {
+    ErasureRun run = state.run();
+    if (run == null) {
+      beginIfDue(state);
+      return;
+    }
+    switch (run.phase()) {
+      case DISTRIBUTING -> distribute(state, run);
+      case REWRAPPING -> {
+        if (state.remaining() == 0) {
+          propose(new ErasureCommand.CompleteRewrap(run.toEpoch()));
+        } else {
+          rewrap(run);
+        }
+      }
+      case PURGING -> rewrapping.restart();
+    }
+  }
+
+  private void beginIfDue(ErasureState state) {
+    if (identity.scheduled()
+        && scheduleTicks >= REST_TICKS
+        && ErasureDecider.isDue(state, parts.time().now())) {
+      scheduleTicks = 0;
+      propose(
+          new ErasureCommand.Start(
+              identity.members().get().stream().map(PeerId::value).toList(), "scheduled", true));
+    }
+  }
+
+  private void distribute(ErasureState state, ErasureRun run) {
+    EpochOffer offer = run.offer();
+    if (offer == null) {
+      offer(run, "");
+    } else if (missing.lacksOffer(run)) {
+      LOG.warn(
+          "nobody gives the secret of epoch {} that is on offer: making another", run.toEpoch());
+      offer(run, offer.fingerprint());
+    } else if (mayTurn(run) && state.unfinished() == 0) {
+      rewrapping.restart();
+      propose(new ErasureCommand.TurnEpoch(run.toEpoch()));
+    }
+  }
+
+  /** A majority is enough, but a member that is a little late would have to refuse requests. */
+  private boolean mayTurn(ErasureRun run) {
+    boolean all = run.holders().size() == run.members().size();
+    return all || (run.isHeldByMajority() && majorityTicks >= GRACE_TICKS);
+  }
+
+  private void offer(ErasureRun run, String replaces) {
+    if (!isMember(run) || pausing) {
+      return;
+    }
+    if (!replaces.isEmpty() || !parts.vault().secrets().has(run.toEpoch())) {
+      parts.vault().create(run.toEpoch());
+    }
+    String fingerprint = parts.vault().fingerprint(run.toEpoch());
+    if (fingerprint == null) {
+      throw new IllegalStateException("a secret that was just made is not there");
+    }
+    propose(
+        new ErasureCommand.OfferEpoch(
+            run.toEpoch(), new EpochOffer(fingerprint, self()), replaces));
+  }
+
+  private void rewrap(ErasureRun run) {
+    if (restTicks > 0) {
+      return;
+    }
+    int window = parts.load().getAsInt() > BUSY ? 1 : WINDOW;
+    while (rewrapsInFlight < window && !pausing && !rewrapping.isAtEnd()) {
+      List<RewrapItem> items = rewrapping.next(run.toEpoch());
+      if (!items.isEmpty()) {
+        propose(run, items);
+      }
+    }
+    if (rewrapping.isAtEnd() && rewrapsInFlight == 0 && !pausing) {
+      // The next pass, at the next tick or later, finds what this one could not move.
+      if (rewrapping.unreadable() > 0) {
+        LOG.error(
+            "{} materials do not open here: the erasure waits until another leader moves them, or"
+                + " they are destroyed",
+            rewrapping.unreadable());
+        restTicks = REST_TICKS;
+      }
+      rewrapping.restart();
+      pausing = true;
+    }
+  }
+
+  private void propose(ErasureRun run, List<RewrapItem> items) {
+    rewrapsInFlight++;
+    var unused =
+        submit(new ErasureCommand.RewrapMaterials(run.toEpoch(), items))
+            .whenComplete(
+                (outcome, failure) ->
+                    parts
+                        .scheduler()
+                        .execute(
+                            () -> {
+                              rewrapsInFlight--;
+                              pausing |= failure != null || outcome.rejection() != null;
+                              look();
+                            }));
+  }
+
+  // ---- both ----
+
+  private void propose(ErasureCommand step) {
+    if (pausing && !(step instanceof ErasureCommand.AttestErasure)) {
+      return;
+    }
+    await(
+        submit(step),
+        (outcome, failure) -> {
+          Rejection rejection = outcome == null ? null : outcome.rejection();
+          if (failure != null || rejection != null) {
+            LOG.debug("a step of the erasure was not taken: {} {}", step, rejection, failure);
+            pausing = true;
+          }
+        });
+  }
+
+  private CompletableFuture<Outcome> submit(ErasureCommand step) {
+    return parts.commands().submit(new CommandBody.Erase(step), PROPOSAL_TIMEOUT);
+  }
+
+  /** Looks at nothing else until {@code future} is done and {@code then} was run, here. */
+  private <T> void await(
+      CompletableFuture<T> future, BiConsumer<@Nullable T, @Nullable Throwable> then) {
+    busy = true;
+    var unused =
+        future.whenComplete(
+            (value, failure) ->
+                parts
+                    .scheduler()
+                    .execute(
+                        () -> {
+                          busy = false;
+                          if (!loop.isStopped()) {
+                            accept(then, value, failure);
+                            look();
+                          }
+                        }));
+  }
+
+  private <T> void accept(
+      BiConsumer<@Nullable T, @Nullable Throwable> then,
+      @Nullable T value,
+      @Nullable Throwable failure) {
+    try {
+      if (failure instanceof EpochFileException unstored) {
+        throw unstored;
+      }
+      then.accept(value, failure);
+    } catch (EpochFileException e) {
+      rest(e);
+    }
+  }
+
+  private String self() {
+    return identity.name().value();
+  }
+
+  private boolean isMember(ErasureRun run) {
+    return run.members().contains(self());
+  }
+
+  private List<PeerId> others() {
+    return identity.members().get().stream().filter(peer -> !peer.equals(identity.name())).toList();
+  }
+}

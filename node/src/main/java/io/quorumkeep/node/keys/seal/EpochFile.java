@@ -1,0 +1,221 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorumkeep.node.keys.seal;
+
+import io.quorumkeep.node.crypto.EpochSecrets;
+import io.quorumkeep.node.crypto.SecretBytes;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.List;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * This node's own copy of the epoch secrets, sealed under the root key.
+ *
+ * <p>It is outside the log, the store, snapshots and backups, has a fixed size and is overwritten
+ * in place: a file written beside it and renamed would leave the secrets of a forgotten epoch in
+ * free blocks. Flash storage and copy-on-write file systems keep old blocks all the same; encrypt
+ * such disks.
+ *
+ * <p>Two slots hold the same. Writing number n begins with slot n mod 2 and touches the other one
+ * only when that is on the disk. So the slot that is written first is always the one that was
+ * written last before, the only one that a crash or a failed write can have damaged, and the other
+ * one is whole.
+ *
+ * <p>One process owns the file. Safe from any thread.
+ */
+public final class EpochFile implements EpochStore {
+  /** What to do about a file that cannot be used. */
+  static final String REMEDY =
+      " If the other members of the cluster are up, move the file away and restart this node: it"
+          + " asks them for the secrets. Never do that on all members at once: without an epoch"
+          + " secret no key can be opened.";
+
+  private final Path path;
+  private final SlotDisk disk;
+  private final Seal seal;
+  private final LockFile lock;
+  private @Nullable EpochSlot latest;
+
+  /** Takes over what is on {@code disk}, and brings both slots up to date. */
+  EpochFile(Path path, SlotDisk disk, Seal seal) throws IOException {
+    this.path = path;
+    this.disk = disk;
+    this.seal = seal;
+    this.lock = LockFile.beside(path);
+    this.latest = recover(disk.read());
+  }
+
+  /**
+   * Opens the file, or makes an empty one, and repairs the slot that a crash left behind. Does not
+   * unseal anything.
+   *
+   * @throws EpochFileException if it is open to others, or whole in neither slot
+   */
+  public static EpochFile open(Path path, Seal seal) {
+    try {
+      return new EpochFile(path, SlotFile.open(path), seal);
+    } catch (IOException e) {
+      throw new EpochFileException("cannot open the epoch file " + path, e);
+    }
+  }
+
+  @Override
+  public synchronized String clusterId() {
+    return latest == null ? "" : latest.clusterId();
+  }
+
+  @Override
+  public synchronized EpochSecrets load() {
+    EpochSecrets secrets = new EpochSecrets();
+    if (latest == null) {
+      return secrets;
+    }
+    try (SecretBytes plaintext = seal.unseal(latest.sealed(), associatedData(latest.clusterId()))) {
+      plaintext.lend(bytes -> decode(bytes, secrets));
+      if (seal.isOutdated()) {
+        overwrite(latest.clusterId(), secrets, /* without= */ -1);
+      }
+      return secrets;
+    } catch (UnsealException e) {
+      secrets.close();
+      throw new UnsealException("epoch file " + path + ": " + e.getMessage(), e);
+    }
+  }
+
+  @Override
+  public synchronized void store(String clusterId, EpochSecrets secrets) {
+    if (!UUID.fromString(clusterId).toString().equals(clusterId)) {
+      throw new IllegalArgumentException("a cluster id is a UUID in lower case: " + clusterId);
+    }
+    overwrite(clusterId, secrets, /* without= */ -1);
+  }
+
+  /** Forgetting an epoch that is gone already overwrites both slots once more. */
+  @Override
+  public synchronized void forget(EpochSecrets secrets, int epoch) {
+    if (secrets.epochs().equals(List.of(epoch))) {
+      throw new IllegalArgumentException(
+          "epoch " + epoch + " is the only one and cannot be forgotten");
+    }
+    overwrite(clusterId(), secrets, epoch);
+    secrets.remove(epoch);
+  }
+
+  @Override
+  public synchronized void rotateRootKey(EpochSecrets secrets) {
+    seal.rotate();
+    overwrite(clusterId(), secrets, /* without= */ -1);
+  }
+
+  @Override
+  public synchronized void forgetRootKey() {
+    seal.forget();
+  }
+
+  @Override
+  public List<String> rootKeyProviders() {
+    return seal.openers();
+  }
+
+  @Override
+  public void lock(long order) {
+    lock.write(order);
+  }
+
+  @Override
+  public long lockedBy() {
+    return lock.order();
+  }
+
+  private void overwrite(String clusterId, EpochSecrets secrets, int without) {
+    EpochSlot before = latest;
+    long generation = before == null ? 1 : before.generation() + 1;
+    EpochSlot next = new EpochSlot(generation, clusterId, sealAll(clusterId, secrets, without));
+    byte[] bytes = next.encode();
+    int first = firstSlotOf(next);
+    try {
+      disk.write(first, bytes);
+      // Even if the rest fails: the next writing must not begin with the slot that is whole now.
+      latest = next;
+      disk.write(1 - first, bytes);
+    } catch (IOException e) {
+      throw new EpochFileException("cannot overwrite the epoch file " + path, e);
+    }
+  }
+
+  private static int firstSlotOf(EpochSlot slot) {
+    return (int) (slot.generation() % 2);
+  }
+
+  /**
+   * Finds the newest slot that is whole, and writes it to the other one. That is done even if both
+   * look the same: after a write that failed, a slot may look whole and not be on the disk.
+   *
+   * @return null if nothing was ever stored
+   */
+  private @Nullable EpochSlot recover(byte[] content) throws IOException {
+    byte[][] slots = {
+      Arrays.copyOf(content, EpochSlot.BYTES),
+      Arrays.copyOfRange(content, EpochSlot.BYTES, 2 * EpochSlot.BYTES)
+    };
+    EpochSlot newest = newer(EpochSlot.decode(slots[0]), EpochSlot.decode(slots[1]));
+    if (newest == null) {
+      // The first writing ends when neither slot is blank any more.
+      if (isBlank(slots[0]) || isBlank(slots[1])) {
+        return null;
+      }
+      throw new EpochFileException(
+          "the epoch file " + path + " is damaged in both slots." + REMEDY);
+    }
+    byte[] bytes = newest.encode();
+    int at = firstSlotOf(newest);
+    if (!Arrays.equals(slots[at], bytes)) {
+      at = 1 - at;
+    }
+    byte[] other = slots[1 - at];
+    boolean untouched = isBlank(other) || EpochSlot.decode(other) != null;
+    if (untouched && !Arrays.equals(other, bytes)) {
+      // The last writing went no further than this slot, and may not have reached the disk.
+      disk.write(at, bytes);
+    }
+    disk.write(1 - at, bytes);
+    return newest;
+  }
+
+  private static boolean isBlank(byte[] slot) {
+    return Arrays.equals(slot, new byte[EpochSlot.BYTES]);
+  }
+
+  private static @Nullable EpochSlot newer(@Nullable EpochSlot one, @Nullable EpochSlot other) {
+    if (one == null || other == null) {
+      return one == null ? other : one;
+    }
+    return other.generation() > one.generation() ? other : one;
+  }
+
+  private byte[] sealAll(String clusterId, EpochSecrets secrets, int without) {
+    try {
+      seal.prepare();
+      try (SecretBytes secret = SecretBytes.takeOwnership(EpochRecord.encode(secrets, without))) {
+        return seal.seal(secret, associatedData(clusterId));
+      }
+    } catch (UnsealException e) {
+      throw new EpochFileException(
+          "cannot encrypt the epoch file " + path + ": " + e.getMessage(), e);
+    }
+  }
+
+  private static boolean decode(byte[] plaintext, EpochSecrets into) {
+    if (!EpochRecord.decode(plaintext, into)) {
+      throw new UnsealException("the unsealed bytes are not epoch secrets");
+    }
+    return true;
+  }
+
+  private static byte[] associatedData(String clusterId) {
+    return ("quorumkeep epoch file 1 " + clusterId).getBytes(StandardCharsets.US_ASCII);
+  }
+}

@@ -1,0 +1,53 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorumkeep.node.keys.seal;
+
+import io.quorumkeep.node.crypto.AesGcm;
+import java.security.GeneralSecurityException;
+import java.security.ProviderException;
+import javax.crypto.AEADBadTagException;
+import javax.crypto.Cipher;
+import javax.crypto.SecretKey;
+import javax.crypto.spec.GCMParameterSpec;
+
+/**
+ * One thing that a token is to do: encrypt or decrypt a few bytes with its key.
+ *
+ * @param encrypts whether to encrypt. That makes the key if the token has none with its label
+ */
+record TokenWork(TokenSettings settings, boolean encrypts, byte[] nonce, byte[] associatedData) {
+  /**
+   * Logs in, and has it done.
+   *
+   * @throws Token.WrongPinException if the token refuses the PIN
+   * @throws UnsealException if it cannot do it
+   */
+  byte[] run(byte[] input) {
+    try (Token token = Token.open(settings)) {
+      Cipher cipher = Cipher.getInstance("AES/GCM/NoPadding", token.provider());
+      cipher.init(
+          encrypts ? Cipher.ENCRYPT_MODE : Cipher.DECRYPT_MODE,
+          key(token),
+          new GCMParameterSpec(AesGcm.TAG_BYTES * Byte.SIZE, nonce));
+      cipher.updateAAD(associatedData);
+      return cipher.doFinal(input);
+    } catch (AEADBadTagException e) {
+      throw new UnsealException(
+          "the key " + settings.key() + " of the token is another one, or the bytes were changed",
+          e);
+    } catch (GeneralSecurityException | ProviderException e) {
+      throw new UnsealException("the token does not do its work: " + e.getMessage(), e);
+    }
+  }
+
+  private SecretKey key(Token token) throws GeneralSecurityException {
+    SecretKey key = token.key(settings.key());
+    if (key != null) {
+      return key;
+    }
+    if (!encrypts) {
+      throw new UnsealException(
+          "the token in slot " + settings.slot() + " has no key " + settings.key());
+    }
+    return token.create(settings.key());
+  }
+}

@@ -1,6 +1,0 @@
-// SPDX-License-Identifier: Apache-2.0
-/** How a node asks servers outside the cluster. Nothing of the state may enter here. */
-@NullMarked
-package io.quorumkeep.node.remote;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,22 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorumkeep.node.runtime.time;
+
+import java.util.Locale;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+
+/** A thread of the machine for each job, named after it. A thread starts with its first task. */
+public final class SystemThreads implements Threads {
+  private final Map<Job, ThreadScheduler> threads = new ConcurrentHashMap<>();
+
+  @Override
+  public ThreadScheduler of(Job job) {
+    return threads.computeIfAbsent(
+        job, first -> new ThreadScheduler(job.name().toLowerCase(Locale.ROOT).replace('_', '-')));
+  }
+
+  @Override
+  public void end(Job job) {
+    of(job).close();
+  }
+}

@@ -1,0 +1,70 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorumkeep.node.server.command;
+
+import io.quorumkeep.node.domain.KeyVersionName;
+import io.quorumkeep.node.domain.Restore;
+import io.quorumkeep.node.domain.key.Deadline;
+import io.quorumkeep.node.state.machine.LostRecords;
+import io.quorumkeep.node.state.machine.Repetition;
+import io.quorumkeep.node.state.machine.RestoreEntry;
+import java.util.function.Consumer;
+
+/** Tells the operator what a restore has lost, what it has made up for, and what is left to do. */
+record LossReport(LostRecords lost, RestoreEntry.Result result, Consumer<String> say) {
+  void print() {
+    Restore restore = result.restore();
+    Long count = restore.lostRecords();
+    if (count == null) {
+      say.accept(
+          "warning: what happened after "
+              + restore.stateAt()
+              + " is lost, and no trail or witness tells what that was. Revoked grants and"
+              + " credentials, and suspended or compromised keys, may work again. Name the"
+              + " old audit trail with --trail, or say --hold.");
+    } else if (count == 0) {
+      say.accept("No audit record is known after number " + (restore.sequence() - 1) + ".");
+    } else {
+      say.accept(
+          "Audit records "
+              + restore.sequence()
+              + " to "
+              + (restore.sequence() + count - 1)
+              + " are lost. "
+              + restore.replayedRecords()
+              + " of these "
+              + count
+              + " were read from the trail.");
+    }
+    lost.keys().forEach(key -> say.accept("lost key: " + key));
+    lost.highestVersions()
+        .forEach(
+            (key, version) ->
+                say.accept("lost rotation: " + key + " had reached version " + version));
+    list("repeated: ", Repetition.REPEATED);
+    list("lost, and not repeated because it forbids nothing: ", Repetition.LOST);
+    list("warning: could not be repeated: ", Repetition.FAILED);
+    for (Deadline due : result.postponed()) {
+      say.accept(
+          "destruction postponed to "
+              + due.at()
+              + ": "
+              + new KeyVersionName(due.key(), due.version()));
+    }
+    say.accept(
+        "The next rotation of each key skips "
+            + restore.skippedVersions()
+            + " version numbers, which the old cluster may have given out.");
+    if (result.sealed()) {
+      say.accept("The cluster is sealed by command, until 'quorumkeep cluster lift-seal'.");
+    }
+    if (restore.held()) {
+      say.accept(
+          "The cluster refuses uses of keys. Repeat the revocations that are missing,"
+              + " then run 'quorumkeep cluster accept-loss'.");
+    }
+  }
+
+  private void list(String label, Repetition kind) {
+    result.changes(kind).forEach(change -> say.accept(label + change.text()));
+  }
+}

@@ -1,0 +1,204 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorumkeep.node.server.command;
+
+import io.quorumkeep.audit.Checkpoint;
+import io.quorumkeep.audit.SignedNote;
+import io.quorumkeep.node.audit.export.PublishedRecord;
+import io.quorumkeep.node.audit.export.PublishedTrail;
+import io.quorumkeep.node.audit.export.SinkException;
+import io.quorumkeep.node.audit.export.kafka.TopicTrail;
+import io.quorumkeep.node.audit.witness.RemoteWitness;
+import io.quorumkeep.node.domain.audit.AuditRecord.Detail;
+import io.quorumkeep.node.domain.audit.ChainHead;
+import io.quorumkeep.node.domain.checkpoint.AuditTree;
+import io.quorumkeep.node.runtime.config.NodeConfig;
+import io.quorumkeep.node.server.setup.AuditStream;
+import io.quorumkeep.node.server.setup.NodeSettings;
+import io.quorumkeep.node.state.codec.ClusterFacts;
+import io.quorumkeep.node.state.codec.JcaSha256;
+import io.quorumkeep.node.state.machine.LostRecords;
+import io.quorumkeep.node.state.store.KeyValueStore;
+import io.quorumkeep.node.state.store.StateReader;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletionException;
+import java.util.function.Consumer;
+
+/** Asks the witnesses and the old audit trail what the former cluster did after a state. */
+final class LossSearch {
+  private static final String TOPIC = "kafka:";
+  private static final long PROGRESS = 1_000_000;
+
+  /** A topic is read from so long before the state, in case a broker's clock stamped it. */
+  private static final Duration SLACK = Duration.ofHours(1);
+
+  private final NodeConfig config;
+  private final StateReader state;
+  private final ClusterFacts facts;
+  private final LostRecords lost;
+  private final Consumer<String> say;
+  private boolean isWitnessSilent;
+  private boolean isOfFormerCluster;
+  private long records;
+  private long last;
+
+  LossSearch(NodeConfig config, KeyValueStore store, Consumer<String> say) {
+    this.config = config;
+    this.state = new StateReader(store);
+    this.facts = state.cluster();
+    this.lost = new LostRecords(store, new JcaSha256());
+    this.say = say;
+  }
+
+  /** Whether a witness may know of lost records, and did not say. */
+  boolean isWitnessSilent() {
+    return isWitnessSilent;
+  }
+
+  /**
+   * Searches.
+   *
+   * @param trails files, directories and topics; none for the configured topic or file
+   * @throws IllegalArgumentException if a trail that was named does not continue the state
+   */
+  LostRecords run(List<String> trails) throws IOException {
+    NodeSettings.witnesses(config.audit().evidence()).forEach(this::ask);
+    if (trails.isEmpty()) {
+      readConfigured();
+      return lost;
+    }
+    try {
+      readFiles(trails.stream().filter(trail -> !trail.startsWith(TOPIC)).map(Path::of).toList());
+      for (String trail : trails) {
+        if (trail.startsWith(TOPIC) && !readTopic(trail.substring(TOPIC.length()))) {
+          throw new IllegalArgumentException(
+              "there is no topic " + trail.substring(TOPIC.length()));
+        }
+      }
+      if (records > 0 && !isOfFormerCluster && lost.replayed() == 0) {
+        throw new IllegalArgumentException("it is not of the cluster " + facts.clusterId());
+      }
+    } catch (IllegalArgumentException e) {
+      throw new IllegalArgumentException(
+          "cannot use --trail. Name the old cluster's trail, or leave it out and say" + " --hold",
+          e);
+    }
+    return lost;
+  }
+
+  private void readConfigured() throws IOException {
+    NodeConfig.Kafka kafka = config.audit().kafka();
+    Path file = config.audit().file().path();
+    try {
+      if (kafka != null) {
+        var unused = readTopic(kafka.topic());
+      } else if (Files.exists(file)) {
+        readFiles(List.of(file));
+      }
+    } catch (SinkException e) {
+      say.accept("warning: " + e.getMessage() + ": " + e.getCause());
+    }
+    if (records > 0) {
+      say.accept(
+          "warning: the new cluster cannot publish to the old one's trail. Before you"
+              + " start it, set a new "
+              + (kafka == null ? "audit.file.path" : "audit.kafka.topic"));
+    }
+  }
+
+  private void readFiles(List<Path> given) throws IOException {
+    for (Path file : PublishedTrail.files(given)) {
+      say.accept("reading " + file);
+      if (!PublishedTrail.read(
+          file,
+          record -> {
+            take(record);
+            return true;
+          })) {
+        say.accept("warning: " + file + " is cut off or damaged after record " + last);
+        lost.reached(last + 1);
+      }
+    }
+  }
+
+  private boolean readTopic(String topic) {
+    NodeConfig.Kafka kafka = config.audit().kafka();
+    if (kafka == null) {
+      throw new IllegalArgumentException("the configuration has no audit.kafka to reach a topic");
+    }
+    say.accept("reading the topic " + topic);
+    return TopicTrail.read(
+        AuditStream.settings(kafka, topic), facts.logTime().minus(SLACK), this::take);
+  }
+
+  /** The trail of an earlier restore of the same state has another name, but continues it too. */
+  private void take(PublishedRecord published) {
+    last = published.record().sequence();
+    boolean isFormer = published.clusterId().equals(facts.clusterId());
+    isOfFormerCluster |= isFormer;
+    if (isFormer
+        || lost.replayed() > 0
+        || published
+            .record()
+            .details()
+            .contains(new Detail("former_cluster_id", facts.clusterId()))) {
+      lost.add(published.record(), published.after());
+    }
+    if (++records % PROGRESS == 0) {
+      say.accept("read up to record " + last);
+    }
+  }
+
+  /** What a witness publishes may be stale, so it is also asked for its size by an offer. */
+  private void ask(RemoteWitness witness) {
+    String origin = Checkpoint.originOf(facts.clusterId());
+    String own = state.checkpoint().note();
+    AuditTree tree = state.tree();
+    String trouble = "";
+    try {
+      Optional<SignedNote> published = witness.last(origin).join();
+      if (published.isEmpty()) {
+        return;
+      }
+      take(witness, origin, published.get());
+    } catch (CompletionException | IllegalArgumentException e) {
+      trouble = String.valueOf(e.getMessage());
+    }
+    try {
+      if (tree != null && !own.isEmpty()) {
+        RemoteWitness.Answer answer = witness.add(0, List.of(), SignedNote.parse(own)).join();
+        if (answer instanceof RemoteWitness.Answer.Holds holds) {
+          lost.reached(tree.firstSequence() + holds.size() - 1);
+          trouble = "";
+        }
+      }
+    } catch (CompletionException e) {
+      trouble = String.valueOf(e.getMessage());
+    }
+    if (!trouble.isEmpty()) {
+      isWitnessSilent = true;
+      say.accept(
+          "warning: the witness "
+              + witness.key().name()
+              + " does not say how far the old cluster got: "
+              + trouble);
+    }
+  }
+
+  private void take(RemoteWitness witness, String origin, SignedNote note) {
+    Checkpoint held = Checkpoint.parse(note.text());
+    if (!held.origin().equals(origin)
+        || note.signatures().stream()
+            .filter(witness.key()::isNamedBy)
+            .noneMatch(line -> witness.key().verifiesEd25519(note.text(), line.signature()))) {
+      throw new IllegalArgumentException(
+          "its checkpoint is not of this cluster, or not signed with the configured key");
+    }
+    say.accept("the witness " + witness.key().name() + " has seen audit record " + held.sequence());
+    lost.witnessed(new ChainHead(held.sequence(), held.chainHead()));
+  }
+}

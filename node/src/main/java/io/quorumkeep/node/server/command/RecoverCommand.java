@@ -1,0 +1,163 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorumkeep.node.server.command;
+
+import io.quorumkeep.node.crypto.EpochSecrets;
+import io.quorumkeep.node.crypto.SystemEntropy;
+import io.quorumkeep.node.domain.audit.AuditRecord.Detail;
+import io.quorumkeep.node.keys.seal.EpochFile;
+import io.quorumkeep.node.keys.seal.SharesSeal;
+import io.quorumkeep.node.keys.seal.UnsealException;
+import io.quorumkeep.node.runtime.config.NodeConfig;
+import io.quorumkeep.node.server.setup.NodeSettings;
+import io.quorumkeep.node.server.setup.RootOfTrust;
+import io.quorumkeep.node.state.codec.ClusterFacts;
+import io.quorumkeep.node.state.machine.ClusterStateMachine;
+import io.quorumkeep.node.state.store.KeyValueStore;
+import io.quorumkeep.node.state.store.rocksdb.RocksKeyValueStore;
+import io.quorumkeep.node.state.store.rocksdb.RocksTuning;
+import io.quorumkeep.raft.StartRefusedException;
+import io.quorumkeep.raft.config.RaftSettings;
+import io.quorumkeep.raft.ratis.StoppedMember;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/** Makes the first member of a new cluster from a member that was left of the old one. */
+@Command(
+    name = "recover",
+    mixinStandardHelpOptions = true,
+    description = {
+      "For a cluster that lost the disks of most members for good. Makes the first member of a new"
+          + " cluster from the data directory of a member that is left, which must be stopped.",
+      "The directory stays as it is. If you can start most members again, do that instead:"
+          + " see docs/operations/backup.md."
+    })
+public final class RecoverCommand implements Callable<Integer> {
+  private static final String OPERATION = "RECOVER_CLUSTER";
+  private static final int MAX_SHARE_BYTES = 1 << 16;
+
+  @Mixin private SuccessionOptions options = new SuccessionOptions();
+
+  @Option(
+      names = "--from",
+      converter = FileOption.class,
+      required = true,
+      paramLabel = "DIR",
+      description = "The data directory of the member that is left.")
+  private Path from = Path.of("data");
+
+  @Option(
+      names = "--share",
+      converter = FileOption.class,
+      paramLabel = "FILE",
+      description = "A file with a share of the unseal key, if the cluster has one.")
+  private List<Path> shares = List.of();
+
+  @Option(names = "--yes", description = "Begin the new cluster. Without it, nothing is changed.")
+  private boolean confirmed;
+
+  @Override
+  public Integer call() {
+    return options.run(this::recover);
+  }
+
+  private void recover(NodeConfig config) throws IOException {
+    RaftSettings raft = NodeSettings.raftSettings(config);
+    if (Files.exists(from.resolve("raft/log").resolve(raft.clusterId().toString()))) {
+      throw new StartRefusedException(
+          "the new cluster needs another cluster.name than "
+              + config.cluster().name()
+              + ", so that members of the old one and of the new one refuse each other");
+    }
+    if (!Files.exists(from.resolve("store"))) {
+      throw new StartRefusedException(from + " is no data directory of a node");
+    }
+    SystemEntropy entropy = new SystemEntropy();
+    // Stays open to the end, so that the old node cannot start meanwhile.
+    try (KeyValueStore old = RocksKeyValueStore.open(from.resolve("store"), RocksTuning.DEFAULT);
+        NewCluster cluster = NewCluster.in(config, entropy)) {
+      copy(old, cluster);
+      ClusterStateMachine state = cluster.stateMachine();
+      StoppedMember.catchUp(from.resolve("raft"), state);
+      ClusterFacts facts = state.facts();
+      tellWhereItEnds(facts);
+      if (!confirmed) {
+        options.begin(config, cluster, OPERATION, lastTime(facts), null);
+        options.say("Nothing was changed. Say --yes to begin the new cluster.");
+        return;
+      }
+      try (EpochSecrets secrets = secrets(config, entropy)) {
+        keepNeeded(secrets, state, facts);
+        options.begin(config, cluster, OPERATION, lastTime(facts), secrets);
+      }
+    }
+  }
+
+  private static Detail lastTime(ClusterFacts facts) {
+    return new Detail("last_time", facts.logTime().toString());
+  }
+
+  private void tellWhereItEnds(ClusterFacts facts) {
+    options.say(
+        "The last entry that this member has is number "
+            + facts.appliedIndex()
+            + ", of "
+            + facts.logTime()
+            + ". The last audit record is number "
+            + facts.auditHead().sequence()
+            + ".");
+  }
+
+  /** The last entries may have turned the epoch. What lives must open, and nothing else. */
+  private static void keepNeeded(
+      EpochSecrets secrets, ClusterStateMachine state, ClusterFacts facts) {
+    var erasure = state.erasure();
+    erasure
+        .secrets()
+        .forEach(
+            (epoch, fingerprint) -> {
+              boolean needed =
+                  epoch == erasure.epoch() || erasure.materials().byEpoch().containsKey(epoch);
+              if (needed && !secrets.has(epoch, facts.clusterId(), fingerprint)) {
+                throw new StartRefusedException(
+                    "this member lacks the secret of epoch "
+                        + epoch
+                        + ", so keys could not be opened: try with another member");
+              }
+              if (!needed) {
+                secrets.remove(epoch);
+              }
+            });
+    secrets.epochs().stream()
+        .filter(epoch -> !erasure.secrets().containsKey(epoch))
+        .forEach(secrets::remove);
+  }
+
+  /** By way of a checkpoint, so that the files of the old member are only read. */
+  private static void copy(KeyValueStore old, NewCluster cluster) {
+    Path checkpoint = cluster.data().resolve("checkpoint");
+    old.checkpoint(checkpoint);
+    cluster.store().restore(checkpoint);
+    NewCluster.delete(checkpoint);
+  }
+
+  private EpochSecrets secrets(NodeConfig config, SystemEntropy entropy) throws IOException {
+    RootOfTrust root = RootOfTrust.open(config.seal(), entropy);
+    try (var seal = root.seal()) {
+      SharesSeal people = root.shares();
+      for (Path share : shares) {
+        if (people == null) {
+          throw new UnsealException(
+              "the configuration has no seal.unsealKey, so it takes no share");
+        }
+        people.enter(FileOption.read(share, MAX_SHARE_BYTES));
+      }
+      return EpochFile.open(from.resolve("epoch"), seal).load();
+    }
+  }
+}

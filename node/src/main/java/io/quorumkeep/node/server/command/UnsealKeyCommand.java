@@ -1,0 +1,134 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorumkeep.node.server.command;
+
+import io.quorumkeep.node.crypto.SystemEntropy;
+import io.quorumkeep.node.crypto.bc.PkiException;
+import io.quorumkeep.node.keys.seal.SharesSeal;
+import io.quorumkeep.node.keys.seal.UnsealException;
+import io.quorumkeep.node.keys.seal.UnsealKey;
+import io.quorumkeep.node.server.setup.RootOfTrust;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Spec;
+
+/** Makes an unseal key for a cluster that exists. */
+@Command(
+    name = "unseal-key",
+    mixinStandardHelpOptions = true,
+    description = {
+      "Makes an unseal key, and prints the shares of it once, or encrypts them for their owners.",
+      "Name the file as seal.unsealKey in the configuration of each node, and restart one node"
+          + " after the other: see docs/operations/root-of-trust.md."
+    })
+public final class UnsealKeyCommand implements Callable<Integer> {
+  private static final int WRONG = 1;
+  private static final int MAX_SHARE_BYTES = 1 << 16;
+
+  @Option(
+      names = "--out",
+      converter = FileOption.class,
+      required = true,
+      paramLabel = "FILE",
+      description = "Where to put the public half, which is no secret.")
+  private Path out = Path.of("unseal-key.pem");
+
+  @Option(
+      names = "--shares",
+      defaultValue = "5",
+      paramLabel = "N",
+      description = "How many people get a share. Default: ${DEFAULT-VALUE}.")
+  private int shares = 5;
+
+  @Option(
+      names = "--threshold",
+      defaultValue = "3",
+      paramLabel = "K",
+      description = "How many of the shares open the cluster. Default: ${DEFAULT-VALUE}.")
+  private int threshold = 3;
+
+  @Option(
+      names = "--for",
+      converter = FileOption.class,
+      paramLabel = "CERTIFICATE",
+      description = {
+        "Encrypts a share for the owner of this certificate, and writes it to a file beside --out.",
+        "Name it once for each person, in place of --shares. Nothing is printed then."
+      })
+  private List<Path> people = List.of();
+
+  @Option(
+      names = "--renew",
+      converter = FileOption.class,
+      paramLabel = "FILE",
+      description = {
+        "Divides this unseal key anew instead of making another one. Needs enough of its shares.",
+        "The old shares stay valid, but do not fit together with the new ones."
+      })
+  private @Nullable Path old;
+
+  @Option(
+      names = "--share",
+      converter = FileOption.class,
+      paramLabel = "FILE",
+      description = "A file with a share of the key to --renew. Name as many as open it.")
+  private List<Path> oldShares = List.of();
+
+  @Spec private CommandSpec spec = CommandSpec.create();
+
+  @Override
+  public Integer call() {
+    if (FileOption.isStandard(out)) {
+      return refused("--out takes a file, because standard output has the shares");
+    }
+    int count = people.isEmpty() ? shares : people.size();
+    if (!NewUnsealKey.isPossible(threshold, count)) {
+      return refused(NewUnsealKey.POSSIBLE + "; each --for is one share");
+    }
+    PrintWriter terminal = spec.commandLine().getOut();
+    try (SharesSeal opened = open()) {
+      NewUnsealKey key = new NewUnsealKey(threshold, count, opened);
+      if (people.isEmpty()) {
+        key.write(out, terminal);
+      } else {
+        key.write(out, people, terminal);
+      }
+      return 0;
+    } catch (IOException e) {
+      return refused(FileOption.reason(e));
+    } catch (PkiException | UnsealException e) {
+      return refused(String.valueOf(e.getMessage()));
+    }
+  }
+
+  /** The old key with its shares; null if another one is to be made. */
+  private @Nullable SharesSeal open() throws IOException {
+    Path file = old;
+    if (file == null) {
+      return null;
+    }
+    SharesSeal seal =
+        new SharesSeal(() -> UnsealKey.read(file), RootOfTrust.tools(new SystemEntropy()));
+    for (Path share : oldShares) {
+      seal.enter(FileOption.read(share, MAX_SHARE_BYTES));
+    }
+    if (!seal.isComplete()) {
+      throw new UnsealException(
+          "there are too few shares: name "
+              + seal.key().threshold()
+              + " different ones with --share");
+    }
+    return seal;
+  }
+
+  private int refused(String why) {
+    spec.commandLine().getErr().println("error: " + why);
+    return WRONG;
+  }
+}

@@ -1,0 +1,72 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorumkeep.node.server.doctor;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.quorumkeep.node.runtime.config.NodeConfig;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipOutputStream;
+
+/** Collects what somebody else needs to find a fault, without any secret, in one file. */
+public final class DebugBundle {
+  private DebugBundle() {}
+
+  /**
+   * Writes the bundle of a node, which may run or not.
+   *
+   * @param out a new file, which only its owner can read
+   * @throws IOException if it exists or cannot be written
+   */
+  public static void write(NodeConfig config, String version, Path out) throws IOException {
+    Files.createFile(
+        out, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
+    try (OutputStream file = Files.newOutputStream(out);
+        ZipOutputStream zip = new ZipOutputStream(file)) {
+      for (Map.Entry<String, String> part : parts(config, version).entrySet()) {
+        zip.putNextEntry(new ZipEntry(part.getKey()));
+        zip.write(part.getValue().getBytes(UTF_8));
+        zip.closeEntry();
+      }
+    }
+  }
+
+  private static Map<String, String> parts(NodeConfig config, String version) {
+    OperationsPage page = new OperationsPage(config.operations().listen());
+    StringBuilder findings = new StringBuilder();
+    boolean well =
+        Doctor.examine(config, version, finding -> findings.append(finding.line()).append('\n'));
+    findings.append(well ? "nothing must be repaired\n" : "something must be repaired\n");
+    Map<String, String> parts = new LinkedHashMap<>();
+    parts.put("doctor.txt", findings.toString());
+    parts.put("versions.txt", versions(version));
+    parts.put("configuration.txt", ConfigText.of(config));
+    parts.put("readiness.txt", page.read("/readyz?verbose"));
+    parts.put("state-digest.txt", page.read("/digest"));
+    parts.put("metrics.txt", page.read("/metrics"));
+    parts.put("threads.txt", page.read("/threads"));
+    return parts;
+  }
+
+  private static String versions(String version) {
+    return "quorumkeep "
+        + version
+        + "\njava "
+        + Runtime.version()
+        + "\nsystem "
+        + System.getProperty("os.name")
+        + " "
+        + System.getProperty("os.version")
+        + " "
+        + System.getProperty("os.arch")
+        + "\nprocessors "
+        + Runtime.getRuntime().availableProcessors()
+        + "\n";
+  }
+}

@@ -1,0 +1,47 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorumkeep.node.server.doctor;
+
+import io.quorumkeep.node.runtime.config.NodeConfig;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Consumer;
+
+/** Examines a node. */
+public final class Doctor {
+  private Doctor() {}
+
+  /**
+   * Looks at everything, which takes some seconds.
+   *
+   * @param version of this program, which should be that of the node
+   * @param report gets each finding as soon as it is there
+   * @return whether nothing must be repaired
+   */
+  public static boolean examine(NodeConfig config, String version, Consumer<Finding> report) {
+    RunningNode node = RunningNode.at(config.operations().listen());
+    List<Examination> all =
+        List.of(
+            () -> node.findings(version),
+            new CertificateExamination(config, Instant.now()),
+            new DiskExamination(config.dataDirectory(), config.raft().allowNonDurableDirectories()),
+            new MemoryExamination(config.store()),
+            new PortExamination(config, node.isRunning()),
+            new IssuerExamination(config.issuers()),
+            new MemberExamination(config, node.isRunning()));
+    List<Finding> findings = new ArrayList<>();
+    for (Examination examination : all) {
+      for (Finding finding : examination.findings()) {
+        findings.add(finding);
+        report.accept(finding);
+      }
+    }
+    return findings.stream().noneMatch(Finding::isBroken);
+  }
+
+  /** Looks at one part of a node. Whatever it meets is a finding, and not an exception. */
+  @FunctionalInterface
+  interface Examination {
+    List<Finding> findings();
+  }
+}

@@ -1,0 +1,33 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorumkeep.node.server.doctor;
+
+import io.quorumkeep.node.api.jwt.KeySource;
+import io.quorumkeep.node.runtime.config.IssuerSettings;
+import java.io.IOException;
+import java.util.List;
+
+/** Whether the keys of each issuer can be read from this machine. */
+record IssuerExamination(List<IssuerSettings> issuers) implements Doctor.Examination {
+  @Override
+  public List<Finding> findings() {
+    return issuers.stream().map(IssuerExamination::examine).toList();
+  }
+
+  private static Finding examine(IssuerSettings issuer) {
+    String subject = "issuer " + issuer.name();
+    try {
+      int count = new KeySource(issuer).read().count();
+      return count > 0
+          ? Finding.good(subject, "keys that may sign tokens: " + count)
+          : Finding.broken(
+              subject,
+              "it has no key that may sign tokens",
+              "let it sign with RSA of at least 2048 bits, or with P-256, P-384 or P-521");
+    } catch (IOException e) {
+      return Finding.broken(
+          subject,
+          String.valueOf(e.getMessage()),
+          "see that the issuer runs, and check its address and its ca under issuers");
+    }
+  }
+}

@@ -1,0 +1,285 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorumkeep.node.server.observability;
+
+import io.micrometer.core.instrument.FunctionCounter;
+import io.micrometer.core.instrument.Gauge;
+import io.micrometer.prometheusmetrics.PrometheusConfig;
+import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
+import io.quorumkeep.node.audit.checkpoint.WitnessWatch;
+import io.quorumkeep.node.domain.checkpoint.KeptCheckpoint;
+import io.quorumkeep.node.domain.erasure.ErasureRun;
+import io.quorumkeep.node.domain.erasure.ErasureState;
+import io.quorumkeep.node.state.codec.ClusterFacts;
+import io.quorumkeep.node.state.commit.RequestFailure;
+import io.quorumkeep.node.state.store.KeyValueStore;
+import io.quorumkeep.raft.RaftStatus;
+import io.quorumkeep.tls.HandshakeCounts;
+import io.quorumkeep.tls.KeyExchange;
+import io.quorumkeep.tls.Pem;
+import io.quorumkeep.tls.TlsIdentity;
+import java.io.File;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.BooleanSupplier;
+import java.util.function.DoubleSupplier;
+import java.util.function.IntSupplier;
+import java.util.function.LongSupplier;
+import java.util.function.Supplier;
+import java.util.function.ToIntFunction;
+
+/**
+ * Every metric of one node. Made once, by the composition root, which hands its parts to whoever
+ * has something to count and binds the readings of what already counts for itself.
+ */
+public final class Metrics implements AutoCloseable {
+  /** What {@link #scrape} writes. */
+  static final String CONTENT_TYPE = "text/plain; version=0.0.4; charset=utf-8";
+
+  private final PrometheusMeterRegistry registry =
+      new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
+  private final JvmMetrics jvm;
+  private final RequestMetrics requests;
+  private final BatchMetrics batches;
+
+  /**
+   * @param version the version of the node, for {@code quorumkeep_build_info}
+   */
+  public Metrics(String version) {
+    jvm = new JvmMetrics(registry);
+    requests = new RequestMetrics(registry);
+    batches = new BatchMetrics(registry);
+    Gauge.builder("quorumkeep.build.info", () -> 1)
+        .description("Always 1; the labels say what runs")
+        .tag("version", version)
+        .tag("java", Runtime.version().toString())
+        .register(registry);
+  }
+
+  public RequestMetrics requests() {
+    return requests;
+  }
+
+  public BatchMetrics batches() {
+    return batches;
+  }
+
+  /** Shows where this node stands in the log. To be called once. */
+  public void watchRaft(Supplier<RaftStatus> status) {
+    long firstTerm = status.get().term();
+    gauge("quorumkeep.raft.is.leader", "1 on the leader", () -> asNumber(status.get().isLeader()));
+    gauge("quorumkeep.raft.term", "Current term", () -> status.get().term());
+    gauge(
+        "quorumkeep.raft.commit.index",
+        "Index of the last entry known to be committed",
+        () -> status.get().commitIndex());
+    gauge(
+        "quorumkeep.raft.applied.index",
+        "Index of the last entry in this node's state",
+        () -> status.get().appliedIndex());
+    gauge(
+        "quorumkeep.raft.members",
+        "Nodes that belong to the cluster",
+        () -> status.get().members().size());
+    FunctionCounter.builder(
+            "quorumkeep.raft.leader.changes", status, now -> now.get().term() - firstTerm)
+        .description("Times that this node saw another leader than before")
+        .register(registry);
+  }
+
+  /**
+   * Shows how far the audit stream is behind. To be called once.
+   *
+   * @param outboxMaxRecords records that may wait to be published before requests are refused
+   * @param clock milliseconds since 1970
+   * @return what the publisher has to tell of its work
+   */
+  public AuditMetrics watchAudit(
+      KeyValueStore store,
+      Supplier<ClusterFacts> facts,
+      long outboxMaxRecords,
+      LongSupplier clock) {
+    return new AuditMetrics(registry, store, facts, outboxMaxRecords, clock);
+  }
+
+  /** Shows how far an erasure is. To be called once. */
+  public void watchErasure(Supplier<ErasureState> epochs) {
+    gauge(
+        "quorumkeep.epoch",
+        "Epoch under which new material is wrapped",
+        () -> epochs.get().epoch());
+    erasureGauge(
+        epochs,
+        "quorumkeep.erasure.phase",
+        "0 if no erasure is under way, 1 distributing, 2 rewrapping, 3 purging",
+        run -> run.phase().number());
+    gauge(
+        "quorumkeep.erasure.remaining",
+        "Materials that the erasure under way is yet to wrap anew",
+        () -> epochs.get().remaining());
+    erasureGauge(
+        epochs,
+        "quorumkeep.erasure.members.to.attest",
+        "Members that have not attested to the erasure under way",
+        run -> run.members().size() - run.attestations().size());
+    gauge(
+        "quorumkeep.erasure.destroyed.versions",
+        "Versions destroyed and not yet covered by a certificate of erasure",
+        () -> epochs.get().destroyed().total());
+  }
+
+  /** Of the erasure under way; 0 if there is none. */
+  private void erasureGauge(
+      Supplier<ErasureState> epochs,
+      String name,
+      String description,
+      ToIntFunction<ErasureRun> reading) {
+    gauge(
+        name,
+        description,
+        () -> {
+          ErasureRun run = epochs.get().run();
+          return run == null ? 0 : reading.applyAsInt(run);
+        });
+  }
+
+  /** Shows how far the audit trail is signed and witnessed. To be called once. */
+  public void watchCheckpoints(Supplier<KeptCheckpoint> last, WitnessWatch witnesses) {
+    gauge(
+        "quorumkeep.checkpoint.sequence",
+        "The last audit record that a signed checkpoint covers",
+        () -> last.get().sequence());
+    gauge(
+        "quorumkeep.witnesses.failing",
+        "Witnesses whose last call by this node failed",
+        witnesses::failing);
+    gauge(
+        "quorumkeep.set.back",
+        "1 if a witness holds a checkpoint of audit records that the cluster does not have",
+        () -> asNumber(witnesses.check() == RequestFailure.CLUSTER_SET_BACK));
+  }
+
+  /** Shows how much was not logged. To be called once. */
+  public void watchLog(LogGuard guard) {
+    FunctionCounter.builder("quorumkeep.log.lines.left.out", guard, LogGuard::leftOut)
+        .description("Lines not logged because their logger had written enough within a minute")
+        .register(registry);
+  }
+
+  /** Shows how the wall clocks compare. To be called once for each other member. */
+  public void watchClock(String member, DoubleSupplier secondsAhead) {
+    Gauge.builder("quorumkeep.clock.ahead", secondsAhead::getAsDouble)
+        .description("How far this node's clock is ahead of that of another member")
+        .baseUnit("seconds")
+        .tag("member", member)
+        .strongReference(true)
+        .register(registry);
+  }
+
+  /** Shows whether the keys of an issuer of tokens can be read. To be called once for each. */
+  public void watchIssuer(String name, Supplier<Duration> ageOfKeys) {
+    Gauge.builder("quorumkeep.issuer.keys.age", () -> ageOfKeys.get().toSeconds())
+        .description("How long ago this node last read the keys of an issuer of tokens")
+        .baseUnit("seconds")
+        .tag("issuer", name)
+        .strongReference(true)
+        .register(registry);
+  }
+
+  /** Shows what the build of a member supports. To be called once for each member. */
+  public void watchBuild(String member, IntSupplier featureLevel) {
+    Gauge.builder("quorumkeep.member.feature.level", featureLevel::getAsInt)
+        .description("The highest feature level that the build of a member supports; 0 if unknown")
+        .tag("member", member)
+        .strongReference(true)
+        .register(registry);
+  }
+
+  /** Shows whether the node lacks its root key. To be called once. */
+  public void watchSeal(BooleanSupplier sealed) {
+    gauge(
+        "quorumkeep.sealed",
+        "1 while the node lacks its root key",
+        () -> asNumber(sealed.getAsBoolean()));
+  }
+
+  /**
+   * Shows when the certificates of a plane end, and those of its authorities: of each, the first to
+   * end counts. They are those in use, which a renewal changes. To be called once for each plane.
+   */
+  public void watchIdentity(String plane, Supplier<TlsIdentity> identity) {
+    watchEnd(plane, () -> identity.get().end().getEpochSecond());
+    watchEnd(
+        plane + "-ca", () -> TlsIdentity.firstEnd(identity.get().authorities()).getEpochSecond());
+  }
+
+  /** Shows which key exchanges connections have negotiated. To be called once for each plane. */
+  public void watchHandshakes(String plane, HandshakeCounts counts) {
+    for (KeyExchange each : KeyExchange.values()) {
+      FunctionCounter.builder("quorumkeep.handshakes", counts, now -> now.of(each))
+          .description("Connections to this node that completed their TLS handshake")
+          .tags("plane", plane, "key_exchange", each.label())
+          .register(registry);
+    }
+  }
+
+  /**
+   * Shows when the first certificate of a recovery recipient ends. To be called once.
+   *
+   * @param files PEM, read now; one file may hold several certificates
+   */
+  public void watchRecipients(List<Path> files) {
+    Optional<Instant> end = files.stream().map(Metrics::firstEnd).min(Comparator.naturalOrder());
+    end.ifPresent(first -> watchEnd("recovery", first::getEpochSecond));
+  }
+
+  /** Shows how full the disk of the data directory is. To be called once. */
+  public void watchDisk(Path directory) {
+    File data = directory.toFile();
+    gauge("quorumkeep.disk.free.bytes", "What the node may still write", data::getUsableSpace);
+    gauge("quorumkeep.disk.size.bytes", "The size of the disk", data::getTotalSpace);
+  }
+
+  private void watchEnd(String use, DoubleSupplier seconds) {
+    Gauge.builder("quorumkeep.cert.expiry.timestamp", seconds::getAsDouble)
+        .description("When a certificate that this node uses ends, as a Unix time")
+        .baseUnit("seconds")
+        .tag("use", use)
+        .strongReference(true)
+        .register(registry);
+  }
+
+  private static Instant firstEnd(Path file) {
+    return Pem.certificates("certificate", file).stream()
+        .map(certificate -> certificate.getNotAfter().toInstant())
+        .min(Comparator.naturalOrder())
+        .orElseThrow();
+  }
+
+  /** Writes all metrics in the Prometheus text format. */
+  void scrape(OutputStream out) throws IOException {
+    registry.scrape(out, CONTENT_TYPE);
+  }
+
+  @Override
+  public void close() {
+    jvm.close();
+    registry.close();
+  }
+
+  private void gauge(String name, String description, DoubleSupplier reading) {
+    Gauge.builder(name, reading::getAsDouble)
+        .description(description)
+        .strongReference(true)
+        .register(registry);
+  }
+
+  private static double asNumber(boolean condition) {
+    return condition ? 1 : 0;
+  }
+}

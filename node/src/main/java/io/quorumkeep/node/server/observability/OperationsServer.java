@@ -1,0 +1,143 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorumkeep.node.server.observability;
+
+import io.quorumkeep.node.server.observability.http.HttpPage;
+import io.quorumkeep.node.server.observability.http.PageServer;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.lang.management.ManagementFactory;
+import java.lang.management.ThreadInfo;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Answers probes and scrapes over plain HTTP: {@code GET /livez}, {@code /readyz} and {@code
+ * /metrics}. Health answers 200 or 503; {@code ?verbose} lists checks that pass too.
+ *
+ * <p>Live means that the process is not wedged. It must never depend on other nodes, or a lost
+ * quorum would have every node killed, one after the other, by those who watch them. Ready means
+ * that requests should be sent here.
+ *
+ * <p>Callers on the same machine also get {@code /threads} and {@code /digest}, to find a fault. A
+ * digest reads the whole state, so nobody else may ask for one.
+ *
+ * <p>There is no authentication, so it listens on the loopback interface unless told otherwise.
+ */
+public final class OperationsServer implements AutoCloseable {
+  public static final int DEFAULT_PORT = 7445;
+
+  private static final Duration PATIENCE = Duration.ofSeconds(10);
+
+  private final PageServer server;
+  private final Metrics metrics;
+  private volatile @Nullable Supplier<String> digest;
+
+  private OperationsServer(
+      InetSocketAddress address, Metrics metrics, List<HealthCheck> live, List<HealthCheck> ready) {
+    this.metrics = metrics;
+    List<HealthCheck> alive = new ArrayList<>(live);
+    alive.add(noDeadlock());
+    this.server =
+        new PageServer(
+            address,
+            Map.of(
+                "/livez", () -> health("livez", alive, false),
+                "/livez?verbose", () -> health("livez", alive, true),
+                "/readyz", () -> health("readyz", ready, false),
+                "/readyz?verbose", () -> health("readyz", ready, true),
+                "/metrics", this::scrape,
+                "/threads", OperationsServer::threads,
+                "/digest", this::digest),
+            Set.of("/threads", "/digest"),
+            PATIENCE);
+  }
+
+  /** Where it listens by default. */
+  public static InetSocketAddress loopback(int port) {
+    return new InetSocketAddress(InetAddress.getLoopbackAddress(), port);
+  }
+
+  /**
+   * Starts answering.
+   *
+   * @param address port 0 takes any that is free
+   * @param live conditions of this process alone; that no threads are deadlocked is checked anyway
+   * @param ready such as being a member, caught up and unsealed
+   * @throws UncheckedIOException if the address cannot be had
+   */
+  public static OperationsServer start(
+      InetSocketAddress address, Metrics metrics, List<HealthCheck> live, List<HealthCheck> ready) {
+    return new OperationsServer(address, metrics, live, ready);
+  }
+
+  /**
+   * Serves {@code /digest}: the log index and the digest of this node's state there, on one line,
+   * to be compared with that of other nodes at the same index.
+   */
+  public void serveDigest(Supplier<String> source) {
+    digest = source;
+  }
+
+  public int port() {
+    return server.port();
+  }
+
+  @Override
+  public void close() {
+    server.close();
+  }
+
+  private static HttpPage health(String name, List<HealthCheck> checks, boolean verbose) {
+    HealthReport report = HealthReport.of(name, checks, verbose);
+    return HttpPage.text(report.healthy() ? HttpPage.OK : HttpPage.UNAVAILABLE, report.text());
+  }
+
+  private HttpPage scrape() {
+    ByteArrayOutputStream body = new ByteArrayOutputStream();
+    try {
+      metrics.scrape(body);
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+    return new HttpPage(HttpPage.OK, Metrics.CONTENT_TYPE, body.toByteArray());
+  }
+
+  /** What every thread does: the JVM of a node answers no tool that would ask from outside. */
+  private static HttpPage threads() {
+    StringBuilder text = new StringBuilder();
+    for (ThreadInfo thread : ManagementFactory.getThreadMXBean().dumpAllThreads(true, true)) {
+      text.append('"').append(thread.getThreadName()).append("\" ").append(thread.getThreadState());
+      if (thread.getLockName() != null) {
+        text.append(" on ").append(thread.getLockName());
+        text.append(" of ").append(thread.getLockOwnerName());
+      }
+      for (StackTraceElement frame : thread.getStackTrace()) {
+        text.append("\n  at ").append(frame);
+      }
+      text.append("\n\n");
+    }
+    return HttpPage.text(HttpPage.OK, text.toString());
+  }
+
+  private HttpPage digest() {
+    Supplier<String> source = digest;
+    return source == null ? HttpPage.notFound() : HttpPage.text(HttpPage.OK, source.get());
+  }
+
+  private static HealthCheck noDeadlock() {
+    return HealthCheck.required(
+        "threads",
+        () ->
+            ManagementFactory.getThreadMXBean().findDeadlockedThreads() == null
+                ? ""
+                : "threads wait for each other");
+  }
+}

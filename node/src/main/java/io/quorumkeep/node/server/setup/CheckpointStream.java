@@ -1,0 +1,117 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorumkeep.node.server.setup;
+
+import io.quorumkeep.node.audit.export.ChainName;
+import io.quorumkeep.node.audit.export.CheckpointFileSink;
+import io.quorumkeep.node.audit.export.CheckpointSink;
+import io.quorumkeep.node.audit.export.kafka.CheckpointTopic;
+import io.quorumkeep.node.audit.export.kafka.KafkaSinkSettings;
+import io.quorumkeep.node.domain.checkpoint.KeptCheckpoint;
+import io.quorumkeep.node.runtime.config.NodeConfig;
+import io.quorumkeep.node.state.store.Rows;
+import io.quorumkeep.node.state.store.StateReader;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Looks once a second whether there is a new checkpoint, and writes it to one sink. Nothing waits
+ * for it: a sink that was away gets only the last checkpoint, which covers all that it missed.
+ */
+public final class CheckpointStream implements AutoCloseable {
+  private static final Logger LOG = LoggerFactory.getLogger(CheckpointStream.class);
+  private static final Duration INTERVAL = Duration.ofSeconds(1);
+
+  private final StateReader state;
+  private final Function<ChainName, CheckpointSink> sinks;
+  private final BooleanSupplier isWriter;
+  private final ScheduledExecutorService thread =
+      Executors.newSingleThreadScheduledExecutor(CheckpointStream::newThread);
+  private @Nullable CheckpointSink sink;
+  private long written;
+  private volatile String problem = "";
+
+  private CheckpointStream(
+      Rows rows, Function<ChainName, CheckpointSink> sinks, BooleanSupplier isWriter) {
+    this.state = new StateReader(rows);
+    this.sinks = sinks;
+    this.isWriter = isWriter;
+  }
+
+  /** Starts one for the file of this node, and one for the topic, which only the leader writes. */
+  public static List<CheckpointStream> start(
+      NodeConfig.Audit audit, Rows rows, BooleanSupplier leads) {
+    CheckpointFileSink file =
+        new CheckpointFileSink(audit.evidence().file(), CheckpointFileSink.USUAL_BYTES);
+    List<CheckpointStream> streams = new ArrayList<>();
+    streams.add(new CheckpointStream(rows, chain -> file, () -> true));
+    NodeConfig.Kafka kafka = audit.kafka();
+    String topic = audit.evidence().topic();
+    if (kafka != null && topic != null) {
+      KafkaSinkSettings settings = AuditStream.settings(kafka, topic);
+      streams.add(new CheckpointStream(rows, chain -> new CheckpointTopic(settings, chain), leads));
+    }
+    for (CheckpointStream stream : streams) {
+      long millis = INTERVAL.toMillis();
+      var unused =
+          stream.thread.scheduleWithFixedDelay(stream::look, millis, millis, TimeUnit.MILLISECONDS);
+    }
+    return streams;
+  }
+
+  /** Why the last checkpoint was not written; empty if it was. */
+  public String problem() {
+    return problem;
+  }
+
+  private void look() {
+    try {
+      KeptCheckpoint last = state.checkpoint();
+      if (last.sequence() > written && isWriter.getAsBoolean()) {
+        sink().write(last.note());
+        written = last.sequence();
+      }
+      problem = "";
+    } catch (IOException | RuntimeException e) {
+      if (problem.isEmpty() && !thread.isShutdown()) {
+        LOG.warn("a checkpoint was not written; trying again", e);
+      }
+      problem = "a checkpoint was not written: " + e.getMessage();
+    }
+  }
+
+  private CheckpointSink sink() {
+    if (sink == null) {
+      sink = sinks.apply(new ChainName(state.cluster().clusterId(), 0));
+    }
+    return sink;
+  }
+
+  private static Thread newThread(Runnable task) {
+    Thread thread = new Thread(task, "checkpoint-stream");
+    thread.setDaemon(true);
+    return thread;
+  }
+
+  /** Interrupts a write to brokers that do not answer. The store may be closed afterwards. */
+  @Override
+  public void close() {
+    thread.shutdownNow();
+    try {
+      if (thread.awaitTermination(5, TimeUnit.SECONDS) && sink != null) {
+        sink.close();
+      }
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    }
+  }
+}

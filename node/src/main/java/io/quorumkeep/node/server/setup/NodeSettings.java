@@ -1,0 +1,139 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorumkeep.node.server.setup;
+
+import io.quorumkeep.audit.VerifierKey;
+import io.quorumkeep.node.audit.witness.HttpWitness;
+import io.quorumkeep.node.audit.witness.RemoteWitness;
+import io.quorumkeep.node.cluster.formation.ClusterFormation;
+import io.quorumkeep.node.domain.Principal;
+import io.quorumkeep.node.domain.member.Contact;
+import io.quorumkeep.node.runtime.config.NodeConfig;
+import io.quorumkeep.node.state.commit.BatchSettings;
+import io.quorumkeep.node.state.machine.AuditRetention;
+import io.quorumkeep.node.state.machine.ClusterStateMachine;
+import io.quorumkeep.raft.Peer;
+import io.quorumkeep.raft.PeerId;
+import io.quorumkeep.raft.config.ElectionTimeouts;
+import io.quorumkeep.raft.config.LogLimits;
+import io.quorumkeep.raft.config.PeerTls;
+import io.quorumkeep.raft.config.RaftSettings;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.List;
+import java.util.UUID;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** What the configuration means for each part of a node, in the terms of that part. */
+public final class NodeSettings {
+  private static final Logger LOG = LoggerFactory.getLogger(NodeSettings.class);
+  private static final int MAX_OUTSTANDING_ENTRIES = 1024;
+
+  private NodeSettings() {}
+
+  public static RaftSettings raftSettings(NodeConfig config) {
+    NodeConfig.Cluster cluster = config.cluster();
+    NodeConfig.PeerPlane plane = config.peer();
+    NodeConfig.Raft raft = config.raft();
+    UUID group = UUID.nameUUIDFromBytes(cluster.fullName().getBytes(StandardCharsets.UTF_8));
+    return RaftSettings.builder(
+            group,
+            peer(config.self()),
+            config.dataDirectory().resolve("raft").toAbsolutePath(),
+            new PeerTls(
+                plane.certificate(), plane.privateKey(), plane.clusterCa(), cluster.trustDomain()))
+        .initialPeers(config.members().stream().map(NodeSettings::peer).toList())
+        .bindHost(plane.listen().host())
+        .electionTimeouts(
+            new ElectionTimeouts(raft.electionTimeoutMin(), raft.electionTimeoutMax()))
+        .limits(
+            new LogLimits(
+                raft.snapshotThreshold(),
+                Math.toIntExact(raft.segmentSizeBytes()),
+                MAX_OUTSTANDING_ENTRIES))
+        .allowNonDurableDirectories(raft.allowNonDurableDirectories())
+        .build();
+  }
+
+  private static Peer peer(NodeConfig.Member member) {
+    return new Peer(
+        new PeerId(member.node()),
+        member.peerAddress().toString(),
+        member.clientAddress().toString(),
+        true);
+  }
+
+  public static ClusterFormation.Identity identity(NodeConfig config, Principal self) {
+    String admin = config.bootstrap().admin();
+    return new ClusterFormation.Identity(
+        self,
+        admin == null ? null : new Principal(admin),
+        config.members().stream()
+            .map(NodeConfig.Member::node)
+            .filter(node -> !node.equals(config.node()))
+            .map(PeerId::new)
+            .toList());
+  }
+
+  public static Contact contact(NodeConfig.Member self, DiskName disk) {
+    return new Contact(
+        disk.toString(), self.peerAddress().toString(), self.clientAddress().toString());
+  }
+
+  public static BatchSettings batchSettings(NodeConfig config) {
+    NodeConfig.Limits limits = config.limits();
+    return new BatchSettings(
+        limits.maxBatchCommands(),
+        LogLimits.MAX_ENTRY_BYTES,
+        limits.maxBatchesInFlight(),
+        limits.maxPendingCommands(),
+        limits.requestTimeout());
+  }
+
+  public static ClusterStateMachine.Capacity capacity(
+      NodeConfig.Store store, AuditRetention retention) {
+    // What lies beside the heap in direct buffers has the limit of the heap; others need it too.
+    long most = Runtime.getRuntime().maxMemory() / 2;
+    if (store.rowCacheBytes() > most) {
+      LOG.info(
+          "store.rowCacheBytes is {}; {}, half of the heap's limit, are used",
+          store.rowCacheBytes(),
+          most);
+    }
+    return new ClusterStateMachine.Capacity(
+        store.cachedKeys(), Math.min(store.rowCacheBytes(), most), retention);
+  }
+
+  /** For questions only: they tell no name of a cluster. */
+  public static List<RemoteWitness> witnesses(NodeConfig.Evidence evidence) {
+    return evidence.witnesses().stream().<RemoteWitness>map(each -> witness(each, "")).toList();
+  }
+
+  public static List<RemoteWitness> witnesses(NodeConfig config) {
+    return config.audit().evidence().witnesses().stream()
+        .<RemoteWitness>map(each -> witness(each, config.cluster().fullName()))
+        .toList();
+  }
+
+  static HttpWitness witness(NodeConfig.WitnessAddress address, String cluster) {
+    return new HttpWitness(address.url(), VerifierKey.parse(address.key()), address.ca(), cluster);
+  }
+
+  public static Principal nodePrincipal(NodeConfig config) {
+    return new Principal("spiffe://" + config.cluster().trustDomain() + "/node/" + config.node());
+  }
+
+  public static Path privateDirectory(Path directory) {
+    try {
+      Files.createDirectories(directory);
+      Files.setPosixFilePermissions(directory, PosixFilePermissions.fromString("rwx------"));
+      return directory;
+    } catch (IOException e) {
+      throw new UncheckedIOException("cannot make the data directory " + directory, e);
+    }
+  }
+}

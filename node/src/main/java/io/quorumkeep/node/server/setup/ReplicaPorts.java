@@ -1,0 +1,51 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorumkeep.node.server.setup;
+
+import io.quorumkeep.node.audit.witness.RemoteWitness;
+import io.quorumkeep.node.cluster.formation.EarlierClusters;
+import io.quorumkeep.node.crypto.ArchiveSealer;
+import io.quorumkeep.node.crypto.Entropy;
+import io.quorumkeep.node.keys.seal.EpochVault;
+import io.quorumkeep.node.keys.seal.SharesSeal;
+import io.quorumkeep.node.runtime.time.Threads;
+import io.quorumkeep.node.runtime.time.Time;
+import io.quorumkeep.node.state.store.KeyValueStore;
+import io.quorumkeep.raft.PeerChannel;
+import io.quorumkeep.raft.RaftNode;
+import io.quorumkeep.raft.ReplicatedStateMachine;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * All that a replica uses of the world outside. A node gives it the real things, and tests and the
+ * simulation give it their own. The replica closes the log, the store, the vault and the threads.
+ *
+ * @param shares takes the shares of people who open the vault; null if there is no unseal key
+ * @param algorithms says whether a kind of keys, by its label, passes the self-test of this node
+ */
+public record ReplicaPorts(
+    Log log,
+    KeyValueStore store,
+    EpochVault vault,
+    @Nullable SharesSeal shares,
+    Predicate<String> algorithms,
+    ArchiveSealer sealer,
+    List<RemoteWitness> witnesses,
+    EarlierClusters earlier,
+    Threads threads,
+    Time time,
+    Entropy entropy) {
+
+  /** Starts this member of the log. */
+  @FunctionalInterface
+  public interface Log {
+    /**
+     * Entries and calls may arrive before this returns.
+     *
+     * @param handlers answer the other members, by the name of the method
+     */
+    RaftNode start(ReplicatedStateMachine stateMachine, Map<String, PeerChannel.Handler> handlers);
+  }
+}

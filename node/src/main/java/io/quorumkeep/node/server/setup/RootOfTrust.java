@@ -1,0 +1,57 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorumkeep.node.server.setup;
+
+import io.quorumkeep.node.crypto.Argon2Cost;
+import io.quorumkeep.node.crypto.Entropy;
+import io.quorumkeep.node.crypto.bc.Argon2Kdf;
+import io.quorumkeep.node.crypto.bc.ShamirSharing;
+import io.quorumkeep.node.crypto.bc.XWingBox;
+import io.quorumkeep.node.keys.seal.PassphraseSeal;
+import io.quorumkeep.node.keys.seal.RootSeal;
+import io.quorumkeep.node.keys.seal.SharesSeal;
+import io.quorumkeep.node.keys.seal.TokenSeal;
+import io.quorumkeep.node.keys.seal.TokenSettings;
+import io.quorumkeep.node.keys.seal.UnsealKey;
+import io.quorumkeep.node.runtime.config.NodeConfig;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The configured providers of the root key, put together.
+ *
+ * @param shares the one that people open; null if there is none
+ */
+public record RootOfTrust(RootSeal seal, @Nullable SharesSeal shares) {
+  /** Those that need no person come first. */
+  public static RootOfTrust open(NodeConfig.SealSettings settings, Entropy entropy) {
+    List<RootSeal.Provider> providers = new ArrayList<>();
+    for (NodeConfig.Token token : settings.tokens()) {
+      providers.add(
+          new RootSeal.Provider(
+              "token " + token.key(),
+              new TokenSeal(
+                  new TokenSettings(token.library(), token.slot(), token.key(), token.pinFile()),
+                  entropy)));
+    }
+    Path passphrase = settings.passphraseFile();
+    if (passphrase != null) {
+      providers.add(
+          new RootSeal.Provider(
+              "passphrase",
+              PassphraseSeal.open(passphrase, new Argon2Kdf(), entropy, Argon2Cost.RECOMMENDED)));
+    }
+    Path unsealKey = settings.unsealKey();
+    SharesSeal shares =
+        unsealKey == null ? null : new SharesSeal(() -> UnsealKey.read(unsealKey), tools(entropy));
+    if (shares != null) {
+      providers.add(new RootSeal.Provider(() -> "unseal key " + shares.key().name(), shares));
+    }
+    return new RootOfTrust(new RootSeal(providers, entropy), shares);
+  }
+
+  public static UnsealKey.Tools tools(Entropy entropy) {
+    return new UnsealKey.Tools(new XWingBox(), new ShamirSharing(), entropy);
+  }
+}

@@ -1,0 +1,108 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorumkeep.node.server.setup;
+
+import io.quorumkeep.node.audit.export.TrailOwner;
+import io.quorumkeep.node.audit.export.kafka.TopicOwner;
+import io.quorumkeep.node.audit.witness.HttpWitness;
+import io.quorumkeep.node.cluster.formation.EarlierClusters;
+import io.quorumkeep.node.cluster.formation.EarlierClusters.Content;
+import io.quorumkeep.node.cluster.formation.EarlierClusters.Source;
+import io.quorumkeep.node.runtime.config.NodeConfig;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** The topics, files and witnesses of a configuration that are asked before a cluster forms. */
+public final class TrailSources {
+  private static final Logger LOG = LoggerFactory.getLogger(TrailSources.class);
+
+  private TrailSources() {}
+
+  /** Opens nothing: a source is read only when it is asked. */
+  public static EarlierClusters of(NodeConfig config) {
+    NodeConfig.Kafka kafka = config.audit().kafka();
+    NodeConfig.Evidence evidence = config.audit().evidence();
+    Path records = config.audit().file().path();
+    List<Source> sources = new ArrayList<>();
+    if (kafka == null) {
+      sources.add(
+          new Source(
+              "the audit file " + records,
+              Content.RECORDS,
+              () -> read(() -> TrailOwner.ofAuditFile(records))));
+    } else {
+      sources.add(topic(kafka, kafka.topic(), Content.RECORDS, TrailOwner::ofRecord));
+      if (evidence.topic() != null) {
+        sources.add(topic(kafka, evidence.topic(), Content.CHECKPOINTS, TrailOwner::ofCheckpoint));
+      }
+    }
+    sources.add(
+        new Source(
+            "the checkpoint file " + evidence.file(),
+            Content.CHECKPOINTS,
+            () -> read(() -> TrailOwner.ofCheckpointFile(evidence.file()))));
+    evidence.witnesses().forEach(address -> sources.add(witness(address, config)));
+    return new EarlierClusters(
+        sources,
+        config.bootstrap().abandoned(),
+        kafka == null && !records.startsWith(config.dataDirectory()));
+  }
+
+  private static Source topic(
+      NodeConfig.Kafka kafka,
+      String topic,
+      Content content,
+      Function<String, Optional<String>> owner) {
+    TopicOwner search = new TopicOwner(AuditStream.settings(kafka, topic), owner);
+    return new Source(
+        "the topic " + topic + " at " + kafka.bootstrapServers(),
+        content,
+        () -> CompletableFuture.supplyAsync(search::find, TrailSources::inBackground));
+  }
+
+  private static Source witness(NodeConfig.WitnessAddress address, NodeConfig config) {
+    String name = "the witness " + address.url();
+    boolean isOptional = config.audit().evidence().witnessesAtStart() == 0;
+    HttpWitness witness = NodeSettings.witness(address, config.cluster().fullName());
+    return new Source(
+        name,
+        Content.CHECKPOINTS,
+        () ->
+            witness
+                .lastOfThisName()
+                .thenApply(note -> note.flatMap(found -> TrailOwner.ofCheckpoint(found.text())))
+                .exceptionallyCompose(
+                    failure -> {
+                      if (!isOptional) {
+                        return CompletableFuture.failedFuture(failure);
+                      }
+                      LOG.warn("{} is skipped, as audit.witnessesAtStart is 0", name, failure);
+                      return CompletableFuture.completedFuture(Optional.empty());
+                    }));
+  }
+
+  private static CompletableFuture<Optional<String>> read(FileSearch search) {
+    try {
+      return CompletableFuture.completedFuture(search.find());
+    } catch (IOException e) {
+      return CompletableFuture.failedFuture(e);
+    }
+  }
+
+  /** Each source has one search at a time, which ends by the timeouts of its client. */
+  private static void inBackground(Runnable search) {
+    Thread thread = new Thread(search, "topic-owner");
+    thread.setDaemon(true);
+    thread.start();
+  }
+
+  private interface FileSearch {
+    Optional<String> find() throws IOException;
+  }
+}

@@ -1,0 +1,39 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorumkeep.node.state.commit;
+
+import io.quorumkeep.node.state.codec.BatchWriter;
+import io.quorumkeep.node.state.codec.LogCodec;
+import java.time.Duration;
+
+/**
+ * The bounds of group commit.
+ *
+ * @param maxCommands commands in one batch
+ * @param maxEntryBytes the largest entry that the log takes
+ * @param maxInFlight entries or forwarded batches that a node has under way
+ * @param maxPending requests that a node holds; more are refused
+ * @param requestTimeout how long a request may take that brings no deadline of its own
+ */
+public record BatchSettings(
+    int maxCommands, int maxEntryBytes, int maxInFlight, int maxPending, Duration requestTimeout) {
+  private static final int PENDING_ENTRIES = 16;
+
+  public BatchSettings {
+    if (maxCommands < 1 || maxInFlight < 1 || maxPending < 1) {
+      throw new IllegalArgumentException("every bound is at least 1");
+    }
+    if (maxEntryBytes < 2 * BatchWriter.MAX_FRAME_BYTES) {
+      throw new IllegalArgumentException("an entry has room for a command");
+    }
+  }
+
+  /** The largest command that fits into an entry, whoever asks. */
+  int maxCommandBytes() {
+    return LogCodec.maxBatchBytes(maxEntryBytes) - BatchWriter.MAX_FRAME_BYTES;
+  }
+
+  /** The bytes of the requests that a node holds, and also of the batches that others sent it. */
+  long maxPendingBytes() {
+    return (long) PENDING_ENTRIES * maxEntryBytes;
+  }
+}

@@ -1,0 +1,33 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorumkeep.node.state.commit;
+
+import io.quorumkeep.raft.ProposalException;
+import java.util.concurrent.CompletionException;
+import org.jspecify.annotations.Nullable;
+
+/** What became of a batch that was given to the log, or to the leader. */
+enum Fate {
+  /** The leader has applied it. */
+  APPLIED,
+  /** It is in no log: safe to propose again. */
+  NOT_PROPOSED,
+  /** It may or may not take effect. */
+  UNKNOWN,
+  /** It is in no log, and as it is it never will be: too large, or not to be read. */
+  REFUSED;
+
+  /** How a proposal ended: null is a success. */
+  static Fate of(@Nullable Throwable failure) {
+    if (failure == null) {
+      return APPLIED;
+    }
+    Throwable cause =
+        failure instanceof CompletionException && failure.getCause() != null
+            ? failure.getCause()
+            : failure;
+    return cause instanceof ProposalException known
+            && known.outcome() == ProposalException.Outcome.NOT_PROPOSED
+        ? NOT_PROPOSED
+        : UNKNOWN;
+  }
+}

@@ -1,0 +1,301 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorumkeep.node.state.commit;
+
+import com.google.protobuf.ByteString;
+import io.quorumkeep.node.domain.batch.BatchListener;
+import io.quorumkeep.node.domain.batch.Outcome;
+import io.quorumkeep.node.runtime.time.Scheduler;
+import io.quorumkeep.node.runtime.time.Time;
+import io.quorumkeep.raft.PeerChannel;
+import io.quorumkeep.raft.ReplicatedLog;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Queue;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Takes requests of all kinds, puts them into batches, and tells their callers how they ended.
+ *
+ * <p>A batch stays open while as many as may be are under way, so it grows with the load and waits
+ * for nothing when there is none. The {@link Proposer} gets it into the log. Each node answers from
+ * its own copy of the state, after it applied the entry.
+ *
+ * <p>A batch whose fate is unknown is proposed again: every command carries a request id, so a
+ * second application has no second effect.
+ *
+ * <p>All state is confined to one scheduler; other threads only add to queues and wake it.
+ */
+public final class GroupCommit implements BatchListener {
+  private static final Logger LOG = LoggerFactory.getLogger(GroupCommit.class);
+  private static final Duration SWEEP_PAUSE = Duration.ofMillis(50);
+
+  /** Far more than a node asks for at once. */
+  private static final int MAX_OF_SELF = 1_024;
+
+  /**
+   * A node is behind when it answers one batch and a second waits for its answers. A third would
+   * only wait too, so it stays open and grows.
+   */
+  private static final int MOST_ANSWERING = 2;
+
+  private final BatchSettings settings;
+  private final Scheduler scheduler;
+  private final Executor responder;
+  private final Time time;
+  private final Admission admission;
+
+  private final Queue<Pending> inbox = new ConcurrentLinkedQueue<>();
+  private final Queue<Applied> appliedInbox = new ConcurrentLinkedQueue<>();
+  private final Room callers;
+  private final Room self;
+  private final AtomicBoolean woken = new AtomicBoolean();
+  private final AtomicInteger answering = new AtomicInteger();
+
+  private final OwnBatches own;
+  private final PeerBatches others;
+  private final Proposer proposer;
+
+  /**
+   * While this is set, a new request could only wait, so it need not wake the scheduler. That runs
+   * anyway when what is under way or being answered ends, and at each sweep.
+   */
+  private volatile boolean isFull;
+
+  private boolean sweeping;
+  private boolean stopped;
+
+  private record Applied(long number, List<Outcome> outcomes) {}
+
+  /**
+   * Makes a group commit that waits for {@link #start}.
+   *
+   * @param incarnation drawn anew for each process
+   * @param scheduler one thread, for all that is decided here
+   * @param responder where requests are told how they ended: making an answer takes time
+   * @param admission asked before a request of a caller is taken
+   */
+  public GroupCommit(
+      String node,
+      long incarnation,
+      BatchSettings settings,
+      Scheduler scheduler,
+      Executor responder,
+      Time time,
+      Admission admission,
+      BatchObserver observer) {
+    this.settings = settings;
+    this.scheduler = scheduler;
+    this.responder = responder;
+    this.time = time;
+    this.admission = admission;
+    this.callers = new Room(settings.maxPending(), settings.maxPendingBytes());
+    this.self = new Room(MAX_OF_SELF, settings.maxPendingBytes());
+    this.own = new OwnBatches(node, incarnation, settings, observer, this::fail);
+    this.others = new PeerBatches(settings);
+    this.proposer = new Proposer(settings, scheduler, time, own, others, this::run);
+  }
+
+  /**
+   * Begins to propose.
+   *
+   * @param clock asked for the time of each entry
+   */
+  public void start(ReplicatedLog log, PeerChannel channel, LogClock clock) {
+    scheduler.execute(
+        () -> {
+          proposer.start(log, channel, clock);
+          run();
+        });
+  }
+
+  /** Refuses everything from now on, and fails what waits. */
+  public void stop() {
+    scheduler.execute(
+        () -> {
+          stopped = true;
+          run();
+          own.stop();
+        });
+  }
+
+  /** Requests of callers that wait for their outcome. */
+  public int held() {
+    return callers.requests();
+  }
+
+  /** Whether anybody waits, here or on a node that sent a batch. May be asked by any thread. */
+  public boolean hasWaiting() {
+    return callers.requests() > 0 || self.requests() > 0 || others.held() > 0;
+  }
+
+  /** Takes a request of a caller. It is told how it ended, perhaps before this returns. */
+  void submit(Pending pending) {
+    RequestFailure refusal = admission.check();
+    if (refusal == null) {
+      submit(pending, callers);
+    } else {
+      pending.failed(refusal);
+    }
+  }
+
+  /**
+   * Takes a request of this node. No bound on what callers do holds it up: it may be what makes
+   * room for them, such as the news that audit records are published.
+   */
+  void submitOfSelf(Pending pending) {
+    submit(pending, self);
+  }
+
+  /** The largest request that is taken. */
+  int maxCommandBytes() {
+    return settings.maxCommandBytes();
+  }
+
+  private void submit(Pending pending, Room room) {
+    if (pending.command().size() > maxCommandBytes()) {
+      pending.failed(RequestFailure.MESSAGE_TOO_LARGE);
+    } else if (pending.enter(room)) {
+      inbox.add(pending);
+      if (!isFull) {
+        wake();
+      }
+    } else {
+      pending.failed(RequestFailure.OVERLOADED);
+    }
+  }
+
+  /** Takes a batch of another node, as leader. Completes with what {@link Forwarding} reads. */
+  public CompletableFuture<ByteString> accept(ByteString batch) {
+    CompletableFuture<ByteString> answer = others.accept(batch);
+    wake();
+    return answer;
+  }
+
+  /** The name under which {@link #accept} is offered to other nodes. */
+  public static String forwardingMethod() {
+    return Forwarding.METHOD;
+  }
+
+  @Override
+  public void applied(long number, List<Outcome> outcomes) {
+    appliedInbox.add(new Applied(number, outcomes));
+    wake();
+  }
+
+  @Override
+  public void skipped(long number) {
+    scheduler.execute(() -> own.forget(number));
+  }
+
+  private void wake() {
+    if (woken.compareAndSet(false, true)) {
+      scheduler.execute(this::run);
+    }
+  }
+
+  private void run() {
+    woken.set(false);
+    isFull = false;
+    // Requests that came without waking were held together with those that are answered now.
+    int heldBefore = inbox.isEmpty() ? 0 : callers.requests();
+    try {
+      answer();
+      takeIn();
+      if (!stopped) {
+        boolean isBehind = answering.get() >= MOST_ANSWERING;
+        proposer.propose(Math.max(heldBefore, callers.requests()), isBehind);
+        isFull = isBehind || proposer.isFull();
+      }
+    } finally {
+      // Also after an exception: then this is what goes on.
+      sweepLater();
+    }
+  }
+
+  private void takeIn() {
+    for (Pending next = inbox.poll(); next != null; next = inbox.poll()) {
+      if (stopped) {
+        fail(next, RequestFailure.SHUTTING_DOWN);
+      } else {
+        own.add(next);
+      }
+    }
+    if (stopped) {
+      others.sendBack();
+    }
+  }
+
+  private void answer() {
+    for (Applied next = appliedInbox.poll(); next != null; next = appliedInbox.poll()) {
+      OwnBatch batch = own.applied(next.number());
+      if (batch == null) {
+        continue;
+      }
+      List<Pending> waiting = new ArrayList<>(batch.commands().size());
+      List<Outcome> outcomes = new ArrayList<>(batch.commands().size());
+      for (int i = 0; i < batch.commands().size(); i++) {
+        Pending pending = batch.commands().get(i);
+        if (pending.end()) {
+          waiting.add(pending);
+          outcomes.add(next.outcomes().get(i));
+        }
+      }
+      answering.incrementAndGet();
+      responder.execute(() -> complete(waiting, outcomes));
+    }
+  }
+
+  private void complete(List<Pending> waiting, List<Outcome> outcomes) {
+    for (int i = 0; i < waiting.size(); i++) {
+      Pending pending = waiting.get(i);
+      Outcome outcome = outcomes.get(i);
+      tell(pending, () -> pending.completed(outcome));
+    }
+    if (answering.getAndDecrement() == MOST_ANSWERING) {
+      wake();
+    }
+  }
+
+  /** An answer that fails must not keep the others of the batch from theirs. */
+  private static void tell(Pending pending, Runnable how) {
+    try {
+      how.run();
+    } catch (RuntimeException | Error e) {
+      LOG.error("a caller could not be told how its request ended", e);
+    } finally {
+      // Not before: until then it takes memory.
+      pending.leave();
+    }
+  }
+
+  private void sweepLater() {
+    if (!sweeping && !stopped && !(own.isEmpty() && proposer.isIdle())) {
+      sweeping = true;
+      scheduler.after(
+          SWEEP_PAUSE,
+          () -> {
+            sweeping = false;
+            try {
+              takeIn();
+              own.sweep(time.nanos());
+              proposer.forgetDeposedLeaders();
+            } finally {
+              run();
+            }
+          });
+    }
+  }
+
+  private void fail(Pending pending, RequestFailure failure) {
+    if (pending.end()) {
+      responder.execute(() -> tell(pending, () -> pending.failed(failure)));
+    }
+  }
+}

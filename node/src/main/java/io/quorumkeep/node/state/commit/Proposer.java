@@ -1,0 +1,281 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorumkeep.node.state.commit;
+
+import com.google.protobuf.ByteString;
+import io.quorumkeep.node.runtime.time.Scheduler;
+import io.quorumkeep.node.runtime.time.Time;
+import io.quorumkeep.node.state.codec.LogCodec;
+import io.quorumkeep.node.state.commit.PeerBatches.PeerBatch;
+import io.quorumkeep.raft.PeerChannel;
+import io.quorumkeep.raft.PeerId;
+import io.quorumkeep.raft.RaftStatus;
+import io.quorumkeep.raft.ReplicatedLog;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Gets batches on their way: as the leader it joins those of this node and of others to entries and
+ * proposes them, else it sends this node's to the leader. Confined to one thread.
+ *
+ * <p>What is under way is a set, and not a count, so that each ends once, whoever says so first:
+ * the log, the leader, an exception, or the next leader's election.
+ */
+final class Proposer {
+  private static final Logger LOG = LoggerFactory.getLogger(Proposer.class);
+  private static final Duration RETRY_PAUSE = Duration.ofMillis(20);
+
+  private final BatchSettings settings;
+  private final Scheduler scheduler;
+  private final Time time;
+  private final OwnBatches own;
+  private final PeerBatches others;
+  private final Runnable goOn;
+  private final Gathering gathering;
+  private final Set<UnderWay> underWay = new LinkedHashSet<>();
+  private @Nullable Ways ways;
+  private boolean ownFirst;
+  private boolean pausing;
+
+  private record Ways(ReplicatedLog log, PeerChannel channel, LogClock clock) {}
+
+  /** What went out at once, to the leader of a term. Each is equal to itself only. */
+  private static final class UnderWay {
+    private final List<OwnBatch> own = new ArrayList<>(1);
+    private final List<PeerBatch> others = new ArrayList<>();
+    private final List<ByteString> bytes = new ArrayList<>();
+    private final PeerId leader;
+    private final long term;
+
+    UnderWay(PeerId leader, long term) {
+      this.leader = leader;
+      this.term = term;
+    }
+
+    void answerOthers(Fate fate) {
+      others.forEach(batch -> batch.answer(fate));
+    }
+  }
+
+  /**
+   * Makes one that waits for {@link #start}.
+   *
+   * @param goOn takes in what came meanwhile, and calls {@link #propose}
+   */
+  Proposer(
+      BatchSettings settings,
+      Scheduler scheduler,
+      Time time,
+      OwnBatches own,
+      PeerBatches others,
+      Runnable goOn) {
+    this.settings = settings;
+    this.scheduler = scheduler;
+    this.time = time;
+    this.own = own;
+    this.others = others;
+    this.goOn = goOn;
+    this.gathering = new Gathering(scheduler, time, goOn);
+  }
+
+  void start(ReplicatedLog log, PeerChannel channel, LogClock clock) {
+    ways = new Ways(log, channel, clock);
+  }
+
+  boolean isIdle() {
+    return underWay.isEmpty();
+  }
+
+  /**
+   * Sends off what waits, as much as may be under way.
+   *
+   * @param held how many requests this node holds
+   * @param isBehind whether it is behind with its answers. Then its requests wait, unless an entry
+   *     leaves anyway for those of other nodes
+   */
+  void propose(int held, boolean isBehind) {
+    gathering.holds(held);
+    boolean more = true;
+    while (more && !pausing && !isFull()) {
+      more =
+          ((!isBehind && own.hasWork()) || !others.isEmpty())
+              && !gathering.isWorthWaiting(own.open())
+              && proposeOnce();
+    }
+  }
+
+  /** Whether nothing more can be proposed until something that is under way has ended. */
+  boolean isFull() {
+    return underWay.size() >= settings.maxInFlight();
+  }
+
+  private boolean proposeOnce() {
+    Ways known = ways;
+    if (known == null) {
+      return false;
+    }
+    RaftStatus status = known.log().status();
+    PeerId leader = status.leader();
+    Instant now = status.isLeader() ? known.clock().stamp() : null;
+    if (now != null) {
+      return proposeEntry(known.log(), status, now);
+    }
+    others.sendBack();
+    if (leader == null || status.isLeader()) {
+      pause();
+      return false;
+    }
+    return forward(known.channel(), leader, status.term());
+  }
+
+  private boolean proposeEntry(ReplicatedLog log, RaftStatus status, Instant now) {
+    UnderWay entry = new UnderWay(status.self(), status.term());
+    return depart(
+        entry,
+        () -> {
+          fill(entry);
+          return entry.bytes.isEmpty()
+              ? null
+              : log.propose(LogCodec.encodeEntry(now, entry.bytes))
+                  .handle((position, failure) -> Fate.of(failure));
+        });
+  }
+
+  /** In turns, since either this node's requests or those of others could fill every entry. */
+  private void fill(UnderWay entry) {
+    ownFirst = !ownFirst;
+    if (ownFirst) {
+      addOthers(entry, addOwn(entry, settings.maxEntryBytes()));
+    } else {
+      addOwn(entry, addOthers(entry, settings.maxEntryBytes()));
+    }
+  }
+
+  private int addOwn(UnderWay entry, int room) {
+    OwnBatch batch = own.next(LogCodec.maxBatchBytes(room), time.nanos());
+    if (batch == null) {
+      return room;
+    }
+    entry.own.add(batch);
+    entry.bytes.add(batch.bytes());
+    return room - LogCodec.bytesInEntry(batch.bytes().size());
+  }
+
+  private int addOthers(UnderWay entry, int room) {
+    int left = room;
+    PeerBatch next = others.next(LogCodec.maxBatchBytes(left));
+    while (next != null) {
+      entry.others.add(next);
+      entry.bytes.add(next.bytes());
+      left -= LogCodec.bytesInEntry(next.bytes().size());
+      next = others.next(LogCodec.maxBatchBytes(left));
+    }
+    return left;
+  }
+
+  private boolean forward(PeerChannel channel, PeerId leader, long term) {
+    UnderWay sent = new UnderWay(leader, term);
+    return depart(
+        sent,
+        () -> {
+          addOwn(sent, settings.maxEntryBytes());
+          return sent.bytes.isEmpty() ? null : Forwarding.send(channel, leader, sent.bytes.get(0));
+        });
+  }
+
+  /**
+   * Sends it off. Whatever is thrown, it ends.
+   *
+   * @param send returns null if there was nothing to send
+   * @return whether there was
+   */
+  private boolean depart(UnderWay what, Supplier<@Nullable CompletableFuture<Fate>> send) {
+    underWay.add(what);
+    CompletableFuture<Fate> end;
+    try {
+      end = send.get();
+    } catch (IllegalArgumentException e) {
+      LOG.error("the log refuses an entry for good; its requests go again in smaller ones", e);
+      end = CompletableFuture.completedFuture(Fate.REFUSED);
+    } catch (RuntimeException | Error e) {
+      LOG.error("cannot propose; trying again until the time of the requests is over", e);
+      end = CompletableFuture.completedFuture(Fate.UNKNOWN);
+    }
+    if (end == null) {
+      underWay.remove(what);
+      return false;
+    }
+    gathering.left(own.open());
+    var unused =
+        end.thenAccept(
+            fate -> {
+              // At once, on the thread of the log: other nodes wait for it.
+              what.answerOthers(fate);
+              scheduler.execute(() -> ended(what, fate));
+            });
+    return true;
+  }
+
+  /**
+   * The nodes whose batches were in an entry wait until they apply it too; the next entry tells
+   * them to, and if there is none, this does.
+   */
+  private void ended(UnderWay what, Fate fate) {
+    int before = underWay.size();
+    if (!underWay.remove(what)) {
+      return;
+    }
+    if (fate != Fate.APPLIED) {
+      what.own.forEach(batch -> own.failed(batch, fate, time.nanos()));
+      pause();
+    }
+    goOn.run();
+    Ways known = ways;
+    boolean anotherFollowed = underWay.size() >= before;
+    if (known != null && fate == Fate.APPLIED && !what.others.isEmpty() && !anotherFollowed) {
+      known.log().announceCommit();
+    }
+  }
+
+  /**
+   * Waits no longer for a leader that is none any more: one that hangs, or that the others cannot
+   * hear, would hold up this node's requests until the call times out. It may be this node.
+   */
+  void forgetDeposedLeaders() {
+    Ways known = ways;
+    if (known == null || underWay.isEmpty()) {
+      return;
+    }
+    RaftStatus status = known.log().status();
+    PeerId leader = status.leader();
+    if (leader == null) {
+      return;
+    }
+    for (UnderWay sent : List.copyOf(underWay)) {
+      if (sent.term < status.term() || !sent.leader.equals(leader)) {
+        sent.answerOthers(Fate.UNKNOWN);
+        ended(sent, Fate.UNKNOWN);
+      }
+    }
+  }
+
+  private void pause() {
+    if (!pausing) {
+      pausing = true;
+      scheduler.after(
+          RETRY_PAUSE,
+          () -> {
+            pausing = false;
+            goOn.run();
+          });
+    }
+  }
+}

@@ -1,0 +1,63 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorumkeep.node.state.machine;
+
+import io.quorumkeep.node.domain.AliasName;
+import io.quorumkeep.node.domain.KeyName;
+import io.quorumkeep.node.state.store.KeyValueStore;
+import io.quorumkeep.node.state.store.RowKeys;
+import io.quorumkeep.node.state.store.StateReader;
+import io.quorumkeep.node.state.store.Table;
+import java.nio.charset.StandardCharsets;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/** The aliases, with what the entry that is being applied did to them. One thread uses it. */
+final class AliasRows {
+  private static final int MAX_COUNTED = 1_000;
+
+  private final StateReader stored;
+
+  /** By namespace. It has every namespace that this entry changed. */
+  private final Map<String, Integer> counts = new LinkedHashMap<>();
+
+  /** An alias that was deleted has no key. */
+  private final Map<AliasName, @Nullable KeyName> changed = new LinkedHashMap<>();
+
+  AliasRows(StateReader stored) {
+    this.stored = stored;
+  }
+
+  @Nullable KeyName get(AliasName name) {
+    return changed.containsKey(name) ? changed.get(name) : stored.alias(name);
+  }
+
+  /** Without a key, the alias is deleted. */
+  void put(AliasName name, @Nullable KeyName key) {
+    int added = (key == null ? 0 : 1) - (get(name) == null ? 0 : 1);
+    counts.put(name.namespace(), count(name.namespace()) + added);
+    changed.put(name, key);
+  }
+
+  int count(String namespace) {
+    return counts.computeIfAbsent(
+        namespace, each -> stored.aliases(each, "", Integer.MAX_VALUE).size());
+  }
+
+  /** Writes what the entry changed. */
+  void write(KeyValueStore.Batch batch) {
+    for (AliasName name : changed.keySet()) {
+      byte[] row = RowKeys.alias(name.namespace(), name.id());
+      KeyName key = changed.get(name);
+      if (key == null) {
+        batch.delete(Table.CLUSTER, row);
+      } else {
+        batch.put(Table.CLUSTER, row, key.key().getBytes(StandardCharsets.US_ASCII));
+      }
+    }
+    changed.clear();
+    if (counts.size() > MAX_COUNTED) {
+      counts.clear();
+    }
+  }
+}

@@ -1,0 +1,273 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorumkeep.node.state.machine;
+
+import com.google.protobuf.ByteString;
+import io.quorumkeep.node.domain.Ancestors;
+import io.quorumkeep.node.domain.ClusterSeal;
+import io.quorumkeep.node.domain.KeyName;
+import io.quorumkeep.node.domain.Sha256;
+import io.quorumkeep.node.domain.batch.Batch;
+import io.quorumkeep.node.domain.batch.Command;
+import io.quorumkeep.node.domain.batch.Entry;
+import io.quorumkeep.node.domain.batch.Outcome;
+import io.quorumkeep.node.domain.batch.RequestReader;
+import io.quorumkeep.node.domain.credential.KnownLogins;
+import io.quorumkeep.node.domain.erasure.ErasureState;
+import io.quorumkeep.node.domain.feature.Features;
+import io.quorumkeep.node.domain.key.Usage;
+import io.quorumkeep.node.domain.member.Membership;
+import io.quorumkeep.node.domain.policy.Grants;
+import io.quorumkeep.node.state.codec.ClusterFacts;
+import io.quorumkeep.node.state.codec.LogCodec;
+import io.quorumkeep.node.state.store.CachedRows;
+import io.quorumkeep.node.state.store.KeyValueStore;
+import io.quorumkeep.node.state.store.StateReader;
+import io.quorumkeep.raft.LogPosition;
+import io.quorumkeep.raft.ReplicatedStateMachine;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * Applies entries to the store: decode, judge, fold, save, and tell those who wait.
+ *
+ * <p>Log time is the greater of the last one and the leader's clock in the entry. Whatever is
+ * thrown here stops the node.
+ */
+public final class ClusterStateMachine implements ReplicatedStateMachine {
+  private final KeyValueStore store;
+  private final BatchOwner owner;
+  private final Rules rules;
+  private final RoleListener roles;
+  private final Capacity capacity;
+  private final CachedRows rows;
+  private final PrincipalHashes hashes;
+  private LiveState state;
+  private RequestExpiry expiry;
+  private SeenBatches seen;
+  private volatile ClusterFacts facts;
+  private volatile ErasureState erasure;
+  private volatile Features features;
+  private volatile ClusterSeal seal;
+  private volatile Membership membership;
+  private volatile Ancestors ancestors = Ancestors.NONE;
+  private volatile UseCounts uses;
+  private volatile Grants grants;
+  private volatile KnownLogins logins;
+
+  /**
+   * How much a node keeps.
+   *
+   * @param objects so many keys and versions each, as objects in the heap
+   * @param rowBytes rows of them beside the heap, from 64 KiB; taken as needed
+   * @param audit records in the store
+   */
+  public record Capacity(int objects, long rowBytes, AuditRetention audit) {
+    /** Keeps all audit records. */
+    public Capacity(int objects, long rowBytes) {
+      this(objects, rowBytes, AuditRetention.FOREVER);
+    }
+  }
+
+  /**
+   * What this build judges by. It is the same on every node.
+   *
+   * @param requests reads requests of the public API
+   * @param featureLevel the highest that this build supports
+   * @param recentUses uses as recent as so many audit records are counted in memory only, and are
+   *     counted again after a start
+   */
+  public record Rules(Sha256 sha256, RequestReader requests, int featureLevel, long recentUses) {
+    private static final long USUAL_RECENT_USES = 50_000;
+
+    /** The rules of real clusters. */
+    public Rules(Sha256 sha256, RequestReader requests, int featureLevel) {
+      this(sha256, requests, featureLevel, USUAL_RECENT_USES);
+    }
+  }
+
+  /** Is told of leadership. */
+  @FunctionalInterface
+  public interface RoleListener {
+    void role(Role role, long term);
+  }
+
+  public ClusterStateMachine(
+      KeyValueStore store, BatchOwner owner, Rules rules, RoleListener roles, Capacity capacity) {
+    this.store = store;
+    this.owner = owner;
+    this.rules = rules;
+    this.roles = roles;
+    this.capacity = capacity;
+    this.rows = new CachedRows(store, capacity.rowBytes());
+    this.hashes = new PrincipalHashes(rules.sha256());
+    this.state = load();
+    this.expiry = new RequestExpiry(store);
+    this.seen = new SeenBatches(store);
+    publish();
+  }
+
+  /** Looks at the feature level first: other rows may hold what only a newer build can read. */
+  private LiveState load() {
+    StateReader reader = new StateReader(rows);
+    requireSupported(reader.features());
+
+    return new LiveState(store, rows, rules, capacity.objects());
+  }
+
+  /** Lets other threads see the facts as they are now. */
+  private void publish() {
+    Features now = state.features();
+    requireSupported(now);
+    ancestors = state.ancestors();
+    erasure = state.erasure();
+    features = now;
+    seal = state.seal();
+    membership = state.membership();
+    uses = state.uses();
+    grants = state.grants();
+    logins = state.logins();
+    facts = state.facts();
+  }
+
+  private void requireSupported(Features now) {
+    if (now.level() > rules.featureLevel()) {
+      throw new IllegalStateException(
+          "the cluster is at feature level "
+              + now.level()
+              + ", and this build supports "
+              + rules.featureLevel()
+              + ": install a newer build of Quorumkeep on this node");
+    }
+  }
+
+  /** Facts of the cluster as of the last entry applied. From any thread. */
+  public ClusterFacts facts() {
+    return facts;
+  }
+
+  /** The cluster to whose id the material of keys is bound. From any thread. */
+  public String origin() {
+    return ancestors.origin(facts.clusterId());
+  }
+
+  /** The clusters before this one, as of the last entry applied. From any thread. */
+  public Ancestors ancestors() {
+    return ancestors;
+  }
+
+  /** The epochs as of the last entry applied. From any thread. */
+  public ErasureState erasure() {
+    return erasure;
+  }
+
+  /** The feature level as of the last entry applied. From any thread. */
+  public Features features() {
+    return features;
+  }
+
+  /** The grants as of the last entry applied. From any thread. */
+  public Grants grants() {
+    return grants;
+  }
+
+  /** The credentials and tokens as of the last entry applied, or the next. From any thread. */
+  public KnownLogins logins() {
+    return logins;
+  }
+
+  /** How a version was used, as of the last entry applied. From any thread. */
+  public Usage usage(KeyName name, int version) {
+    return uses.read(name, version);
+  }
+
+  /** The nodes that the cluster knows as of the last entry applied. From any thread. */
+  public Membership membership() {
+    return membership;
+  }
+
+  /** The seal of the cluster as of the last entry applied. From any thread. */
+  public ClusterSeal seal() {
+    return seal;
+  }
+
+  @Override
+  public LogPosition applied() {
+    return position(facts);
+  }
+
+  private static LogPosition position(ClusterFacts now) {
+    return now.appliedIndex() < 0
+        ? LogPosition.NONE
+        : new LogPosition(now.appliedTerm(), now.appliedIndex());
+  }
+
+  @Override
+  public void apply(LogPosition position, ByteString bytes) {
+    if (position.index() <= facts.appliedIndex()) {
+      throw new IllegalStateException(
+          "the entry at " + position + " is not later than the last one applied, at " + applied());
+    }
+    Entry entry = LogCodec.decodeEntry(bytes);
+    EntryWork work = new EntryWork(state, position, entry.proposedAt(), rules.sha256());
+    List<Applied> own = new ArrayList<>(1);
+    List<Batch> again = new ArrayList<>(0);
+    for (Batch batch : entry.batches()) {
+      if (seen.take(batch, position.index())) {
+        judge(batch, work, own);
+      } else if (owner.owns(batch)) {
+        again.add(batch);
+      }
+    }
+    work.commit(store, expiry, seen, capacity.audit());
+    publish();
+    for (Applied batch : own) {
+      owner.listener().applied(batch.number(), batch.outcomes());
+    }
+    again.forEach(batch -> owner.listener().skipped(batch.number()));
+  }
+
+  private void judge(Batch batch, EntryWork work, List<Applied> own) {
+    List<Command> commands = batch.commands();
+    if (commands.isEmpty()) {
+      return;
+    }
+    RecordWriter records = new RecordWriter(work, batch.node());
+    RequestJudge requests = new RequestJudge(state, work, rules.requests(), hashes, records);
+    CommandJudge judge = new CommandJudge(state, work, requests, records, commands.get(0));
+    if (!owner.owns(batch)) {
+      commands.forEach(judge::judge);
+      return;
+    }
+    List<Outcome> outcomes = new ArrayList<>(commands.size());
+    for (Command command : commands) {
+      outcomes.add(judge.judge(command));
+    }
+    own.add(new Applied(batch.number(), outcomes));
+  }
+
+  @Override
+  public LogPosition checkpoint(Path directory) {
+    store.checkpoint(directory);
+    try (KeyValueStore.View written = store.view(directory)) {
+      return position(new StateReader(written).cluster());
+    }
+  }
+
+  @Override
+  public void restore(Path directory) {
+    store.restore(directory);
+    rows.clear();
+    state = load();
+    expiry = new RequestExpiry(store);
+    seen = new SeenBatches(store);
+    publish();
+  }
+
+  @Override
+  public void role(Role role, long term) {
+    roles.role(role, term);
+  }
+
+  private record Applied(long number, List<Outcome> outcomes) {}
+}

@@ -1,0 +1,202 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorumkeep.node.state.machine;
+
+import io.quorumkeep.node.domain.KeyName;
+import io.quorumkeep.node.domain.Permission;
+import io.quorumkeep.node.domain.Sha256;
+import io.quorumkeep.node.domain.audit.AuditDecision;
+import io.quorumkeep.node.domain.audit.AuditRecord;
+import io.quorumkeep.node.domain.audit.ChainHead;
+import io.quorumkeep.node.domain.audit.LostChange;
+import io.quorumkeep.node.domain.audit.RecordEncoding;
+import io.quorumkeep.node.domain.key.Key;
+import io.quorumkeep.node.domain.key.Usage;
+import io.quorumkeep.node.state.store.Rows;
+import io.quorumkeep.node.state.store.StateReader;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What the former cluster did after the state that is restored, as far as its audit trail and its
+ * witnesses tell. Only records that continue the chain of that state are believed.
+ */
+public final class LostRecords {
+  /** Changes are held in memory, and repeated in one write. */
+  private static final int MAX_CHANGES = 1_000_000;
+
+  /** Changes that are kept: to repeat them, to undo a repetition, or to show them as lost. */
+  private static final Set<String> CHANGES =
+      new TreeSet<>(
+          List.of(
+              "ACTIVATE_KEY",
+              "SUSPEND_KEY",
+              "REACTIVATE_KEY",
+              "REVOKE_KEY",
+              "UPDATE_KEY",
+              "SCHEDULE_DESTRUCTION",
+              "CANCEL_DESTRUCTION",
+              "DESTROY_KEY",
+              "RECOVER_KEY",
+              "EXPORT_ARCHIVE",
+              "CHANGE_ALIASES",
+              "CREATE_GRANT",
+              "REVOKE_GRANT",
+              "SET_NAMESPACE_POLICY",
+              "CREATE_PROPOSAL",
+              "APPROVE_PROPOSAL",
+              "ISSUE_CREDENTIAL",
+              "REVOKE_CREDENTIAL",
+              "END_CUSTODY",
+              "SEAL",
+              "LIFT_SEAL"));
+
+  private final StateReader state;
+  private final Sha256 sha256;
+  private final ChainHead restored;
+  private final SortedMap<Long, ChainHead> witnessed = new TreeMap<>();
+  private final List<LostChange> changes = new ArrayList<>();
+  private final SortedSet<KeyName> keys = new TreeSet<>();
+  private final SortedMap<KeyName, Integer> highestVersions = new TreeMap<>();
+  private final Map<VersionId, Usage> protections = new LinkedHashMap<>();
+  private ChainHead replayed;
+  private long lastKnown = -1;
+  private long versions;
+
+  /** Knows nothing yet of what followed the state in these rows. */
+  public LostRecords(Rows rows, Sha256 sha256) {
+    this.state = new StateReader(rows);
+    this.sha256 = sha256;
+    this.restored = state.cluster().auditHead();
+    this.replayed = restored;
+  }
+
+  /** The former cluster had a record of this sequence. */
+  public void reached(long sequence) {
+    if (sequence >= restored.sequence()) {
+      lastKnown = Math.max(lastKnown, sequence);
+    }
+  }
+
+  /** A witness has signed this head. Say so before records are added, which must agree with it. */
+  public void witnessed(ChainHead head) {
+    witnessed.put(head.sequence(), head);
+    reached(head.sequence());
+  }
+
+  /**
+   * Takes the next record of the trail. Repetitions and records of the restored state do no harm.
+   * After a gap, records only count as lost.
+   *
+   * @param after the head of the chain after it, as the trail says
+   * @throws IllegalArgumentException if it is not of the chain of the restored state
+   */
+  public void add(AuditRecord record, ChainHead after) {
+    long sequence = record.sequence();
+    boolean isNext = sequence == replayed.sequence() + 1 && changes.size() < MAX_CHANGES;
+    if (isNext || sequence == replayed.sequence()) {
+      ChainHead head = isNext ? replayed.next(RecordEncoding.encode(record), sha256) : replayed;
+      if (!head.equals(after)) {
+        throw new IllegalArgumentException(
+            "record " + sequence + " does not continue the audit chain of the restored state");
+      }
+      if (!head.equals(witnessed.getOrDefault(sequence, head))) {
+        throw new IllegalArgumentException(
+            "record " + sequence + " is not the one that a witness has signed");
+      }
+      replayed = head;
+    }
+    reached(sequence);
+    if (isNext && record.decision() == AuditDecision.ALLOWED) {
+      take(new LostChange(record));
+    }
+  }
+
+  private void take(LostChange change) {
+    AuditRecord record = change.record();
+    RecordedUse use = RecordedUse.of(record);
+    if (use != null) {
+      if (use.operations() > 0) {
+        protections.put(
+            use.version(),
+            protections
+                .getOrDefault(use.version(), Usage.NONE)
+                .plusOne(Instant.EPOCH, 0, use.operations(), use.bytes()));
+      }
+    } else if (record.operation().equals(Permission.CREATE_KEY.name())) {
+      keys.add(change.key());
+      versions++;
+    } else if (record.operation().equals(Permission.ROTATE_KEY.name())) {
+      highestVersions.merge(change.key(), record.version(), Math::max);
+      versions++;
+    } else if (isKept(change)) {
+      changes.add(change);
+    }
+  }
+
+  /** What happened on schedule is still planned in the restored state, or by an earlier change. */
+  private static boolean isKept(LostChange change) {
+    String operation = change.record().operation();
+    return CHANGES.contains(operation)
+        ? change.detail("scheduled").isEmpty()
+            || operation.equals(Permission.CANCEL_DESTRUCTION.name())
+        : change.detail("method").equals("RevokeToken") || change.number("lifted_seal") != 0;
+  }
+
+  /** How many records are known to be lost; null if nobody could tell. */
+  public @Nullable Long count() {
+    return lastKnown < 0 ? null : lastKnown - restored.sequence();
+  }
+
+  /** How many of them were read and verified. */
+  public long replayed() {
+    return replayed.sequence() - restored.sequence();
+  }
+
+  /** Whether records are known to be lost that could not be read. */
+  public boolean hasUnread() {
+    return lastKnown > replayed.sequence();
+  }
+
+  /** Keys that were created, and are lost with all their versions. */
+  public SortedSet<KeyName> keys() {
+    return Collections.unmodifiableSortedSet(keys);
+  }
+
+  /** The highest lost version of each key that was rotated. */
+  public SortedMap<KeyName, Integer> highestVersions() {
+    return Collections.unmodifiableSortedMap(highestVersions);
+  }
+
+  /** How far the numbers of any restored key have gone on. */
+  int mostVersions() {
+    int most = 0;
+    for (Map.Entry<KeyName, Integer> rotated : highestVersions.entrySet()) {
+      Key key = state.key(rotated.getKey());
+      most = Math.max(most, key == null ? 0 : rotated.getValue() - key.currentVersion());
+    }
+    return most;
+  }
+
+  long versions() {
+    return versions;
+  }
+
+  List<LostChange> changes() {
+    return changes;
+  }
+
+  /** What each version has protected, which counts against its budget. */
+  Map<VersionId, Usage> protections() {
+    return protections;
+  }
+}

@@ -1,0 +1,273 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorumkeep.node.state.machine;
+
+import io.quorumkeep.node.domain.Ancestors;
+import io.quorumkeep.node.domain.Origin;
+import io.quorumkeep.node.domain.Permission;
+import io.quorumkeep.node.domain.Principal;
+import io.quorumkeep.node.domain.RequestId;
+import io.quorumkeep.node.domain.Restore;
+import io.quorumkeep.node.domain.audit.AuditRecord;
+import io.quorumkeep.node.domain.audit.AuditRecord.Detail;
+import io.quorumkeep.node.domain.audit.LostChange;
+import io.quorumkeep.node.domain.batch.Command;
+import io.quorumkeep.node.domain.batch.CommandBody;
+import io.quorumkeep.node.domain.key.Deadline;
+import io.quorumkeep.node.domain.key.KeyCommand;
+import io.quorumkeep.node.domain.key.Usage;
+import io.quorumkeep.node.state.codec.ClusterFacts;
+import io.quorumkeep.node.state.codec.Stored;
+import io.quorumkeep.node.state.store.CachedRows;
+import io.quorumkeep.node.state.store.KeyValueStore;
+import io.quorumkeep.node.state.store.RowKeys;
+import io.quorumkeep.node.state.store.StateReader;
+import io.quorumkeep.node.state.store.Table;
+import io.quorumkeep.raft.LogPosition;
+import io.quorumkeep.tls.KeyExchange;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The first entry of a cluster that begins with the state of another one. It is in no log: the
+ * first member begins with a snapshot after it.
+ *
+ * <p>It writes the record of the restore, repeats the restrictions that were lost, and postpones
+ * destructions. A trail is not signed, so nothing is taken from it that allows more than the
+ * restored state did. The one exception is a cancelled destruction, because it saves a key.
+ */
+public final class RestoreEntry {
+  /** Version numbers to skip for rotations that never reached a trail. */
+  private static final int MARGIN = 1_000;
+
+  /** One more number is skipped for each minute, so that two restores of one backup differ. */
+  private static final long MAX_MINUTES = Duration.ofDays(3_650).toMinutes();
+
+  private final KeyValueStore store;
+  private final ClusterStateMachine.Rules rules;
+  private final Cause cause;
+  private final LostRecords lost;
+  private final RequestId requestId;
+
+  /**
+   * What brings the new cluster about.
+   *
+   * @param operation as audit records name it
+   * @param node the name of the first member
+   * @param principal that of the first member
+   * @param details for the audit record
+   * @param hold whether to refuse uses of keys, even if no restriction is known to be missing
+   */
+  public record Cause(
+      String operation,
+      String node,
+      Principal principal,
+      List<Detail> details,
+      Instant now,
+      boolean hold) {
+    public Cause {
+      details = List.copyOf(details);
+    }
+  }
+
+  /**
+   * What the entry does.
+   *
+   * @param postponed the new deadlines of the destructions that were due or near
+   * @param sealed whether a seal by command is in force afterwards
+   */
+  public record Result(
+      Restore restore,
+      SortedMap<Repetition, List<LostChange>> changes,
+      List<Deadline> postponed,
+      boolean sealed) {
+    public List<LostChange> changes(Repetition kind) {
+      return changes.getOrDefault(kind, List.of());
+    }
+  }
+
+  /** Writes the records of this entry. */
+  record Recorder(RecordWriter records, Command command) {
+    private static final List<String> OF_THE_CALLER =
+        List.of("front", "credential", "issued_in", KeyExchange.DETAIL, "repeats");
+
+    long write(String operation, String resource, int version, List<Detail> details) {
+      return records.write(command, operation, resource, version, null, details);
+    }
+
+    /** The record says what the lost one did, so that a later restore can repeat it again. */
+    long repeat(String operation, LostChange change) {
+      AuditRecord record = change.record();
+      List<Detail> details = new ArrayList<>();
+      if (operation.equals(record.operation())) {
+        record.details().stream()
+            .filter(detail -> !OF_THE_CALLER.contains(detail.name()))
+            // A token that revoked itself is named by this detail alone.
+            .filter(
+                detail ->
+                    !detail.name().equals("token") || operation.equals(Permission.LOG_IN.name()))
+            .forEach(details::add);
+      } else if (operation.equals(Permission.SCHEDULE_DESTRUCTION.name())) {
+        details.add(new Detail("after", KeyCommand.ScheduleDestruction.LONGEST.toString()));
+      }
+      details.add(repeats(change));
+      return write(operation, record.resource(), record.version(), details);
+    }
+  }
+
+  /** Works on a store that holds the state of the former cluster. */
+  public RestoreEntry(
+      KeyValueStore store,
+      ClusterStateMachine.Rules rules,
+      Cause cause,
+      LostRecords lost,
+      RequestId requestId) {
+    this.store = store;
+    this.rules = rules;
+    this.cause = cause;
+    this.lost = lost;
+    this.requestId = requestId;
+  }
+
+  static Detail repeats(LostChange change) {
+    return new Detail("repeats", Long.toString(change.record().sequence()));
+  }
+
+  /** Says what would happen, and writes nothing. */
+  public Result plan() {
+    LiveState state = state();
+    return run(state, work(state), "", null);
+  }
+
+  /** Writes the entry. Its first record says how it ends, so it is planned first. */
+  public Result write(String clusterId) {
+    Result planned = plan();
+    LiveState state = state();
+    EntryWork work = work(state);
+    Result result = run(state, work, clusterId, planned);
+    work.succeed(clusterId);
+    work.commit(store, new RequestExpiry(store), new SeenBatches(store), AuditRetention.FOREVER);
+    try (KeyValueStore.Batch batch = store.begin()) {
+      lost.keys().forEach(name -> batch.put(Table.CLUSTER, RowKeys.lostKey(name), new byte[] {1}));
+      lost.protections().forEach((id, more) -> spend(batch, id, more));
+      batch.commit();
+    }
+    return result;
+  }
+
+  /** What a version protected after the restored state still counts against its budget. */
+  private void spend(KeyValueStore.Batch batch, VersionId id, Usage more) {
+    StateReader reader = new StateReader(store);
+    if (reader.version(id.key(), id.version()) != null) {
+      Usage had = reader.usage(id.key(), id.version());
+      Usage sum =
+          new Usage(
+              had.count(),
+              had.operations() + more.operations(),
+              had.bytes() + more.bytes(),
+              had.lastUsedAt(),
+              had.lastSequence());
+      batch.put(Table.USAGE, RowKeys.version(id.key(), id.version()), Stored.USAGE.encode(sum));
+    }
+  }
+
+  private LiveState state() {
+    return new LiveState(store, new CachedRows(store, 1 << 16), rules, 1_000);
+  }
+
+  private EntryWork work(LiveState state) {
+    ClusterFacts facts = state.facts();
+    Instant earliest = facts.logTime().plusMillis(1);
+    Instant now = Instant.ofEpochMilli(cause.now().toEpochMilli());
+    return new EntryWork(
+        state,
+        new LogPosition(facts.appliedTerm() + 1, facts.appliedIndex() + 1),
+        now.isAfter(earliest) ? now : earliest,
+        rules.sha256());
+  }
+
+  private Result run(LiveState state, EntryWork work, String clusterId, @Nullable Result planned) {
+    Command command =
+        new Command(
+            new Origin(cause.principal(), ""), requestId, 0, new CommandBody.AdvanceCursor(0));
+    Recorder recorder = new Recorder(new RecordWriter(work, cause.node()), command);
+    long sequence =
+        recorder.write(
+            cause.operation(),
+            "*",
+            0,
+            planned == null ? List.of() : details(state.facts(), clusterId, planned));
+    // Older builds would neither hold nor skip, so they must not join.
+    if (state.features().level() < Ancestors.LOSS_SINCE) {
+      List<Detail> levels =
+          List.of(
+              new Detail("level", Integer.toString(Ancestors.LOSS_SINCE)),
+              new Detail("from", Integer.toString(state.features().level())));
+      new FeatureLevels(state, work)
+          .change(
+              recorder.write(Permission.RAISE_FEATURE_LEVEL.name(), "*", 0, levels),
+              state.features().at(Ancestors.LOSS_SINCE));
+    }
+    RestoredKeys keys = new RestoredKeys(state, work, recorder, cause.principal());
+    RestoredAccess access = new RestoredAccess(state, work, recorder, cause.principal());
+    SortedMap<Repetition, List<LostChange>> changes = new TreeMap<>();
+    for (LostChange change : lost.changes()) {
+      changes.computeIfAbsent(repeat(change, keys, access), kind -> new ArrayList<>()).add(change);
+    }
+    List<Deadline> postponed = keys.postponeDestructions(new StateReader(store));
+    ClusterFacts before = state.facts();
+    long minutes =
+        Math.min(MAX_MINUTES, Duration.between(before.logTime(), work.now()).toMinutes());
+    Restore restore =
+        new Restore(
+            sequence,
+            before.clusterId(),
+            work.now(),
+            before.logTime(),
+            lost.count(),
+            lost.replayed(),
+            Math.toIntExact(MARGIN + minutes + lost.mostVersions()),
+            cause.hold() || lost.hasUnread() || changes.containsKey(Repetition.FAILED),
+            0);
+    state.put(state.ancestors().and(restore));
+    return new Result(restore, changes, postponed, state.seal().inForce());
+  }
+
+  private static Repetition repeat(LostChange change, RestoredKeys keys, RestoredAccess access) {
+    Permission operation = Permission.valueOf(change.record().operation());
+    String proposal = change.detail("proposal");
+    if (!proposal.isEmpty()) {
+      var unused = access.closeProposal(proposal.substring(proposal.indexOf('/') + 1), change);
+    }
+    return change.record().resource().matches("namespaces/[^/]+/keys/[^/]+")
+        ? keys.repeat(operation, change)
+        : access.repeat(operation, change);
+  }
+
+  private List<Detail> details(ClusterFacts before, String clusterId, Result planned) {
+    List<Detail> details = new ArrayList<>();
+    details.add(new Detail("cluster_id", clusterId));
+    details.add(new Detail("former_cluster_id", before.clusterId()));
+    details.add(new Detail("former_index", Long.toString(before.appliedIndex())));
+    details.addAll(cause.details());
+    details.addAll(StateDetails.ofLoss(planned.restore()));
+    if (lost.replayed() > 0) {
+      details.add(
+          new Detail(
+              "repeated_restrictions",
+              Integer.toString(planned.changes(Repetition.REPEATED).size())));
+      details.add(new Detail("lost_versions", Long.toString(lost.versions())));
+    }
+    details.add(new Detail("postponed_destructions", Integer.toString(planned.postponed().size())));
+    details.add(
+        new Detail("skipped_versions", Integer.toString(planned.restore().skippedVersions())));
+    if (planned.restore().held()) {
+      details.add(new Detail("held", "true"));
+    }
+    return details;
+  }
+}

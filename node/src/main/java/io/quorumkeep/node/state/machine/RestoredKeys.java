@@ -1,0 +1,248 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorumkeep.node.state.machine;
+
+import io.quorumkeep.node.domain.Permission;
+import io.quorumkeep.node.domain.Principal;
+import io.quorumkeep.node.domain.audit.AuditRecord.Detail;
+import io.quorumkeep.node.domain.audit.LostChange;
+import io.quorumkeep.node.domain.key.Deadline;
+import io.quorumkeep.node.domain.key.DueKind;
+import io.quorumkeep.node.domain.key.Key;
+import io.quorumkeep.node.domain.key.KeyAttributes;
+import io.quorumkeep.node.domain.key.KeyCommand;
+import io.quorumkeep.node.domain.key.KeyDecider;
+import io.quorumkeep.node.domain.key.KeyDecision;
+import io.quorumkeep.node.domain.key.KeyEdit;
+import io.quorumkeep.node.domain.key.KeyEvent;
+import io.quorumkeep.node.domain.key.KeyState;
+import io.quorumkeep.node.domain.key.KeyVersion;
+import io.quorumkeep.node.domain.key.RevocationReason;
+import io.quorumkeep.node.domain.key.UsageBudget;
+import io.quorumkeep.node.state.store.StateReader;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
+
+/** Changes keys for a restore: repeats lost restrictions, and postpones destructions. */
+final class RestoredKeys {
+  private static final Duration RESPITE = KeyCommand.ScheduleDestruction.SHORTEST;
+  private static final String WHY = "repeated by a restore";
+  private static final int PAGE = 1_000;
+
+  private final LiveState state;
+  private final EntryWork work;
+  private final RestoreEntry.Recorder recorder;
+  private final Principal principal;
+
+  /** What was active in the restored state, and may thus be reactivated. */
+  private final Set<String> wasActive = new TreeSet<>();
+
+  /** What is only suspended, although it was to be destroyed. It must stay so. */
+  private final Set<String> standIns = new TreeSet<>();
+
+  RestoredKeys(
+      LiveState state, EntryWork work, RestoreEntry.Recorder recorder, Principal principal) {
+    this.state = state;
+    this.work = work;
+    this.recorder = recorder;
+    this.principal = principal;
+  }
+
+  /**
+   * Postpones each destruction that is due or near, so that people have time to cancel it.
+   *
+   * @return their new deadlines
+   */
+  List<Deadline> postponeDestructions(StateReader restored) {
+    List<Deadline> postponed = new ArrayList<>();
+    Deadline last = null;
+    List<Deadline> page;
+    do {
+      page = restored.dueAt(work.now().plus(RESPITE), last, PAGE);
+      for (Deadline due : page) {
+        last = due;
+        if (due.kind() == DueKind.DESTROY && isStillPlanned(due)) {
+          postponed.add(postpone(due));
+        }
+      }
+    } while (page.size() == PAGE);
+    return postponed;
+  }
+
+  private boolean isStillPlanned(Deadline due) {
+    Key key = state.existing(due.key());
+    return key.state() != KeyState.DESTROYED && due.at().equals(destruction(key, due.version()));
+  }
+
+  private Deadline postpone(Deadline due) {
+    Instant now = work.now();
+    Instant at = (due.at().isAfter(now) ? due.at() : now).plus(RESPITE);
+    String why = "postponed by a restore";
+    long sequence =
+        recorder.write(
+            Permission.SCHEDULE_DESTRUCTION.name(),
+            due.key().toString(),
+            due.version(),
+            List.of(
+                new Detail("after", Duration.between(now, at).toString()),
+                new Detail("postponed_from", due.at().toString())));
+    work.evolve(
+        sequence,
+        List.of(
+            new KeyEvent.DestructionCancelled(due.key(), now, due.version(), why),
+            new KeyEvent.DestructionScheduled(due.key(), now, due.version(), at, why)));
+    return new Deadline(DueKind.DESTROY, at, due.key(), due.version());
+  }
+
+  /** Repeats what an operation on a key forbade. */
+  Repetition repeat(Permission operation, LostChange change) {
+    Key key = state.key(change.key());
+    int number = change.record().version();
+    KeyVersion version = state.versionOf(key, number);
+    if (key == null || (number != 0 && version == null)) {
+      return Repetition.NEEDLESS;
+    }
+    KeyState before = version == null ? key.state() : version.state();
+    if (before == KeyState.DESTROYED) {
+      return Repetition.NEEDLESS;
+    }
+    String target = key.name() + "/" + number;
+    if (before == KeyState.ACTIVE) {
+      wasActive.add(target);
+    }
+    KeyCommand suspend = new KeyCommand.Suspend(key.name(), number, WHY);
+    boolean isPlanned = destruction(key, number) != null;
+    boolean isUnusable = isPlanned || before == KeyState.SUSPENDED;
+    if (standIns.contains(target)) {
+      if (operation == Permission.REACTIVATE_KEY) {
+        return Repetition.LOST;
+      }
+      // A revoked version may decrypt, and a suspended one may not.
+      if (operation == Permission.REVOKE_KEY) {
+        return Repetition.FAILED;
+      }
+    }
+    Repetition done =
+        switch (operation) {
+          case SUSPEND_KEY ->
+              before == KeyState.SUSPENDED ? Repetition.NEEDLESS : first(change, suspend);
+          case REVOKE_KEY -> revoke(change, before, suspend);
+          // A backup is also for keys that were destroyed by mistake, so none is destroyed again.
+          case DESTROY_KEY ->
+              isUnusable
+                  ? Repetition.NEEDLESS
+                  : first(change, suspend, plan(change, KeyCommand.ScheduleDestruction.LONGEST));
+          case SCHEDULE_DESTRUCTION ->
+              isPlanned
+                  ? Repetition.NEEDLESS
+                  : first(change, plan(change, Duration.parse(change.detail("after"))), suspend);
+          case CANCEL_DESTRUCTION ->
+              isPlanned
+                  ? first(change, new KeyCommand.CancelDestruction(key.name(), number, WHY))
+                  : Repetition.NEEDLESS;
+          case REACTIVATE_KEY ->
+              wasActive.contains(target)
+                      && apply(change, new KeyCommand.Reactivate(key.name(), number, WHY))
+                  ? Repetition.REPEATED
+                  : Repetition.LOST;
+          case UPDATE_KEY -> tighten(change, key);
+          default -> Repetition.LOST;
+        };
+    if (operation == Permission.SCHEDULE_DESTRUCTION
+        && destruction(state.existing(key.name()), number) == null) {
+      standIns.add(target);
+    }
+    return done;
+  }
+
+  private Repetition revoke(LostChange change, KeyState before, KeyCommand suspend) {
+    String named = change.detail("reason");
+    RevocationReason reason =
+        named.isEmpty() ? RevocationReason.UNSPECIFIED : RevocationReason.valueOf(named);
+    if (before == KeyState.COMPROMISED
+        || (before == KeyState.DEACTIVATED && !reason.isCompromise())) {
+      return Repetition.NEEDLESS;
+    }
+    String given = change.detail("compromise_time");
+    Instant since =
+        given.isEmpty() ? Instant.ofEpochMilli(change.record().timeMs()) : Instant.parse(given);
+    // A mirrored key is not deactivated without an image, which may be lost too.
+    return first(
+        change,
+        new KeyCommand.Revoke(
+            change.key(), change.record().version(), reason, reason.isCompromise() ? since : null),
+        suspend);
+  }
+
+  /** The whole waiting period begins again. */
+  private static KeyCommand plan(LostChange change, Duration after) {
+    return new KeyCommand.ScheduleDestruction(change.key(), change.record().version(), after, WHY);
+  }
+
+  private Repetition tighten(LostChange change, Key key) {
+    KeyAttributes had = key.attributes();
+    UsageBudget budget =
+        new UsageBudget(
+            lower(had.budget().operations(), change.number("usage_budget.operations")),
+            lower(had.budget().bytes(), change.number("usage_budget.bytes")));
+    KeyEdit edit =
+        new KeyEdit(
+            null,
+            null,
+            null,
+            null,
+            (had.deletable() && change.detail("deletable").equals("false")) ? false : null,
+            (had.exportable() && change.detail("exportable").equals("false")) ? false : null,
+            (!had.mirrored() && change.detail("mirrored").equals("true")) ? true : null,
+            null,
+            budget.equals(had.budget()) ? null : budget);
+    if (key.schedule().activation() != null
+        && !change.detail("scheduled_activation_time").isEmpty()) {
+      edit = edit.withActivation(null);
+    }
+    return edit.equals(KeyEdit.NOTHING)
+        ? Repetition.LOST
+        : first(change, new KeyCommand.Update(key.name(), edit, 0, WHY));
+  }
+
+  /** The lower of two limits, where 0 is none. */
+  private static long lower(long one, long other) {
+    return one == 0 || other == 0 ? one + other : Math.min(one, other);
+  }
+
+  private @Nullable Instant destruction(Key key, int number) {
+    KeyVersion version = state.versionOf(key, number);
+    return version == null ? key.schedule().destruction() : version.destruction();
+  }
+
+  /** Applies the first command that the restored state allows. */
+  private Repetition first(LostChange change, KeyCommand... commands) {
+    for (KeyCommand command : commands) {
+      if (apply(change, command)) {
+        return Repetition.REPEATED;
+      }
+    }
+    return Repetition.FAILED;
+  }
+
+  private boolean apply(LostChange change, KeyCommand command) {
+    Key key = state.existing(command.name());
+    if (!(KeyDecider.decide(
+            key, state.versionOf(key, command.version()), command, work.now(), principal)
+        instanceof KeyDecision.Accepted accepted)) {
+      return false;
+    }
+    String operation = change.record().operation();
+    if (command instanceof KeyCommand.Suspend) {
+      operation = Permission.SUSPEND_KEY.name();
+    } else if (command instanceof KeyCommand.ScheduleDestruction) {
+      operation = Permission.SCHEDULE_DESTRUCTION.name();
+    }
+    work.evolve(recorder.repeat(operation, change), accepted.events());
+    return true;
+  }
+}

@@ -1,0 +1,120 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorumkeep.node.state.query;
+
+import io.quorumkeep.node.crypto.ArchiveSealer;
+import io.quorumkeep.node.crypto.ImagePayload;
+import io.quorumkeep.node.crypto.MalformedImageException;
+import io.quorumkeep.node.domain.Digest;
+import io.quorumkeep.node.domain.KeyName;
+import io.quorumkeep.node.domain.KeyVersionName;
+import io.quorumkeep.node.domain.Permission;
+import io.quorumkeep.node.domain.Reason;
+import io.quorumkeep.node.domain.Rejection;
+import io.quorumkeep.node.domain.governance.Sight;
+import io.quorumkeep.node.domain.key.Archive;
+import io.quorumkeep.node.domain.key.KeyVersion;
+import io.quorumkeep.node.domain.key.StoredImage;
+import io.quorumkeep.node.state.query.Queries.Answer;
+import io.quorumkeep.node.state.store.ImageReader;
+import io.quorumkeep.node.state.store.KeyValueStore;
+import io.quorumkeep.node.state.store.StateReader;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** Reads of the archive, of whoever was authorised before. */
+public final class ArchiveQueries {
+  private static final Rejection NO_IMAGE =
+      new Rejection(Reason.IMAGE_NOT_FOUND, "the version has no image in the archive");
+
+  private final StateReader state;
+  private final ImageReader images;
+  private final ArchiveSealer sealer;
+
+  public ArchiveQueries(KeyValueStore store, ArchiveSealer sealer) {
+    this.state = new StateReader(store);
+    this.images = new ImageReader(store);
+    this.sealer = sealer;
+  }
+
+  /**
+   * What came of looking at an image.
+   *
+   * @param intact whether the image has the digest on record and is an envelope
+   * @param recipients those of the image, if it is an envelope, and those that it leaves out
+   */
+  public record Verification(StoredImage image, boolean intact, List<Recipient> recipients) {
+    public Verification {
+      recipients = List.copyOf(recipients);
+    }
+  }
+
+  /** As {@link ArchiveSealer.Recipient}. */
+  public record Recipient(
+      String issuer, String serialNumber, boolean inImage, boolean configured) {}
+
+  /** Checks an image as this node has it. */
+  public Answer<Verification> verify(KeyVersionName name) {
+    Answer<StoredImage> found = image(name);
+    StoredImage image = found.value();
+    Rejection rejection = found.rejection();
+    return image == null || rejection != null
+        ? Answer.refused(rejection == null ? NO_IMAGE : rejection)
+        : Answer.of(verified(image));
+  }
+
+  /**
+   * Images of a namespace, or of one key in it, by key and version.
+   *
+   * @param key null for all keys of the namespace
+   * @param after the version after which to begin; null for the first
+   */
+  public List<StoredImage> list(
+      String namespace,
+      @Nullable KeyName key,
+      @Nullable KeyVersionName after,
+      int limit,
+      Sight sight) {
+    return images.images(
+        new ImageReader.Range(namespace, key == null ? "" : key.key(), after),
+        limit,
+        name -> sight.sees(Permission.READ_ARCHIVE, name));
+  }
+
+  /** The image of a version. */
+  public Answer<StoredImage> image(KeyVersionName name) {
+    StoredImage image = images.image(name.key(), name.version());
+    if (image != null) {
+      return Answer.of(image);
+    }
+    if (state.key(name.key()) == null) {
+      return Answer.refused(new Rejection(Reason.KEY_NOT_FOUND, "no key has this name"));
+    }
+    return Answer.refused(
+        state.version(name.key(), name.version()) == null
+            ? new Rejection(Reason.KEY_VERSION_NOT_FOUND, "the key has no such version")
+            : NO_IMAGE);
+  }
+
+  private Verification verified(StoredImage stored) {
+    byte[] content = stored.image().content();
+    KeyVersion version = state.version(stored.name(), stored.version());
+    Archive archive = version == null ? null : version.archive();
+    boolean onRecord =
+        archive != null && archive.image().equals(new Digest(ImagePayload.sha256(content)));
+    try {
+      return new Verification(stored, onRecord, recipients(content));
+    } catch (MalformedImageException e) {
+      // That is what was asked: no envelope, so nobody opens it.
+      return new Verification(stored, false, List.of());
+    }
+  }
+
+  private List<Recipient> recipients(byte[] content) {
+    return sealer.recipients(content).stream()
+        .map(
+            found ->
+                new Recipient(
+                    found.issuer(), found.serialNumber(), found.inImage(), found.configured()))
+        .toList();
+  }
+}

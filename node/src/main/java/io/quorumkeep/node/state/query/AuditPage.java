@@ -1,0 +1,21 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorumkeep.node.state.query;
+
+import io.quorumkeep.node.domain.audit.AuditRecord;
+import io.quorumkeep.node.domain.audit.ChainHead;
+import java.util.List;
+
+/**
+ * What one look into the audit trail found, in the order of the search.
+ *
+ * @param nextSequence where the search goes on; backwards, 0 says that it is over
+ * @param lastSequence the last record there is, or the last before the end time of the search
+ */
+public record AuditPage(List<Chained> records, long nextSequence, long lastSequence) {
+  public AuditPage {
+    records = List.copyOf(records);
+  }
+
+  /** A record with the chain before and after it. */
+  public record Chained(AuditRecord record, ChainHead before, ChainHead after) {}
+}

@@ -1,0 +1,127 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorumkeep.node.state.query;
+
+import io.quorumkeep.node.state.store.KeyValueStore;
+import io.quorumkeep.node.state.store.Rows;
+import io.quorumkeep.node.state.store.StateReader;
+import io.quorumkeep.raft.Peer;
+import io.quorumkeep.raft.PeerId;
+import io.quorumkeep.raft.RaftStatus;
+import io.quorumkeep.raft.ReplicatedLog;
+import java.time.Instant;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Function;
+import java.util.function.Supplier;
+
+/** What this node knows of itself and the others beside the replicated state. From any thread. */
+public final class ClusterView {
+  private final ReplicatedLog log;
+  private final KeyValueStore store;
+  private final Function<Rows, byte[]> sha256;
+  private final News news;
+
+  /**
+   * The view of one node.
+   *
+   * @param sha256 makes the digest of all rows that are the same on every node
+   */
+  public ClusterView(
+      ReplicatedLog log, KeyValueStore store, Function<Rows, byte[]> sha256, News news) {
+    this.log = log;
+    this.store = store;
+    this.sha256 = sha256;
+    this.news = news;
+  }
+
+  public News news() {
+    return news;
+  }
+
+  /** How it is now; cheap. */
+  public Status status() {
+    RaftStatus status = log.status();
+    PeerId leader = status.leader();
+    return new Status(
+        status.self().value(),
+        leader == null ? "" : leader.value(),
+        status.term(),
+        status.commitIndex(),
+        status.appliedIndex(),
+        status.members().stream().map(Member::of).toList());
+  }
+
+  /**
+   * Checks the name of a node.
+   *
+   * @throws IllegalArgumentException if no node can be called so
+   */
+  public static String nodeName(String text) {
+    return new PeerId(text).value();
+  }
+
+  /** Who belongs to the cluster now, in the order of their names. */
+  public List<String> memberNames() {
+    return status().members().stream().map(Member::node).toList();
+  }
+
+  /** The digest of this node's state. Reads all of it, so it may take seconds. */
+  public Digest digest() {
+    try (KeyValueStore.View view = store.view()) {
+      return new Digest(sha256.apply(view), new StateReader(view).cluster().appliedIndex());
+    }
+  }
+
+  /**
+   * What a node can tell while nobody leads.
+   *
+   * @param lastHeard when other members last gave a sign of life, by their names
+   * @param problems what keeps the node from serving requests
+   */
+  public record News(Supplier<Map<String, Instant>> lastHeard, Supplier<List<String>> problems) {}
+
+  /**
+   * The cluster as this node sees it.
+   *
+   * @param node this node
+   * @param leader empty while there is none
+   * @param members in the order of their names
+   */
+  public record Status(
+      String node,
+      String leader,
+      long term,
+      long commitIndex,
+      long appliedIndex,
+      List<Member> members) {
+    public Status {
+      members = List.copyOf(members);
+    }
+  }
+
+  /**
+   * A member of the cluster.
+   *
+   * @param clientAddress host:port where clients reach it
+   * @param peerAddress host:port where its peers reach it
+   */
+  public record Member(String node, String clientAddress, String peerAddress, boolean voter) {
+    private static Member of(Peer peer) {
+      return new Member(peer.id().value(), peer.clientAddress(), peer.peerAddress(), peer.voter());
+    }
+  }
+
+  /**
+   * A digest of the state.
+   *
+   * @param sha256 32 bytes; nobody changes them
+   * @param appliedIndex the log index at which the state was so
+   */
+  public record Digest(byte[] sha256, long appliedIndex) {
+    /** {@code index sha256} on one line. */
+    public String line() {
+      return appliedIndex + " " + HexFormat.of().formatHex(sha256) + "\n";
+    }
+  }
+}

@@ -1,0 +1,307 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorumkeep.node.state.query.history;
+
+import io.quorumkeep.node.domain.KeyName;
+import io.quorumkeep.node.domain.KeyVersionName;
+import io.quorumkeep.node.domain.Reason;
+import io.quorumkeep.node.domain.Rejection;
+import io.quorumkeep.node.domain.governance.Sight;
+import io.quorumkeep.node.domain.history.Access;
+import io.quorumkeep.node.domain.history.PastKey;
+import io.quorumkeep.node.domain.key.Key;
+import io.quorumkeep.node.domain.key.KeyVersion;
+import io.quorumkeep.node.domain.policy.Denial;
+import io.quorumkeep.node.domain.policy.Grant;
+import io.quorumkeep.node.domain.policy.Grants;
+import io.quorumkeep.node.domain.policy.PolicyCommand;
+import io.quorumkeep.node.domain.policy.PolicyRules;
+import io.quorumkeep.node.state.query.AuditSearch;
+import io.quorumkeep.node.state.query.Queries.Answer;
+import io.quorumkeep.node.state.store.AuditRows;
+import io.quorumkeep.node.state.store.KeyValueStore;
+import io.quorumkeep.node.state.store.RowKeys;
+import io.quorumkeep.node.state.store.Rows;
+import io.quorumkeep.node.state.store.StateReader;
+import java.time.Instant;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.function.BiFunction;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/** Reads the past, each answer from one view of the store. Whoever asks was authorised before. */
+public final class HistoryQueries {
+  private static final Rejection KEY_NOT_FOUND =
+      new Rejection(Reason.KEY_NOT_FOUND, "no key had this name");
+  private static final Rejection VERSION_NOT_FOUND =
+      new Rejection(Reason.KEY_VERSION_NOT_FOUND, "the key had no such version");
+
+  private final KeyValueStore store;
+  private final Executor reader;
+  private final ScanLimits limits;
+
+  /**
+   * Makes queries of a store.
+   *
+   * @param reader where rows are read; a page of the trail takes a while, so it should be one that
+   *     nobody else waits for
+   */
+  public HistoryQueries(KeyValueStore store, Executor reader, ScanLimits limits) {
+    this.store = store;
+    this.reader = reader;
+    this.limits = limits;
+  }
+
+  /**
+   * An answer about a moment or a range, or what is wrong with that: it has not come yet, or is no
+   * longer on record.
+   *
+   * @param complaint empty if there is an answer
+   */
+  public record Past<T>(@Nullable T value, String complaint) {
+    static <T> Answer<Past<T>> of(T value) {
+      return Answer.of(new Past<>(value, ""));
+    }
+
+    static <T> Answer<Past<T>> complaint(String text) {
+      return Answer.of(new Past<>(null, text));
+    }
+  }
+
+  /**
+   * A key as it was.
+   *
+   * @param grants those that covered it, in the order of their ids
+   * @param time log time of the moment
+   * @param lastEvent the audit sequence of the last event of the key until then
+   */
+  public record KeyThen(
+      Key key, KeyVersion version, List<Grant> grants, Instant time, long lastEvent) {
+    public KeyThen {
+      grants = List.copyOf(grants);
+    }
+  }
+
+  /**
+   * What would have been said of a request.
+   *
+   * @param rejection null if it would have been allowed
+   * @param denial why, if it was the grants that would have refused it
+   * @param grants what that was made of
+   */
+  public record AccessThen(
+      @Nullable Rejection rejection, @Nullable Denial denial, List<Grant> grants, Instant time) {
+    public AccessThen {
+      grants = List.copyOf(grants);
+    }
+  }
+
+  /**
+   * Where a walk over the trail stands.
+   *
+   * @param next the next record; 0 for the first page
+   * @param end where the last page ends; 0 for the end of the trail
+   */
+  public record Range(long next, long end) {}
+
+  /** The key and the version named, or the one that was current. */
+  public CompletableFuture<Answer<Past<KeyThen>>> key(KeyVersionName name, Moment moment) {
+    return inView(rows -> at(rows, moment, (past, cut) -> keyAt(past, name, cut)));
+  }
+
+  private static Answer<Past<KeyThen>> keyAt(PastReader past, KeyVersionName name, Cut cut) {
+    PastKey then = past.key(name.key(), name.version(), cut);
+    Key key = then.key();
+    KeyVersion version = then.version();
+    if (key == null || version == null) {
+      return Answer.refused(key == null ? KEY_NOT_FOUND : VERSION_NOT_FOUND);
+    }
+    List<Grant> grants =
+        past.grants(cut).all().stream()
+            .filter(grant -> grant.resource().covers(name.key().toString()))
+            .toList();
+    return Past.of(new KeyThen(key, version, grants, cut.time(), past.lastEvent(name.key(), cut)));
+  }
+
+  /** What happened to a key, in order. */
+  public CompletableFuture<Answer<List<KeyEvents.Recorded>>> events(
+      KeyName name, KeyEvents.Position after, int limit) {
+    return inView(
+        rows ->
+            new StateReader(rows).key(name) == null
+                ? Answer.refused(KEY_NOT_FOUND)
+                : Answer.of(KeyEvents.list(new PastReader(rows), name, after, limit)));
+  }
+
+  /**
+   * Whether a request would have been allowed.
+   *
+   * @param name the key and version that it would have named
+   */
+  public CompletableFuture<Answer<Past<AccessThen>>> access(
+      Access access, KeyVersionName name, Moment moment) {
+    return inView(rows -> at(rows, moment, (past, cut) -> accessAt(past, access, name, cut)));
+  }
+
+  private static Answer<Past<AccessThen>> accessAt(
+      PastReader past, Access access, KeyVersionName name, Cut cut) {
+    Grants grants = past.grants(cut);
+    PastKey key =
+        access.isUse()
+            ? past.key(name.key(), name.version(), cut)
+            : PastKey.beforeAll(name.version());
+    List<Grant> about =
+        grants.all().stream()
+            .filter(grant -> grant.permissions().contains(access.permission()))
+            .filter(grant -> grant.principal().covers(access.principal()))
+            .filter(grant -> grant.resource().covers(access.resource()))
+            .toList();
+    return Past.of(
+        new AccessThen(
+            access.judge(grants, key, cut.time()),
+            access.denial(grants, cut.time()),
+            about,
+            cut.time()));
+  }
+
+  /**
+   * Who used a key from {@code since} until before {@code until}, page by page.
+   *
+   * @param until null for the end of the trail
+   */
+  public CompletableFuture<Answer<Past<KeyUses>>> uses(
+      KeyName name, Instant since, @Nullable Instant until, Range range) {
+    return inView(
+        rows -> {
+          StateReader state = new StateReader(rows);
+          Key key = state.key(name);
+          if (key == null) {
+            return Answer.refused(KEY_NOT_FOUND);
+          }
+          long last = state.cluster().auditHead().sequence();
+          if (range.end() > last) {
+            return Past.complaint("the audit trail ends with record " + last);
+          }
+          Instant start = since.isAfter(key.createdAt()) ? since : key.createdAt();
+          Range left = range.next() > 0 ? range : period(rows, start, until, last);
+          return Past.of(KeyUses.read(rows, limits, key, start, left));
+        });
+  }
+
+  /** The records of a period that the node holds. */
+  private static Range period(Rows rows, Instant since, @Nullable Instant until, long last) {
+    long first = AuditSearch.firstAt(rows, since, AuditRows.firstSequence(rows), last + 1);
+    return new Range(
+        first, until == null ? last : AuditSearch.firstAt(rows, until, first, last + 1) - 1);
+  }
+
+  /** Who received a version, page by page. */
+  public CompletableFuture<Answer<Past<Recipients>>> recipients(
+      KeyVersionName version, Range range) {
+    return inView(rows -> recipients(rows, version, range));
+  }
+
+  private Answer<Past<Recipients>> recipients(Rows rows, KeyVersionName version, Range range) {
+    StateReader state = new StateReader(rows);
+    if (state.key(version.key()) == null) {
+      return Answer.refused(KEY_NOT_FOUND);
+    }
+    if (state.version(version.key(), version.version()) == null) {
+      return Answer.refused(VERSION_NOT_FOUND);
+    }
+    long last = state.cluster().auditHead().sequence();
+    if (range.next() > last || range.end() > last) {
+      return Past.complaint("the audit trail ends with record " + last);
+    }
+    long from = range.next() == 0 ? madeAt(new PastReader(rows), version) : range.next();
+    return Past.of(
+        Recipients.read(rows, limits, version, from, range.end() == 0 ? last : range.end()));
+  }
+
+  /** The record of the request that made the version: nobody received it before. */
+  private static long madeAt(PastReader past, KeyVersionName version) {
+    long[] made = {1};
+    past.scanKey(
+        version.key(),
+        RowKeys.keyEvents(version.key()),
+        (position, event) -> {
+          if (event.version() == version.version()) {
+            made[0] = RowKeys.sequenceOf(position);
+            return false;
+          }
+          return true;
+        });
+    return made[0];
+  }
+
+  /**
+   * What a change of the grants would have meant, page by page.
+   *
+   * @param counts {@link DryRun#counts} of the page before; empty for the first
+   */
+  public CompletableFuture<Answer<Past<DryRun>>> dryRun(
+      Sight sight, PolicyCommand change, Range range, List<Long> counts, int maxExamples) {
+    return inView(rows -> dryRun(rows, sight, change, range, counts, maxExamples));
+  }
+
+  private Answer<Past<DryRun>> dryRun(
+      Rows rows,
+      Sight sight,
+      PolicyCommand change,
+      Range range,
+      List<Long> counts,
+      int maxExamples) {
+    StateReader state = new StateReader(rows);
+    Grants grants = Grants.of(state.grants("", Grants.MAX_GRANTS + 1));
+    Instant now = state.cluster().logTime();
+    long last = state.cluster().auditHead().sequence();
+    PolicyRules.Decision decision =
+        PolicyRules.decide(grants, change, now, last + 1, sight.principal());
+    if (decision instanceof PolicyRules.Decision.Rejected rejected) {
+      return Answer.refused(rejected.rejection());
+    }
+    PolicyRules.Decision.Accepted accepted = (PolicyRules.Decision.Accepted) decision;
+    if (range.next() > last || range.end() > last) {
+      return Past.complaint("the audit trail ends with record " + last);
+    }
+    ReplayedCounts replayed = new ReplayedCounts(grants, accepted.grant());
+    if (replayed.areTooMany()) {
+      return Answer.refused(ReplayedCounts.TOO_MANY);
+    }
+    if (!replayed.resume(counts)) {
+      return Past.complaint("the grants changed during the dry run: begin it again");
+    }
+    return Past.of(
+        DryRun.read(
+            rows,
+            limits,
+            new DryRun.Change(
+                grants,
+                PolicyRules.evolve(grants, accepted.event()),
+                accepted.grant(),
+                sight,
+                replayed),
+            Math.max(1, range.next()),
+            range.end() == 0 ? last : range.end(),
+            maxExamples));
+  }
+
+  private static <T> Answer<Past<T>> at(
+      Rows rows, Moment moment, BiFunction<PastReader, Cut, Answer<Past<T>>> query) {
+    PastReader past = new PastReader(rows);
+    PastReader.Found found = past.find(moment);
+    Cut cut = found.cut();
+    return cut == null ? Past.complaint(found.complaint()) : query.apply(past, cut);
+  }
+
+  private <T> CompletableFuture<Answer<T>> inView(Function<Rows, Answer<T>> query) {
+    return CompletableFuture.supplyAsync(
+        () -> {
+          try (KeyValueStore.View view = store.view()) {
+            return query.apply(view);
+          }
+        },
+        reader);
+  }
+}

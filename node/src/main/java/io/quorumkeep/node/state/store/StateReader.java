@@ -1,0 +1,355 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorumkeep.node.state.store;
+
+import io.quorumkeep.node.domain.AliasName;
+import io.quorumkeep.node.domain.Ancestors;
+import io.quorumkeep.node.domain.ClusterSeal;
+import io.quorumkeep.node.domain.CorruptLogException;
+import io.quorumkeep.node.domain.KeyName;
+import io.quorumkeep.node.domain.Restore;
+import io.quorumkeep.node.domain.audit.AuditRecord;
+import io.quorumkeep.node.domain.audit.RecordEncoding;
+import io.quorumkeep.node.domain.checkpoint.AuditTree;
+import io.quorumkeep.node.domain.checkpoint.KeptCheckpoint;
+import io.quorumkeep.node.domain.credential.Credential;
+import io.quorumkeep.node.domain.credential.KnownLogins;
+import io.quorumkeep.node.domain.credential.LoginToken;
+import io.quorumkeep.node.domain.erasure.ErasureCertificate;
+import io.quorumkeep.node.domain.erasure.ErasureState;
+import io.quorumkeep.node.domain.feature.Features;
+import io.quorumkeep.node.domain.governance.NamespacePolicy;
+import io.quorumkeep.node.domain.governance.Proposal;
+import io.quorumkeep.node.domain.key.Deadline;
+import io.quorumkeep.node.domain.key.Key;
+import io.quorumkeep.node.domain.key.KeyVersion;
+import io.quorumkeep.node.domain.key.Usage;
+import io.quorumkeep.node.domain.member.Membership;
+import io.quorumkeep.node.domain.policy.Grant;
+import io.quorumkeep.node.state.codec.ClusterFacts;
+import io.quorumkeep.node.state.codec.Stored;
+import java.nio.charset.StandardCharsets;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/** Reads the state as values. As current, and as safe for threads, as the rows beneath. */
+public final class StateReader implements KnownLogins {
+  private final Rows rows;
+
+  public StateReader(Rows rows) {
+    this.rows = rows;
+  }
+
+  public @Nullable Key key(KeyName name) {
+    byte[] row = rows.get(Table.KEYS, RowKeys.key(name));
+    return row == null ? null : Stored.KEY.decode(row);
+  }
+
+  public @Nullable KeyVersion version(KeyName name, int version) {
+    byte[] row = rows.get(Table.VERSIONS, RowKeys.version(name, version));
+    return row == null ? null : Stored.VERSION.decode(row);
+  }
+
+  /** The number of a key's next version: after all that an ancestor may have given out. */
+  public int nextVersion(Key key) {
+    KeyVersion current = version(key.name(), key.currentVersion());
+    return key.currentVersion()
+        + 1
+        + (current == null ? 0 : ancestors().versionsLostAfter(current.createdAt()));
+  }
+
+  /** The newest versions of a key, the current one first. Restores leave gaps in their numbers. */
+  public List<KeyVersion> newestVersions(Key key, int limit) {
+    List<KeyVersion> found = new ArrayList<>();
+    KeyVersion version = version(key.name(), key.currentVersion());
+    while (version != null) {
+      found.add(version);
+      version = found.size() < limit && version.number() > 1 ? before(key.name(), version) : null;
+    }
+    return found;
+  }
+
+  private @Nullable KeyVersion before(KeyName name, KeyVersion later) {
+    int number = later.number() - 1;
+    KeyVersion version = version(name, number);
+    List<Restore> restores = version == null ? ancestors().restores() : List.of();
+    for (int i = restores.size() - 1; i >= 0 && version == null; i--) {
+      if (!later.createdAt().isBefore(restores.get(i).restoredAt())) {
+        number -= restores.get(i).skippedVersions();
+        version = version(name, number);
+      }
+    }
+    return version;
+  }
+
+  /** Whether an ancestor created a key of this name after the state that was restored. */
+  public boolean isLost(KeyName name) {
+    return rows.get(Table.CLUSTER, RowKeys.lostKey(name)) != null;
+  }
+
+  /**
+   * Several versions at once.
+   *
+   * @param keys of {@link Table#VERSIONS}
+   * @return in the order of the keys; null where there is no such version
+   */
+  public List<@Nullable KeyVersion> versions(List<byte[]> keys) {
+    List<@Nullable KeyVersion> versions = new ArrayList<>(keys.size());
+    for (byte[] row : rows.getAll(Table.VERSIONS, keys)) {
+      versions.add(row == null ? null : Stored.VERSION.decode(row));
+    }
+    return versions;
+  }
+
+  /** How the version was used, as far as its row was told; never null. */
+  public Usage usage(KeyName name, int version) {
+    byte[] row = rows.get(Table.USAGE, RowKeys.version(name, version));
+    return row == null ? Usage.NONE : Stored.USAGE.decode(row);
+  }
+
+  public ClusterFacts cluster() {
+    byte[] row = rows.get(Table.CLUSTER, RowKeys.single());
+    return row == null ? ClusterFacts.none() : Stored.CLUSTER.decode(row);
+  }
+
+  public ErasureState erasure() {
+    byte[] row = rows.get(Table.ERASURE, RowKeys.single());
+    return row == null ? ErasureState.start() : Stored.ERASURE.decode(row);
+  }
+
+  public Features features() {
+    byte[] row = rows.get(Table.FEATURES, RowKeys.single());
+    return row == null ? Features.START : Stored.FEATURES.decode(row);
+  }
+
+  public Membership membership() {
+    byte[] row = rows.get(Table.CLUSTER, RowKeys.membership());
+    return row == null ? Membership.EMPTY : Stored.MEMBERSHIP.decode(row);
+  }
+
+  public ClusterSeal seal() {
+    byte[] row = rows.get(Table.CLUSTER, RowKeys.seal());
+    return row == null ? ClusterSeal.NEVER : Stored.SEAL.decode(row);
+  }
+
+  /** Null until the first record at the feature level of the tree. */
+  public @Nullable AuditTree tree() {
+    byte[] row = rows.get(Table.CLUSTER, RowKeys.tree());
+    return row == null ? null : Stored.TREE.decode(row);
+  }
+
+  public KeptCheckpoint checkpoint() {
+    byte[] row = rows.get(Table.CLUSTER, RowKeys.checkpoint());
+    return row == null ? KeptCheckpoint.NONE : Stored.CHECKPOINT.decode(row);
+  }
+
+  public Ancestors ancestors() {
+    byte[] row = rows.get(Table.CLUSTER, RowKeys.ancestors());
+    return row == null ? Ancestors.NONE : Stored.ANCESTORS.decode(row);
+  }
+
+  /**
+   * Certificates of erasure, the newest first.
+   *
+   * @param before the number before which to begin; 0 for the newest
+   */
+  public List<ErasureCertificate> certificates(long before, int limit) {
+    long newest = erasure().certificates();
+    long from = before == 0 || before > newest ? newest : before - 1;
+    List<ErasureCertificate> certificates = new ArrayList<>();
+    for (long number = from; number > 0 && certificates.size() < limit; number--) {
+      byte[] row = rows.get(Table.CERTIFICATES, RowKeys.sequence(number));
+      if (row == null) {
+        throw new CorruptLogException("certificate " + number + " is not there");
+      }
+      certificates.add(Stored.CERTIFICATE.decode(row));
+    }
+    return certificates;
+  }
+
+  /**
+   * What was to happen by {@code now}, the earliest first.
+   *
+   * @param after the one after which to begin; null for the first
+   * @param limit how many at most
+   */
+  public List<Deadline> dueAt(Instant now, @Nullable Deadline after, int limit) {
+    List<Deadline> due = new ArrayList<>();
+    rows.scan(
+        Table.DUE,
+        after == null ? new byte[0] : RowKeys.due(after),
+        (key, value) -> {
+          Deadline deadline = RowKeys.deadline(key);
+          if (deadline.at().isAfter(now)) {
+            return false;
+          }
+          if (!deadline.equals(after)) {
+            due.add(deadline);
+          }
+          return due.size() < limit;
+        });
+    return due;
+  }
+
+  /**
+   * Grants in the order of their ids.
+   *
+   * @param after the id after which to begin; empty for the first
+   */
+  public List<Grant> grants(String after, int limit) {
+    List<Grant> grants = new ArrayList<>();
+    rows.scan(
+        Table.GRANTS,
+        RowKeys.grant(after),
+        (key, value) -> {
+          Grant grant = Stored.GRANT.decode(value);
+          if (!grant.id().equals(after)) {
+            grants.add(grant);
+          }
+          return grants.size() < limit;
+        });
+    return grants;
+  }
+
+  /**
+   * Credentials in the order of their ids.
+   *
+   * @param after the id after which to begin; empty for the first
+   */
+  public List<Credential> credentials(String after, int limit) {
+    return following(RowKeys.credential(after), Stored.CREDENTIAL, each -> true, limit);
+  }
+
+  @Override
+  public @Nullable Credential credential(String id) {
+    byte[] row = rows.get(Table.CLUSTER, RowKeys.credential(id));
+    return row == null ? null : Stored.CREDENTIAL.decode(row);
+  }
+
+  @Override
+  public @Nullable LoginToken token(String id) {
+    byte[] row = rows.get(Table.CLUSTER, RowKeys.token(id));
+    return row == null ? null : Stored.TOKEN.decode(row);
+  }
+
+  public List<LoginToken> tokens() {
+    return tokens(token -> true, "", Integer.MAX_VALUE);
+  }
+
+  /**
+   * Tokens in the order of their ids.
+   *
+   * @param after the id after which to begin; empty for the first
+   */
+  public List<LoginToken> tokens(Predicate<LoginToken> wanted, String after, int limit) {
+    return following(RowKeys.token(after), Stored.TOKEN, wanted, limit);
+  }
+
+  /** The rows of {@link Table#CLUSTER} after a key that begin with the same byte. */
+  private <T> List<T> following(byte[] after, Stored<T> form, Predicate<T> wanted, int limit) {
+    List<T> found = new ArrayList<>();
+    rows.scan(
+        Table.CLUSTER,
+        Arrays.copyOf(after, after.length + 1),
+        (key, value) -> {
+          if (key[0] != after[0]) {
+            return false;
+          }
+          T row = form.decode(value);
+          if (wanted.test(row)) {
+            found.add(row);
+          }
+          return found.size() < limit;
+        });
+    return found;
+  }
+
+  /** An audit record that is kept for ever; null if this one is not. */
+  public @Nullable AuditRecord keptRecord(long sequence) {
+    byte[] row = rows.get(Table.CLUSTER, RowKeys.keptRecord(sequence));
+    return row == null ? null : RecordEncoding.decode(row);
+  }
+
+  /**
+   * The audit records that are kept for ever, the oldest first.
+   *
+   * @param after the sequence after which to begin
+   */
+  public List<AuditRecord> keptRecords(long after, int limit) {
+    List<AuditRecord> records = new ArrayList<>();
+    rows.scan(
+        Table.CLUSTER,
+        RowKeys.keptRecord(after + 1),
+        (key, value) -> {
+          if (!RowKeys.isKeptRecord(key)) {
+            return false;
+          }
+          records.add(RecordEncoding.decode(value));
+          return records.size() < limit;
+        });
+    return records;
+  }
+
+  /** The key that an alias names, or null if there is no such alias. */
+  public @Nullable KeyName alias(AliasName name) {
+    byte[] row = rows.get(Table.CLUSTER, RowKeys.alias(name.namespace(), name.id()));
+    return row == null
+        ? null
+        : new KeyName(name.namespace(), new String(row, StandardCharsets.US_ASCII));
+  }
+
+  /**
+   * The ids of the aliases of a namespace in their order, each with the id of its key.
+   *
+   * @param after the id after which to begin; empty for the first
+   */
+  public SortedMap<String, String> aliases(String namespace, String after, int limit) {
+    byte[] prefix = RowKeys.alias(namespace, "");
+    SortedMap<String, String> found = new TreeMap<>();
+    rows.scan(
+        Table.CLUSTER,
+        RowKeys.alias(namespace, after + '\0'),
+        (key, value) -> {
+          if (Arrays.mismatch(key, prefix) != prefix.length) {
+            return false;
+          }
+          found.put(
+              new String(key, StandardCharsets.US_ASCII).substring(prefix.length),
+              new String(value, StandardCharsets.US_ASCII));
+          return found.size() < limit;
+        });
+    return found;
+  }
+
+  /** The policy of a namespace, or null if it was given none. */
+  public @Nullable NamespacePolicy namespacePolicy(String namespace) {
+    byte[] row = rows.get(Table.NAMESPACES, RowKeys.namespacePolicy(namespace));
+    return row == null ? null : Stored.NAMESPACE_POLICY.decode(row);
+  }
+
+  public @Nullable Proposal proposal(String id) {
+    byte[] row = rows.get(Table.PROPOSALS, RowKeys.proposal(id));
+    return row == null ? null : Stored.PROPOSAL.decode(row);
+  }
+
+  /**
+   * Visits proposals in the order of their ids, also those that are over.
+   *
+   * @param after the id after which to begin; empty for the first
+   * @param visitor returns false to stop
+   */
+  public void proposals(String after, Predicate<Proposal> visitor) {
+    rows.scan(
+        Table.PROPOSALS,
+        RowKeys.proposal(after),
+        (key, value) -> {
+          Proposal proposal = Stored.PROPOSAL.decode(value);
+          return proposal.id().equals(after) || visitor.test(proposal);
+        });
+  }
+}

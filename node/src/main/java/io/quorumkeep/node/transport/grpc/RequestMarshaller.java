@@ -1,0 +1,70 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorumkeep.node.transport.grpc;
+
+import com.google.protobuf.CodedInputStream;
+import com.google.protobuf.ExtensionRegistryLite;
+import com.google.protobuf.InvalidProtocolBufferException;
+import com.google.protobuf.MessageLite;
+import com.google.protobuf.Parser;
+import com.google.protobuf.UnsafeByteOperations;
+import io.grpc.MethodDescriptor.Marshaller;
+import io.grpc.MethodDescriptor.PrototypeMarshaller;
+import io.quorumkeep.node.api.operations.ErrorCatalog;
+import io.quorumkeep.node.api.operations.RefusedException;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.util.Objects;
+
+/**
+ * Reads requests up to a size and never throws for what a client sent.
+ *
+ * <p>The bytes of a request stay in one array, which the message shares. So when the secret fields
+ * of the message are overwritten, no copy is left.
+ */
+final class RequestMarshaller<T> implements Marshaller<Inbound<T>> {
+  private final Parser<T> parser;
+  private final int maxBytes;
+
+  @SuppressWarnings("unchecked") // the prototype of a message is such a message
+  RequestMarshaller(Marshaller<T> marshaller, int maxBytes) {
+    T prototype = ((PrototypeMarshaller<T>) marshaller).getMessagePrototype();
+    this.parser = (Parser<T>) ((MessageLite) Objects.requireNonNull(prototype)).getParserForType();
+    this.maxBytes = maxBytes;
+  }
+
+  @Override
+  public Inbound<T> parse(InputStream stream) {
+    try {
+      int size = stream.available();
+      if (size > maxBytes) {
+        return Inbound.refused(tooLarge(size));
+      }
+      byte[] bytes = new byte[size];
+      stream.readNBytes(bytes, 0, size);
+      CodedInputStream input = UnsafeByteOperations.unsafeWrap(bytes).newCodedInput();
+      input.enableAliasing(true);
+      return Inbound.of(parser.parseFrom(input, ExtensionRegistryLite.getEmptyRegistry()));
+    } catch (InvalidProtocolBufferException e) {
+      return Inbound.refused(RefusedException.of(ErrorCatalog.MALFORMED_MESSAGE));
+    } catch (IOException e) {
+      throw new UncheckedIOException("a message in memory cannot be read", e);
+    }
+  }
+
+  private RefusedException tooLarge(int size) {
+    return RefusedException.of(
+            ErrorCatalog.MESSAGE_TOO_LARGE,
+            "the request has "
+                + size
+                + " bytes, and this node takes at most "
+                + maxBytes
+                + " in one request")
+        .with("limit", Integer.toString(maxBytes));
+  }
+
+  @Override
+  public InputStream stream(Inbound<T> value) {
+    throw new UnsupportedOperationException("a server sends no requests");
+  }
+}

@@ -1,0 +1,146 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorumkeep.node.transport.grpc;
+
+import io.grpc.Context;
+import io.grpc.Deadline;
+import io.grpc.stub.ServerCallStreamObserver;
+import io.grpc.stub.StreamObserver;
+import io.quorumkeep.node.api.Door;
+import io.quorumkeep.node.api.ErrorStatus;
+import io.quorumkeep.node.api.operations.RefusedException;
+import io.quorumkeep.node.domain.Origin;
+import io.quorumkeep.v1.RetrieveKeyResponse;
+import io.quorumkeep.v1.RetrieveKeyResult;
+import io.quorumkeep.v1.StreamRetrieveKeysRequest;
+import io.quorumkeep.v1.StreamRetrieveKeysResponse;
+import java.time.Duration;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One call of StreamRetrieveKeys. Requests are read by the thread of the connection; answers come
+ * from others, in any order.
+ *
+ * <p>Flow control does the limiting: no more than {@link #MAX_UNANSWERED} requests are ever read
+ * beyond those answered, and none while the client does not take its answers. A client that goes on
+ * sending fills its own window and waits.
+ */
+final class RetrievalStreamCall implements StreamObserver<StreamRetrieveKeysRequest> {
+  /** Requests that were read and not answered. */
+  static final int MAX_UNANSWERED = 4_096;
+
+  /** Asking for each request by itself would cost a hand-over between threads for each. */
+  private static final int REFILL = 256;
+
+  private final ServerCallStreamObserver<StreamRetrieveKeysResponse> answers;
+  private final Door door;
+  private final Deadlines deadlines;
+  private final Origin origin = Caller.current();
+  private final @Nullable Deadline deadline = Context.current().getDeadline();
+
+  // Guarded by this.
+  private int unanswered;
+  private int owed;
+  private boolean halfClosed;
+  private boolean ended;
+
+  private RetrievalStreamCall(
+      ServerCallStreamObserver<StreamRetrieveKeysResponse> answers,
+      Door door,
+      Deadlines deadlines) {
+    this.answers = answers;
+    this.door = door;
+    this.deadlines = deadlines;
+  }
+
+  /** Lets the requests of the call come that this thread is handling. */
+  static RetrievalStreamCall begin(
+      StreamObserver<StreamRetrieveKeysResponse> observer, Door door, Deadlines deadlines) {
+    var answers = (ServerCallStreamObserver<StreamRetrieveKeysResponse>) observer;
+    RetrievalStreamCall call = new RetrievalStreamCall(answers, door, deadlines);
+    answers.disableAutoRequest();
+    answers.setOnCancelHandler(call::abandon);
+    answers.setOnReadyHandler(call::refill);
+    answers.request(MAX_UNANSWERED);
+    return call;
+  }
+
+  @Override
+  public void onNext(StreamRetrieveKeysRequest request) {
+    synchronized (this) {
+      unanswered++;
+    }
+    long tag = request.getTag();
+    Duration timeout;
+    try {
+      timeout = deadlines.remaining(deadline);
+    } catch (RefusedException e) {
+      refuse(tag, e);
+      return;
+    }
+    var unused =
+        door.answer(
+                origin,
+                timeout,
+                request.getRequest(),
+                (RetrieveKeyResponse key) -> {
+                  answer(tag, RetrieveKeyResult.newBuilder().setKey(key).build());
+                  return this;
+                })
+            .whenComplete(
+                (sent, failure) -> {
+                  if (failure != null) {
+                    refuse(tag, failure);
+                  }
+                });
+  }
+
+  private void refuse(long tag, Throwable failure) {
+    answer(tag, RetrieveKeyResult.newBuilder().setError(ErrorStatus.of(failure, null)).build());
+  }
+
+  private synchronized void answer(long tag, RetrieveKeyResult result) {
+    if (ended) {
+      return;
+    }
+    unanswered--;
+    owed++;
+    try {
+      answers.onNext(StreamRetrieveKeysResponse.newBuilder().setTag(tag).setResult(result).build());
+    } catch (RuntimeException e) {
+      ended = true;
+      answers.onError(Errors.exception(ErrorStatus.of(e, null)));
+      return;
+    }
+    refill();
+    endIfDone();
+  }
+
+  private synchronized void refill() {
+    if (!ended && owed >= REFILL && answers.isReady()) {
+      answers.request(owed);
+      owed = 0;
+    }
+  }
+
+  @Override
+  public synchronized void onCompleted() {
+    halfClosed = true;
+    endIfDone();
+  }
+
+  private void endIfDone() {
+    if (halfClosed && unanswered == 0 && !ended) {
+      ended = true;
+      answers.onCompleted();
+    }
+  }
+
+  @Override
+  public void onError(Throwable failure) {
+    abandon();
+  }
+
+  private synchronized void abandon() {
+    ended = true;
+  }
+}

@@ -1,0 +1,157 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorumkeep.node.transport.http;
+
+import com.google.protobuf.Message;
+import io.grpc.netty.shaded.io.netty.handler.codec.http.HttpRequest;
+import io.grpc.netty.shaded.io.netty.handler.codec.http.QueryStringDecoder;
+import io.quorumkeep.http.HttpRefusal;
+import io.quorumkeep.http.PercentEscapes;
+import io.quorumkeep.node.api.Door;
+import io.quorumkeep.node.api.auth.Authentication;
+import io.quorumkeep.node.api.auth.Identity;
+import io.quorumkeep.node.api.auth.IdentityException;
+import io.quorumkeep.node.domain.Origin;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/** One request on the HTTP plane, and the way from it to the door. */
+public final class HttpCall {
+  private static final byte[] NO_BODY = {};
+
+  private final HttpRequest head;
+  private final QueryStringDecoder target;
+  private final HttpPeer peer;
+  private final HttpPlane.Parts parts;
+  private final Front front;
+  private byte[] body = NO_BODY;
+  private volatile String asked = "";
+  private volatile @Nullable IdentityException failedLogin;
+
+  HttpCall(HttpRequest head, HttpPeer peer, HttpPlane.Parts parts) {
+    this.head = head;
+    this.target = QueryStringDecoder.builder().semicolonIsNormalChar(true).build(head.uri());
+    this.peer = peer;
+    this.parts = parts;
+    List<Front> fronts = parts.fronts();
+    int taker = 0;
+    while (taker < fronts.size() - 1 && !fronts.get(taker).takes(this)) {
+      taker++;
+    }
+    this.front = fronts.get(taker);
+  }
+
+  public String verb() {
+    return head.method().name();
+  }
+
+  /** The path as it was sent. Decoded, {@code %2F} could not be told from a slash. */
+  public String rawPath() {
+    return target.rawPath();
+  }
+
+  public String rawQuery() {
+    return target.rawQuery();
+  }
+
+  /**
+   * The decoded parameters.
+   *
+   * @throws HttpRefusal if they cannot be decoded
+   */
+  public Map<String, List<String>> query() {
+    PercentEscapes.requireUtf8(target.rawQuery());
+    try {
+      return target.parameters();
+    } catch (IllegalArgumentException e) {
+      throw HttpRefusal.invalid("", "in a query, two hexadecimal digits must follow each %");
+    }
+  }
+
+  /** The first header of this name, in any case; empty if there is none. */
+  public String header(String name) {
+    return head.headers().get(name, "");
+  }
+
+  public List<String> headers(String name) {
+    return head.headers().getAll(name);
+  }
+
+  /** The body. It is overwritten when the answer is there. */
+  public byte[] body() {
+    return body;
+  }
+
+  /**
+   * Who the certificate of the connection names.
+   *
+   * @throws IdentityException if there is none, or it names nobody
+   */
+  public Identity certificate() {
+    Identity certified = peer.certified();
+    if (certified == null) {
+      throw Objects.requireNonNull(peer.complaint());
+    }
+    return certified;
+  }
+
+  /** Who holds a token of this cluster. */
+  public CompletableFuture<Identity> holderOf(String token, Authentication authentication) {
+    return authentication.ofToken(token, caller()).thenApply(peer.cas()::confirm);
+  }
+
+  /** For the node's log, if a front refuses a login with an error of its own protocol. */
+  public void loginFailed(String reason) {
+    failedLogin = new IdentityException(reason);
+  }
+
+  @Nullable IdentityException failedLogin() {
+    return failedLogin;
+  }
+
+  /** Address and port of the caller. */
+  String source() {
+    return peer.source();
+  }
+
+  /** Tells callers apart by their addresses, for bounds on those who are not known yet. */
+  public String caller() {
+    return peer.caller();
+  }
+
+  /** Hands a request to the door, as {@link Door#answer} says. */
+  public <A extends Message, T> CompletableFuture<T> ask(
+      Identity who, Message request, Function<A, T> reader) {
+    asked = request.getDescriptorForType().getName();
+    Origin origin =
+        new Origin(who.principal(), peer.source(), front.name(), peer.keyExchange(), who.login());
+    return parts.door().answer(origin, parts.settings().requestTimeout(), request, reader);
+  }
+
+  /**
+   * Whether a web page has made a browser send it. A browser shows its user's certificate for any
+   * page, and the node serves none of its own. An address that the user has typed is of no page.
+   */
+  boolean isOfWebPage() {
+    String site = header("Sec-Fetch-Site");
+    return !header("Origin").isEmpty() || !(site.isEmpty() || site.equals("none"));
+  }
+
+  /** The first front that takes it, or else the last one. */
+  Front front() {
+    return front;
+  }
+
+  void arrived(byte[] whole) {
+    body = whole;
+  }
+
+  /** The method of the API that was asked last, for metrics. */
+  String method() {
+    int end = asked.lastIndexOf("Request");
+    return end < 0 ? "none" : asked.substring(0, end);
+  }
+}

@@ -1,0 +1,40 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorumkeep.node.transport.http;
+
+import io.quorumkeep.node.api.auth.ClientCas;
+import io.quorumkeep.node.api.auth.Identity;
+import io.quorumkeep.node.api.auth.IdentityException;
+import io.quorumkeep.node.api.auth.PeerIdentity;
+import javax.net.ssl.SSLSession;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The other end of a connection, found once after its handshake.
+ *
+ * @param source its address and port
+ * @param caller whose share of the bounds it uses while nobody knows who he is
+ * @param keyExchange what TLS negotiated
+ * @param certified who its certificate names; null if it has none, or one that names nobody
+ * @param complaint why that is null
+ */
+record HttpPeer(
+    String source,
+    String caller,
+    String keyExchange,
+    @Nullable Identity certified,
+    @Nullable IdentityException complaint,
+    ClientCas cas) {
+  static HttpPeer of(
+      String source,
+      String caller,
+      String keyExchange,
+      SSLSession session,
+      PeerIdentity identity,
+      ClientCas cas) {
+    try {
+      return new HttpPeer(source, caller, keyExchange, identity.of(session, cas), null, cas);
+    } catch (IdentityException e) {
+      return new HttpPeer(source, caller, keyExchange, null, e, cas);
+    }
+  }
+}

@@ -1,0 +1,75 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorumkeep.node.transport.http.aws;
+
+import io.quorumkeep.http.JsonOutput;
+import io.quorumkeep.node.transport.http.HttpAnswer;
+import io.quorumkeep.v1.Alias;
+import io.quorumkeep.v1.DeleteAliasRequest;
+import io.quorumkeep.v1.ListAliasesRequest;
+import io.quorumkeep.v1.ListAliasesResponse;
+import io.quorumkeep.v1.SetAliasRequest;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.BiConsumer;
+
+/** The actions that manage aliases. */
+final class AliasActions {
+  private static final String NAME = "AliasName";
+  private static final String TARGET = "TargetKeyId";
+
+  private AliasActions() {}
+
+  static void declare(KmsActions to) {
+    to.add("CreateAlias", "AliasName TargetKeyId", call -> set(call, false));
+    to.add("UpdateAlias", "AliasName TargetKeyId", call -> set(call, true));
+    to.add("DeleteAlias", NAME, AliasActions::delete);
+    to.add("ListAliases", "KeyId Limit Marker", AliasActions::list);
+  }
+
+  private static CompletableFuture<HttpAnswer> set(KmsCall call, boolean replace) {
+    KmsName alias = KmsName.parseAlias(call.get(NAME).text(), call.region());
+    KmsName key = call.key(TARGET);
+    if (!key.namespace().equals(alias.namespace())) {
+      throw call.get(TARGET).refusal("must be in the region of the request, as the alias is");
+    }
+    return call.read(
+        SetAliasRequest.newBuilder()
+            .setParent(alias.parent())
+            .setAliasId(alias.id())
+            .setKeyId(key.id())
+            .setReplace(replace)
+            .setRequestId(call.requestId()),
+        KmsCall::done);
+  }
+
+  private static CompletableFuture<HttpAnswer> delete(KmsCall call) {
+    KmsName alias = KmsName.parseAlias(call.get(NAME).text(), call.region());
+    return call.read(
+        DeleteAliasRequest.newBuilder()
+            .setParent(alias.parent())
+            .setAliasId(alias.id())
+            .setRequestId(call.requestId()),
+        KmsCall::done);
+  }
+
+  private static CompletableFuture<HttpAnswer> list(KmsCall call) {
+    KmsName of =
+        call.get("KeyId").isPresent() ? call.key("KeyId") : new KmsName(call.region(), "", false);
+    BiConsumer<JsonOutput, Alias> fields =
+        (out, alias) -> {
+          KmsName name = new KmsName(of.namespace(), alias.getAliasId(), true);
+          KmsName key = new KmsName(of.namespace(), alias.getKeyId(), false);
+          out.text(NAME, name.in(of.namespace()))
+              .text("AliasArn", name.arn())
+              .text(TARGET, key.in(call.region()));
+        };
+    return call.ask(
+        ListAliasesRequest.newBuilder()
+            .setParent(of.parent())
+            .setKeyId(of.id())
+            .setPageSize(call.pageSize(50))
+            .setPageToken(call.get("Marker").text("")),
+        (JsonOutput out, ListAliasesResponse answer) ->
+            KmsCall.marker(
+                out.list("Aliases", answer.getAliasesList(), fields), answer.getNextPageToken()));
+  }
+}

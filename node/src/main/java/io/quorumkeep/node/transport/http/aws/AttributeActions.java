@@ -1,0 +1,211 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorumkeep.node.transport.http.aws;
+
+import com.google.protobuf.Duration;
+import com.google.protobuf.FieldMask;
+import io.quorumkeep.http.JsonOutput;
+import io.quorumkeep.http.JsonValue;
+import io.quorumkeep.node.api.operations.ErrorCatalog;
+import io.quorumkeep.node.domain.Label;
+import io.quorumkeep.node.transport.http.HttpAnswer;
+import io.quorumkeep.v1.Key;
+import io.quorumkeep.v1.KeyOrBuilder;
+import io.quorumkeep.v1.RotateKeyRequest;
+import io.quorumkeep.v1.UpdateKeyRequest;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
+
+/** The actions for what a key has beside its state: description, tags, rotation and policy. */
+final class AttributeActions {
+  private static final String KEY = "KeyId";
+  private static final String PERIOD = "RotationPeriodInDays";
+  private static final int MAX_ATTEMPTS = 4;
+
+  /** Grants decide who may use a key, so its policy has nothing to say. */
+  private static final String NO_POLICY = "{\"Version\":\"2012-10-17\",\"Statement\":[]}";
+
+  private AttributeActions() {}
+
+  static void declare(KmsActions to) {
+    to.add("UpdateKeyDescription", "KeyId Description", AttributeActions::setDescription);
+    to.add("TagResource", "KeyId Tags", AttributeActions::tag);
+    to.add("UntagResource", "KeyId TagKeys", AttributeActions::untag);
+    to.add("ListResourceTags", "KeyId Limit Marker", AttributeActions::tags);
+    to.add("EnableKeyRotation", "KeyId RotationPeriodInDays", AttributeActions::enableRotation);
+    to.add("DisableKeyRotation", KEY, AttributeActions::disableRotation);
+    to.add("GetKeyRotationStatus", KEY, AttributeActions::rotation);
+    to.add("RotateKeyOnDemand", KEY, AttributeActions::rotate);
+    to.add("GetKeyPolicy", "KeyId PolicyName", AttributeActions::policy);
+  }
+
+  /** Tags as labels. */
+  static Map<String, String> labels(JsonValue tags) {
+    Map<String, String> labels = new TreeMap<>();
+    for (JsonValue tag : tags.list()) {
+      if (!Set.of("TagKey", "TagValue").containsAll(tag.fields().keySet())) {
+        throw tags.refusal("must have only TagKey and TagValue in each tag");
+      }
+      try {
+        Label label = new Label(tag.get("TagKey").text(), tag.get("TagValue").text());
+        if (labels.put(label.name(), label.value()) != null) {
+          throw AwsError.TAG.because("two tags have the same TagKey: give each once");
+        }
+      } catch (IllegalArgumentException e) {
+        throw AwsError.TAG.because("tags are labels here, and " + e.getMessage());
+      }
+    }
+    return labels;
+  }
+
+  private static CompletableFuture<HttpAnswer> setDescription(KmsCall call) {
+    Key.Builder key =
+        Key.newBuilder()
+            .setName(call.key(KEY).resource())
+            .setDescription(call.get("Description").text());
+    return call.unlessPending(key.getName())
+        .thenCompose(
+            none ->
+                call.read(
+                    update(key, "description").setRequestId(call.requestId()), KmsCall::done));
+  }
+
+  private static CompletableFuture<HttpAnswer> tag(KmsCall call) {
+    Map<String, String> labels = labels(required(call, "Tags"));
+    return edit(call, "labels", key -> key.putAllLabels(labels), MAX_ATTEMPTS);
+  }
+
+  private static CompletableFuture<HttpAnswer> untag(KmsCall call) {
+    List<String> names = required(call, "TagKeys").list().stream().map(JsonValue::text).toList();
+    return edit(call, "labels", key -> names.forEach(key::removeLabels), MAX_ATTEMPTS);
+  }
+
+  private static JsonValue required(KmsCall call, String name) {
+    if (!call.get(name).isPresent()) {
+      throw call.get(name).refusal("must be given");
+    }
+    return call.get(name);
+  }
+
+  private static CompletableFuture<HttpAnswer> tags(KmsCall call) {
+    int size = call.pageSize(50);
+    String from = call.get("Marker").text("");
+    return show(
+        call,
+        (out, key) -> {
+          List<Map.Entry<String, String>> left =
+              List.copyOf(new TreeMap<>(key.getLabelsMap()).tailMap(from).entrySet());
+          out.list(
+              "Tags",
+              left.subList(0, Math.min(size, left.size())),
+              (tag, label) ->
+                  tag.text("TagKey", label.getKey()).text("TagValue", label.getValue()));
+          KmsCall.marker(out, left.size() > size ? left.get(size).getKey() : "");
+        });
+  }
+
+  private static CompletableFuture<HttpAnswer> enableRotation(KmsCall call) {
+    long seconds = call.number(PERIOD, 90, 2_560, 365) * KeyActions.DAY;
+    return edit(
+        call,
+        "rotation_policy",
+        key -> {
+          checkRotates(key);
+          key.getRotationPolicyBuilder().setPeriod(Duration.newBuilder().setSeconds(seconds));
+        },
+        MAX_ATTEMPTS);
+  }
+
+  private static CompletableFuture<HttpAnswer> disableRotation(KmsCall call) {
+    return edit(
+        call, "rotation_policy", key -> key.getRotationPolicyBuilder().clearPeriod(), MAX_ATTEMPTS);
+  }
+
+  private static CompletableFuture<HttpAnswer> rotation(KmsCall call) {
+    return show(
+        call,
+        (out, key) -> {
+          boolean rotates = key.getRotationPolicy().hasPeriod();
+          out.text(KEY, KmsName.of(key.getName()).arn()).flag("KeyRotationEnabled", rotates);
+          if (rotates) {
+            long seconds = key.getRotationPolicy().getPeriod().getSeconds();
+            out.number(PERIOD, (seconds + KeyActions.DAY - 1) / KeyActions.DAY);
+          }
+          if (key.hasNextRotationTime()) {
+            out.number("NextRotationDate", key.getNextRotationTime().getSeconds());
+          }
+        });
+  }
+
+  private static CompletableFuture<HttpAnswer> rotate(KmsCall call) {
+    KmsName name = call.key(KEY);
+    return call.readKey(name.resource())
+        .thenCompose(
+            key -> {
+              KmsCall.requireNotPending(key);
+              checkRotates(key);
+              return call.use(
+                  RotateKeyRequest.newBuilder()
+                      .setName(key.getName())
+                      .setRequestId(call.requestId()),
+                  AwsError.VALIDATION,
+                  (out, answer) -> out.text(KEY, name.in(call.region())));
+            });
+  }
+
+  /** This protocol names no versions, so only a ciphertext finds its own after a rotation. */
+  private static void checkRotates(KeyOrBuilder key) {
+    if (AwsKeySpec.of(key.getAlgorithm()) != AwsKeySpec.SYMMETRIC_DEFAULT
+        || AwsUsage.of(key.getUsagesList()) != AwsUsage.ENCRYPT_DECRYPT) {
+      throw AwsError.UNSUPPORTED_OPERATION.because(
+          "only symmetric keys for encryption rotate; create a new key, and update the alias");
+    }
+  }
+
+  private static CompletableFuture<HttpAnswer> policy(KmsCall call) {
+    if (!call.get("PolicyName").text("default").equals("default")) {
+      throw AwsError.NOT_FOUND.because("the only PolicyName is default");
+    }
+    return show(call, (out, key) -> out.text("PolicyName", "default").text("Policy", NO_POLICY));
+  }
+
+  private static CompletableFuture<HttpAnswer> show(
+      KmsCall call, BiConsumer<JsonOutput, Key> fields) {
+    return call.readKey(call.key(KEY).resource())
+        .thenApply(key -> KmsCall.answer(200, out -> fields.accept(out, key)));
+  }
+
+  /** Reads the key, and changes one field if nobody has changed the key in between. */
+  private static CompletableFuture<HttpAnswer> edit(
+      KmsCall call, String field, Consumer<Key.Builder> change, int attempts) {
+    CompletableFuture<HttpAnswer> edited =
+        call.readKey(call.key(KEY).resource())
+            .thenCompose(
+                key -> {
+                  KmsCall.requireNotPending(key);
+                  Key.Builder changed = key.toBuilder();
+                  change.accept(changed);
+                  var descriptor = Key.getDescriptor().findFieldByName(field);
+                  Key.Builder only =
+                      Key.newBuilder()
+                          .setName(key.getName())
+                          .setEtag(key.getEtag())
+                          .setField(descriptor, changed.build().getField(descriptor));
+                  return call.read(update(only, field), KmsCall::done);
+                });
+    return attempts == 1
+        ? edited
+        : KmsCall.recover(
+            edited, ErrorCatalog.ETAG_MISMATCH, late -> edit(call, field, change, attempts - 1));
+  }
+
+  private static UpdateKeyRequest.Builder update(Key.Builder key, String field) {
+    return UpdateKeyRequest.newBuilder()
+        .setKey(key)
+        .setUpdateMask(FieldMask.newBuilder().addPaths(field));
+  }
+}

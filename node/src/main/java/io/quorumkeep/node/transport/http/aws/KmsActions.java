@@ -1,0 +1,72 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorumkeep.node.transport.http.aws;
+
+import io.quorumkeep.http.JsonValue;
+import io.quorumkeep.node.transport.http.HttpAnswer;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
+
+/** All actions that are served, each with the parameters that it honours. */
+final class KmsActions {
+  private static final String SERVICE = "TrentService.";
+  private static final int MAX_SHOWN = 64;
+
+  private final Map<String, Action> byTarget = new LinkedHashMap<>();
+
+  private record Action(
+      Set<String> parameters, Function<KmsCall, CompletableFuture<HttpAnswer>> answer) {}
+
+  KmsActions() {
+    EncryptionActions.declare(this);
+    SigningActions.declare(this);
+    KeyActions.declare(this);
+    AttributeActions.declare(this);
+    AliasActions.declare(this);
+  }
+
+  /**
+   * Declares an action.
+   *
+   * @param parameters with blanks between them
+   */
+  void add(
+      String name, String parameters, Function<KmsCall, CompletableFuture<HttpAnswer>> answer) {
+    byTarget.put(SERVICE + name, new Action(Set.of(parameters.split(" ", -1)), answer));
+  }
+
+  CompletableFuture<HttpAnswer> answer(String target, KmsCall call) {
+    Action action = byTarget.get(target);
+    if (action == null) {
+      throw AwsError.UNSUPPORTED_OPERATION.because(
+          shown(target) + " is not served; docs/guides/aws-kms.md lists what is");
+    }
+    call.parameters()
+        .fields()
+        .forEach(
+            (name, value) -> {
+              if (!action.parameters().contains(name) && !changesNothing(name, value)) {
+                throw AwsError.UNSUPPORTED_OPERATION.because(
+                    shown(name) + " cannot be honoured; leave it out");
+              }
+            });
+    return action.answer().apply(call);
+  }
+
+  /** Clients spell out some defaults of what is not offered here. */
+  private static boolean changesNothing(String name, JsonValue value) {
+    return !value.isPresent()
+        || switch (name) {
+          case "DryRun", "MultiRegion", "BypassPolicyLockoutSafetyCheck" -> !value.flag(false);
+          case "GrantTokens", "DryRunModifiers" -> value.list().isEmpty();
+          case "Origin" -> value.text().equals("AWS_KMS");
+          default -> false;
+        };
+  }
+
+  private static String shown(String name) {
+    return name.substring(0, Math.min(name.length(), MAX_SHOWN));
+  }
+}

@@ -1,0 +1,136 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorumkeep.node.transport.http.aws;
+
+import io.quorumkeep.http.JsonOutput;
+import io.quorumkeep.http.JsonValue;
+import io.quorumkeep.node.transport.http.HttpAnswer;
+import io.quorumkeep.v1.AgreeKeyRequest;
+import io.quorumkeep.v1.AgreeKeyResponse;
+import io.quorumkeep.v1.GenerateMacRequest;
+import io.quorumkeep.v1.GenerateMacResponse;
+import io.quorumkeep.v1.GetPublicKeyRequest;
+import io.quorumkeep.v1.GetPublicKeyResponse;
+import io.quorumkeep.v1.SignRequest;
+import io.quorumkeep.v1.SignResponse;
+import io.quorumkeep.v1.VerifyMacRequest;
+import io.quorumkeep.v1.VerifyMacResponse;
+import io.quorumkeep.v1.VerifyRequest;
+import io.quorumkeep.v1.VerifyResponse;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+
+/** The actions for signatures, authentication codes, public keys and shared secrets. */
+final class SigningActions {
+  private static final String MESSAGE = "Message";
+  private static final String SIGNING = "SigningAlgorithm";
+  private static final String MAC = "MacAlgorithm";
+  private static final String AGREEMENT = "KeyAgreementAlgorithm";
+
+  private enum MessageType {
+    RAW,
+    DIGEST
+  }
+
+  private SigningActions() {}
+
+  static void declare(KmsActions to) {
+    to.add("Sign", "KeyId Message MessageType SigningAlgorithm", SigningActions::sign);
+    to.add(
+        "Verify", "KeyId Message MessageType SigningAlgorithm Signature", SigningActions::verify);
+    to.add("GenerateMac", "KeyId Message MacAlgorithm", SigningActions::mac);
+    to.add("VerifyMac", "KeyId Message MacAlgorithm Mac", SigningActions::verifyMac);
+    to.add("GetPublicKey", "KeyId", SigningActions::publicKey);
+    to.add("DeriveSharedSecret", "KeyId KeyAgreementAlgorithm PublicKey", SigningActions::agree);
+  }
+
+  private static CompletableFuture<HttpAnswer> sign(KmsCall call) {
+    AwsAlgorithm algorithm = AwsAlgorithm.of(call.get(SIGNING), AwsUsage.SIGN_VERIFY);
+    SignRequest.Builder request = SignRequest.newBuilder().addAllSchemes(algorithm.schemes());
+    if (isDigest(call)) {
+      request.setDigest(call.bytes(MESSAGE));
+    } else {
+      request.setMessage(call.bytes(MESSAGE));
+    }
+    return call.useKey(
+        request::setName,
+        AwsError.VALIDATION,
+        (JsonOutput out, SignResponse answer) ->
+            out.text(SIGNING, algorithm.name()).base64("Signature", answer.getSignature()));
+  }
+
+  private static CompletableFuture<HttpAnswer> verify(KmsCall call) {
+    AwsAlgorithm algorithm = AwsAlgorithm.of(call.get(SIGNING), AwsUsage.SIGN_VERIFY);
+    VerifyRequest.Builder request =
+        VerifyRequest.newBuilder()
+            .addAllSchemes(algorithm.schemes())
+            .setSignature(call.bytes("Signature"));
+    if (isDigest(call)) {
+      request.setDigest(call.bytes(MESSAGE));
+    } else {
+      request.setMessage(call.bytes(MESSAGE));
+    }
+    return call.useKey(
+        request::setName,
+        AwsError.SIGNATURE_NOT_VALID,
+        (JsonOutput out, VerifyResponse answer) ->
+            out.text(SIGNING, algorithm.name()).flag("SignatureValid", true));
+  }
+
+  private static boolean isDigest(KmsCall call) {
+    JsonValue type = call.get("MessageType");
+    return type.isPresent()
+        && KmsCall.oneOf(type, List.of(MessageType.RAW, MessageType.DIGEST)) == MessageType.DIGEST;
+  }
+
+  private static CompletableFuture<HttpAnswer> mac(KmsCall call) {
+    AwsAlgorithm algorithm = AwsAlgorithm.of(call.get(MAC), AwsUsage.GENERATE_VERIFY_MAC);
+    GenerateMacRequest.Builder request =
+        GenerateMacRequest.newBuilder()
+            .addAllSchemes(algorithm.schemes())
+            .setData(call.bytes(MESSAGE));
+    return call.useKey(
+        request::setName,
+        AwsError.VALIDATION,
+        (JsonOutput out, GenerateMacResponse answer) ->
+            out.text(MAC, algorithm.name()).base64("Mac", answer.getMac()));
+  }
+
+  private static CompletableFuture<HttpAnswer> verifyMac(KmsCall call) {
+    AwsAlgorithm algorithm = AwsAlgorithm.of(call.get(MAC), AwsUsage.GENERATE_VERIFY_MAC);
+    VerifyMacRequest.Builder request =
+        VerifyMacRequest.newBuilder()
+            .addAllSchemes(algorithm.schemes())
+            .setData(call.bytes(MESSAGE))
+            .setMac(call.bytes("Mac"));
+    return call.useKey(
+        request::setName,
+        AwsError.MAC_NOT_VALID,
+        (JsonOutput out, VerifyMacResponse answer) ->
+            out.text(MAC, algorithm.name()).flag("MacValid", true));
+  }
+
+  private static CompletableFuture<HttpAnswer> publicKey(KmsCall call) {
+    return call.useKey(
+        key -> GetPublicKeyRequest.newBuilder().setName(key),
+        AwsError.VALIDATION,
+        (JsonOutput out, GetPublicKeyResponse answer) -> {
+          out.base64("PublicKey", answer.getPublicKey());
+          AwsKeySpec.describe(out, answer.getAlgorithm(), answer.getUsagesList());
+        });
+  }
+
+  private static CompletableFuture<HttpAnswer> agree(KmsCall call) {
+    AwsAlgorithm algorithm = AwsAlgorithm.of(call.get(AGREEMENT), AwsUsage.KEY_AGREEMENT);
+    AgreeKeyRequest.Builder request =
+        AgreeKeyRequest.newBuilder()
+            .addAllSchemes(algorithm.schemes())
+            .setPeerPublicKey(call.bytes("PublicKey"));
+    return call.useKey(
+        request::setName,
+        AwsError.VALIDATION,
+        (JsonOutput out, AgreeKeyResponse answer) ->
+            out.text(AGREEMENT, algorithm.name())
+                .text("KeyOrigin", "AWS_KMS")
+                .base64("SharedSecret", answer.getSharedSecret()));
+  }
+}

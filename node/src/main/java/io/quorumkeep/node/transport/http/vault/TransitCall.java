@@ -1,0 +1,38 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorumkeep.node.transport.http.vault;
+
+import com.google.protobuf.Message;
+import io.quorumkeep.http.JsonValue;
+import io.quorumkeep.node.api.auth.Identity;
+import io.quorumkeep.node.transport.http.HttpCall;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
+
+/**
+ * A request to a mount, from a caller who is known.
+ *
+ * @param mount the namespace
+ * @param keyId of the key in the path; empty if the path has none
+ */
+record TransitCall(HttpCall http, Identity who, String mount, String keyId, JsonValue body) {
+  String namespace() {
+    return "namespaces/" + mount;
+  }
+
+  /** The name of a key of this mount. The door checks it. */
+  String keyName(String key) {
+    return namespace() + "/keys/" + key;
+  }
+
+  /** Refuses a body or an item that names another key than the path. */
+  void requireOwnName(JsonValue object) {
+    JsonValue name = object.get("name");
+    if (VaultParameters.isSet(name) && !name.text().equals(keyId)) {
+      throw name.refusal("differs from the key in the path: leave it out");
+    }
+  }
+
+  <A extends Message, T> CompletableFuture<T> ask(Message request, Function<A, T> reader) {
+    return http.ask(who, request, reader);
+  }
+}

@@ -1,0 +1,70 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorumkeep.node.transport.http.vault;
+
+import com.google.protobuf.Descriptors.FieldDescriptor;
+import com.google.protobuf.Message;
+import io.quorumkeep.http.HttpRefusal;
+import io.quorumkeep.http.JsonOutput;
+import io.quorumkeep.node.transport.http.HttpAnswer;
+import io.quorumkeep.v1.ComputeItem;
+import io.quorumkeep.v1.ComputeResult;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One computation: what the door is asked, and how Vault would say the outcome.
+ *
+ * @param result makes the fields of the result from the answer; it may refuse the answer
+ * @param forged the result if the door finds the input forged; null if that is an error
+ */
+record TransitItem(
+    Message request,
+    Function<Message, Consumer<JsonOutput>> result,
+    @Nullable Consumer<JsonOutput> forged) {
+
+  static <A extends Message> TransitItem of(
+      Message request, Class<A> answer, Function<A, Consumer<JsonOutput>> result) {
+    return new TransitItem(request, result.compose(answer::cast), null);
+  }
+
+  CompletableFuture<HttpAnswer> askAlone(TransitCall call, String reference) {
+    Consumer<JsonOutput> echo =
+        reference.isEmpty() ? out -> {} : out -> out.text("reference", reference);
+    CompletableFuture<HttpAnswer> asked =
+        call.ask(
+            request, (Message answer) -> VaultAnswers.data(echo.andThen(result.apply(answer))));
+    Consumer<JsonOutput> outcome = forged;
+    return outcome == null
+        ? asked
+        : VaultAnswers.recover(
+            asked,
+            Set.of(VaultAnswers.INPUT_REFUSED),
+            () -> CompletableFuture.completedFuture(VaultAnswers.data(echo.andThen(outcome))));
+  }
+
+  ComputeItem inBatch() {
+    for (FieldDescriptor field : ComputeItem.getDescriptor().getFields()) {
+      if (field.getMessageType().equals(request.getDescriptorForType())) {
+        return ComputeItem.newBuilder().setField(field, request).build();
+      }
+    }
+    throw new IllegalStateException("Compute does not take this request");
+  }
+
+  /** The fields of the result. An error of the door is thrown. */
+  Consumer<JsonOutput> resultInBatch(ComputeResult outcome) {
+    if (!outcome.hasError()) {
+      int number = outcome.getOutcomeCase().getNumber();
+      return result.apply(
+          (Message) outcome.getField(ComputeResult.getDescriptor().findFieldByNumber(number)));
+    }
+    if (forged != null
+        && VaultAnswers.reason(outcome.getError()).equals(VaultAnswers.INPUT_REFUSED)) {
+      return forged;
+    }
+    throw new HttpRefusal(outcome.getError());
+  }
+}

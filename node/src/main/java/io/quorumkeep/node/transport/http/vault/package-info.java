@@ -1,0 +1,12 @@
+// SPDX-License-Identifier: Apache-2.0
+/**
+ * The transit API of Vault and OpenBao, with their logins, as a front of the HTTP plane. A mount is
+ * a namespace. {@link io.quorumkeep.node.transport.http.vault.VaultFront} has the paths.
+ *
+ * <p>It only translates. It knows keys, grants and the audit trail through the door alone. A
+ * parameter that would change the result and cannot be honoured is refused, and never ignored.
+ */
+@NullMarked
+package io.quorumkeep.node.transport.http.vault;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-// SPDX-License-Identifier: Apache-2.0
-package io.quorumkeep.node.architecture.violators.auth;
-
-/** Uses a layer that auth may not use. */
-public record Part(io.quorumkeep.node.architecture.violators.commit.Part other) {}

@@ -1,7 +1,0 @@
-// SPDX-License-Identifier: Apache-2.0
-package io.quorumkeep.node.architecture.violators.commit;
-
-import java.util.logging.Logger;
-
-/** Breaks a rule on purpose. */
-record LogsElsewhere(Logger logger) {}

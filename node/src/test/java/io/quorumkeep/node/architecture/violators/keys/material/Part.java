@@ -1,0 +1,5 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorumkeep.node.architecture.violators.keys.material;
+
+/** Uses a layer that use may not use. */
+public record Part(io.quorumkeep.node.architecture.violators.transport.grpc.Part other) {}

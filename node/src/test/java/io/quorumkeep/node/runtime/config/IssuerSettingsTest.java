@@ -1,0 +1,135 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorumkeep.node.runtime.config;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.yaml.snakeyaml.nodes.MappingNode;
+
+class IssuerSettingsTest {
+  private static final String DOMAIN = "spiffe://example.org/";
+  private static final String RULES =
+      "rules: [{claims: {sub: a}, principal: 'spiffe://example.org/a'}]";
+
+  @TempDir Path directory;
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          sa:{space}:{name}   | sa:pay:card          | k/{space}/{name} | k/pay/card
+          sa:{space}:{name}   | sa:pay:card:more     | k/{space}/{name} |
+          sa:{space}:{name}   | sa:pay/x:card        | k/{space}/{name} |
+          sa:{space}:{name}   | sa::card             | k/{space}/{name} |
+          sa:{space}:{name}   | xsa:pay:card         | k/{space}/{name} |
+          sa:{name}           | sa:$1                | k/{name}         |
+          sa:{name}           | sa:{name}            | k/{name}         |
+          repo:a.b/{repo}     | repo:aXb/shop        | ci/{repo}        |
+          repo:{repo...}:{x}  | repo:acme/shop:main  | ci/{repo...}     | ci/acme/shop
+          """)
+  void givenRule_whenAClaimIsGiven_thenItFillsOnlyItsOwnPlace(
+      String pattern, String claim, String principal, String expected) {
+    ClaimRule rule = new ClaimRule(Map.of("sub", pattern), DOMAIN + principal);
+
+    assertThat(rule.principalOf(Map.of("sub", claim)).orElse(null))
+        .isEqualTo(expected == null ? null : DOMAIN + expected);
+  }
+
+  @Test
+  void givenSeveralClaims_whenOneIsMissingOrAList_thenTheRuleDoesNotFit() {
+    ClaimRule rule = new ClaimRule(Map.of("id", "42", "safe", "true"), DOMAIN + "ci");
+
+    assertThat(rule.principalOf(Map.of("id", 42L, "safe", true))).contains(DOMAIN + "ci");
+    assertThat(rule.principalOf(Map.of("id", "42"))).isEmpty();
+    assertThat(rule.principalOf(Map.of("id", List.of("42"), "safe", true))).isEmpty();
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          sub: "{a}"                | {a}           | a token could name anybody
+          sub: "{a}:{b}"            | k/{a}-{b}     | one {name} alone
+          sub: "{a}"                | k/../{a}      | one {name} alone
+          sub: "{a}-{b}"            | k/{a}/{b}     | that ends {a}
+          sub: "{a}{b}"             | k/{a}/{b}     | that ends {a}
+          sub: "{a...}/{b}"         | k/{b}         | that ends {a...}
+          sub: "{a...}:{b}"         | k/{a...}/{b}  | {a...} at the end
+          sub: "{a}", ref: "{a}"    | k/{a}         | stands twice
+          sub: "{a}"                | k/{b}         | no claim of the rule has {b}
+          sub: "repo:*"             | k             | {name} for any word
+          ''                        | k             | at least one
+          """)
+  void givenRuleThatIsNotClear_whenRead_thenItIsRefused(
+      String claims, String principal, String words) {
+    String rule = "{claims: {" + claims + "}, principal: '" + DOMAIN + principal + "'}";
+
+    assertThat(problems("[{name: a, issuer: 'https://a', audience: q, rules: [" + rule + "]}]"))
+        .singleElement()
+        .asString()
+        .contains(words);
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          issuer: "http://a", audience: q                     | an address with https://
+          keysUrl: "http://a", issuer: "https://a", audience: q | begins with https://
+          issuer: "https://a"                                 | audience (line 1): missing
+          issuer: "https://a", audience: q, tokenFile: file   | expected keysUrl too
+          keysFile: file, ca: file, audience: q               | neither keysUrl nor ca
+          """)
+  void givenIssuerThatCannotWork_whenRead_thenItIsRefused(String keys, String words)
+      throws IOException {
+    Files.createFile(directory.resolve("file"));
+
+    assertThat(problems("[{name: a, " + keys + ", " + RULES + "}]"))
+        .singleElement()
+        .asString()
+        .contains(words);
+  }
+
+  @Test
+  void givenSameIssuerTwiceOrAnotherTrustDomain_whenRead_thenItIsRefused() {
+    String rest = "issuer: 'https://a', audience: q, " + RULES;
+
+    assertThat(problems("[{name: a, " + rest + "}, {name: b, " + rest + "}]").toString())
+        .contains("each with its own name and issuer");
+    assertThat(problems("[{name: a, " + rest.replace("example", "other") + "}]").toString())
+        .contains("an id of the trust domain");
+  }
+
+  @Test
+  void givenExamplesOfThePage_whenRead_thenOnlyTheirFilesAreMissing() throws IOException {
+    String page = Files.readString(Path.of("../docs/guides/issuers.md"));
+    String[] blocks =
+        page.replace("quorumkeep.local", "example.org").split("```yaml\nissuers:", -1);
+
+    assertThat(blocks).hasSizeGreaterThan(3);
+    for (int i = 1; i < blocks.length; i++) {
+      assertThat(problems(blocks[i].substring(0, blocks[i].indexOf("```"))))
+          .allMatch(problem -> problem.contains("there is no file"));
+    }
+  }
+
+  private List<String> problems(String issuers) {
+    ConfigSource source = new ConfigSource(directory, Map.of());
+    MappingNode tree = (MappingNode) source.parseFile("issuers: " + issuers);
+    try (Section root = new Section(source, "", tree, Section.Origin.FILE)) {
+      IssuerSettings.read(root, "example.org");
+    }
+    return source.problems();
+  }
+}

@@ -1,0 +1,116 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorumkeep.node.state.machine;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.google.protobuf.Message;
+import io.quorumkeep.node.api.ApiRequests;
+import io.quorumkeep.node.domain.KeyName;
+import io.quorumkeep.node.domain.batch.Command;
+import io.quorumkeep.node.domain.batch.CommandBody;
+import io.quorumkeep.node.domain.batch.Settled;
+import io.quorumkeep.node.domain.key.AliasChange;
+import io.quorumkeep.node.domain.key.AliasChanged;
+import io.quorumkeep.node.domain.policy.Grant;
+import io.quorumkeep.node.domain.policy.Grants;
+import io.quorumkeep.node.state.codec.Stored;
+import io.quorumkeep.node.state.store.KeyValueStore;
+import io.quorumkeep.node.state.store.RowKeys;
+import io.quorumkeep.node.state.store.Table;
+import io.quorumkeep.v1.CreateGrantRequest;
+import io.quorumkeep.v1.DeleteAliasRequest;
+import io.quorumkeep.v1.Effect;
+import io.quorumkeep.v1.Permission;
+import io.quorumkeep.v1.SetAliasRequest;
+import java.util.List;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** What happens at the limits of aliases and grants. */
+class FullTablesTest {
+  private static final KeyName KEY = new KeyName("pay", "card");
+
+  private final StateMachineFixture replica = new StateMachineFixture();
+  private final Requests requests = new Requests();
+
+  @Test
+  void givenFullNamespace_whenAnAliasIsCreated_thenRefusedUntilOneIsDeleted() {
+    begin(AliasChanged.SINCE);
+    replica.apply(requests.create(KEY));
+    replica.apply(
+        IntStream.range(0, AliasChange.MAX_IN_NAMESPACE).mapToObj(i -> alias("a" + i)).toList());
+    replica.reopen();
+
+    assertThat(replica.one(alias("more")).rejection()).isEqualTo(AliasChange.TOO_MANY);
+    replica.apply(
+        of(DeleteAliasRequest.newBuilder().setParent("namespaces/pay").setAliasId("a0").build()));
+    assertThat(replica.one(alias("more")).rejection()).isNull();
+    EventReplay.check(replica.store);
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {10, 11})
+  void givenTableFullOfExpiredGrants_whenADenyComes_thenOneGivesWayFromLevel11(int level) {
+    begin(level);
+    CreateGrantRequest.Builder grant =
+        CreateGrantRequest.newBuilder()
+            .setGrantId("old")
+            .setPrincipal(Requests.APP.uri())
+            .setResource("*")
+            .addPermissions(Permission.PERMISSION_ENCRYPT)
+            .setEffect(Effect.EFFECT_DENY);
+    Command deny = of(grant.clone().setGrantId("deny").build());
+    grant
+        .getConditionsBuilder()
+        .getExpireTimeBuilder()
+        .setSeconds(StateMachineFixture.START.getEpochSecond() + 60);
+    replica.apply(of(grant.build()));
+    // Rows, because each created grant copies the table.
+    Grant old = replica.state().grants("n", 1).get(0);
+    try (KeyValueStore.Batch batch = replica.store.begin()) {
+      for (int i = 2; i < Grants.MAX_GRANTS; i++) {
+        Grant copy =
+            new Grant(
+                "g" + i,
+                old.principal(),
+                old.resource(),
+                old.permissions(),
+                old.effect(),
+                old.createdAt(),
+                old.creator(),
+                old.conditions(),
+                0);
+        batch.put(Table.GRANTS, RowKeys.grant(copy.id()), Stored.GRANT.encode(copy));
+      }
+      batch.commit();
+    }
+    replica.reopen();
+    replica.setClock(StateMachineFixture.START.plusSeconds(60));
+
+    assertThat(replica.one(deny).rejection() == null).isEqualTo(level == 11);
+    assertThat(replica.state().grants("", Grants.MAX_GRANTS + 1).size())
+        .isEqualTo(Grants.MAX_GRANTS);
+  }
+
+  private void begin(int level) {
+    replica.apply(
+        requests.bootstrap(),
+        requests.of(
+            Requests.ADMIN, new CommandBody.SupportFeatureLevel("n1", level, List.of("n1"))));
+  }
+
+  private Command alias(String id) {
+    return of(
+        SetAliasRequest.newBuilder()
+            .setParent("namespaces/pay")
+            .setAliasId(id)
+            .setKeyId("card")
+            .build());
+  }
+
+  private Command of(Message request) {
+    return requests.of(Requests.ADMIN, ApiRequests.logged(request, Settled.NOTHING));
+  }
+}

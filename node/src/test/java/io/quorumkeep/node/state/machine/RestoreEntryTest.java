@@ -1,0 +1,314 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorumkeep.node.state.machine;
+
+import static io.quorumkeep.node.state.machine.Requests.ADMIN;
+import static io.quorumkeep.node.state.machine.Requests.APP;
+import static io.quorumkeep.node.state.machine.Requests.KEY;
+import static io.quorumkeep.node.state.machine.StateMachineFixture.START;
+import static java.util.Objects.requireNonNull;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import com.google.protobuf.FieldMask;
+import com.google.protobuf.Message;
+import io.quorumkeep.node.api.ApiRequests;
+import io.quorumkeep.node.domain.KeyName;
+import io.quorumkeep.node.domain.Permission;
+import io.quorumkeep.node.domain.Reason;
+import io.quorumkeep.node.domain.Rejection;
+import io.quorumkeep.node.domain.RequestId;
+import io.quorumkeep.node.domain.Restore;
+import io.quorumkeep.node.domain.batch.Command;
+import io.quorumkeep.node.domain.batch.CommandBody;
+import io.quorumkeep.node.domain.batch.Outcome;
+import io.quorumkeep.node.domain.batch.Settled;
+import io.quorumkeep.node.domain.key.Deadline;
+import io.quorumkeep.node.domain.key.DueDecider;
+import io.quorumkeep.node.domain.key.DueKind;
+import io.quorumkeep.node.domain.key.Key;
+import io.quorumkeep.node.domain.key.KeyCommand;
+import io.quorumkeep.node.domain.key.KeyVersion;
+import io.quorumkeep.node.domain.key.RevocationReason;
+import io.quorumkeep.node.domain.policy.ResourcePattern;
+import io.quorumkeep.node.server.setup.ReplicaSettings;
+import io.quorumkeep.node.state.codec.JcaSha256;
+import io.quorumkeep.node.state.store.AuditRows;
+import io.quorumkeep.v1.AcceptLossRequest;
+import io.quorumkeep.v1.CreateGrantRequest;
+import io.quorumkeep.v1.GrantConditions;
+import io.quorumkeep.v1.LiftSealRequest;
+import io.quorumkeep.v1.SealRequest;
+import io.quorumkeep.v1.UpdateKeyRequest;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** One replica is the former cluster. The other stops at the backup, and is restored. */
+class RestoreEntryTest {
+  private static final Duration WEEK = Duration.ofDays(7);
+  private static final KeyName OTHER = new KeyName("payments", "other");
+
+  private final StateMachineFixture former = new StateMachineFixture();
+  private final StateMachineFixture restored = new StateMachineFixture();
+  private final Requests requests = new Requests();
+  private Instant now = START.plusSeconds(120);
+
+  @BeforeEach
+  void begin() {
+    beforeBackup(
+        requests.bootstrap(),
+        requests.of(ADMIN, new CommandBody.SupportFeatureLevel("n1", 10, List.of("n1"))),
+        requests.create(KEY),
+        requests.grant("app", APP, ResourcePattern.EVERYTHING, Permission.RETRIEVE_KEY));
+  }
+
+  @Test
+  void givenDestructionThatIsDue_whenRestored_thenItWaitsAnotherWeek() {
+    beforeBackup(requests.change(new KeyCommand.ScheduleDestruction(KEY, 0, WEEK, "")));
+    now = START.plus(Duration.ofDays(9));
+
+    RestoreEntry.Result result = restore(nothing(), false);
+
+    assertThat(result.postponed())
+        .containsExactly(new Deadline(DueKind.DESTROY, now.plus(WEEK), KEY, 0));
+    assertThat(refusal(destruction())).isEqualTo(Reason.NOT_DUE);
+  }
+
+  @Test
+  void givenHold_whenDestructionIsDue_thenNothingIsDestroyed() {
+    beforeBackup(requests.change(new KeyCommand.ScheduleDestruction(KEY, 0, WEEK, "")));
+    restore(nothing(), true);
+    restored.setClock(START.plus(Duration.ofDays(30)));
+
+    assertThat(refusal(destruction())).isEqualTo(Reason.NOT_DUE);
+  }
+
+  @Test
+  void givenLostRotationAndKey_whenRestored_thenTheirNamesAreNotGivenAgain() {
+    afterBackup(requests.rotate(KEY, 2), requests.create(OTHER));
+    restore(trail(), false);
+    int next = restored.state().nextVersion(key(restored));
+
+    assertThat(next).isEqualTo(2 + 1 + 1_000 + 2);
+    assertThat(refusal(requests.rotate(KEY, 2))).isEqualTo(Reason.VERSION_TAKEN);
+    assertThat(restored.one(requests.rotate(KEY, next)).rejection()).isNull();
+    assertThat(restored.one(requests.rotate(KEY, next + 1)).rejection()).isNull();
+    assertThat(restored.state().newestVersions(key(restored), 9))
+        .extracting(KeyVersion::number)
+        .containsExactly(next + 1, next, 1);
+    assertThat(refusal(requests.create(OTHER))).isEqualTo(Reason.KEY_ALREADY_EXISTS);
+  }
+
+  @Test
+  void givenKeyWithSkippedVersions_whenDestroyed_thenAllMaterialGoes() {
+    restore(nothing(), false);
+    int next = restored.state().nextVersion(key(restored));
+    restored.apply(
+        requests.rotate(KEY, next),
+        requests.change(new KeyCommand.ScheduleDestruction(KEY, 0, WEEK, "")));
+    restored.setClock(now.plus(WEEK));
+
+    restored.apply(destruction());
+    restored.apply(destruction());
+
+    assertThat(key(restored).isUnfinished()).isFalse();
+    assertThat(requireNonNull(restored.state().version(KEY, 1)).material()).isNull();
+    assertThat(requireNonNull(restored.state().version(KEY, next)).material()).isNull();
+  }
+
+  @Test
+  void givenLostRevocationOfGrant_whenRestored_thenItIsRepeated() {
+    afterBackup(requests.ungrant("app"));
+    assertThat(refusalAfterRestore()).isEqualTo(Reason.PERMISSION_DENIED);
+  }
+
+  @Test
+  void givenLostDenyWithConditions_whenRestored_thenItIsTheSame() {
+    afterBackup(
+        request(
+            CreateGrantRequest.newBuilder()
+                .setGrantId("night")
+                .setPrincipal(APP.uri())
+                .setResource("*")
+                .addPermissions(io.quorumkeep.v1.Permission.PERMISSION_RETRIEVE_KEY)
+                .setEffect(io.quorumkeep.v1.Effect.EFFECT_DENY)
+                .setConditions(
+                    GrantConditions.newBuilder()
+                        .addHours("Mon-Fri 09:00-17:00 UTC")
+                        .addNetworks("10.0.0.0/8")
+                        .addNetworks("192.0.2.0/24"))
+                .build()));
+
+    restore(trail(), false);
+
+    assertThat(restored.machine().grants().find("night"))
+        .usingRecursiveComparison()
+        .ignoringFields("createdAt")
+        .isEqualTo(former.machine().grants().find("night"));
+  }
+
+  @Test
+  void givenLostGrant_whenRestored_thenItIsShownAndNotRepeated() {
+    afterBackup(requests.grant("new", APP, ResourcePattern.EVERYTHING, Permission.ROTATE_KEY));
+
+    assertThat(restore(trail(), false).changes(Repetition.LOST)).hasSize(1);
+    assertThat(restored.machine().grants().find("new")).isNull();
+  }
+
+  @Test
+  void givenLostCompromise_whenRestored_thenItKeepsItsTime() {
+    afterBackup(requests.revoke(KEY, 0, RevocationReason.KEY_COMPROMISE));
+
+    assertThat(refusalAfterRestore()).isEqualTo(Reason.KEY_STATE_FORBIDS);
+    assertThat(key(restored).revocation()).isEqualTo(key(former).revocation());
+  }
+
+  @Test
+  void givenLostEditThatForbidsExport_whenRestored_thenItIsRepeated() {
+    afterBackup(
+        request(
+            UpdateKeyRequest.newBuilder()
+                .setKey(
+                    io.quorumkeep.v1.Key.newBuilder().setName(KEY.toString()).setExportable(false))
+                .setUpdateMask(FieldMask.newBuilder().addPaths("exportable"))
+                .build()));
+    assertThat(refusalAfterRestore()).isEqualTo(Reason.KEY_NOT_EXPORTABLE);
+  }
+
+  @Test
+  void givenSuspensionThatWasLiftedAgain_whenRestored_thenTheKeyWorks() {
+    afterBackup(requests.suspend(KEY, 0), requests.reactivate(KEY, 0));
+    assertThat(refusalAfterRestore()).isNull();
+  }
+
+  @Test
+  void givenTrailThatLiftsSuspensionOfTheBackup_whenRestored_thenItStays() {
+    beforeBackup(requests.suspend(KEY, 0));
+    afterBackup(requests.reactivate(KEY, 0));
+    assertThat(refusalAfterRestore()).isEqualTo(Reason.KEY_STATE_FORBIDS);
+  }
+
+  @Test
+  void givenLostSeal_whenRestored_thenItIsInForce() {
+    afterBackup(request(SealRequest.getDefaultInstance()));
+    assertThat(refusalAfterRestore()).isEqualTo(Reason.SEALED);
+  }
+
+  @Test
+  void givenSealOfTheState_whenRestored_thenItStays() {
+    beforeBackup(request(SealRequest.getDefaultInstance()));
+    afterBackup(request(LiftSealRequest.getDefaultInstance()));
+    assertThat(refusalAfterRestore()).isEqualTo(Reason.SEALED);
+  }
+
+  @Test
+  void givenSuspensionThatTheRestoredStateDoesNotAllow_whenRestored_thenTheClusterIsHeld() {
+    beforeBackup(requests.revoke(KEY, 0, RevocationReason.CESSATION_OF_OPERATION));
+    afterBackup(requests.reactivate(KEY, 0), requests.suspend(KEY, 0));
+    assertThat(refusalAfterRestore()).isEqualTo(Reason.LOSS_NOT_ACCEPTED);
+  }
+
+  @Test
+  void givenWitnessThatKnowsMore_whenRestored_thenKeysAreRefusedUntilTheLossIsAccepted() {
+    afterBackup(requests.suspend(KEY, 0));
+    LostRecords lost = nothing();
+    lost.witnessed(former.machine().facts().auditHead());
+
+    assertThat(restore(lost, false).restore().lostRecords()).isEqualTo(1);
+    assertThat(refusal()).isEqualTo(Reason.LOSS_NOT_ACCEPTED);
+    assertThat(restored.one(request(AcceptLossRequest.getDefaultInstance())).rejection()).isNull();
+    assertThat(restored.lastRecord().operation()).isEqualTo("ACCEPT_LOSS");
+    restored.reopen();
+    assertThat(refusal()).isNull();
+  }
+
+  @Test
+  void givenNoTrail_whenRestored_thenItServesAndWarnsAndKeepsItsTree() {
+    long firstLeaf = requireNonNull(restored.state().tree()).firstSequence();
+
+    Restore restore = restore(nothing(), false).restore();
+
+    assertThat(restored.audit().get((int) restore.sequence() - 1).timeMs())
+        .isEqualTo(now.toEpochMilli());
+    assertThat(requireNonNull(restored.state().tree()).firstSequence()).isEqualTo(firstLeaf);
+    assertThat(restored.machine().ancestors().warning()).contains("unknown");
+    assertThat(refusal()).isNull();
+  }
+
+  @Test
+  void givenTrailOfAnotherHistory_whenRead_thenRefused() {
+    afterBackup(requests.suspend(KEY, 0), requests.reactivate(KEY, 0));
+    restored.apply(requests.ungrant("app"));
+
+    assertThatThrownBy(this::trail).hasMessageContaining("does not continue");
+  }
+
+  private void beforeBackup(Command... commands) {
+    afterBackup(commands);
+    restored.apply(commands);
+  }
+
+  private void afterBackup(Command... commands) {
+    assertThat(former.apply(commands)).extracting(Outcome::rejection).containsOnlyNulls();
+  }
+
+  private Command request(Message message) {
+    return requests.of(ADMIN, ApiRequests.logged(message, Settled.NOTHING));
+  }
+
+  private Command destruction() {
+    return requests.of(
+        ADMIN, new CommandBody.Due(KEY, new DueDecider.Due(DueKind.DESTROY, 0, 0, null)));
+  }
+
+  private LostRecords nothing() {
+    return new LostRecords(restored.store, new JcaSha256());
+  }
+
+  private LostRecords trail() {
+    LostRecords lost = nothing();
+    AuditRows.read(
+        former.store,
+        new JcaSha256(),
+        1,
+        (record, before, after) -> {
+          lost.add(record, after);
+          return true;
+        });
+    return lost;
+  }
+
+  private RestoreEntry.Result restore(LostRecords lost, boolean hold) {
+    RestoreEntry.Result result =
+        new RestoreEntry(
+                restored.store,
+                ReplicaSettings.rulesOfThisBuild(),
+                new RestoreEntry.Cause("RESTORE_BACKUP", "n1", ADMIN, List.of(), now, hold),
+                lost,
+                new RequestId(1, 1))
+            .write("restored");
+    restored.reopen();
+    return result;
+  }
+
+  private @Nullable Reason refusalAfterRestore() {
+    restore(trail(), false);
+    return refusal();
+  }
+
+  private @Nullable Reason refusal() {
+    return refusal(requests.use(APP, KEY, 0));
+  }
+
+  private static Key key(StateMachineFixture replica) {
+    return requireNonNull(replica.state().key(KEY));
+  }
+
+  private @Nullable Reason refusal(Command command) {
+    Rejection rejection = restored.one(command).rejection();
+    return rejection == null ? null : rejection.reason();
+  }
+}

@@ -1,0 +1,91 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorumkeep.node.state.store.rocksdb;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
+
+import io.quorumkeep.node.state.store.KeyValueStore;
+import io.quorumkeep.node.state.store.KeyValueStoreContract;
+import io.quorumkeep.node.state.store.StoreException;
+import io.quorumkeep.node.state.store.Table;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class RocksKeyValueStoreTest extends KeyValueStoreContract {
+  static final RocksTuning SMALL = new RocksTuning(1 << 20, 256 << 10);
+
+  @TempDir private Path temporary;
+
+  @Override
+  protected KeyValueStore open() {
+    return RocksKeyValueStore.open(temporary.resolve("state/store"), SMALL);
+  }
+
+  @Override
+  protected Path checkpoints() {
+    return temporary;
+  }
+
+  @Test
+  void givenNoDirectory_whenOpened_thenItIsMadeForItsOwnerAlone() throws Exception {
+    assertThat(Files.getPosixFilePermissions(temporary.resolve("state/store")))
+        .isEqualTo(PosixFilePermissions.fromString("rwx------"));
+  }
+
+  @Test
+  void givenManySmallCommits_whenNobodyAsks_thenTheyAreBroughtIntoFiles() {
+    Path root = temporary.resolve("roomy");
+    try (KeyValueStore roomy = RocksKeyValueStore.open(root, RocksTuning.DEFAULT)) {
+      for (int i = 0; i < RocksKeyValueStore.COMMITS_IN_MEMORY; i++) {
+        try (KeyValueStore.Batch batch = roomy.begin()) {
+          batch.put(Table.KEYS, new byte[] {1}, new byte[] {(byte) i});
+          batch.commit();
+        }
+      }
+
+      await().until(() -> tables(root) > 0);
+    }
+  }
+
+  @Test
+  void givenTableThatOnlyGrowsAtItsEnd_whenManySnapshotsAreTaken_thenItsFilesStayFew()
+      throws IOException {
+    Path root = temporary.resolve("old");
+    try (KeyValueStore old = RocksKeyValueStore.open(root, RocksTuning.DEFAULT)) {
+      for (byte i = 0; i < 60; i++) {
+        try (KeyValueStore.Batch batch = old.begin()) {
+          batch.put(Table.EVENTS, new byte[] {i}, new byte[] {i});
+          batch.commit();
+        }
+        old.checkpoint(temporary.resolve("snapshot-" + i));
+      }
+    }
+
+    assertThat(tables(root)).isLessThan(20);
+    try (KeyValueStore again = RocksKeyValueStore.open(root, RocksTuning.DEFAULT)) {
+      for (byte i = 0; i < 60; i++) {
+        assertThat(again.get(Table.EVENTS, new byte[] {i})).containsExactly(i);
+      }
+    }
+  }
+
+  private static long tables(Path root) throws IOException {
+    try (Stream<Path> files = Files.walk(root)) {
+      return files.filter(file -> file.toString().endsWith(".sst")).count();
+    }
+  }
+
+  @Test
+  void givenStoreInUse_whenOpenedAgain_thenRefused() {
+    assertThatThrownBy(this::open)
+        .isInstanceOf(StoreException.class)
+        .hasMessageContaining("is in use")
+        .hasMessageContaining("state/store");
+  }
+}

@@ -1,0 +1,156 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorumkeep.node.transport.http;
+
+import io.quorumkeep.node.SingleNode;
+import io.quorumkeep.node.api.DataLimits;
+import io.quorumkeep.node.api.auth.Logins;
+import io.quorumkeep.node.crypto.bc.CertifiedKey;
+import io.quorumkeep.node.runtime.time.SystemTime;
+import io.quorumkeep.node.runtime.time.Time;
+import io.quorumkeep.node.server.setup.Fronts;
+import io.quorumkeep.node.transport.grpc.TestPki;
+import io.quorumkeep.node.transport.netty.CallObserver;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.nio.file.Path;
+import java.security.GeneralSecurityException;
+import java.security.KeyStore;
+import java.security.cert.CertificateFactory;
+import java.security.cert.X509Certificate;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import javax.net.ssl.KeyManagerFactory;
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.TrustManagerFactory;
+
+/** A node in this process with its HTTP plane on a loopback port, and clients of it. */
+public final class HttpFixture implements AutoCloseable {
+  static final int MAX_BODY = 512 << 10;
+  private static final Duration PATIENCE = Duration.ofSeconds(10);
+
+  private final TestPki pki = new TestPki();
+  private final Map<String, HttpClient> clients = new ConcurrentHashMap<>();
+  private final SingleNode node;
+  private final HttpPlane plane;
+
+  HttpFixture(SingleNode node, Path directory, List<Front> fronts, int maxConnections, Time time) {
+    this(node, directory, fronts, maxConnections, time, MAX_BODY);
+  }
+
+  private HttpFixture(
+      SingleNode node,
+      Path directory,
+      List<Front> fronts,
+      int maxConnections,
+      Time time,
+      int maxBody) {
+    this.node = node;
+    HttpSettings settings =
+        new HttpSettings(
+            new InetSocketAddress(InetAddress.getLoopbackAddress(), 0),
+            TestPki.DOMAIN,
+            pki.serverFiles(directory),
+            maxBody,
+            maxConnections,
+            PATIENCE,
+            PATIENCE,
+            Duration.ofMinutes(30));
+    this.plane =
+        new HttpPlane(new HttpPlane.Parts(settings, fronts, node.door(), CallObserver.NONE, time));
+    plane.start();
+  }
+
+  /**
+   * Serves a node with all fronts, and closes it in the end.
+   *
+   * @param directory for certificates; {@code client-ca.pem} is the authority
+   */
+  public static HttpFixture of(SingleNode node, Path directory) {
+    return of(node, directory, new Logins(node.logins()));
+  }
+
+  /** The same with other logins, such as those of an issuer. */
+  public static HttpFixture of(SingleNode node, Path directory, Logins logins) {
+    return new HttpFixture(
+        node, directory, Fronts.all(logins, node::isReady), 256, new SystemTime());
+  }
+
+  /** The same with bodies as large as a node takes by default. */
+  static HttpFixture withLargeBodies(SingleNode node, Path directory) {
+    List<Front> fronts = Fronts.all(new Logins(node.logins()), node::isReady);
+    return new HttpFixture(
+        node, directory, fronts, 256, new SystemTime(), DataLimits.DEFAULTS.maxBodyBytes());
+  }
+
+  public SingleNode node() {
+    return node;
+  }
+
+  public TestPki pki() {
+    return pki;
+  }
+
+  HttpPlane plane() {
+    return plane;
+  }
+
+  public int port() {
+    return plane.port();
+  }
+
+  /** Begins a request to this path, which may have a query. */
+  public HttpRequest.Builder request(String path) {
+    return HttpRequest.newBuilder(URI.create("https://127.0.0.1:" + port() + path))
+        .timeout(PATIENCE.multipliedBy(3));
+  }
+
+  /**
+   * Sends a request.
+   *
+   * @param client the path in his certificate, such as {@code admin}; empty for no certificate
+   */
+  public HttpResponse<String> send(String client, HttpRequest.Builder request) {
+    return clients
+        .computeIfAbsent(client, name -> HttpClient.newBuilder().sslContext(tls(name)).build())
+        .sendAsync(request.build(), HttpResponse.BodyHandlers.ofString())
+        .join();
+  }
+
+  /** TLS as this client has it. */
+  public SSLContext tls(String client) {
+    try {
+      KeyStore store = KeyStore.getInstance("PKCS12");
+      store.load(null, null);
+      store.setCertificateEntry(
+          "authority",
+          CertificateFactory.getInstance("X.509").generateCertificate(pki.authority()));
+      if (!client.isEmpty()) {
+        CertifiedKey key = pki.client(client);
+        store.setKeyEntry(
+            "client", key.privateKey(), new char[0], new X509Certificate[] {key.certificate()});
+      }
+      KeyManagerFactory keys = KeyManagerFactory.getInstance("SunX509");
+      keys.init(store, new char[0]);
+      TrustManagerFactory trust = TrustManagerFactory.getInstance("PKIX");
+      trust.init(store);
+      SSLContext tls = SSLContext.getInstance("TLSv1.3");
+      tls.init(keys.getKeyManagers(), trust.getTrustManagers(), null);
+      return tls;
+    } catch (GeneralSecurityException | IOException e) {
+      throw new IllegalStateException("cannot make a client", e);
+    }
+  }
+
+  @Override
+  public void close() {
+    plane.close();
+    node.close();
+  }
+}
