@@ -1,15 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorumkeep.node.architecture;
 
+import static io.quorumkeep.node.architecture.ProjectFiles.FILES;
+import static io.quorumkeep.node.architecture.ProjectFiles.ROOT;
+import static io.quorumkeep.node.architecture.ProjectFiles.lines;
+import static io.quorumkeep.node.architecture.ProjectFiles.name;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.nio.file.FileVisitResult;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.SimpleFileVisitor;
-import java.nio.file.attribute.BasicFileAttributes;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -19,7 +18,6 @@ import org.junit.jupiter.api.Test;
 /** What holds of every file of the project, in all modules. */
 class RepositoryTest {
   private static final int MAX_README_LINES = 100;
-  private static final Set<String> NOT_OURS = Set.of("target", ".git", ".idea", ".vscode");
   private static final List<String> TEXT =
       List.of(
           ".java",
@@ -37,9 +35,6 @@ class RepositoryTest {
           ".txt",
           "Makefile",
           "Dockerfile");
-
-  private static final Path ROOT = root();
-  private static final List<Path> FILES = files();
 
   @Test
   void givenJavaFiles_whenRead_thenTheyKeepTheRules() {
@@ -115,53 +110,5 @@ class RepositoryTest {
     }
     assertThat(FILES).anyMatch(file -> file.endsWith("RepositoryTest.java"));
     assertThat(FILES).noneMatch(file -> name(file).contains("target/"));
-  }
-
-  private static Path root() {
-    Path directory = Path.of("").toAbsolutePath();
-    while (!Files.exists(directory.resolve("proto/api/pom.xml"))) {
-      directory = directory.getParent();
-      if (directory == null) {
-        throw new IllegalStateException("these tests run inside a checkout of the project");
-      }
-    }
-    return directory;
-  }
-
-  private static List<Path> files() {
-    List<Path> files = new ArrayList<>();
-    try {
-      Files.walkFileTree(
-          ROOT,
-          new SimpleFileVisitor<>() {
-            @Override
-            public FileVisitResult preVisitDirectory(Path directory, BasicFileAttributes unused) {
-              return NOT_OURS.contains(directory.getFileName().toString())
-                  ? FileVisitResult.SKIP_SUBTREE
-                  : FileVisitResult.CONTINUE;
-            }
-
-            @Override
-            public FileVisitResult visitFile(Path file, BasicFileAttributes unused) {
-              files.add(file);
-              return FileVisitResult.CONTINUE;
-            }
-          });
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
-    return files;
-  }
-
-  private static String name(Path file) {
-    return ROOT.relativize(file).toString().replace('\\', '/');
-  }
-
-  private static List<String> lines(Path file) {
-    try {
-      return Files.readAllLines(file);
-    } catch (IOException e) {
-      throw new UncheckedIOException("reading " + name(file), e);
-    }
   }
 }
