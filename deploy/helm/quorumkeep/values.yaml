@@ -1,149 +1,149 @@
-# Two values have no default, because nobody can guess them: image.repository, and one way to open
-# the root key under "seal". docs/operations/kubernetes.md leads through an installation.
+# Two values are required: image.repository, and a provider under "seal".
+# See docs/operations/kubernetes.md for installation steps.
 
 image:
-  # Where your cluster pulls the image from. deploy/bin/image makes it.
+  # The repository to pull from. deploy/bin/image builds the image.
   repository: ""
-  # Empty: the version of this chart.
+  # Defaults to the chart's version.
   tag: ""
-  # Wins over the tag, such as sha256:0123…
+  # Overrides the tag. Example: sha256:0123…
   digest: ""
   pullPolicy: IfNotPresent
-  # Names of secrets for a registry that asks for a password.
+  # Names of image pull Secrets.
   pullSecrets: []
 
-# How many nodes run. docs/operations/kubernetes.md says what it means to change this.
+# Number of nodes. Read "Scale" in docs/operations/kubernetes.md before you change it.
 replicas: 3
 
-# Whether the members of the cluster follow "replicas": new pods come in by themselves, and those with
-# the highest numbers leave before you get fewer. If not, an administrator does that by command.
+# Whether membership follows "replicas": new pods join automatically, and the highest ordinals leave
+# on scale-down. If false, an administrator manages membership with the CLI.
 followReplicas: true
 
-# More nodes, which answer requests like the others but never vote. They make room for more clients
-# that use keys. They are pods of the StatefulSet FULLNAME-listener.
+# Non-voting members, which serve requests like other nodes and add client capacity.
+# They run in the StatefulSet FULLNAME-listener.
 listeners:
-  # How many run.
+  # Number of listeners.
   replicas: 0
-  # Lets Kubernetes choose how many run, by how much processor time they need. "replicas" does not
-  # count then. This needs followReplicas, and the metrics server in your cluster.
+  # Scale listeners by CPU usage with a HorizontalPodAutoscaler, ignoring "replicas".
+  # Requires followReplicas and the metrics server.
   autoscaling:
     enabled: false
     minReplicas: 1
     maxReplicas: 5
-    # The aim, in percent of what "resources" requests.
+    # Target utilization, as a percentage of the CPU request.
     cpuPercent: 70
-  # Empty: the same as for all other nodes.
+  # Defaults to the resources of the other nodes.
   resources: {}
 
-# How many nodes form the cluster when it is installed. Never change it afterwards: nodes that
-# come later join these.
+# Number of nodes that bootstrap the cluster. Never change it after installation: later nodes
+# join these.
 firstMembers: 3
 
 cluster:
-  # For people.
+  # A human-readable name. It cannot be changed later.
   name: quorumkeep
   # The SPIFFE trust domain of all certificates. It cannot be changed later.
   trustDomain: quorumkeep.local
 
-# The SPIFFE id of the first administrator. Empty: spiffe://TRUST-DOMAIN/admin
+# The first administrator's SPIFFE ID. Defaults to spiffe://TRUST-DOMAIN/admin
 admin: ""
 
-# The id of an earlier cluster whose keys you give up, so that empty disks may form a new one.
+# The ID of a previous cluster whose keys you are abandoning, so that empty nodes can form a new one.
 # See "Empty disks" in docs/operations/operations.md.
 abandonCluster: ""
 
-# What opens the root key: see docs/operations/root-of-trust.md. Choose at least one.
+# Seal providers, which protect the root key. Set at least one: see docs/operations/root-of-trust.md.
 seal:
-  # The file that "quorumkeep unseal-key" wrote: --set-file seal.unsealKey=unseal-key.pem
-  # It is no secret. People have the shares.
+  # The output of "quorumkeep unseal-key": --set-file seal.unsealKey=unseal-key.pem
+  # This is a public key. The private key is split among the share holders.
   unsealKey: ""
-  # A secret with the key "passphrase". For development only.
+  # A Secret with the key "passphrase". For development only.
   passphraseSecret: ""
-  # PKCS#11 tokens: {library: /opt/hsm/pkcs11.so, slot: 0}. Bring the library with extraVolumes.
+  # HSMs (PKCS#11): {library: /opt/hsm/pkcs11.so, slot: 0}. Mount the library with extraVolumes.
   tokens: []
-  # A secret with the key "pin", for all tokens.
+  # A Secret with the key "pin", used for all HSMs.
   pinSecret: ""
 
-# For backups and the archive: certificates of recovery keys, each under a name of your choice, such as
-# --set-file recoveryCertificates.main=recovery.pem. They are no secrets; docs/guides/archive.md explains them.
+# Recovery key certificates for backups and key escrow, each under a name of your choice:
+# --set-file recoveryCertificates.main=recovery.pem. They are not secret. See docs/guides/archive.md.
 recoveryCertificates: {}
 
-# Backups by a CronJob. docs/operations/kubernetes.md says what it needs before it can work.
+# The backup CronJob. See docs/operations/kubernetes.md for its prerequisites.
 backup:
-  # When, as in cron and in UTC, such as "30 2 * * *". Empty: never.
+  # A cron schedule in UTC, such as "30 2 * * *". Empty disables backups.
   schedule: ""
-  # How many earlier backups stay beside the newest one. Only for those in the volume.
+  # How many older backups to keep in addition to the newest. Applies only to the backup volume.
   keep: 7
-  # Where else they go: what "quorumkeep backup create --to" takes. {time} in it stands for the time.
-  # Empty: the volume claim FULLNAME-backup.
+  # The destination, as for "quorumkeep backup create --to". {time} expands to a timestamp.
+  # Defaults to the PVC FULLNAME-backup.
   target: ""
-  # Variables for the command, as in a pod, if the target needs any.
+  # Environment variables that the target needs, as in a pod spec.
   env: []
-  # Its service account is FULLNAME-backup. Annotations can give that a role in your cloud, such as
+  # Annotations for the service account FULLNAME-backup, for example to bind a cloud role:
   # {eks.amazonaws.com/role-arn: arn:aws:iam::111122223333:role/backup}
   serviceAccount: {annotations: {}}
   storage:
-    # A backup is about as large as the keys, grants and audit records of one node.
+    # A backup is about the size of one node's keys, grants and audit records.
     size: 20Gi
-    # Empty: the default class of your cluster.
+    # Empty uses the default StorageClass.
     className: ""
 
-# Lets OTHER Kubernetes clusters encrypt their secrets with this one: see docs/guides/kubernetes-kms.md. Never do
-# that for the cluster that these nodes run in, because they need its secrets to start.
+# KMS v2 provider for OTHER Kubernetes clusters: see docs/guides/kubernetes-kms.md. Never use it for
+# the cluster that hosts these nodes, because they need its Secrets to start.
 kubernetesKms:
-  # Their names, such as [production]. Each uses the key kubernetes/NAME. It gets a certificate in the secret
-  # FULLNAME-kms-NAME, and its static pod and settings in the ConfigMap of the same name.
+  # Cluster names, such as [production]. Each uses the key kubernetes/NAME. Its certificate is in the
+  # Secret FULLNAME-kms-NAME, and its static pod and settings are in the ConfigMap of the same name.
   clusters: []
-  # Where their machines reach the nodes, such as [keys.example.org:7443].
+  # The node endpoints that those clusters connect to, such as [keys.example.org:7443].
   nodes: []
 
 certificates:
-  # true: cert-manager makes all certificates. false: you make these secrets, each with tls.crt,
-  # tls.key (PKCS#8) and ca.crt: FULLNAME-client, and FULLNAME-peer-0, FULLNAME-peer-1 and so on.
-  # docs/operations/kubernetes.md lists them all.
+  # true: cert-manager issues all certificates. false: you create the Secrets FULLNAME-client,
+  # FULLNAME-peer-0, FULLNAME-peer-1 and so on, each with tls.crt, tls.key (PKCS#8) and ca.crt.
+  # docs/operations/kubernetes.md has the full list.
   issue: true
-  # Who signs the certificates of nodes for clients, and those of clients: {name, kind, group} of a
-  # cert-manager issuer. Empty: an authority of this cluster's own.
+  # The cert-manager issuer for server and client certificates: {name, kind, group}.
+  # If empty, the chart creates a CA.
   clientIssuer: {}
-  # Who signs the certificates that nodes show each other. It must not be the same issuer.
-  # Empty: an authority of this cluster's own.
+  # The issuer for peer certificates. It must differ from clientIssuer.
+  # If empty, the chart creates a CA.
   peerIssuer: {}
-  # How long certificates are valid, and how long before their end they are renewed.
+  # Certificate lifetime, and how long before expiry to renew.
   duration: 8760h
   renewBefore: 1440h
-  # Makes the secret FULLNAME-admin for the first administrator, who may do everything. "helm test"
-  # needs it. Turn it off as soon as people have certificates and grants of their own.
+  # Create the Secret FULLNAME-admin for the first administrator, who has all permissions. "helm test"
+  # needs it. Disable it once people have their own certificates and grants.
   admin: true
-  # Certificates are made for this number of nodes, and of listeners if there are any, so that new ones
-  # find theirs. No more can run.
+  # Certificates are issued in advance for this many nodes, and as many listeners if there are any.
+  # This caps the replica count.
   nodes: 9
-  # More names by which clients reach the nodes, such as keys.example.org.
+  # Additional DNS names for the server certificate, such as keys.example.org.
   dnsNames: []
 
-# Everything else in the configuration of the nodes, with the names and defaults of
-# docs/reference/configuration.md. Example: config.audit.kafka.bootstrapServers
+# All other node settings, with the names and defaults in docs/reference/configuration.md.
+# Example: config.audit.kafka.bootstrapServers
 config: {}
 
-# A secret with the key "jaas.conf", if Kafka asks for a password. It has a section KafkaClient.
+# For Kafka SASL authentication: a Secret whose key "jaas.conf" has a KafkaClient section.
 kafkaLoginSecret: ""
 
-# ERROR, WARN, INFO or DEBUG. Messages with keys in them are never logged.
+# ERROR, WARN, INFO or DEBUG. Key material is never logged.
 logLevel: INFO
 
 storage:
-  # For the log, the state and the audit records of one node. Kubernetes does not let a chart change
-  # this later: enlarge the volume claims instead.
+  # Per node, for the Raft log, RocksDB and audit records. Kubernetes does not let a chart change
+  # this later: expand the PVCs instead.
   size: 20Gi
-  # Empty: the default class of your cluster. It should be a fast disk.
+  # Empty uses the default StorageClass. Choose a fast disk.
   className: ""
 
-# A node uses half of the memory limit for the Java heap, and most of the rest for its caches.
+# A node uses half of the memory limit for the Java heap, and most of the rest for off-heap caches.
 resources:
   requests: {cpu: "1", memory: 3Gi}
   limits: {memory: 3Gi}
 
-# Whether a node may run where another one runs already: ScheduleAnyway if there is no other
-# place, or DoNotSchedule. In production, use DoNotSchedule for hosts.
+# Topology spread constraints: ScheduleAnyway (best effort) or DoNotSchedule (strict).
+# In production, use DoNotSchedule for hosts.
 spread:
   hosts: ScheduleAnyway
   zones: ScheduleAnyway
@@ -153,13 +153,13 @@ tolerations: []
 priorityClassName: ""
 podAnnotations: {}
 
-# More variables, volumes and mounts for the nodes, as in a pod.
+# Additional environment variables, volumes and mounts for the nodes, as in a pod spec.
 extraEnv: []
 extraVolumes: []
 extraVolumeMounts: []
 
-# JSON, Vault's transit API and AWS KMS over HTTPS, on port 7446 of the same services. Callers without a
-# certificate can reach this port. networkPolicy.clients holds for it too.
+# The JSON, Vault transit and AWS KMS APIs over HTTPS, on port 7446 of the same Services. This port
+# does not require a client certificate. networkPolicy.clients applies to it too.
 http:
   enabled: false
 
@@ -168,21 +168,21 @@ service:
   annotations: {}
 
 networkPolicy:
-  # Nodes talk only to each other on their own port. This needs a network plugin with policies.
+  # Restricts the peer port to the nodes. Requires a network plugin that enforces NetworkPolicy.
   enabled: true
-  # Who reaches the ports for clients, as in "from" of a policy. Empty: everybody, and the
-  # certificates decide.
+  # Who can reach the client ports, as in a NetworkPolicy's "from". Empty allows any source, and
+  # relies on authentication alone.
   clients: []
-  # Who reads metrics.
+  # Who can scrape metrics.
   monitoring:
     - namespaceSelector: {matchLabels: {kubernetes.io/metadata.name: monitoring}}
 
-# These three need the Prometheus operator, and Grafana with its sidecar for dashboards.
+# These three need the Prometheus Operator, and Grafana with its dashboard sidecar.
 monitoring:
   podMonitor: false
   alerts: false
   dashboard: false
-  # Labels by which your Prometheus finds monitors and alerts, such as {release: prometheus}.
+  # Labels that your Prometheus selects monitors and rules by, such as {release: prometheus}.
   labels: {}
-  # Where your people read docs/operations/runbooks.md. Alerts link to it.
+  # Where you host docs/operations/runbooks.md. Alerts link to it.
   runbooks: docs/operations/runbooks.md

@@ -1,6 +1,6 @@
-# Alert rules for Prometheus. docs/operations/runbooks.md says what to do about each.
-# The job of a cluster must have a name of its own that contains "quorumkeep", and ask all nodes. In
-# Kubernetes, a pod without an address is no target, so its series end instead of turning 0.
+# Prometheus alerting rules. Each has a runbook in docs/operations/runbooks.md.
+# Each cluster needs its own job, which scrapes all nodes and has "quorumkeep" in its name. On
+# Kubernetes, a pod without an IP is not a target, so its series disappear instead of dropping to 0.
 groups:
   - name: quorumkeep
     rules:
@@ -11,15 +11,15 @@ groups:
         for: 5m
         labels: {severity: warning}
         annotations:
-          summary: A node does not answer.
-          description: "{{ or $labels.instance (printf `A node of %s` $labels.job) }} has not answered for 5 minutes."
+          summary: A node is down.
+          description: "{{ or $labels.instance (printf `A node of %s` $labels.job) }} has been unreachable for 5 minutes."
           runbook_url: docs/operations/runbooks.md#quorumkeepnodedown
 
       - alert: QuorumkeepNodeRestarts
         expr: changes(process_start_time_seconds{job=~".*quorumkeep.*"}[1h]) >= 3
         labels: {severity: warning}
         annotations:
-          summary: A node restarts again and again.
+          summary: A node keeps restarting.
           description: "{{ $labels.instance }} has started {{ $value }} times within an hour."
           runbook_url: docs/operations/runbooks.md#quorumkeepnoderestarts
 
@@ -33,8 +33,8 @@ groups:
         for: 1m
         labels: {severity: critical}
         annotations:
-          summary: A majority of the nodes is down, so nobody can use a key.
-          description: "Only {{ $value }} nodes of {{ $labels.job }} answer."
+          summary: Quorum is lost, so keys are unavailable.
+          description: "Only {{ $value }} nodes of {{ $labels.job }} are up."
           runbook_url: docs/operations/runbooks.md#quorumkeepnoquorum
 
       - alert: QuorumkeepNoLeader
@@ -42,8 +42,8 @@ groups:
         for: 1m
         labels: {severity: critical}
         annotations:
-          summary: No node leads, so nobody can use a key.
-          description: "The nodes of {{ $labels.job }} answer, but none of them has led for a minute."
+          summary: There is no leader, so keys are unavailable.
+          description: "The nodes of {{ $labels.job }} are up, but have had no leader for a minute."
           runbook_url: docs/operations/runbooks.md#quorumkeepnoleader
 
       - alert: QuorumkeepLeaderChanges
@@ -51,8 +51,8 @@ groups:
         for: 5m
         labels: {severity: warning}
         annotations:
-          summary: The leader changes often.
-          description: "{{ $labels.job }} had {{ $value | humanize }} new leaders in 15 minutes."
+          summary: Leadership is flapping.
+          description: "{{ $labels.job }} had {{ $value | humanize }} leader changes in 15 minutes."
           runbook_url: docs/operations/runbooks.md#quorumkeepleaderchanges
 
       - alert: QuorumkeepNodeBehind
@@ -62,7 +62,7 @@ groups:
         for: 10m
         labels: {severity: warning}
         annotations:
-          summary: A node does not keep up.
+          summary: A node is lagging behind the Raft log.
           description: "{{ $labels.instance }} is {{ $value }} log entries behind."
           runbook_url: docs/operations/runbooks.md#quorumkeepnodebehind
 
@@ -73,8 +73,8 @@ groups:
         for: 5m
         labels: {severity: critical}
         annotations:
-          summary: Requests fail that should not.
-          description: "{{ $value | humanizePercentage }} of the requests to {{ $labels.job }} fail."
+          summary: The server error rate is high.
+          description: "{{ $value | humanizePercentage }} of the requests to {{ $labels.job }} are failing."
           runbook_url: docs/operations/runbooks.md#quorumkeeprequestsfail
 
       - alert: QuorumkeepSlow
@@ -84,8 +84,8 @@ groups:
         for: 10m
         labels: {severity: warning}
         annotations:
-          summary: Requests are slow.
-          description: "One of 100 requests to {{ $labels.job }} takes longer than {{ $value | humanizeDuration }}."
+          summary: Request latency is high.
+          description: "The p99 latency of {{ $labels.job }} is {{ $value | humanizeDuration }}."
           runbook_url: docs/operations/runbooks.md#quorumkeepslow
 
       - alert: QuorumkeepNodeSealed
@@ -94,7 +94,7 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: A node is sealed.
-          description: "{{ $labels.instance }} does not have the secrets that it needs to work with keys."
+          description: "{{ $labels.instance }} cannot use keys until it is unsealed."
           runbook_url: docs/operations/runbooks.md#quorumkeepnodesealed
 
       - alert: QuorumkeepClusterSealed
@@ -102,16 +102,16 @@ groups:
         for: 1m
         labels: {severity: critical}
         annotations:
-          summary: All nodes are sealed, so nobody can use a key.
-          description: "{{ $labels.job }} waits for its root key."
+          summary: All nodes are sealed, so keys are unavailable.
+          description: "{{ $labels.job }} is waiting to be unsealed."
           runbook_url: docs/operations/runbooks.md#quorumkeepclustersealed
 
       - alert: QuorumkeepSetBack
         expr: max by (job) (quorumkeep_set_back) == 1
         labels: {severity: critical}
         annotations:
-          summary: The cluster was set back to older data, and serves nobody.
-          description: "A witness of {{ $labels.job }} knows audit records that the cluster does not have."
+          summary: The cluster was rolled back and is refusing all requests.
+          description: "A witness of {{ $labels.job }} holds a checkpoint for audit records that the cluster lacks."
           runbook_url: docs/operations/runbooks.md#quorumkeepsetback
 
       - alert: QuorumkeepWitnessFails
@@ -119,7 +119,7 @@ groups:
         for: 10m
         labels: {severity: warning}
         annotations:
-          summary: A witness does not answer, or does not cosign.
+          summary: A witness is unreachable or is not cosigning.
           description: "{{ $labels.instance }} cannot use {{ $value }} of its witnesses."
           runbook_url: docs/operations/runbooks.md#quorumkeepwitnessfails
 
@@ -128,8 +128,8 @@ groups:
         for: 1m
         labels: {severity: warning}
         annotations:
-          summary: Audit records are not published.
-          description: "The oldest record of {{ $labels.job }} has waited for {{ $value | humanizeDuration }}."
+          summary: Audit publishing is delayed.
+          description: "The oldest unpublished record of {{ $labels.job }} has been waiting for {{ $value | humanizeDuration }}."
           runbook_url: docs/operations/runbooks.md#quorumkeepauditlate
 
       - alert: QuorumkeepAuditStopped
@@ -138,7 +138,7 @@ groups:
         labels: {severity: critical}
         annotations:
           summary: No audit records have been published for an hour.
-          description: "If too many of them wait, {{ $labels.job }} refuses all requests."
+          description: "Once its audit outbox is full, {{ $labels.job }} will refuse all requests."
           runbook_url: docs/operations/runbooks.md#quorumkeepauditstopped
 
       - alert: QuorumkeepCertificateEnds
@@ -146,16 +146,16 @@ groups:
         for: 1h
         labels: {severity: warning}
         annotations:
-          summary: A certificate ends within three weeks.
-          description: "The certificate {{ $labels.use }} of {{ $labels.instance }} ends in {{ $value | humanizeDuration }}."
+          summary: A certificate expires within three weeks.
+          description: "The {{ $labels.use }} certificate of {{ $labels.instance }} expires in {{ $value | humanizeDuration }}."
           runbook_url: docs/operations/runbooks.md#quorumkeepcertificateends
 
       - alert: QuorumkeepCertificateEndsNow
         expr: quorumkeep_cert_expiry_timestamp_seconds - time() < 3 * 86400
         labels: {severity: critical}
         annotations:
-          summary: A certificate ends within three days.
-          description: "The certificate {{ $labels.use }} of {{ $labels.instance }} ends in {{ $value | humanizeDuration }}."
+          summary: A certificate expires within three days.
+          description: "The {{ $labels.use }} certificate of {{ $labels.instance }} expires in {{ $value | humanizeDuration }}."
           runbook_url: docs/operations/runbooks.md#quorumkeepcertificateendsnow
 
       - alert: QuorumkeepClocksDiffer
@@ -163,7 +163,7 @@ groups:
         for: 10m
         labels: {severity: warning}
         annotations:
-          summary: The clocks of two nodes differ.
+          summary: Clock skew between nodes exceeds one second.
           description: "The clock of {{ $labels.instance }} differs from that of {{ $labels.member }} by {{ $value }} seconds."
           runbook_url: docs/operations/runbooks.md#quorumkeepclocksdiffer
 
@@ -172,8 +172,8 @@ groups:
         for: 1d
         labels: {severity: warning}
         annotations:
-          summary: An erasure does not come to its end.
-          description: "Keys of {{ $labels.job }} that were destroyed can still be recovered from old disks."
+          summary: An erasure has been running for a day.
+          description: "Destroyed keys of {{ $labels.job }} can still be recovered from old disks."
           runbook_url: docs/operations/runbooks.md#quorumkeeperasurewaits
 
       - alert: QuorumkeepManyDenied
@@ -181,8 +181,8 @@ groups:
         for: 10m
         labels: {severity: warning}
         annotations:
-          summary: Somebody asks again and again for what is not allowed.
-          description: "{{ $labels.job }} refuses {{ $value | humanize }} requests a second."
+          summary: Many requests are being denied.
+          description: "{{ $labels.job }} is denying {{ $value | humanize }} requests per second."
           runbook_url: docs/operations/runbooks.md#quorumkeepmanydenied
 
       - alert: QuorumkeepHandshakesFail
@@ -190,8 +190,8 @@ groups:
         for: 10m
         labels: {severity: warning}
         annotations:
-          summary: Many connections fail before they are made.
-          description: "{{ $value | humanize }} TLS handshakes a second fail at {{ $labels.job }}."
+          summary: Many TLS handshakes are failing.
+          description: "{{ $value | humanize }} TLS handshakes per second are failing on {{ $labels.job }}."
           runbook_url: docs/operations/runbooks.md#quorumkeephandshakesfail
 
       - alert: QuorumkeepFilesRunOut
@@ -201,8 +201,8 @@ groups:
         for: 10m
         labels: {severity: warning}
         annotations:
-          summary: A node can soon open no more files and connections.
-          description: "{{ $labels.instance }} uses {{ $value | humanizePercentage }} of what it may open."
+          summary: A node is running out of file descriptors.
+          description: "{{ $labels.instance }} uses {{ $value | humanizePercentage }} of its file descriptor limit."
           runbook_url: docs/operations/runbooks.md#quorumkeepfilesrunout
 
       - alert: QuorumkeepDiskFills
@@ -210,8 +210,8 @@ groups:
         for: 10m
         labels: {severity: warning}
         annotations:
-          summary: The disk of a node is almost full.
-          description: "{{ $labels.instance }} has {{ $value | humanizePercentage }} of its disk left. It stops when nothing is."
+          summary: A node's disk is almost full.
+          description: "{{ $labels.instance }} has {{ $value | humanizePercentage }} free disk space. It stops when the disk is full."
           runbook_url: docs/operations/runbooks.md#quorumkeepdiskfills
 
       - alert: QuorumkeepVersionsDiffer
@@ -219,6 +219,6 @@ groups:
         for: 7d
         labels: {severity: info}
         annotations:
-          summary: An upgrade was not finished.
-          description: "{{ $value }} versions have run in {{ $labels.job }} for a week."
+          summary: An upgrade is incomplete.
+          description: "{{ $value }} versions have been running in {{ $labels.job }} for a week."
           runbook_url: docs/operations/runbooks.md#quorumkeepversionsdiffer

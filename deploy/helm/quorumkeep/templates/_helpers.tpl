@@ -31,7 +31,7 @@ Where Kubernetes decides, the present number stays. Without any, Kubernetes woul
 {{- with .Values.listeners.autoscaling -}}
 {{- if .enabled -}}
 {{- if not $.Values.followReplicas -}}
-{{- fail "listeners.autoscaling needs followReplicas, because new listeners must come in by themselves" -}}
+{{- fail "listeners.autoscaling needs followReplicas, because new listeners must join automatically" -}}
 {{- end -}}
 {{- $replicas = -1 -}}
 {{- if $.Release.IsUpgrade -}}
@@ -43,7 +43,7 @@ Where Kubernetes decides, the present number stays. Without any, Kubernetes woul
 {{- end -}}
 {{- $most := max (int .Values.replicas) $replicas (ternary (int .Values.listeners.autoscaling.maxReplicas) 0 .Values.listeners.autoscaling.enabled) -}}
 {{- if gt $most (int .Values.certificates.nodes) -}}
-{{- fail (printf "certificates.nodes must be at least %d, because so many nodes may run" $most) -}}
+{{- fail (printf "certificates.nodes must be at least %d, the maximum number of replicas" $most) -}}
 {{- end -}}
 {{- list
   (dict "name" $name "component" "member" "replicas" .Values.replicas "first" .Values.firstMembers "resources" .Values.resources)
@@ -57,7 +57,7 @@ Where Kubernetes decides, the present number stays. Without any, Kubernetes woul
 {{- end -}}
 
 {{- define "quorumkeep.image" -}}
-{{- $repository := required "set image.repository to where your cluster pulls the image from; deploy/bin/image makes it" .Values.image.repository -}}
+{{- $repository := required "set image.repository to the repository to pull from; deploy/bin/image builds the image" .Values.image.repository -}}
 {{- if .Values.image.digest -}}
 {{ $repository }}@{{ .Values.image.digest }}
 {{- else -}}
@@ -94,7 +94,7 @@ bootstrap: {admin: {{ include "quorumkeep.admin" . | quote }}{{ with .Values.aba
 seal:
 {{- with .Values.seal }}
 {{- if not (or .unsealKey .passphraseSecret .tokens) }}
-{{- fail "choose what opens the root key: --set-file seal.unsealKey=unseal-key.pem, with the file that quorumkeep unseal-key writes; docs/operations/root-of-trust.md names the other ways" }}
+{{- fail "choose a seal provider: --set-file seal.unsealKey=unseal-key.pem, with the file that quorumkeep unseal-key writes; docs/operations/root-of-trust.md lists the alternatives" }}
 {{- end }}
 {{- if .unsealKey }}
   unsealKey: unseal-key.pem

@@ -1,4 +1,4 @@
-{{- /* Two authorities, so that the certificate of a client never passes for that of a node. */}}
+{{- /* Two CAs, so that a client can never impersonate a node. */}}
 {{- if .Values.certificates.issue }}
 {{- $name := include "quorumkeep.name" . }}
 {{- $root := . }}

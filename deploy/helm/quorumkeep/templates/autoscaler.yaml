@@ -14,7 +14,7 @@ spec:
     - type: Resource
       resource: {name: cpu, target: {type: Utilization, averageUtilization: {{ .cpuPercent }}}}
   behavior:
-    # Each new node gets a copy of all data, so a short pause is no reason to let one go.
+    # Each new node replicates all data, so do not scale down during a short lull.
     scaleDown:
       stabilizationWindowSeconds: 1800
       policies: [{type: Pods, value: 1, periodSeconds: 300}]

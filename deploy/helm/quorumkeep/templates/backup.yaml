@@ -23,7 +23,7 @@ spec:
   schedule: {{ .schedule | quote }}
   timeZone: Etc/UTC
   concurrencyPolicy: Forbid
-  # After an outage, one that is late is made up for, but not all of them.
+  # After an outage, run one missed backup, not all of them.
   startingDeadlineSeconds: 3600
   successfulJobsHistoryLimit: 1
   failedJobsHistoryLimit: 3
@@ -49,7 +49,7 @@ spec:
           {{- end }}
           {{- if not .target }}
           initContainers:
-            # Before the new one, so that there is room for it, also after one that was interrupted.
+            # Prune first to make room, including after an interrupted backup.
             - name: prune
               command: [java, "@/app/client", backup, prune, /backups, --keep, {{ .keep | quote }}, --unfinished, --skip-damaged, --yes]
               {{- include "quorumkeep.step" $step | nindent 14 }}
@@ -75,7 +75,7 @@ metadata:
   name: {{ $name }}-backup
   labels: {{- include "quorumkeep.labels" $ | nindent 4 }}
   annotations:
-    # Backups are for the day when all else is gone.
+    # Backups must survive an uninstall.
     helm.sh/resource-policy: keep
 spec:
   accessModes: [ReadWriteOnce]

@@ -4,7 +4,7 @@
 {{- $own := dict "kind" "Issuer" "group" "cert-manager.io" }}
 {{- $client := .Values.certificates.clientIssuer | default (merge (dict "name" (printf "%s-client" $name)) $own) }}
 {{- $peer := .Values.certificates.peerIssuer | default (merge (dict "name" (printf "%s-peer" $name)) $own) }}
-# What the nodes show to clients.
+# The server certificate.
 apiVersion: cert-manager.io/v1
 kind: Certificate
 metadata:
@@ -44,7 +44,7 @@ spec:
 {{- end }}
 {{- if .Values.backup.schedule }}
 ---
-# Makes backups, and has no other right.
+# The backup job, which has no other permission.
 apiVersion: cert-manager.io/v1
 kind: Certificate
 metadata:

@@ -3,7 +3,7 @@
 {{- $nodes := .nodes }}
 {{- range $cluster := .clusters }}
 {{- if not $nodes }}
-{{- fail "set kubernetesKms.nodes to where the machines of the other clusters reach the nodes, such as [keys.example.org:7443]" }}
+{{- fail "set kubernetesKms.nodes to the node endpoints that the other clusters connect to, such as [keys.example.org:7443]" }}
 {{- end }}
 {{- range $nodes }}
 {{- $host := regexReplaceAll ":[0-9]+$" . "" }}

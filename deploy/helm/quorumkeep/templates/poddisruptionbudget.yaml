@@ -8,7 +8,7 @@ metadata:
   labels: {{- include "quorumkeep.labels" $chart | nindent 4 }}
 spec:
   maxUnavailable: 1
-  # A node that is not ready anyway must not keep a machine from being emptied.
+  # An unready pod must not block a drain.
   unhealthyPodEvictionPolicy: AlwaysAllow
   selector:
     matchLabels: {{- include "quorumkeep.selector" $chart | nindent 6 }}

@@ -1,4 +1,4 @@
-# Its only right is to read how many pods there are to be.
+# Its only permission is to read the desired replica count.
 apiVersion: v1
 kind: ServiceAccount
 metadata:

@@ -1,5 +1,5 @@
 {{- $name := include "quorumkeep.name" . }}
-# Gives each pod a name of its own.
+# Gives each pod its own DNS name.
 apiVersion: v1
 kind: Service
 metadata:
@@ -17,7 +17,7 @@ spec:
     - {name: https, port: 7446, targetPort: https}
     {{- end }}
 ---
-# For clients: leads to any node that is ready.
+# For clients: routes to any ready node.
 apiVersion: v1
 kind: Service
 metadata:

@@ -1,4 +1,4 @@
-{{- /* Those that vote, and those that only answer requests. They differ in little. */}}
+{{- /* One StatefulSet for voters and one for listeners. */}}
 {{- $chart := . }}
 {{- $name := include "quorumkeep.name" . }}
 {{- $domain := include "quorumkeep.domain" . }}
@@ -17,12 +17,12 @@ spec:
   replicas: {{ $series.replicas }}
   {{- end }}
   serviceName: {{ $name }}-nodes
-  # All nodes start together, because after an outage of all of them none is ready without the others.
+  # All nodes start together, because after a full outage none is ready without the others.
   podManagementPolicy: Parallel
   updateStrategy: {type: RollingUpdate}
   minReadySeconds: 10
   {{- if eq $series.component "listener" }}
-  # Nothing is only there, and the disk of a node that has left cannot be used again.
+  # A listener holds no unique data, and a removed node's volume cannot be reused.
   persistentVolumeClaimRetentionPolicy: {whenDeleted: Delete, whenScaled: Delete}
   {{- else }}
   # The disk of a node holds its identity and its vote.
@@ -33,7 +33,7 @@ spec:
       app.kubernetes.io/component: {{ $series.component }}
   template:
     metadata:
-      # No version here, so that a new chart with the same image restarts nobody.
+      # No version here, so that a new chart with the same image restarts no pods.
       labels: {{- include "quorumkeep.selector" . | nindent 8 }}
         app.kubernetes.io/component: {{ $series.component }}
       annotations:
@@ -83,7 +83,7 @@ spec:
           args: [server, --config, /etc/quorumkeep/config/node.yaml]
           securityContext: {{- include "quorumkeep.restricted" . | nindent 12 }}
           env:
-            # A node is called like its pod, and has a certificate of that name.
+            # A node is named after its pod, and has a certificate for that name.
             - name: QUORUMKEEP_NODE
               valueFrom: {fieldRef: {fieldPath: metadata.name}}
             - name: QUORUMKEEP_PEER_ADDRESS
@@ -118,8 +118,8 @@ spec:
             {{- if (.Values.http).enabled }}
             - {name: https, containerPort: 7446}
             {{- end }}
-          # A node answers when it has read its store and its log. With much data on a slow disk that takes long,
-          # and a node that is stopped meanwhile begins anew. One that cannot start ends by itself.
+          # A node responds once it has loaded RocksDB and the Raft log. That can be slow, and starts over
+          # if the node is killed. A node that cannot start exits on its own.
           startupProbe:
             httpGet: {path: /livez, port: operations}
             periodSeconds: 5
@@ -134,8 +134,8 @@ spec:
             periodSeconds: 5
             timeoutSeconds: 3
           lifecycle:
-            # Time for everybody to learn that this pod takes no more requests. It never leaves the
-            # cluster here, because a pod that ends usually comes back.
+            # Allow time for the endpoint removal to propagate. The node never leaves the
+            # cluster here, because a terminated pod usually comes back.
             preStop: {sleep: {seconds: 5}}
           resources: {{- toYaml $series.resources | nindent 12 }}
           volumeMounts:
@@ -193,7 +193,7 @@ spec:
               {{- end }}
         {{- end }}
         {{- if .Values.followReplicas }}
-        # What Kubernetes would mount by itself, but into this container only.
+        # What Kubernetes would automount, but into this container only.
         - name: account
           projected:
             defaultMode: 0440

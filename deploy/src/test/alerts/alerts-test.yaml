@@ -51,8 +51,8 @@ tests:
         exp_alerts:
           - exp_labels: {job: pay/quorumkeep, severity: warning}
             exp_annotations:
-              summary: A node does not answer.
-              description: "A node of pay/quorumkeep has not answered for 5 minutes."
+              summary: A node is down.
+              description: "A node of pay/quorumkeep has been unreachable for 5 minutes."
               runbook_url: docs/operations/runbooks.md#quorumkeepnodedown
   - name: two nodes without series
     interval: 1m

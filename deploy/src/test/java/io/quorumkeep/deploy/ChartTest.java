@@ -306,7 +306,7 @@ class ChartTest {
     "certificates.nodes, 2, certificates.nodes must be at least 3",
     "config.limits.maxBatchComands, 3, maxBatchComands",
     "config.raft.maxClockOffset, soon, maxClockOffset",
-    "seal.unsealKey, '', choose what opens the root key",
+    "seal.unsealKey, '', choose a seal provider",
     "image.repository, '', set image.repository"
   })
   void givenWrongValue_whenRendered_thenItIsNamed(String key, String value, String message) {
