@@ -51,15 +51,3 @@ is_newest() {
     [ "$file" -nt "$other" ] || return 1
   done
 }
-
-# Tells commands that a development cluster is on its way, so that they wait for it. The cluster
-# itself replaces the file when it knows where its nodes are.
-announce_dev() {
-  local file=${XDG_CONFIG_HOME:-$HOME/.config}/quorumkeep/client.env pid=
-  if [ -e "$file" ]; then
-    pid=$(sed -n 's/^QUORUMKEEP_DEV_PID=//p' "$file")
-    if [ -z "$pid" ] || kill -0 "$pid" 2>/dev/null; then return; fi
-  fi
-  mkdir -p "$(dirname "$file")"
-  (umask 077 && printf 'QUORUMKEEP_DEV_PID=%s\n' "$$" >"$file")
-}

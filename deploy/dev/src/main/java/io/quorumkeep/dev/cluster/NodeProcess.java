@@ -29,6 +29,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** One node of a local cluster, as a process of its own. */
@@ -355,6 +356,12 @@ public final class NodeProcess {
   private static List<String> usualFlags() {
     List<String> flags = new ArrayList<>();
     flags.addAll(List.of("-Xms512m", "-Xmx1536m", "-XX:TieredStopAtLevel=1"));
+    if (Checkout.find().isEmpty()) {
+      // The Debian package has its native libraries outside the jars, and two logging backends.
+      Stream.of("java.library.path", "slf4j.provider", "slf4j.internal.verbosity")
+          .filter(name -> System.getProperty(name) != null)
+          .forEach(name -> flags.add("-D" + name + "=" + System.getProperty(name)));
+    }
     try (InputStream file = NodeProcess.class.getResourceAsStream("/node.flags")) {
       String text = new String(Objects.requireNonNull(file).readAllBytes(), UTF_8);
       text.lines().filter(line -> !line.startsWith("#")).forEach(flags::add);
@@ -378,7 +385,8 @@ public final class NodeProcess {
   /** One that is paused does not notice that it is to stop before it goes on. */
   private static void goOn(Process node) {
     try {
-      new ProcessBuilder("kill", "-CONT", Long.toString(node.pid())).start();
+      // The shell's builtin, because a minimal Debian has no kill program.
+      new ProcessBuilder("sh", "-c", "kill -CONT " + node.pid()).start();
     } catch (IOException e) {
       throw new UncheckedIOException("process " + node.pid() + " may run on", e);
     }
