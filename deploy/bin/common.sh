@@ -217,7 +217,7 @@ readme_commands() { # NAME …
   local name=("$@")
   echo "trap '{ kill \$(jobs -p) && wait; } 2>/dev/null || true' EXIT"
   sed -n '/^## Run it/,/^## /p' "$root/README.md" | sed -n '/^```sh/,/^```/p' |
-    grep -Ev "^(\`\`\`|deploy/bin/($(IFS='|' && echo "${name[*]:-none}")) )"
+    grep -Ev "^(\`\`\`|deploy/bin/($(IFS='|' && echo "${name[*]:-none}"))( |\$))"
 }
 
 # With less inlining, Java needs much less time to compile. That pays for a tool that runs for minutes.

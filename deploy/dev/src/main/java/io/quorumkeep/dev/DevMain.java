@@ -1,8 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorumkeep.dev;
 
+import io.quorumkeep.client.audit.AuditTopic;
 import io.quorumkeep.dev.cluster.ClientSettings;
 import io.quorumkeep.dev.cluster.ClusterOptions;
+import io.quorumkeep.dev.cluster.KafkaBroker;
 import io.quorumkeep.dev.cluster.LocalCluster;
 import io.quorumkeep.dev.cluster.NodeProcess;
 import java.io.IOException;
@@ -28,9 +30,9 @@ import picocli.CommandLine.Spec;
     name = "dev",
     mixinStandardHelpOptions = true,
     description = {
-      "Runs three real nodes on loopback, for trying things out: own certificates, audit to files.",
-      "While it runs, the quorumkeep commands of this user talk to it. Ctrl-C stops the nodes.",
-      "Their data stays, and the next start goes on with it; remove the directory to begin anew."
+      "Runs a three-node development cluster on loopback, with its own CA.",
+      "Your quorumkeep commands connect to it automatically. Ctrl-C stops it.",
+      "Its data survives a restart. Delete the directory to start over."
     })
 public final class DevMain implements Callable<Integer> {
   private static final int WRONG = 1;
@@ -40,8 +42,13 @@ public final class DevMain implements Callable<Integer> {
       names = "--directory",
       defaultValue = ".quorumkeep-dev",
       paramLabel = "DIR",
-      description = "Where to put everything. Default: ${DEFAULT-VALUE}.")
+      description = "Holds the data, certificates and logs. Default: ${DEFAULT-VALUE}.")
   private Path directory = Path.of(".quorumkeep-dev");
+
+  @Option(
+      names = "--kafka",
+      description = "Also runs a Kafka broker, and publishes the audit trail there, not to files.")
+  private boolean kafka;
 
   @Spec private CommandSpec spec = CommandSpec.create();
 
@@ -58,11 +65,19 @@ public final class DevMain implements Callable<Integer> {
 
   @Override
   public Integer call() throws IOException, InterruptedException {
+    if (kafka && !KafkaBroker.isAvailable()) {
+      say("error: this installation does not include a Kafka broker.");
+      say("Run \"deploy/bin/quorumkeep dev --kafka\" in a checkout, or use your own broker:");
+      say("  QUORUMKEEP_AUDIT_KAFKA_BOOTSTRAP_SERVERS=HOST:PORT \\");
+      say("  QUORUMKEEP_AUDIT_KAFKA_CREATE_TOPIC_REPLICAS=1 \\");
+      say("  QUORUMKEEP_AUDIT_KAFKA_CREATE_TOPIC_MIN_IN_SYNC_REPLICAS=1 quorumkeep dev");
+      return WRONG;
+    }
     Path home = directory.toAbsolutePath().normalize();
     Path lockFile = home.resolve(LOCK);
     if (Files.exists(home) && !Files.exists(lockFile)) {
-      say("error: " + home + " is there already, and dev did not make it. Choose another");
-      say("directory with --directory");
+      say("error: " + home + " already exists, and was not created by dev.");
+      say("Choose another directory with --directory");
       return WRONG;
     }
     Files.createDirectories(home);
@@ -82,30 +97,37 @@ public final class DevMain implements Callable<Integer> {
   }
 
   private void sayThatOneRuns(Path home, String pid) {
-    say("error: a development cluster runs already in " + home);
+    say("error: a development cluster is already running in " + home);
     say("  to use it:                 quorumkeep cluster status");
     say("  to stop it:                kill " + pid);
-    say("  to run another beside it:  quorumkeep dev --directory DIR");
+    say("  to run a second one:       quorumkeep dev --directory DIR");
   }
 
   private void run(Path home) throws IOException, InterruptedException {
     ClientSettings settings = new ClientSettings(System.getenv());
     // A command that is given meanwhile sees that a cluster is starting, and waits for it.
     boolean written = settings.write(Map.of());
+    KafkaBroker broker = kafka ? KafkaBroker.openOrCreate(home.resolve("kafka")) : null;
+    ClusterOptions options = ClusterOptions.threeNodes().withJvmFlags(ClusterOptions.FULL_SPEED);
     LocalCluster cluster =
-        LocalCluster.openOrCreate(
-            home, ClusterOptions.threeNodes().withJvmFlags(ClusterOptions.FULL_SPEED));
+        LocalCluster.openOrCreate(home, broker == null ? options : options.publishingTo(broker));
     Runtime.getRuntime().addShutdownHook(new Thread(() -> stop(cluster, settings), "stop"));
-    say("starting three nodes in " + home + " …");
-    cluster.openHttp().start();
-    say("the nodes serve at " + cluster.addresses());
+    if (broker == null) {
+      say("starting three nodes in " + home + " …");
+      cluster.openHttp().start();
+    } else {
+      say("starting three nodes and a Kafka broker in " + home + " …");
+      cluster.openHttp().startWith(broker);
+      sayHowToConsume(broker.bootstrapServers());
+    }
     NodeProcess first = cluster.nodes().get(0);
-    say("curl, and clients of Vault and AWS, reach the first one at " + first.url());
+    say("gRPC endpoints: " + cluster.addresses());
+    say("HTTPS endpoint (JSON, Vault transit, AWS KMS): " + first.url());
     Map<String, String> variables = ClientSettings.variables(cluster, first);
     if (written && settings.write(variables)) {
-      say("quorumkeep commands use them, as " + settings.file() + " says");
+      say("quorumkeep commands find this cluster through " + settings.file());
     } else {
-      say(settings.file() + " names another cluster and stays as it is. To use this one:");
+      say(settings.file() + " points to another cluster and was not changed. To use this one:");
       PrintWriter out = spec.commandLine().getOut();
       variables.forEach(
           (name, value) -> out.println("export " + ClientSettings.assignment(name, value)));
@@ -113,6 +135,14 @@ public final class DevMain implements Callable<Integer> {
     }
     say("the cluster is ready");
     new CountDownLatch(1).await();
+  }
+
+  private void sayHowToConsume(String broker) {
+    String topic = AuditTopic.DEFAULT_NAME;
+    say("Kafka broker: " + broker + ". To follow, verify or scan the audit topic:");
+    say("  kcat -b " + broker + " -C -t " + topic + " -X isolation.level=read_committed");
+    say("  deploy/bin/quorumkeep audit verify --bootstrap-servers " + broker);
+    say("  deploy/bin/siem scan --kafka " + broker);
   }
 
   private static void stop(LocalCluster cluster, ClientSettings settings) {

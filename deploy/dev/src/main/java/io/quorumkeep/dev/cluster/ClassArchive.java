@@ -32,6 +32,9 @@ public final class ClassArchive {
   /** Java does without a file that does not fit, and need not say so. */
   private static final String QUIET = "-Xlog:cds*=off";
 
+  /** Set for short runs, where creating the archive would take longer than it saves. */
+  private static final String REUSE_ONLY = "quorumkeep.cds.reuseOnly";
+
   private ClassArchive() {}
 
   /** Java's flags for a node. Another build gets none. */
@@ -86,6 +89,9 @@ public final class ClassArchive {
           return List.of(libraries, "-XX:AOTCache=" + trainedCache(), QUIET, "-Xlog:aot*=off");
         }
         if (!isFresh(archive)) {
+          if (Boolean.getBoolean(REUSE_ONLY)) {
+            return List.of(libraries);
+          }
           new Training(
                   classPath(),
                   List.of(libraries),

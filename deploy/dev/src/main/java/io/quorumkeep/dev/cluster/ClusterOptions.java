@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorumkeep.dev.cluster;
 
+import io.quorumkeep.client.audit.AuditTopic;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -34,6 +35,17 @@ public record ClusterOptions(
 
   public ClusterOptions withKafka(String bootstrapServers) {
     return new ClusterOptions(nodes, bootstrapServers, jvmFlags, environment);
+  }
+
+  /**
+   * Has the nodes create the audit topic on a local broker, and publish to it. Unlike {@link
+   * #withKafka}, this leaves their configuration files alone, so the next start may omit it.
+   */
+  public ClusterOptions publishingTo(KafkaBroker broker) {
+    return withEnvironment("QUORUMKEEP_AUDIT_KAFKA_BOOTSTRAP_SERVERS", broker.bootstrapServers())
+        .withEnvironment("QUORUMKEEP_AUDIT_KAFKA_TOPIC", AuditTopic.DEFAULT_NAME)
+        .withEnvironment("QUORUMKEEP_AUDIT_KAFKA_CREATE_TOPIC_REPLICAS", "1")
+        .withEnvironment("QUORUMKEEP_AUDIT_KAFKA_CREATE_TOPIC_MIN_IN_SYNC_REPLICAS", "1");
   }
 
   public ClusterOptions withEnvironment(String name, String value) {

@@ -4,6 +4,9 @@ package io.quorumkeep.dev.cluster;
 import io.quorumkeep.raft.local.Ports;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -12,8 +15,13 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.BooleanSupplier;
+import java.util.function.Predicate;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.AdminClientConfig;
 import org.apache.kafka.clients.admin.NewTopic;
@@ -26,10 +34,12 @@ import org.jspecify.annotations.Nullable;
  * killed.
  */
 public final class KafkaBroker implements AutoCloseable {
-  private static final Duration START_PATIENCE = Duration.ofSeconds(90);
-  private static final Duration STOP_PATIENCE = Duration.ofSeconds(30);
-  private static final Duration POLL = Duration.ofMillis(200);
-  private static final int PROBE_MS = 2_000;
+  private static final Duration START_PATIENCE = Duration.ofMinutes(3);
+  private static final Duration STOP_PATIENCE = Duration.ofSeconds(90);
+  private static final int PROBE_MS = 10_000;
+  private static final String PROPERTIES = "server.properties";
+  private static final Pattern LISTENER =
+      Pattern.compile("(?m)^listeners=PLAINTEXT://127\\.0\\.0\\.1:(\\d{1,5})");
 
   private static final List<String> FLAGS =
       List.of(
@@ -42,7 +52,7 @@ public final class KafkaBroker implements AutoCloseable {
   private final Path directory;
   private final int port;
   private final Thread endWithUs = new Thread(this::destroy, "kafka-broker-end");
-  private @Nullable Process process;
+  private volatile @Nullable Process process;
 
   private KafkaBroker(Path directory, int port) {
     this.directory = directory;
@@ -51,12 +61,36 @@ public final class KafkaBroker implements AutoCloseable {
 
   /** Lays out a broker in {@code directory}, starts it and waits until it serves. */
   public static KafkaBroker start(Path directory) {
-    List<Integer> ports = Ports.free(2);
-    KafkaBroker broker = new KafkaBroker(directory.toAbsolutePath(), ports.get(0));
-    broker.format(ports.get(1));
-    Runtime.getRuntime().addShutdownHook(broker.endWithUs);
+    KafkaBroker broker = openOrCreate(directory);
     broker.start();
     return broker;
+  }
+
+  /** Reuses the ports and data in {@code directory}, or configures a new broker. Starts nothing. */
+  public static KafkaBroker openOrCreate(Path directory) {
+    Path file = directory.resolve(PROPERTIES);
+    try {
+      if (!Files.exists(file)) {
+        List<Integer> ports = Ports.free(2);
+        Files.createDirectories(directory);
+        Files.writeString(file, settings(ports.get(0), ports.get(1)));
+      }
+      Matcher listener = LISTENER.matcher(Files.readString(file));
+      if (!listener.find()) {
+        throw new IllegalStateException(file + " has no PLAINTEXT listener on 127.0.0.1");
+      }
+      KafkaBroker broker =
+          new KafkaBroker(directory.toAbsolutePath(), Integer.parseInt(listener.group(1)));
+      Runtime.getRuntime().addShutdownHook(broker.endWithUs);
+      return broker;
+    } catch (IOException e) {
+      throw new UncheckedIOException("cannot configure a broker in " + directory, e);
+    }
+  }
+
+  /** Whether the broker's jars are present. The Debian package does not ship them. */
+  public static boolean isAvailable() {
+    return KafkaJars.find().isPresent();
   }
 
   /** The address for clients, {@code host:port}; the same after a restart. */
@@ -96,6 +130,9 @@ public final class KafkaBroker implements AutoCloseable {
     if (process != null && process.isAlive()) {
       throw new IllegalStateException("the broker runs already");
     }
+    if (!Files.exists(directory.resolve("data/meta.properties"))) {
+      format();
+    }
     process = launch("kafka.Kafka", properties().toString());
     awaitReady();
   }
@@ -129,13 +166,7 @@ public final class KafkaBroker implements AutoCloseable {
     }
   }
 
-  private void format(int controllerPort) {
-    try {
-      Files.createDirectories(directory);
-      Files.writeString(properties(), settings(controllerPort));
-    } catch (IOException e) {
-      throw new UncheckedIOException("cannot lay out a broker in " + directory, e);
-    }
+  private void format() {
     Process format =
         launch(
             "kafka.tools.StorageTool",
@@ -145,13 +176,14 @@ public final class KafkaBroker implements AutoCloseable {
             Uuid.randomUuid().toString(),
             "-c",
             properties().toString());
+    process = format; // for the shutdown hook
     await(format);
     if (format.exitValue() != 0) {
       throw new IllegalStateException("the broker's data cannot be formatted:\n" + lastOutput());
     }
   }
 
-  private String settings(int controllerPort) {
+  private static String settings(int port, int controllerPort) {
     return String.format(
         Locale.ROOT,
         """
@@ -163,7 +195,7 @@ public final class KafkaBroker implements AutoCloseable {
       controller.listener.names=CONTROLLER
       inter.broker.listener.name=PLAINTEXT
       listener.security.protocol.map=PLAINTEXT:PLAINTEXT,CONTROLLER:PLAINTEXT
-      log.dirs=%3$s
+      log.dirs=data
       num.partitions=1
       offsets.topic.replication.factor=1
       offsets.topic.num.partitions=1
@@ -180,8 +212,7 @@ public final class KafkaBroker implements AutoCloseable {
       broker.heartbeat.interval.ms=300
       """,
         port,
-        controllerPort,
-        directory.resolve("data"));
+        controllerPort);
   }
 
   private Process launch(String main, String... arguments) {
@@ -202,38 +233,65 @@ public final class KafkaBroker implements AutoCloseable {
   }
 
   private void awaitReady() {
-    long deadline = System.nanoTime() + START_PATIENCE.toNanos();
-    try (Admin admin =
-        Admin.create(
-            Map.of(
-                AdminClientConfig.BOOTSTRAP_SERVERS_CONFIG,
-                bootstrapServers(),
-                AdminClientConfig.REQUEST_TIMEOUT_MS_CONFIG,
-                PROBE_MS,
-                AdminClientConfig.DEFAULT_API_TIMEOUT_MS_CONFIG,
-                PROBE_MS))) {
-      while (!serves(admin)) {
-        if (!running().isAlive() || System.nanoTime() > deadline) {
-          throw new IllegalStateException("the broker does not serve:\n" + lastOutput());
-        }
-        TimeUnit.MILLISECONDS.sleep(POLL.toMillis());
-      }
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-      throw new IllegalStateException("interrupted while waiting for a broker", e);
+    // A Kafka client would log a warning for every refused connection.
+    awaitWhileAlive("the broker listens", this::listens);
+    try (Admin admin = probe()) {
+      awaitWhileAlive(
+          "the broker is ready",
+          () -> matches(admin.describeCluster().nodes(), nodes -> !nodes.isEmpty()));
     }
   }
 
-  private static boolean serves(Admin admin) throws InterruptedException {
+  /** Waits until another client has created the topic. */
+  void awaitTopic(String topic) {
+    try (Admin admin = probe()) {
+      awaitWhileAlive(
+          "the topic " + topic + " exists",
+          () -> matches(admin.listTopics().names(), names -> names.contains(topic)));
+    }
+  }
+
+  private void awaitWhileAlive(String what, BooleanSupplier condition) {
     try {
-      return !admin.describeCluster().nodes().get(2L * PROBE_MS, TimeUnit.MILLISECONDS).isEmpty();
-    } catch (ExecutionException | TimeoutException e) {
+      Await.until(what, START_PATIENCE, () -> !running().isAlive() || condition.getAsBoolean());
+    } catch (IllegalStateException e) {
+      throw new IllegalStateException(e.getMessage() + "\n" + lastOutput(), e);
+    }
+    if (!running().isAlive()) {
+      throw new IllegalStateException("the Kafka broker exited:\n" + lastOutput());
+    }
+  }
+
+  private boolean listens() {
+    try (Socket socket = new Socket()) {
+      socket.connect(new InetSocketAddress(InetAddress.getLoopbackAddress(), port), PROBE_MS);
+      return true;
+    } catch (IOException e) {
       return false;
     }
   }
 
+  private Admin probe() {
+    return Admin.create(
+        Map.of(
+            AdminClientConfig.BOOTSTRAP_SERVERS_CONFIG, bootstrapServers(),
+            AdminClientConfig.REQUEST_TIMEOUT_MS_CONFIG, PROBE_MS,
+            AdminClientConfig.DEFAULT_API_TIMEOUT_MS_CONFIG, PROBE_MS));
+  }
+
+  private static <T> boolean matches(Future<T> response, Predicate<T> expected) {
+    try {
+      return expected.test(response.get(PROBE_MS, TimeUnit.MILLISECONDS));
+    } catch (ExecutionException | TimeoutException e) {
+      return false;
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      throw new IllegalStateException("interrupted while waiting for the broker", e);
+    }
+  }
+
   private Path properties() {
-    return directory.resolve("server.properties");
+    return directory.resolve(PROPERTIES);
   }
 
   /** The end of what it printed, for a message. */

@@ -3,6 +3,7 @@ package io.quorumkeep.dev.cluster;
 
 import io.quorumkeep.client.QuorumkeepClient;
 import io.quorumkeep.client.QuorumkeepClientBuilder;
+import io.quorumkeep.client.audit.AuditTopic;
 import io.quorumkeep.node.crypto.bc.DevelopmentPki;
 import io.quorumkeep.node.crypto.bc.PkiWriter;
 import io.quorumkeep.node.runtime.config.ConfigReader;
@@ -179,6 +180,20 @@ public final class LocalCluster implements AutoCloseable {
     try {
       nodes.forEach(NodeProcess::start);
       awaitReady();
+      return this;
+    } catch (RuntimeException e) {
+      close();
+      throw e;
+    }
+  }
+
+  /** Starts the nodes in parallel with the broker of {@link ClusterOptions#publishingTo}. */
+  public LocalCluster startWith(KafkaBroker broker) {
+    try {
+      nodes.forEach(NodeProcess::start);
+      broker.start();
+      awaitReady();
+      broker.awaitTopic(AuditTopic.DEFAULT_NAME);
       return this;
     } catch (RuntimeException e) {
       close();

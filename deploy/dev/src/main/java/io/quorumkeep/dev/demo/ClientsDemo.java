@@ -80,20 +80,20 @@ final class ClientsDemo {
         cluster.nodes().stream().filter(node -> !node.equals(leader)).findFirst().orElseThrow();
     try (Workstation user = new Workstation(home, cluster, other)) {
       prepare(user, service, other.url());
-      steps.step("curl speaks JSON, and shows the certificate");
+      steps.step("curl calls the JSON API with a client certificate");
       expectCard(CURL, user.sh(CURL));
-      steps.step("hvac, the Python client of Vault, logs in with it");
+      steps.step("hvac, the Python client for Vault, logs in with the same certificate");
       expectCard(HVAC, user.python(HVAC));
-      steps.step("the aws command signs with the credential; the region is the namespace");
+      steps.step("the AWS CLI signs with the credential; the region is the namespace");
       expectCard(AWS, user.sh(AWS));
-      steps.step("the AWS Encryption SDK gets a data key");
+      steps.step("the AWS Encryption SDK gets a DEK for envelope encryption");
       expectCard(ENCRYPTION_SDK, user.python(ENCRYPTION_SDK));
 
-      steps.step("kill -9 of the leader, " + leader + "; boto3 decrypts what aws has encrypted");
+      steps.step("kill -9 the leader, " + leader + "; boto3 decrypts what aws has encrypted");
       leader.kill();
       expectCard(BOTO, user.python(BOTO));
 
-      steps.step("one suspension stops them all");
+      steps.step("suspending the key blocks every client");
       admin.suspendKey(SuspendKeyRequest.newBuilder().setName(KEY).build());
       steps.expect(user.attempt(CURL).output().contains("returned error: 400"), "curl gets 400");
       steps.expect(
@@ -137,7 +137,7 @@ final class ClientsDemo {
   }
 
   private void showTrail() {
-    steps.step("one audit trail has all of it, with the protocol and the credential");
+    steps.step("one audit trail records every call, with its API and credential");
     Set<String> fronts = new TreeSet<>();
     VerifiedTrail.read(
         admin,

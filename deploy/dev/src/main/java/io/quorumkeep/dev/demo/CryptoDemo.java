@@ -85,17 +85,17 @@ final class CryptoDemo {
    * @param awaitReady waits until every node serves
    */
   void seal(Runnable awaitReady) {
-    steps.step("one command seals the whole cluster, and another one lifts the seal");
+    steps.step("seal the whole cluster, then unseal it");
     SealResponse sealed =
         admin.call(ClusterServiceGrpc.getSealMethod(), SealRequest.getDefaultInstance());
-    steps.show("overwrote their secrets: " + String.join(", ", sealed.getSealedNodesList()));
+    steps.show("zeroized their secrets: " + String.join(", ", sealed.getSealedNodesList()));
     QuorumkeepClient impatient = service.withDeadline(Duration.ofSeconds(3));
     String refusal = DemoSteps.reasonOf(() -> impatient.encrypt(CARD, TEXT, CUSTOMER));
     steps.expect(refusal.equals("SEALED"), "nobody can use a key: " + refusal);
     admin.liftSeal(LiftSealRequest.getDefaultInstance());
     awaitReady.run();
     byte[] ciphertext = service.encrypt(CARD, TEXT, CUSTOMER);
-    steps.expect(ciphertext.length > TEXT.length, "the cluster is open again");
+    steps.expect(ciphertext.length > TEXT.length, "the cluster is unsealed");
   }
 
   private void create(String name, KeyAlgorithm algorithm) {
@@ -103,7 +103,7 @@ final class CryptoDemo {
   }
 
   private void encrypt() {
-    steps.step("a key that never leaves the cluster encrypts for a service");
+    steps.step("encryption as a service: the key never leaves the cluster");
     create(CARD, KeyAlgorithm.KEY_ALGORITHM_AES_256);
     admin.createGrant(
         Requests.allow(
@@ -120,10 +120,9 @@ final class CryptoDemo {
         Arrays.equals(service.decrypt(ciphertext, CUSTOMER), TEXT),
         "it still decrypts after a rotation, because it names its version");
     String elsewhere = DemoSteps.reasonOf(() -> service.decrypt(ciphertext, new byte[] {1}));
-    steps.expect(
-        elsewhere.equals("INPUT_REFUSED"), "for another customer it does not: " + elsewhere);
+    steps.expect(elsewhere.equals("INPUT_REFUSED"), "with another customer's AAD: " + elsewhere);
     String retrieval = DemoSteps.reasonOf(() -> service.retrieve(CARD).close());
-    steps.expect(retrieval.equals("PERMISSION_DENIED"), "the key itself: " + retrieval);
+    steps.expect(retrieval.equals("PERMISSION_DENIED"), "retrieving the key: " + retrieval);
   }
 
   private void sign() throws IOException, InterruptedException {
@@ -167,7 +166,7 @@ final class CryptoDemo {
   }
 
   private void exchangeFiles() throws IOException {
-    steps.step("two services exchange files, each with a key pair of its own");
+    steps.step("two services exchange files, each with its own key pair");
     exchange(SERVICE, service, BOOKS, books);
     exchange(BOOKS, books, SERVICE, service);
   }
@@ -196,9 +195,9 @@ final class CryptoDemo {
       new EncryptedFiles(sender).encrypt(inbox, in, out, bytes -> {});
     }
     String refusal = DemoSteps.reasonOf(() -> open(sender, sent, received));
-    steps.expect(refusal.equals("PERMISSION_DENIED"), from + " cannot open it again: " + refusal);
+    steps.expect(refusal.equals("PERMISSION_DENIED"), from + " cannot decrypt it: " + refusal);
     open(receiver, sent, received);
-    steps.expect(Files.mismatch(plain, received) < 0, to + " opens it, and it is unchanged");
+    steps.expect(Files.mismatch(plain, received) < 0, to + " decrypts the original file");
   }
 
   private void grant(String id, String client, String key, Permission permission) {
@@ -215,7 +214,7 @@ final class CryptoDemo {
   }
 
   private void postQuantum() {
-    steps.step("a secret for a partner that no quantum computer opens later");
+    steps.step("post-quantum key encapsulation: share a secret with a partner");
     create(PARTNER, KeyAlgorithm.KEY_ALGORITHM_ML_KEM_768);
     EncapsulateResponse made =
         admin.call(

@@ -3,11 +3,9 @@ package io.quorumkeep.dev.demo;
 
 import io.quorumkeep.client.QuorumkeepClient;
 import io.quorumkeep.client.admin.QuorumkeepAdmin;
-import io.quorumkeep.client.audit.ChainSummary;
 import io.quorumkeep.dev.cluster.ClusterOptions;
+import io.quorumkeep.dev.cluster.KafkaBroker;
 import io.quorumkeep.dev.cluster.LocalCluster;
-import io.quorumkeep.dev.cluster.VerifiedTrail;
-import io.quorumkeep.v1.AuditRecord;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
@@ -18,7 +16,6 @@ import java.time.Duration;
 import java.util.Collections;
 import java.util.EnumSet;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.Callable;
@@ -30,12 +27,13 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "demo",
     mixinStandardHelpOptions = true,
-    description = "Starts three nodes on loopback and shows, step by step, what a cluster does.")
+    description = "Starts three nodes and Kafka on loopback, and walks through the features.")
 public final class DemoMain implements Callable<Integer> {
   private static final Duration PATIENCE = Duration.ofSeconds(20);
 
   /** These share a cluster. So each has a namespace and clients of its own, and leaves it whole. */
-  private static final Set<Which> TOGETHER = Set.of(Which.TOUR, Which.LIFECYCLE, Which.CRYPTO);
+  private static final Set<Which> TOGETHER =
+      Set.of(Which.TOUR, Which.LIFECYCLE, Which.CRYPTO, Which.SIEM);
 
   private final DemoSteps steps =
       new DemoSteps(new PrintWriter(System.out, true, StandardCharsets.UTF_8));
@@ -44,9 +42,9 @@ public final class DemoMain implements Callable<Integer> {
       paramLabel = "WHICH",
       defaultValue = "tour",
       description =
-          "One or more of these. tour (the default); lifecycle: the life of a key to its erasure;"
-              + " crypto: what the cluster computes with keys; operate: it grows, loses a disk,"
-              + " and is restored; clients: five programs of others use it, unmodified.")
+          "One or more of: tour (the default); lifecycle: a key from creation to crypto-shredding;"
+              + " crypto: encryption and signing; siem: a key compromise raises an alert;"
+              + " operate: scale-out, disk loss and restore; clients: curl, Vault and AWS clients.")
   private Set<Which> wanted = EnumSet.noneOf(Which.class);
 
   /** The demonstrations. */
@@ -54,6 +52,7 @@ public final class DemoMain implements Callable<Integer> {
     TOUR,
     LIFECYCLE,
     CRYPTO,
+    SIEM,
     OPERATE,
     CLIENTS
   }
@@ -87,11 +86,14 @@ public final class DemoMain implements Callable<Integer> {
 
   private void together(Path directory)
       throws IOException, GeneralSecurityException, InterruptedException {
-    steps.step("three processes, each with its own certificates, log and store");
-    try (LocalCluster cluster =
-            LocalCluster.create(directory, ClusterOptions.threeNodes()).start();
-        QuorumkeepClient admin = cluster.client(LocalCluster.ADMIN)) {
-      steps.show("clients reach them at " + cluster.addresses());
+    steps.step("start three nodes (Raft, RocksDB) and a Kafka broker");
+    ClusterOptions options = ClusterOptions.threeNodes();
+    try (KafkaBroker broker = KafkaBroker.openOrCreate(directory.resolve("kafka"));
+        LocalCluster cluster =
+            LocalCluster.create(directory, options.publishingTo(broker)).startWith(broker);
+        QuorumkeepClient admin = cluster.client(LocalCluster.ADMIN, PATIENCE)) {
+      steps.show("gRPC endpoints: " + cluster.addresses());
+      steps.show("Kafka broker: " + broker.bootstrapServers());
       if (wanted.contains(Which.TOUR)) {
         try (QuorumkeepClient payments = newClient(cluster, TourDemo.PAYMENTS);
             QuorumkeepClient approver = newClient(cluster, TourDemo.APPROVER)) {
@@ -109,7 +111,16 @@ public final class DemoMain implements Callable<Integer> {
           demo.seal(cluster::awaitReady);
         }
       }
-      audit(admin.admin());
+      SiemDemo siem = new SiemDemo(steps);
+      if (wanted.contains(Which.SIEM)) {
+        try (QuorumkeepClient service = newClient(cluster, SiemDemo.SERVICE)) {
+          siem.compromiseKey(admin.admin(), service);
+        }
+      }
+      new AuditTopicDemo(steps, broker).run(admin.admin());
+      if (wanted.contains(Which.SIEM)) {
+        siem.scan(broker, directory.resolve("alerts"));
+      }
     }
   }
 
@@ -126,11 +137,11 @@ public final class DemoMain implements Callable<Integer> {
 
   private static QuorumkeepClient newClient(LocalCluster cluster, String name) {
     cluster.addClient(name);
-    return cluster.client(name);
+    return cluster.client(name, PATIENCE);
   }
 
   private void operate(Path directory) throws IOException {
-    steps.step("one process is a cluster already");
+    steps.step("start a single-node cluster");
     ClusterOptions one = new ClusterOptions(1, null, List.of(), Map.of());
     try (LocalCluster cluster = LocalCluster.create(directory.resolve("cluster"), one).start()) {
       new OperateDemo(steps, cluster, directory).run(one);
@@ -138,7 +149,7 @@ public final class DemoMain implements Callable<Integer> {
   }
 
   private void clients(Path directory) throws IOException {
-    steps.step("three processes, each with its HTTP plane");
+    steps.step("start three nodes with HTTPS endpoints");
     try (LocalCluster cluster =
             LocalCluster.create(directory, ClusterOptions.threeNodes()).openHttp().start();
         QuorumkeepClient admin = cluster.client(LocalCluster.ADMIN, PATIENCE)) {
@@ -146,26 +157,5 @@ public final class DemoMain implements Callable<Integer> {
       new ClientsDemo(steps, cluster, admin.admin())
           .run(directory.resolve("user"), TourDemo.PAYMENTS);
     }
-  }
-
-  private void audit(QuorumkeepAdmin admin) {
-    steps.step(
-        "the audit trail: every use, change and refusal, in the order in which they happened");
-    ChainSummary summary = VerifiedTrail.read(admin, this::print);
-    steps.show("chain of " + summary.records() + " records verified, head " + summary.head());
-  }
-
-  private void print(AuditRecord it) {
-    String version = it.getVersion() == 0 ? "" : " v" + it.getVersion();
-    steps.show(
-        String.format(
-            Locale.ROOT,
-            "%4d  %-8s %-20s %-28s %s %s",
-            it.getSequence(),
-            DemoSteps.name(it.getDecision()),
-            it.getOperation(),
-            it.getResource() + version,
-            it.getPrincipal(),
-            it.getReason()));
   }
 }

@@ -37,7 +37,7 @@ final class DemoSteps {
 
   static void expectQuietly(boolean holds, String what) {
     if (!holds) {
-      throw new IllegalStateException("this should hold, and does not: " + what);
+      throw new IllegalStateException("demo check failed: " + what);
     }
   }
 

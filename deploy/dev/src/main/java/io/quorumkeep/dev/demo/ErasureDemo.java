@@ -75,7 +75,7 @@ final class ErasureDemo {
 
   /** What takes its time by itself is begun before all else. */
   void prepare() {
-    steps.step("two mirrored keys: no version of them goes out of use without an image of it");
+    steps.step("two mirrored keys: each version is escrowed before it goes out of use");
     admin.createKey(Requests.newKey(VAULT).setMirrored(true).build());
     var period = Times.duration(SHORT_PERIOD);
     admin.createKey(
@@ -98,7 +98,7 @@ final class ErasureDemo {
   }
 
   private void deactivatedByDate() {
-    steps.step("its time is over: the leader made an image, and deactivated it");
+    steps.step("the first key expires: the leader escrows and deactivates it");
     long deadline = System.nanoTime() + PATIENCE.toNanos();
     while (stateOf(SHORT_VERSION) == KeyState.KEY_STATE_ACTIVE && System.nanoTime() < deadline) {
       LockSupport.parkNanos(LOOK_NANOS);
@@ -108,24 +108,24 @@ final class ErasureDemo {
         admin
             .verifyImage(VerifyImageRequest.newBuilder().setName(SHORT_VERSION).build())
             .getIntact(),
-        "its image is there, and as it was made");
+        "its escrow copy is intact");
   }
 
   /** Returns a digest of the material of the first version, to compare and not to show. */
   private byte[] deactivated() {
-    steps.step("the first version of the other is superseded, and its image made just before");
+    steps.step("version 1 of the second key is escrowed, then superseded");
     byte[] fingerprint;
     try (RetrievedKey key = service.retrieve(VAULT)) {
       fingerprint = fingerprintOf(key);
     }
     admin.rotateKey(Requests.rotateKey(VAULT));
-    steps.expect(imagesOf(VAULT).isEmpty(), "as long as it is in use it has no image");
+    steps.expect(imagesOf(VAULT).isEmpty(), "no escrow copy while it is in use");
     admin.revokeKey(Requests.revokeKey(FIRST, RevocationReason.REVOCATION_REASON_SUPERSEDED));
     List<ArchiveImage> images = imagesOf(VAULT);
     expectState(FIRST, KeyState.KEY_STATE_DEACTIVATED);
     steps.expect(
         images.size() == 1 && images.get(0).getName().equals(FIRST),
-        "and it has an image of " + images.get(0).getSizeBytes() + " bytes");
+        "its escrow copy has " + images.get(0).getSizeBytes() + " bytes");
     return fingerprint;
   }
 
@@ -134,19 +134,19 @@ final class ErasureDemo {
   }
 
   private void destroyed() {
-    steps.step("two persons destroy that version");
+    steps.step("destroy that version under dual control");
     String proposal = approved("destroy", GuardedOperation.GUARDED_OPERATION_DESTROY_KEY);
     admin.destroyKey(Requests.destroyKey(FIRST, proposal));
     expectState(FIRST, KeyState.KEY_STATE_DESTROYED);
-    steps.expect(stateOf(SECOND) == KeyState.KEY_STATE_ACTIVE, "the key goes on with version 2");
+    steps.expect(stateOf(SECOND) == KeyState.KEY_STATE_ACTIVE, "version 2 is still active");
   }
 
   private void erased() {
-    steps.step("erasure: all nodes forget the secret that old copies of it could be opened with");
+    steps.step("erasure (crypto-shredding): all nodes drop the secret that wraps old copies");
     Erasure before = erasure();
     steps.expect(
         before.getDestroyedVersions() > 0,
-        "destroyed, and in no certificate yet: " + before.getDestroyedVersions() + " versions");
+        "destroyed but not yet erased: " + before.getDestroyedVersions() + " versions");
     admin.finalizeDestruction(
         FinalizeDestructionRequest.newBuilder().setReason("the contract ended").build());
     Erasure after = awaitErased();
@@ -172,9 +172,9 @@ final class ErasureDemo {
     }
     List<String> members =
         certificate.getAttestationsList().stream().map(Attestation::getNode).sorted().toList();
-    steps.expect(members.equals(MEMBERS), "and that is every member");
+    steps.expect(members.equals(MEMBERS), "every member has attested");
     service.retrieve(VAULT).close();
-    steps.show("what was not destroyed is dispensed as before");
+    steps.show("other versions are still available");
   }
 
   private Erasure erasure() {
@@ -206,7 +206,7 @@ final class ErasureDemo {
       case ERASURE_PHASE_DISTRIBUTING ->
           ": the next secret is held by " + holding + " of " + members;
       case ERASURE_PHASE_REWRAPPING ->
-          ": " + run.getRemaining() + " of " + run.getTotal() + " materials are left";
+          ": " + run.getRemaining() + " of " + run.getTotal() + " left to rewrap";
       case ERASURE_PHASE_PURGING ->
           ": the old secret is overwritten by " + attested + " of " + members;
       case ERASURE_PHASE_IDLE, ERASURE_PHASE_UNSPECIFIED, UNRECOGNIZED -> "";
@@ -214,26 +214,25 @@ final class ErasureDemo {
   }
 
   private void recovered(byte[] fingerprint) {
-    steps.step("only the image brings it back, and that takes two persons, twice");
+    steps.step("recover the version from escrow, with two separate approvals");
     String refusal = DemoSteps.reasonOf(() -> service.retrieve(VAULT, 1).close());
-    steps.expect(
-        refusal.equals("KEY_STATE_FORBIDS"), "nobody gets it from the cluster: " + refusal);
+    steps.expect(refusal.equals("KEY_STATE_FORBIDS"), "retrieval fails: " + refusal);
     String alone = DemoSteps.reasonOf(() -> image(""));
-    steps.expect(alone.equals("APPROVAL_REQUIRED"), "alone one does not get the image: " + alone);
+    steps.expect(alone.equals("APPROVAL_REQUIRED"), "export without approval: " + alone);
     String export = approved("export", GuardedOperation.GUARDED_OPERATION_EXPORT_ARCHIVE);
     byte[] image = image(export).getContent().toByteArray();
     RecoveryKey key = RecoveryKey.read(recoveryKey, Optional.empty());
     try (OpenedImage opened = key.open(image)) {
-      steps.show("the recovery key, which no node has, opens the image");
+      steps.show("the recovery key, which no node has, decrypts the escrow copy");
       String one = DemoSteps.reasonOf(() -> recover(opened, ""));
-      steps.expect(one.equals("APPROVAL_REQUIRED"), "alone one does not bring it back: " + one);
+      steps.expect(one.equals("APPROVAL_REQUIRED"), "recovery without approval: " + one);
       recover(opened, approved("recover", GuardedOperation.GUARDED_OPERATION_RECOVER_KEY));
     }
     expectState(FIRST, KeyState.KEY_STATE_DEACTIVATED);
     try (RetrievedKey back = service.retrieve(VAULT, 1)) {
       steps.expect(
           MessageDigest.isEqual(fingerprint, fingerprintOf(back)),
-          "by its number the service gets the same material as before the destruction");
+          "the recovered version has the original key material");
     }
   }
 

@@ -95,15 +95,11 @@ final class LifecycleDemo {
                     .build())
             .getKey();
     steps.show(
-        key.getName()
-            + " is "
-            + DemoSteps.name(key.getState())
-            + ", answered for by "
-            + key.getOwner());
+        key.getName() + " is " + DemoSteps.name(key.getState()) + ", owned by " + key.getOwner());
     steps.show(
-        "it protects for "
+        "cryptoperiod: OUP "
             + Times.duration(key.getOriginatorUsagePeriod()).toDays()
-            + " days and processes for "
+            + " days, RUP "
             + Times.duration(key.getRecipientUsagePeriod()).toDays()
             + " days, as NIST SP 800-57 suggests");
     admin.createGrant(
@@ -115,7 +111,7 @@ final class LifecycleDemo {
   }
 
   private void rotatesByItself() {
-    steps.step("nobody rotates it, and it is rotated");
+    steps.step("the cluster rotates it on schedule");
     long deadline = System.nanoTime() + PATIENCE.toNanos();
     Key key = admin.getKey(Requests.getKey(CARD)).getKey();
     while (key.getCurrentVersion() < 2 && System.nanoTime() < deadline) {
@@ -131,11 +127,11 @@ final class LifecycleDemo {
             .setUpdateMask(FieldMask.newBuilder().addPaths("rotation_policy"))
             .setReason("the demonstration goes on")
             .build());
-    steps.show("from now on it rotates only when asked");
+    steps.show("automatic rotation is now off");
   }
 
   private void budget() {
-    steps.step("a key that may protect five times");
+    steps.step("a key with a usage budget of five operations");
     admin.createKey(
         Requests.newKey(BATCH)
             .putLabels("team", "batch")
@@ -147,23 +143,23 @@ final class LifecycleDemo {
     steps.expect(refusal.equals("USAGE_BUDGET_EXHAUSTED"), "one more is refused: " + refusal);
     admin.rotateKey(Requests.rotateKey(BATCH));
     service.retrieve(BATCH).close();
-    steps.show("after a rotation it is dispensed again: the new version has used nothing");
+    steps.show("after a rotation it is available again: the new version has a full budget");
   }
 
   private void suspend() {
-    steps.step("suspended, it does nothing; reactivated, it does all that it did");
+    steps.step("suspend the key, then reactivate it");
     admin.suspendKey(SuspendKeyRequest.newBuilder().setName(CARD).build());
     String refusal = DemoSteps.reasonOf(() -> service.retrieve(CARD).close());
     steps.expect(refusal.equals("KEY_STATE_FORBIDS"), "the service is refused: " + refusal);
     admin.reactivateKey(ReactivateKeyRequest.newBuilder().setName(CARD).build());
     try (RetrievedKey key = service.retrieve(CARD)) {
-      steps.show("version " + key.version() + " is dispensed again");
+      steps.show("version " + key.version() + " is available again");
     }
   }
 
   /** Returns the audit sequence of a release before the revocation. */
   private long recipients() {
-    steps.step("blast radius: who received the current version of it?");
+    steps.step("blast radius: who received the current version?");
     RetrievedKey last = service.retrieve(CARD);
     long sequence = last.auditSequence();
     String version = last.name();
@@ -179,22 +175,22 @@ final class LifecycleDemo {
     }
     steps.expect(
         all.stream().anyMatch(who -> who.getPrincipal().equals(LocalCluster.principal(SERVICE))),
-        "that is all, and the trail proves it");
+        "the audit trail shows no other recipient");
     return sequence;
   }
 
   private void deactivate() {
-    steps.step("deactivated, it opens what is old and protects nothing new");
+    steps.step("a deactivated key decrypts old data, but protects nothing new");
     admin.revokeKey(Requests.revokeKey(CARD, RevocationReason.REVOCATION_REASON_SUPERSEDED));
     String refusal = DemoSteps.reasonOf(() -> service.retrieve(CARD).close());
-    steps.expect(refusal.equals("KEY_STATE_FORBIDS"), "without a number: " + refusal);
+    steps.expect(refusal.equals("KEY_STATE_FORBIDS"), "the current version: " + refusal);
     try (RetrievedKey old = service.retrieve(CARD, 1)) {
-      steps.show("version " + old.version() + ", by its number, is dispensed to decrypt");
+      steps.show("version " + old.version() + " can still be retrieved by number, to decrypt");
     }
   }
 
   private void find() {
-    steps.step("find keys by what they are");
+    steps.step("search keys by state and label");
     String filter = "state = DEACTIVATED AND labels.team = \"shop\"";
     ListKeysRequest.Builder request =
         ListKeysRequest.newBuilder().setParent(NAMESPACE).setFilter(filter);
@@ -210,7 +206,7 @@ final class LifecycleDemo {
   }
 
   private void past(long before) {
-    steps.step("the past: what was it before the revocation, and who could have had it?");
+    steps.step("point-in-time queries: state and access before the revocation");
     KeyState then =
         admin
             .getKeyAt(GetKeyAtRequest.newBuilder().setName(CARD).setAt(after(before)).build())
@@ -241,7 +237,7 @@ final class LifecycleDemo {
   }
 
   private void planDestruction() {
-    steps.step("a destruction is planned, with a warning, and taken back");
+    steps.step("schedule a destruction, get a warning, and cancel it");
     ScheduleDestructionResponse planned =
         admin.scheduleDestruction(
             ScheduleDestructionRequest.newBuilder()
@@ -250,27 +246,26 @@ final class LifecycleDemo {
                 .setReason("no longer used")
                 .build());
     String user = planned.getVersion().getLastUsePrincipal();
-    steps.expect(
-        user.equals(LocalCluster.principal(SERVICE)), "the answer warns: " + user + " used it");
+    steps.expect(user.equals(LocalCluster.principal(SERVICE)), "warning: " + user + " used it");
     steps.expect(
         planned.getKey().hasScheduledDestructionTime(),
-        "it goes " + Times.instant(planned.getKey().getScheduledDestructionTime()));
+        "scheduled for " + Times.instant(planned.getKey().getScheduledDestructionTime()));
     String refusal = DemoSteps.reasonOf(() -> service.retrieve(BATCH).close());
-    steps.expect(refusal.equals("DESTRUCTION_SCHEDULED"), "until then nobody gets it: " + refusal);
+    steps.expect(refusal.equals("DESTRUCTION_SCHEDULED"), "blocked until then: " + refusal);
     admin.cancelDestruction(
         CancelDestructionRequest.newBuilder()
             .setName(BATCH)
             .setReason("the service needs it")
             .build());
     service.retrieve(BATCH).close();
-    steps.show("cancelled, and the service has it again");
+    steps.show("canceled: the service can retrieve it again");
   }
 
   private void destroyAtOnce() {
-    steps.step("destroyed at once: that takes two persons");
+    steps.step("immediate destruction requires dual control");
     admin.createGrant(Requests.allowToApprove(APPROVER));
     String alone = DemoSteps.reasonOf(() -> admin.destroyKey(Requests.destroyKey(CARD, "")));
-    steps.expect(alone.equals("APPROVAL_REQUIRED"), "alone it is refused: " + alone);
+    steps.expect(alone.equals("APPROVAL_REQUIRED"), "without approval: " + alone);
     String proposal =
         admin
             .createProposal(
@@ -279,7 +274,7 @@ final class LifecycleDemo {
             .getProposal()
             .getName();
     String self = DemoSteps.reasonOf(() -> admin.approveProposal(Requests.approve(proposal)));
-    steps.expect(self.equals("SELF_APPROVAL"), "nor can one approve of oneself: " + self);
+    steps.expect(self.equals("SELF_APPROVAL"), "approving one's own proposal: " + self);
     ProposalState state =
         approver.approveProposal(Requests.approve(proposal)).getProposal().getState();
     steps.expect(
@@ -290,8 +285,8 @@ final class LifecycleDemo {
         gone.getState() == KeyState.KEY_STATE_DESTROYED,
         gone.getName() + " is " + DemoSteps.name(gone.getState()));
     String retrieval = DemoSteps.reasonOf(() -> service.retrieve(CARD, 1).close());
-    steps.expect(retrieval.equals("KEY_STATE_FORBIDS"), "it is refused for ever: " + retrieval);
+    steps.expect(retrieval.equals("KEY_STATE_FORBIDS"), "retrieval now fails: " + retrieval);
     String again = DemoSteps.reasonOf(() -> admin.createKey(Requests.createKey(CARD)));
-    steps.expect(again.equals("KEY_ALREADY_EXISTS"), "its name is not used again: " + again);
+    steps.expect(again.equals("KEY_ALREADY_EXISTS"), "its name cannot be reused: " + again);
   }
 }

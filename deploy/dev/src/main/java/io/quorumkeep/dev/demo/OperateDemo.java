@@ -50,14 +50,14 @@ final class OperateDemo {
   }
 
   private void grow(QuorumkeepClient client, List<NodeProcess> newcomers) {
-    steps.step("the cluster grows from one node to three, and works meanwhile");
+    steps.step("scale out from one node to three while the cluster runs");
     for (NodeProcess node : newcomers) {
       client.admin().addMember(AddMemberRequest.newBuilder().setName(node.name()).build());
       node.start();
-      steps.show(node.name() + " may come in, and starts");
+      steps.show(node.name() + " is added, and starts");
     }
     Await.until("three nodes vote", PATIENCE, () -> voters(client) == NODES);
-    steps.show("three nodes vote");
+    steps.show("all three nodes are voters");
   }
 
   private void loseDisk(QuorumkeepClient client, NodeProcess node) {
@@ -65,14 +65,14 @@ final class OperateDemo {
     node.kill();
     node.loseDisk();
     materialOf(client);
-    steps.show("the others go on");
+    steps.show("the other two keep serving");
     node.start();
     LocalCluster.awaitReady(node);
-    steps.show(node.name() + " started with an empty disk, and has everything again");
+    steps.show(node.name() + " started with an empty disk, and caught up");
   }
 
   private Path backup() throws IOException {
-    steps.step("a backup, and then all nodes and disks are lost");
+    steps.step("take a backup, then lose all nodes and disks");
     Path backup = directory.resolve("backup");
     succeed(CommandRun.ofClient(cluster, "backup", "create", "--to", backup.toString()));
     for (NodeProcess node : cluster.nodes()) {
@@ -84,7 +84,7 @@ final class OperateDemo {
   }
 
   private void restore(Path backup, int material) throws IOException {
-    steps.step("the recovery key opens the backup, and a new cluster begins with it");
+    steps.step("disaster recovery: unlock the backup, and restore it into a new cluster");
     String from = backup.toString();
     String unlocked = directory.resolve("unlocked").toString();
     String recoveryKey = cluster.recoveryKey().toString();
@@ -100,7 +100,7 @@ final class OperateDemo {
       steps.expect(
           materialOf(client.withDeadline(PATIENCE)) == material, "the key is the same as before");
       steps.show(
-          "the audit trail goes on: "
+          "the audit trail continues: "
               + VerifiedTrail.read(client.admin(), unused -> {}).records()
               + " records verified");
     }

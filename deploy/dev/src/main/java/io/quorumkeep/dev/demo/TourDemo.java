@@ -68,7 +68,7 @@ final class TourDemo {
   }
 
   private void createAndGrant() {
-    steps.step("the administrator creates a key, and lets one service use it");
+    steps.step("the administrator creates a key and grants one service access");
     Key key = admin.createKey(Requests.createKey(KEY)).getKey();
     steps.show(
         key.getName()
@@ -81,51 +81,53 @@ final class TourDemo {
   }
 
   private Sealed encryptAndDecrypt() throws GeneralSecurityException {
-    steps.step("the service retrieves the key over mutual TLS, encrypts a text, and decrypts it");
+    steps.step("the service retrieves the key over gRPC with mTLS, then encrypts and decrypts");
     try (RetrievedKey key = payments.retrieve(KEY)) {
       steps.show(
-          "released version " + key.version() + " under audit record " + key.auditSequence());
+          "retrieved version "
+              + key.version()
+              + ", committed first as audit record "
+              + key.auditSequence());
       Sealed sealed = encrypt(key);
       steps.show("ciphertext of " + sealed.bytes().length + " bytes");
-      steps.expect(decrypt(key, sealed).equals(TEXT), "the text comes back");
+      steps.expect(decrypt(key, sealed).equals(TEXT), "the plaintext matches");
       return sealed;
     }
   }
 
   private void rotate(Sealed sealed) throws GeneralSecurityException {
-    steps.step("the key is rotated: the current version is a new one, the old one has its number");
+    steps.step("rotate the key");
     admin.rotateKey(Requests.rotateKey(KEY));
     try (RetrievedKey current = payments.retrieve(KEY);
         RetrievedKey first = administrator.retrieve(KEY, 1)) {
-      steps.expect(current.version() == 2, "without a number the service gets version 2");
+      steps.expect(current.version() == 2, "the service now gets version 2");
       steps.expect(
-          decrypt(first, sealed).equals(TEXT),
-          "version 1, by its number, opens the old ciphertext");
+          decrypt(first, sealed).equals(TEXT), "version 1 still decrypts the old ciphertext");
     }
     String refusal = DemoSteps.reasonOf(() -> payments.retrieve(KEY, 1));
     steps.expect(
-        refusal.equals("PERMISSION_DENIED"),
-        "the service has no right to old versions: " + refusal);
+        refusal.equals("PERMISSION_DENIED"), "its grant does not cover old versions: " + refusal);
   }
 
   private void killLeader() {
-    steps.step("kill -9 of the leader");
+    steps.step("kill -9 the Raft leader");
     NodeProcess leader = cluster.leader();
     long start = System.nanoTime();
     leader.kill();
     QuorumkeepClient patient = payments.withDeadline(PATIENCE);
     try (RetrievedKey key = patient.retrieve(KEY)) {
       long milliseconds = (System.nanoTime() - start) / 1_000_000;
-      steps.show(leader.name() + " is dead; next release after " + milliseconds + " ms");
+      steps.show(
+          leader.name() + " is down; the next retrieval succeeded after " + milliseconds + " ms");
       steps.expect(key.version() == 2, "still version 2");
     }
     leader.start();
     LocalCluster.awaitReady(leader);
-    steps.show(leader.name() + " is back and caught up");
+    steps.show(leader.name() + " restarted and caught up");
   }
 
   private void revoke() {
-    steps.step("the key is revoked: from the acknowledgement on, no node releases it");
+    steps.step("revoke the key: once that is acknowledged, no node releases it");
     admin.revokeKey(Requests.revokeKey(KEY, RevocationReason.REVOCATION_REASON_KEY_COMPROMISE));
     for (NodeProcess node : cluster.nodes()) {
       try (QuorumkeepClient one = cluster.client(PAYMENTS, node.clientAddress())) {
@@ -136,11 +138,11 @@ final class TourDemo {
   }
 
   private void dualControl() {
-    steps.step("some things take two persons: here, to make the rules of a namespace less strict");
+    steps.step("dual control: weakening a namespace policy takes two people");
     admin.createGrant(Requests.allowToApprove(APPROVER));
     NamespacePolicy lax = NamespacePolicy.getDefaultInstance();
     admin.setNamespacePolicy(policy(lax.toBuilder().setMinimumStrengthBits(256).build(), ""));
-    steps.show("keys of " + NAMESPACE + " have 256 bits from now on");
+    steps.show(NAMESPACE + " now requires 256-bit keys");
     String alone = DemoSteps.reasonOf(() -> admin.setNamespacePolicy(policy(lax, "")));
     steps.expect(
         alone.equals("APPROVAL_REQUIRED"), "the administrator cannot undo that alone: " + alone);
@@ -151,13 +153,13 @@ final class TourDemo {
     weaker.getActionBuilder().setPolicy(lax);
     String proposal = admin.createProposal(weaker.build()).getProposal().getName();
     String self = DemoSteps.reasonOf(() -> admin.approveProposal(Requests.approve(proposal)));
-    steps.expect(self.equals("SELF_APPROVAL"), "nor approve of the own proposal: " + self);
+    steps.expect(self.equals("SELF_APPROVAL"), "or approve their own proposal: " + self);
     Proposal approved = approver.approveProposal(Requests.approve(proposal)).getProposal();
     steps.expect(
         approved.getState() == ProposalState.PROPOSAL_STATE_APPROVED,
         LocalCluster.principal(APPROVER) + " approves");
     admin.setNamespacePolicy(policy(lax, proposal));
-    steps.show("the administrator carries it out, and the proposal is used up");
+    steps.show("the administrator applies the change, which consumes the proposal");
   }
 
   private static SetNamespacePolicyRequest policy(NamespacePolicy policy, String proposal) {
