@@ -166,7 +166,7 @@ final class Approvals {
   void consume(long sequence, int ordinal, Clearance clearance) {
     GovernanceEvent.ProposalConsumed consumption = consumption(clearance);
     if (consumption != null) {
-      work.evolve(sequence, ordinal, consumption);
+      work.governance().evolve(sequence, ordinal, consumption);
     }
   }
 

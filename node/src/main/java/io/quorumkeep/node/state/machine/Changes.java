@@ -94,7 +94,7 @@ record Changes(
       return Judgement.refused(rejected.rejection());
     }
     List<KeyEvent> events = ((KeyDecision.Accepted) decision).events();
-    if (!work.isOfThisEpoch(events)) {
+    if (!work.keys().isOfThisEpoch(events)) {
       return Judgement.refused(EPOCH_STALE);
     }
     return new Judgement(
@@ -103,8 +103,8 @@ record Changes(
         events.get(0).version(),
         clearance,
         sequence -> {
-          work.evolve(sequence, events);
-          work.accepted(asked);
+          work.keys().evolve(sequence, events);
+          work.keys().accepted(asked);
           return new Judgement.Left(events.size(), state.existing(asked.name()));
         });
   }
@@ -149,14 +149,16 @@ record Changes(
             sequence -> {
               state.aliases().put(asked.name(), after);
               if (hasEvents) {
-                work.add(
-                    sequence,
-                    new AliasChanged(
-                        asked.name().namespace(),
-                        asked.name().id(),
-                        work.now(),
-                        principal,
-                        after == null ? "" : after.key()));
+                work.events()
+                    .add(
+                        sequence,
+                        0,
+                        new AliasChanged(
+                            asked.name().namespace(),
+                            asked.name().id(),
+                            work.now(),
+                            principal,
+                            after == null ? "" : after.key()));
               }
               return new Judgement.Left(hasEvents ? 1 : 0, null);
             });
@@ -200,9 +202,10 @@ record Changes(
         sequence -> {
           int events = 0;
           if (expired != null) {
-            work.evolve(sequence, events++, new PolicyEvent.GrantRevoked(expired.id(), work.now()));
+            work.grants()
+                .evolve(sequence, events++, new PolicyEvent.GrantRevoked(expired.id(), work.now()));
           }
-          work.evolve(sequence, events++, accepted.event());
+          work.grants().evolve(sequence, events++, accepted.event());
           return new Judgement.Left(events, accepted.grant());
         });
   }
@@ -227,14 +230,14 @@ record Changes(
     if (!mayI()) {
       return notPermitted();
     }
-    StepVersions seen = work.versionsFor(start.command());
-    ErasureDecision decision = work.decide(start.command(), principal, seen);
+    StepVersions seen = work.erasure().versionsFor(start.command());
+    ErasureDecision decision = work.erasure().decide(start.command(), principal, seen);
     return decision instanceof ErasureDecision.Accepted accepted
         ? Judgement.accepted(
             Clearance.Cleared.FREE,
             List.of(),
             sequence -> {
-              work.evolveErasure(sequence, accepted.events(), seen);
+              work.erasure().evolve(sequence, accepted.events(), seen);
               return new Judgement.Left(accepted.events().size(), null);
             })
         : Judgement.refused(((ErasureDecision.Rejected) decision).rejection());
@@ -281,7 +284,7 @@ record Changes(
             Clearance.Cleared.FREE,
             List.of(),
             sequence -> {
-              work.put(change.after());
+              work.cluster().put(change.after());
               return new Judgement.Left(0, null);
             });
   }
@@ -330,7 +333,7 @@ record Changes(
         Clearance.Cleared.FREE,
         List.of(),
         sequence -> {
-          work.put(next.apply(sequence));
+          work.cluster().put(next.apply(sequence));
           return new Judgement.Left(0, null);
         });
   }

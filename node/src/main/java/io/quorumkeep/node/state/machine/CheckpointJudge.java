@@ -81,11 +81,12 @@ final class CheckpointJudge {
             kind.creation(material),
             work.now(),
             command.origin().principal());
-    if (decision instanceof KeyDecision.Accepted made && work.isOfThisEpoch(made.events())) {
+    if (decision instanceof KeyDecision.Accepted made && work.keys().isOfThisEpoch(made.events())) {
       List<Detail> details = List.of(new Detail("algorithm", kind.algorithm().name()));
       String operation = Permission.CREATE_KEY.name();
-      work.evolve(
-          records.write(command, operation, name.toString(), 1, null, details), made.events());
+      work.keys()
+          .evolve(
+              records.write(command, operation, name.toString(), 1, null, details), made.events());
     }
   }
 }

@@ -122,8 +122,9 @@ final class CommandJudge implements CommandBody.Cases<Outcome> {
             Effect.ALLOW,
             work.now(),
             command.origin().principal().uri());
-    work.evolve(sequence, 0, new PolicyEvent.GrantCreated(grant));
-    work.bootstrap(sequence, bootstrap.clusterId(), bootstrap.fingerprint());
+    work.grants().evolve(sequence, 0, new PolicyEvent.GrantCreated(grant));
+    work.setClusterId(bootstrap.clusterId());
+    work.erasure().bootstrap(sequence, bootstrap.fingerprint());
     return Outcome.done(sequence, null);
   }
 
@@ -162,7 +163,7 @@ final class CommandJudge implements CommandBody.Cases<Outcome> {
                 : before.settle(settle.node(), settle.reached(), work.nextSequence()),
             details);
     if (settle.reached() == MemberState.REMOVED && outcome.rejection() == null) {
-      work.left(outcome.sequence(), settle.node(), command.origin().principal());
+      work.erasure().left(outcome.sequence(), settle.node(), command.origin().principal());
     }
     return outcome;
   }
@@ -171,7 +172,7 @@ final class CommandJudge implements CommandBody.Cases<Outcome> {
     Rejection refusal = change.rejection();
     long sequence =
         records.write(command, operation, ResourcePattern.EVERYTHING.text(), 0, refusal, details);
-    work.put(change.after());
+    work.cluster().put(change.after());
     return refusal == null ? Outcome.done(sequence, null) : Outcome.rejected(sequence, refusal);
   }
 
@@ -192,7 +193,7 @@ final class CommandJudge implements CommandBody.Cases<Outcome> {
     Features before = state.features();
     Features after = before.supporting(support.member(), support.level(), support.members());
     if (!FeatureLevels.concernsGrants(before, after)) {
-      work.put(after);
+      work.cluster().put(after);
       return Outcome.done(0, null);
     }
     List<Detail> details = List.of(new Detail("level", Integer.toString(after.level())));

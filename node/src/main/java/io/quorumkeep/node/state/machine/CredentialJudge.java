@@ -96,8 +96,8 @@ record CredentialJudge(LiveState state, EntryWork work, Grants grants, Principal
         Clearance.Cleared.FREE,
         details,
         sequence -> {
-          work.evolve(sequence, ofKey);
-          work.evolve(sequence, ofKey.size(), event);
+          work.keys().evolve(sequence, ofKey);
+          work.credentials().evolve(sequence, ofKey.size(), event);
           Credential after = state.logins().credential(event.id());
           return new Judgement.Left(ofKey.size() + 1, after == null ? before : after);
         });
@@ -115,7 +115,7 @@ record CredentialJudge(LiveState state, EntryWork work, Grants grants, Principal
     if (CredentialKey.isTaken(key)) {
       return CredentialKey.TAKEN;
     }
-    boolean hasKey = key != null || (!creation.isEmpty() && work.isOfThisEpoch(creation));
+    boolean hasKey = key != null || (!creation.isEmpty() && work.keys().isOfThisEpoch(creation));
     return hasKey ? null : Changes.EPOCH_STALE;
   }
 }

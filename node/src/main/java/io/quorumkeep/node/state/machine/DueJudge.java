@@ -40,7 +40,7 @@ final class DueJudge {
   Outcome judge(Command command, CommandBody.Due asked) {
     DueDecider.Due due = asked.due();
     Key key = state.key(asked.name());
-    if (due.kind() == DueKind.DESTROY && work.hasChangedMany()) {
+    if (due.kind() == DueKind.DESTROY && work.keys().hasChangedMany()) {
       return Outcome.rejected(0, LATER);
     }
     if (due.kind() == DueKind.DESTROY && state.ancestors().isHeld()) {
@@ -53,7 +53,7 @@ final class DueJudge {
       return Outcome.rejected(0, rejected.rejection());
     }
     List<KeyEvent> events = ((KeyDecision.Accepted) decision).events();
-    if (!work.isOfThisEpoch(events)) {
+    if (!work.keys().isOfThisEpoch(events)) {
       return Outcome.rejected(0, Changes.EPOCH_STALE);
     }
     long sequence = 0;
@@ -73,10 +73,10 @@ final class DueJudge {
             event.version(),
             null,
             StateDetails.ofDue(event));
-    work.evolve(sequence, List.of(event));
+    work.keys().evolve(sequence, List.of(event));
     KeyImage image = asked.due().image();
     if (event instanceof KeyEvent.Archived && image != null) {
-      work.archived(new VersionId(asked.name(), event.version()), image);
+      work.keys().archived(new VersionId(asked.name(), event.version()), image);
     }
     return sequence;
   }

@@ -26,11 +26,11 @@ final class ErasureJudge {
   }
 
   Outcome judge(Command command, ErasureCommand step) {
-    StepVersions seen = work.versionsFor(step);
-    ErasureDecision decision = work.decide(step, command.origin().principal(), seen);
+    StepVersions seen = work.erasure().versionsFor(step);
+    ErasureDecision decision = work.erasure().decide(step, command.origin().principal(), seen);
     if (decision instanceof ErasureDecision.Accepted accepted) {
       long sequence = record(command, step, null);
-      work.evolveErasure(sequence, accepted.events(), seen);
+      work.erasure().evolve(sequence, accepted.events(), seen);
       return Outcome.done(sequence, null);
     }
     Rejection rejection = ((ErasureDecision.Rejected) decision).rejection();

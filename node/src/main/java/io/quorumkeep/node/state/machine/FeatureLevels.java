@@ -37,15 +37,16 @@ final class FeatureLevels {
    */
   int change(long sequence, Features next) {
     Features before = state.features();
-    work.put(next);
+    work.cluster().put(next);
     if (!concernsGrants(before, next)) {
       return 0;
     }
     int events = 0;
     for (Grant grant : state.grants().all()) {
       if (isOfEverything(grant, before.rules())) {
-        work.evolve(sequence, events++, new PolicyEvent.GrantRevoked(grant.id(), work.now()));
-        work.evolve(sequence, events++, new PolicyEvent.GrantCreated(extended(grant, next)));
+        work.grants()
+            .evolve(sequence, events++, new PolicyEvent.GrantRevoked(grant.id(), work.now()));
+        work.grants().evolve(sequence, events++, new PolicyEvent.GrantCreated(extended(grant, next)));
       }
     }
     return events;

@@ -115,7 +115,7 @@ record GovernanceJudge(LiveState state, EntryWork work, Approvals approvals, Pri
         clearance,
         details,
         sequence -> {
-          work.evolve(sequence, 0, event);
+          work.governance().evolve(sequence, 0, event);
           return new Judgement.Left(
               1,
               event instanceof GovernanceEvent.OfProposal of

@@ -149,7 +149,7 @@ public final class RestoreEntry {
     LiveState state = state();
     EntryWork work = work(state);
     Result result = run(state, work, clusterId, planned);
-    work.succeed(clusterId);
+    work.setClusterId(clusterId);
     work.commit(store, new RequestExpiry(store), new SeenBatches(store), AuditRetention.FOREVER);
     try (KeyValueStore.Batch batch = store.begin()) {
       lost.keys().forEach(name -> batch.put(Table.CLUSTER, RowKeys.lostKey(name), new byte[] {1}));

@@ -141,7 +141,7 @@ final class RestoredAccess {
         instanceof PolicyRules.Decision.Accepted accepted)) {
       return Repetition.FAILED;
     }
-    work.evolve(recorder.repeat(change.record().operation(), change), 0, accepted.event());
+    work.grants().evolve(recorder.repeat(change.record().operation(), change), 0, accepted.event());
     return Repetition.REPEATED;
   }
 
@@ -163,10 +163,11 @@ final class RestoredAccess {
     if (before.isLoweredBy(after)) {
       return after.isLoweredBy(before) ? Repetition.FAILED : Repetition.LOST;
     }
-    work.evolve(
-        recorder.repeat(change.record().operation(), change),
-        0,
-        new GovernanceEvent.NamespacePolicySet(change.id(), work.now(), before, after, WHY));
+    work.governance()
+        .evolve(
+            recorder.repeat(change.record().operation(), change),
+            0,
+            new GovernanceEvent.NamespacePolicySet(change.id(), work.now(), before, after, WHY));
     return Repetition.REPEATED;
   }
 
@@ -180,10 +181,11 @@ final class RestoredAccess {
     }
     List<Detail> details = new ArrayList<>(StateDetails.of("withdraw", proposal));
     details.add(RestoreEntry.repeats(change));
-    work.evolve(
-        recorder.write(Permission.APPROVE_PROPOSAL.name(), "proposals/" + id, 0, details),
-        0,
-        new GovernanceEvent.ProposalWithdrawn(id, work.now(), principal, WHY));
+    work.governance()
+        .evolve(
+            recorder.write(Permission.APPROVE_PROPOSAL.name(), "proposals/" + id, 0, details),
+            0,
+            new GovernanceEvent.ProposalWithdrawn(id, work.now(), principal, WHY));
     return Repetition.REPEATED;
   }
 
@@ -193,10 +195,11 @@ final class RestoredAccess {
     if (credential == null || (previousOnly && credential.previous() == null)) {
       return Repetition.NEEDLESS;
     }
-    work.evolve(
-        recorder.repeat(Permission.REVOKE_CREDENTIAL.name(), change),
-        0,
-        new CredentialEvent.CredentialRevoked(change.id(), work.now(), previousOnly));
+    work.credentials()
+        .evolve(
+            recorder.repeat(Permission.REVOKE_CREDENTIAL.name(), change),
+            0,
+            new CredentialEvent.CredentialRevoked(change.id(), work.now(), previousOnly));
     return Repetition.REPEATED;
   }
 
@@ -219,9 +222,10 @@ final class RestoredAccess {
     if (state.seal().inForce()) {
       return Repetition.NEEDLESS;
     }
-    work.put(
-        new ClusterSeal(
-            recorder.repeat(Permission.SEAL.name(), change), /* inForce= */ true, work.now()));
+    work.cluster()
+        .put(
+            new ClusterSeal(
+                recorder.repeat(Permission.SEAL.name(), change), /* inForce= */ true, work.now()));
     return Repetition.REPEATED;
   }
 
@@ -230,7 +234,7 @@ final class RestoredAccess {
       return wasSealed ? Repetition.LOST : Repetition.NEEDLESS;
     }
     var unused = recorder.repeat(Permission.LIFT_SEAL.name(), change);
-    work.put(state.seal().lifted());
+    work.cluster().put(state.seal().lifted());
     return Repetition.REPEATED;
   }
 }

@@ -90,11 +90,12 @@ final class RestoredKeys {
             List.of(
                 new Detail("after", Duration.between(now, at).toString()),
                 new Detail("postponed_from", due.at().toString())));
-    work.evolve(
-        sequence,
-        List.of(
-            new KeyEvent.DestructionCancelled(due.key(), now, due.version(), why),
-            new KeyEvent.DestructionScheduled(due.key(), now, due.version(), at, why)));
+    work.keys()
+        .evolve(
+            sequence,
+            List.of(
+                new KeyEvent.DestructionCancelled(due.key(), now, due.version(), why),
+                new KeyEvent.DestructionScheduled(due.key(), now, due.version(), at, why)));
     return new Deadline(DueKind.DESTROY, at, due.key(), due.version());
   }
 
@@ -242,7 +243,7 @@ final class RestoredKeys {
     } else if (command instanceof KeyCommand.ScheduleDestruction) {
       operation = Permission.SCHEDULE_DESTRUCTION.name();
     }
-    work.evolve(recorder.repeat(operation, change), accepted.events());
+    work.keys().evolve(recorder.repeat(operation, change), accepted.events());
     return true;
   }
 }

@@ -105,7 +105,7 @@ final class UseJudge {
           : Outcome.rejected(sequence, rejection);
     }
     Usage usage = work.count(RecordedUse.of(use, new VersionId(key.name(), number)), sequence);
-    work.evolve(sequence, KeyDecider.afterUse(key, number, usage, work.now()));
+    work.keys().evolve(sequence, KeyDecider.afterUse(key, number, usage, work.now()));
     return new Outcome(sequence, null, key, version, null);
   }
 

@@ -1,0 +1,151 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorumkeep.node.state.machine;
+
+import io.quorumkeep.node.domain.KeyName;
+import io.quorumkeep.node.domain.key.Deadline;
+import io.quorumkeep.node.domain.key.Key;
+import io.quorumkeep.node.domain.key.KeyCommand;
+import io.quorumkeep.node.domain.key.KeyEvent;
+import io.quorumkeep.node.domain.key.KeyEvolution;
+import io.quorumkeep.node.domain.key.KeyImage;
+import io.quorumkeep.node.domain.key.KeyState;
+import io.quorumkeep.node.domain.key.KeyVersion;
+import io.quorumkeep.node.domain.key.WrappedMaterial;
+import io.quorumkeep.node.state.codec.Stored;
+import io.quorumkeep.node.state.store.CachedRows;
+import io.quorumkeep.node.state.store.RowKeys;
+import io.quorumkeep.node.state.store.Table;
+import java.time.Instant;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/** Applies the key events of one log entry, and writes each changed key and version once. */
+final class KeyRows {
+  private static final int MANY_VERSIONS = 1_000;
+
+  private final LiveState state;
+  private final EventRows events;
+  private final Instant now;
+  private final Map<KeyName, Key> keys = new LinkedHashMap<>();
+  private final Map<VersionId, KeyVersion> versions = new LinkedHashMap<>();
+  private final Set<VersionId> newVersions = new LinkedHashSet<>();
+  private final DeadlineRows deadlines = new DeadlineRows();
+  private final ImageRows images = new ImageRows();
+
+  KeyRows(LiveState state, EventRows events, Instant now) {
+    this.state = state;
+    this.events = events;
+    this.now = now;
+  }
+
+  /** Folds the events of one command, whose audit record has {@code sequence}. */
+  void evolve(long sequence, List<KeyEvent> happened) {
+    int ordinal = 0;
+    for (KeyEvent event : happened) {
+      evolve(event);
+      byte[] row = RowKeys.event(sequence, ordinal++);
+      events.add(row, RowKeys.keyEvent(event.name(), row), event);
+    }
+  }
+
+  private void evolve(KeyEvent event) {
+    Key before = state.key(event.name());
+    VersionId concerned = new VersionId(event.name(), event.version());
+    KeyVersion versionBefore =
+        before == null || event.version() == 0 ? null : state.version(concerned);
+    Key key = KeyEvolution.evolve(before, versionBefore, event);
+    state.put(key);
+    keys.put(key.name(), key);
+    deadlines.changed(Deadline.of(before), Deadline.of(key));
+    state.put(state.erasure().counting(before, key));
+    if (event.version() > 0) {
+      state.put(concerned, evolveVersion(concerned, versionBefore, event));
+    }
+    destroyVersions(
+        KeyEvolution.versionsDestroyed(before, event)
+            .mapToObj(number -> new VersionId(event.name(), number))
+            .toList(),
+        event);
+  }
+
+  /** They may be many, and are looked at once: so they are read together and not remembered. */
+  private void destroyVersions(List<VersionId> ids, KeyEvent event) {
+    Map<VersionId, KeyVersion> before = new LinkedHashMap<>();
+    state.versionsOnce(ids, before::put);
+    for (VersionId id : ids) {
+      KeyVersion version = before.get(id);
+      // Only a restore leaves numbers without a version.
+      if (version == null
+          ? state.ancestors().restores().isEmpty()
+          : version.state() != KeyState.DESTROYED) {
+        state.putOnce(id, evolveVersion(id, version, event));
+      }
+    }
+  }
+
+  private KeyVersion evolveVersion(VersionId id, @Nullable KeyVersion before, KeyEvent event) {
+    KeyVersion version = KeyEvolution.evolveVersion(before, event);
+    state.put(
+        state.erasure().counting(before == null ? null : before.material(), version.material()));
+    versions.put(id, version);
+    if (before == null) {
+      newVersions.add(id);
+    }
+    deadlines.changed(Deadline.of(id.key(), before), Deadline.of(id.key(), version));
+    return version;
+  }
+
+  /** Whether so many versions changed that more destructions had better wait for another entry. */
+  boolean hasChangedMany() {
+    return versions.size() >= MANY_VERSIONS;
+  }
+
+  /** What a command does that was accepted, beside its events. */
+  void accepted(KeyCommand command) {
+    images.accepted(command, now);
+  }
+
+  /** An image that came with what was due, and was needed. */
+  void archived(VersionId version, KeyImage image) {
+    images.archived(version, image, now);
+  }
+
+  /** Whether the material that the events bring, if any, is wrapped under the current epoch. */
+  boolean isOfThisEpoch(List<KeyEvent> happened) {
+    for (KeyEvent event : happened) {
+      WrappedMaterial material = event.material();
+      if (material != null && material.epoch() != state.erasure().epoch()) {
+        return false;
+      }
+    }
+    return true;
+  }
+
+  void rewrapped(VersionId id, KeyVersion version) {
+    versions.put(id, version);
+  }
+
+  /** Whoever makes a key or a version will soon use it, so that these rows are kept in memory. */
+  void write(CachedRows.Batch batch) {
+    keys.forEach(
+        (name, key) -> {
+          boolean isNew = newVersions.contains(new VersionId(name, 1));
+          batch.put(Table.KEYS, RowKeys.key(name), Stored.KEY.encode(key), isNew);
+        });
+    versions.forEach(
+        (id, version) -> {
+          byte[] row = RowKeys.version(id.key(), id.version());
+          boolean isNew = newVersions.contains(id);
+          batch.put(Table.VERSIONS, row, Stored.VERSION.encode(version), isNew);
+          if (isNew) {
+            batch.expect(Table.USAGE, row);
+          }
+        });
+    deadlines.write(batch);
+    images.write(batch);
+  }
+}
