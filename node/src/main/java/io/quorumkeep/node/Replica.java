@@ -7,10 +7,7 @@ import io.quorumkeep.node.api.DataLimits;
 import io.quorumkeep.node.api.Door;
 import io.quorumkeep.node.api.KeysInUse;
 import io.quorumkeep.node.api.auth.Logins;
-import io.quorumkeep.node.api.operations.Operations;
-import io.quorumkeep.node.api.operations.Workshop;
 import io.quorumkeep.node.audit.checkpoint.Notary;
-import io.quorumkeep.node.audit.checkpoint.ProofQueries;
 import io.quorumkeep.node.audit.checkpoint.WitnessWatch;
 import io.quorumkeep.node.cluster.backup.Backups;
 import io.quorumkeep.node.cluster.formation.ClusterFormation;
@@ -40,6 +37,7 @@ import io.quorumkeep.node.runtime.time.Job;
 import io.quorumkeep.node.runtime.time.Scheduler;
 import io.quorumkeep.node.runtime.time.Time;
 import io.quorumkeep.node.server.observability.Readiness;
+import io.quorumkeep.node.server.setup.OperationBindings;
 import io.quorumkeep.node.server.setup.PeerMethods;
 import io.quorumkeep.node.server.setup.ReplicaPorts;
 import io.quorumkeep.node.server.setup.ReplicaSettings;
@@ -52,11 +50,8 @@ import io.quorumkeep.node.state.machine.BatchOwner;
 import io.quorumkeep.node.state.machine.ClusterStateMachine;
 import io.quorumkeep.node.state.machine.NotifyingStateMachine;
 import io.quorumkeep.node.state.machine.StateDigest;
-import io.quorumkeep.node.state.query.ArchiveQueries;
 import io.quorumkeep.node.state.query.AuditQueries;
 import io.quorumkeep.node.state.query.ClusterView;
-import io.quorumkeep.node.state.query.Queries;
-import io.quorumkeep.node.state.query.history.HistoryQueries;
 import io.quorumkeep.node.state.store.KeyValueStore;
 import io.quorumkeep.node.state.store.StateReader;
 import io.quorumkeep.raft.PeerChannel;
@@ -250,24 +245,24 @@ public final class Replica implements AutoCloseable {
 
   /** Behind the door: all other operations. */
   public Api api() {
+    Images images = new Images(materials, new StateReader(store), imagePorts());
     return new Api(
-        Operations.all(),
+        new OperationBindings(
+                ports,
+                settings,
+                stateMachine,
+                materials,
+                images,
+                notary,
+                audit,
+                clusterView(),
+                shares,
+                seals,
+                roster,
+                backups)
+            .router(),
         submissions,
-        new Workshop(
-            materials,
-            new Images(materials, new StateReader(store), imagePorts()),
-            logins().secrets(),
-            new Queries(store, stateMachine::usage, thread(Job.READER)),
-            new ArchiveQueries(store, ports.sealer()),
-            new HistoryQueries(store, thread(Job.HISTORIAN), settings.scans()),
-            new ProofQueries(store, thread(Job.HISTORIAN)),
-            notary,
-            audit,
-            clusterView(),
-            shares,
-            seals,
-            roster.changes(),
-            backups),
+        images,
         () -> stateMachine.features().rules(),
         origin -> stateMachine.grants().at(ports.time().now(), origin.source()),
         thread(Job.ARCHIVE));

@@ -7,9 +7,9 @@ import io.quorumkeep.node.api.operations.ErrorCatalog;
 import io.quorumkeep.node.api.operations.LocalOperation;
 import io.quorumkeep.node.api.operations.LongPrincipals;
 import io.quorumkeep.node.api.operations.Operation;
-import io.quorumkeep.node.api.operations.Operations;
+import io.quorumkeep.node.api.operations.OperationRouter;
+import io.quorumkeep.node.api.operations.OperationRouter.Route;
 import io.quorumkeep.node.api.operations.RefusedException;
-import io.quorumkeep.node.api.operations.Workshop;
 import io.quorumkeep.node.domain.Login;
 import io.quorumkeep.node.domain.Origin;
 import io.quorumkeep.node.domain.Reason;
@@ -21,6 +21,7 @@ import io.quorumkeep.node.domain.batch.Outcome;
 import io.quorumkeep.node.domain.batch.Settled;
 import io.quorumkeep.node.domain.key.KeyCommand;
 import io.quorumkeep.node.domain.policy.Grants;
+import io.quorumkeep.node.keys.material.Images;
 import io.quorumkeep.node.state.commit.NodeCommands;
 import io.quorumkeep.node.state.commit.Payloads;
 import io.quorumkeep.node.state.commit.RequestFailedException;
@@ -50,9 +51,8 @@ public final class Api {
   /** New key pairs that may wait to be made: each takes up to seconds. */
   private static final int MAX_SLOW = 32;
 
-  private final Operations operations;
+  private final OperationRouter operations;
   private final Submissions submissions;
-  private final Workshop workshop;
   private final IntSupplier featureLevel;
   private final Function<Origin, Grants> grants;
   private final Executor worker;
@@ -69,19 +69,18 @@ public final class Api {
    *     time
    */
   public Api(
-      Operations operations,
+      OperationRouter operations,
       Submissions submissions,
-      Workshop workshop,
+      Images images,
       IntSupplier featureLevel,
       Function<Origin, Grants> grants,
       Executor worker) {
     this.operations = operations;
     this.submissions = submissions;
-    this.workshop = workshop;
     this.featureLevel = featureLevel;
     this.grants = grants;
     this.worker = worker;
-    this.missing = new MissingImages(submissions, workshop, worker);
+    this.missing = new MissingImages(submissions, images, worker);
     this.lateRecords = new LateRecords(submissions, worker);
   }
 
@@ -102,27 +101,27 @@ public final class Api {
     return answer(operations.of(request), caller, request);
   }
 
-  private <Q extends Message, A extends Message> CompletableFuture<A> answer(
-      Operations.Entry<Q, A> entry, Caller caller, Q request) {
-    if (entry.operation() instanceof LocalOperation<Q, A> local) {
+  private <Q extends Message, A extends Message, D> CompletableFuture<A> answer(
+      Route<Q, A, D> route, Caller caller, Q request) {
+    if (route.operation() instanceof LocalOperation<Q, A, D> local) {
       Login login = caller.origin().withoutCertificate().login();
       if (login != null && local.needsCertificate()) {
-        entry.schema().wipe(request);
-        logRefusal(entry, caller);
+        route.schema().wipe(request);
+        logRefusal(route, caller);
         return CompletableFuture.failedFuture(
             RefusedException.of(
                 ErrorCatalog.PERMISSION_DENIED,
                 "this needs a client certificate: send it without a JWT, credential or token"));
       }
       return login == null || !login.isRevocable()
-          ? answerHere(entry, local, caller, request)
+          ? answerHere(route, local, caller, request)
           : confirm(caller)
-              .thenCompose(holds -> answerHere(entry, local, caller, request))
-              .whenComplete((done, failure) -> entry.schema().wipe(request));
+              .thenCompose(holds -> answerHere(route, local, caller, request))
+              .whenComplete((done, failure) -> route.schema().wipe(request));
     }
     CompletableFuture<A> answer;
     try {
-      Asking<Q, A> asking = asking(entry, caller, request);
+      Asking<Q, A> asking = asking(route, caller, request);
       answer =
           submit(asking)
               .thenCompose(
@@ -131,12 +130,12 @@ public final class Api {
                     if (rejection != null) {
                       throw RefusedException.of(rejection);
                     }
-                    return entry.operation().answer(asking.request(), outcome, workshop);
+                    return route.answer(asking.request(), outcome);
                   });
     } catch (RuntimeException e) {
       answer = CompletableFuture.failedFuture(e);
     }
-    return answer.whenComplete((done, failure) -> entry.schema().wipe(request));
+    return answer.whenComplete((done, failure) -> route.schema().wipe(request));
   }
 
   /** Asks the log whether the login of a caller still holds. */
@@ -157,21 +156,21 @@ public final class Api {
   }
 
   /** Answers what must work without a leader, and puts it on record afterwards. */
-  private <Q extends Message, A extends Message> CompletableFuture<A> answerHere(
-      Operations.Entry<Q, A> entry, LocalOperation<Q, A> local, Caller caller, Q request) {
+  private <Q extends Message, A extends Message, D> CompletableFuture<A> answerHere(
+      Route<Q, A, D> route, LocalOperation<Q, A, D> local, Caller caller, Q request) {
     Payloads.Held held;
     try {
       // What leaves a record has a request id.
       held =
-          entry.schema().isRemembered()
+          route.schema().isRemembered()
               ? lateRecords.reserve(caller.origin().principal(), request.getSerializedSize())
               : () -> {};
     } catch (RequestFailedException e) {
-      entry.schema().wipe(request);
+      route.schema().wipe(request);
       return CompletableFuture.failedFuture(e);
     }
     return local
-        .answerHere(request, workshop)
+        .answerHere(request, route.dependencies())
         .thenApply(
             done -> {
               Q record = done.record();
@@ -179,30 +178,30 @@ public final class Api {
                 held.release();
                 return done.answer();
               }
-              Q logged = entry.schema().logged(record);
+              Q logged = route.schema().logged(record);
               lateRecords.add(
                   new Submissions.Request(
                       caller.origin(), caller.id(), Canonical.hashOf(logged), caller.timeout()),
                   new CommandBody.Request(
-                      entry.schema().number(), Canonical.bytesOf(logged), Settled.NOTHING),
-                  () -> entry.schema().since() <= featureLevel.getAsInt(),
+                      route.schema().number(), Canonical.bytesOf(logged), Settled.NOTHING),
+                  () -> route.schema().since() <= featureLevel.getAsInt(),
                   held);
               return done.answer();
             })
         .whenComplete(
             (done, failure) -> {
-              entry.schema().wipe(request);
+              route.schema().wipe(request);
               if (failure != null) {
                 held.release();
-                logRefusal(entry, caller);
+                logRefusal(route, caller);
               }
             });
   }
 
-  private static void logRefusal(Operations.Entry<?, ?> entry, Caller caller) {
+  private static void logRefusal(Route<?, ?, ?> route, Caller caller) {
     LOG.warn(
         "operation {} of {} was refused here, without a record",
-        entry.schema().number(),
+        route.schema().number(),
         caller.origin().principal());
   }
 
@@ -228,24 +227,20 @@ public final class Api {
    * @param deadline after which no costly work is begun for it
    */
   private record Asking<Q extends Message, A extends Message>(
-      Operations.Entry<Q, A> entry,
-      Submissions.Request submission,
-      Q request,
-      Q logged,
-      long deadline) {}
+      Route<Q, A, ?> route, Submissions.Request submission, Q request, Q logged, long deadline) {}
 
   private <Q extends Message, A extends Message> Asking<Q, A> asking(
-      Operations.Entry<Q, A> entry, Caller caller, Q request) {
+      Route<Q, A, ?> route, Caller caller, Q request) {
     int level = featureLevel.getAsInt();
-    entry.schema().gate().check(request, level);
+    route.schema().gate().check(request, level);
     LongPrincipals.check(request, level);
-    long hash = entry.schema().isRemembered() ? Canonical.hashOf(request) : 0;
-    Q complete = entry.operation().complete(request, workshop);
+    long hash = route.schema().isRemembered() ? Canonical.hashOf(request) : 0;
+    Q complete = route.complete(request);
     return new Asking<>(
-        entry,
+        route,
         new Submissions.Request(caller.origin(), caller.id(), hash, caller.timeout()),
         complete,
-        entry.schema().logged(complete),
+        route.schema().logged(complete),
         submissions.deadline(submissions.nanos(), caller.timeout()));
   }
 
@@ -255,7 +250,7 @@ public final class Api {
    */
   private <Q extends Message, A extends Message> CompletableFuture<Outcome> submit(
       Asking<Q, A> asking) {
-    Settled standIn = asking.entry().operation().standIn();
+    Settled standIn = asking.route().operation().standIn();
     if (standIn == null || isGranted(asking, standIn)) {
       return submit(asking, null, MAX_ATTEMPTS);
     }
@@ -272,13 +267,13 @@ public final class Api {
   private <Q extends Message, A extends Message> boolean isGranted(
       Asking<Q, A> asking, Settled standIn) {
     Origin origin = asking.submission().origin();
-    return asking.entry().operation().read(asking.logged(), standIn)
+    return asking.route().operation().read(asking.logged(), standIn)
             instanceof Intent.ChangeKey change
         && grants
             .apply(origin)
             .allow(
                 origin.principal(),
-                asking.entry().schema().permissions().get(0),
+                asking.route().schema().permissions().get(0),
                 change.command().name().toString());
   }
 
@@ -289,14 +284,14 @@ public final class Api {
       return CompletableFuture.failedFuture(
           new RequestFailedException(RequestFailure.TOO_MUCH_CONTENTION));
     }
-    Operation<Q, A> operation = asking.entry().operation();
-    if (!operation.settlesSlowly(asking.request(), workshop)) {
-      return propose(asking, operation.settle(asking.request(), workshop, refused), attempts);
+    Route<Q, A, ?> route = asking.route();
+    if (!route.settlesSlowly(asking.request())) {
+      return propose(asking, route.settle(asking.request(), refused), attempts);
     }
     Supplier<Settled> settle =
         () -> {
           dropIfLate(asking);
-          return operation.settle(asking.request(), workshop, refused);
+          return route.settle(asking.request(), refused);
         };
     return slow.during(
             asking.submission().origin().principal(),
@@ -313,13 +308,13 @@ public final class Api {
 
   private <Q extends Message, A extends Message> CompletableFuture<Outcome> propose(
       Asking<Q, A> asking, Settled settled, int attempts) {
-    Operation<Q, A> operation = asking.entry().operation();
+    Operation<Q, A, ?> operation = asking.route().operation();
     Intent.Change change = operation.read(asking.logged(), settled);
     return submissions
         .submit(
             asking.submission(),
             new CommandBody.Request(
-                asking.entry().schema().number(), Canonical.bytesOf(asking.logged()), settled))
+                asking.route().schema().number(), Canonical.bytesOf(asking.logged()), settled))
         .thenCompose(
             outcome -> {
               Rejection rejection = outcome.rejection();
@@ -330,7 +325,7 @@ public final class Api {
               return reason == Reason.ARCHIVE_IMAGE_REQUIRED
                   ? missing
                       .make(
-                          asking.submission(), change, asking.entry().schema().permissions().get(0))
+                          asking.submission(), change, asking.route().schema().permissions().get(0))
                       .thenComposeAsync(
                           made -> {
                             // Only this command makes its image when it is settled.

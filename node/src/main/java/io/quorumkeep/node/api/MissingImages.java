@@ -3,7 +3,6 @@ package io.quorumkeep.node.api;
 
 import io.quorumkeep.node.api.operations.ArchiveOperations;
 import io.quorumkeep.node.api.operations.Canonical;
-import io.quorumkeep.node.api.operations.Workshop;
 import io.quorumkeep.node.domain.KeyVersionName;
 import io.quorumkeep.node.domain.Permission;
 import io.quorumkeep.node.domain.batch.CommandBody;
@@ -11,6 +10,7 @@ import io.quorumkeep.node.domain.batch.Intent;
 import io.quorumkeep.node.domain.batch.Outcome;
 import io.quorumkeep.node.domain.batch.Settled;
 import io.quorumkeep.node.domain.key.KeyCommand;
+import io.quorumkeep.node.keys.material.Images;
 import io.quorumkeep.node.state.commit.RequestFailedException;
 import io.quorumkeep.node.state.commit.RequestFailure;
 import io.quorumkeep.node.state.commit.Submissions;
@@ -31,12 +31,12 @@ final class MissingImages {
   private static final int IN_FLIGHT = 16;
 
   private final Submissions submissions;
-  private final Workshop workshop;
+  private final Images images;
   private final Executor worker;
 
-  MissingImages(Submissions submissions, Workshop workshop, Executor worker) {
+  MissingImages(Submissions submissions, Images images, Executor worker) {
     this.submissions = submissions;
-    this.workshop = workshop;
+    this.images = images;
     this.worker = worker;
   }
 
@@ -57,7 +57,7 @@ final class MissingImages {
 
   private CompletableFuture<Void> make(Work work, int from) {
     List<KeyVersionName> next =
-        workshop.images().missing(work.change().name(), work.change().version(), from, IN_FLIGHT);
+        images.missing(work.change().name(), work.change().version(), from, IN_FLIGHT);
     List<CompletableFuture<Outcome>> made = new ArrayList<>(next.size());
     next.forEach(name -> made.add(archive(work, name)));
     CompletableFuture<Void> all =
@@ -81,6 +81,6 @@ final class MissingImages {
         new CommandBody.Request(
             ArchiveOperations.ARCHIVE_KEY_VERSION,
             Canonical.bytesOf(request),
-            Settled.ofImage(workshop.images().make(name), work.permission())));
+            Settled.ofImage(images.make(name), work.permission())));
   }
 }

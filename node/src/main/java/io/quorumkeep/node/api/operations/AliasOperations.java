@@ -9,6 +9,7 @@ import io.quorumkeep.node.domain.batch.Intent;
 import io.quorumkeep.node.domain.batch.Outcome;
 import io.quorumkeep.node.domain.batch.Settled;
 import io.quorumkeep.node.domain.key.AliasChange;
+import io.quorumkeep.node.state.query.Queries;
 import io.quorumkeep.v1.Alias;
 import io.quorumkeep.v1.DeleteAliasRequest;
 import io.quorumkeep.v1.DeleteAliasResponse;
@@ -24,13 +25,14 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 
 /** The operations of {@code KeyService} that are about aliases. */
-final class AliasOperations {
+public final class AliasOperations {
   /** How many aliases one page looks at. */
   private static final int MAX_LOOKED_AT = 5_000;
 
   private AliasOperations() {}
 
-  static void declare(Operations to) {
+  public static OperationGroup<Queries> group() {
+    OperationGroup<Queries> to = new OperationGroup<>();
     change(
         to,
         SetAliasRequest.getDefaultInstance(),
@@ -55,10 +57,11 @@ final class AliasOperations {
         ListAliasesRequest.getDefaultInstance(),
         ListAliasesResponse.getDefaultInstance(),
         AliasOperations::list);
+    return to;
   }
 
   private static <Q extends Message, A extends Message> void change(
-      Operations to, Q request, A answer, Function<Q, AliasChange> read) {
+      OperationGroup<Queries> to, Q request, A answer, Function<Q, AliasChange> read) {
     to.add(
         request,
         answer,
@@ -69,16 +72,16 @@ final class AliasOperations {
           }
 
           @Override
-          public CompletableFuture<A> answer(Q asked, Outcome outcome, Workshop workshop) {
+          public CompletableFuture<A> answer(Q asked, Outcome outcome, Queries queries) {
             return CompletableFuture.completedFuture(answer);
           }
         });
   }
 
-  private static Operations.Reply<GetAliasResponse> get(GetAliasRequest request) {
+  private static OperationGroup.Reply<GetAliasResponse, Queries> get(GetAliasRequest request) {
     AliasName name = name(request.getParent(), request.getAliasId());
-    return (sight, workshop) -> {
-      KeyName key = RefusedException.valueOf(workshop.queries().alias(name));
+    return (sight, queries) -> {
+      KeyName key = RefusedException.valueOf(queries.alias(name));
       if (!sight.sees(Permission.READ_ALIASES, key)) {
         throw RefusedException.of(AliasChange.NOT_FOUND);
       }
@@ -86,7 +89,8 @@ final class AliasOperations {
     };
   }
 
-  private static Operations.Reply<ListAliasesResponse> list(ListAliasesRequest request) {
+  private static OperationGroup.Reply<ListAliasesResponse, Queries> list(
+      ListAliasesRequest request) {
     String namespace = ReplicatedFields.namespace(request.getParent());
     String wanted = request.getKeyId().isEmpty() ? "" : keyId(request.getKeyId());
     PageRequest asked = PageRequest.of(request, request.getPageSize(), request.getPageToken());
@@ -94,8 +98,8 @@ final class AliasOperations {
     if (!after.isEmpty() && !AliasName.isId(after)) {
       throw PageRequest.invalid();
     }
-    return (sight, workshop) -> {
-      SortedMap<String, String> seen = workshop.queries().aliases(namespace, after, MAX_LOOKED_AT);
+    return (sight, queries) -> {
+      SortedMap<String, String> seen = queries.aliases(namespace, after, MAX_LOOKED_AT);
       List<Alias> found =
           seen.entrySet().stream()
               .map(each -> alias(each.getKey(), each.getValue()))

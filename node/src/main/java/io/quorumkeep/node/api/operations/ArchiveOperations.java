@@ -11,6 +11,10 @@ import io.quorumkeep.node.domain.batch.Outcome;
 import io.quorumkeep.node.domain.batch.Settled;
 import io.quorumkeep.node.domain.key.KeyCommand;
 import io.quorumkeep.node.domain.key.StoredImage;
+import io.quorumkeep.node.keys.material.Images;
+import io.quorumkeep.node.keys.material.Materials;
+import io.quorumkeep.node.state.query.ArchiveQueries;
+import io.quorumkeep.node.state.query.Queries;
 import io.quorumkeep.v1.ArchiveImage;
 import io.quorumkeep.v1.ArchiveKeyVersionRequest;
 import io.quorumkeep.v1.ArchiveKeyVersionResponse;
@@ -34,7 +38,12 @@ public final class ArchiveOperations {
 
   private ArchiveOperations() {}
 
-  static void declare(Operations to) {
+  /** What these operations use on the node that takes the request. */
+  public record Dependencies(
+      Materials materials, Images images, Queries queries, ArchiveQueries archive) {}
+
+  public static OperationGroup<Dependencies> group() {
+    OperationGroup<Dependencies> to = new OperationGroup<>();
     to.add(
         ArchiveKeyVersionRequest.getDefaultInstance(),
         ArchiveKeyVersionResponse.getDefaultInstance(),
@@ -60,25 +69,27 @@ public final class ArchiveOperations {
         VerifyImageResponse.getDefaultInstance(),
         request -> {
           KeyVersionName name = ReplicatedFields.version(request.getName());
-          return (sight, workshop) ->
-              ArchiveMessages.verified(RefusedException.valueOf(workshop.archive().verify(name)));
+          return (sight, deps) ->
+              ArchiveMessages.verified(RefusedException.valueOf(deps.archive().verify(name)));
         });
     to.question(
         ListImagesRequest.getDefaultInstance(),
         ListImagesResponse.getDefaultInstance(),
         ArchiveOperations::list);
+    return to;
   }
 
-  private static Operations.Reply<ListImagesResponse> list(ListImagesRequest request) {
+  private static OperationGroup.Reply<ListImagesResponse, Dependencies> list(
+      ListImagesRequest request) {
     PageRequest page = PageRequest.of(request, request.getPageSize(), request.getPageToken());
     KeyName key = parentKey(request.getParent());
     String namespace =
         key == null ? ReplicatedFields.namespace(request.getParent()) : key.namespace();
     KeyVersionName after = after(namespace, page.afterText());
-    return (sight, workshop) -> {
+    return (sight, deps) -> {
       Page<StoredImage, ArchiveImage> found =
           page.of(
-              workshop.archive().list(namespace, key, after, page.size() + 1, sight),
+              deps.archive().list(namespace, key, after, page.size() + 1, sight),
               ArchiveMessages::image);
       return ListImagesResponse.newBuilder()
           .addAllImages(found.messages())
@@ -115,13 +126,12 @@ public final class ArchiveOperations {
 
   /** Makes the image only after the log has said that it may be made. */
   private static final class ArchiveKeyVersion
-      implements Operation<ArchiveKeyVersionRequest, ArchiveKeyVersionResponse> {
+      implements Operation<ArchiveKeyVersionRequest, ArchiveKeyVersionResponse, Dependencies> {
     @Override
     public Settled settle(
-        ArchiveKeyVersionRequest request, Workshop workshop, @Nullable Reason refused) {
+        ArchiveKeyVersionRequest request, Dependencies deps, @Nullable Reason refused) {
       return refused == Reason.ARCHIVE_IMAGE_REQUIRED
-          ? Settled.ofImage(
-              workshop.images().make(ReplicatedFields.version(request.getName())), null)
+          ? Settled.ofImage(deps.images().make(ReplicatedFields.version(request.getName())), null)
           : Settled.NOTHING;
     }
 
@@ -139,33 +149,32 @@ public final class ArchiveOperations {
 
     @Override
     public CompletableFuture<ArchiveKeyVersionResponse> answer(
-        ArchiveKeyVersionRequest request, Outcome outcome, Workshop workshop) {
-      return workshop
-          .queries()
+        ArchiveKeyVersionRequest request, Outcome outcome, Dependencies deps) {
+      return deps.queries()
           .read(
               () ->
                   ArchiveKeyVersionResponse.newBuilder()
-                      .setImage(ArchiveMessages.image(image(request.getName(), workshop)))
+                      .setImage(ArchiveMessages.image(image(request.getName(), deps)))
                       .build());
     }
   }
 
-  private static StoredImage image(String name, Workshop workshop) {
-    return RefusedException.valueOf(workshop.archive().image(ReplicatedFields.version(name)));
+  private static StoredImage image(String name, Dependencies deps) {
+    return RefusedException.valueOf(deps.archive().image(ReplicatedFields.version(name)));
   }
 
   /** Wraps the material in the payload for its version again. The payload never enters the log. */
   private static final class Recover
-      implements Operation<RecoverKeyVersionRequest, RecoverKeyVersionResponse> {
+      implements Operation<RecoverKeyVersionRequest, RecoverKeyVersionResponse, Dependencies> {
     @Override
     public Settled settle(
-        RecoverKeyVersionRequest request, Workshop workshop, @Nullable Reason refused) {
+        RecoverKeyVersionRequest request, Dependencies deps, @Nullable Reason refused) {
       KeyVersionName name = ReplicatedFields.version(request.getName());
       if (request.getPayload().isEmpty()) {
         throw ReplicatedFields.unset("payload");
       }
       return ReplicatedFields.value(
-          "payload", () -> workshop.materials().recover(name, request.getPayload().toByteArray()));
+          "payload", () -> deps.materials().recover(name, request.getPayload().toByteArray()));
     }
 
     @Override
@@ -183,14 +192,15 @@ public final class ArchiveOperations {
 
     @Override
     public CompletableFuture<RecoverKeyVersionResponse> answer(
-        RecoverKeyVersionRequest request, Outcome outcome, Workshop workshop) {
+        RecoverKeyVersionRequest request, Outcome outcome, Dependencies deps) {
       return CompletableFuture.completedFuture(
           Operations.showing(RecoverKeyVersionResponse.getDefaultInstance(), outcome));
     }
   }
 
   /** Changes nothing, but may need a proposal that others approved. */
-  private static final class Export implements Operation<GetImageRequest, GetImageResponse> {
+  private static final class Export
+      implements Operation<GetImageRequest, GetImageResponse, Dependencies> {
     @Override
     public Intent.Change read(GetImageRequest request, Settled settled) {
       var unused = ReplicatedFields.version(request.getName());
@@ -199,12 +209,11 @@ public final class ArchiveOperations {
 
     @Override
     public CompletableFuture<GetImageResponse> answer(
-        GetImageRequest request, Outcome outcome, Workshop workshop) {
-      return workshop
-          .queries()
+        GetImageRequest request, Outcome outcome, Dependencies deps) {
+      return deps.queries()
           .read(
               () -> {
-                StoredImage image = image(request.getName(), workshop);
+                StoredImage image = image(request.getName(), deps);
                 return GetImageResponse.newBuilder()
                     .setImage(ArchiveMessages.image(image))
                     .setContent(UnsafeByteOperations.unsafeWrap(image.image().content()))

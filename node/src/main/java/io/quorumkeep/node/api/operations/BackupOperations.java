@@ -11,24 +11,25 @@ import java.util.concurrent.CompletableFuture;
 import java.util.regex.Pattern;
 
 /** The operations of {@code BackupService}. */
-final class BackupOperations {
+public final class BackupOperations {
   private static final Pattern NAME = Pattern.compile("[^/ ]{1,64}/[0-9a-f]{32}");
 
   private BackupOperations() {}
 
-  static void declare(Operations to) {
+  public static OperationGroup<Backups> group() {
+    OperationGroup<Backups> to = new OperationGroup<>();
     to.longQuestion(
         CreateBackupRequest.getDefaultInstance(),
         CreateBackupResponse.getDefaultInstance(),
         request -> {
           var unused = ReplicatedFields.reason(request.getReason());
-          return (sight, workshop) ->
-              workshop.backups().begin().thenApply(BackupOperations::message);
+          return (sight, backups) -> backups.begin().thenApply(BackupOperations::message);
         });
     to.add(
         ReadBackupRequest.getDefaultInstance(),
         ReadBackupResponse.getDefaultInstance(),
         new Read());
+    return to;
   }
 
   private static CreateBackupResponse message(Backups.Begun begun) {
@@ -40,10 +41,11 @@ final class BackupOperations {
   }
 
   /** Goes past the log: there is a part for each megabyte, and all of them are encrypted. */
-  private static final class Read implements LocalOperation<ReadBackupRequest, ReadBackupResponse> {
+  private static final class Read
+      implements LocalOperation<ReadBackupRequest, ReadBackupResponse, Backups> {
     @Override
     public CompletableFuture<Done<ReadBackupRequest, ReadBackupResponse>> answerHere(
-        ReadBackupRequest request, Workshop workshop) {
+        ReadBackupRequest request, Backups backups) {
       if (!NAME.matcher(request.getBackup()).matches() || request.getPart() < 0) {
         return CompletableFuture.failedFuture(
             RefusedException.ofField(
@@ -51,8 +53,7 @@ final class BackupOperations {
                 "backup",
                 "name the backup as CreateBackup did, and a part from 0"));
       }
-      return workshop
-          .backups()
+      return backups
           .read(request.getBackup(), request.getPart())
           .thenApply(
               piece -> {

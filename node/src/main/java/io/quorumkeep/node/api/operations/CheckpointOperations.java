@@ -6,6 +6,7 @@ import io.quorumkeep.audit.Checkpoint;
 import io.quorumkeep.audit.RecordProof;
 import io.quorumkeep.audit.SignedNote;
 import io.quorumkeep.audit.VerifierKey;
+import io.quorumkeep.node.audit.checkpoint.Notary;
 import io.quorumkeep.node.audit.checkpoint.ProofQueries;
 import io.quorumkeep.node.domain.KeyName;
 import io.quorumkeep.node.domain.Principal;
@@ -27,29 +28,31 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
 /** The operations of {@code CheckpointService}. */
-final class CheckpointOperations {
+public final class CheckpointOperations {
   private static final int MAX_RECORDS = 100;
 
   private CheckpointOperations() {}
 
-  static void declare(Operations to) {
+  /** What these operations use on the node that takes the request. */
+  public record Dependencies(ProofQueries proofs, Notary notary) {}
+
+  public static OperationGroup<Dependencies> group() {
+    OperationGroup<Dependencies> to = new OperationGroup<>();
     to.longQuestion(
         GetCheckpointRequest.getDefaultInstance(),
         GetCheckpointResponse.getDefaultInstance(),
         request ->
-            (sight, workshop) ->
-                workshop
-                    .proofs()
+            (sight, deps) ->
+                deps.proofs()
                     .admit(
                         sight.principal(),
-                        () -> covering(request.getFresh() ? Long.MAX_VALUE : 0, workshop))
+                        () -> covering(request.getFresh() ? Long.MAX_VALUE : 0, deps))
                     .thenApply(
                         note -> GetCheckpointResponse.newBuilder().setCheckpoint(note).build()));
     to.longQuestion(
         ListCheckpointKeysRequest.getDefaultInstance(),
         ListCheckpointKeysResponse.getDefaultInstance(),
-        request ->
-            (sight, workshop) -> workshop.proofs().admit(sight.principal(), () -> keys(workshop)));
+        request -> (sight, deps) -> deps.proofs().admit(sight.principal(), () -> keys(deps)));
     to.longQuestion(
         ProveAuditRecordsRequest.getDefaultInstance(),
         ProveAuditRecordsResponse.getDefaultInstance(),
@@ -62,11 +65,9 @@ final class CheckpointOperations {
               "sequences",
               "name 1 to " + MAX_RECORDS + " records, which are numbered from 1");
           require(request.getTreeSize() >= 0, "tree_size", "a size is not negative");
-          return (sight, workshop) ->
-              workshop
-                  .proofs()
-                  .admit(
-                      sight.principal(), () -> prove(sequences, request.getTreeSize(), workshop));
+          return (sight, deps) ->
+              deps.proofs()
+                  .admit(sight.principal(), () -> prove(sequences, request.getTreeSize(), deps));
         });
     to.longQuestion(
         ProveUseRequest.getDefaultInstance(),
@@ -74,19 +75,19 @@ final class CheckpointOperations {
         request -> {
           KeyName key = ReplicatedFields.keyName(request.getName());
           require(request.getSequence() > 0, "sequence", "records are numbered from 1");
-          return (sight, workshop) ->
-              workshop
-                  .proofs()
+          return (sight, deps) ->
+              deps.proofs()
                   .admit(
                       sight.principal(),
-                      () -> proveUse(request.getSequence(), key, sight.principal(), workshop));
+                      () -> proveUse(request.getSequence(), key, sight.principal(), deps));
         });
+    return to;
   }
 
   /** The first checkpoint makes the keys. */
-  private static CompletableFuture<ListCheckpointKeysResponse> keys(Workshop workshop) {
-    return covering(1, workshop)
-        .thenCompose(note -> workshop.notary().keys())
+  private static CompletableFuture<ListCheckpointKeysResponse> keys(Dependencies deps) {
+    return covering(1, deps)
+        .thenCompose(note -> deps.notary().keys())
         .thenApply(
             keys ->
                 ListCheckpointKeysResponse.newBuilder()
@@ -95,13 +96,13 @@ final class CheckpointOperations {
   }
 
   private static CompletableFuture<ProveAuditRecordsResponse> prove(
-      List<Long> sequences, long treeSize, Workshop workshop) {
-    return covering(treeSize == 0 ? Collections.max(sequences) : 0, workshop)
+      List<Long> sequences, long treeSize, Dependencies deps) {
+    return covering(treeSize == 0 ? Collections.max(sequences) : 0, deps)
         .thenApply(
             note -> {
               ProveAuditRecordsResponse.Builder answer = ProveAuditRecordsResponse.newBuilder();
               long size = treeSize == 0 ? size(note) : treeSize;
-              for (Optional<ProofQueries.Path> path : workshop.proofs().paths(sequences, size)) {
+              for (Optional<ProofQueries.Path> path : deps.proofs().paths(sequences, size)) {
                 answer.addPaths(
                     path.map(CheckpointOperations::message)
                         .orElseGet(RecordPath::newBuilder)
@@ -113,15 +114,15 @@ final class CheckpointOperations {
 
   /** The refusal is the same for a record of somebody else and for one that is not there. */
   private static CompletableFuture<ProveUseResponse> proveUse(
-      long sequence, KeyName key, Principal caller, Workshop workshop) {
-    ProofQueries proofs = workshop.proofs();
+      long sequence, KeyName key, Principal caller, Dependencies deps) {
+    ProofQueries proofs = deps.proofs();
     return CompletableFuture.supplyAsync(() -> proofs.record(sequence), proofs.reader())
         .thenCompose(
             record -> {
               if (record == null || !isOwnUse(record, key, caller)) {
                 throw RefusedException.of(ErrorCatalog.RECORD_NOT_FOUND);
               }
-              return covering(sequence, workshop);
+              return covering(sequence, deps);
             })
         .thenApply(
             note -> {
@@ -143,9 +144,8 @@ final class CheckpointOperations {
   }
 
   /** The last checkpoint once it covers a record. What follows runs where proofs are made. */
-  private static CompletableFuture<String> covering(long sequence, Workshop workshop) {
-    return workshop
-        .notary()
+  private static CompletableFuture<String> covering(long sequence, Dependencies deps) {
+    return deps.notary()
         .cover(sequence)
         .thenApplyAsync(
             outcome -> {
@@ -153,9 +153,9 @@ final class CheckpointOperations {
               if (rejection != null) {
                 throw RefusedException.of(rejection);
               }
-              return workshop.proofs().checkpoint();
+              return deps.proofs().checkpoint();
             },
-            workshop.proofs().reader());
+            deps.proofs().reader());
   }
 
   private static long size(String note) {

@@ -2,6 +2,7 @@
 package io.quorumkeep.node.api.operations;
 
 import com.google.protobuf.UnsafeByteOperations;
+import io.quorumkeep.node.cluster.membership.MemberChanges;
 import io.quorumkeep.node.domain.Reason;
 import io.quorumkeep.node.domain.audit.AuditDecision;
 import io.quorumkeep.node.domain.audit.AuditRecord;
@@ -10,6 +11,7 @@ import io.quorumkeep.node.domain.batch.Outcome;
 import io.quorumkeep.node.domain.batch.Settled;
 import io.quorumkeep.node.state.query.ClusterSummary;
 import io.quorumkeep.node.state.query.ClusterView;
+import io.quorumkeep.node.state.query.Queries;
 import io.quorumkeep.v1.AcceptLossRequest;
 import io.quorumkeep.v1.AcceptLossResponse;
 import io.quorumkeep.v1.AuditDetail;
@@ -18,31 +20,23 @@ import io.quorumkeep.v1.GetClusterStatusRequest;
 import io.quorumkeep.v1.GetClusterStatusResponse;
 import io.quorumkeep.v1.GetNodeStatusRequest;
 import io.quorumkeep.v1.GetNodeStatusResponse;
-import io.quorumkeep.v1.GetSealStatusRequest;
-import io.quorumkeep.v1.GetSealStatusResponse;
-import io.quorumkeep.v1.LiftSealRequest;
-import io.quorumkeep.v1.LiftSealResponse;
-import io.quorumkeep.v1.ListAuditRecordsRequest;
-import io.quorumkeep.v1.ListAuditRecordsResponse;
 import io.quorumkeep.v1.Member;
 import io.quorumkeep.v1.RaiseFeatureLevelRequest;
 import io.quorumkeep.v1.RaiseFeatureLevelResponse;
-import io.quorumkeep.v1.RotateRootKeysRequest;
-import io.quorumkeep.v1.RotateRootKeysResponse;
-import io.quorumkeep.v1.SealRequest;
-import io.quorumkeep.v1.SealResponse;
-import io.quorumkeep.v1.UnsealRequest;
-import io.quorumkeep.v1.UnsealResponse;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
-/** The operations of {@code ClusterService} and {@code AuditService}. */
-final class ClusterOperations {
+/** The operations of {@code ClusterService} for status, upgrades and restores. */
+public final class ClusterOperations {
   private ClusterOperations() {}
 
-  static void declare(Operations to) {
+  /** What these operations use on the node that takes the request. */
+  public record Dependencies(Queries queries, ClusterView cluster, MemberChanges members) {}
+
+  public static OperationGroup<Dependencies> group() {
+    OperationGroup<Dependencies> to = new OperationGroup<>();
     to.add(
         RaiseFeatureLevelRequest.getDefaultInstance(),
         RaiseFeatureLevelResponse.getDefaultInstance(),
@@ -51,23 +45,6 @@ final class ClusterOperations {
         AcceptLossRequest.getDefaultInstance(),
         AcceptLossResponse.getDefaultInstance(),
         new RestoreOperations());
-    to.add(SealRequest.getDefaultInstance(), SealResponse.getDefaultInstance(), new SealCluster());
-    to.add(
-        LiftSealRequest.getDefaultInstance(),
-        LiftSealResponse.getDefaultInstance(),
-        new LiftSeal());
-    to.longQuestion(
-        RotateRootKeysRequest.getDefaultInstance(),
-        RotateRootKeysResponse.getDefaultInstance(),
-        request -> {
-          var unused = ReplicatedFields.reason(request.getReason());
-          return (sight, workshop) -> rotateRootKeys(workshop);
-        });
-    to.add(UnsealRequest.getDefaultInstance(), UnsealResponse.getDefaultInstance(), new Unseal());
-    to.add(
-        GetSealStatusRequest.getDefaultInstance(),
-        GetSealStatusResponse.getDefaultInstance(),
-        new GetSealStatus());
     to.add(
         GetNodeStatusRequest.getDefaultInstance(),
         GetNodeStatusResponse.getDefaultInstance(),
@@ -75,28 +52,13 @@ final class ClusterOperations {
     to.question(
         GetClusterStatusRequest.getDefaultInstance(),
         GetClusterStatusResponse.getDefaultInstance(),
-        request -> (sight, workshop) -> status(request.getStateDigest(), workshop));
-    to.add(
-        ListAuditRecordsRequest.getDefaultInstance(),
-        ListAuditRecordsResponse.getDefaultInstance(),
-        new ListAuditRecords());
+        request -> (sight, deps) -> status(request.getStateDigest(), deps));
+    return to;
   }
 
-  private static CompletableFuture<RotateRootKeysResponse> rotateRootKeys(Workshop workshop) {
-    return workshop
-        .seals()
-        .rotateRootKeys()
-        .thenApply(
-            report ->
-                RotateRootKeysResponse.newBuilder()
-                    .addAllRotatedNodes(report.done())
-                    .addAllUnconfirmedNodes(report.unconfirmed())
-                    .build());
-  }
-
-  private static GetClusterStatusResponse status(boolean withDigest, Workshop workshop) {
-    ClusterSummary cluster = workshop.queries().cluster();
-    ClusterView.Status status = workshop.cluster().status();
+  private static GetClusterStatusResponse status(boolean withDigest, Dependencies deps) {
+    ClusterSummary cluster = deps.queries().cluster();
+    ClusterView.Status status = deps.cluster().status();
     GetClusterStatusResponse.Builder response =
         GetClusterStatusResponse.newBuilder()
             .setClusterId(cluster.clusterId())
@@ -110,7 +72,7 @@ final class ClusterOperations {
             .setPublishedSequence(cluster.publishedSequence())
             .setFeatureLevel(cluster.features().level())
             .addAllRestores(RestoreOperations.messages(cluster.ancestors()))
-            .setWaiting(workshop.members().waiting());
+            .setWaiting(deps.members().waiting());
     Map<String, io.quorumkeep.node.domain.member.Member> known =
         new TreeMap<>(cluster.membership().members());
     for (ClusterView.Member member : status.members()) {
@@ -133,7 +95,7 @@ final class ClusterOperations {
                     .setPeerAddress(member.contact().peerAddress())
                     .setState(MemberOperations.state(member))));
     if (withDigest) {
-      ClusterView.Digest digest = workshop.cluster().digest();
+      ClusterView.Digest digest = deps.cluster().digest();
       response
           .setStateDigest(UnsafeByteOperations.unsafeWrap(digest.sha256()))
           .setDigestIndex(digest.appliedIndex());
@@ -155,11 +117,11 @@ final class ClusterOperations {
 
   /** Settles who must support the level: all members that are configured. */
   private static final class RaiseFeatureLevel
-      implements Operation<RaiseFeatureLevelRequest, RaiseFeatureLevelResponse> {
+      implements Operation<RaiseFeatureLevelRequest, RaiseFeatureLevelResponse, Dependencies> {
     @Override
     public Settled settle(
-        RaiseFeatureLevelRequest request, Workshop workshop, @Nullable Reason refused) {
-      return Settled.ofMembers(workshop.cluster().memberNames());
+        RaiseFeatureLevelRequest request, Dependencies deps, @Nullable Reason refused) {
+      return Settled.ofMembers(deps.cluster().memberNames());
     }
 
     @Override
@@ -174,13 +136,12 @@ final class ClusterOperations {
 
     @Override
     public CompletableFuture<RaiseFeatureLevelResponse> answer(
-        RaiseFeatureLevelRequest request, Outcome outcome, Workshop workshop) {
-      return workshop
-          .queries()
+        RaiseFeatureLevelRequest request, Outcome outcome, Dependencies deps) {
+      return deps.queries()
           .read(
               () ->
                   RaiseFeatureLevelResponse.newBuilder()
-                      .setLevel(workshop.queries().cluster().features().level())
+                      .setLevel(deps.queries().cluster().features().level())
                       .build());
     }
   }

@@ -12,6 +12,8 @@ import io.quorumkeep.node.domain.batch.Settled;
 import io.quorumkeep.node.domain.credential.Credential;
 import io.quorumkeep.node.domain.credential.CredentialCommand;
 import io.quorumkeep.node.domain.credential.CredentialSecret;
+import io.quorumkeep.node.keys.material.CredentialSecrets;
+import io.quorumkeep.node.state.query.Queries;
 import io.quorumkeep.v1.CreateCredentialRequest;
 import io.quorumkeep.v1.CreateCredentialResponse;
 import io.quorumkeep.v1.ListCredentialsRequest;
@@ -29,7 +31,7 @@ import java.util.function.BiFunction;
 import org.jspecify.annotations.Nullable;
 
 /** The operations of {@code CredentialService} that are about credentials. */
-final class CredentialOperations {
+public final class CredentialOperations {
   private static final Duration USUAL_LIFETIME = Duration.ofDays(365);
   private static final Duration USUAL_OVERLAP = Duration.ofDays(1);
   private static final Duration SHORTEST = Duration.ofSeconds(1);
@@ -37,7 +39,11 @@ final class CredentialOperations {
 
   private CredentialOperations() {}
 
-  static void declare(Operations to) {
+  /** What these operations use on the node that takes the request. */
+  public record Dependencies(CredentialSecrets secrets, Queries queries) {}
+
+  public static OperationGroup<Dependencies> group() {
+    OperationGroup<Dependencies> to = new OperationGroup<>();
     to.add(
         CreateCredentialRequest.getDefaultInstance(),
         CreateCredentialResponse.getDefaultInstance(),
@@ -77,6 +83,7 @@ final class CredentialOperations {
         ListCredentialsRequest.getDefaultInstance(),
         ListCredentialsResponse.getDefaultInstance(),
         CredentialOperations::list);
+    return to;
   }
 
   private static CredentialCommand create(
@@ -97,14 +104,14 @@ final class CredentialOperations {
         seed);
   }
 
-  private static Operations.Reply<ListCredentialsResponse> list(ListCredentialsRequest request) {
+  private static OperationGroup.Reply<ListCredentialsResponse, Dependencies> list(
+      ListCredentialsRequest request) {
     PageRequest asked = PageRequest.of(request, request.getPageSize(), request.getPageToken());
     String after = asked.afterId();
-    return (sight, workshop) -> {
+    return (sight, deps) -> {
       Page<Credential, io.quorumkeep.v1.Credential> page =
           asked.of(
-              workshop.queries().credentials(after, asked.size() + 1),
-              CredentialOperations::message);
+              deps.queries().credentials(after, asked.size() + 1), CredentialOperations::message);
       return ListCredentialsResponse.newBuilder()
           .addAllCredentials(page.messages())
           .setNextPageToken(page.next(Credential::id))
@@ -160,10 +167,10 @@ final class CredentialOperations {
   private record Issue<Q extends Message, A extends Message>(
       BiFunction<Q, CredentialCommand.Seed, CredentialCommand> command,
       BiFunction<io.quorumkeep.v1.Credential, ByteString, A> response)
-      implements Operation<Q, A> {
+      implements Operation<Q, A, Dependencies> {
     @Override
-    public Settled settle(Q request, Workshop workshop, @Nullable Reason refused) {
-      return workshop.secrets().settle();
+    public Settled settle(Q request, Dependencies deps, @Nullable Reason refused) {
+      return deps.secrets().settle();
     }
 
     @Override
@@ -174,9 +181,9 @@ final class CredentialOperations {
     }
 
     @Override
-    public CompletableFuture<A> answer(Q request, Outcome outcome, Workshop workshop) {
+    public CompletableFuture<A> answer(Q request, Outcome outcome, Dependencies deps) {
       Credential credential = (Credential) Objects.requireNonNull(outcome.resource());
-      ByteString secret = workshop.secrets().lend(credential.current(), ByteString::copyFrom);
+      ByteString secret = deps.secrets().lend(credential.current(), ByteString::copyFrom);
       return CompletableFuture.completedFuture(
           response.apply(message(credential), Objects.requireNonNull(secret)));
     }

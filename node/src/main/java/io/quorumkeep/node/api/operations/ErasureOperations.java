@@ -7,6 +7,8 @@ import io.quorumkeep.node.domain.batch.Outcome;
 import io.quorumkeep.node.domain.batch.Settled;
 import io.quorumkeep.node.domain.erasure.ErasureCertificate;
 import io.quorumkeep.node.domain.erasure.ErasureCommand;
+import io.quorumkeep.node.state.query.ClusterView;
+import io.quorumkeep.node.state.query.Queries;
 import io.quorumkeep.v1.FinalizeDestructionRequest;
 import io.quorumkeep.v1.FinalizeDestructionResponse;
 import io.quorumkeep.v1.GetErasureRequest;
@@ -17,10 +19,14 @@ import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /** The operations of {@code ErasureService}. */
-final class ErasureOperations {
+public final class ErasureOperations {
   private ErasureOperations() {}
 
-  static void declare(Operations to) {
+  /** What these operations use on the node that takes the request. */
+  public record Dependencies(Queries queries, ClusterView cluster) {}
+
+  public static OperationGroup<Dependencies> group() {
+    OperationGroup<Dependencies> to = new OperationGroup<>();
     to.add(
         FinalizeDestructionRequest.getDefaultInstance(),
         FinalizeDestructionResponse.getDefaultInstance(),
@@ -29,9 +35,9 @@ final class ErasureOperations {
         GetErasureRequest.getDefaultInstance(),
         GetErasureResponse.getDefaultInstance(),
         request ->
-            (sight, workshop) ->
+            (sight, deps) ->
                 GetErasureResponse.newBuilder()
-                    .setErasure(ErasureMessages.erasure(workshop.queries().erasure()))
+                    .setErasure(ErasureMessages.erasure(deps.queries().erasure()))
                     .build());
     to.question(
         ListErasuresRequest.getDefaultInstance(),
@@ -39,10 +45,10 @@ final class ErasureOperations {
         request -> {
           PageRequest page = PageRequest.of(request, request.getPageSize(), request.getPageToken());
           long before = page.afterNumbers()[0];
-          return (sight, workshop) -> {
+          return (sight, deps) -> {
             Page<ErasureCertificate, io.quorumkeep.v1.ErasureCertificate> found =
                 page.of(
-                    workshop.queries().certificates(before, page.size() + 1),
+                    deps.queries().certificates(before, page.size() + 1),
                     ErasureMessages::certificate);
             return ListErasuresResponse.newBuilder()
                 .addAllCertificates(found.messages())
@@ -50,15 +56,16 @@ final class ErasureOperations {
                 .build();
           };
         });
+    return to;
   }
 
   /** Settles who must take part: all members that are configured. */
   private static final class Start
-      implements Operation<FinalizeDestructionRequest, FinalizeDestructionResponse> {
+      implements Operation<FinalizeDestructionRequest, FinalizeDestructionResponse, Dependencies> {
     @Override
     public Settled settle(
-        FinalizeDestructionRequest request, Workshop workshop, @Nullable Reason refused) {
-      return Settled.ofMembers(workshop.cluster().memberNames());
+        FinalizeDestructionRequest request, Dependencies deps, @Nullable Reason refused) {
+      return Settled.ofMembers(deps.cluster().memberNames());
     }
 
     @Override
@@ -71,13 +78,12 @@ final class ErasureOperations {
 
     @Override
     public CompletableFuture<FinalizeDestructionResponse> answer(
-        FinalizeDestructionRequest request, Outcome outcome, Workshop workshop) {
-      return workshop
-          .queries()
+        FinalizeDestructionRequest request, Outcome outcome, Dependencies deps) {
+      return deps.queries()
           .read(
               () ->
                   FinalizeDestructionResponse.newBuilder()
-                      .setErasure(ErasureMessages.erasure(workshop.queries().erasure()))
+                      .setErasure(ErasureMessages.erasure(deps.queries().erasure()))
                       .build());
     }
   }

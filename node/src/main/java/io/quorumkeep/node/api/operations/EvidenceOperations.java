@@ -7,6 +7,7 @@ import io.quorumkeep.node.domain.batch.Intent;
 import io.quorumkeep.node.domain.batch.Outcome;
 import io.quorumkeep.node.domain.batch.Settled;
 import io.quorumkeep.node.keys.unseal.ShareEntry;
+import io.quorumkeep.node.state.query.Queries;
 import io.quorumkeep.v1.AcceptCustodyRequest;
 import io.quorumkeep.v1.AcceptCustodyResponse;
 import io.quorumkeep.v1.DrillOutcome;
@@ -25,14 +26,18 @@ import java.util.function.Function;
 import java.util.regex.Pattern;
 
 /** The operations of {@code EvidenceService}. */
-final class EvidenceOperations {
+public final class EvidenceOperations {
   private static final int LINE = 256;
   private static final int PARAGRAPH = 1_024;
   private static final Pattern SHA256 = Pattern.compile("[0-9a-f]{64}");
 
   private EvidenceOperations() {}
 
-  static void declare(Operations to) {
+  /** What these operations use on the node that takes the request. */
+  public record Dependencies(Queries queries, ShareEntry shares) {}
+
+  public static OperationGroup<Dependencies> group() {
+    OperationGroup<Dependencies> to = new OperationGroup<>();
     to.add(
         SignReportRequest.getDefaultInstance(),
         SignReportResponse.getDefaultInstance(),
@@ -63,6 +68,7 @@ final class EvidenceOperations {
         ListKeptRecordsRequest.getDefaultInstance(),
         ListKeptRecordsResponse.getDefaultInstance(),
         EvidenceOperations::list);
+    return to;
   }
 
   private static Intent.Change acceptance(AcceptCustodyRequest request) {
@@ -103,13 +109,13 @@ final class EvidenceOperations {
     return Intent.Testify.KEPT;
   }
 
-  private static Operations.Reply<ListKeptRecordsResponse> list(ListKeptRecordsRequest request) {
+  private static OperationGroup.Reply<ListKeptRecordsResponse, Dependencies> list(
+      ListKeptRecordsRequest request) {
     PageRequest page = PageRequest.of(request, request.getPageSize(), request.getPageToken());
     long after = page.afterNumbers()[0];
-    return (sight, workshop) -> {
+    return (sight, deps) -> {
       Page<AuditRecord, io.quorumkeep.v1.AuditRecord> found =
-          page.of(
-              workshop.queries().keptRecords(after, page.size() + 1), ListAuditRecords::unchained);
+          page.of(deps.queries().keptRecords(after, page.size() + 1), ListAuditRecords::unchained);
       return ListKeptRecordsResponse.newBuilder()
           .addAllRecords(found.messages())
           .setNextPageToken(found.next(last -> last.sequence() + "-0"))
@@ -131,33 +137,32 @@ final class EvidenceOperations {
   }
 
   private static CompletableFuture<io.quorumkeep.v1.AuditRecord> kept(
-      Outcome outcome, Workshop workshop) {
-    return workshop
-        .queries()
+      Outcome outcome, Dependencies deps) {
+    return deps.queries()
         .read(
             () ->
                 ListAuditRecords.unchained(
-                    workshop.queries().keptRecords(outcome.sequence() - 1, 1).get(0)));
+                    deps.queries().keptRecords(outcome.sequence() - 1, 1).get(0)));
   }
 
   /** Something that the caller says. The answer is the record of it, which is kept. */
   private record Statement<Q extends Message, A extends Message>(
       Function<Q, Intent.Change> check, Function<io.quorumkeep.v1.AuditRecord, A> showing)
-      implements Operation<Q, A> {
+      implements Operation<Q, A, Dependencies> {
     @Override
     public Intent.Change read(Q request, Settled settled) {
       return check.apply(request);
     }
 
     @Override
-    public CompletableFuture<A> answer(Q request, Outcome outcome, Workshop workshop) {
-      return kept(outcome, workshop).thenApply(showing);
+    public CompletableFuture<A> answer(Q request, Outcome outcome, Dependencies deps) {
+      return kept(outcome, deps).thenApply(showing);
     }
   }
 
   /** The record is not kept: the report carries it. */
   private static final class SignReport
-      implements Operation<SignReportRequest, SignReportResponse> {
+      implements Operation<SignReportRequest, SignReportResponse, Dependencies> {
     @Override
     public Intent.Change read(SignReportRequest request, Settled settled) {
       requireDigest("content_sha256", request.getContentSha256());
@@ -168,7 +173,7 @@ final class EvidenceOperations {
 
     @Override
     public CompletableFuture<SignReportResponse> answer(
-        SignReportRequest request, Outcome outcome, Workshop workshop) {
+        SignReportRequest request, Outcome outcome, Dependencies deps) {
       return CompletableFuture.completedFuture(
           SignReportResponse.newBuilder().setSequence(outcome.sequence()).build());
     }
@@ -176,10 +181,10 @@ final class EvidenceOperations {
 
   /** The node speaks here, and not the caller. */
   private static final class RecordRootKey
-      implements Operation<RecordRootKeyRequest, RecordRootKeyResponse> {
+      implements Operation<RecordRootKeyRequest, RecordRootKeyResponse, Dependencies> {
     @Override
-    public RecordRootKeyRequest complete(RecordRootKeyRequest request, Workshop workshop) {
-      ShareEntry.Protection protection = workshop.shares().protection();
+    public RecordRootKeyRequest complete(RecordRootKeyRequest request, Dependencies deps) {
+      ShareEntry.Protection protection = deps.shares().protection();
       return request.toBuilder()
           .clearProviders()
           .addAllProviders(protection.providers())
@@ -195,8 +200,8 @@ final class EvidenceOperations {
 
     @Override
     public CompletableFuture<RecordRootKeyResponse> answer(
-        RecordRootKeyRequest request, Outcome outcome, Workshop workshop) {
-      return kept(outcome, workshop)
+        RecordRootKeyRequest request, Outcome outcome, Dependencies deps) {
+      return kept(outcome, deps)
           .thenApply(record -> RecordRootKeyResponse.newBuilder().setRecord(record).build());
     }
   }

@@ -10,12 +10,14 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 
 /** Says how this node sees the cluster, also if there is no quorum to ask. */
-final class GetNodeStatus implements LocalOperation<GetNodeStatusRequest, GetNodeStatusResponse> {
+final class GetNodeStatus
+    implements LocalOperation<
+        GetNodeStatusRequest, GetNodeStatusResponse, ClusterOperations.Dependencies> {
   @Override
   public CompletableFuture<Done<GetNodeStatusRequest, GetNodeStatusResponse>> answerHere(
-      GetNodeStatusRequest request, Workshop workshop) {
-    ClusterView.Status status = workshop.cluster().status();
-    ClusterView.News news = workshop.cluster().news();
+      GetNodeStatusRequest request, ClusterOperations.Dependencies deps) {
+    ClusterView.Status status = deps.cluster().status();
+    ClusterView.News news = deps.cluster().news();
     Map<String, Instant> lastHeard = news.lastHeard().get();
     GetNodeStatusResponse.Builder answer =
         GetNodeStatusResponse.newBuilder()

@@ -6,13 +6,15 @@ import io.quorumkeep.v1.GetSealStatusResponse;
 import java.util.concurrent.CompletableFuture;
 
 /** Says whether this node is sealed. */
-final class GetSealStatus implements LocalOperation<GetSealStatusRequest, GetSealStatusResponse> {
+final class GetSealStatus
+    implements LocalOperation<
+        GetSealStatusRequest, GetSealStatusResponse, SealOperations.Dependencies> {
   @Override
   public CompletableFuture<Done<GetSealStatusRequest, GetSealStatusResponse>> answerHere(
-      GetSealStatusRequest request, Workshop workshop) {
+      GetSealStatusRequest request, SealOperations.Dependencies deps) {
     return CompletableFuture.completedFuture(
         new Done<>(
-            GetSealStatusResponse.newBuilder().setStatus(Unseal.status(workshop.shares())).build(),
+            GetSealStatusResponse.newBuilder().setStatus(Unseal.status(deps.shares())).build(),
             null));
   }
 }

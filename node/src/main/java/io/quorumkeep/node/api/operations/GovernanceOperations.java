@@ -5,6 +5,7 @@ import io.quorumkeep.node.domain.batch.Intent;
 import io.quorumkeep.node.domain.governance.GovernanceCommand;
 import io.quorumkeep.node.domain.governance.NamespacePolicy;
 import io.quorumkeep.node.domain.governance.Proposal;
+import io.quorumkeep.node.state.query.Queries;
 import io.quorumkeep.node.state.query.Queries.ProposalAnswer;
 import io.quorumkeep.v1.ApproveProposalRequest;
 import io.quorumkeep.v1.ApproveProposalResponse;
@@ -23,10 +24,11 @@ import io.quorumkeep.v1.WithdrawProposalResponse;
 import java.util.function.Predicate;
 
 /** The operations of {@code GovernanceService}. */
-final class GovernanceOperations {
+public final class GovernanceOperations {
   private GovernanceOperations() {}
 
-  static void declare(Operations to) {
+  public static OperationGroup<Queries> group() {
+    OperationGroup<Queries> to = new OperationGroup<>();
     to.change(
         SetNamespacePolicyRequest.getDefaultInstance(),
         SetNamespacePolicyResponse.getDefaultInstance(),
@@ -73,8 +75,8 @@ final class GovernanceOperations {
         GetNamespacePolicyResponse.getDefaultInstance(),
         request -> {
           String namespace = ReplicatedFields.namespaceName(request.getName());
-          return (sight, workshop) -> {
-            NamespacePolicy policy = workshop.queries().namespacePolicy(namespace);
+          return (sight, queries) -> {
+            NamespacePolicy policy = queries.namespacePolicy(namespace);
             return GetNamespacePolicyResponse.newBuilder()
                 .setPolicy(
                     GovernanceMessages.policy(policy == null ? NamespacePolicy.DEFAULT : policy))
@@ -87,30 +89,30 @@ final class GovernanceOperations {
         GetProposalResponse.getDefaultInstance(),
         request -> {
           String id = ReplicatedFields.proposalName("name", request.getName());
-          return (sight, workshop) ->
+          return (sight, queries) ->
               GetProposalResponse.newBuilder()
                   .setProposal(
                       GovernanceMessages.proposal(
-                          RefusedException.valueOf(workshop.queries().proposal(id, sight))))
+                          RefusedException.valueOf(queries.proposal(id, sight))))
                   .build();
         });
     to.question(
         ListProposalsRequest.getDefaultInstance(),
         ListProposalsResponse.getDefaultInstance(),
         GovernanceOperations::list);
+    return to;
   }
 
-  private static Operations.Reply<ListProposalsResponse> list(ListProposalsRequest request) {
+  private static OperationGroup.Reply<ListProposalsResponse, Queries> list(
+      ListProposalsRequest request) {
     PageRequest page = PageRequest.of(request, request.getPageSize(), request.getPageToken());
     String after = page.afterId();
     Proposal.Status wanted = GovernanceMessages.status(request.getStateValue());
-    return (sight, workshop) -> {
+    return (sight, queries) -> {
       Predicate<ProposalAnswer> isShown =
           answer -> sight.sees(answer.proposal()) && (wanted == null || answer.status() == wanted);
       Page<ProposalAnswer, io.quorumkeep.v1.Proposal> found =
-          page.of(
-              workshop.queries().proposals(isShown, after, page.size() + 1),
-              GovernanceMessages::proposal);
+          page.of(queries.proposals(isShown, after, page.size() + 1), GovernanceMessages::proposal);
       return ListProposalsResponse.newBuilder()
           .addAllProposals(found.messages())
           .setNextPageToken(found.next(last -> last.proposal().id()))

@@ -12,10 +12,11 @@ import io.quorumkeep.v1.RevokeGrantRequest;
 import io.quorumkeep.v1.RevokeGrantResponse;
 
 /** The operations of {@code GrantService}. */
-final class GrantOperations {
+public final class GrantOperations {
   private GrantOperations() {}
 
-  static void declare(Operations to) {
+  public static OperationGroup<OperationGroup.NoDependencies> group() {
+    OperationGroup<OperationGroup.NoDependencies> to = new OperationGroup<>();
     to.change(
         CreateGrantRequest.getDefaultInstance(),
         CreateGrantResponse.getDefaultInstance(),
@@ -34,7 +35,7 @@ final class GrantOperations {
         request -> {
           PageRequest page = PageRequest.of(request, request.getPageSize(), request.getPageToken());
           String after = page.afterId();
-          return (sight, workshop) -> {
+          return (sight, unused) -> {
             Page<Grant, io.quorumkeep.v1.Grant> found =
                 page.of(
                     sight.grants().list(after, page.size() + 1, sight::sees), GrantMessages::grant);
@@ -44,5 +45,6 @@ final class GrantOperations {
                 .build();
           };
         });
+    return to;
   }
 }

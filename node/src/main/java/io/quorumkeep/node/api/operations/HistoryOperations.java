@@ -6,6 +6,7 @@ import io.quorumkeep.node.domain.KeyVersionName;
 import io.quorumkeep.node.domain.history.Access;
 import io.quorumkeep.node.domain.policy.PolicyCommand;
 import io.quorumkeep.node.state.query.Queries;
+import io.quorumkeep.node.state.query.history.HistoryQueries;
 import io.quorumkeep.node.state.query.history.HistoryQueries.Past;
 import io.quorumkeep.node.state.query.history.HistoryQueries.Range;
 import io.quorumkeep.node.state.query.history.KeyEvents;
@@ -26,23 +27,21 @@ import io.quorumkeep.v1.ListRecipientsResponse;
 import java.util.List;
 
 /** The operations of {@code HistoryService}. */
-final class HistoryOperations {
+public final class HistoryOperations {
   private static final int MAX_ORDINAL = 0xff;
 
   private HistoryOperations() {}
 
-  static void declare(Operations to) {
+  public static OperationGroup<HistoryQueries> group() {
+    OperationGroup<HistoryQueries> to = new OperationGroup<>();
     to.longQuestion(
         GetKeyAtRequest.getDefaultInstance(),
         GetKeyAtResponse.getDefaultInstance(),
         request -> {
           KeyVersionName name = ReplicatedFields.keyVersionName(request.getName());
           Moment moment = HistoryRequests.moment(request.getAt());
-          return (sight, workshop) ->
-              workshop
-                  .history()
-                  .key(name, moment)
-                  .thenApply(found -> HistoryMessages.key(value("at", found)));
+          return (sight, history) ->
+              history.key(name, moment).thenApply(found -> HistoryMessages.key(value("at", found)));
         });
     to.longQuestion(
         ListKeyEventsRequest.getDefaultInstance(),
@@ -51,9 +50,8 @@ final class HistoryOperations {
           KeyName name = ReplicatedFields.keyName(request.getName());
           PageRequest page = PageRequest.of(request, request.getPageSize(), request.getPageToken());
           KeyEvents.Position after = position(page);
-          return (sight, workshop) ->
-              workshop
-                  .history()
+          return (sight, history) ->
+              history
                   .events(name, after, page.size() + 1)
                   .thenApply(
                       found -> HistoryMessages.events(page, RefusedException.valueOf(found)));
@@ -65,9 +63,8 @@ final class HistoryOperations {
           KeyVersionName name = ReplicatedFields.keyVersionName(request.getName());
           Access access = HistoryRequests.access(request, name);
           Moment moment = HistoryRequests.moment(request.getAt());
-          return (sight, workshop) ->
-              workshop
-                  .history()
+          return (sight, history) ->
+              history
                   .access(access, name, moment)
                   .thenApply(found -> HistoryMessages.access(value("at", found)));
         });
@@ -78,9 +75,8 @@ final class HistoryOperations {
           KeyVersionName version = ReplicatedFields.version(request.getName());
           PageRequest page = PageRequest.of(request, 0, request.getPageToken());
           Range range = range(page, new Range(0, 0));
-          return (sight, workshop) ->
-              workshop
-                  .history()
+          return (sight, history) ->
+              history
                   .recipients(version, range)
                   .thenApply(found -> HistoryMessages.recipients(page, value("page_token", found)));
         });
@@ -90,9 +86,8 @@ final class HistoryOperations {
         request -> {
           KeyUseLists list = KeyUseLists.of(request);
           Range range = range(list.page(), new Range(0, 0));
-          return (sight, workshop) ->
-              workshop
-                  .history()
+          return (sight, history) ->
+              history
                   .uses(list.key(), list.since(), list.until(), range)
                   .thenApply(found -> list.response(value("page_token", found)));
         });
@@ -105,12 +100,12 @@ final class HistoryOperations {
           PageRequest page = PageRequest.of(request, 0, request.getPageToken());
           Range range = range(page, HistoryRequests.range(request));
           List<Long> counts = page.carried();
-          return (sight, workshop) ->
-              workshop
-                  .history()
+          return (sight, history) ->
+              history
                   .dryRun(sight, change, range, counts, examples)
                   .thenApply(found -> HistoryMessages.dryRun(page, value("to_sequence", found)));
         });
+    return to;
   }
 
   private static KeyEvents.Position position(PageRequest page) {

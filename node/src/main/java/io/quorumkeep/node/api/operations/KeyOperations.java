@@ -52,7 +52,7 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** The operations of {@code KeyService}. */
-final class KeyOperations {
+public final class KeyOperations {
   private static final int MAX_RANDOM_BYTES = 1_024;
 
   /** Never becomes a key: at every feature level, the log takes only the current epoch. */
@@ -61,7 +61,11 @@ final class KeyOperations {
 
   private KeyOperations() {}
 
-  static void declare(Operations to) {
+  /** What these operations use on the node that takes the request. */
+  public record Dependencies(Materials materials, Queries queries) {}
+
+  public static OperationGroup<Dependencies> group() {
+    OperationGroup<Dependencies> to = new OperationGroup<>();
     to.add(
         CreateKeyRequest.getDefaultInstance(),
         CreateKeyResponse.getDefaultInstance(),
@@ -120,8 +124,8 @@ final class KeyOperations {
         GetKeyResponse.getDefaultInstance(),
         request -> {
           KeyVersionName name = ReplicatedFields.keyVersionName(request.getName());
-          return (sight, workshop) -> {
-            Queries.KeyAnswer found = RefusedException.valueOf(workshop.queries().key(name));
+          return (sight, deps) -> {
+            Queries.KeyAnswer found = RefusedException.valueOf(deps.queries().key(name));
             return GetKeyResponse.newBuilder()
                 .setKey(KeyMessages.key(found.key()))
                 .setVersion(KeyMessages.version(found))
@@ -137,23 +141,24 @@ final class KeyOperations {
         ListKeysResponse.getDefaultInstance(),
         request -> {
           KeyLists list = KeyLists.of(request);
-          return (sight, workshop) ->
-              list.response(workshop.queries().keys(list.search(), list.page().size() + 1, sight));
+          return (sight, deps) ->
+              list.response(deps.queries().keys(list.search(), list.page().size() + 1, sight));
         });
     to.question(
         ListNamespacesRequest.getDefaultInstance(),
         ListNamespacesResponse.getDefaultInstance(),
         KeyOperations::namespaces);
+    return to;
   }
 
-  private static Operations.Reply<ListNamespacesResponse> namespaces(
+  private static OperationGroup.Reply<ListNamespacesResponse, Dependencies> namespaces(
       ListNamespacesRequest request) {
     PageRequest asked = PageRequest.of(request, request.getPageSize(), request.getPageToken());
     String after = asked.afterId();
-    return (sight, workshop) -> {
+    return (sight, deps) -> {
       Page<String, Namespace> page =
           asked.of(
-              workshop.queries().namespaces(after, asked.size() + 1, sight),
+              deps.queries().namespaces(after, asked.size() + 1, sight),
               name -> Namespace.newBuilder().setName("namespaces/" + name).build());
       return ListNamespacesResponse.newBuilder()
           .addAllNamespaces(page.messages())
@@ -162,16 +167,16 @@ final class KeyOperations {
     };
   }
 
-  private static Operations.Reply<GenerateRandomBytesResponse> randomBytes(
+  private static OperationGroup.Reply<GenerateRandomBytesResponse, Dependencies> randomBytes(
       GenerateRandomBytesRequest request) {
     int length = request.getLength();
     if (length < 1 || length > MAX_RANDOM_BYTES) {
       throw RefusedException.ofField(
           ErrorCatalog.INVALID_ARGUMENT, "length", "length is 1 to " + MAX_RANDOM_BYTES);
     }
-    return (sight, workshop) ->
+    return (sight, deps) ->
         GenerateRandomBytesResponse.newBuilder()
-            .setData(workshop.materials().randomBytes(length, ByteString::copyFrom))
+            .setData(deps.materials().randomBytes(length, ByteString::copyFrom))
             .build();
   }
 
@@ -207,9 +212,10 @@ final class KeyOperations {
   }
 
   /** Settles the material of the first version. */
-  private static final class Create implements Operation<CreateKeyRequest, CreateKeyResponse> {
+  private static final class Create
+      implements Operation<CreateKeyRequest, CreateKeyResponse, Dependencies> {
     @Override
-    public CreateKeyRequest complete(CreateKeyRequest request, Workshop workshop) {
+    public CreateKeyRequest complete(CreateKeyRequest request, Dependencies deps) {
       return NewKeys.complete(request);
     }
 
@@ -219,17 +225,17 @@ final class KeyOperations {
     }
 
     @Override
-    public boolean settlesSlowly(CreateKeyRequest request, Workshop workshop) {
+    public boolean settlesSlowly(CreateKeyRequest request, Dependencies deps) {
       KeyAlgorithm algorithm = KeyMessages.algorithm("algorithm", request.getAlgorithmValue());
       return !algorithm.isSecretKey();
     }
 
     @Override
-    public Settled settle(CreateKeyRequest request, Workshop workshop, @Nullable Reason refused) {
+    public Settled settle(CreateKeyRequest request, Dependencies deps, @Nullable Reason refused) {
       KeyName name = NewKeys.name(request);
       KeyAlgorithm algorithm = KeyMessages.algorithm("algorithm", request.getAlgorithmValue());
       KeyUsages usages = KeyUsageMessages.usages(request);
-      Materials materials = workshop.materials();
+      Materials materials = deps.materials();
       byte[] sealed = request.getSealedMaterial().toByteArray();
       WrappedMaterial material =
           sealed.length == 0
@@ -247,7 +253,7 @@ final class KeyOperations {
 
     @Override
     public CompletableFuture<CreateKeyResponse> answer(
-        CreateKeyRequest request, Outcome outcome, Workshop workshop) {
+        CreateKeyRequest request, Outcome outcome, Dependencies deps) {
       return CompletableFuture.completedFuture(
           Operations.showing(CreateKeyResponse.getDefaultInstance(), outcome));
     }
@@ -257,31 +263,30 @@ final class KeyOperations {
    * Settles the material of the next version. It is bound to the number of that version before the
    * log decides which number is next: if another rotation comes first, new material is made.
    */
-  private static final class Rotate implements Operation<RotateKeyRequest, RotateKeyResponse> {
+  private static final class Rotate
+      implements Operation<RotateKeyRequest, RotateKeyResponse, Dependencies> {
     @Override
     public Settled standIn() {
       return Settled.ofMaterial(NO_MATERIAL, 1);
     }
 
     @Override
-    public boolean settlesSlowly(RotateKeyRequest request, Workshop workshop) {
-      Key key = workshop.queries().stored(ReplicatedFields.keyName(request.getName()));
+    public boolean settlesSlowly(RotateKeyRequest request, Dependencies deps) {
+      Key key = deps.queries().stored(ReplicatedFields.keyName(request.getName()));
       return key != null && !key.algorithm().isSecretKey();
     }
 
     @Override
-    public Settled settle(RotateKeyRequest request, Workshop workshop, @Nullable Reason refused) {
+    public Settled settle(RotateKeyRequest request, Dependencies deps, @Nullable Reason refused) {
       KeyName name = ReplicatedFields.keyName(request.getName());
-      Key key = workshop.queries().stored(name);
-      int next = key == null ? 1 : workshop.queries().nextVersion(key);
+      Key key = deps.queries().stored(name);
+      int next = key == null ? 1 : deps.queries().nextVersion(key);
       // If there is no such key, the log says so, after it has judged the permission.
       return key == null
           ? Settled.ofMaterial(
-              workshop
-                  .materials()
-                  .generate(name, 1, KeyAlgorithm.AES_256, KeyUsages.DATA_ENCRYPTION),
+              deps.materials().generate(name, 1, KeyAlgorithm.AES_256, KeyUsages.DATA_ENCRYPTION),
               1)
-          : Settled.ofMaterial(workshop.materials().generateNext(key, next), next);
+          : Settled.ofMaterial(deps.materials().generateNext(key, next), next);
     }
 
     @Override
@@ -296,7 +301,7 @@ final class KeyOperations {
 
     @Override
     public CompletableFuture<RotateKeyResponse> answer(
-        RotateKeyRequest request, Outcome outcome, Workshop workshop) {
+        RotateKeyRequest request, Outcome outcome, Dependencies deps) {
       return CompletableFuture.completedFuture(
           Operations.showing(RotateKeyResponse.getDefaultInstance(), outcome));
     }
@@ -304,10 +309,10 @@ final class KeyOperations {
 
   /** Answers with the last use of the version: does anybody need it still? */
   private static final class ScheduleDestruction
-      implements Operation<ScheduleDestructionRequest, ScheduleDestructionResponse> {
+      implements Operation<ScheduleDestructionRequest, ScheduleDestructionResponse, Dependencies> {
     @Override
     public ScheduleDestructionRequest complete(
-        ScheduleDestructionRequest request, Workshop workshop) {
+        ScheduleDestructionRequest request, Dependencies deps) {
       return request.hasAfter()
           ? request
           : request.toBuilder()
@@ -332,10 +337,9 @@ final class KeyOperations {
 
     @Override
     public CompletableFuture<ScheduleDestructionResponse> answer(
-        ScheduleDestructionRequest request, Outcome outcome, Workshop workshop) {
+        ScheduleDestructionRequest request, Outcome outcome, Dependencies deps) {
       Key key = (Key) Objects.requireNonNull(outcome.resource());
-      return workshop
-          .queries()
+      return deps.queries()
           .read(
               () ->
                   ScheduleDestructionResponse.newBuilder()
@@ -343,8 +347,7 @@ final class KeyOperations {
                       .setVersion(
                           KeyMessages.version(
                               RefusedException.valueOf(
-                                  workshop
-                                      .queries()
+                                  deps.queries()
                                       .key(ReplicatedFields.keyVersionName(request.getName())))))
                       .build());
     }

@@ -9,7 +9,8 @@ import io.quorumkeep.v1.LiftSealResponse;
 import java.util.concurrent.CompletableFuture;
 
 /** Lets the nodes ask for their root keys again after the cluster was sealed by command. */
-final class LiftSeal implements Operation<LiftSealRequest, LiftSealResponse> {
+final class LiftSeal
+    implements Operation<LiftSealRequest, LiftSealResponse, SealOperations.Dependencies> {
   @Override
   public Intent.Change read(LiftSealRequest request, Settled settled) {
     var unused = ReplicatedFields.reason(request.getReason());
@@ -18,12 +19,10 @@ final class LiftSeal implements Operation<LiftSealRequest, LiftSealResponse> {
 
   @Override
   public CompletableFuture<LiftSealResponse> answer(
-      LiftSealRequest request, Outcome outcome, Workshop workshop) {
-    return workshop
-        .seals()
+      LiftSealRequest request, Outcome outcome, SealOperations.Dependencies deps) {
+    return deps.seals()
         .settled()
         .thenApply(
-            done ->
-                LiftSealResponse.newBuilder().setStatus(Unseal.status(workshop.shares())).build());
+            done -> LiftSealResponse.newBuilder().setStatus(Unseal.status(deps.shares())).build());
   }
 }

@@ -10,6 +10,7 @@ import io.quorumkeep.node.domain.batch.Intent;
 import io.quorumkeep.node.domain.batch.Outcome;
 import io.quorumkeep.node.domain.batch.Settled;
 import io.quorumkeep.node.state.query.AuditPage;
+import io.quorumkeep.node.state.query.AuditQueries;
 import io.quorumkeep.node.state.query.AuditSearch;
 import io.quorumkeep.v1.Decision;
 import io.quorumkeep.v1.ListAuditRecordsRequest;
@@ -25,7 +26,7 @@ import org.jspecify.annotations.Nullable;
  * Reads the audit trail: forwards or backwards, all of it or some, at once or when there is news.
  */
 final class ListAuditRecords
-    implements Operation<ListAuditRecordsRequest, ListAuditRecordsResponse> {
+    implements Operation<ListAuditRecordsRequest, ListAuditRecordsResponse, AuditQueries> {
   private static final Duration LONGEST_WAIT = Duration.ofSeconds(30);
   private static final int MAX_RESOURCE_LENGTH = 256;
   private static final int DECISIONS = 3;
@@ -39,13 +40,13 @@ final class ListAuditRecords
 
   @Override
   public CompletableFuture<ListAuditRecordsResponse> answer(
-      ListAuditRecordsRequest request, Outcome outcome, Workshop workshop) {
+      ListAuditRecordsRequest request, Outcome outcome, AuditQueries audit) {
     AuditSearch search = search(request);
     Duration wait = waitOf(request);
     Principal caller = Objects.requireNonNull(outcome.sight()).principal();
     return (wait.isZero()
-            ? workshop.audit().page(search, caller)
-            : workshop.audit().await(search, caller, wait, outcome.sequence()))
+            ? audit.page(search, caller)
+            : audit.await(search, caller, wait, outcome.sequence()))
         .thenApply(found -> response(request, found));
   }
 

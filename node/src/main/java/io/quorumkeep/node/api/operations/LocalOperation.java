@@ -12,7 +12,8 @@ import org.jspecify.annotations.Nullable;
  * An operation that must work while no node leads, so a node answers it alone. The log only records
  * that it happened, and judges nothing.
  */
-public interface LocalOperation<Q extends Message, A extends Message> extends Operation<Q, A> {
+public interface LocalOperation<Q extends Message, A extends Message, D>
+    extends Operation<Q, A, D> {
   /**
    * What came of a request.
    *
@@ -26,7 +27,7 @@ public interface LocalOperation<Q extends Message, A extends Message> extends Op
   }
 
   /** Carries a request out. The future fails with {@link RefusedException} if it is refused. */
-  CompletableFuture<Done<Q, A>> answerHere(Q request, Workshop workshop);
+  CompletableFuture<Done<Q, A>> answerHere(Q request, D dependencies);
 
   @Override
   default Intent.Change read(Q request, Settled settled) {
@@ -34,7 +35,7 @@ public interface LocalOperation<Q extends Message, A extends Message> extends Op
   }
 
   @Override
-  default CompletableFuture<A> answer(Q request, Outcome outcome, Workshop workshop) {
+  default CompletableFuture<A> answer(Q request, Outcome outcome, D dependencies) {
     throw new IllegalStateException("the log only records this operation");
   }
 }

@@ -2,6 +2,7 @@
 package io.quorumkeep.node.api.operations;
 
 import com.google.protobuf.Message;
+import io.quorumkeep.node.cluster.membership.MemberChanges;
 import io.quorumkeep.node.domain.Reason;
 import io.quorumkeep.node.domain.batch.Intent;
 import io.quorumkeep.node.domain.batch.Outcome;
@@ -21,10 +22,14 @@ import java.util.function.BiFunction;
 import org.jspecify.annotations.Nullable;
 
 /** The operations of {@code ClusterService} that say who belongs to the cluster, and who leads. */
-final class MemberOperations {
+public final class MemberOperations {
   private MemberOperations() {}
 
-  static void declare(Operations to) {
+  /** What these operations use on the node that takes the request. */
+  public record Dependencies(ClusterView cluster, MemberChanges members) {}
+
+  public static OperationGroup<Dependencies> group() {
+    OperationGroup<Dependencies> to = new OperationGroup<>();
     to.add(
         AddMemberRequest.getDefaultInstance(),
         AddMemberResponse.getDefaultInstance(),
@@ -39,9 +44,10 @@ final class MemberOperations {
         request -> {
           var unused = ReplicatedFields.reason(request.getReason());
           String next = request.getNode().isEmpty() ? "" : name("node", request.getNode());
-          return (sight, workshop) ->
-              workshop.members().transferLeadership(next).thenApply(done -> leader(workshop));
+          return (sight, deps) ->
+              deps.members().transferLeadership(next).thenApply(done -> leader(deps));
         });
+    return to;
   }
 
   /** One of the first members is active, also before it has said how it is reached. */
@@ -69,18 +75,19 @@ final class MemberOperations {
     return ReplicatedFields.value(field, () -> ClusterView.nodeName(name));
   }
 
-  private static TransferLeadershipResponse leader(Workshop workshop) {
+  private static TransferLeadershipResponse leader(Dependencies deps) {
     return TransferLeadershipResponse.newBuilder()
-        .setLeader(workshop.cluster().status().leader())
+        .setLeader(deps.cluster().status().leader())
         .build();
   }
 
   /** A change of the members, which is judged by who they are when it is asked for. */
   private record Change<Q extends Message, A extends Message>(
-      A answer, BiFunction<Q, List<String>, Intent.Change> read) implements Operation<Q, A> {
+      A answer, BiFunction<Q, List<String>, Intent.Change> read)
+      implements Operation<Q, A, Dependencies> {
     @Override
-    public Settled settle(Q request, Workshop workshop, @Nullable Reason refused) {
-      return Settled.ofMembers(workshop.cluster().memberNames());
+    public Settled settle(Q request, Dependencies deps, @Nullable Reason refused) {
+      return Settled.ofMembers(deps.cluster().memberNames());
     }
 
     @Override
@@ -89,7 +96,7 @@ final class MemberOperations {
     }
 
     @Override
-    public CompletableFuture<A> answer(Q request, Outcome outcome, Workshop workshop) {
+    public CompletableFuture<A> answer(Q request, Outcome outcome, Dependencies deps) {
       return CompletableFuture.completedFuture(answer);
     }
   }

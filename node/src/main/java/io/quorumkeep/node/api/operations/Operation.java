@@ -16,14 +16,15 @@ import org.jspecify.annotations.Nullable;
  *
  * @param <Q> the request message
  * @param <A> the answer
+ * @param <D> what it uses on the node that takes the request; {@link #read} has no access to it
  */
-public interface Operation<Q extends Message, A extends Message> {
+public interface Operation<Q extends Message, A extends Message, D> {
   /**
    * Fills in defaults that depend on more than the field itself, and what only this node knows.
    * Only the node that takes the request does this: a default that changes later must not change
    * what the log says.
    */
-  default Q complete(Q request, Workshop workshop) {
+  default Q complete(Q request, D dependencies) {
     return request;
   }
 
@@ -31,7 +32,7 @@ public interface Operation<Q extends Message, A extends Message> {
    * Whether to settle this takes up to seconds, so that it must not be done on the thread of a
    * connection: other callers wait for that one.
    */
-  default boolean settlesSlowly(Q request, Workshop workshop) {
+  default boolean settlesSlowly(Q request, D dependencies) {
     return false;
   }
 
@@ -49,7 +50,7 @@ public interface Operation<Q extends Message, A extends Message> {
    *
    * @param refused why the log sent the request back to be repaired; null at first
    */
-  default Settled settle(Q request, Workshop workshop, @Nullable Reason refused) {
+  default Settled settle(Q request, D dependencies, @Nullable Reason refused) {
     return Settled.NOTHING;
   }
 
@@ -61,6 +62,11 @@ public interface Operation<Q extends Message, A extends Message> {
    */
   Intent.Change read(Q request, Settled settled);
 
+  /** Whether {@link #answer} reads the store, and so must run on a reader thread. */
+  default boolean answersFromStore() {
+    return false;
+  }
+
   /** Makes the answer to a request that was accepted. */
-  CompletableFuture<A> answer(Q request, Outcome outcome, Workshop workshop);
+  CompletableFuture<A> answer(Q request, Outcome outcome, D dependencies);
 }

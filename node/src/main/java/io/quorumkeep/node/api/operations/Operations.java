@@ -20,7 +20,6 @@ import io.quorumkeep.node.domain.batch.Intent;
 import io.quorumkeep.node.domain.batch.Outcome;
 import io.quorumkeep.node.domain.batch.RequestReader;
 import io.quorumkeep.node.domain.batch.Settled;
-import io.quorumkeep.node.domain.governance.Sight;
 import io.quorumkeep.node.domain.key.KeyImage;
 import io.quorumkeep.node.domain.policy.Denial;
 import java.util.ArrayList;
@@ -28,9 +27,8 @@ import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
-import java.util.concurrent.CompletableFuture;
-import java.util.function.Function;
+import java.util.Set;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -58,7 +56,7 @@ public final class Operations implements RequestReader {
 
   /** An operation with its messages, and what the schema says of it. */
   public record Entry<Q extends Message, A extends Message>(
-      Schema schema, Q request, A answer, Operation<Q, A> operation) {}
+      Schema schema, Q request, A answer, Operation<Q, A, ?> operation) {}
 
   private Operations() {}
 
@@ -69,20 +67,24 @@ public final class Operations implements RequestReader {
 
   private static Operations declareAll() {
     Operations all = new Operations();
-    KeyOperations.declare(all);
-    AliasOperations.declare(all);
-    GrantOperations.declare(all);
-    CredentialOperations.declare(all);
-    TokenOperations.declare(all);
-    GovernanceOperations.declare(all);
-    ArchiveOperations.declare(all);
-    ErasureOperations.declare(all);
-    HistoryOperations.declare(all);
-    ClusterOperations.declare(all);
-    MemberOperations.declare(all);
-    BackupOperations.declare(all);
-    CheckpointOperations.declare(all);
-    EvidenceOperations.declare(all);
+    Stream.of(
+            KeyOperations.group(),
+            AliasOperations.group(),
+            GrantOperations.group(),
+            CredentialOperations.group(),
+            TokenOperations.group(),
+            GovernanceOperations.group(),
+            ArchiveOperations.group(),
+            ErasureOperations.group(),
+            HistoryOperations.group(),
+            ClusterOperations.group(),
+            SealOperations.group(),
+            AuditOperations.group(),
+            MemberOperations.group(),
+            BackupOperations.group(),
+            CheckpointOperations.group(),
+            EvidenceOperations.group())
+        .forEach(group -> group.declarations().forEach(all::add));
     return all;
   }
 
@@ -91,15 +93,11 @@ public final class Operations implements RequestReader {
     return highestLevel;
   }
 
-  /**
-   * Declares an operation.
-   *
-   * @param request the default instance of its request message
-   * @param answer the default instance of its answer
-   */
-  <Q extends Message, A extends Message> void add(Q request, A answer, Operation<Q, A> operation) {
+  private <Q extends Message, A extends Message> void add(
+      OperationGroup.Declaration<Q, A, ?> declared) {
+    Q request = declared.request();
     Schema schema = new Schema(methodOf(request.getDescriptorForType()));
-    Entry<Q, A> entry = new Entry<>(schema, request, answer, operation);
+    Entry<Q, A> entry = new Entry<>(schema, request, declared.answer(), declared.operation());
     byRequest.put(request.getDescriptorForType(), entry);
     if (byNumber.put(schema.number(), entry) != null || schema.number() < 1) {
       throw new IllegalArgumentException(
@@ -117,69 +115,6 @@ public final class Operations implements RequestReader {
       }
     }
     throw new IllegalArgumentException("no method takes a " + request.getFullName());
-  }
-
-  /** Declares a change whose answer shows what was changed. */
-  <Q extends Message, A extends Message> void change(
-      Q request, A answer, Function<Q, Intent.Change> read) {
-    add(request, answer, new Change<>(answer, read));
-  }
-
-  /**
-   * Declares a question, which changes nothing.
-   *
-   * @param read reads the fields of the request, checks them, and says how it is answered: on a
-   *     thread that may read rows
-   */
-  <Q extends Message, A extends Message> void question(
-      Q request, A answer, Function<Q, Reply<A>> read) {
-    longQuestion(
-        request,
-        answer,
-        asked -> {
-          Reply<A> reply = read.apply(asked);
-          return (sight, workshop) -> workshop.queries().read(() -> reply.to(sight, workshop));
-        });
-  }
-
-  /** As {@link #question}, for one that sees to its thread itself. */
-  <Q extends Message, A extends Message> void longQuestion(
-      Q request, A answer, Function<Q, Reply<CompletableFuture<A>>> read) {
-    add(request, answer, new Question<>(read));
-  }
-
-  /** Answers a question of somebody who was authorised. */
-  @FunctionalInterface
-  interface Reply<A> {
-    A to(Sight sight, Workshop workshop);
-  }
-
-  /** A change that needs nothing but its request. */
-  record Change<Q extends Message, A extends Message>(A answer, Function<Q, Intent.Change> read)
-      implements Operation<Q, A> {
-    @Override
-    public Intent.Change read(Q request, Settled settled) {
-      return read.apply(request);
-    }
-
-    @Override
-    public CompletableFuture<A> answer(Q request, Outcome outcome, Workshop workshop) {
-      return CompletableFuture.completedFuture(showing(answer, outcome));
-    }
-  }
-
-  private record Question<Q extends Message, A extends Message>(
-      Function<Q, Reply<CompletableFuture<A>>> read) implements Operation<Q, A> {
-    @Override
-    public Intent.Change read(Q request, Settled settled) {
-      var unused = read.apply(request);
-      return Intent.Read.FREE;
-    }
-
-    @Override
-    public CompletableFuture<A> answer(Q request, Outcome outcome, Workshop workshop) {
-      return read.apply(request).to(Objects.requireNonNull(outcome.sight()), workshop);
-    }
   }
 
   /** The answer that shows what was changed, in its only field of that type. */
@@ -210,6 +145,11 @@ public final class Operations implements RequestReader {
           "no operation takes a " + request.getDescriptorForType().getFullName());
     }
     return (Entry<Q, A>) entry;
+  }
+
+  /** The request types of all operations. */
+  Set<Descriptor> requests() {
+    return Collections.unmodifiableSet(byRequest.keySet());
   }
 
   /** Whether a method is served by {@code Api}, and not a use of keys. */

@@ -14,7 +14,8 @@ import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 
 /** Shows what restores have lost, and lets an administrator accept it. */
-final class RestoreOperations implements Operation<AcceptLossRequest, AcceptLossResponse> {
+final class RestoreOperations
+    implements Operation<AcceptLossRequest, AcceptLossResponse, ClusterOperations.Dependencies> {
   @Override
   public Intent.Change read(AcceptLossRequest request, Settled settled) {
     var unused = ReplicatedFields.reason(request.getReason());
@@ -23,7 +24,7 @@ final class RestoreOperations implements Operation<AcceptLossRequest, AcceptLoss
 
   @Override
   public CompletableFuture<AcceptLossResponse> answer(
-      AcceptLossRequest request, Outcome outcome, Workshop workshop) {
+      AcceptLossRequest request, Outcome outcome, ClusterOperations.Dependencies deps) {
     return CompletableFuture.completedFuture(AcceptLossResponse.getDefaultInstance());
   }
 

@@ -9,7 +9,8 @@ import io.quorumkeep.v1.SealResponse;
 import java.util.concurrent.CompletableFuture;
 
 /** Seals the whole cluster, and says which members have carried it out. */
-final class SealCluster implements Operation<SealRequest, SealResponse> {
+final class SealCluster
+    implements Operation<SealRequest, SealResponse, SealOperations.Dependencies> {
   @Override
   public Intent.Change read(SealRequest request, Settled settled) {
     var unused = ReplicatedFields.reason(request.getReason());
@@ -18,9 +19,8 @@ final class SealCluster implements Operation<SealRequest, SealResponse> {
 
   @Override
   public CompletableFuture<SealResponse> answer(
-      SealRequest request, Outcome outcome, Workshop workshop) {
-    return workshop
-        .seals()
+      SealRequest request, Outcome outcome, SealOperations.Dependencies deps) {
+    return deps.seals()
         .confirm()
         .thenApply(
             report ->

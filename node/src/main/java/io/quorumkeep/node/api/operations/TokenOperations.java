@@ -13,6 +13,8 @@ import io.quorumkeep.node.domain.credential.LoginToken;
 import io.quorumkeep.node.domain.credential.RevokedTokens;
 import io.quorumkeep.node.domain.credential.TokenCommand;
 import io.quorumkeep.node.domain.credential.TokenFilter;
+import io.quorumkeep.node.keys.material.Materials;
+import io.quorumkeep.node.state.query.Queries;
 import io.quorumkeep.v1.CreateTokenRequest;
 import io.quorumkeep.v1.CreateTokenResponse;
 import io.quorumkeep.v1.GetTokenRequest;
@@ -35,14 +37,18 @@ import org.jspecify.annotations.Nullable;
  * The operations of {@code CredentialService} that are about tokens. A login has no request id: a
  * remembered answer could give the token of one credential to the holder of another.
  */
-final class TokenOperations {
+public final class TokenOperations {
   private static final Duration USUAL_LIFETIME = Duration.ofHours(1);
   private static final Pattern ID = Pattern.compile("([0-9a-f]{32})?");
   private static final Pattern ISSUER = Pattern.compile("(issuers/[a-z0-9][a-z0-9-]{0,62})?");
 
   private TokenOperations() {}
 
-  static void declare(Operations to) {
+  /** What these operations use on the node that takes the request. */
+  public record Dependencies(Materials materials, Queries queries) {}
+
+  public static OperationGroup<Dependencies> group() {
+    OperationGroup<Dependencies> to = new OperationGroup<>();
     to.add(
         CreateTokenRequest.getDefaultInstance(),
         CreateTokenResponse.getDefaultInstance(),
@@ -70,16 +76,18 @@ final class TokenOperations {
         RevokeTokensRequest.getDefaultInstance(),
         RevokeTokensResponse.getDefaultInstance(),
         new RevokeAll());
+    return to;
   }
 
-  private static Operations.Reply<ListTokensResponse> list(ListTokensRequest request) {
+  private static OperationGroup.Reply<ListTokensResponse, Dependencies> list(
+      ListTokensRequest request) {
     TokenFilter filter = filter(request.getIssuer(), request.getPrincipal());
     PageRequest asked = PageRequest.of(request, request.getPageSize(), request.getPageToken());
     String after = asked.afterId();
-    return (sight, workshop) -> {
+    return (sight, deps) -> {
       Page<LoginToken, io.quorumkeep.v1.Token> page =
           asked.of(
-              workshop.queries().tokens(filter, after, asked.size() + 1), TokenOperations::message);
+              deps.queries().tokens(filter, after, asked.size() + 1), TokenOperations::message);
       return ListTokensResponse.newBuilder()
           .addAllTokens(page.messages())
           .setNextPageToken(page.next(LoginToken::id))
@@ -134,17 +142,18 @@ final class TokenOperations {
   }
 
   /** Draws the token. The log gets only its digest. */
-  private static final class Create implements Operation<CreateTokenRequest, CreateTokenResponse> {
+  private static final class Create
+      implements Operation<CreateTokenRequest, CreateTokenResponse, Dependencies> {
     @Override
-    public CreateTokenRequest complete(CreateTokenRequest request, Workshop workshop) {
+    public CreateTokenRequest complete(CreateTokenRequest request, Dependencies deps) {
       try (SecretBytes token =
-          workshop.materials().randomBytes(LoginSecrets.RANDOM_BYTES, LoginSecrets::token)) {
+          deps.materials().randomBytes(LoginSecrets.RANDOM_BYTES, LoginSecrets::token)) {
         return request.toBuilder().setSecret(token.lend(ByteString::copyFrom)).build();
       }
     }
 
     @Override
-    public Settled settle(CreateTokenRequest request, Workshop workshop, @Nullable Reason refused) {
+    public Settled settle(CreateTokenRequest request, Dependencies deps, @Nullable Reason refused) {
       try (SecretBytes token = SecretBytes.takeOwnership(request.getSecret().toByteArray())) {
         return Settled.ofNonce(new Digest(token.lend(LoginSecrets::digest)), null);
       }
@@ -160,7 +169,7 @@ final class TokenOperations {
 
     @Override
     public CompletableFuture<CreateTokenResponse> answer(
-        CreateTokenRequest request, Outcome outcome, Workshop workshop) {
+        CreateTokenRequest request, Outcome outcome, Dependencies deps) {
       return CompletableFuture.completedFuture(
           Operations.showing(CreateTokenResponse.getDefaultInstance(), outcome).toBuilder()
               .setSecret(request.getSecret())
@@ -169,7 +178,7 @@ final class TokenOperations {
   }
 
   private static final class RevokeAll
-      implements Operation<RevokeTokensRequest, RevokeTokensResponse> {
+      implements Operation<RevokeTokensRequest, RevokeTokensResponse, Dependencies> {
     @Override
     public Intent.Change read(RevokeTokensRequest request, Settled settled) {
       var unused = ReplicatedFields.reason(request.getReason());
@@ -183,7 +192,7 @@ final class TokenOperations {
 
     @Override
     public CompletableFuture<RevokeTokensResponse> answer(
-        RevokeTokensRequest request, Outcome outcome, Workshop workshop) {
+        RevokeTokensRequest request, Outcome outcome, Dependencies deps) {
       RevokedTokens revoked = (RevokedTokens) Objects.requireNonNull(outcome.resource());
       return CompletableFuture.completedFuture(
           RevokeTokensResponse.newBuilder().setRevokedTokens(revoked.count()).build());

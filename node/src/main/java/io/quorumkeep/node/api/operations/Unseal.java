@@ -12,7 +12,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 
 /** Takes one share of the unseal key. */
-final class Unseal implements LocalOperation<UnsealRequest, UnsealResponse> {
+final class Unseal
+    implements LocalOperation<UnsealRequest, UnsealResponse, SealOperations.Dependencies> {
   /** No grant is checked, and one false share makes the nodes forget the true ones. */
   @Override
   public boolean needsCertificate() {
@@ -21,9 +22,8 @@ final class Unseal implements LocalOperation<UnsealRequest, UnsealResponse> {
 
   @Override
   public CompletableFuture<Done<UnsealRequest, UnsealResponse>> answerHere(
-      UnsealRequest request, Workshop workshop) {
-    return workshop
-        .shares()
+      UnsealRequest request, SealOperations.Dependencies deps) {
+    return deps.shares()
         .enter(request.getShare().toByteArray())
         .handle(
             (entered, failure) -> {
@@ -31,7 +31,7 @@ final class Unseal implements LocalOperation<UnsealRequest, UnsealResponse> {
                 throw refusal(failure);
               }
               UnsealResponse answer =
-                  UnsealResponse.newBuilder().setStatus(status(workshop.shares())).build();
+                  UnsealResponse.newBuilder().setStatus(status(deps.shares())).build();
               return new Done<>(
                   answer,
                   entered.number() == 0

@@ -1,0 +1,112 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorumkeep.node.api.operations;
+
+import com.google.protobuf.Message;
+import io.quorumkeep.node.domain.batch.Intent;
+import io.quorumkeep.node.domain.batch.Outcome;
+import io.quorumkeep.node.domain.batch.Settled;
+import io.quorumkeep.node.domain.governance.Sight;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
+
+/**
+ * The operations of one service. The state machine reads requests with them as they are. To serve
+ * them, a node binds the group to its dependencies in an {@link OperationRouter}.
+ *
+ * @param <D> all that these operations can reach
+ */
+public final class OperationGroup<D> {
+  private final List<Declaration<?, ?, D>> declarations = new ArrayList<>();
+
+  /** For operations that need only the request and its outcome. */
+  public enum NoDependencies {
+    INSTANCE
+  }
+
+  record Declaration<Q extends Message, A extends Message, D>(
+      Q request, A answer, Operation<Q, A, D> operation) {}
+
+  OperationGroup() {}
+
+  List<Declaration<?, ?, D>> declarations() {
+    return declarations;
+  }
+
+  /**
+   * Declares an operation.
+   *
+   * @param request the default instance of its request message
+   * @param answer the default instance of its answer
+   */
+  <Q extends Message, A extends Message> void add(
+      Q request, A answer, Operation<Q, A, D> operation) {
+    declarations.add(new Declaration<>(request, answer, operation));
+  }
+
+  /** Declares a change whose answer shows what was changed. */
+  <Q extends Message, A extends Message> void change(
+      Q request, A answer, Function<Q, Intent.Change> read) {
+    add(request, answer, new Change<>(answer, read));
+  }
+
+  /**
+   * Declares a question, which changes nothing.
+   *
+   * @param read reads the fields of the request, checks them, and says how it is answered: on a
+   *     thread that may read rows
+   */
+  <Q extends Message, A extends Message> void question(
+      Q request, A answer, Function<Q, Reply<A, D>> read) {
+    Function<Q, Reply<CompletableFuture<A>, D>> completed =
+        asked -> {
+          Reply<A, D> reply = read.apply(asked);
+          return (sight, dependencies) ->
+              CompletableFuture.completedFuture(reply.to(sight, dependencies));
+        };
+    add(request, answer, new Question<>(completed, true));
+  }
+
+  /** As {@link #question}, for one that sees to its thread itself. */
+  <Q extends Message, A extends Message> void longQuestion(
+      Q request, A answer, Function<Q, Reply<CompletableFuture<A>, D>> read) {
+    add(request, answer, new Question<>(read, false));
+  }
+
+  /** Answers a question of somebody who was authorised. */
+  @FunctionalInterface
+  interface Reply<A, D> {
+    A to(Sight sight, D dependencies);
+  }
+
+  /** A change that needs nothing but its request. */
+  private record Change<Q extends Message, A extends Message, D>(
+      A answer, Function<Q, Intent.Change> read) implements Operation<Q, A, D> {
+    @Override
+    public Intent.Change read(Q request, Settled settled) {
+      return read.apply(request);
+    }
+
+    @Override
+    public CompletableFuture<A> answer(Q request, Outcome outcome, D dependencies) {
+      return CompletableFuture.completedFuture(Operations.showing(answer, outcome));
+    }
+  }
+
+  private record Question<Q extends Message, A extends Message, D>(
+      Function<Q, Reply<CompletableFuture<A>, D>> read, boolean answersFromStore)
+      implements Operation<Q, A, D> {
+    @Override
+    public Intent.Change read(Q request, Settled settled) {
+      var unused = read.apply(request);
+      return Intent.Read.FREE;
+    }
+
+    @Override
+    public CompletableFuture<A> answer(Q request, Outcome outcome, D dependencies) {
+      return read.apply(request).to(Objects.requireNonNull(outcome.sight()), dependencies);
+    }
+  }
+}
