@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorumkeep.node;
 
+import io.quorumkeep.common.DaemonThreads;
 import io.quorumkeep.node.api.DataLimits;
 import io.quorumkeep.node.api.Door;
 import io.quorumkeep.node.api.auth.Logins;
@@ -303,8 +304,7 @@ public final class Node implements AutoCloseable {
     return Executors.newFixedThreadPool(
         Runtime.getRuntime().availableProcessors(),
         task -> {
-          Thread thread = new Thread(task, "calculator-" + number.incrementAndGet());
-          thread.setDaemon(true);
+          Thread thread = DaemonThreads.create("calculator-" + number.incrementAndGet(), task);
           thread.setPriority(Thread.MIN_PRIORITY);
           return thread;
         });

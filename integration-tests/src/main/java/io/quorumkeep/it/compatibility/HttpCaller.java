@@ -4,8 +4,9 @@ package io.quorumkeep.it.compatibility;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.quorumkeep.audit.MerkleProofs;
+import io.quorumkeep.common.Hashing;
 import io.quorumkeep.tls.Pem;
+import io.quorumkeep.tls.TrustManagers;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -13,7 +14,6 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
-import java.security.KeyStore;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.ZoneOffset;
@@ -23,7 +23,7 @@ import java.util.Locale;
 import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
 import javax.net.ssl.SSLContext;
-import javax.net.ssl.TrustManagerFactory;
+import javax.net.ssl.TrustManager;
 
 /** Calls the HTTP plane of a node as clients of its three APIs do, without a certificate. */
 final class HttpCaller {
@@ -68,13 +68,9 @@ final class HttpCaller {
 
   private static SSLContext trusting(Path ca) {
     try {
-      KeyStore store = KeyStore.getInstance("PKCS12");
-      store.load(null, null);
-      store.setCertificateEntry("ca", Pem.certificates("CA", ca).get(0));
-      TrustManagerFactory trust = TrustManagerFactory.getInstance("PKIX");
-      trust.init(store);
+      TrustManager[] trust = TrustManagers.of(Pem.certificates("CA", ca));
       SSLContext tls = SSLContext.getInstance("TLSv1.3");
-      tls.init(null, trust.getTrustManagers(), null);
+      tls.init(null, trust, null);
       return tls;
     } catch (GeneralSecurityException | IOException e) {
       throw new IllegalStateException("cannot trust " + ca, e);
@@ -141,7 +137,7 @@ final class HttpCaller {
   }
 
   private static String sha256(String text) {
-    return HexFormat.of().formatHex(MerkleProofs.sha256(text.getBytes(UTF_8)));
+    return HexFormat.of().formatHex(Hashing.sha256(text.getBytes(UTF_8)));
   }
 
   private static byte[] hmac(byte[] key, String text) {

@@ -2,6 +2,7 @@
 package io.quorumkeep.it.simulation;
 
 import com.google.protobuf.Message;
+import io.quorumkeep.common.CompletionExceptions;
 import io.quorumkeep.node.Replica;
 import io.quorumkeep.node.api.Api;
 import io.quorumkeep.node.api.Computations;
@@ -50,7 +51,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -198,10 +198,7 @@ final class SimEdge {
   }
 
   private Reply failed(Throwable failure) {
-    Throwable cause = failure;
-    while (cause instanceof CompletionException && cause.getCause() != null) {
-      cause = cause.getCause();
-    }
+    Throwable cause = CompletionExceptions.unwrap(failure);
     if (cause instanceof RequestFailedException known) {
       return new Reply.Failed(known.failure());
     }

@@ -6,9 +6,9 @@ import static java.nio.charset.StandardCharsets.US_ASCII;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Message;
+import io.quorumkeep.common.CompletionExceptions;
 import io.quorumkeep.it.simulation.EventLoop.Scope;
 import io.quorumkeep.node.api.DoorException;
-import io.quorumkeep.node.api.ErrorStatus;
 import io.quorumkeep.node.api.auth.Authentication;
 import io.quorumkeep.node.api.auth.Identity;
 import io.quorumkeep.node.api.auth.IdentityException;
@@ -206,7 +206,7 @@ final class SimHolder {
 
   private void take(
       CompletableFuture<Decided> decided, String secret, @Nullable Throwable failure) {
-    Throwable cause = failure == null ? null : ErrorStatus.causeOf(failure);
+    Throwable cause = failure == null ? null : CompletionExceptions.unwrap(failure);
     if (cause == null) {
       decided.complete(new Decided(null, secret));
     } else if (cause instanceof IdentityException) {

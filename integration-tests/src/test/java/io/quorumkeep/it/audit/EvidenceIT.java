@@ -12,7 +12,6 @@ import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
-import io.quorumkeep.audit.MerkleProofs;
 import io.quorumkeep.audit.RecordProof;
 import io.quorumkeep.audit.SignedNote;
 import io.quorumkeep.audit.VerifierKey;
@@ -20,6 +19,7 @@ import io.quorumkeep.client.cli.InProcessCli;
 import io.quorumkeep.client.witness.FileCosigner;
 import io.quorumkeep.client.witness.Witness;
 import io.quorumkeep.client.witness.WitnessServer;
+import io.quorumkeep.common.Hashing;
 import io.quorumkeep.it.audit.BothVerifiers.Kind;
 import io.quorumkeep.node.SingleNode;
 import io.quorumkeep.node.audit.export.ChainName;
@@ -388,7 +388,7 @@ class EvidenceIT {
   }
 
   private static String sha256(String text) {
-    return hex(MerkleProofs.sha256(text.getBytes(UTF_8)));
+    return hex(Hashing.sha256(text.getBytes(UTF_8)));
   }
 
   private static String hex(byte[] bytes) {

@@ -3,10 +3,10 @@ package io.quorumkeep.it.compatibility;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorumkeep.audit.MerkleProofs;
 import io.quorumkeep.client.witness.FileCosigner;
 import io.quorumkeep.client.witness.Witness;
 import io.quorumkeep.client.witness.WitnessServer;
+import io.quorumkeep.common.Hashing;
 import io.quorumkeep.dev.cluster.ClusterOptions;
 import java.io.IOException;
 import java.io.InputStream;
@@ -48,7 +48,7 @@ final class ReleasedWitness implements AutoCloseable {
   void assertRemembers() throws IOException {
     String last = Files.readString(samples.resolve("evidence/witnessed"));
     byte[] origin = last.lines().findFirst().orElseThrow().getBytes(StandardCharsets.UTF_8);
-    String path = "/" + HexFormat.of().formatHex(MerkleProofs.sha256(origin)) + "/checkpoint";
+    String path = "/" + HexFormat.of().formatHex(Hashing.sha256(origin)) + "/checkpoint";
 
     try (InputStream served = server.address().resolve(path).toURL().openStream()) {
       assertThat(new String(served.readAllBytes(), StandardCharsets.UTF_8)).isEqualTo(last);

@@ -8,13 +8,13 @@ import com.google.rpc.ErrorInfo;
 import com.google.rpc.RequestInfo;
 import com.google.rpc.RetryInfo;
 import com.google.rpc.Status;
+import io.quorumkeep.common.CompletionExceptions;
 import io.quorumkeep.node.api.operations.ErrorCatalog;
 import io.quorumkeep.node.api.operations.RefusedException;
 import io.quorumkeep.node.domain.Rejection;
 import io.quorumkeep.node.domain.RequestId;
 import io.quorumkeep.node.state.commit.RequestFailedException;
 import io.quorumkeep.node.state.commit.RequestFailure;
-import java.util.concurrent.CompletionException;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -31,7 +31,6 @@ public final class ErrorStatus {
   public static final String DOMAIN = "quorumkeep.io";
 
   private static final Logger log = LoggerFactory.getLogger(ErrorStatus.class);
-  private static final int MAX_CAUSES = 8;
 
   private ErrorStatus() {}
 
@@ -50,7 +49,7 @@ public final class ErrorStatus {
 
   /** Whatever was thrown while a request was served. */
   public static Status of(Throwable thrown, @Nullable RequestId requestId) {
-    Throwable cause = causeOf(thrown);
+    Throwable cause = CompletionExceptions.unwrap(thrown);
     if (cause instanceof DoorException known) {
       return known.status();
     }
@@ -93,19 +92,6 @@ public final class ErrorStatus {
           Any.pack(RequestInfo.newBuilder().setRequestId(requestId.toString()).build()));
     }
     return status.build();
-  }
-
-  /** What was thrown, without the exceptions that futures put around it. */
-  public static Throwable causeOf(Throwable thrown) {
-    Throwable cause = thrown;
-    for (int i = 0; i < MAX_CAUSES && cause instanceof CompletionException; i++) {
-      Throwable next = cause.getCause();
-      if (next == null) {
-        break;
-      }
-      cause = next;
-    }
-    return cause;
   }
 
   private static BadRequest violation(String field, String description) {

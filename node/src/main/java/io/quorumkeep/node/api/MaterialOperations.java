@@ -3,6 +3,7 @@ package io.quorumkeep.node.api;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.UnsafeByteOperations;
+import io.quorumkeep.common.Hashing;
 import io.quorumkeep.node.api.operations.ErrorCatalog;
 import io.quorumkeep.node.api.operations.KeyMessages;
 import io.quorumkeep.node.api.operations.KeyUsageMessages;
@@ -23,8 +24,6 @@ import io.quorumkeep.v1.ExportKeyResponse;
 import io.quorumkeep.v1.GenerateDataKeyPairRequest;
 import io.quorumkeep.v1.ImportMaterialRequest;
 import io.quorumkeep.v1.ImportMaterialResponse;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 
 /** How key material comes into the cluster and leaves it, always wrapped. */
 final class MaterialOperations {
@@ -79,15 +78,7 @@ final class MaterialOperations {
   private static ByteString fingerprint(KeyKind kind, SecretBytes material) {
     byte[] publicKey = kind.publicKey(material);
     return ByteString.copyFrom(
-        publicKey == null ? material.lend(MaterialOperations::sha256) : sha256(publicKey));
-  }
-
-  private static byte[] sha256(byte[] bytes) {
-    try {
-      return MessageDigest.getInstance("SHA-256").digest(bytes);
-    } catch (NoSuchAlgorithmException e) {
-      throw new IllegalStateException("every Java has SHA-256", e);
-    }
+        publicKey == null ? material.lend(Hashing::sha256) : Hashing.sha256(publicKey));
   }
 
   private static KeyAlgorithm recipient(ExportKeyRequest request) {

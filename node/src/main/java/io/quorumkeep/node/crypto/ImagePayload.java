@@ -1,11 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorumkeep.node.crypto;
 
+import io.quorumkeep.common.Hashing;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.Arrays;
 
 /**
@@ -104,16 +103,7 @@ public final class ImagePayload implements AutoCloseable {
 
   /** The commitment to a payload: its SHA-256, 32 bytes. */
   public static byte[] commitment(SecretBytes payload) {
-    return payload.lend(ImagePayload::sha256);
-  }
-
-  /** The SHA-256 of public bytes, such as an image: 32 bytes. */
-  public static byte[] sha256(byte[] bytes) {
-    try {
-      return MessageDigest.getInstance("SHA-256").digest(bytes);
-    } catch (NoSuchAlgorithmException e) {
-      throw new CryptoException("this JDK has no SHA-256", e);
-    }
+    return payload.lend(Hashing::sha256);
   }
 
   /** Which version the material is of. */

@@ -3,9 +3,8 @@ package io.quorumkeep.node.crypto;
 
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
+import io.quorumkeep.common.Hashing;
 import java.nio.ByteBuffer;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
 
 /**
@@ -41,11 +40,7 @@ public final class LoginSecrets {
 
   /** SHA-256, by which secrets are compared and tokens are known. */
   public static byte[] digest(byte[] secret) {
-    try {
-      return MessageDigest.getInstance("SHA-256").digest(secret);
-    } catch (NoSuchAlgorithmException e) {
-      throw new CryptoException("this JDK has no SHA-256", e);
-    }
+    return Hashing.sha256(secret);
   }
 
   /** The id of a token: the first half of its digest, in hexadecimal digits. */

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorumkeep.node.crypto;
 
+import io.quorumkeep.common.Hashing;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
-import java.security.MessageDigest;
 import java.util.Arrays;
 import java.util.HexFormat;
 import javax.crypto.Mac;
@@ -37,9 +37,8 @@ public final class SelfTest {
   }
 
   /** FIPS 180-4, the one-block example. */
-  private static void checkSha256() throws GeneralSecurityException {
-    byte[] digest =
-        MessageDigest.getInstance("SHA-256").digest("abc".getBytes(StandardCharsets.US_ASCII));
+  private static void checkSha256() {
+    byte[] digest = Hashing.sha256("abc".getBytes(StandardCharsets.US_ASCII));
     expect("SHA-256", "ba7816bf8f01cfea414140de5dae2223b00361a396177a9cb410ff61f20015ad", digest);
   }
 

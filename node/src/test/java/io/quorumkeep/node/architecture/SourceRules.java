@@ -3,6 +3,7 @@ package io.quorumkeep.node.architecture;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.regex.Pattern;
 
 /** What every source file keeps to. Each rule returns what breaks it, one line each. */
@@ -20,6 +21,15 @@ final class SourceRules {
   private static final Pattern OTHERS_HOME = Pattern.compile("(/ho" + "me/|/Us" + "ers/)[a-z]");
   private static final Pattern JQWIK = Pattern.compile("jq" + "wik");
   private static final Pattern OWN_POOL = Pattern.compile("new ThreadPool" + "Executor\\(");
+
+  /** Boilerplate, by the one production class that may contain it. */
+  private static final Map<String, Pattern> SHARED =
+      Map.of(
+          "Hashing", Pattern.compile("MessageDigest\\s*\\.getInstance\\(\\s*\"SHA-?256\""),
+          "DaemonThreads", Pattern.compile("\\.setDaemon\\(true\\)"),
+          "Fsync", Pattern.compile("\\bREAD\\)\\) \\{\\s*\\w+\\.force\\("),
+          "TrustManagers", Pattern.compile("\\.setCertificateEntry\\("),
+          "CompletionExceptions", Pattern.compile("instanceof CompletionException\\b"));
 
   private SourceRules() {}
 
@@ -56,7 +66,19 @@ final class SourceRules {
             at + " makes a pool whose bound depends on timing: use Workers");
       }
     }
+    if (!isTest) {
+      findCopies(broken, file, String.join("\n", lines));
+    }
     return broken;
+  }
+
+  private static void findCopies(List<String> broken, String file, String text) {
+    SHARED.forEach(
+        (owner, boilerplate) -> {
+          if (!file.startsWith("proto/common/") || !file.endsWith("/" + owner + ".java")) {
+            find(broken, boilerplate, text, file + " copies shared code: use " + owner);
+          }
+        });
   }
 
   /**

@@ -6,6 +6,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.Collections;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /**
  * The rules find what breaks them, so that the silence of {@link RepositoryTest} means something.
@@ -48,6 +50,23 @@ class SourceRulesTest {
         .endsWith("use Workers");
     assertThat(SourceRules.checkJava(MAIN, Collections.nCopies(501, LICENCE)))
         .containsExactly(MAIN + " has more than 500 lines");
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        "Hashing | MessageDigest.getInstance(\"SHA-256\")",
+        "DaemonThreads | thread.setDaemon(true);",
+        "Fsync | 'try (var entries = FileChannel.open(path, READ)) {\n entries.force(true);'",
+        "TrustManagers | store.setCertificateEntry(alias, ca);",
+        "CompletionExceptions | failure instanceof CompletionException"
+      })
+  void givenSharedCode_whenCopiedIntoProductionCode_thenFound(String owner, String code) {
+    assertThat(java(MAIN, LICENCE, code))
+        .containsExactly(MAIN + " copies shared code: use " + owner);
+    assertThat(java("proto/common/src/main/java/" + owner + ".java", LICENCE, code)).isEmpty();
+    assertThat(java(TEST, LICENCE, code)).isEmpty();
   }
 
   @Test

@@ -1,8 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorumkeep.audit;
 
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
+import io.quorumkeep.common.Hashing;
 import java.util.Arrays;
 import java.util.Iterator;
 import java.util.List;
@@ -16,15 +15,7 @@ public final class MerkleProofs {
 
   /** SHA-256 of all parts, one after the other. */
   public static byte[] sha256(byte[]... parts) {
-    try {
-      MessageDigest digest = MessageDigest.getInstance("SHA-256");
-      for (byte[] part : parts) {
-        digest.update(part);
-      }
-      return digest.digest();
-    } catch (NoSuchAlgorithmException e) {
-      throw new IllegalStateException("every Java has SHA-256", e);
-    }
+    return Hashing.sha256(parts);
   }
 
   /** Whether a tree has {@code entry} at this index. */

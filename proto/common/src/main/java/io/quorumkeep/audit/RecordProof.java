@@ -2,6 +2,7 @@
 package io.quorumkeep.audit;
 
 import com.google.protobuf.ByteString;
+import io.quorumkeep.common.Hashing;
 import io.quorumkeep.v1.RecordPath;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
@@ -69,7 +70,7 @@ public record RecordProof(
 
   /** The head of the chain after the record. */
   public byte[] head() {
-    return MerkleProofs.sha256(previousHead, MerkleProofs.sha256(canonical));
+    return Hashing.sha256(previousHead, Hashing.sha256(canonical));
   }
 
   /** Whether the path leads from the record to the root of a checkpoint that the caller trusts. */

@@ -3,6 +3,7 @@ package io.quorumkeep.audit;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.quorumkeep.common.Hashing;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
@@ -83,7 +84,7 @@ public record VerifierKey(String name, Type type, byte[] publicKey) {
 
   /** The number by which a signature names this key. */
   public int id() {
-    return ByteBuffer.wrap(MerkleProofs.sha256((name + "\n").getBytes(UTF_8), typed())).getInt();
+    return ByteBuffer.wrap(Hashing.sha256((name + "\n").getBytes(UTF_8), typed())).getInt();
   }
 
   /** The name and the type, for people. */

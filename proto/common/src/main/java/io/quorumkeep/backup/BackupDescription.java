@@ -1,9 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorumkeep.backup;
 
+import io.quorumkeep.common.Hashing;
 import java.nio.charset.StandardCharsets;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.time.DateTimeException;
 import java.time.Instant;
 import java.util.List;
@@ -104,14 +103,6 @@ public record BackupDescription(
 
   /** What the parts are bound to: the associated data of each of them. */
   public byte[] digest() {
-    return newSha256().digest(text().getBytes(StandardCharsets.UTF_8));
-  }
-
-  static MessageDigest newSha256() {
-    try {
-      return MessageDigest.getInstance("SHA-256");
-    } catch (NoSuchAlgorithmException e) {
-      throw new IllegalStateException("every Java platform has SHA-256", e);
-    }
+    return Hashing.sha256(text().getBytes(StandardCharsets.UTF_8));
   }
 }

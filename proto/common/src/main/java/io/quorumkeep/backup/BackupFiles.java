@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorumkeep.backup;
 
+import io.quorumkeep.common.Hashing;
 import java.io.BufferedInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -59,7 +60,7 @@ public record BackupFiles(Folder folder) {
 
   private static String digestLine(String text) {
     byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
-    return HEX.formatHex(BackupDescription.newSha256().digest(bytes)) + "\n";
+    return HEX.formatHex(Hashing.sha256(bytes)) + "\n";
   }
 
   /**
@@ -133,7 +134,7 @@ public record BackupFiles(Folder folder) {
   }
 
   private byte[] digest(String file, LongConsumer progress) {
-    MessageDigest sha256 = BackupDescription.newSha256();
+    MessageDigest sha256 = Hashing.newSha256();
     byte[] buffer = new byte[READ_BYTES];
     long total = 0;
     try (InputStream in = new DigestInputStream(folder.read(file), sha256)) {

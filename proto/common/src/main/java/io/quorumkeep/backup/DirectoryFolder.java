@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorumkeep.backup;
 
+import io.quorumkeep.common.Fsync;
 import java.io.FileOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -31,7 +32,7 @@ public record DirectoryFolder(Path path) implements Folder {
     Files.createDirectories(parent);
     Files.createDirectory(
         path, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
-    force(parent);
+    Fsync.force(parent);
   }
 
   /** Under another name until it is whole, because a power cut may leave an empty file. */
@@ -46,13 +47,7 @@ public record DirectoryFolder(Path path) implements Folder {
       throw e;
     }
     Files.move(part, path.resolve(file), StandardCopyOption.ATOMIC_MOVE);
-    force(path);
-  }
-
-  private static void force(Path directory) throws IOException {
-    try (FileChannel channel = FileChannel.open(directory, StandardOpenOption.READ)) {
-      channel.force(true);
-    }
+    Fsync.force(path);
   }
 
   @Override

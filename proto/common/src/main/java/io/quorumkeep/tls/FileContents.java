@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorumkeep.tls;
 
+import io.quorumkeep.common.Hashing;
 import java.security.GeneralSecurityException;
 import java.security.InvalidKeyException;
 import java.security.MessageDigest;
@@ -34,15 +35,11 @@ final class FileContents implements AutoCloseable {
 
   /** Differs if any byte of any file differs. */
   String fingerprint() {
-    try {
-      MessageDigest digest = MessageDigest.getInstance("SHA-256");
-      for (byte[] file : new byte[][] {certificate, privateKey, authorities}) {
-        digest.update(MessageDigest.getInstance("SHA-256").digest(file));
-      }
-      return HexFormat.of().formatHex(digest.digest());
-    } catch (GeneralSecurityException e) {
-      throw new IllegalStateException("every Java has SHA-256", e);
+    MessageDigest digest = Hashing.newSha256();
+    for (byte[] file : new byte[][] {certificate, privateKey, authorities}) {
+      digest.update(Hashing.sha256(file));
     }
+    return HexFormat.of().formatHex(digest.digest());
   }
 
   /** People keep the certificates of a file in any order: the own one is that of the key. */

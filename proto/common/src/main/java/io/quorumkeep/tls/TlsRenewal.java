@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorumkeep.tls;
 
+import io.quorumkeep.common.DaemonThreads;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.concurrent.Executors;
@@ -43,13 +44,7 @@ public final class TlsRenewal implements AutoCloseable {
       this.judged = seen;
       this.current = contents.identity();
     }
-    this.thread =
-        Executors.newSingleThreadScheduledExecutor(
-            task -> {
-              Thread daemon = new Thread(task, "tls-renewal");
-              daemon.setDaemon(true);
-              return daemon;
-            });
+    this.thread = Executors.newSingleThreadScheduledExecutor(DaemonThreads.factory("tls-renewal"));
   }
 
   /**

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorumkeep.audit;
 
-import static io.quorumkeep.audit.MerkleProofs.sha256;
+import static io.quorumkeep.common.Hashing.sha256;
 
 import java.util.ArrayList;
 import java.util.List;

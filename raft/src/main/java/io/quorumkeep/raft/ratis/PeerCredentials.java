@@ -7,15 +7,14 @@ import io.quorumkeep.tls.HandshakeCounts;
 import io.quorumkeep.tls.KeyExchange;
 import io.quorumkeep.tls.TlsIdentity;
 import io.quorumkeep.tls.TlsRenewal;
+import io.quorumkeep.tls.TrustManagers;
 import java.io.IOException;
 import java.security.GeneralSecurityException;
-import java.security.KeyStore;
 import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
 import java.util.List;
 import javax.net.ssl.SSLException;
 import javax.net.ssl.TrustManager;
-import javax.net.ssl.TrustManagerFactory;
 import javax.net.ssl.X509ExtendedTrustManager;
 import org.apache.ratis.thirdparty.io.grpc.netty.GrpcSslContexts;
 import org.apache.ratis.thirdparty.io.grpc.util.AdvancedTlsX509KeyManager;
@@ -141,15 +140,8 @@ final class PeerCredentials implements AutoCloseable {
 
   private static X509ExtendedTrustManager trusting(List<X509Certificate> authorities) {
     try {
-      KeyStore trusted = KeyStore.getInstance(KeyStore.getDefaultType());
-      trusted.load(null, null);
-      for (int i = 0; i < authorities.size(); i++) {
-        trusted.setCertificateEntry("ca-" + i, authorities.get(i));
-      }
-      TrustManagerFactory factory =
-          TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
-      factory.init(trusted);
-      for (TrustManager manager : factory.getTrustManagers()) {
+      TrustManager[] trust = TrustManagers.of(authorities);
+      for (TrustManager manager : trust) {
         if (manager instanceof X509ExtendedTrustManager extended) {
           return extended;
         }

@@ -2,6 +2,7 @@
 package io.quorumkeep.raft.ratis;
 
 import com.google.protobuf.ByteString;
+import io.quorumkeep.common.DaemonThreads;
 import io.quorumkeep.raft.HaltPolicy;
 import io.quorumkeep.raft.LogHistory;
 import io.quorumkeep.raft.LogPosition;
@@ -321,13 +322,7 @@ public final class RatisNode implements RaftNode {
 
   /** Two threads, because closing a dead connection can take seconds. */
   private static ScheduledExecutorService newBackground(PeerId self) {
-    return Executors.newScheduledThreadPool(
-        2,
-        task -> {
-          Thread thread = new Thread(task, self + "-raft-background");
-          thread.setDaemon(true);
-          return thread;
-        });
+    return Executors.newScheduledThreadPool(2, DaemonThreads.factory(self + "-raft-background"));
   }
 
   static HighWaterMark openMark(RaftSettings settings) throws IOException {

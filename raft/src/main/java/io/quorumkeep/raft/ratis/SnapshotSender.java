@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorumkeep.raft.ratis;
 
+import io.quorumkeep.common.DaemonThreads;
 import java.util.UUID;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
@@ -52,10 +53,8 @@ final class SnapshotSender {
   void begin(SnapshotInfo snapshot) {
     if (!busy) {
       busy = true;
-      Thread thread =
-          new Thread(() -> run(snapshot), appender.getFollower().getName() + "-snapshot");
-      thread.setDaemon(true);
-      thread.start();
+      DaemonThreads.create(appender.getFollower().getName() + "-snapshot", () -> run(snapshot))
+          .start();
     }
   }
 

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorumkeep.raft.ratis;
 
+import io.quorumkeep.common.DaemonThreads;
 import io.quorumkeep.raft.LogHistory;
 import io.quorumkeep.raft.ReplicatedStateMachine;
 import io.quorumkeep.raft.ratis.Checkpoints.Checkpoint;
@@ -60,12 +61,7 @@ final class SnapshotWork implements AutoCloseable {
     this.log = log;
     this.halt = halt;
     this.thread =
-        Executors.newSingleThreadScheduledExecutor(
-            task -> {
-              Thread worker = new Thread(task, "raft-snapshots");
-              worker.setDaemon(true);
-              return worker;
-            });
+        Executors.newSingleThreadScheduledExecutor(DaemonThreads.factory("raft-snapshots"));
   }
 
   /** Begins to look at what the leader sends, and at what is on disk. */

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorumkeep.raft.snapshot;
 
+import io.quorumkeep.common.Hashing;
 import io.quorumkeep.raft.LogPosition;
 import io.quorumkeep.raft.snapshot.SnapshotManifest.FileDigest;
 import io.quorumkeep.raft.storage.DurableDirectories;
@@ -259,7 +260,7 @@ public record SnapshotDirectory(Path path) {
   }
 
   private FileDigest digest(Path file, Runnable pace) {
-    MessageDigest sha256 = SnapshotManifest.newSha256();
+    MessageDigest sha256 = Hashing.newSha256();
     byte[] buffer = new byte[READ_BYTES];
     long size = 0;
     try (InputStream in = Files.newInputStream(file)) {

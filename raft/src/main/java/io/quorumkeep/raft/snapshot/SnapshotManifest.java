@@ -1,11 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorumkeep.raft.snapshot;
 
+import io.quorumkeep.common.Hashing;
 import io.quorumkeep.raft.LogPosition;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
@@ -157,14 +156,6 @@ public record SnapshotManifest(
   }
 
   private static String sha256(String text) {
-    return HEX.formatHex(newSha256().digest(text.getBytes(StandardCharsets.UTF_8)));
-  }
-
-  static MessageDigest newSha256() {
-    try {
-      return MessageDigest.getInstance("SHA-256");
-    } catch (NoSuchAlgorithmException e) {
-      throw new IllegalStateException("every Java platform has SHA-256", e);
-    }
+    return HEX.formatHex(Hashing.sha256(text.getBytes(StandardCharsets.UTF_8)));
   }
 }

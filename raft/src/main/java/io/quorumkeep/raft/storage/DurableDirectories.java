@@ -1,14 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorumkeep.raft.storage;
 
+import io.quorumkeep.common.Fsync;
 import io.quorumkeep.raft.StartRefusedException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Set;
@@ -60,8 +59,8 @@ public final class DurableDirectories {
 
   /** Forces the entries of a directory to disk. */
   public static void force(Path directory) {
-    try (FileChannel channel = FileChannel.open(directory, StandardOpenOption.READ)) {
-      channel.force(true);
+    try {
+      Fsync.force(directory);
     } catch (IOException e) {
       throw new UncheckedIOException("cannot force the directory " + directory, e);
     }

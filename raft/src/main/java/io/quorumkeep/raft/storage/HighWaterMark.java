@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorumkeep.raft.storage;
 
+import io.quorumkeep.common.DaemonThreads;
 import io.quorumkeep.raft.LogPosition;
 import io.quorumkeep.raft.StartRefusedException;
 import java.io.IOException;
@@ -51,12 +52,7 @@ public final class HighWaterMark implements AutoCloseable {
     this.sequence = last.sequence();
     this.position = last.position();
     this.forcer =
-        Executors.newSingleThreadScheduledExecutor(
-            task -> {
-              Thread thread = new Thread(task, "high-water-mark");
-              thread.setDaemon(true);
-              return thread;
-            });
+        Executors.newSingleThreadScheduledExecutor(DaemonThreads.factory("high-water-mark"));
   }
 
   /**

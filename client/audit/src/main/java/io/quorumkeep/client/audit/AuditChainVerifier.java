@@ -2,8 +2,8 @@
 package io.quorumkeep.client.audit;
 
 import com.google.protobuf.ByteString;
+import io.quorumkeep.common.Hashing;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
 import java.util.Optional;
 
@@ -23,7 +23,7 @@ public final class AuditChainVerifier {
   /** The head before record 1. */
   private static final ByteString GENESIS = ByteString.copyFrom(new byte[HEAD_BYTES]);
 
-  private final MessageDigest sha256 = newSha256();
+  private final MessageDigest sha256 = Hashing.newSha256();
   private ByteString head = GENESIS;
   private long records;
   private long firstSequence;
@@ -156,13 +156,5 @@ public final class AuditChainVerifier {
     return computed.equals(claimed.record().getChainHead())
         ? Optional.empty()
         : Optional.of("its fields do not lead to its head: it was changed");
-  }
-
-  private static MessageDigest newSha256() {
-    try {
-      return MessageDigest.getInstance("SHA-256");
-    } catch (NoSuchAlgorithmException e) {
-      throw new IllegalStateException("every Java platform has SHA-256", e);
-    }
   }
 }

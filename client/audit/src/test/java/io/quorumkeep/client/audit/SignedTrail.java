@@ -4,12 +4,12 @@ package io.quorumkeep.client.audit;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.quorumkeep.audit.Checkpoint;
-import io.quorumkeep.audit.MerkleProofs;
 import io.quorumkeep.audit.NoteText;
 import io.quorumkeep.audit.RecordProof;
 import io.quorumkeep.audit.ReferenceTree;
 import io.quorumkeep.audit.SignedNote;
 import io.quorumkeep.audit.VerifierKey;
+import io.quorumkeep.common.Hashing;
 import java.time.Instant;
 import java.util.List;
 import org.bouncycastle.crypto.CryptoException;
@@ -55,7 +55,7 @@ public record SignedTrail(String origin, int keyVersion, List<ClaimedRecord> rec
         tree(size).root(),
         sequence,
         head(sequence),
-        MerkleProofs.sha256(head(sequence)),
+        Hashing.sha256(head(sequence)),
         Instant.parse("2030-01-01T00:00:00Z").plusSeconds(size));
   }
 
@@ -101,7 +101,7 @@ public record SignedTrail(String origin, int keyVersion, List<ClaimedRecord> rec
   }
 
   private byte[] seed() {
-    return MerkleProofs.sha256((origin + keyVersion).getBytes(UTF_8));
+    return Hashing.sha256((origin + keyVersion).getBytes(UTF_8));
   }
 
   private Ed25519PrivateKeyParameters ed25519() {

@@ -1,11 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorumkeep.client.recovery;
 
+import io.quorumkeep.common.Hashing;
 import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.function.Function;
@@ -90,7 +89,7 @@ public final class OpenedImage implements AutoCloseable {
 
   /** SHA-256 of the payload in lower-case hexadecimal: the cluster has it on record. */
   public String commitment() {
-    return HexFormat.of().formatHex(sha256(open()));
+    return HexFormat.of().formatHex(Hashing.sha256(open()));
   }
 
   /**
@@ -116,7 +115,7 @@ public final class OpenedImage implements AutoCloseable {
 
   /** SHA-256 of public bytes, such as an image, in lower-case hexadecimal. */
   public static String digestOf(byte[] bytes) {
-    return HexFormat.of().formatHex(sha256(bytes));
+    return HexFormat.of().formatHex(Hashing.sha256(bytes));
   }
 
   private byte[] open() {
@@ -134,13 +133,5 @@ public final class OpenedImage implements AutoCloseable {
     byte[] bytes = new byte[length];
     in.get(bytes);
     return new String(bytes, StandardCharsets.UTF_8);
-  }
-
-  private static byte[] sha256(byte[] bytes) {
-    try {
-      return MessageDigest.getInstance("SHA-256").digest(bytes);
-    } catch (NoSuchAlgorithmException e) {
-      throw new IllegalStateException("every JDK has SHA-256", e);
-    }
   }
 }

@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorumkeep.client.recovery;
 
+import io.quorumkeep.common.Hashing;
 import io.quorumkeep.text.PemBlock;
 import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -176,12 +176,8 @@ final class RecoveryShare {
   }
 
   private static byte[] check(byte[] bytes, int end) {
-    try {
-      MessageDigest digest = MessageDigest.getInstance("SHA-256");
-      digest.update(bytes, 0, end);
-      return Arrays.copyOf(digest.digest(), CHECK_BYTES);
-    } catch (NoSuchAlgorithmException e) {
-      throw new IllegalStateException("every JDK has SHA-256", e);
-    }
+    MessageDigest digest = Hashing.newSha256();
+    digest.update(bytes, 0, end);
+    return Arrays.copyOf(digest.digest(), CHECK_BYTES);
   }
 }

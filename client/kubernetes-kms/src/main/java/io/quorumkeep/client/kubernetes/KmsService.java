@@ -8,6 +8,7 @@ import io.grpc.stub.ServerCallStreamObserver;
 import io.grpc.stub.StreamObserver;
 import io.quorumkeep.client.QuorumkeepException;
 import io.quorumkeep.client.server.Workers;
+import io.quorumkeep.common.CompletionExceptions;
 import io.quorumkeep.kubernetes.v2.DecryptSeedRequest;
 import io.quorumkeep.kubernetes.v2.DecryptedSeed;
 import io.quorumkeep.kubernetes.v2.EncryptSeedRequest;
@@ -17,7 +18,6 @@ import io.quorumkeep.kubernetes.v2.ProviderStatus;
 import io.quorumkeep.kubernetes.v2.ProviderStatusRequest;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
@@ -104,7 +104,7 @@ final class KmsService extends KeyManagementServiceGrpc.KeyManagementServiceImpl
   }
 
   private static Status statusOf(Throwable thrown) {
-    Throwable failure = thrown instanceof CompletionException ? thrown.getCause() : thrown;
+    Throwable failure = CompletionExceptions.unwrap(thrown);
     if (failure instanceof QuorumkeepException refusal) {
       return Status.Code.valueOf(refusal.code().name())
           .toStatus()

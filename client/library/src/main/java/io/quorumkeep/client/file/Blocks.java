@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorumkeep.client.file;
 
+import io.quorumkeep.common.DaemonThreads;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.InterruptedIOException;
@@ -57,8 +58,7 @@ final class Blocks {
   void convert(Supplier<Conversion> conversions) throws IOException {
     List<Thread> others = new ArrayList<>();
     for (int i = 1; i < Math.min(MOST_THREADS, Runtime.getRuntime().availableProcessors()); i++) {
-      Thread other = new Thread(() -> work(conversions), "quorumkeep-file-" + i);
-      other.setDaemon(true);
+      Thread other = DaemonThreads.create("quorumkeep-file-" + i, () -> work(conversions));
       other.start();
       others.add(other);
     }

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorumkeep.client.file;
 
+import io.quorumkeep.common.Hashing;
 import java.io.ByteArrayOutputStream;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
@@ -10,8 +11,6 @@ import java.io.InputStream;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 
 /**
  * The beginning of an encrypted file: "QKF1", then the name of the key version and the key of the
@@ -60,9 +59,7 @@ record FileHeader(String keyVersion, byte[] fileKey) {
   /** What binds each segment to this header. */
   byte[] hash() {
     try {
-      return MessageDigest.getInstance("SHA-256").digest(encoded());
-    } catch (NoSuchAlgorithmException e) {
-      throw new IllegalStateException("every Java has SHA-256", e);
+      return Hashing.sha256(encoded());
     } catch (IOException e) {
       throw new UncheckedIOException("memory cannot be written", e);
     }

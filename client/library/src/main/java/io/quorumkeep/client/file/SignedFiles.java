@@ -7,10 +7,10 @@ import io.quorumkeep.client.QuorumkeepClient;
 import io.quorumkeep.client.QuorumkeepException;
 import io.quorumkeep.client.Signature;
 import io.quorumkeep.client.VersionedPublicKey;
+import io.quorumkeep.common.Hashing;
 import java.io.IOException;
 import java.io.InputStream;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
 import java.util.function.LongConsumer;
 
@@ -71,18 +71,14 @@ public final class SignedFiles {
   }
 
   private static String digest(InputStream in, LongConsumer progress) throws IOException {
-    try {
-      MessageDigest digest = MessageDigest.getInstance("SHA-256");
-      byte[] piece = new byte[PIECE_BYTES];
-      long bytes = 0;
-      for (int length = in.read(piece); length >= 0; length = in.read(piece)) {
-        digest.update(piece, 0, length);
-        bytes += length;
-        progress.accept(bytes);
-      }
-      return HexFormat.of().formatHex(digest.digest());
-    } catch (NoSuchAlgorithmException e) {
-      throw new IllegalStateException("every Java has SHA-256", e);
+    MessageDigest digest = Hashing.newSha256();
+    byte[] piece = new byte[PIECE_BYTES];
+    long bytes = 0;
+    for (int length = in.read(piece); length >= 0; length = in.read(piece)) {
+      digest.update(piece, 0, length);
+      bytes += length;
+      progress.accept(bytes);
     }
+    return HexFormat.of().formatHex(digest.digest());
   }
 }

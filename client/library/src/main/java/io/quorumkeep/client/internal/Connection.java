@@ -8,6 +8,7 @@ import io.grpc.netty.shaded.io.grpc.netty.NettyChannelBuilder;
 import io.quorumkeep.client.ErrorCode;
 import io.quorumkeep.client.Failure;
 import io.quorumkeep.client.QuorumkeepException;
+import io.quorumkeep.common.DaemonThreads;
 import io.quorumkeep.tls.TlsFiles;
 import java.time.Duration;
 import java.util.List;
@@ -59,13 +60,7 @@ public final class Connection implements AutoCloseable {
     this.maxAttempts = maxAttempts;
     this.callbacks = callbacks;
     this.timer =
-        new ScheduledThreadPoolExecutor(
-            1,
-            task -> {
-              Thread thread = new Thread(task, "quorumkeep-client-timer");
-              thread.setDaemon(true);
-              return thread;
-            });
+        new ScheduledThreadPoolExecutor(1, DaemonThreads.factory("quorumkeep-client-timer"));
   }
 
   /**

@@ -5,12 +5,12 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.quorumkeep.audit.Checkpoint;
-import io.quorumkeep.audit.MerkleProofs;
 import io.quorumkeep.audit.NoteText;
 import io.quorumkeep.audit.RecordProof;
 import io.quorumkeep.audit.SignedNote;
 import io.quorumkeep.client.audit.CanonicalEncoding;
 import io.quorumkeep.client.audit.TrustedKeys;
+import io.quorumkeep.common.Hashing;
 import io.quorumkeep.v1.AuditRecord;
 import java.io.ByteArrayOutputStream;
 import java.util.ArrayDeque;
@@ -23,8 +23,9 @@ import java.util.List;
 import java.util.regex.Pattern;
 
 /**
- * The file of a report, taken apart as docs/guides/report.md describes. This knows no format: each has an
- * anchor line where it does no harm, and the proofs stand before it in lines of the same form.
+ * The file of a report, taken apart as docs/guides/report.md describes. This knows no format: each
+ * has an anchor line where it does no harm, and the proofs stand before it in lines of the same
+ * form.
  */
 public final class SignedReport {
   /** No file of a report is longer. */
@@ -104,7 +105,7 @@ public final class SignedReport {
   }
 
   static String digest(byte[] bytes) {
-    return HexFormat.of().formatHex(MerkleProofs.sha256(bytes));
+    return HexFormat.of().formatHex(Hashing.sha256(bytes));
   }
 
   byte[] file() {

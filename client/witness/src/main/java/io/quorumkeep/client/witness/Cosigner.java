@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorumkeep.client.witness;
 
-import io.quorumkeep.audit.MerkleProofs;
 import io.quorumkeep.audit.VerifierKey;
+import io.quorumkeep.common.Hashing;
 import java.io.IOException;
 import java.util.HexFormat;
 import org.jspecify.annotations.Nullable;
@@ -21,7 +21,7 @@ public interface Cosigner {
    *     for one witness
    */
   default VerifierKey verifierKey(@Nullable String name) {
-    String derived = "witness-" + HexFormat.of().formatHex(MerkleProofs.sha256(publicKey()), 0, 6);
+    String derived = "witness-" + HexFormat.of().formatHex(Hashing.sha256(publicKey()), 0, 6);
     return VerifierKey.ofDer(
         name == null ? derived : name, VerifierKey.Type.COSIGNATURE, publicKey());
   }

@@ -4,10 +4,10 @@ package io.quorumkeep.client.witness;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.nio.file.StandardOpenOption.CREATE;
 import static java.nio.file.StandardOpenOption.CREATE_NEW;
-import static java.nio.file.StandardOpenOption.READ;
 import static java.nio.file.StandardOpenOption.WRITE;
 
 import io.quorumkeep.audit.SignedNote;
+import io.quorumkeep.common.Fsync;
 import java.io.Closeable;
 import java.io.IOException;
 import java.io.InputStream;
@@ -57,7 +57,7 @@ final class WitnessDirectory implements CheckpointMemory, Closeable {
     if (parent != null && !Files.isDirectory(directory)) {
       create(parent);
       Files.createDirectories(directory);
-      force(parent);
+      Fsync.force(parent);
     }
   }
 
@@ -108,13 +108,7 @@ final class WitnessDirectory implements CheckpointMemory, Closeable {
       file.force(true);
     }
     Files.move(part, path.resolve(name), StandardCopyOption.ATOMIC_MOVE);
-    force(path);
-  }
-
-  private static void force(Path directory) throws IOException {
-    try (FileChannel entries = FileChannel.open(directory, READ)) {
-      entries.force(true);
-    }
+    Fsync.force(path);
   }
 
   @Override

@@ -4,8 +4,8 @@ package io.quorumkeep.client.witness;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.quorumkeep.audit.Checkpoint;
-import io.quorumkeep.audit.MerkleProofs;
 import io.quorumkeep.audit.SignedNote;
+import io.quorumkeep.common.Hashing;
 import java.io.IOException;
 import java.util.HexFormat;
 
@@ -26,7 +26,7 @@ public record Witnessed(Checkpoint checkpoint, SignedNote note) {
   }
 
   static String hashOf(String origin) {
-    return HexFormat.of().formatHex(MerkleProofs.sha256(origin.getBytes(UTF_8)));
+    return HexFormat.of().formatHex(Hashing.sha256(origin.getBytes(UTF_8)));
   }
 
   /** How the protocol names the cluster. */

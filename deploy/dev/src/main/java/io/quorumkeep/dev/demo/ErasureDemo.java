@@ -8,6 +8,7 @@ import io.quorumkeep.client.admin.QuorumkeepAdmin;
 import io.quorumkeep.client.admin.Times;
 import io.quorumkeep.client.recovery.OpenedImage;
 import io.quorumkeep.client.recovery.RecoveryKey;
+import io.quorumkeep.common.Hashing;
 import io.quorumkeep.dev.cluster.LocalCluster;
 import io.quorumkeep.dev.cluster.Requests;
 import io.quorumkeep.v1.ArchiveImage;
@@ -30,7 +31,6 @@ import io.quorumkeep.v1.RevocationReason;
 import io.quorumkeep.v1.VerifyImageRequest;
 import java.nio.file.Path;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -277,14 +277,6 @@ final class ErasureDemo {
   }
 
   private static byte[] fingerprintOf(RetrievedKey key) {
-    return key.mapMaterial(ErasureDemo::sha256);
-  }
-
-  private static byte[] sha256(byte[] material) {
-    try {
-      return MessageDigest.getInstance("SHA-256").digest(material);
-    } catch (NoSuchAlgorithmException e) {
-      throw new IllegalStateException("this Java has no SHA-256", e);
-    }
+    return key.mapMaterial(Hashing::sha256);
   }
 }

@@ -6,10 +6,9 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import com.nimbusds.jose.JOSEException;
 import com.nimbusds.jose.jwk.JWK;
 import com.nimbusds.jwt.SignedJWT;
+import io.quorumkeep.common.Hashing;
 import io.quorumkeep.node.api.auth.IdentityException;
 import io.quorumkeep.node.state.commit.Payloads;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -76,11 +75,7 @@ final class SignatureChecks {
   }
 
   private static String digest(SignedJWT token) {
-    try {
-      byte[] text = token.getParsedString().getBytes(UTF_8);
-      return HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(text));
-    } catch (NoSuchAlgorithmException e) {
-      throw new IllegalStateException("every Java has SHA-256", e);
-    }
+    byte[] text = token.getParsedString().getBytes(UTF_8);
+    return HexFormat.of().formatHex(Hashing.sha256(text));
   }
 }

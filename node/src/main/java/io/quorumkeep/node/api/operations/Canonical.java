@@ -4,11 +4,11 @@ package io.quorumkeep.node.api.operations;
 import com.google.protobuf.CodedOutputStream;
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Message;
+import io.quorumkeep.common.Hashing;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.List;
 
 /** Messages in the one form that the same fields always have, whoever wrote them. */
@@ -43,17 +43,10 @@ public final class Canonical {
         asked.clearField(field);
       }
     }
-    try {
-      MessageDigest sha256 = MessageDigest.getInstance("SHA-256");
-      sha256.update(
-          request
-              .getDescriptorForType()
-              .getName()
-              .getBytes(java.nio.charset.StandardCharsets.UTF_8));
-      long hash = ByteBuffer.wrap(sha256.digest(bytesOf(asked.build()))).getLong();
-      return hash == 0 ? 1 : hash;
-    } catch (NoSuchAlgorithmException e) {
-      throw new IllegalStateException("every JDK has SHA-256", e);
-    }
+    MessageDigest sha256 = Hashing.newSha256();
+    sha256.update(
+        request.getDescriptorForType().getName().getBytes(java.nio.charset.StandardCharsets.UTF_8));
+    long hash = ByteBuffer.wrap(sha256.digest(bytesOf(asked.build()))).getLong();
+    return hash == 0 ? 1 : hash;
   }
 }

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorumkeep.node.api.operations;
 
+import io.quorumkeep.common.CompletionExceptions;
 import io.quorumkeep.node.domain.batch.Intent;
 import io.quorumkeep.node.domain.batch.Settled;
 import io.quorumkeep.node.keys.unseal.ShareEntry;
@@ -52,7 +53,7 @@ final class Unseal
   }
 
   private static RuntimeException refusal(Throwable failure) {
-    Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
+    Throwable cause = CompletionExceptions.unwrap(failure);
     return cause instanceof ShareRefusedException refused
         ? RefusedException.ofField(
             ErrorCatalog.INVALID_ARGUMENT, "share", String.valueOf(refused.getMessage()))

@@ -4,6 +4,7 @@ package io.quorumkeep.node.audit.checkpoint;
 import io.quorumkeep.audit.Checkpoint;
 import io.quorumkeep.audit.SignedNote;
 import io.quorumkeep.audit.VerifierKey;
+import io.quorumkeep.common.CompletionExceptions;
 import io.quorumkeep.node.audit.witness.RemoteWitness;
 import io.quorumkeep.node.audit.witness.RemoteWitness.Answer;
 import io.quorumkeep.node.domain.checkpoint.AuditTree;
@@ -17,7 +18,6 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -276,7 +276,7 @@ final class WitnessLink {
 
   /** The words for how a call ended. A failure is logged unless it is the same as before. */
   private String told(@Nullable Throwable failure, String before) {
-    Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
+    Throwable cause = failure == null ? null : CompletionExceptions.unwrap(failure);
     String why = cause instanceof IllegalStateException ? cause.getMessage() : "" + cause;
     String now = cause == null ? "" : "the witness " + key().name() + " cannot be used: " + why;
     if (!now.isEmpty() && !now.equals(before)) {

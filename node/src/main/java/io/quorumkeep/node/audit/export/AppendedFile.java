@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorumkeep.node.audit.export;
 
+import io.quorumkeep.common.Fsync;
 import io.quorumkeep.node.audit.export.SinkException.Kind;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
@@ -64,10 +65,7 @@ record AppendedFile(Path path, FileChannel content, FileChannel end, Object iden
 
   /** Forces to disk that a file was made, renamed or removed in the directory of {@code path}. */
   static void forceDirectory(Path path) throws IOException {
-    try (FileChannel directory =
-        FileChannel.open(path.resolveSibling("."), StandardOpenOption.READ)) {
-      directory.force(true);
-    }
+    Fsync.force(path.resolveSibling("."));
   }
 
   @Override

@@ -4,10 +4,10 @@ package io.quorumkeep.node.audit.witness;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.quorumkeep.audit.Checkpoint;
-import io.quorumkeep.audit.MerkleProofs;
 import io.quorumkeep.audit.NoteText;
 import io.quorumkeep.audit.SignedNote;
 import io.quorumkeep.audit.VerifierKey;
+import io.quorumkeep.common.Hashing;
 import io.quorumkeep.node.runtime.http.BoundedClient;
 import java.net.URI;
 import java.net.http.HttpRequest;
@@ -98,7 +98,7 @@ public final class HttpWitness implements RemoteWitness {
   }
 
   private static String hash(String text) {
-    return HexFormat.of().formatHex(MerkleProofs.sha256(text.getBytes(UTF_8)));
+    return HexFormat.of().formatHex(Hashing.sha256(text.getBytes(UTF_8)));
   }
 
   private static Answer answer(HttpResponse<String> response, long oldSize, SignedNote offered) {

@@ -2,6 +2,8 @@
 package io.quorumkeep.node.cluster.kubernetes;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.quorumkeep.common.DaemonThreads;
+import io.quorumkeep.tls.TrustManagers;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.URI;
@@ -11,8 +13,6 @@ import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
-import java.security.KeyStore;
-import java.security.cert.Certificate;
 import java.security.cert.CertificateFactory;
 import java.time.Duration;
 import java.util.Map;
@@ -22,7 +22,7 @@ import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.IntSupplier;
 import javax.net.ssl.SSLContext;
-import javax.net.ssl.TrustManagerFactory;
+import javax.net.ssl.TrustManager;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -51,13 +51,7 @@ public final class StatefulSetWatch implements IntSupplier, AutoCloseable {
     this.address = address;
     this.account = account;
     this.http = http;
-    this.thread =
-        Executors.newSingleThreadScheduledExecutor(
-            task -> {
-              Thread asking = new Thread(task, "stateful-set");
-              asking.setDaemon(true);
-              return asking;
-            });
+    this.thread = Executors.newSingleThreadScheduledExecutor(DaemonThreads.factory("stateful-set"));
   }
 
   /**
@@ -141,16 +135,10 @@ public final class StatefulSetWatch implements IntSupplier, AutoCloseable {
 
   private static SSLContext tls(Path account) {
     try (InputStream in = Files.newInputStream(account.resolve("ca.crt"))) {
-      KeyStore trusted = KeyStore.getInstance(KeyStore.getDefaultType());
-      trusted.load(null, null);
-      for (Certificate each : CertificateFactory.getInstance("X.509").generateCertificates(in)) {
-        trusted.setCertificateEntry("ca-" + trusted.size(), each);
-      }
-      TrustManagerFactory factory =
-          TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
-      factory.init(trusted);
+      TrustManager[] trust =
+          TrustManagers.of(CertificateFactory.getInstance("X.509").generateCertificates(in));
       SSLContext context = SSLContext.getInstance("TLSv1.3");
-      context.init(null, factory.getTrustManagers(), null);
+      context.init(null, trust, null);
       return context;
     } catch (IOException | GeneralSecurityException e) {
       throw new IllegalStateException("the pod has no certificate authority in " + account, e);

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorumkeep.node.crypto.algorithm;
 
+import io.quorumkeep.common.DaemonThreads;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
@@ -26,9 +27,7 @@ public final class BackgroundSelfTest implements AutoCloseable {
   /** Begins on a thread of its own. */
   public static BackgroundSelfTest start(AlgorithmSelfTest algorithms) {
     BackgroundSelfTest test = new BackgroundSelfTest(algorithms);
-    Thread thread = new Thread(test::run, "self-test");
-    thread.setDaemon(true);
-    thread.start();
+    DaemonThreads.create("self-test", test::run).start();
     return test;
   }
 

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorumkeep.node.keys.material;
 
+import io.quorumkeep.common.Hashing;
 import io.quorumkeep.node.crypto.ArchiveSealer;
 import io.quorumkeep.node.crypto.Entropy;
 import io.quorumkeep.node.crypto.ImagePayload;
@@ -59,7 +60,7 @@ public final class Images {
       byte[] content = sealer.seal(payload);
       return new KeyImage(
           content,
-          new Digest(ImagePayload.sha256(content)),
+          new Digest(Hashing.sha256(content)),
           new Digest(ImagePayload.commitment(payload)));
     } catch (UnwrapException e) {
       throw new RequestFailedException(RequestFailure.MATERIAL_UNREADABLE);

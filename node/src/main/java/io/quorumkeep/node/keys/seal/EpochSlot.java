@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorumkeep.node.keys.seal;
 
+import io.quorumkeep.common.Hashing;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
@@ -84,12 +84,8 @@ final class EpochSlot {
   }
 
   private static byte[] digest(byte[] slot) {
-    try {
-      MessageDigest sha256 = MessageDigest.getInstance("SHA-256");
-      sha256.update(slot, 0, DIGEST_AT);
-      return sha256.digest();
-    } catch (NoSuchAlgorithmException e) {
-      throw new IllegalStateException("every JDK has SHA-256", e);
-    }
+    MessageDigest sha256 = Hashing.newSha256();
+    sha256.update(slot, 0, DIGEST_AT);
+    return sha256.digest();
   }
 }

@@ -3,6 +3,7 @@ package io.quorumkeep.node.keys.seal;
 
 import static java.util.Objects.requireNonNull;
 
+import io.quorumkeep.common.Fsync;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -58,9 +59,7 @@ final class LockFile {
         }
       }
       Path directory = requireNonNull(path.toAbsolutePath().getParent());
-      try (FileChannel entries = FileChannel.open(directory, StandardOpenOption.READ)) {
-        entries.force(true);
-      }
+      Fsync.force(directory);
       order = next;
     } catch (IOException e) {
       throw new EpochFileException("cannot write " + path, e);

@@ -3,6 +3,7 @@ package io.quorumkeep.node.keys.seal;
 
 import static java.util.Objects.requireNonNull;
 
+import io.quorumkeep.common.Fsync;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -71,9 +72,7 @@ final class SlotFile implements SlotDisk {
       write(path, 0, new byte[BYTES]);
     }
     Path directory = requireNonNull(path.toAbsolutePath().getParent());
-    try (FileChannel entries = FileChannel.open(directory, StandardOpenOption.READ)) {
-      entries.force(true);
-    }
+    Fsync.force(directory);
   }
 
   private static boolean isBlank(byte[] bytes) {

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorumkeep.node.keys.seal;
 
+import io.quorumkeep.common.Hashing;
 import io.quorumkeep.node.crypto.Entropy;
 import io.quorumkeep.node.crypto.OffHeapSecret;
 import io.quorumkeep.node.crypto.SecretBytes;
@@ -11,8 +12,6 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.Arrays;
 import java.util.Base64;
 import java.util.HexFormat;
@@ -119,11 +118,7 @@ public record UnsealKey(int threshold, int shares, byte[] publicKey) {
 
   /** Stands in each share, so that shares of different keys are not mixed up. */
   byte[] id() {
-    try {
-      return Arrays.copyOf(MessageDigest.getInstance("SHA-256").digest(publicKey), ID_BYTES);
-    } catch (NoSuchAlgorithmException e) {
-      throw new IllegalStateException("every JDK has SHA-256", e);
-    }
+    return Arrays.copyOf(Hashing.sha256(publicKey), ID_BYTES);
   }
 
   /** The id for people. */

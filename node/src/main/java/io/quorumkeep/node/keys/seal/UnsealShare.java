@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorumkeep.node.keys.seal;
 
+import io.quorumkeep.common.Hashing;
 import io.quorumkeep.node.crypto.OffHeapSecret;
 import io.quorumkeep.node.crypto.SecretBytes;
 import io.quorumkeep.node.crypto.SeededBox;
 import java.nio.ByteBuffer;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.Arrays;
 
 /**
@@ -98,12 +98,8 @@ record UnsealShare(byte[] keyId, int threshold, int index, OffHeapSecret value)
   }
 
   private static byte[] check(byte[] bytes) {
-    try {
-      MessageDigest digest = MessageDigest.getInstance("SHA-256");
-      digest.update(bytes, 0, CHECKED_BYTES);
-      return Arrays.copyOf(digest.digest(), CHECK_BYTES);
-    } catch (NoSuchAlgorithmException e) {
-      throw new IllegalStateException("every JDK has SHA-256", e);
-    }
+    MessageDigest digest = Hashing.newSha256();
+    digest.update(bytes, 0, CHECKED_BYTES);
+    return Arrays.copyOf(digest.digest(), CHECK_BYTES);
   }
 }

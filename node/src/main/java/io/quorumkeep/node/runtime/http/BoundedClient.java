@@ -4,6 +4,7 @@ package io.quorumkeep.node.runtime.http;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.quorumkeep.tls.Pem;
+import io.quorumkeep.tls.TrustManagers;
 import java.io.IOException;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -11,8 +12,6 @@ import java.net.http.HttpResponse;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
-import java.security.KeyStore;
-import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -20,7 +19,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Flow;
 import java.util.concurrent.TimeUnit;
 import javax.net.ssl.SSLContext;
-import javax.net.ssl.TrustManagerFactory;
+import javax.net.ssl.TrustManager;
 import org.jspecify.annotations.Nullable;
 
 /** A client of HTTP whose answers are bounded in time and length. It follows no redirection. */
@@ -51,15 +50,9 @@ public final class BoundedClient {
       if (ca == null) {
         return SSLContext.getDefault();
       }
-      KeyStore authorities = KeyStore.getInstance(KeyStore.getDefaultType());
-      authorities.load(null, null);
-      for (X509Certificate each : Pem.certificates("the authority of " + server, ca)) {
-        authorities.setCertificateEntry("ca-" + authorities.size(), each);
-      }
-      TrustManagerFactory trust = TrustManagerFactory.getInstance("PKIX");
-      trust.init(authorities);
+      TrustManager[] trust = TrustManagers.of(Pem.certificates("the authority of " + server, ca));
       SSLContext context = SSLContext.getInstance("TLS");
-      context.init(null, trust.getTrustManagers(), null);
+      context.init(null, trust, null);
       return context;
     } catch (GeneralSecurityException | IOException e) {
       throw new IllegalStateException("cannot trust the authority of " + server + " in " + ca, e);

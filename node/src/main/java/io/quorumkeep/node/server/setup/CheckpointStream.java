@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorumkeep.node.server.setup;
 
+import io.quorumkeep.common.DaemonThreads;
 import io.quorumkeep.node.audit.export.ChainName;
 import io.quorumkeep.node.audit.export.CheckpointFileSink;
 import io.quorumkeep.node.audit.export.CheckpointSink;
@@ -35,7 +36,7 @@ public final class CheckpointStream implements AutoCloseable {
   private final Function<ChainName, CheckpointSink> sinks;
   private final BooleanSupplier isWriter;
   private final ScheduledExecutorService thread =
-      Executors.newSingleThreadScheduledExecutor(CheckpointStream::newThread);
+      Executors.newSingleThreadScheduledExecutor(DaemonThreads.factory("checkpoint-stream"));
   private @Nullable CheckpointSink sink;
   private long written;
   private volatile String problem = "";
@@ -94,12 +95,6 @@ public final class CheckpointStream implements AutoCloseable {
       sink = sinks.apply(new ChainName(state.cluster().clusterId(), 0));
     }
     return sink;
-  }
-
-  private static Thread newThread(Runnable task) {
-    Thread thread = new Thread(task, "checkpoint-stream");
-    thread.setDaemon(true);
-    return thread;
   }
 
   /** Interrupts a write to brokers that do not answer. The store may be closed afterwards. */

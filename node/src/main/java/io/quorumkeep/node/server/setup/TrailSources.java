@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorumkeep.node.server.setup;
 
+import io.quorumkeep.common.DaemonThreads;
 import io.quorumkeep.node.audit.export.TrailOwner;
 import io.quorumkeep.node.audit.export.kafka.TopicOwner;
 import io.quorumkeep.node.audit.witness.HttpWitness;
@@ -97,9 +98,7 @@ public final class TrailSources {
 
   /** Each source has one search at a time, which ends by the timeouts of its client. */
   private static void inBackground(Runnable search) {
-    Thread thread = new Thread(search, "topic-owner");
-    thread.setDaemon(true);
-    thread.start();
+    DaemonThreads.create("topic-owner", search).start();
   }
 
   private interface FileSearch {

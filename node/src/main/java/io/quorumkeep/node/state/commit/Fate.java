@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorumkeep.node.state.commit;
 
+import io.quorumkeep.common.CompletionExceptions;
 import io.quorumkeep.raft.ProposalException;
-import java.util.concurrent.CompletionException;
 import org.jspecify.annotations.Nullable;
 
 /** What became of a batch that was given to the log, or to the leader. */
@@ -21,10 +21,7 @@ enum Fate {
     if (failure == null) {
       return APPLIED;
     }
-    Throwable cause =
-        failure instanceof CompletionException && failure.getCause() != null
-            ? failure.getCause()
-            : failure;
+    Throwable cause = CompletionExceptions.unwrap(failure);
     return cause instanceof ProposalException known
             && known.outcome() == ProposalException.Outcome.NOT_PROPOSED
         ? NOT_PROPOSED

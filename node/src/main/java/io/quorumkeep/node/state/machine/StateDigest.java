@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorumkeep.node.state.machine;
 
-import io.quorumkeep.node.state.codec.JcaSha256;
+import io.quorumkeep.common.Hashing;
 import io.quorumkeep.node.state.store.Rows;
 import io.quorumkeep.node.state.store.Table;
 import java.nio.ByteBuffer;
@@ -28,7 +28,7 @@ public final class StateDigest {
 
   /** A table without rows leaves no trace: an older build does not know the tables of a newer. */
   static byte[] of(Rows rows, EnumSet<Table> tables) {
-    MessageDigest digest = JcaSha256.newDigest();
+    MessageDigest digest = Hashing.newSha256();
     tables.stream()
         .sorted(Comparator.comparingInt(Table::number))
         .forEach(

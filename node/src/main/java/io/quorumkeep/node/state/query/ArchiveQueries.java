@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorumkeep.node.state.query;
 
+import io.quorumkeep.common.Hashing;
 import io.quorumkeep.node.crypto.ArchiveSealer;
-import io.quorumkeep.node.crypto.ImagePayload;
 import io.quorumkeep.node.crypto.MalformedImageException;
 import io.quorumkeep.node.domain.Digest;
 import io.quorumkeep.node.domain.KeyName;
@@ -100,7 +100,7 @@ public final class ArchiveQueries {
     KeyVersion version = state.version(stored.name(), stored.version());
     Archive archive = version == null ? null : version.archive();
     boolean onRecord =
-        archive != null && archive.image().equals(new Digest(ImagePayload.sha256(content)));
+        archive != null && archive.image().equals(new Digest(Hashing.sha256(content)));
     try {
       return new Verification(stored, onRecord, recipients(content));
     } catch (MalformedImageException e) {

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorumkeep.node.transport.http;
 
-import io.quorumkeep.node.api.ErrorStatus;
+import io.quorumkeep.common.CompletionExceptions;
 import io.quorumkeep.node.api.auth.IdentityException;
 import io.quorumkeep.node.runtime.time.Time;
 import java.time.Duration;
@@ -40,7 +40,7 @@ final class FailedLogins {
   /** Logs the failure of a request if it is that of a login. */
   void note(HttpCall call, Throwable failure) {
     IdentityException failed =
-        ErrorStatus.causeOf(failure) instanceof IdentityException thrown
+        CompletionExceptions.unwrap(failure) instanceof IdentityException thrown
             ? thrown
             : call.failedLogin();
     if (failed == null) {

@@ -4,6 +4,7 @@ package io.quorumkeep.node.transport.http;
 import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.rpc.Code;
 import com.google.rpc.ErrorInfo;
+import io.quorumkeep.common.CompletionExceptions;
 import io.quorumkeep.http.HttpRefusal;
 import io.quorumkeep.node.api.DoorException;
 import io.quorumkeep.node.api.ErrorStatus;
@@ -20,7 +21,7 @@ public final class HttpErrors {
 
   /** Whatever a front threw or failed with. */
   static HttpRefusal of(Throwable thrown) {
-    Throwable cause = ErrorStatus.causeOf(thrown);
+    Throwable cause = CompletionExceptions.unwrap(thrown);
     if (cause instanceof HttpRefusal refusal) {
       return refusal;
     }

@@ -4,6 +4,7 @@ package io.quorumkeep.node.state.machine;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorumkeep.audit.MerkleProofs;
+import io.quorumkeep.common.Hashing;
 import io.quorumkeep.node.SingleNode;
 import io.quorumkeep.node.domain.KeyName;
 import io.quorumkeep.node.domain.Origin;
@@ -151,9 +152,9 @@ class AuditTreeTest {
 
   private byte[] root(int from, int to) {
     if (to - from == 1) {
-      return MerkleProofs.sha256(new byte[] {0}, heads.get(from));
+      return Hashing.sha256(new byte[] {0}, heads.get(from));
     }
     int middle = from + Integer.highestOneBit(to - from - 1);
-    return MerkleProofs.sha256(new byte[] {1}, root(from, middle), root(middle, to));
+    return Hashing.sha256(new byte[] {1}, root(from, middle), root(middle, to));
   }
 }

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorumkeep.client.cli.audit;
 
-import io.quorumkeep.audit.MerkleProofs;
 import io.quorumkeep.client.QuorumkeepClient;
 import io.quorumkeep.client.QuorumkeepException;
 import io.quorumkeep.client.admin.Pages;
@@ -11,6 +10,7 @@ import io.quorumkeep.client.cli.command.CliCommand;
 import io.quorumkeep.client.cli.command.Invocation;
 import io.quorumkeep.client.cli.io.ExitCode;
 import io.quorumkeep.client.cli.io.TextTable;
+import io.quorumkeep.common.Hashing;
 import io.quorumkeep.tls.KeyExchange;
 import io.quorumkeep.v1.AcceptCustodyRequest;
 import io.quorumkeep.v1.AuditRecord;
@@ -94,7 +94,7 @@ public final class EvidenceCommands {
     AcceptCustodyRequest.Builder request = invocation.fillFlags(AcceptCustodyRequest.newBuilder());
     invocation
         .text("--document")
-        .map(file -> MerkleProofs.sha256(invocation.inputs().read(file)))
+        .map(file -> Hashing.sha256(invocation.inputs().read(file)))
         .ifPresent(digest -> request.setDocumentSha256(HexFormat.of().formatHex(digest)));
     return print(
         invocation, Stream.of(invocation.admin().acceptCustody(request.build()).getRecord()));

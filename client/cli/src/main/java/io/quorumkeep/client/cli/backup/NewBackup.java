@@ -8,6 +8,7 @@ import io.quorumkeep.client.cli.args.UsageException;
 import io.quorumkeep.client.cli.command.Invocation;
 import io.quorumkeep.client.cli.io.ExitCode;
 import io.quorumkeep.client.cli.io.Progress;
+import io.quorumkeep.common.Hashing;
 import io.quorumkeep.v1.BackupServiceGrpc;
 import io.quorumkeep.v1.CreateBackupRequest;
 import io.quorumkeep.v1.CreateBackupResponse;
@@ -19,7 +20,6 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.security.DigestOutputStream;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
@@ -74,12 +74,12 @@ final class NewBackup {
     BackupDescription description = BackupDescription.parse(begun.getDescription());
     byte[] keys = begun.getSealedKeys().toByteArray();
     folder.write(BackupFiles.KEYS, out -> out.write(keys));
-    MessageDigest state = newSha256();
+    MessageDigest state = Hashing.newSha256();
     folder.write(
         BackupFiles.STATE,
         out -> writeState(begun.getBackup(), new DigestOutputStream(out, state)));
     byte[] manifest =
-        BackupFiles.manifestOf(description, newSha256().digest(keys), state.digest())
+        BackupFiles.manifestOf(description, Hashing.sha256(keys), state.digest())
             .getBytes(StandardCharsets.UTF_8);
     folder.write(BackupFiles.MANIFEST, out -> out.write(manifest));
   }
@@ -145,14 +145,6 @@ final class NewBackup {
           Thread.currentThread().interrupt();
         }
       }
-    }
-  }
-
-  private static MessageDigest newSha256() {
-    try {
-      return MessageDigest.getInstance("SHA-256");
-    } catch (NoSuchAlgorithmException e) {
-      throw new IllegalStateException("every Java has SHA-256", e);
     }
   }
 }

@@ -3,6 +3,7 @@ package io.quorumkeep.client.cli.crypto;
 
 import io.quorumkeep.client.cli.args.UsageException;
 import io.quorumkeep.client.cli.io.Destination;
+import io.quorumkeep.common.Hashing;
 import java.io.BufferedReader;
 import java.io.BufferedWriter;
 import java.io.IOException;
@@ -18,7 +19,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
 import java.util.function.Predicate;
 
@@ -82,12 +82,10 @@ final class ResumableFile implements AutoCloseable {
   /** So that lines of two sources are never mixed. */
   private static String id(Path source, String purpose) throws IOException {
     try (InputStream in = Files.newInputStream(source)) {
-      MessageDigest digest = MessageDigest.getInstance("SHA-256");
+      MessageDigest digest = Hashing.newSha256();
       digest.update((purpose + "\n" + Files.size(source) + "\n").getBytes(StandardCharsets.UTF_8));
       digest.update(in.readNBytes(SAMPLE_BYTES));
       return HexFormat.of().formatHex(digest.digest()).substring(0, NAME_DIGITS);
-    } catch (NoSuchAlgorithmException e) {
-      throw new IllegalStateException("every Java has SHA-256", e);
     }
   }
 

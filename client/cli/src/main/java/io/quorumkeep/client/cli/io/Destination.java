@@ -2,11 +2,11 @@
 package io.quorumkeep.client.cli.io;
 
 import io.quorumkeep.client.cli.args.UsageException;
+import io.quorumkeep.common.Fsync;
 import java.io.FileOutputStream;
 import java.io.FilterOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
-import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.FileAlreadyExistsException;
@@ -15,7 +15,6 @@ import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
-import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Set;
 
@@ -196,10 +195,7 @@ public final class Destination {
       // Not every file system has links.
       Files.move(part, place(place.toString()), StandardCopyOption.ATOMIC_MOVE);
     }
-    try (FileChannel directory =
-        FileChannel.open(place.toAbsolutePath().getParent(), StandardOpenOption.READ)) {
-      directory.force(true);
-    }
+    Fsync.force(place.toAbsolutePath().getParent());
   }
 
   private static UsageException exists(String name) {

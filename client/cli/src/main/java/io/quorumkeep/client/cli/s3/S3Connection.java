@@ -2,14 +2,13 @@
 package io.quorumkeep.client.cli.s3;
 
 import io.quorumkeep.tls.Pem;
+import io.quorumkeep.tls.TrustManagers;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
-import java.security.KeyStore;
-import java.security.cert.Certificate;
 import java.time.Duration;
 import java.util.Map;
-import javax.net.ssl.TrustManagerFactory;
+import javax.net.ssl.TrustManager;
 import software.amazon.awssdk.core.checksums.RequestChecksumCalculation;
 import software.amazon.awssdk.core.checksums.ResponseChecksumValidation;
 import software.amazon.awssdk.core.exception.SdkClientException;
@@ -72,15 +71,8 @@ final class S3Connection {
 
   private static TlsTrustManagersProvider trusting(Path file) {
     try {
-      KeyStore authorities = KeyStore.getInstance(KeyStore.getDefaultType());
-      authorities.load(null, null);
-      for (Certificate found : Pem.certificates("authority", file)) {
-        authorities.setCertificateEntry("authority-" + authorities.size(), found);
-      }
-      TrustManagerFactory factory =
-          TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
-      factory.init(authorities);
-      return factory::getTrustManagers;
+      TrustManager[] trust = TrustManagers.of(Pem.certificates("authority", file));
+      return () -> trust;
     } catch (IOException | GeneralSecurityException e) {
       throw new IllegalArgumentException(
           "the file " + file + " that " + AUTHORITIES + " names holds no certificates", e);

@@ -3,6 +3,7 @@ package io.quorumkeep.node.server.observability.http;
 
 import io.grpc.netty.shaded.io.netty.buffer.ByteBuf;
 import io.grpc.netty.shaded.io.netty.buffer.Unpooled;
+import io.quorumkeep.common.DaemonThreads;
 import java.util.LinkedHashSet;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -42,11 +43,7 @@ final class SharedPage {
             IDLE_SECONDS,
             TimeUnit.SECONDS,
             new LinkedBlockingQueue<>(1),
-            task -> {
-              Thread thread = new Thread(task, "operations " + name);
-              thread.setDaemon(true);
-              return thread;
-            });
+            DaemonThreads.factory("operations " + name));
   }
 
   void ask(Exchange exchange) {

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorumkeep.node.state.store.rocksdb;
 
+import io.quorumkeep.common.Fsync;
 import io.quorumkeep.node.state.store.StoreException;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -106,7 +107,7 @@ final class StoreDirectory implements AutoCloseable {
           root.resolve(LIVE),
           StandardCopyOption.ATOMIC_MOVE,
           StandardCopyOption.REPLACE_EXISTING);
-      force(root);
+      Fsync.force(root);
     } catch (IOException e) {
       throw RocksFailures.during("write " + root.resolve(LIVE), e);
     }
@@ -134,7 +135,7 @@ final class StoreDirectory implements AutoCloseable {
       for (Path path : paths.sorted(Comparator.reverseOrder()).toList()) {
         Files.delete(path);
       }
-      force(root);
+      Fsync.force(root);
     } catch (IOException e) {
       throw RocksFailures.during("remove " + directory, e);
     }
@@ -153,11 +154,11 @@ final class StoreDirectory implements AutoCloseable {
           linkOrCopy(file, copy);
         } else if (isDatabaseFile(file)) {
           Files.copy(file, copy);
-          force(copy);
+          Fsync.force(copy);
         }
       }
-      force(target);
-      force(root);
+      Fsync.force(target);
+      Fsync.force(root);
     } catch (IOException e) {
       throw RocksFailures.during("copy the checkpoint " + source + " to " + target, e);
     }
@@ -171,7 +172,7 @@ final class StoreDirectory implements AutoCloseable {
     } catch (IOException | UnsupportedOperationException e) {
       // Another file system, or one without links.
       Files.copy(file, copy);
-      force(copy);
+      Fsync.force(copy);
     }
   }
 
@@ -193,13 +194,13 @@ final class StoreDirectory implements AutoCloseable {
     try {
       for (Path file : filesOf(directory)) {
         if (!isImmutable(file)) {
-          force(file);
+          Fsync.force(file);
         }
       }
-      force(directory);
+      Fsync.force(directory);
       Path parent = directory.toAbsolutePath().getParent();
       if (parent != null) {
-        force(parent);
+        Fsync.force(parent);
       }
     } catch (IOException e) {
       throw RocksFailures.during("force " + directory + " to disk", e);
@@ -209,13 +210,6 @@ final class StoreDirectory implements AutoCloseable {
   private static List<Path> filesOf(Path directory) throws IOException {
     try (Stream<Path> files = Files.list(directory)) {
       return files.filter(Files::isRegularFile).sorted().toList();
-    }
-  }
-
-  /** On Linux a directory opened for reading can be forced like a file. */
-  private static void force(Path path) throws IOException {
-    try (FileChannel channel = FileChannel.open(path, StandardOpenOption.READ)) {
-      channel.force(true);
     }
   }
 

@@ -3,10 +3,10 @@ package io.quorumkeep.node.transport.http.aws;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Message;
+import io.quorumkeep.common.CompletionExceptions;
 import io.quorumkeep.http.JsonOutput;
 import io.quorumkeep.http.JsonValue;
 import io.quorumkeep.node.api.DoorException;
-import io.quorumkeep.node.api.ErrorStatus;
 import io.quorumkeep.node.api.auth.Identity;
 import io.quorumkeep.node.api.operations.ErrorCatalog;
 import io.quorumkeep.node.transport.http.HttpAnswer;
@@ -65,7 +65,7 @@ record KmsCall(HttpCall http, Identity who, String region, JsonValue parameters)
       Function<DoorException, CompletableFuture<T>> instead) {
     return asked.exceptionallyCompose(
         failure ->
-            ErrorStatus.causeOf(failure) instanceof DoorException refused
+            CompletionExceptions.unwrap(failure) instanceof DoorException refused
                     && refused.error() == reason
                 ? instead.apply(refused)
                 : CompletableFuture.failedFuture(failure));
@@ -222,7 +222,7 @@ record KmsCall(HttpCall http, Identity who, String region, JsonValue parameters)
     return ask(request, fields)
         .exceptionallyCompose(
             failure -> {
-              if (ErrorStatus.causeOf(failure) instanceof DoorException refused) {
+              if (CompletionExceptions.unwrap(failure) instanceof DoorException refused) {
                 if (refused.error() == ErrorCatalog.INPUT_REFUSED) {
                   throw ifForged.because(refused.status().getMessage());
                 }

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorumkeep.node.transport.http.aws;
 
+import io.quorumkeep.common.Hashing;
 import io.quorumkeep.http.HttpRefusal;
 import io.quorumkeep.node.transport.http.HttpCall;
 import java.nio.charset.StandardCharsets;
@@ -151,11 +152,7 @@ final class SignedRequest {
   }
 
   private static String sha256(byte[] bytes) {
-    try {
-      return HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(bytes));
-    } catch (GeneralSecurityException e) {
-      throw new IllegalStateException("every Java has SHA-256", e);
-    }
+    return HexFormat.of().formatHex(Hashing.sha256(bytes));
   }
 
   /** Each character of a header is one byte of the request. */
