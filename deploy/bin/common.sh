@@ -171,6 +171,8 @@ need_java() { find_java java || install_packages jdk; }
 
 need_zip() { { command -v zip && command -v unzip; } >/dev/null || install_packages zip unzip; }
 
+need_npm() { command -v npm >/dev/null || install_packages nodejs npm; }
+
 # Sets promtool, which checks alerts. It is only unpacked, because its package also starts a server.
 need_promtool() {
   promtool=$(command -v promtool) && return
