@@ -4,4 +4,6 @@
 | if .resources[0].type == "grant" then
     reduce (.unmapped.quorumkeep.details[] | select(.name | IN("effect", "principal", "resource", "permissions")))
       as $detail (.; .["grant_" + $detail.name] = $detail.value)
+  elif .api.operation == "RevokeKey" then
+    reduce (.unmapped.quorumkeep.details[] | select(.name == "reason")) as $detail (.; .revocation_reason = $detail.value)
   else . end

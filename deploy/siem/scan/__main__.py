@@ -31,7 +31,7 @@ For mTLS, set security.protocol=SSL, ssl.certificate.location and ssl.key.locati
 Exit status: 0 scanned, 1 failed, 2 invalid arguments, 3 alerts with --fail-on-alert."""
 
 
-def parse_arguments() -> argparse.Namespace:
+def parse_arguments(words: list[str]) -> argparse.Namespace:
     parser = argparse.ArgumentParser(
         prog="siem scan", description=__doc__, epilog=EPILOG, formatter_class=argparse.RawDescriptionHelpFormatter
     )
@@ -42,7 +42,7 @@ def parse_arguments() -> argparse.Namespace:
     parser.add_argument("--kafka-config", type=Path, metavar="FILE", help="TLS and SASL settings; see below")
     parser.add_argument("--timeout", type=int, metavar="SECONDS", help=f"per Kafka request; default: {DEFAULT_TIMEOUT}")
     parser.add_argument("--fail-on-alert", action="store_true", help="exit with 3 if there is an alert")
-    arguments = parser.parse_args()
+    arguments = parser.parse_args(words)
     if arguments.file and (arguments.topic, arguments.kafka_config, arguments.timeout) != (None, None, None):
         parser.error("--topic, --kafka-config and --timeout need --kafka")
     if "" in (arguments.kafka, arguments.topic):
@@ -114,7 +114,7 @@ def main() -> None:
     signal.signal(signal.SIGINT, signal.SIG_DFL)
     signal.signal(signal.SIGPIPE, signal.SIG_DFL)
     try:
-        sys.exit(scan(parse_arguments()))
+        sys.exit(scan(parse_arguments(sys.argv[1:])))
     except ScanError as error:
         sys.exit(f"error: {error}")
     except sqlite3.OperationalError as error:

@@ -28,14 +28,17 @@ SIEM = Path(__file__).resolve().parent.parent
 BATCH_CHARS = 2 << 20
 # Yields the id, time and description of a document, and then the fields that the rules read.
 PROJECTION = r"""
+def need(field; $kind): path(field | select(type != $kind)) | error("\(join(".")) must be a \($kind)");
 if .verified | type == "boolean" then
   [tojson, null, "record \(.sequence // "?"): \(.problem // "verification failed")"] + fields
-elif [.metadata.uid, .actor.user.uid, .api.operation, .resources[0].uid, .status_code, .status_id, .time | type]
-    == ["string", "string", "string", "string", "string", "number", "number"] and .time >= 0 and .time < 1e14 then
+else
+  need(.metadata.uid, .actor.user.uid, .api.operation, .resources[0].uid, .status_code; "string"),
+  need(.status_id, .time; "number"),
+  (select(.time < 1e11 or .time > 1e14) | error("time must be in milliseconds since 1970")),
   [.metadata.uid, .time,
    "\(.actor.user.uid) \(.api.operation) \(.resources[0].uid) \(.status_code) (record \(.metadata.sequence))"]
   + (enrich | fields)
-else error end
+end
 """
 
 
@@ -156,7 +159,7 @@ class Scanner:
             (row,) = self._project.input_text(document.text).all()
         except ValueError as error:
             raise ScanError(
-                f"{document.location}: not an audit record in OCSF format. "
+                f"{document.location}: not an audit record in OCSF format ({ascii(str(error))[1:-1]:.100}). "
                 "Scan the audit topic, a copy of it, or the audit.ndjson of a node"
             ) from error
         uid, time, *_ = row

@@ -69,3 +69,24 @@ unseal-at-night:
     morning: [admin Unseal * OK @06:00:00]
     sealing: [admin Seal * OK @03:00:00]
     denied: [payments LiftSeal * PERMISSION_DENIED @03:00:00]
+key-compromised:
+  fires:
+    key: [admin RevokeKey k6 OK]
+    version, because of its CA: [admin RevokeKey k7 OK]
+  silent:
+    superseded: [admin RevokeKey k2 OK]
+    denied: [payments RevokeKey k6 PERMISSION_DENIED]
+    suspended with the same words: [admin SuspendKey k8 OK]
+new-credential:
+  fires:
+    created: [admin CreateCredential billing OK]
+    rotated: [admin RotateCredential billing OK]
+  silent:
+    denied: [payments CreateCredential billing PERMISSION_DENIED]
+    revoked: [admin RevokeCredential billing OK]
+cluster-restored:
+  fires:
+    from a backup: [node-1 RestoreBackup * OK]
+    from one disk: [node-1 RecoverCluster * OK]
+  silent:
+    backup: [admin CreateBackup * OK]

@@ -82,6 +82,7 @@ start_node() {
   start node "$quorumkeep" server --config cluster/node-1.yaml
   printf 'QUORUMKEEP_%s\n' "NODES=127.0.0.1:$node_port" CA=cluster/pki/client-ca.pem TIMEOUT=120s >client.env
   export QUORUMKEEP_CONFIG=$state/client.env
+  await "the cluster" topic_has BOOTSTRAP
 }
 
 as() { # CLIENT COMMAND …
@@ -137,6 +138,47 @@ use_keys() {
   refused as admin key destroy pay/k5 --in 30d --reason test --yes
 }
 
+compromise_keys() {
+  refused as payments key revoke pay/k6 --reason key-compromise --yes
+  as admin key revoke pay/k6 --reason key-compromise --yes
+  as admin key revoke pay/k7/1 --reason ca-compromise --yes
+  as admin key suspend pay/k8 --reason KEY_COMPROMISE
+}
+
+change_credentials() {
+  local create=(credential create billing --principal spiffe://quorumkeep.local/billing --lifetime 90d)
+  refused as payments "${create[@]}" --out refused.env
+  as admin "${create[@]}" --out billing.env
+  as admin credential rotate billing --overlap 2h --out next.env
+  as admin credential revoke billing --yes
+}
+
+stop_node() {
+  kill "${processes[-1]}"
+  wait "${processes[-1]}" || true
+  unset 'processes[-1]'
+}
+
+# Makes a new cluster from the old one, and adds its first record to records.restored.ndjson.
+replace_cluster() { # COMMAND OPTION …
+  local config=cluster/$1.yaml trail=cluster/data/$1/audit.ndjson
+  sed "/^audit:/d; s|data/node-1|data/$1|; s|^  name: .*|  name: $1|" cluster/node-1.yaml >"$config"
+  "$quorumkeep" "$@" --config "$config" --reason test >>commands.log 2>&1
+  start "$1" "$quorumkeep" server --config "$config"
+  await "the record of $1" grep -qi "\"operation\":\"$1_" "$trail"
+  stop_node
+  head -n 1 "$trail" >>records.restored.ndjson
+}
+
+restore_and_recover() {
+  stop_node
+  "$quorumkeep" backup unlock backup --recovery-key cluster/pki/recovery.key --out unlocked >>commands.log 2>&1
+  replace_cluster restore --from backup --key unlocked
+  sed -n 's/^share 1 of 3: //p' shares >share-1
+  sed -n 's/^share 2 of 3: //p' shares >share-2
+  replace_cluster recover --from cluster/data/node-1 --share share-1 --share share-2 --yes
+}
+
 seal_and_open() {
   as admin cluster seal --reason test
   refused as payments cluster lift-seal --reason test
@@ -146,7 +188,7 @@ seal_and_open() {
 
 verify() { "$quorumkeep" audit verify --file - --output json; }
 
-# Leaves records.ndjson and verifications.ndjson in the new folder $state, and the broker running.
+# Leaves records.ndjson, records.restored.ndjson and verifications.ndjson in the new folder $state, and the broker running.
 make_trail() {
   local tool missing=()
   for tool in kcat jq openssl; do command -v "$tool" >/dev/null || missing+=("$tool"); done
@@ -165,6 +207,9 @@ make_trail() {
   start_node
   change_grants
   use_keys
+  compromise_keys
+  change_credentials
+  as admin backup create --to backup
   seal_and_open
   await "the last record" topic_has '"UNSEAL"'
   read_topic >records.ndjson
@@ -173,4 +218,5 @@ make_trail() {
     refused verify < <(sed 3d records.ndjson)
     refused verify < <(sed '5s/admin/alice/' records.ndjson)
   } >verifications.ndjson
+  restore_and_recover
 }

@@ -5,11 +5,19 @@ vrl_version=0.40.0
 
 # The commands are taken from the page, so that they stay true.
 test_first_look() {
-  sed -n '/^## A first look/,/^```$/p' "$root/docs/operations/siem.md" | sed "1,/^\`\`\`sh/d; \$d; s/kafka-1:9092/$broker/" >look.sh
+  sed -n '/^## Ad hoc queries/,/^```$/p' "$root/docs/operations/siem.md" | sed "1,/^\`\`\`sh/d; \$d; s/kafka-1:9092/$broker/" >look.sh
   PATH=$root/deploy/bin:$PATH bash -euo pipefail look.sh >look.log
   grep -q 'payments.*salaries.*PERMISSION_DENIED' look.log || die "the first look shows no refusal"
   grep -q ' 2 .*payments.*keys/k20$' look.log || die "the first look does not count the retrievals"
   say "kcat and jq: ok"
+}
+
+# The topic begins with an aborted transaction, whose messages would fail the scan.
+test_scan() {
+  "$root/deploy/bin/siem" scan --kafka "$broker" >scan.log
+  read_topic | "$root/deploy/bin/siem" scan --file - | cmp - scan.log || die "scans of the topic and of its copy differ"
+  grep -q '^ALERT .* key-compromised' scan.log || die "the scan misses an alert"
+  say "scan: ok"
 }
 
 test_kafka_connect() {
@@ -45,6 +53,7 @@ test_vector_transform() {
 
 test_recipes() {
   test_first_look
+  test_scan
   test_kafka_connect
   test_vector_transform
   say "not tested: Vector itself, Logstash and Splunk"

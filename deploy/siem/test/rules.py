@@ -12,7 +12,6 @@ from pathlib import Path
 
 import jq
 import yaml
-from sigma.backends.sqlite import sqliteBackend
 from sigma.collection import SigmaCollection
 
 SIEM = Path(__file__).resolve().parent.parent
@@ -28,7 +27,7 @@ class Samples:
         self.verifications = (folder / "verifications.ndjson").read_text("utf-8")
         self.records = {}
         self.used = set()
-        for line in (folder / "records.ndjson").read_text("utf-8").splitlines():
+        for line in "".join(file.read_text("utf-8") for file in sorted(folder.glob("records*.ndjson"))).splitlines():
             self.records.setdefault(name_of(json.loads(line)), line)
         # Only fields that real events have, so that a misspelt one in a rule is an error.
         self.columns = {field for name in self.records for field in self.record(name, 0)}
@@ -59,7 +58,10 @@ class Samples:
 def name_of(record):
     client = record["actor"]["user"]["uid"].split("/")[-1]
     resource = record["resources"][0]["uid"].split("/")[-1]
-    return f"{client} {record['api']['operation']} {resource} {record['status_code']}"
+    operation = record["api"]["operation"]
+    if operation == "IssueCredential":
+        operation = next(each["value"] for each in record["unmapped"]["quorumkeep"]["details"] if each["name"] == "method")
+    return f"{client} {operation} {resource} {record['status_code']}"
 
 
 def expanded(pattern):
@@ -79,6 +81,9 @@ def dotted(fields, prefix=""):
 
 
 def query_of(rule):
+    # conversion_test.py imports this module where that backend is not installed.
+    from sigma.backends.sqlite import sqliteBackend
+
     backend = sqliteBackend(timestamp_field="time", timestamp_format="unix_ms")
     (query,) = backend.convert(SigmaCollection.from_yaml(rule.read_text("utf-8")))
     return query
