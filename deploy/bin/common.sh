@@ -218,7 +218,7 @@ need_python_packages() { # FOLDER REQUIREMENTS MODULE
 readme_commands() { # NAME …
   local name=("$@")
   echo "trap '{ kill \$(jobs -p) && wait; } 2>/dev/null || true' EXIT"
-  sed -n '/^## Run it/,/^## /p' "$root/README.md" | sed -n '/^```sh/,/^```/p' |
+  sed -n '/^```sh/,/^```/p' "$root/README.md" |
     grep -Ev "^(\`\`\`|deploy/bin/($(IFS='|' && echo "${name[*]:-none}"))( |\$))"
 }
 
