@@ -19,7 +19,7 @@ import picocli.CommandLine.Spec;
 @Command(
     name = "quorumkeep",
     mixinStandardHelpOptions = true,
-    description = "The server's side of Quorumkeep.",
+    description = "The Quorumkeep server commands.",
     versionProvider = Main.BuildVersion.class,
     subcommands = {
       ServerCommand.class,
@@ -50,7 +50,7 @@ public final class Main implements Runnable {
   public void run() {
     throw new ParameterException(
         spec.commandLine(),
-        "name a command: server, init, unseal-key, doctor, debug, restore or recover");
+        "specify a command: server, init, unseal-key, doctor, debug, restore or recover");
   }
 
   /** The version of this build. */

@@ -181,10 +181,10 @@ public final class Node implements AutoCloseable {
    * @param halt what to do when it can no longer be a faithful replica
    */
   public static Node start(NodeConfig config, HaltPolicy halt) {
-    LOG.info("node {} starts, version {}", config.node(), Main.version());
+    LOG.info("node {} is starting, version {}", config.node(), Main.version());
     Node node = new Node(config, halt);
     LOG.info(
-        "node {} runs; clients are to reach it at {} and operations at {}",
+        "node {} is running; client endpoint {}, operations endpoint {}",
         config.node(),
         config.client().listen(),
         config.operations().listen());
@@ -193,7 +193,7 @@ public final class Node implements AutoCloseable {
 
   @Override
   public void close() {
-    LOG.info("the node stops");
+    LOG.info("the node is stopping");
     openingThread.close();
     statefulSets.close();
     api.setServing(false);

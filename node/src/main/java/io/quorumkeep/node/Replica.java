@@ -306,7 +306,7 @@ public final class Replica implements AutoCloseable {
     return raft.transferLeadership(null, TRANSFER_PATIENCE)
         .exceptionally(
             failure -> {
-              LOG.info("leadership was not handed over", failure);
+              LOG.info("leadership was not transferred", failure);
               return null;
             });
   }

@@ -194,7 +194,7 @@ class ClusterFormationTest {
     one = new Member(ONE, TWO, new EarlierClusters(List.of(topic), Set.of(), false));
 
     one.form(two);
-    assertThat(one.formation.problem()).contains("the topic has not answered yet");
+    assertThat(one.formation.problem()).contains("the topic has not responded yet");
     first.completeExceptionally(new IOException("no broker"));
     one.form(two);
     assertThat(one.formation.problem()).contains("cannot read the topic", "no broker");

@@ -46,8 +46,8 @@ class RollbackTest {
   private static final Instant NOW = Instant.parse("2030-01-01T00:00:00Z");
   private static final Duration PATIENCE = Duration.ofSeconds(60);
   private static final String SERVES = "";
-  private static final String WAITS = "this node waits for its witnesses";
-  private static final String SET_BACK = "the cluster was set back";
+  private static final String WAITS = "this node is waiting for its witnesses";
+  private static final String SET_BACK = "the cluster was rolled back";
 
   private final AtomicLong requests = new AtomicLong();
   private final Deque<AutoCloseable> opened = new ArrayDeque<>();

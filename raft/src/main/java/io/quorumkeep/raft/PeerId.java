@@ -10,7 +10,7 @@ public record PeerId(String value) {
   public PeerId {
     if (!isName(value)) {
       throw new IllegalArgumentException(
-          "a node name has 1 to 63 characters of a-z, 0-9 and \"-\", not \"" + value + "\"");
+          "a node name must have 1 to 63 characters of a-z, 0-9 and \"-\", not \"" + value + "\"");
     }
   }
 

@@ -66,7 +66,7 @@ final class JsonWebKey {
           unsigned(rsa.getPublicExponent()),
           key.keyVersion());
     } catch (GeneralSecurityException e) {
-      throw new IllegalStateException("the cluster gave no RSA key", e);
+      throw new IllegalStateException("the cluster did not return an RSA key", e);
     }
   }
 

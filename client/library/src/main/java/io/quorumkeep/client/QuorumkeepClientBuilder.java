@@ -91,15 +91,15 @@ public final class QuorumkeepClientBuilder {
    */
   public QuorumkeepClient build() {
     if (nodes.isEmpty()) {
-      throw new IllegalArgumentException("nodes are missing: where does the cluster listen?");
+      throw new IllegalArgumentException("nodes are missing: set the addresses of the cluster");
     }
     if (certificate == null || privateKey == null) {
       throw new IllegalArgumentException(
-          "an identity is missing: the nodes know callers by their certificates");
+          "an identity is missing: the nodes authenticate callers by client certificate");
     }
     if (authorities == null) {
       throw new IllegalArgumentException(
-          "trust is missing: which authority do the nodes' certificates come from?");
+          "trust is missing: set the CA that issued the nodes' certificates");
     }
     TlsFiles files = new TlsFiles(certificate, privateKey, authorities);
     return QuorumkeepClient.over(Connection.open(nodes, files, maxAttempts, callbacks), context);

@@ -13,7 +13,7 @@ public record UseAmount(long operations, long bytes) {
 
   public UseAmount {
     if (operations < 1 || bytes < 0) {
-      throw new IllegalArgumentException("a use is of one operation at least");
+      throw new IllegalArgumentException("a use must count at least one operation");
     }
   }
 }

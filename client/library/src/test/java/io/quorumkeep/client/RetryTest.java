@@ -351,7 +351,8 @@ class RetryTest {
           .isEqualTo(
               "Connection refused; no connection to: "
                   + cluster.addresses().replace(",", ", ")
-                  + "; check that the nodes run and that these are their client addresses");
+                  + "; check that the nodes are running and that these are their client"
+                  + " addresses");
       assertThat(failure.outcomeUnknown()).isFalse();
     }
   }
@@ -369,14 +370,14 @@ class RetryTest {
               QuorumkeepException.DeadlineExceeded.class, () -> late.retrieve(CARD));
 
       assertThat(failure.failure().description())
-          .startsWith("no node answered within 1000 ms")
+          .startsWith("no node responded within 1000 ms")
           .contains("asked: " + cluster.node(0).address())
           .endsWith(
               "; no connection to: "
                   + cluster.node(1).address()
                   + ", "
                   + cluster.node(2).address()
-                  + "; check that a majority of the nodes runs");
+                  + "; check that a majority of the nodes is running");
       assertThat(failure.outcomeUnknown()).isTrue();
     }
   }

@@ -117,7 +117,7 @@ class TransportSecurityTest {
           catchThrowableOfType(QuorumkeepException.Unavailable.class, () -> status(client));
 
       assertThat(failure.metadata()).containsEntry("tls", problem);
-      assertThat(failure).hasMessageContaining(words).hasMessageContaining("the clock of this");
+      assertThat(failure).hasMessageContaining(words).hasMessageContaining("this machine's clock");
     }
   }
 
@@ -132,7 +132,7 @@ class TransportSecurityTest {
             catchThrowableOfType(QuorumkeepException.Unavailable.class, () -> status(client));
 
         assertThat(failure.metadata()).containsEntry("tls", "CALLER_NOT_VALID_NOW");
-        assertThat(failure).hasMessageContaining("certificate of this client");
+        assertThat(failure).hasMessageContaining("the client certificate");
       }
     }
   }
@@ -222,7 +222,7 @@ class TransportSecurityTest {
 
     assertThatIllegalArgumentException()
         .isThrownBy(() -> builder(pki.caller()).trust(key).build())
-        .withMessageContaining("holds no \"BEGIN CERTIFICATE\" block");
+        .withMessageContaining("contains no \"BEGIN CERTIFICATE\" block");
   }
 
   @Test
@@ -235,7 +235,7 @@ class TransportSecurityTest {
                     .identity(pki.caller(), TestPki.keyOf(other.caller()))
                     .trust(pki.authority())
                     .build())
-        .withMessageContaining("is not that of the certificate");
+        .withMessageContaining("does not match the certificate");
   }
 
   @Test

@@ -65,7 +65,7 @@ final class AlgorithmSamples {
         used |= use(algorithm, purpose);
       }
       if (!used) {
-        throw new IllegalStateException("no sample has a key of the kind " + algorithm);
+        throw new IllegalStateException("no sample has a key of type " + algorithm);
       }
     }
   }

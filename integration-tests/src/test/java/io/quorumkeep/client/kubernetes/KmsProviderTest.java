@@ -235,7 +235,7 @@ class KmsProviderTest {
 
     ProviderStatus status = impatientStatus();
 
-    assertThat(status.getHealthz()).contains("no node answered");
+    assertThat(status.getHealthz()).contains("no node responded");
     assertThat(status.getKeyId()).startsWith(KEY + "/versions/1@");
     node.releaseLog();
     assertThat(status().getHealthz()).isEqualTo("ok");
@@ -318,8 +318,8 @@ class KmsProviderTest {
     Path file = Files.writeString(home.resolve("notes"), "mine");
     String taken = operations().getAuthority();
 
-    assertThat(refused("--socket " + socket)).contains("another process listens on " + socket);
-    assertThat(refused("--socket " + file)).contains("exists and is no socket");
+    assertThat(refused("--socket " + socket)).contains("another process is listening on " + socket);
+    assertThat(refused("--socket " + file)).contains("exists and is not a socket");
     assertThat(refused("--socket " + home.resolve("s".repeat(100)))).contains("too long");
     assertThat(refused("--socket " + socket + "2 --operations " + taken))
         .contains("cannot listen on " + taken);

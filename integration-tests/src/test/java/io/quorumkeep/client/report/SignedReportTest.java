@@ -155,7 +155,7 @@ class SignedReportTest {
 
     assertThat(isAccepted(signedBy("admin", good.content(), good.citations()))).isTrue();
     assertThatThrownBy(() -> SignedReport.check(signedBy("admin", good.content(), forged), trusted))
-        .hasMessageContaining("is not in the audit trail like this");
+        .hasMessageContaining("does not match the audit trail");
   }
 
   @Test
@@ -165,7 +165,7 @@ class SignedReportTest {
     byte[] file = signedBy("stranger", good.content(), good.citations());
 
     assertThatThrownBy(() -> SignedReport.check(file, trusted))
-        .hasMessageContaining("signs no report");
+        .hasMessageContaining("is not a report signature");
   }
 
   @Test

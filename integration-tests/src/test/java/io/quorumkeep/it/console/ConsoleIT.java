@@ -193,7 +193,7 @@ class ConsoleIT {
           """
           answer.members?.push({node: 'dead', state: 'MEMBER_STATE_ACTIVE'}) \
               | Degraded;missing: dead;dead Missing | Serving
-          answer.problems?.push('the cluster was set back') \
+          answer.problems?.push('the cluster was rolled back') \
               | Not serving;keys cannot be used;node-1 Not ready | is not sealed
           answer.restores = [{auditSequence: '9', lossKnown: true, lostRecords: '40', held: true}] \
               | At least 40 records lost;Held;accepts the loss;was restored at #9 | is complete

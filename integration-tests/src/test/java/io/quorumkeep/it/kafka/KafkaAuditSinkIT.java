@@ -105,7 +105,7 @@ class KafkaAuditSinkIT extends AuditSinkContract {
 
       assertThatThrownBy(() -> sink.append(trail.exported(6)))
           .isInstanceOf(SinkException.class)
-          .hasMessageContaining("is not what it was");
+          .hasMessageContaining("has changed");
       assertThatThrownBy(sink::openAndFindTail)
           .isInstanceOfSatisfying(
               SinkException.class, e -> assertThat(e.kind()).isEqualTo(SinkException.Kind.FATAL))

@@ -46,7 +46,7 @@ class AuditFileIT {
       long waiting = retrieve(admin);
       await()
           .atMost(Checks.PATIENCE)
-          .until(() -> health(node).contains("[!]audit warning: audit records wait"));
+          .until(() -> health(node).contains("[!]audit warning: audit records are waiting"));
       await()
           .atMost(Checks.PATIENCE)
           .untilAsserted(

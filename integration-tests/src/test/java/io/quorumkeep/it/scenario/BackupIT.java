@@ -110,7 +110,7 @@ class BackupIT {
               "--key",
               unlocked.toString());
       assertThat(sameName.exitCode()).isEqualTo(1);
-      assertThat(sameName.output()).contains("needs another cluster.name than local");
+      assertThat(sameName.output()).contains("needs a cluster.name other than local");
       NodeProcess restored = cluster.successor("restored");
       CommandRun restore =
           CommandRun.ofServer(
@@ -171,7 +171,7 @@ class BackupIT {
       String left = cluster.node("node-2").data().toString();
       String config = recovered.config().toString();
       CommandRun asked = CommandRun.ofServer("recover", "--config", config, "--from", left);
-      assertThat(asked.output()).contains("The last entry that this member has is number");
+      assertThat(asked.output()).contains("This member's last log entry is number");
       assertThat(recovered.data()).isEmptyDirectory();
       CommandRun recover =
           CommandRun.ofServer("recover", "--config", config, "--from", left, "--yes", "--hold");

@@ -41,9 +41,9 @@ class DiagnosisIT {
       CommandRun well = CommandRun.ofServer("doctor", "--config", config.toString());
       assertThat(well.output())
           .containsPattern("ok +node +runs version")
-          .containsPattern("ok +client plane +certificate ends at")
-          .containsPattern("ok +node-2 +answers; the clock here is")
-          .containsPattern("ok +node-3 +answers; the clock here is")
+          .containsPattern("ok +client plane +certificate expires at")
+          .containsPattern("ok +node-2 +responds; the local clock is")
+          .containsPattern("ok +node-3 +responds; the local clock is")
           .doesNotContain("BROKEN");
       assertThat(well.exitCode()).isZero();
 
@@ -62,17 +62,17 @@ class DiagnosisIT {
 
       CommandRun sick = CommandRun.ofServer("doctor", "--config", config.toString());
       assertThat(sick.output())
-          .containsPattern("BROKEN +node-2 +no answer from")
-          .containsPattern("BROKEN +node-3 +no answer from");
+          .containsPattern("BROKEN +node-2 +no response from")
+          .containsPattern("BROKEN +node-3 +no response from");
       assertThat(sick.exitCode()).isEqualTo(1);
       survivorKnowsSinceWhenTheOthersAreMissing(cluster, first);
 
       first.kill();
       CommandRun stopped = CommandRun.ofServer("doctor", "--config", config.toString());
       assertThat(stopped.output())
-          .containsPattern("notice +node +it does not run")
+          .containsPattern("notice +node +it is not running")
           .containsPattern("ok +peer port .* is free")
-          .containsPattern("notice +node-2 +no answer from");
+          .containsPattern("notice +node-2 +no response from");
       assertThat(stopped.exitCode()).isZero();
     }
   }

@@ -58,7 +58,9 @@ class SetBackIT {
       setBack(cluster, yesterday);
 
       for (NodeProcess node : cluster.nodes()) {
-        await().atMost(Checks.PATIENCE).until(node::readiness, text -> text.contains("set back"));
+        await()
+            .atMost(Checks.PATIENCE)
+            .until(node::readiness, text -> text.contains("rolled back"));
         assertThat(node.readiness())
             .containsPattern("records \\d+ to " + witnessed.sequence() + " are missing");
         assertThat(node.isReady()).isFalse();

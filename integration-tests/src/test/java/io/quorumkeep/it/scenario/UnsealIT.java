@@ -102,7 +102,7 @@ class UnsealIT {
         String before = retrieve(admin);
 
         restartAll(cluster);
-        cluster.nodes().forEach(node -> awaitSealed(node, "3 more shares have to be entered"));
+        cluster.nodes().forEach(node -> awaitSealed(node, "3 more shares are required"));
         assertThat(enter(cluster, 0, shares.get(4)).getSealed()).isTrue();
         SealStatus two = enter(cluster, 1, shares.get(0));
         assertThat(two.getSealed()).isTrue();
@@ -143,10 +143,10 @@ class UnsealIT {
     assertThat(rotated.getRotatedNodesList()).hasSize(3);
     assertThat(retrieve(admin)).isEqualTo(before);
     restartAll(cluster);
-    cluster.nodes().forEach(node -> awaitSealed(node, "3 more shares have to be entered"));
+    cluster.nodes().forEach(node -> awaitSealed(node, "3 more shares are required"));
 
     assertThat(catchThrowable(() -> enter(cluster, 0, oldShare)))
-        .hasMessageContaining("another unseal key");
+        .hasMessageContaining("does not belong to the unseal key");
     for (int person = 0; person < PEOPLE.size(); person++) {
       enter(cluster, person, shares.get(person));
     }

@@ -226,7 +226,8 @@ public final class Computations {
   private Computing<?> computing(Origin origin, Asked asked, Duration timeout) {
     Entry<?> entry =
         Objects.requireNonNull(
-            byRequest.get(asked.request().getDescriptorForType()), "no operation takes this");
+            byRequest.get(asked.request().getDescriptorForType()),
+            "no operation accepts this request");
     return new Computing<>(entry, new Submissions.Request(origin, asked.id(), 0, timeout), asked);
   }
 

@@ -33,7 +33,7 @@ final class ComputeItems {
       throw RefusedException.ofField(
           items.isEmpty() ? ErrorCatalog.INVALID_ARGUMENT : ErrorCatalog.TOO_MANY_ITEMS,
           "items",
-          "a call has 1 to " + MAX_ITEMS + " items");
+          "a call must have 1 to " + MAX_ITEMS + " items");
     }
     List<Computations.Asked> asked = new ArrayList<>(items.size());
     List<FieldDescriptor> operations = new ArrayList<>(items.size());
@@ -62,7 +62,7 @@ final class ComputeItems {
         item.getOneofFieldDescriptor(ComputeItem.getDescriptor().getOneofs().get(0));
     if (operation == null) {
       throw RefusedException.ofField(
-          ErrorCatalog.INVALID_ARGUMENT, "items", "an item names no operation");
+          ErrorCatalog.INVALID_ARGUMENT, "items", "an item has no operation");
     }
     return operation;
   }

@@ -262,7 +262,7 @@ final class CryptoOperations {
       throw RefusedException.ofField(
           ErrorCatalog.INVALID_ARGUMENT,
           "length",
-          "length is " + MIN_KEY_BYTES + " to " + MAX_KEY_BYTES + " bytes");
+          "length must be " + MIN_KEY_BYTES + " to " + MAX_KEY_BYTES + " bytes");
     }
     return asked == 0 ? DEFAULT_KEY_BYTES : asked;
   }
@@ -272,7 +272,7 @@ final class CryptoOperations {
       throw RefusedException.ofField(
           ErrorCatalog.INVALID_ARGUMENT,
           "digest",
-          scheme.name() + " signs the message itself: give the message, and not its digest");
+          scheme.name() + " signs the message itself: send the message, not its digest");
     }
     return bytes(digest);
   }

@@ -38,7 +38,7 @@ final class DataKeyPair implements Computation<GenerateDataKeyPairRequest> {
       throw RefusedException.ofField(
           ErrorCatalog.INVALID_ARGUMENT,
           "algorithm",
-          algorithm + " keys are no key pairs: use GenerateDataKey");
+          algorithm + " keys are not key pairs: use GenerateDataKey");
     }
     return algorithm;
   }

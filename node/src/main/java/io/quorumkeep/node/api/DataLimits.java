@@ -116,7 +116,7 @@ public record DataLimits(int maxMessageBytes) {
   private static RefusedException tooLarge(String what, long bytes, int limit) {
     return RefusedException.of(
             ErrorCatalog.MESSAGE_TOO_LARGE,
-            what + " " + bytes + " bytes, and this node takes at most " + limit + " in one call")
+            what + " " + bytes + " bytes, but this node accepts at most " + limit + " in one call")
         .with("limit", Integer.toString(limit));
   }
 }

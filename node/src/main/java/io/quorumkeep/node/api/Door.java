@@ -109,7 +109,7 @@ public final class Door {
           ErrorCatalog.FEATURE_NOT_ENABLED,
           "requests over HTTP need feature level "
               + Origin.FRONTS_SINCE
-              + ", and the cluster is at "
+              + ", but the cluster is at "
               + level
               + ": upgrade all nodes, then finalize the upgrade");
     }

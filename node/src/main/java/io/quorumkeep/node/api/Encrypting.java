@@ -49,7 +49,7 @@ final class Encrypting {
     throw RefusedException.ofField(
         ErrorCatalog.INVALID_ARGUMENT,
         "deterministic",
-        "a key of the kind " + key.label() + " does not encrypt deterministically");
+        "a key of type " + key.label() + " does not support deterministic encryption");
   }
 
   static byte[] decrypt(KeyInUse key, byte[] associatedData, byte[] ciphertext) {

@@ -59,7 +59,7 @@ public final class ErrorStatus {
     if (cause instanceof RequestFailedException failed) {
       return of(failed.failure(), requestId);
     }
-    log.error("request {} failed in a way that nobody foresaw", requestId, cause);
+    log.error("request {} failed unexpectedly", requestId, cause);
     return of(RefusedException.of(ErrorCatalog.INTERNAL, "internal error"), requestId);
   }
 

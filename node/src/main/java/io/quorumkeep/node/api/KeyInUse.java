@@ -100,8 +100,8 @@ final class KeyInUse implements AutoCloseable {
       throw RefusedException.of(
           ErrorCatalog.KEY_USAGE_FORBIDS,
           all.isEmpty()
-              ? "the cluster cannot do this with a key of the kind " + label()
-              : ("a key of the kind " + label() + " does this only by ")
+              ? "the cluster cannot do this with a key of type " + label()
+              : ("a key of type " + label() + " supports this only with ")
                   + all.stream().map(Scheme::name).collect(Collectors.joining(", ")));
     }
     return taken;
@@ -171,7 +171,7 @@ final class KeyInUse implements AutoCloseable {
     byte[] publicKey = keys.expanded().publicKey(use, this::material);
     if (publicKey == null) {
       throw RefusedException.of(
-          ErrorCatalog.KEY_USAGE_FORBIDS, "a key of the kind " + label() + " has no public key");
+          ErrorCatalog.KEY_USAGE_FORBIDS, "a key of type " + label() + " has no public key");
     }
     return publicKey;
   }

@@ -49,15 +49,15 @@ final class RefusedInput {
     }
     if (isText(given)) {
       return because(
-          "TEXT", what + " is text, and not bytes: if it is base64, hex or PEM, decode it first");
+          "TEXT", what + " is text, not binary: if it is base64, hex or PEM, decode it first");
     }
     return bySecretKey
             && field.getName().equals("ciphertext")
             && Ciphertext.readOrNull(given.toByteArray()) == null
         ? because(
             "UNKNOWN_FORMAT",
-            "this does not begin as a ciphertext does: it is something else, or damaged; if a"
-                + " public key encrypted it, name the key")
+            "the input has no ciphertext header: it is something else, or damaged; if it was"
+                + " encrypted with a public key, specify the key")
         : refused;
   }
 

@@ -111,13 +111,13 @@ final class Retrievals {
   private static void checkSize(int size) {
     if (size == 0) {
       throw RefusedException.ofField(
-          ErrorCatalog.INVALID_ARGUMENT, "requests", "a batch has at least one request");
+          ErrorCatalog.INVALID_ARGUMENT, "requests", "a batch must have at least one request");
     }
     if (size > MAX_ITEMS) {
       throw RefusedException.ofField(
           ErrorCatalog.TOO_MANY_ITEMS,
           "requests",
-          "a batch has at most " + MAX_ITEMS + " requests");
+          "a batch may have at most " + MAX_ITEMS + " requests");
     }
   }
 
@@ -143,13 +143,13 @@ final class Retrievals {
       throw RefusedException.ofField(
           ErrorCatalog.INVALID_ARGUMENT,
           field,
-          "only the current version protects: name the key without a version");
+          "only the current version protects data: specify the key without a version");
     }
     if (operations < 0 || operations > UsageBudget.MAX_OPERATIONS || bytes < 0) {
       throw RefusedException.ofField(
           ErrorCatalog.INVALID_ARGUMENT,
           field,
-          "protect_operations is from 0 to 2^31, protect_bytes is not negative");
+          "protect_operations must be from 0 to 2^31, and protect_bytes must not be negative");
     }
   }
 
@@ -173,6 +173,6 @@ final class Retrievals {
     if (result instanceof UseResult.Failed failed) {
       return ErrorStatus.of(failed.failure(), id);
     }
-    throw new IllegalArgumentException("what was released is no error");
+    throw new IllegalArgumentException("a released key is not an error");
   }
 }

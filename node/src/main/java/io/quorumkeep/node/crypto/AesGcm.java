@@ -37,7 +37,7 @@ public final class AesGcm {
       cipher.updateAAD(associatedData);
       return cipher.doFinal(plaintext);
     } catch (GeneralSecurityException e) {
-      throw new CryptoException("AES-256-GCM cannot seal", e);
+      throw new CryptoException("AES-256-GCM encryption failed", e);
     } finally {
       aes.destroy();
     }
@@ -68,7 +68,7 @@ public final class AesGcm {
     } catch (AEADBadTagException e) {
       throw new UnwrapException();
     } catch (GeneralSecurityException e) {
-      throw new CryptoException("AES-256-GCM cannot open", e);
+      throw new CryptoException("AES-256-GCM decryption failed", e);
     } finally {
       aes.destroy();
     }
@@ -81,7 +81,7 @@ public final class AesGcm {
       GCMParameterSpec start = new GCMParameterSpec(TAG_BYTES * Byte.SIZE, new byte[NONCE_BYTES]);
       cipher.init(Cipher.DECRYPT_MODE, blank, start);
     } catch (GeneralSecurityException e) {
-      throw new CryptoException("AES-256-GCM cannot take another key", e);
+      throw new CryptoException("AES-256-GCM rekeying failed", e);
     }
   }
 
@@ -90,7 +90,7 @@ public final class AesGcm {
     try {
       return Cipher.getInstance("AES/GCM/NoPadding", PROVIDER);
     } catch (GeneralSecurityException e) {
-      throw new CryptoException("this JDK has no AES-GCM by " + PROVIDER, e);
+      throw new CryptoException("this JDK has no AES-GCM from provider " + PROVIDER, e);
     }
   }
 }

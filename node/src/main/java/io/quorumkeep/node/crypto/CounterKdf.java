@@ -68,7 +68,7 @@ public final class CounterKdf {
     try {
       return Mac.getInstance(ALGORITHM, PROVIDER);
     } catch (GeneralSecurityException e) {
-      throw new CryptoException("this JDK has no HMAC-SHA256 by " + PROVIDER, e);
+      throw new CryptoException("this JDK has no HMAC-SHA256 from provider " + PROVIDER, e);
     }
   }
 }

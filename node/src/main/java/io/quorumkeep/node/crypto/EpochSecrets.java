@@ -61,12 +61,12 @@ public final class EpochSecrets implements AutoCloseable {
       }
       if (secret.length() != SECRET_BYTES) {
         throw new IllegalArgumentException(
-            "an epoch secret has " + SECRET_BYTES + " bytes, not " + secret.length());
+            "an epoch secret must have " + SECRET_BYTES + " bytes, not " + secret.length());
       }
       if (!secrets.containsKey(epoch)) {
         put(epoch, secret);
       } else if (!secret.<Boolean>lend(given -> isSame(epoch, given))) {
-        throw new IllegalStateException("epoch " + epoch + " has another secret here");
+        throw new IllegalStateException("epoch " + epoch + " has a different secret on this node");
       }
     }
   }

@@ -75,7 +75,7 @@ public final class ImagePayload implements AutoCloseable {
    */
   public static ImagePayload decode(SecretBytes payload) {
     if (payload.length() > MAX_BYTES) {
-      throw new MalformedImageException("longer than the payload of any image");
+      throw new MalformedImageException("longer than the payload of any escrow copy");
     }
     return payload.lend(ImagePayload::read);
   }
@@ -83,7 +83,7 @@ public final class ImagePayload implements AutoCloseable {
   private static ImagePayload read(byte[] bytes) {
     Reader in = new Reader(ByteBuffer.wrap(bytes));
     if (in.number() != MAGIC || in.octet() != FORMAT) {
-      throw new MalformedImageException("not the payload of an image, or of a later format");
+      throw new MalformedImageException("not the payload of an escrow copy, or in a newer format");
     }
     String cluster = in.text();
     String namespace = in.text();
@@ -129,7 +129,7 @@ public final class ImagePayload implements AutoCloseable {
   private static byte[] text(String text) {
     byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
     if (bytes.length > MAX_TEXT_BYTES) {
-      throw new IllegalArgumentException("a name in an image has at most 255 bytes");
+      throw new IllegalArgumentException("a name in an escrow copy may have at most 255 bytes");
     }
     return bytes;
   }
@@ -182,7 +182,7 @@ public final class ImagePayload implements AutoCloseable {
     private byte[] bytes(int most) {
       int length = number();
       if (length < 0 || length > most) {
-        throw new MalformedImageException("a field of the payload has an impossible length");
+        throw new MalformedImageException("a field of the payload has an invalid length");
       }
       need(length);
       byte[] bytes = new byte[length];
@@ -192,7 +192,7 @@ public final class ImagePayload implements AutoCloseable {
 
     private void need(int bytes) {
       if (in.remaining() < bytes) {
-        throw new MalformedImageException("the payload ends too early");
+        throw new MalformedImageException("the payload is truncated");
       }
     }
   }

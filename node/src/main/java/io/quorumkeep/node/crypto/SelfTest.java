@@ -82,7 +82,7 @@ public final class SelfTest {
             + "76fc6ece0f4e1768cddf8853bb2d551b",
         sealed);
     if (!Arrays.equals(plaintext, AesGcm.open(key, nonce, associatedData, sealed, 0))) {
-      throw new CryptoException("self-test: AES-256-GCM does not open what it sealed");
+      throw new CryptoException("self-test: the AES-256-GCM round trip failed");
     }
     sealed[sealed.length - 1] ^= 1;
     if (opens(key, nonce, associatedData, sealed)) {

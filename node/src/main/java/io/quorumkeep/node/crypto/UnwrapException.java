@@ -9,6 +9,6 @@ public final class UnwrapException extends RuntimeException {
   private static final long serialVersionUID = 1L;
 
   public UnwrapException() {
-    super("the sealed bytes do not open");
+    super("the sealed bytes cannot be decrypted");
   }
 }

@@ -16,7 +16,7 @@ public record AliasName(String namespace, String id) {
     ResourceId.check(namespace, "a namespace");
     if (!isId(id)) {
       throw new IllegalArgumentException(
-          "an alias has 1 to 250 characters of a-z, A-Z, 0-9, \"/\", \"_\" and \"-\"");
+          "an alias must have 1 to 250 characters of a-z, A-Z, 0-9, \"/\", \"_\" and \"-\"");
     }
   }
 

@@ -56,8 +56,7 @@ public record Ancestors(List<String> clusterIds, long firstSequence, List<Restor
 
   /** What an operator must know of the last restore; empty if nothing is left to do. */
   public String warning() {
-    String accept =
-        "repeat the revocations that are missing, then run \"quorumkeep cluster" + " accept-loss\"";
+    String accept = "reapply the missing revocations, then run \"quorumkeep cluster accept-loss\"";
     if (isHeld()) {
       return "the cluster was restored, and refuses uses of keys: " + accept;
     }

@@ -25,7 +25,7 @@ public record KeyName(String namespace, String key) implements Comparable<KeyNam
     int slash = text.startsWith(NAMESPACES) ? text.indexOf('/', NAMESPACES.length()) : -1;
     if (slash < 0 || !text.startsWith(KEYS, slash)) {
       throw new IllegalArgumentException(
-          "the name of a key has the form namespaces/{namespace}/keys/{key}");
+          "a key name must have the form namespaces/{namespace}/keys/{key}");
     }
     return new KeyName(
         text.substring(NAMESPACES.length(), slash), text.substring(slash + KEYS.length()));

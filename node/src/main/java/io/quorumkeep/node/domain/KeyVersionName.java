@@ -14,7 +14,7 @@ public record KeyVersionName(KeyName key, int version) {
 
   public KeyVersionName {
     if (version < 0) {
-      throw new IllegalArgumentException("a version is a number from 1");
+      throw new IllegalArgumentException("a version must be a positive integer");
     }
   }
 
@@ -34,7 +34,7 @@ public record KeyVersionName(KeyName key, int version) {
     }
     if (!text.startsWith(VERSIONS, at)) {
       throw new IllegalArgumentException(
-          "the name of a version has the form {name of a key}/versions/{version}");
+          "a version name must have the form {key name}/versions/{version}");
     }
     return new KeyVersionName(
         KeyName.parse(text.substring(0, at)), parseVersion(text.substring(at + VERSIONS.length())));
@@ -46,7 +46,8 @@ public record KeyVersionName(KeyName key, int version) {
       good = digits.charAt(i) >= '0' && digits.charAt(i) <= '9';
     }
     if (!good) {
-      throw new IllegalArgumentException("a version is a number from 1, without leading zeros");
+      throw new IllegalArgumentException(
+          "a version must be a positive integer without leading zeros");
     }
     return Integer.parseInt(digits);
   }

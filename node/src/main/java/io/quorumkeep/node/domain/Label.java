@@ -11,10 +11,10 @@ public record Label(String name, String value) {
   private static final int MAX_VALUE_LENGTH = 128;
 
   public Label {
-    ResourceId.check(name, "the name of a label");
+    ResourceId.check(name, "a label name");
     if (value.length() > MAX_VALUE_LENGTH || value.codePoints().anyMatch(Label::isForbidden)) {
       throw new IllegalArgumentException(
-          "the value of a label has at most 128 characters and no control characters");
+          "a label value may have at most 128 characters and no control characters");
     }
   }
 

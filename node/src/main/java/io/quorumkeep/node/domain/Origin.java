@@ -21,7 +21,7 @@ public record Origin(
 
   public Origin {
     if (source.length() > MAX_SOURCE_LENGTH) {
-      throw new IllegalArgumentException("a source has at most 64 characters");
+      throw new IllegalArgumentException("a source may have at most 64 characters");
     }
   }
 

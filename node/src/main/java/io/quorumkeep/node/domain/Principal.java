@@ -22,12 +22,15 @@ public record Principal(String uri) {
   public Principal {
     if (uri.length() > MAX_LENGTH) {
       throw new IllegalArgumentException(
-          "a SPIFFE id has at most " + MAX_LENGTH + " bytes, and this one has " + uri.length());
+          "a SPIFFE ID may have at most "
+              + MAX_LENGTH
+              + " bytes, but this one has "
+              + uri.length());
     }
     if (!isWellFormed(uri)) {
       throw new IllegalArgumentException(
-          "a principal is a SPIFFE id with a trust domain and a path, such as"
-              + " spiffe://example.org/payments, of letters, digits, \".\", \"-\" and \"_\"");
+          "a principal must be a SPIFFE ID with a trust domain and a path, such as"
+              + " spiffe://example.org/payments, using letters, digits, \".\", \"-\" and \"_\"");
     }
   }
 

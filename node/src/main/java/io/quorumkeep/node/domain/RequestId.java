@@ -15,7 +15,7 @@ public record RequestId(long high, long low) {
   public static RequestId parse(String text) {
     // UUID.fromString also takes groups of other lengths, and signs.
     if (!isWellFormed(text)) {
-      throw new IllegalArgumentException("a request_id is a UUID of 36 characters");
+      throw new IllegalArgumentException("a request_id must be a 36-character UUID");
     }
     UUID uuid = UUID.fromString(text);
     return new RequestId(uuid.getMostSignificantBits(), uuid.getLeastSignificantBits());

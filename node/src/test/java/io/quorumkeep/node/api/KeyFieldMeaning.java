@@ -19,7 +19,7 @@ final class KeyFieldMeaning {
       case "etag" -> "Changes whenever the key changes.";
       case "usages" -> "What the key is for. Set when the key is created.";
       case "owner" -> "Who is responsible for the key.";
-      case "description" -> "For people.";
+      case "description" -> "A free-form description.";
       case "deletable" -> "Whether the key and its versions may be destroyed.";
       case "exportable" -> "Whether its material may leave the cluster.";
       case "mirrored" ->

@@ -144,7 +144,7 @@ class MaterialWrapperTest {
       }
     }
 
-    assertThat(messages).hasSize(3).containsOnly("the sealed bytes do not open");
+    assertThat(messages).hasSize(3).containsOnly("the sealed bytes cannot be decrypted");
   }
 
   @Test

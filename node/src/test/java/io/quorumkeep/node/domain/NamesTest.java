@@ -68,7 +68,7 @@ class NamesTest {
   void givenBadId_whenUsedAnywhere_thenRefusedAndNotRepeated(String id) {
     assertThatThrownBy(() -> ResourceId.check(id, "a thing"))
         .isInstanceOf(IllegalArgumentException.class)
-        .hasMessageStartingWith("a thing has 1 to 63 characters");
+        .hasMessageStartingWith("a thing must have 1 to 63 characters");
     assertRefused(() -> new KeyName(id, "a"));
     assertRefused(() -> new KeyName("a", id));
     assertRefused(() -> new Label(id, ""));

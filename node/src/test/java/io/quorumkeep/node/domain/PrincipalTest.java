@@ -69,7 +69,7 @@ class PrincipalTest {
 
     assertThat(new Principal(longest).uri()).hasSize(2_048);
     assertThatThrownBy(() -> new Principal(longest + "b"))
-        .hasMessage("a SPIFFE id has at most 2048 bytes, and this one has 2049");
+        .hasMessage("a SPIFFE ID may have at most 2048 bytes, but this one has 2049");
   }
 
   @Test

@@ -39,7 +39,7 @@ public record Checkpoint(
 
   public Checkpoint {
     if (size < 1 || size > sequence || root.length != MerkleProofs.HASH_BYTES) {
-      throw new IllegalArgumentException("the size or the root of the checkpoint is impossible");
+      throw new IllegalArgumentException("the checkpoint has an invalid size or root");
     }
   }
 
@@ -56,7 +56,7 @@ public record Checkpoint(
   public static Checkpoint parse(String text) {
     Matcher lines = TEXT.matcher(text);
     if (!lines.matches()) {
-      throw new IllegalArgumentException("this is no checkpoint of a Quorumkeep cluster");
+      throw new IllegalArgumentException("this is not a checkpoint of a Quorumkeep cluster");
     }
     return new Checkpoint(
         lines.group(1),

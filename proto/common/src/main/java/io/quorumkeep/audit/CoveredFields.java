@@ -43,7 +43,7 @@ public record CoveredFields(
 
   public CoveredFields {
     if (decision < ALLOWED || decision > REJECTED) {
-      throw new IllegalArgumentException("a decision is 1, 2 or 3, not " + decision);
+      throw new IllegalArgumentException("a decision must be 1, 2 or 3, not " + decision);
     }
     details = List.copyOf(details);
   }

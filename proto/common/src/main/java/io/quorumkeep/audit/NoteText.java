@@ -17,7 +17,8 @@ public final class NoteText {
 
   public static long number(String text) {
     if (!NUMBER.matcher(text).matches()) {
-      throw new IllegalArgumentException("a number has up to 18 digits, and no leading zero");
+      throw new IllegalArgumentException(
+          "a number must have at most 18 digits and no leading zero");
     }
     return Long.parseLong(text);
   }
@@ -45,7 +46,7 @@ public final class NoteText {
     if (hashes.size() == Long.SIZE
         || !lines(hashes).equals(lines)
         || hashes.stream().anyMatch(hash -> hash.length != MerkleProofs.HASH_BYTES)) {
-      throw new IllegalArgumentException("a proof has up to 63 lines with hashes of 32 bytes");
+      throw new IllegalArgumentException("a proof may have up to 63 lines of 32-byte hashes");
     }
     return hashes;
   }

@@ -26,7 +26,7 @@ public record RecordProof(
 
   public RecordProof {
     if (previousHead.length != MerkleProofs.HASH_BYTES || canonical.length <= Long.BYTES) {
-      throw new IllegalArgumentException("a proof has a head of the chain and a record");
+      throw new IllegalArgumentException("a proof must have a chain head and a record");
     }
     path = List.copyOf(path);
   }
@@ -51,7 +51,7 @@ public record RecordProof(
     int end = text.indexOf("\n\n");
     if (!start.lookingAt() || end < 0) {
       throw new IllegalArgumentException(
-          "a proof begins with the lines \"" + HEADER.strip() + "\", \"extra\" and \"index\"");
+          "a proof must start with the lines \"" + HEADER.strip() + "\", \"extra\" and \"index\"");
     }
     byte[] extra = NoteText.bytes(start.group(1));
     int split = Math.min(extra.length, MerkleProofs.HASH_BYTES);

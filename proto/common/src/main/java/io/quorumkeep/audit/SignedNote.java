@@ -48,7 +48,8 @@ public record SignedNote(String text, List<Line> signatures) {
     int end = note.lastIndexOf("\n\n");
     if (end < 0 || note.length() > MAX_LENGTH || note.chars().anyMatch(c -> c < ' ' && c != '\n')) {
       throw new IllegalArgumentException(
-          "a signed note has a text, an empty line and signatures, and no control characters");
+          "a signed note must have text, an empty line and signatures, and no control"
+              + " characters");
     }
     return new SignedNote(note.substring(0, end + 1), parseLines(note.substring(end + 2)));
   }
@@ -62,7 +63,7 @@ public record SignedNote(String text, List<Line> signatures) {
           line.region(at, lines.length()).lookingAt() ? NoteText.bytes(line.group(2)) : new byte[0];
       if (bytes.length <= Integer.BYTES || all.size() == MAX_SIGNATURES) {
         throw new IllegalArgumentException(
-            "a note ends with 1 to " + MAX_SIGNATURES + " lines such as \"— name base64\"");
+            "a note must end with 1 to " + MAX_SIGNATURES + " lines such as \"— name base64\"");
       }
       all.add(
           new Line(

@@ -45,7 +45,8 @@ public record VerifierKey(String name, Type type, byte[] publicKey) {
   public VerifierKey {
     if (!NAME.matcher(name).matches() || publicKey.length != type.keyBytes) {
       throw new IllegalArgumentException(
-          "the name of a key is printable ASCII without spaces and \"+\", and such a key has "
+          "a key name must be printable ASCII without spaces or \"+\", and this type of key"
+              + " must have "
               + type.keyBytes
               + " bytes");
     }
@@ -74,7 +75,7 @@ public record VerifierKey(String name, Type type, byte[] publicKey) {
       }
     }
     throw new IllegalArgumentException(
-        "this is no verifier key (name+id+base64), or it is damaged");
+        "this is not a verifier key (name+id+base64), or it is damaged");
   }
 
   /** What a witness signs. */
@@ -114,7 +115,7 @@ public record VerifierKey(String name, Type type, byte[] publicKey) {
               : cosigned(text, ByteBuffer.wrap(signature).getLong()));
       return verifier.verify(signature, timeBytes, signature.length - timeBytes);
     } catch (NoSuchAlgorithmException e) {
-      throw new IllegalStateException("every Java from 15 on has Ed25519", e);
+      throw new IllegalStateException("every JDK since 15 has Ed25519", e);
     } catch (GeneralSecurityException malformed) {
       return false;
     }

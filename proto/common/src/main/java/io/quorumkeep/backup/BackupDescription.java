@@ -83,7 +83,7 @@ public record BackupDescription(
   public static BackupDescription parse(String text) {
     Matcher found = TEXT.matcher(text);
     if (!found.matches()) {
-      throw new BackupException("this describes no backup, or one of a later format");
+      throw new BackupException("not a backup description, or in a newer format");
     }
     try {
       return new BackupDescription(
@@ -97,7 +97,7 @@ public record BackupDescription(
           Integer.parseInt(found.group(8)),
           List.of(found.group(9).split(" ", -1)).stream().map(Integer::valueOf).toList());
     } catch (DateTimeException e) {
-      throw new BackupException("the backup has a time that is none", e);
+      throw new BackupException("the backup has an invalid timestamp", e);
     }
   }
 

@@ -79,7 +79,7 @@ public record BackupFiles(Folder folder) {
         return BackupDescription.parse(String.join("", Arrays.copyOf(lines, described)));
       }
     }
-    throw new BackupException("the manifest " + name(MANIFEST) + " was changed, or is not whole");
+    throw new BackupException("the manifest " + name(MANIFEST) + " was changed, or is incomplete");
   }
 
   /**
@@ -99,7 +99,8 @@ public record BackupFiles(Folder folder) {
 
   private void requireNamed(String manifest, String file, byte[] digest) {
     if (!manifest.contains("\n" + line(digest, file))) {
-      throw new BackupException("the file " + name(file) + " was changed, or is of another backup");
+      throw new BackupException(
+          "the file " + name(file) + " was changed, or belongs to another backup");
     }
   }
 

@@ -76,13 +76,13 @@ public final class BackupParts extends PieceStream {
       DataInputStream data = new DataInputStream(in);
       int length = data.readInt();
       if (length < TAG_BYTES || length > PART_BYTES + TAG_BYTES) {
-        throw new BackupException("part " + number + " of the backup has an impossible length");
+        throw new BackupException("part " + number + " of the backup has an invalid length");
       }
       byte[] part = new byte[length];
       data.readFully(part);
       return part;
     } catch (EOFException e) {
-      throw new BackupException("the backup ends within part " + number, e);
+      throw new BackupException("the backup is truncated in part " + number, e);
     }
   }
 

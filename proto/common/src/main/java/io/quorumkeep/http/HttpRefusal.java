@@ -54,12 +54,12 @@ public final class HttpRefusal extends RuntimeException {
   /** Nothing is served under this path. */
   public static HttpRefusal unknownPath() {
     return new HttpRefusal(
-        status(Code.NOT_FOUND, "PATH_UNKNOWN", "nothing is served under this path", Map.of()));
+        status(Code.NOT_FOUND, "PATH_UNKNOWN", "there is no endpoint at this path", Map.of()));
   }
 
   /** The path is served, but only with these verbs. */
   public static HttpRefusal wrongVerb(String allowed) {
-    String message = "this path takes only " + allowed;
+    String message = "this path accepts only " + allowed;
     return new HttpRefusal(
         405,
         status(Code.UNIMPLEMENTED, "VERB_NOT_ALLOWED", message, Map.of()),

@@ -139,14 +139,14 @@ public final class JsonMessages {
         try {
           return any.unpackSameTypeAs(type);
         } catch (InvalidProtocolBufferException e) {
-          throw new IllegalArgumentException("a detail of a status is damaged", e);
+          throw new IllegalArgumentException("a status detail is malformed", e);
         }
       }
     }
-    throw new IllegalArgumentException("a message holds one of an unknown type");
+    throw new IllegalArgumentException("a message contains a message of an unknown type");
   }
 
   static IllegalStateException unsupported(FieldDescriptor field) {
-    return new IllegalStateException("no field of the API may be a fraction: " + field);
+    return new IllegalStateException("API fields must not be floating-point: " + field);
   }
 }

@@ -87,7 +87,7 @@ final class JsonRequestReader {
       set(message, path, List.of(value));
     } else if (!other.startsWith(text + "/versions/")
         || !ReturnedAnswers.areTakenBy(message.getDescriptorForType())) {
-      throw value.refusal("differs from the path: leave it out");
+      throw value.refusal("differs from the path: omit it");
     }
   }
 

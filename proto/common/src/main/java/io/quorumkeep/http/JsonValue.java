@@ -185,7 +185,7 @@ public final class JsonValue {
   /** A text that must be present, and is no secret. A number or a flag counts as it is written. */
   public String text() {
     if (!isPresent()) {
-      throw refusal("must be given");
+      throw refusal("is required");
     }
     return literal.isEmpty() ? new String(utf8(), StandardCharsets.UTF_8) : literal;
   }
@@ -228,7 +228,7 @@ public final class JsonValue {
     }
     byte[] bytes = text == null ? null : text.utf8();
     if (bytes == null) {
-      throw refusal("must be text");
+      throw refusal("must be a string");
     }
     return bytes;
   }

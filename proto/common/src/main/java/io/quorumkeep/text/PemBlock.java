@@ -37,7 +37,7 @@ public record PemBlock(String type, boolean encrypted, byte[] content) {
       String type = typeEnd < 0 ? "" : text.substring(at + BEGIN.length(), typeEnd).strip();
       int end = text.indexOf("-----END " + type + DASHES, at);
       if (typeEnd < 0 || end < typeEnd) {
-        throw new IllegalArgumentException("ends within its block \"BEGIN " + type + "\"");
+        throw new IllegalArgumentException("is truncated in its block \"BEGIN " + type + "\"");
       }
       blocks.add(block(type, text.substring(typeEnd + DASHES.length(), end)));
       at = text.indexOf(BEGIN, end);

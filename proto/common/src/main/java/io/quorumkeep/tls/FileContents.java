@@ -24,7 +24,7 @@ final class FileContents implements AutoCloseable {
   private FileContents(TlsFiles files) {
     this.files = files;
     this.certificate = Pem.read("certificate", files.certificate());
-    this.authorities = Pem.read("authority", files.authorities());
+    this.authorities = Pem.read("CA", files.authorities());
     this.privateKey = Pem.read("private key", files.privateKey());
   }
 
@@ -45,7 +45,7 @@ final class FileContents implements AutoCloseable {
   /** People keep the certificates of a file in any order: the own one is that of the key. */
   TlsIdentity identity() {
     var certificates = Pem.certificates("certificate", files.certificate(), certificate);
-    var trusted = Pem.certificates("authority", files.authorities(), authorities);
+    var trusted = Pem.certificates("CA", files.authorities(), authorities);
     IllegalArgumentException unreadable = null;
     boolean readable = false;
     for (X509Certificate own : certificates) {
@@ -67,7 +67,7 @@ final class FileContents implements AutoCloseable {
     throw new IllegalArgumentException(
         "the private key "
             + files.privateKey()
-            + " is not that of the certificate "
+            + " does not match the certificate "
             + files.certificate());
   }
 

@@ -65,10 +65,10 @@ public final class Pem {
         }
       }
     } catch (CertificateException e) {
-      throw broken(what, file, "holds a certificate that cannot be read", e);
+      throw broken(what, file, "contains a certificate that cannot be read", e);
     }
     if (certificates.isEmpty()) {
-      throw broken(what, file, "holds no \"BEGIN CERTIFICATE\" block" + instead(blocks), null);
+      throw broken(what, file, "contains no \"BEGIN CERTIFICATE\" block" + instead(blocks), null);
     }
     return List.copyOf(certificates);
   }
@@ -86,7 +86,7 @@ public final class Pem {
             .filter(block -> block.type().isEmpty() || block.type().endsWith("PRIVATE KEY"))
             .toList();
     if (found.isEmpty()) {
-      throw broken(what, file, "holds no \"BEGIN PRIVATE KEY\" block" + instead(blocks), null);
+      throw broken(what, file, "contains no \"BEGIN PRIVATE KEY\" block" + instead(blocks), null);
     }
     List<PrivateKey> keys = new ArrayList<>();
     for (PemBlock block : found) {
@@ -107,11 +107,11 @@ public final class Pem {
       return "is encrypted; decrypt it with: openssl pkey -in " + file + " -out NEW-FILE";
     }
     if (block.type().startsWith("OPENSSH")) {
-      return "is in the form of OpenSSH; convert a copy with: ssh-keygen -p -m PKCS8 -f COPY";
+      return "is in OpenSSH format; convert a copy with: ssh-keygen -p -m PKCS8 -f COPY";
     }
     return "cannot be read as the "
         + certificate.getPublicKey().getAlgorithm()
-        + " key of the certificate; is it that of another certificate?";
+        + " key of the certificate; does it belong to another certificate?";
   }
 
   /** Null if it is none of the algorithm that the certificate has. */
@@ -198,7 +198,7 @@ public final class Pem {
       throw broken(
           what,
           file,
-          "is a PKCS #12 store; make PEM of it with: openssl pkcs12 -nodes -in " + file,
+          "is a PKCS #12 store; convert it to PEM with: openssl pkcs12 -nodes -in " + file,
           null);
     }
     return List.of(new PemBlock("", false, bytes.clone()));

@@ -72,7 +72,7 @@ public final class TlsRenewal implements AutoCloseable {
       look(user);
     } catch (RuntimeException e) {
       // Thrown on, it would end the looking for good.
-      LOG.error("{}: cannot look at the certificates; the next look is soon", plane, e);
+      LOG.error("{}: cannot check the certificates; retrying soon", plane, e);
     }
   }
 
@@ -94,7 +94,7 @@ public final class TlsRenewal implements AutoCloseable {
       TlsIdentity identity = contents.identity();
       if (identity.end().isBefore(Instant.now())) {
         throw new IllegalArgumentException(
-            "the certificate " + files.certificate() + " ended at " + identity.end());
+            "the certificate " + files.certificate() + " expired at " + identity.end());
       }
       user.accept(identity);
       current = identity;
@@ -106,7 +106,7 @@ public final class TlsRenewal implements AutoCloseable {
 
   private void refuse(IllegalArgumentException problem) {
     LOG.warn(
-        "{}: changed files are not used, and the identity before stays in use: {}",
+        "{}: ignoring the changed files and keeping the previous identity: {}",
         plane,
         problem.getMessage());
   }

@@ -124,11 +124,11 @@ class SavedPemTest {
             -----END RSA PRIVATE KEY-----
             """),
         "is encrypted");
-    refuses(key, certificate, "holds no \"BEGIN CERTIFICATE\" block, but: PRIVATE KEY");
-    refuses(certificate, certificate, "holds no \"BEGIN PRIVATE KEY\" block, but: CERTIFICATE");
+    refuses(key, certificate, "contains no \"BEGIN CERTIFICATE\" block, but: PRIVATE KEY");
+    refuses(certificate, certificate, "contains no \"BEGIN PRIVATE KEY\" block, but: CERTIFICATE");
     refuses(write("0 what is this"), key, "is it PEM?");
     String text = Files.readString(certificate);
-    refuses(write(text + text.substring(0, 200)), key, "ends within its block");
+    refuses(write(text + text.substring(0, 200)), key, "is truncated in its block");
   }
 
   private void refuses(Path chain, Path privateKey, String message) {

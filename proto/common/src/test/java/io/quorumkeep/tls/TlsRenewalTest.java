@@ -163,7 +163,7 @@ class TlsRenewalTest {
     assertThatIllegalArgumentException()
         .isThrownBy(
             () -> new TlsFiles(files.certificate(), TestPki.keyOf(node), pki.authority()).read())
-        .withMessageContaining("is not that of the certificate");
+        .withMessageContaining("does not match the certificate");
   }
 
   private Path copyOfFiles(String name) throws IOException {

@@ -18,9 +18,9 @@ public record ElectionTimeouts(Duration min, Duration max) {
   public ElectionTimeouts {
     if (min.compareTo(SHORTEST) < 0 || max.compareTo(LONGEST) > 0 || min.compareTo(max) >= 0) {
       throw new IllegalArgumentException(
-          "election timeouts rise from at least "
+          "election timeouts must be an ascending range between "
               + SHORTEST
-              + " to at most "
+              + " and "
               + LONGEST
               + ", not from "
               + min

@@ -20,7 +20,8 @@ public record PeerTls(Path certificateChain, Path privateKey, Path clusterCa, St
   public PeerTls {
     if (!TRUST_DOMAIN.matcher(trustDomain).matches()) {
       throw new IllegalArgumentException(
-          "a trust domain has 1 to 255 characters of a-z, 0-9, \".\", \"-\" and \"_\", not \""
+          "a trust domain must have 1 to 255 characters of a-z, 0-9, \".\", \"-\" and \"_\","
+              + " not \""
               + trustDomain
               + "\"");
     }

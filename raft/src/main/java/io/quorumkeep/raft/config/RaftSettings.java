@@ -38,7 +38,7 @@ public record RaftSettings(
     for (Peer peer : initialPeers) {
       checkAddress(peer.peerAddress());
       if (!ids.add(peer.id())) {
-        throw new IllegalArgumentException("two initial peers are called " + peer.id());
+        throw new IllegalArgumentException("two initial peers are named " + peer.id());
       }
     }
     checkAddress(self.peerAddress());
@@ -64,7 +64,8 @@ public record RaftSettings(
   private static void checkAddress(String address) {
     int port = portOf(address);
     if (port < 1 || port > MAX_PORT || address.indexOf(':') == 0) {
-      throw new IllegalArgumentException("a peer address is host:port, not \"" + address + "\"");
+      throw new IllegalArgumentException(
+          "a peer address must be host:port, not \"" + address + "\"");
     }
   }
 

@@ -89,7 +89,7 @@ final class Arrivals {
   SnapshotManifest verify() throws IOException {
     List<Path> transfers = transfers();
     if (transfers.isEmpty()) {
-      throw new SnapshotDamagedException(directory, "has no snapshot of the leader");
+      throw new SnapshotDamagedException(directory, "has no snapshot from the leader");
     }
     follow(transfers.get(0));
     try {

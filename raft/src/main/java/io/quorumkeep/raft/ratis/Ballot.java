@@ -84,7 +84,7 @@ final class Ballot {
   synchronized boolean look(long appliedIndex) {
     if (isNew && leaderCommit >= 0 && appliedIndex >= leaderCommit) {
       lastForeignTerm = leaderTerm;
-      open("it has all that was committed by term " + leaderTerm);
+      open("it has every entry committed by term " + leaderTerm);
     }
     return !isNew;
   }

@@ -318,7 +318,7 @@ final class Checkpoints implements StateMachineStorage {
 
   private void requireOurs(SnapshotManifest manifest) {
     if (!manifest.clusterId().equals(clusterId)) {
-      throw new SnapshotDamagedException(directory, "is of cluster " + manifest.clusterId());
+      throw new SnapshotDamagedException(directory, "belongs to cluster " + manifest.clusterId());
     }
   }
 

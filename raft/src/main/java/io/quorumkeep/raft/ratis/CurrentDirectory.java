@@ -48,7 +48,7 @@ final class CurrentDirectory implements RaftStorageMetadataFile, AutoCloseable {
           MethodHandles.privateLookupIn(holder, lookup)
               .findVarHandle(holder, "ref", AtomicReference.class);
     } catch (ReflectiveOperationException e) {
-      throw new IllegalStateException("this version of Ratis keeps votes otherwise", e);
+      throw new IllegalStateException("this version of Ratis stores votes differently", e);
     }
   }
 
@@ -103,7 +103,7 @@ final class CurrentDirectory implements RaftStorageMetadataFile, AutoCloseable {
       return;
     }
     if (next.getTerm() == durable.getTerm() && !durable.getVotedFor().toString().isEmpty()) {
-      throw new IOException("this member has voted otherwise: " + durable + ", not " + next);
+      throw new IOException("this member has voted differently: " + durable + ", not " + next);
     }
     try {
       Objects.requireNonNull(file, "not open").persist(next);
@@ -129,7 +129,7 @@ final class CurrentDirectory implements RaftStorageMetadataFile, AutoCloseable {
       while (term > durable.getTerm()) {
         long left = end - System.nanoTime();
         if (left <= 0) {
-          throw new IllegalStateException("term " + term + " does not become durable");
+          throw new IllegalStateException("term " + term + " was not persisted");
         }
         TimeUnit.NANOSECONDS.timedWait(this, left);
       }

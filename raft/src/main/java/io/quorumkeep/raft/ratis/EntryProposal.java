@@ -73,7 +73,7 @@ final class EntryProposal implements Message {
             ? new ProposalException(
                 Outcome.UNKNOWN, "the entry was appended, and may or may not be committed", cause)
             : new ProposalException(
-                Outcome.NOT_PROPOSED, "this node cannot propose: it does not lead", cause));
+                Outcome.NOT_PROPOSED, "this node cannot append: it is not the leader", cause));
   }
 
   /** Whether this is the first end of it. Its room is free before a continuation proposes more. */

@@ -74,8 +74,8 @@ final class FirstVote implements Runnable {
       looks++;
       if (looks % LOOKS_UNTIL_A_WORD == 0) {
         LOG.info(
-            "this member has a new disk and does not vote. It waits for a leader, or if the cluster"
-                + " is new, until all of its first members run");
+            "this member has a new disk and does not vote. It is waiting for a leader or, if"
+                + " the cluster is new, for all initial members to start");
       }
       if (!others.isEmpty() && !busy) {
         askOthers();

@@ -51,12 +51,12 @@ final class LeadershipWatch implements Runnable {
     try {
       boolean alone = division.getInfo().isLeader() && isAlone();
       if (alone && wasAlone) {
-        LOG.warn("{} has not heard from a majority, and steps down", division.getId());
+        LOG.warn("{} has not heard from a majority and is stepping down", division.getId());
         var unused = resignation.stepDown(timeouts.max());
       } else if (isStuck()) {
         LOG.error(
-            "{} was elected but applies nothing after entry {}, and steps down. Restart it if"
-                + " that goes on.",
+            "{} was elected but has applied nothing after entry {}, and is stepping down."
+                + " Restart it if this persists.",
             division.getId(),
             appliedIndex);
         stuckLooks = 0;
@@ -64,7 +64,7 @@ final class LeadershipWatch implements Runnable {
       }
       wasAlone = alone;
     } catch (RuntimeException e) {
-      LOG.warn("cannot tell whether {} still leads", division.getId(), e);
+      LOG.warn("cannot tell whether {} is still the leader", division.getId(), e);
     }
   }
 

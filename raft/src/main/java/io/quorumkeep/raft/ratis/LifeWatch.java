@@ -41,7 +41,7 @@ final class LifeWatch implements Runnable {
             || hasEnded(division.getInfo().getLifeCycleState())
             || !division.getRaftLog().isOpened();
     return ended && !closing && !hasLeft()
-        ? "its part of the log was closed after an error; restart this node"
+        ? "its Raft server was closed after an error; restart this node"
         : "";
   }
 

@@ -40,7 +40,7 @@ final class LinkWatch implements Runnable {
       CHANNEL = lookup.findVarHandle(client, "channel", ManagedChannel.class);
       HEARTBEATS = lookup.findVarHandle(client, "hbChannel", ManagedChannel.class);
     } catch (ReflectiveOperationException e) {
-      throw new IllegalStateException("this version of Ratis keeps connections otherwise", e);
+      throw new IllegalStateException("this version of Ratis stores connections differently", e);
     }
   }
 
@@ -85,7 +85,7 @@ final class LinkWatch implements Runnable {
         }
       }
     } catch (IOException | RuntimeException e) {
-      LOG.warn("cannot replace a connection on which nobody answers", e);
+      LOG.warn("cannot replace an unresponsive connection", e);
     }
   }
 

@@ -33,7 +33,7 @@ final class ListenerWelcome {
       try {
         CATCH_UP.invoke(follower);
       } catch (Throwable e) {
-        throw new IllegalStateException("Ratis does not take word of a listener", e);
+        throw new IllegalStateException("cannot notify Ratis of a listener", e);
       }
       done = true;
     }
@@ -45,7 +45,7 @@ final class ListenerWelcome {
       return MethodHandles.privateLookupIn(info, MethodHandles.lookup())
           .findVirtual(info, "catchUp", MethodType.methodType(void.class));
     } catch (ReflectiveOperationException e) {
-      throw new IllegalStateException("this version of Ratis welcomes listeners otherwise", e);
+      throw new IllegalStateException("this version of Ratis adds listeners differently", e);
     }
   }
 }

@@ -34,7 +34,7 @@ final class NewAddresses implements Runnable {
       PEER =
           MethodHandles.privateLookupIn(entry, lookup).findVarHandle(entry, "peer", RaftPeer.class);
     } catch (ReflectiveOperationException e) {
-      throw new IllegalStateException("this version of Ratis keeps addresses otherwise", e);
+      throw new IllegalStateException("this version of Ratis stores addresses differently", e);
     }
   }
 
@@ -53,7 +53,7 @@ final class NewAddresses implements Runnable {
         members.known().forEach(member -> look(member, rpc.getProxies()));
       }
     } catch (RuntimeException e) {
-      LOG.error("a member with a new address is not reached there; restart this node", e);
+      LOG.error("cannot reach a member at its new address; restart this node", e);
     }
   }
 

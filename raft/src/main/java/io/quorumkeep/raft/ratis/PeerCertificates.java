@@ -60,7 +60,7 @@ final class PeerCertificates extends X509ExtendedTrustManager {
     try {
       return new PeerId(uris.get(0).substring(prefix.length()));
     } catch (IllegalArgumentException e) {
-      throw new CertificateException("not the name of a node", e);
+      throw new CertificateException("not a node name", e);
     }
   }
 
@@ -82,25 +82,25 @@ final class PeerCertificates extends X509ExtendedTrustManager {
   @Override
   public void checkClientTrusted(X509Certificate[] chain, String authType, Socket socket)
       throws CertificateException {
-    throw new CertificateException("the peer plane uses no sockets of this kind");
+    throw new CertificateException("the peer plane does not use this socket type");
   }
 
   @Override
   public void checkServerTrusted(X509Certificate[] chain, String authType, Socket socket)
       throws CertificateException {
-    throw new CertificateException("the peer plane uses no sockets of this kind");
+    throw new CertificateException("the peer plane does not use this socket type");
   }
 
   @Override
   public void checkClientTrusted(X509Certificate[] chain, String authType)
       throws CertificateException {
-    throw new CertificateException("the name of the host would not be checked");
+    throw new CertificateException("the host name would not be verified");
   }
 
   @Override
   public void checkServerTrusted(X509Certificate[] chain, String authType)
       throws CertificateException {
-    throw new CertificateException("the name of the host would not be checked");
+    throw new CertificateException("the host name would not be verified");
   }
 
   @Override

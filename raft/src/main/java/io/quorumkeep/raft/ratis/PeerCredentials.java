@@ -125,7 +125,7 @@ final class PeerCredentials implements AutoCloseable {
       PeerId named = certificates.identity(identity.certificate());
       if (!named.equals(self)) {
         throw new IllegalArgumentException(
-            "the certificate is that of " + named + ", and this is " + self);
+            "the certificate belongs to " + named + ", but this node is " + self);
       }
     } catch (CertificateException e) {
       throw new IllegalArgumentException(
@@ -148,7 +148,8 @@ final class PeerCredentials implements AutoCloseable {
       }
       throw new IllegalStateException("the platform has no extended X.509 trust manager");
     } catch (IOException | GeneralSecurityException e) {
-      throw new IllegalArgumentException("the authorities cannot be used: " + e.getMessage(), e);
+      throw new IllegalArgumentException(
+          "the CA certificates cannot be used: " + e.getMessage(), e);
     }
   }
 

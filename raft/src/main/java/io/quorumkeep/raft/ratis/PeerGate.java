@@ -91,13 +91,13 @@ final class PeerGate extends ServerTransportFilter implements ServerInterceptor 
     PeerCertificates.Caller peer = call.getAttributes().get(PEER);
     boolean isOpen = openMethods.contains(call.getMethodDescriptor().getFullMethodName());
     if (peer == null) {
-      return refuse(call, Status.PERMISSION_DENIED, "a caller without the name of a node");
+      return refuse(call, Status.PERMISSION_DENIED, "a caller without a node name");
     }
     if (!(isOpen ? peer.isTrusted() : peer.isWelcome())) {
       return refuse(
           call,
           Status.PERMISSION_DENIED,
-          peer.id() + " is no member that this node knows, or has an old certificate");
+          peer.id() + " is not a known member, or has an old certificate");
     }
     if (PeerService.NAME.equals(service)) {
       return Contexts.interceptCall(
@@ -191,7 +191,7 @@ final class PeerGate extends ServerTransportFilter implements ServerInterceptor 
         return;
       }
       LOG.warn(
-          "refused {} of {}: it speaks for another node, or has an old certificate",
+          "refused {} from {}: it claims to be another node, or has an old certificate",
           call.getMethodDescriptor().getFullMethodName(),
           peer.id());
       close(Status.PERMISSION_DENIED);

@@ -60,7 +60,8 @@ final class PeerService {
    */
   static MethodDescriptor<ByteString, ByteString> method(String name) {
     if (!METHOD.matcher(name).matches()) {
-      throw new IllegalArgumentException("a peer method has letters and digits, not " + name);
+      throw new IllegalArgumentException(
+          "a peer method name must be letters and digits, not " + name);
     }
     return MethodDescriptor.<ByteString, ByteString>newBuilder()
         .setType(MethodDescriptor.MethodType.UNARY)
@@ -77,7 +78,7 @@ final class PeerService {
       StreamObserver<ByteString> observer) {
     if (observer instanceof ServerCallStreamObserver<ByteString> call) {
       // Without a handler, answering a call that the caller gave up would throw.
-      call.setOnCancelHandler(() -> LOG.debug("the caller gave up {}", name));
+      call.setOnCancelHandler(() -> LOG.debug("the caller canceled {}", name));
     }
     PeerId caller = PeerGate.CALLER.get();
     CompletableFuture<ByteString> answer;

@@ -56,13 +56,13 @@ final class RatisLog implements ReplicatedLog {
     int size = entry.size();
     if (size == 0 || size > LogLimits.MAX_ENTRY_BYTES) {
       throw new IllegalArgumentException(
-          "an entry has 1 to " + LogLimits.MAX_ENTRY_BYTES + " bytes, not " + size);
+          "an entry must have 1 to " + LogLimits.MAX_ENTRY_BYTES + " bytes, not " + size);
     }
     if (Thread.currentThread().isInterrupted()) {
-      return refused("the proposing thread was interrupted");
+      return refused("the appending thread was interrupted");
     }
     if (!admission.tryAcquire(size)) {
-      return refused("too many proposals are waiting");
+      return refused("too many appends are queued");
     }
     EntryProposal proposal = new EntryProposal(ByteStrings.toRatis(entry), admission);
     RaftClientRequest request =

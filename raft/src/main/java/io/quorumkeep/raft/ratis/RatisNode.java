@@ -101,7 +101,7 @@ public final class RatisNode implements RaftNode {
             ClientId.randomId(),
             new AtomicLong());
     if (!(division instanceof RaftClientAsynchronousProtocol proposals)) {
-      throw new IllegalStateException("this version of Ratis does not take proposals in process");
+      throw new IllegalStateException("this version of Ratis does not accept in-process appends");
     }
     this.log = new RatisLog(proposals, requests, settings.limits(), this::status, parts.news());
     this.background = newBackground(self);
@@ -352,7 +352,7 @@ public final class RatisNode implements RaftNode {
         server.close();
       }
     } catch (IOException | RuntimeException e) {
-      LOG.warn("cannot close what was started", e);
+      LOG.warn("cannot clean up after a failed start", e);
     } finally {
       if (mark != null) {
         mark.close();

@@ -188,7 +188,7 @@ final class RatisStateMachine extends BaseStateMachine {
     try {
       checkpoints.verifyReceived();
     } catch (IOException e) {
-      throw new UncheckedIOException("cannot verify the snapshot of the leader", e);
+      throw new UncheckedIOException("cannot verify the snapshot from the leader", e);
     }
     if (getLifeCycleState() != LifeCycle.State.PAUSED) {
       getLifeCycle().transition(LifeCycle.State.PAUSING);
@@ -204,7 +204,7 @@ final class RatisStateMachine extends BaseStateMachine {
       checkpoints.find();
       Checkpoint latest = checkpoints.latest();
       if (latest == null) {
-        throw new IllegalStateException("no sound snapshot after one was installed");
+        throw new IllegalStateException("no valid snapshot after one was installed");
       }
       checkpoints.restore(latest, stateMachine);
       appliedIndex = stateMachine.applied().index();
@@ -212,7 +212,7 @@ final class RatisStateMachine extends BaseStateMachine {
       seen = TermIndex.valueOf(position.term(), position.index());
       mark.raise(position);
     } catch (Throwable t) {
-      throw halt("restoring the snapshot of the leader", t);
+      throw halt("restoring the snapshot from the leader", t);
     }
     getLifeCycle().transition(LifeCycle.State.STARTING);
     getLifeCycle().transition(LifeCycle.State.RUNNING);
@@ -274,7 +274,7 @@ final class RatisStateMachine extends BaseStateMachine {
       try {
         known = getServer().join().getDivision(getGroupId());
       } catch (IOException e) {
-        throw new IllegalStateException("called back by a group that is not there", e);
+        throw new IllegalStateException("callback from a Raft group that does not exist", e);
       }
       division = known;
     }

@@ -63,9 +63,9 @@ final class Recovery {
         throw new StartRefusedException(
             "the log in "
                 + group.getParent()
-                + " is that of a cluster with another name or trust domain. Keep it, and write"
-                + " both into the configuration as they were. If nobody changed them, an older"
-                + " build read them otherwise: docs/operations/upgrades.md says how");
+                + " belongs to a cluster with another name or trust domain. Keep it, and"
+                + " restore both settings in the configuration. If nobody changed them, an"
+                + " older build parsed them differently: see docs/operations/upgrades.md");
       }
     }
   }
@@ -138,12 +138,12 @@ final class Recovery {
               + group
               + " begins at "
               + log.first()
-              + ", and neither a sound snapshot nor the state, "
+              + ", and neither a valid snapshot nor the state, "
               + applied
               + ", reaches it"
               + REMEDY);
     }
-    LOG.warn("no sound snapshot in {}: taking one of the state at {}", group, applied);
+    LOG.warn("no valid snapshot in {}: taking one of the state at {}", group, applied);
     checkpoints.take(stateMachine, () -> {});
   }
 

@@ -35,9 +35,9 @@ final class Roles {
   synchronized void look(DivisionInfo division) {
     long now = division.getCurrentTerm();
     if (division.isLeaderReady()) {
-      report(Role.LEADER, now, "this node leads the cluster");
+      report(Role.LEADER, now, "this node is the leader");
     } else if (division.isLeader()) {
-      report(Role.FOLLOWER, now, "this node was elected and will lead soon");
+      report(Role.FOLLOWER, now, "this node was elected and is becoming the leader");
     } else {
       RaftPeerId leader = division.getLeaderId();
       report(Role.FOLLOWER, now, leader == null ? "no leader is known" : leader + " leads");
@@ -46,7 +46,7 @@ final class Roles {
 
   /** The division says that it has just ceased to lead, and may not know it itself yet. */
   synchronized void lost(DivisionInfo division) {
-    report(Role.FOLLOWER, division.getCurrentTerm(), "this node leads no longer");
+    report(Role.FOLLOWER, division.getCurrentTerm(), "this node is no longer the leader");
   }
 
   @GuardedBy("this")

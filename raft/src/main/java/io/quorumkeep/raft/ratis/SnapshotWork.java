@@ -106,7 +106,7 @@ final class SnapshotWork implements AutoCloseable {
       checkpoints.lookAtArrivals(this::pace);
     } catch (IOException | RuntimeException e) {
       // All of it is read again when the last file has arrived.
-      warn("cannot read the snapshot of the leader while it arrives", e);
+      warn("cannot read the leader's snapshot during the transfer", e);
     }
   }
 
@@ -182,7 +182,7 @@ final class SnapshotWork implements AutoCloseable {
     thread.shutdown();
     try {
       if (!thread.awaitTermination(LONGEST_STEP_SECONDS, TimeUnit.SECONDS)) {
-        throw new IllegalStateException("a snapshot does not end");
+        throw new IllegalStateException("a snapshot did not finish");
       }
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();

@@ -53,7 +53,7 @@ public final class StoppedMember {
       List<Path> groups = children.filter(Files::isDirectory).toList();
       if (groups.size() != 1) {
         throw new StartRefusedException(
-            "there must be the log of one cluster in " + log + ", not of " + groups.size());
+            "expected the log of one cluster in " + log + ", found " + groups.size());
       }
       return groups.get(0);
     }
@@ -72,7 +72,7 @@ public final class StoppedMember {
   public static void found(RaftSettings settings, ReplicatedStateMachine state) {
     Path group = RatisNode.groupDirectory(settings);
     if (Files.exists(group)) {
-      throw new StartRefusedException("there is a log in " + group + " already");
+      throw new StartRefusedException("a log already exists in " + group + "");
     }
     LogPosition position = state.applied();
     try (HighWaterMark mark = RatisNode.openMark(settings)) {
@@ -93,7 +93,7 @@ public final class StoppedMember {
       DurableDirectories.forceAll(settings.directory());
       mark.raise(position);
     } catch (IOException e) {
-      throw new UncheckedIOException("cannot lay out " + group, e);
+      throw new UncheckedIOException("cannot initialize " + group, e);
     }
   }
 }

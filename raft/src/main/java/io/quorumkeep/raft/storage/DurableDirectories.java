@@ -35,9 +35,8 @@ public final class DurableDirectories {
     if (complaint != null && !allowNonDurable) {
       throw new StartRefusedException(
           complaint
-              + ". This node would forget for whom it voted, and what it acknowledged. Put the"
-              + " directory on a disk. To try things out, set raft.allowNonDurableDirectories to"
-              + " true");
+              + ". This node would lose its vote and the entries it acknowledged. Put the"
+              + " directory on a disk. For testing, set raft.allowNonDurableDirectories to true");
     }
     if (complaint != null) {
       LOG.warn("{}", complaint);
@@ -50,9 +49,9 @@ public final class DurableDirectories {
       String reason = reason(directory.toRealPath(), Files.readAllLines(MOUNTS));
       return reason == null
           ? null
-          : "what is in " + directory + " is lost in a power cut: it is " + reason;
+          : "data in " + directory + " would not survive a power failure: it is " + reason;
     } catch (IOException | InvalidPathException e) {
-      LOG.warn("cannot tell on which file system {} is", directory, e);
+      LOG.warn("cannot determine the file system of {}", directory, e);
       return null;
     }
   }
@@ -62,7 +61,7 @@ public final class DurableDirectories {
     try {
       Fsync.force(directory);
     } catch (IOException e) {
-      throw new UncheckedIOException("cannot force the directory " + directory, e);
+      throw new UncheckedIOException("cannot fsync the directory " + directory, e);
     }
   }
 

@@ -149,7 +149,7 @@ public final class HighWaterMark implements AutoCloseable {
       channel.force(false);
     } catch (IOException e) {
       dirty = true;
-      LOG.error("cannot force the high-water mark {}", file, e);
+      LOG.error("cannot fsync the high-water mark {}", file, e);
     }
   }
 

@@ -53,7 +53,7 @@ class RaftSettingsTest {
     Peer other = peer("n2", "127.0.0.1:7445");
     RaftSettings.Builder twice = builder(SELF).initialPeers(List.of(SELF, other, other));
 
-    assertThatThrownBy(twice::build).hasMessageContaining("two initial peers are called n2");
+    assertThatThrownBy(twice::build).hasMessageContaining("two initial peers are named n2");
   }
 
   @Test

@@ -75,7 +75,7 @@ class CurrentDirectoryTest {
     current.persist(vote(4, "n1"));
     assertThatThrownBy(() -> current.persist(vote(5, "n1")))
         .isInstanceOf(IOException.class)
-        .hasMessageContaining("voted otherwise");
+        .hasMessageContaining("voted differently");
 
     assertThat(current.getMetadata()).isEqualTo(vote(5, "n2"));
     assertThat(Files.readString(path.resolve("raft-meta"))).contains("term=5", "votedFor=n2");

@@ -55,7 +55,8 @@ class DurableDirectoriesTest {
     try (MemoryDirectory memory = MemoryDirectory.create()) {
       assertThatThrownBy(() -> DurableDirectories.require(memory.path(), false))
           .isInstanceOf(StartRefusedException.class)
-          .hasMessageContaining(memory.path() + " is lost in a power cut: it is in memory (tmpfs)")
+          .hasMessageContaining(
+              memory.path() + " would not survive a power failure: it is in memory (tmpfs)")
           .hasMessageContaining("raft.allowNonDurableDirectories");
       assertThatCode(() -> DurableDirectories.require(memory.path(), true))
           .doesNotThrowAnyException();

@@ -58,7 +58,7 @@ public final class CertificateRequests {
       }
       return request.build(new Signer((RemotePrivateKey) pair.getPrivate()));
     } catch (IOException e) {
-      throw new SignatureException("the request cannot be made: " + e.getMessage(), e);
+      throw new SignatureException("cannot create the certificate request: " + e.getMessage(), e);
     } catch (RuntimeOperatorException e) {
       throw new SignatureException(e.getMessage(), e);
     }

@@ -64,13 +64,13 @@ final class RemoteKeyStore extends KeyStoreSpi {
   @Override
   public void engineSetKeyEntry(String alias, byte[] key, Certificate[] chain)
       throws KeyStoreException {
-    throw new KeyStoreException("a key of the cluster has no bytes here");
+    throw new KeyStoreException("a remote key has no encoded form");
   }
 
   @Override
   public void engineSetCertificateEntry(String alias, Certificate certificate)
       throws KeyStoreException {
-    throw new KeyStoreException("keep certificates that you trust in another key store");
+    throw new KeyStoreException("keep trusted certificates in another key store");
   }
 
   @Override
@@ -113,7 +113,8 @@ final class RemoteKeyStore extends KeyStoreSpi {
 
   @Override
   public void engineStore(@Nullable OutputStream stream, char @Nullable [] password) {
-    throw new UnsupportedOperationException("there is nothing to store: the keys are elsewhere");
+    throw new UnsupportedOperationException(
+        "there is nothing to store: the keys stay in the cluster");
   }
 
   /** Begins empty. */

@@ -72,7 +72,7 @@ public sealed class RemotePrivateKey implements PrivateKey {
             .orElseThrow(
                 () ->
                     new InvalidKeyException(
-                        key + " cannot sign: it is a key of the kind " + found.algorithm()));
+                        key + " cannot sign: its key type is " + found.algorithm()));
     PublicKey publicKey =
         KeyFactory.getInstance(scheme.keyAlgorithm())
             .generatePublic(new X509EncodedKeySpec(found.der()));
@@ -111,7 +111,7 @@ public sealed class RemotePrivateKey implements PrivateKey {
     }
     if (!signature.keyVersion().equals(version)) {
       throw new SignatureException(
-          "the key was rotated, and signs as " + signature.keyVersion() + "; ask for it again");
+          "the key was rotated and now signs as " + signature.keyVersion() + "; fetch it again");
     }
     return signature.bytes();
   }
@@ -144,7 +144,7 @@ public sealed class RemotePrivateKey implements PrivateKey {
   }
 
   private void writeObject(ObjectOutputStream unused) throws NotSerializableException {
-    throw new NotSerializableException("a key of a cluster belongs to a connection");
+    throw new NotSerializableException("a remote key is bound to its connection");
   }
 
   private static final class Rsa extends RemotePrivateKey implements RSAKey {

@@ -43,7 +43,7 @@ final class RemoteSignature extends SignatureSpi {
     SigningScheme scheme = remote.scheme();
     if (!scheme.isCalled(name)) {
       throw new InvalidKeyException(
-          remote.version() + " signs by " + scheme.names().get(0) + ", not by " + name);
+          remote.version() + " signs with " + scheme.names().get(0) + ", not with " + name);
     }
     try {
       check(scheme.parameters());
@@ -157,7 +157,7 @@ final class RemoteSignature extends SignatureSpi {
       found.init(parameters);
       return found;
     } catch (GeneralSecurityException e) {
-      throw new ProviderException("every Java knows RSA-PSS", e);
+      throw new ProviderException("every JDK supports RSA-PSS", e);
     }
   }
 

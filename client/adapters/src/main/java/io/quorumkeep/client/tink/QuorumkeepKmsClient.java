@@ -58,12 +58,12 @@ public final class QuorumkeepKmsClient implements KmsClient {
   @Override
   public Aead getAead(@Nullable String keyUri) throws GeneralSecurityException {
     if (keyUri == null || !doesSupport(keyUri)) {
-      throw new GeneralSecurityException("not the URI of a key here: " + keyUri);
+      throw new GeneralSecurityException("unsupported key URI: " + keyUri);
     }
     String key = keyUri.substring(SCHEME.length());
     if (!KEY.matcher(key).matches()) {
       throw new GeneralSecurityException(
-          "not the URI of a key: " + keyUri + "; write quorumkeep://namespaces/pay/keys/card");
+          "not a key URI: " + keyUri + "; use quorumkeep://namespaces/pay/keys/card");
     }
     return new RemoteAead(client, key);
   }

@@ -227,7 +227,7 @@ class UsersOfPrivateKeysTest {
         Signature signature = Signature.getInstance(name);
         assertThatThrownBy(() -> signature.initSign(remote))
             .isInstanceOf(InvalidKeyException.class)
-            .hasMessageContaining("signs by SHA256withRSAandMGF1, not by SHA");
+            .hasMessageContaining("signs with SHA256withRSAandMGF1, not with SHA");
       }
     }
   }

@@ -56,7 +56,7 @@ public final class AuditChainVerifier {
     if (problem.isEmpty()
         && sequence == joint
         && !claimed.record().getChainHead().equals(jointHead)) {
-      problem = Optional.of("is another record in the file before");
+      problem = Optional.of("differs from the same record in the previous file");
     }
     if (problem.isPresent()) {
       return Optional.of(new ChainBreak(sequence, problem.get()));
@@ -78,7 +78,7 @@ public final class AuditChainVerifier {
       return Optional.of(
           new ChainBreak(
               lastSequence + 1,
-              "the file ends before the one before it: name the files in order, the oldest first"));
+              "the file ends before the previous one: list the files in order, oldest first"));
     }
     joint = lastSequence;
     jointHead = head;
@@ -114,7 +114,7 @@ public final class AuditChainVerifier {
     head = claimed.previousHead();
     return head.size() == HEAD_BYTES
         ? Optional.empty()
-        : Optional.of("the records begin here, and no valid head before them is given");
+        : Optional.of("the records start here, without a valid previous head");
   }
 
   private Optional<String> follow(ClaimedRecord claimed) {
@@ -136,7 +136,7 @@ public final class AuditChainVerifier {
   private Optional<String> sameAsHead(ClaimedRecord claimed) {
     return claimed.previousHead().isEmpty() || claimed.previousHead().equals(head)
         ? Optional.empty()
-        : Optional.of("its previous head is not that of the record before");
+        : Optional.of("its previous head does not match the previous record");
   }
 
   private Optional<String> link(ClaimedRecord claimed) {
@@ -148,13 +148,13 @@ public final class AuditChainVerifier {
     }
     ByteString shown = claimed.record().getCanonical();
     if (!shown.isEmpty() && !shown.equals(ByteString.copyFrom(canonical))) {
-      return Optional.of("its fields are not those of its canonical encoding");
+      return Optional.of("its fields do not match its canonical encoding");
     }
     byte[] leaf = sha256.digest(canonical);
     sha256.update(head.toByteArray());
     ByteString computed = ByteString.copyFrom(sha256.digest(leaf));
     return computed.equals(claimed.record().getChainHead())
         ? Optional.empty()
-        : Optional.of("its fields do not lead to its head: it was changed");
+        : Optional.of("its fields do not hash to its head: it was changed");
   }
 }

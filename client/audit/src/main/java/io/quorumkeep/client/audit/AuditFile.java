@@ -55,12 +55,12 @@ public final class AuditFile {
         }
       }
     } catch (EOFException e) {
-      throw new UnfinishedRecordException("the compressed file was cut off", e);
+      throw new UnfinishedRecordException("the compressed file was truncated", e);
     } catch (ZipException e) {
       throw new MalformedRecordException("the compressed file is damaged: " + e.getMessage(), e);
     }
     if (depth > 0) {
-      throw new UnfinishedRecordException("the last record was cut off", null);
+      throw new UnfinishedRecordException("the last record was truncated", null);
     }
     var unused = give(reader);
   }

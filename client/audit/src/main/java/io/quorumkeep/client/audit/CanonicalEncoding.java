@@ -68,7 +68,7 @@ public final class CanonicalEncoding {
     AuditRecord.Builder record = AuditRecord.newBuilder();
     try {
       if (in.get() != FORMAT) {
-        throw new IllegalArgumentException("the record has a format that this build does not know");
+        throw new IllegalArgumentException("this build does not support the record's format");
       }
       record
           .setSequence(in.getLong())
@@ -88,7 +88,7 @@ public final class CanonicalEncoding {
         record.addDetailsBuilder().setName(readText(in)).setValue(readText(in));
       }
     } catch (BufferUnderflowException e) {
-      throw new IllegalArgumentException("the record ends early", e);
+      throw new IllegalArgumentException("the record is truncated", e);
     }
     if (!Arrays.equals(encode(record.build()), canonical)) {
       throw new IllegalArgumentException("the record is not in its canonical encoding");
@@ -136,7 +136,7 @@ public final class CanonicalEncoding {
   private void requestId(String text) {
     UUID id = UUID.fromString(text);
     if (!id.toString().equals(text)) {
-      throw new IllegalArgumentException("the request id is not a UUID in canonical form: " + text);
+      throw new IllegalArgumentException("the request ID is not a UUID in canonical form: " + text);
     }
     number(id.getMostSignificantBits());
     number(id.getLeastSignificantBits());

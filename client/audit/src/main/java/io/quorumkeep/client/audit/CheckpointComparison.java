@@ -73,12 +73,13 @@ public final class CheckpointComparison {
                 sequence,
                 "the checkpoint of "
                     + checkpoint.time()
-                    + " has another chain head: this record or one before it was replaced"
+                    + " has a different chain head: this record or an earlier one was replaced"
                     + (covered == 0 ? "" : ", after record " + covered)));
       } else if (tree != null && !Arrays.equals(tree.root(), checkpoint.root())) {
         return Optional.of(
             new ChainBreak(
-                sequence, "the checkpoint of " + checkpoint.time() + " has another Merkle root"));
+                sequence,
+                "the checkpoint of " + checkpoint.time() + " has a different Merkle root"));
       } else {
         covered = sequence;
         origins.add(checkpoint.origin());
@@ -111,7 +112,7 @@ public final class CheckpointComparison {
     return origins.stream()
         .filter(origin -> !origin.equals(Checkpoint.originOf(clusterId)))
         .findFirst()
-        .map(origin -> new ChainBreak(covered, "the records name another cluster than " + origin));
+        .map(origin -> new ChainBreak(covered, "the records name a cluster other than " + origin));
   }
 
   /** What was compared, for people. */

@@ -75,8 +75,7 @@ final class DerivedFields {
       if (first.getSequence() == 1
           && detail.getName().equals(CLUSTER_DETAIL)
           && !detail.getValue().equals(cluster)) {
-        throw new IllegalArgumentException(
-            "it names another cluster than the one that it bootstrapped");
+        throw new IllegalArgumentException("it names a cluster other than the one it bootstrapped");
       }
     }
     return new ActivityJson(cluster, Integer.parseInt(chain.substring(chain.lastIndexOf('/') + 1)));

@@ -91,7 +91,8 @@ public record TrustedKeys(List<VerifierKey> keys) {
   public Checkpoint verify(RecordProof proof) {
     Checkpoint checkpoint = verify(proof.note());
     if (!proof.leadsTo(checkpoint)) {
-      throw new IllegalArgumentException("the record and its path do not lead to the signed root");
+      throw new IllegalArgumentException(
+          "the record and its inclusion path do not hash to the signed root");
     }
     return checkpoint;
   }

@@ -60,7 +60,7 @@ class EveryFieldTest {
             .toList();
 
     assertThat(AuditTrails.firstBreak(renamed).orElseThrow())
-        .isEqualTo(new ChainBreak(1, "it names another cluster than the one that it bootstrapped"));
+        .isEqualTo(new ChainBreak(1, "it names a cluster other than the one it bootstrapped"));
   }
 
   @Test

@@ -56,27 +56,26 @@ import picocli.CommandLine.ScopeType;
 /** The command line: what it consists of, and how one command is run. */
 public final class QuorumkeepCli {
   private static final String FOOTER =
-      "%nOptions are looked up as a flag, then in the environment, then in the settings file: the"
-          + " one that --config or QUORUMKEEP_CONFIG names, or ~/.config/quorumkeep/client.env. Its"
-          + " lines are such as QUORUMKEEP_NODES=127.0.0.1:7443.%n";
+      "%nOptions are read from flags, then the environment, then the settings file: the one"
+          + " given by --config or QUORUMKEEP_CONFIG, or ~/.config/quorumkeep/client.env. It"
+          + " has lines such as QUORUMKEEP_NODES=127.0.0.1:7443.%n";
 
   /** What every command takes. */
   private static final List<Flag> COMMON =
       List.of(
-          new Flag("--nodes", "HOST:PORT,…", "Where the nodes listen (QUORUMKEEP_NODES).", null),
-          new Flag("--ca", "FILE", "PEM: authority of the nodes (QUORUMKEEP_CA).", null),
+          new Flag("--nodes", "HOST:PORT,…", "The node addresses (QUORUMKEEP_NODES).", null),
+          new Flag("--ca", "FILE", "PEM: the nodes' CA certificate (QUORUMKEEP_CA).", null),
           new Flag("--cert", "FILE", "PEM: your certificate (QUORUMKEEP_CERT).", null),
           new Flag("--key", "FILE", "PEM: its private key (QUORUMKEEP_KEY).", null),
-          new Flag("--timeout", "SPAN", "Longest wait, such as 5s (QUORUMKEEP_TIMEOUT).", null),
+          new Flag("--timeout", "SPAN", "The timeout, such as 5s (QUORUMKEEP_TIMEOUT).", null),
           new Flag(
               "--output,-o",
               "table|json",
-              "Columns, or one JSON object a line (QUORUMKEEP_OUTPUT).",
+              "A table, or one JSON object per line (QUORUMKEEP_OUTPUT).",
               null),
-          new Flag("--no-headers", "", "Leave out the names of the columns.", null),
-          new Flag(
-              "--config,--context", "FILE", "Where settings are kept (QUORUMKEEP_CONFIG).", null),
-          new Flag("--debug", "", "Show where an error came from.", null));
+          new Flag("--no-headers", "", "Omit the column headers.", null),
+          new Flag("--config,--context", "FILE", "The settings file (QUORUMKEEP_CONFIG).", null),
+          new Flag("--debug", "", "Print the stack trace of an error.", null));
 
   private static final CliCommand ROOT =
       CliCommand.group(
@@ -89,22 +88,25 @@ public final class QuorumkeepCli {
                       "Creates, shows, changes, revokes and retrieves keys.",
                       KeyCommands::all),
                   CliCommand.group(
-                      "grant", "Says who may do what with which keys.", GrantCommands::all),
+                      "grant",
+                      "Manages access control: who may do what with which keys.",
+                      GrantCommands::all),
                   CliCommand.group(
                       "credential",
-                      "Lets in clients that have no certificate, such as those of AWS and Vault.",
+                      "Manages credentials for clients without a certificate, such as AWS and"
+                          + " Vault clients.",
                       CredentialCommands::all),
                   CliCommand.group(
                       "namespace",
-                      "Lists namespaces, and says what holds for all keys of one.",
+                      "Lists namespaces and manages their policies.",
                       GovernanceCommands::ofNamespaces),
                   CliCommand.group(
                       "proposal",
-                      "Proposes operations that others must approve, and approves them.",
+                      "Proposes and approves operations under dual control.",
                       GovernanceCommands::ofProposals),
                   CliCommand.group(
                       "crypto",
-                      "Encrypts, signs and so on with keys that stay in the cluster.",
+                      "Runs cryptographic operations with keys that stay in the cluster.",
                       CryptoCommands::all),
                   CliCommand.group(
                       "file", "Encrypts and signs files of any size.", FileCommands::all),
@@ -118,37 +120,39 @@ public final class QuorumkeepCli {
                   WitnessCommand.command(),
                   CliCommand.group(
                       "report",
-                      "Makes and checks reports for auditors, by requirement.",
+                      "Creates and verifies compliance reports for auditors.",
                       ReportCommands::all),
                   CliCommand.group(
                       "evidence",
-                      "Puts custodians, drills and what protects root keys on record.",
+                      "Records custodians, recovery drills and root key protection.",
                       EvidenceCommands::all),
-                  CliCommand.group("cluster", "Shows how the cluster is.", ClusterCommands::all),
+                  CliCommand.group(
+                      "cluster",
+                      "Shows the status of the cluster and administers it.",
+                      ClusterCommands::all),
                   CliCommand.group(
                       "access",
-                      "Says who could do what, and what a change would mean.",
+                      "Checks past access and simulates grant changes.",
                       AccessCommands::all),
                   CliCommand.group(
                       "archive",
-                      "Lists, checks, makes and exports images of versions.",
+                      "Lists, verifies, creates and exports escrow copies of key versions.",
                       ArchiveCommands::all),
                   CliCommand.group(
                       "backup",
-                      "Copies all state of a cluster, encrypted, and checks such copies.",
+                      "Creates and verifies encrypted backups of a cluster.",
                       BackupCommands::all),
                   CliCommand.group(
                       "recovery-key",
-                      "Makes the key that opens images of the archive. Talks to no cluster.",
+                      "Generates the key that decrypts escrow copies. Works offline.",
                       RecoveryKeyCommands::all),
                   CliCommand.group(
                       "erasure",
-                      "Makes the destruction of key versions final.",
+                      "Makes the destruction of key versions final (crypto-shredding).",
                       ErasureCommands::all),
                   ConsoleCommand.command(),
                   KubernetesKmsCommand.command(),
-                  CliCommand.of(
-                          "completion", "Prints a script by which bash or zsh complete commands.")
+                  CliCommand.of("completion", "Prints a completion script for bash or zsh.")
                       .argument("SHELL", "bash or zsh.")
                       .does(QuorumkeepCli::complete)));
 

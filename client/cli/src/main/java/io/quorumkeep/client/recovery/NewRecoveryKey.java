@@ -87,7 +87,7 @@ public final class NewRecoveryKey {
       certificate.verify(keys.getPublic(), provider);
       return new NewRecoveryKey(provider, keys, certificate);
     } catch (GeneralSecurityException | IOException | OperatorCreationException e) {
-      throw new RecoveryException("a recovery key cannot be made here", e);
+      throw new RecoveryException("cannot generate a recovery key", e);
     }
   }
 
@@ -122,7 +122,7 @@ public final class NewRecoveryKey {
   public String encryptedPem(char[] passphrase) {
     if (passphrase.length < MIN_PASSPHRASE_LENGTH) {
       throw new RecoveryException(
-          "a passphrase has at least " + MIN_PASSPHRASE_LENGTH + " characters");
+          "a passphrase must have at least " + MIN_PASSPHRASE_LENGTH + " characters");
     }
     try {
       return PemText.of(

@@ -35,7 +35,7 @@ public final class OpenedBackupKeys implements AutoCloseable {
     ByteBuffer in = ByteBuffer.wrap(payload);
     if (payload.length < KEY_AT + KEY_BYTES || in.getInt() != MAGIC || in.get() != FORMAT) {
       Arrays.fill(payload, (byte) 0);
-      throw new RecoveryException("these are no keys of a backup, or they are of a later format");
+      throw new RecoveryException("not backup keys, or in a newer format");
     }
     return new OpenedBackupKeys(payload);
   }
@@ -53,7 +53,7 @@ public final class OpenedBackupKeys implements AutoCloseable {
         cipher.updateAAD(digest);
         return cipher.doFinal(part);
       } catch (AEADBadTagException e) {
-        throw new BackupException("a part of the backup was changed, moved or left out", e);
+        throw new BackupException("a part of the backup was modified, reordered or removed", e);
       } catch (GeneralSecurityException e) {
         throw new RecoveryException("the backup cannot be decrypted here", e);
       }

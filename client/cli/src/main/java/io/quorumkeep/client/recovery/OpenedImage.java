@@ -40,7 +40,7 @@ public final class OpenedImage implements AutoCloseable {
     ByteBuffer in = ByteBuffer.wrap(payload);
     try {
       if (in.getInt() != MAGIC || in.get() != FORMAT) {
-        throw new RecoveryException("the image holds something else, or is of a later format");
+        throw new RecoveryException("the escrow copy has unexpected content or a newer format");
       }
       String cluster = text(in);
       String namespace = text(in);
@@ -49,18 +49,18 @@ public final class OpenedImage implements AutoCloseable {
       String algorithm = text(in);
       in.getInt(); // the usage mask
       if (in.getInt() != SALT_BYTES) {
-        throw new RecoveryException("the image holds a payload without its salt");
+        throw new RecoveryException("the escrow copy has a payload without its salt");
       }
       in.position(in.position() + SALT_BYTES);
       int material = in.getInt();
       if (material < 1 || material != in.remaining()) {
-        throw new RecoveryException("the image holds a payload without material");
+        throw new RecoveryException("the escrow copy has a payload without material");
       }
       String name = "namespaces/" + namespace + "/keys/" + key + "/versions/" + version;
       return new OpenedImage(payload, cluster, name, algorithm, material);
     } catch (BufferUnderflowException | IllegalArgumentException e) {
       Arrays.fill(payload, (byte) 0);
-      throw new RecoveryException("the image holds a payload that ends too early", e);
+      throw new RecoveryException("the escrow copy has a truncated payload", e);
     } catch (RecoveryException e) {
       Arrays.fill(payload, (byte) 0);
       throw e;
@@ -128,7 +128,7 @@ public final class OpenedImage implements AutoCloseable {
   private static String text(ByteBuffer in) {
     int length = in.getInt();
     if (length < 1 || length > MAX_TEXT_BYTES) {
-      throw new RecoveryException("the image holds a payload without names");
+      throw new RecoveryException("the escrow copy has a payload without names");
     }
     byte[] bytes = new byte[length];
     in.get(bytes);

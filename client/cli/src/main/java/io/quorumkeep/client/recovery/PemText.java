@@ -25,7 +25,7 @@ final class PemText {
     try (PemWriter writer = new PemWriter(text)) {
       writer.writeObject(object);
     } catch (IOException e) {
-      throw new UncheckedIOException("a writer in memory failed", e);
+      throw new UncheckedIOException("an in-memory write failed", e);
     }
     return text.toString();
   }
@@ -56,7 +56,7 @@ final class PemText {
         throw new RecoveryException(
             "the file "
                 + file
-                + " holds no "
+                + " contains no "
                 + what
                 + (all.isEmpty()
                     ? ", and no PEM at all"

@@ -80,8 +80,7 @@ public final class RecoveryKey {
         throw new RecoveryException(
             "the key in "
                 + file
-                + " is encrypted in an old way; convert it with: openssl pkcs8"
-                + " -topk8 -in "
+                + " uses legacy encryption; convert it with: openssl pkcs8 -topk8 -in "
                 + file
                 + " -out NEW-FILE");
       }
@@ -117,7 +116,7 @@ public final class RecoveryKey {
         default -> pem.content().clone();
       };
     } catch (IOException | IllegalArgumentException e) {
-      throw new RecoveryException("not a recovery key that this version knows", e);
+      throw new RecoveryException("not a recovery key that this version supports", e);
     }
   }
 
@@ -163,7 +162,7 @@ public final class RecoveryKey {
       encoded = info.getEncoded();
       return of(encoded);
     } catch (IOException | OperatorCreationException | PKCSException e) {
-      throw new RecoveryException("the recovery key does not open with this passphrase", e);
+      throw new RecoveryException("the recovery key cannot be decrypted with this passphrase", e);
     } finally {
       Arrays.fill(encoded, (byte) 0);
     }
@@ -179,7 +178,7 @@ public final class RecoveryKey {
           KeyFactory.getInstance(algorithm, provider)
               .generatePrivate(new PKCS8EncodedKeySpec(encoded)));
     } catch (GeneralSecurityException | IllegalArgumentException e) {
-      throw new RecoveryException("not a recovery key that this version knows", e);
+      throw new RecoveryException("not a recovery key that this version supports", e);
     }
   }
 
@@ -191,7 +190,7 @@ public final class RecoveryKey {
    * @throws RecoveryException if it is no image, is sealed to others, or was changed
    */
   public OpenedImage open(byte[] image) {
-    return OpenedImage.of(decrypt(image, "image"));
+    return OpenedImage.of(decrypt(image, "escrow copy"));
   }
 
   /**
@@ -213,14 +212,16 @@ public final class RecoveryKey {
       }
     }
     throw new RecoveryException(
-        "the " + what + " does not open: it is sealed to other recovery keys, or was changed");
+        "the "
+            + what
+            + " cannot be decrypted: it is encrypted for other recovery keys, or was changed");
   }
 
   private static CMSAuthEnvelopedData parse(byte[] image) {
     try {
       return new CMSAuthEnvelopedData(image);
     } catch (CMSException | RuntimeException e) {
-      throw new RecoveryException("this is nothing that a cluster sealed to recovery keys", e);
+      throw new RecoveryException("this is not data that a cluster encrypted for recovery keys", e);
     }
   }
 

@@ -76,7 +76,7 @@ final class RecoveryShare {
     ByteBuffer in = ByteBuffer.wrap(bytes, 0, end);
     try {
       if (in.getInt() != MAGIC || in.get() != FORMAT) {
-        throw new RecoveryException("is of a later format");
+        throw new RecoveryException("is in a newer format");
       }
       byte[] setId = bytes(in, SET_ID_BYTES);
       int threshold = Byte.toUnsignedInt(in.get());
@@ -88,11 +88,11 @@ final class RecoveryShare {
         throw new RecoveryException("contradicts itself");
       }
       if (length < 0 || length > MAX_SEALED_KEY_BYTES || length != in.remaining()) {
-        throw new RecoveryException("has an impossible length");
+        throw new RecoveryException("has an invalid length");
       }
       return new RecoveryShare(setId, threshold, shares, index, value, bytes(in, length));
     } catch (BufferUnderflowException e) {
-      throw new RecoveryException("ends too early", e);
+      throw new RecoveryException("is truncated", e);
     }
   }
 

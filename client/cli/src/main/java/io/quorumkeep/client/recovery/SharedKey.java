@@ -37,7 +37,7 @@ final class SharedKey {
   static List<RecoveryShare> split(PrivateKey key, int shares, int threshold) {
     if (threshold < 2 || threshold > shares || shares > MAX_SHARES) {
       throw new RecoveryException(
-          "it takes 2 to 255 shares, and a threshold from 2 to the number of shares");
+          "there must be 2 to 255 shares, and a threshold from 2 to the number of shares");
     }
     SecureRandom random = new SecureRandom();
     byte[] secret = {};
@@ -78,7 +78,8 @@ final class SharedKey {
     byte[] joined = join(shares);
     try {
       if (!MessageDigest.isEqual(joined, encoded)) {
-        throw new RecoveryException("the shares made do not give the key back; none is to be used");
+        throw new RecoveryException(
+            "the generated shares do not reconstruct the key; do not use them");
       }
     } finally {
       Arrays.fill(joined, (byte) 0);
@@ -95,16 +96,13 @@ final class SharedKey {
     RecoveryShare first = given.get(0);
     for (RecoveryShare share : given) {
       if (!share.isOfOneSetWith(first)) {
-        throw new RecoveryException("the shares are not all of one key");
+        throw new RecoveryException("the shares do not all belong to the same key");
       }
       byIndex.put(share.index(), share);
     }
     if (byIndex.size() < first.threshold()) {
       throw new RecoveryException(
-          "it takes "
-              + first.threshold()
-              + " different shares of this key; given were "
-              + byIndex.size());
+          "this key requires " + first.threshold() + " different shares; got " + byIndex.size());
     }
     List<RecoveryShare> enough = byIndex.values().stream().limit(first.threshold()).toList();
     byte[] secret = secret(enough);
@@ -124,7 +122,7 @@ final class SharedKey {
     try {
       return ShamirSplitSecret.getInstance(ShamirSecretSplitter.Algorithm.AES, values).getSecret();
     } catch (IOException e) {
-      throw new RecoveryException("the shares cannot be joined", e);
+      throw new RecoveryException("the shares cannot be combined", e);
     }
   }
 
@@ -141,9 +139,10 @@ final class SharedKey {
               associatedData(share.setId(), share.threshold(), share.shares()))
           .doFinal(sealedKey, NONCE_BYTES, sealedKey.length - NONCE_BYTES);
     } catch (AEADBadTagException e) {
-      throw new RecoveryException("the shares do not open the recovery key: one was changed", e);
+      throw new RecoveryException(
+          "the shares do not reconstruct the recovery key: one was changed", e);
     } catch (GeneralSecurityException e) {
-      throw new RecoveryException("the shares cannot be opened here", e);
+      throw new RecoveryException("the shares cannot be decrypted here", e);
     }
   }
 

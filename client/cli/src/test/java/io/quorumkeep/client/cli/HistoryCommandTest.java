@@ -84,7 +84,7 @@ class HistoryCommandTest {
   void givenNoMoment_whenKeyIsShown_thenNothingIsSent(String at) {
     assertThat(cli.run("key", "get", "pay/card", "--at=" + at)).isEqualTo(1);
 
-    assertThat(cli.err()).contains("not a moment");
+    assertThat(cli.err()).contains("not a point in time");
     assertThat(cluster.requests(Message.class)).isEmpty();
   }
 
@@ -160,7 +160,7 @@ class HistoryCommandTest {
 
     assertThat(cli.run("key", "recipients", "pay/card/3")).isZero();
 
-    assertThat(cli.err()).isEqualTo("looked at records up to 100 of 150\n");
+    assertThat(cli.err()).isEqualTo("scanned records up to 100 of 150\n");
     assertThat(cli.out().lines().map(line -> line.replaceAll(" +", " ")))
         .containsExactly(
             "PRINCIPAL COUNT FIRST TIME LAST TIME FIRST SEQUENCE LAST SEQUENCE",
@@ -169,7 +169,7 @@ class HistoryCommandTest {
     assertThat(cluster.requests(ListRecipientsRequest.class).get(0).getName())
         .isEqualTo(CARD + "/versions/3");
     assertThat(cli.run("key", "recipients", "pay/card")).isEqualTo(1);
-    assertThat(cli.err()).contains("needs a version");
+    assertThat(cli.err()).contains("expected a version");
   }
 
   private void answerDryRun() {
@@ -222,9 +222,8 @@ class HistoryCommandTest {
     assertThat(exit).isZero();
     assertThat(cli.err())
         .isEqualTo(
-            "looked at records up to 100 of 200\n"
-                + "only uses of keys are counted, not requests such as reading the trail"
-                + " or managing keys\n");
+            "scanned records up to 100 of 200\nonly uses of keys are counted, not requests such"
+                + " as reading the trail or managing keys\n");
     assertThat(cli.out())
         .startsWith(
             """
@@ -263,6 +262,6 @@ class HistoryCommandTest {
     assertThat(cli.run("access", "dry-run", "--revoke", "x", "--principal", APP)).isEqualTo(1);
     assertThat(cli.err()).contains("one change at a time");
     assertThat(cli.run("access", "dry-run", "--principal", APP)).isEqualTo(1);
-    assertThat(cli.err()).contains("say which change");
+    assertThat(cli.err()).contains("specify a change");
   }
 }

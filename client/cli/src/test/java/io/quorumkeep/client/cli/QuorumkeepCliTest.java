@@ -270,7 +270,7 @@ class QuorumkeepCliTest {
     assertThat(cli.out()).isEmpty();
 
     assertThat(cli.run("key", "retrieve", "pay/card", "--out", file.toString())).isEqualTo(1);
-    assertThat(cli.err()).contains("exists already");
+    assertThat(cli.err()).contains("already exists");
     assertThat(cluster.requests(RetrieveKeyRequest.class)).hasSize(1);
   }
 
@@ -321,9 +321,9 @@ class QuorumkeepCliTest {
     assertThat(cli.run("key", "rotate", "pay/card", "--timeout", "300ms")).isEqualTo(6);
 
     assertThat(cli.err())
-        .startsWith("error: no node answered within 300 ms; asked: " + cluster.addresses() + "\n")
+        .startsWith("error: no node responded within 300 ms; tried: " + cluster.addresses() + "\n")
         .contains("why:   DEADLINE_EXCEEDED")
-        .contains("look whether it took effect")
+        .contains("check whether it took effect")
         .containsPattern("request: [0-9a-f-]{36}\n$");
   }
 
@@ -340,7 +340,7 @@ class QuorumkeepCliTest {
     String[] revoke = {"key", "revoke", "pay/card", "--reason", "key-compromise"};
 
     assertThat(cli.atTerminal("yes\n").run(revoke)).isEqualTo(1);
-    assertThat(cli.err()).contains("Type its name to go on").contains("not confirmed");
+    assertThat(cli.err()).contains("Type its name to continue").contains("not confirmed");
     assertThat(cluster.requests(RevokeKeyRequest.class)).isEmpty();
 
     assertThat(cli.atTerminal(CARD + "\n").run(revoke)).isZero();
@@ -537,8 +537,8 @@ class QuorumkeepCliTest {
 
     assertThat(cli.err())
         .isEqualTo(
-            "error: --cert is missing; give it, set QUORUMKEEP_CERT,"
-                + " or write QUORUMKEEP_CERT=… into "
+            "error: --cert is missing; pass it, set QUORUMKEEP_CERT, or add QUORUMKEEP_CERT=…"
+                + " into "
                 + home.resolve(".config/quorumkeep/client.env")
                 + "\n");
   }

@@ -84,7 +84,7 @@ class SpansAndMomentsTest {
   void givenSpanThatIsNoneOrTooLong_whenRead_thenItIsRefused(String text) {
     assertThatThrownBy(() -> Durations.parse(text))
         .isInstanceOf(UsageException.class)
-        .hasMessageContaining("not a span of time");
+        .hasMessageContaining("not a duration");
   }
 
   @ParameterizedTest
@@ -209,7 +209,7 @@ class SpansAndMomentsTest {
 
     assertThat(cli.run("key", "create", "--help")).isZero();
     assertThat(cli.out().replaceAll("\\s+", " "))
-        .contains("SPAN: a number with ms, s, m (minutes)", "TIME: a day, a time and a zone");
+        .contains("SPAN: a number with ms, s, m (minutes)", "TIME: a date, time and zone");
     assertThat(cli.run("key", "get", "--help")).isZero();
     assertThat(cli.out()).contains("record:4711");
   }

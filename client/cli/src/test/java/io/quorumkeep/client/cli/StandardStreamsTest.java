@@ -84,7 +84,7 @@ class StandardStreamsTest {
 
     assertThat(cli.reading(cut).run("file", "decrypt", "-")).isNotZero();
 
-    assertThat(cli.err()).contains("cut short");
+    assertThat(cli.err()).contains("truncated");
     // The first part may or may not have been written when the second one fails.
     assertThat(cli.rawOut())
         .hasSizeLessThanOrEqualTo(1 << 20)
@@ -97,7 +97,7 @@ class StandardStreamsTest {
 
     assertThat(cli.atTerminal("").run("file", "decrypt", file + ".qk", "--out", "-")).isNotZero();
 
-    assertThat(cli.err()).contains("not for a terminal");
+    assertThat(cli.err()).contains("refusing to write binary data to a terminal");
   }
 
   @Test

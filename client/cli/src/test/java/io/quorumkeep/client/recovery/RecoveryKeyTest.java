@@ -59,7 +59,7 @@ class RecoveryKeyTest {
       if (!tooFew.isEmpty()) {
         assertThatThrownBy(() -> SharedKey.join(tooFew))
             .isInstanceOf(RecoveryException.class)
-            .hasMessageContaining("it takes " + threshold + " different shares");
+            .hasMessageContaining("this key requires " + threshold + " different shares");
       }
     }
   }
@@ -80,14 +80,14 @@ class RecoveryKeyTest {
 
     assertThatThrownBy(() -> SharedKey.join(List.of(all.get(0), all.get(0))))
         .isInstanceOf(RecoveryException.class)
-        .hasMessageContaining("given were 1");
+        .hasMessageContaining("got 1");
   }
 
   @Test
   void givenSharesOfTwoKeys_whenJoined_thenRefused() {
     assertThatThrownBy(() -> SharedKey.join(List.of(shares(3, 2).get(0), shares(3, 2).get(1))))
         .isInstanceOf(RecoveryException.class)
-        .hasMessageContaining("not all of one key");
+        .hasMessageContaining("not all belong to the same key");
   }
 
   @Test
@@ -135,13 +135,13 @@ class RecoveryKeyTest {
 
     assertThatThrownBy(() -> key.open(image))
         .isInstanceOf(RecoveryException.class)
-        .hasMessageContaining("sealed to other recovery keys");
+        .hasMessageContaining("encrypted for other recovery keys");
     try (OpenedImage opened = key(rsa).open(image)) {
       assertThat(opened.name()).isEqualTo(NAME);
     }
     assertThatThrownBy(() -> key.open(new byte[] {1, 2, 3}))
         .isInstanceOf(RecoveryException.class)
-        .hasMessageContaining("nothing that a cluster sealed");
+        .hasMessageContaining("not data that a cluster encrypted for");
   }
 
   @Test

@@ -101,7 +101,7 @@ final class BrowserConnection extends SimpleChannelInboundHandler<HttpObject> {
   public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
     boolean hasLeft =
         cause instanceof IOException || cause instanceof PrematureChannelClosureException;
-    log.log(hasLeft ? Level.FINE : Level.WARNING, "a connection of the console failed", cause);
+    log.log(hasLeft ? Level.FINE : Level.WARNING, "a console connection failed", cause);
     var unused = context.close();
   }
 
@@ -114,7 +114,8 @@ final class BrowserConnection extends SimpleChannelInboundHandler<HttpObject> {
     }
     if (part.decoderResult().isFailure()) {
       isAnswering = true;
-      send(context, response(HttpRefusal.invalid("", "this is not HTTP, or too long")), false);
+      send(
+          context, response(HttpRefusal.invalid("", "malformed or oversized HTTP request")), false);
       return;
     }
     if (part instanceof HttpRequest request) {
@@ -163,7 +164,7 @@ final class BrowserConnection extends SimpleChannelInboundHandler<HttpObject> {
                 context.executor().execute(() -> send(context, response, keep));
               }));
     } catch (RejectedExecutionException e) {
-      String message = "the console has too much to do; try again";
+      String message = "the console is busy; try again";
       send(context, response(refusal(429, Code.RESOURCE_EXHAUSTED, "OVERLOADED", message)), false);
     }
   }

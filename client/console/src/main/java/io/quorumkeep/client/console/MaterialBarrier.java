@@ -65,7 +65,7 @@ final class MaterialBarrier {
 
   private static HttpRefusal refusal(String what) {
     String message =
-        "the console passes on no key material and no plaintext; use the command line for " + what;
+        "the console does not handle key material or plaintext; use the command line for " + what;
     return new HttpRefusal(
         HttpRefusal.status(Code.PERMISSION_DENIED, "NOT_IN_CONSOLE", message, Map.of()));
   }

@@ -70,7 +70,7 @@ final class PageFiles {
   private static String webjar(String file) {
     return new String(
         resource("/META-INF/" + file)
-            .orElseThrow(() -> new IllegalStateException("the jar of preact lacks " + file)),
+            .orElseThrow(() -> new IllegalStateException("the preact jar is missing " + file)),
         StandardCharsets.UTF_8);
   }
 

@@ -38,11 +38,11 @@ final class ReportRoute implements Function<BrowserRequest, Content> {
         .forEach(
             (name, values) -> {
               if (!PARAMETERS.contains(name) || values.size() != 1) {
-                throw HttpRefusal.invalid(name, "a report does not take this, or only once");
+                throw HttpRefusal.invalid(name, "unknown or repeated report parameter");
               }
             });
     if (!places.tryAcquire()) {
-      throw refusal(Code.UNAVAILABLE, "OVERLOADED", "other reports are being made; try again");
+      throw refusal(Code.UNAVAILABLE, "OVERLOADED", "other reports are being generated; try again");
     }
     try {
       ReportFormat format = ReportFormat.of(parameter(request, "format", "json"));

@@ -35,10 +35,10 @@ final class SessionGuard {
     List<String> hosts = headers.getAll("Host");
     String own = ConsoleServer.HOST + ":" + port;
     if (!hosts.equals(List.of(own)) && !hosts.equals(List.of("localhost:" + port))) {
-      throw refusal(421, "HOST_UNKNOWN", "the console answers only as http://" + own);
+      throw refusal(421, "HOST_UNKNOWN", "the console is served only at http://" + own);
     }
     if (!headers.getAll("Origin").stream().allMatch(("http://" + hosts.get(0))::equals)) {
-      throw refusal(403, "ORIGIN_FOREIGN", "the console answers only its own pages");
+      throw refusal(403, "ORIGIN_FOREIGN", "the console accepts requests only from its own pages");
     }
   }
 
@@ -49,7 +49,7 @@ final class SessionGuard {
       throw refusal(
           403,
           "SESSION_UNKNOWN",
-          "the secret of the session is missing or old; open the address that \"quorumkeep"
+          "the session secret is missing or outdated; open the address that \"quorumkeep"
               + " console\" printed");
     }
   }

@@ -29,7 +29,10 @@ final class KeyCheck {
   private final Consumer<String> log;
 
   private ProviderStatus last =
-      ProviderStatus.newBuilder().setVersion("v2").setHealthz("the key was not tried yet").build();
+      ProviderStatus.newBuilder()
+          .setVersion("v2")
+          .setHealthz("the key has not been checked yet")
+          .build();
   private long lastBeganAtNanos = System.nanoTime();
   private String lastLogged = "";
 

@@ -24,7 +24,7 @@ final class KmsMetrics {
 
   KmsMetrics(KeyCheck check) {
     Gauge.builder("quorumkeep.kms.healthy", () -> check.isHealthy() ? 1 : 0)
-        .description("1 if the key could be used when it was last tried.")
+        .description("1 if the key was usable at the last check.")
         .register(registry);
     Gauge.builder("quorumkeep.kms.key.version", () -> version(check.last().getKeyId()))
         .description("The version that the API server is told to use, or 0.")
@@ -38,7 +38,7 @@ final class KmsMetrics {
 
   void answered(String method, Status.Code code, long nanos) {
     Timer.builder("quorumkeep.kms.request")
-        .description("Calls of the API server, and how long they took.")
+        .description("Count and latency of calls from the API server.")
         .tags("method", method, "code", code.name())
         .serviceLevelObjectives(BUCKETS)
         .register(registry)

@@ -105,7 +105,7 @@ public final class KmsProvider implements AutoCloseable {
               .withDeadlineAfter(WARM_UP_SECONDS, TimeUnit.SECONDS)
               .status(ProviderStatusRequest.getDefaultInstance());
     } catch (StatusRuntimeException e) {
-      log.accept("warning: the first call was not answered: " + e.getMessage());
+      log.accept("warning: the first call got no response: " + e.getMessage());
     } finally {
       channel.shutdownNow();
     }

@@ -111,7 +111,7 @@ final class KmsService extends KeyManagementServiceGrpc.KeyManagementServiceImpl
           .withDescription(refusal.getMessage());
     }
     return failure instanceof RejectedExecutionException
-        ? Status.RESOURCE_EXHAUSTED.withDescription("too many calls wait already; try again")
+        ? Status.RESOURCE_EXHAUSTED.withDescription("too many calls are queued; try again")
         : Status.INTERNAL.withDescription(String.valueOf(failure));
   }
 

@@ -26,7 +26,8 @@ final class ProbeConnection extends SingleRequestConnection {
         reply(channel, health.equals(KeyCheck.HEALTHY) ? 200 : 503, PLAIN_TEXT, health + "\n");
       }
       case "GET /metrics" -> reply(channel, 200, KmsMetrics.CONTENT_TYPE, metrics.scrape());
-      default -> reply(channel, 404, PLAIN_TEXT, "there are GET /livez, /readyz and /metrics\n");
+      default ->
+          reply(channel, 404, PLAIN_TEXT, "the endpoints are GET /livez, /readyz and /metrics\n");
     }
   }
 }

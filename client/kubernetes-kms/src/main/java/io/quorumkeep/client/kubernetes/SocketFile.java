@@ -78,10 +78,10 @@ final class SocketFile implements AutoCloseable {
     }
     int mode = (Integer) Files.getAttribute(place, "unix:mode", LinkOption.NOFOLLOW_LINKS);
     if ((mode & TYPE_BITS) != TYPE_SOCKET) {
-      throw new IOException(place + " exists and is no socket; choose another path");
+      throw new IOException(place + " exists and is not a socket; choose another path");
     }
     if (isServed()) {
-      throw new IOException("another process listens on " + place + "; end it first");
+      throw new IOException("another process is listening on " + place + "; stop it first");
     }
   }
 

@@ -30,7 +30,7 @@ record FileHeader(String keyVersion, byte[] fileKey) {
       }
       return new FileHeader(new String(bytes(data), StandardCharsets.UTF_8), bytes(data));
     } catch (EOFException e) {
-      throw new DamagedFileException("the file is cut short");
+      throw new DamagedFileException("the file is truncated");
     }
   }
 
@@ -61,7 +61,7 @@ record FileHeader(String keyVersion, byte[] fileKey) {
     try {
       return Hashing.sha256(encoded());
     } catch (IOException e) {
-      throw new UncheckedIOException("memory cannot be written", e);
+      throw new UncheckedIOException("an in-memory write failed", e);
     }
   }
 }

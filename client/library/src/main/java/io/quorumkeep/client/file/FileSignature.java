@@ -47,12 +47,12 @@ record FileSignature(String keyVersion, String algorithm, String digest, byte[] 
   static FileSignature parse(String text) throws DamagedFileException {
     Matcher matcher = TEXT.matcher(text.replace("\uFEFF", ""));
     if (!matcher.matches()) {
-      throw new DamagedFileException("this is not the signature of a file by Quorumkeep");
+      throw new DamagedFileException("this is not a Quorumkeep file signature");
     }
     String letters = matcher.group(4).replaceAll("\\s", "");
     byte[] signature = Base64Form.EITHER.decode(letters.getBytes(StandardCharsets.US_ASCII));
     if (signature == null) {
-      throw new DamagedFileException("the signature file was changed or cut short");
+      throw new DamagedFileException("the signature file was changed or truncated");
     }
     return new FileSignature(matcher.group(1), matcher.group(2), matcher.group(3), signature);
   }

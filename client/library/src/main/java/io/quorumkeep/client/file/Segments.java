@@ -75,7 +75,7 @@ final class Segments {
       try {
         this.cipher = Cipher.getInstance("AES/GCM/NoPadding");
       } catch (GeneralSecurityException e) {
-        throw new IllegalStateException("this Java has no AES-GCM", e);
+        throw new IllegalStateException("this JDK has no AES-GCM", e);
       }
     }
 
@@ -89,14 +89,14 @@ final class Segments {
         do {
           int segment = Math.min(segmentBytes(), block.length() - read);
           if (mode == Cipher.DECRYPT_MODE && segment < TAG_BYTES) {
-            throw new DamagedFileException("the file is cut short");
+            throw new DamagedFileException("the file is truncated");
           }
           begin(number++, block.last() && read + segment == block.length());
           made += cipher.doFinal(in, read, segment, result, made);
           read += segment;
         } while (read < block.length());
       } catch (AEADBadTagException e) {
-        throw new DamagedFileException("the file was changed or cut short");
+        throw new DamagedFileException("the file was changed or truncated");
       } catch (GeneralSecurityException e) {
         throw new IllegalStateException("AES-GCM cannot be used", e);
       }

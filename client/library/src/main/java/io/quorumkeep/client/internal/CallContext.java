@@ -26,7 +26,7 @@ public record CallContext(
         || retrieveDeadline.isZero()
         || adminDeadline.isNegative()
         || adminDeadline.isZero()) {
-      throw new IllegalArgumentException("a deadline must be longer than nothing");
+      throw new IllegalArgumentException("a deadline must be positive");
     }
     retrieveDeadline = atMost(retrieveDeadline);
     adminDeadline = atMost(adminDeadline);

@@ -65,7 +65,8 @@ final class Credentials implements AutoCloseable {
     try {
       trust.updateTrustCredentials(renewed.authorities().toArray(new X509Certificate[0]));
     } catch (IOException | GeneralSecurityException e) {
-      throw new IllegalArgumentException("TLS cannot use the authorities: " + e.getMessage(), e);
+      throw new IllegalArgumentException(
+          "TLS cannot use the CA certificates: " + e.getMessage(), e);
     }
     identity.updateIdentityCredentials(
         renewed.chain().toArray(new X509Certificate[0]), renewed.privateKey());

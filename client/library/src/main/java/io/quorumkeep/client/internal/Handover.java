@@ -24,7 +24,7 @@ public final class Handover {
       future.cancel(true);
       Thread.currentThread().interrupt();
       Failure failure =
-          Failure.of(ErrorCode.CANCELLED, "interrupted while waiting for an answer", "")
+          Failure.of(ErrorCode.CANCELLED, "interrupted while waiting for a response", "")
               .of("", 1, true);
       throw QuorumkeepException.of(failure, e);
     } catch (ExecutionException e) {
@@ -32,7 +32,7 @@ public final class Handover {
         failure.fillInStackTrace();
         throw failure;
       }
-      throw new IllegalStateException("a call ended in an unforeseen way", e.getCause());
+      throw new IllegalStateException("a call ended unexpectedly", e.getCause());
     }
   }
 

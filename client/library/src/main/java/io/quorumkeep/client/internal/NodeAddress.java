@@ -34,8 +34,7 @@ public record NodeAddress(String host, int port) {
       }
     }
     if (nodes.isEmpty()) {
-      throw new IllegalArgumentException(
-          "no node given; write host:port, several separated by commas");
+      throw new IllegalArgumentException("no node given; use a comma-separated list of host:port");
     }
     return nodes;
   }

@@ -51,14 +51,14 @@ final class Nodes extends ClientTransportFilter {
             .map(NodeAddress::toString)
             .filter(node -> connections.getOrDefault(node, 0) <= 0)
             .collect(Collectors.joining(", "));
-    String nodes = asked.isEmpty() ? "" : "; asked: " + String.join(", ", asked);
+    String nodes = asked.isEmpty() ? "" : "; tried: " + String.join(", ", asked);
     if (unconnected.isEmpty()) {
       return problem + nodes;
     }
     String advice =
         asked.isEmpty()
-            ? "; check that the nodes run and that these are their client addresses"
-            : "; check that a majority of the nodes runs";
+            ? "; check that the nodes are running and that these are their client addresses"
+            : "; check that a majority of the nodes is running";
     return problem + nodes + "; no connection to: " + unconnected + advice;
   }
 }

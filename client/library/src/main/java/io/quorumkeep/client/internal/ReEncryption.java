@@ -161,12 +161,16 @@ public final class ReEncryption<T> implements Iterator<ReEncryptionResult<T>> {
         answer = Handover.await(call);
       } catch (QuorumkeepException e) {
         if (all.size() == 1 && all.get(0).bytes() > MAX_BYTES && isAboutSize(e)) {
-          return List.of(refused(all.get(0), "it is longer than a node takes"));
+          return List.of(refused(all.get(0), "it exceeds the size limit of a node"));
         }
         throw e;
       }
       if (answer.getResultsCount() != places.size()) {
-        throw failed(Failure.of(ErrorCode.INTERNAL, "there is not one result for each item", ""));
+        throw failed(
+            Failure.of(
+                ErrorCode.INTERNAL,
+                "the number of results does not match the number of items",
+                ""));
       }
       List<Integer> again = new ArrayList<>();
       long wait = 0;

@@ -163,10 +163,12 @@ final class RetriedCall<Q, A> {
     if (last.code() == ErrorCode.DEADLINE_EXCEEDED) {
       QuorumkeepException answer = lastAnswer;
       problem =
-          "no node answered within "
+          "no node responded within "
               + deadline.toMillis()
               + " ms"
-              + (answer == null ? "" : "; the last answer was: " + answer.failure().description());
+              + (answer == null
+                  ? ""
+                  : "; the last response was: " + answer.failure().description());
     }
     return connection.nodes().explain(problem, asked);
   }
@@ -174,7 +176,7 @@ final class RetriedCall<Q, A> {
   private void cancelIfGivenUp() {
     ClientCall<Q, A> call = running;
     if (result.isCancelled() && call != null) {
-      call.cancel("given up by the caller", null);
+      call.cancel("canceled by the caller", null);
     }
   }
 
@@ -199,7 +201,7 @@ final class RetriedCall<Q, A> {
     @Override
     public void onCompleted() {
       if (!result.isDone()) {
-        onError(Status.INTERNAL.withDescription("the answer is missing").asRuntimeException());
+        onError(Status.INTERNAL.withDescription("the response is missing").asRuntimeException());
       }
     }
   }

@@ -56,7 +56,7 @@ public final class RetrievalCalls {
   public CompletableFuture<List<RetrievalResult>> retrieveAll(List<String> names) {
     if (names.size() > MAX_BATCH) {
       throw new IllegalArgumentException(
-          "a batch names at most " + MAX_BATCH + " keys, not " + names.size());
+          "a batch may have at most " + MAX_BATCH + " keys, not " + names.size());
     }
     refuseChosenRequestId();
     return BatchedRetrieval.start(
@@ -71,7 +71,8 @@ public final class RetrievalCalls {
 
   private void refuseChosenRequestId() {
     if (context.requestId().isPresent()) {
-      throw new IllegalArgumentException("each of many retrievals has a request id of its own");
+      throw new IllegalArgumentException(
+          "each retrieval in a batch or stream has its own request ID");
     }
   }
 

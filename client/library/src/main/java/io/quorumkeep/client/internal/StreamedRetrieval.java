@@ -47,7 +47,7 @@ final class StreamedRetrieval implements RetrievalStream {
         new Pending(RetrievalCalls.request(name, context).build(), new CompletableFuture<>());
     try {
       if (!room.tryAcquire(context.retrieveDeadline().toNanos(), TimeUnit.NANOSECONDS)) {
-        pending.fail(ErrorCode.DEADLINE_EXCEEDED, "too many requests were unanswered", false);
+        pending.fail(ErrorCode.DEADLINE_EXCEEDED, "too many requests were in flight", false);
         return pending.result;
       }
     } catch (InterruptedException e) {

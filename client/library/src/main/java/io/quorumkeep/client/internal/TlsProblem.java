@@ -18,25 +18,23 @@ import java.util.stream.Stream;
  */
 enum TlsProblem {
   NODE_EXPIRED(
-      "the certificate of the node, or of its authority, has expired",
+      "the node's certificate, or its CA certificate, has expired",
       CertificateExpiredException.class::isInstance),
   NODE_NOT_YET_VALID(
-      "the certificate of the node, or of its authority, is not valid yet",
+      "the node's certificate, or its CA certificate, is not yet valid",
       CertificateNotYetValidException.class::isInstance),
   NODE_OF_OTHER_AUTHORITY(
-      "the certificate of the node comes from an authority that is not trusted",
+      "the node's certificate was issued by an untrusted CA",
       CertPathBuilderException.class::isInstance),
   NODE_OF_OTHER_NAME(
-      "the certificate of the node is for another host",
+      "the node's certificate is for another host",
       cause -> says(cause, "No subject alternative") || says(cause, "No name matching")),
-  NO_TLS("what listens there does not speak TLS", NotSslRecordException.class::isInstance),
-  OLD_TLS(
-      "what listens there does not speak TLS 1.3", cause -> says(cause, "_ALERT_PROTOCOL_VERSION")),
+  NO_TLS("the endpoint does not speak TLS", NotSslRecordException.class::isInstance),
+  OLD_TLS("the endpoint does not speak TLS 1.3", cause -> says(cause, "_ALERT_PROTOCOL_VERSION")),
   CALLER_NOT_VALID_NOW(
-      "the node refuses the certificate of this client, which has expired or is not valid yet",
+      "the node rejected the client certificate, which has expired or is not yet valid",
       cause -> says(cause, "_ALERT_CERTIFICATE_EXPIRED")),
-  CALLER_REFUSED(
-      "the node refuses the certificate of this client", cause -> says(cause, "_ALERT_"));
+  CALLER_REFUSED("the node rejected the client certificate", cause -> says(cause, "_ALERT_"));
 
   private final String text;
 
@@ -63,7 +61,7 @@ enum TlsProblem {
       case NODE_EXPIRED, NODE_NOT_YET_VALID, CALLER_NOT_VALID_NOW ->
           text
               + (this == CALLER_NOT_VALID_NOW ? "" : " (" + detail + ")")
-              + "; the clock of this machine says "
+              + "; this machine's clock says "
               + Instant.now().truncatedTo(ChronoUnit.SECONDS);
       case NODE_OF_OTHER_AUTHORITY, NODE_OF_OTHER_NAME -> text + ": " + detail;
       case NO_TLS, OLD_TLS, CALLER_REFUSED -> text;

@@ -160,7 +160,7 @@ class QuorumkeepAdminTest {
     assertThat(read.outcomeUnknown()).isFalse();
     assertThat(read.requestId()).isEmpty();
     assertThat(read)
-        .hasMessageContaining("no node answered within 1000 ms; asked: ")
+        .hasMessageContaining("no node responded within 1000 ms; tried: ")
         .hasMessageContaining(cluster.node(0).address())
         .hasMessageContaining(cluster.node(1).address());
   }

@@ -70,7 +70,7 @@ record Citations(byte[] bytes, Set<Long> proven, List<String> gaps) {
                     .build())
             .getPathsList();
     if (paths.isEmpty()) {
-      throw new ReportException("the cluster says nothing of record " + sequences.get(0));
+      throw new ReportException("the cluster returned nothing for record " + sequences.get(0));
     }
     return paths;
   }

@@ -122,8 +122,8 @@ final class Holdings {
       if (scope.namespace().isEmpty() && grants().stream().noneMatch(this::listsAllKeys)) {
         lacksKeys = true;
         gaps.add(
-            "Namespaces may be missing: the maker of this report sees no grant that lets him list"
-                + " them all.");
+            "Namespaces may be missing: the author of this report sees no grant that allows"
+                + " listing them all.");
       }
       lacksKeys |= noteDenies(Permission.PERMISSION_LIST_KEYS, "the keys ");
       readVersions(found.kept());
@@ -196,7 +196,7 @@ final class Holdings {
       ListGrantsRequest.Builder request = ListGrantsRequest.newBuilder().setPageSize(PAGE);
       lacksGrants =
           !unlessDenied(
-              "the grants, nor what they hide from him (list-grants)",
+              "the grants, or what they hide (list-grants)",
               () ->
                   grants =
                       Pages.of(
@@ -340,6 +340,6 @@ final class Holdings {
   }
 
   private void hidden(String what) {
-    gaps.add("The maker of this report may not see " + what + ".");
+    gaps.add("The author of this report may not see " + what + ".");
   }
 }

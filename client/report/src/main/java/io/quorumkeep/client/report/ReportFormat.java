@@ -29,7 +29,7 @@ public enum ReportFormat {
         .orElseThrow(
             () ->
                 new IllegalArgumentException(
-                    "the format of a report is html, pdf, json or csv, and not \"" + name + "\""));
+                    "the report format must be html, pdf, json or csv, not \"" + name + "\""));
   }
 
   public String mediaType() {
@@ -40,8 +40,8 @@ public enum ReportFormat {
   void requireWritable() {
     if (this == PDF && ModuleLayer.boot().findModule("java.desktop").isEmpty()) {
       throw new IllegalArgumentException(
-          "PDF needs the module java.desktop, which this Java does not have; write HTML, or run the"
-              + " command outside the container image");
+          "PDF needs the module java.desktop, which this JVM does not have; write HTML, or run"
+              + " the command outside the container image");
     }
   }
 

@@ -96,7 +96,7 @@ public record ReportPeriod(Instant from, Instant to) {
           .map(given -> OffsetDateTime.parse(given).toInstant());
     } catch (DateTimeException e) {
       throw new IllegalArgumentException(
-          "not a day or a time: \"" + text + "\"; write 2026-10-01 or 2026-10-01T12:00:00Z", e);
+          "not a date or time: \"" + text + "\"; use 2026-10-01 or 2026-10-01T12:00:00Z", e);
     }
   }
 

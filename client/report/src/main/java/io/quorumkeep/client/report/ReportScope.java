@@ -25,13 +25,13 @@ public record ReportScope(
 
   public ReportScope {
     if (maxLines < 1 || maxLines > MOST_LINES) {
-      throw new IllegalArgumentException("a table has 1 to " + MOST_LINES + " lines");
+      throw new IllegalArgumentException("a table must have 1 to " + MOST_LINES + " lines");
     }
     if (standard.requirements().stream().noneMatch(each -> each.isMeantBy(requirement))) {
       throw new IllegalArgumentException(
           "there is no evidence for \""
               + requirement
-              + "\"; there is for "
+              + "\"; choose from "
               + standard.requirements().stream()
                   .map(Requirement::number)
                   .collect(Collectors.joining(", ")));

@@ -126,7 +126,7 @@ public final class Reporter {
       this.period = scope.period().apply(now);
       if (period.from().isAfter(now)) {
         throw new IllegalArgumentException(
-            "the period has not begun: the time of the cluster is " + Wording.time(now));
+            "the period has not started: the cluster time is " + Wording.time(now));
       }
       this.holdings = new Holdings(admin, principal, scope, now, progress);
       this.trail = new TrailWalk(admin, period);

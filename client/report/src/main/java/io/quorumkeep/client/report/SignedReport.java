@@ -100,7 +100,7 @@ public final class SignedReport {
     try {
       return parse(file).verify(trusted);
     } catch (IllegalArgumentException e) {
-      throw new ReportException("the report is refused: " + e.getMessage(), e);
+      throw new ReportException("the report is invalid: " + e.getMessage(), e);
     }
   }
 
@@ -173,7 +173,8 @@ public final class SignedReport {
   private Proven verify(TrustedKeys trusted) {
     Fact signed = new Fact(CanonicalEncoding.decode(signature.canonical()));
     if (!signed.did("SIGN_REPORT")) {
-      throw new IllegalArgumentException("record " + signed.sequence() + " signs no report");
+      throw new IllegalArgumentException(
+          "record " + signed.sequence() + " is not a report signature");
     }
     if (!signed.detail("content_sha256").equals(digest(content))) {
       throw new IllegalArgumentException("it was changed after it was signed");
@@ -190,7 +191,8 @@ public final class SignedReport {
     String note = new String(citations, 0, end, UTF_8);
     Checkpoint checkpoint = trusted.verify(SignedNote.parse(note));
     if (!checkpoint.origin().equals(origin)) {
-      throw new IllegalArgumentException("its records are of another cluster than its signature");
+      throw new IllegalArgumentException(
+          "its records and its signature are from different clusters");
     }
     List<AuditRecord> records = new ArrayList<>();
     while (end < citations.length) {
@@ -200,7 +202,7 @@ public final class SignedReport {
           RecordProof.parse(new String(citations, start, end - start, UTF_8) + note);
       if (!proof.note().toString().equals(note) || !proof.leadsTo(checkpoint)) {
         throw new IllegalArgumentException(
-            "record " + proof.sequence() + " is not in the audit trail like this");
+            "record " + proof.sequence() + " does not match the audit trail");
       }
       records.add(CanonicalEncoding.decode(proof.canonical()));
     }

@@ -49,7 +49,8 @@ public enum Standard {
         .orElseThrow(
             () ->
                 new IllegalArgumentException(
-                    "the standard is one of " + Stream.of(values()).map(Standard::id).toList()));
+                    "the standard must be one of "
+                        + Stream.of(values()).map(Standard::id).toList()));
   }
 
   public String id() {

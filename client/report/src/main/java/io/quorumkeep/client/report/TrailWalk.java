@@ -49,7 +49,7 @@ final class TrailWalk {
     readTo(signed.sequence(), reader, progress);
     if (!chain.summary().head().equals(HexFormat.of().formatHex(signed.chainHead()))) {
       throw new ReportException(
-          "the audit trail does not lead to its signed checkpoint at record " + signed.sequence());
+          "the audit trail does not match its signed checkpoint at record " + signed.sequence());
     }
     checkpoint = signed;
   }

@@ -64,7 +64,7 @@ public abstract class SingleRequestConnection extends SimpleChannelInboundHandle
     if (request.decoderResult().isSuccess()) {
       answer(context, request);
     } else {
-      reply(context.channel(), 400, PLAIN_TEXT, "this is no request of HTTP\n");
+      reply(context.channel(), 400, PLAIN_TEXT, "not an HTTP request\n");
     }
   }
 

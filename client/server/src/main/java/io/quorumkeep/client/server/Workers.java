@@ -33,7 +33,7 @@ public final class Workers extends ThreadPoolExecutor {
   @Override
   public void execute(Runnable task) {
     if (!places.tryAcquire()) {
-      throw new RejectedExecutionException("all places are taken");
+      throw new RejectedExecutionException("all workers are busy");
     }
     // The pool refuses only after a shutdown. Then nobody needs the place back.
     super.execute(task);

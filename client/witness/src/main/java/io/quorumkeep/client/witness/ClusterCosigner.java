@@ -24,7 +24,7 @@ public final class ClusterCosigner implements Cosigner {
     this.version = cluster.publicKey(key);
     if (!version.algorithm().equals("ED25519")) {
       throw new IllegalArgumentException(
-          key + " is of the kind " + version.algorithm() + "; a witness needs ED25519");
+          key + " has the key type " + version.algorithm() + "; a witness needs ED25519");
     }
   }
 

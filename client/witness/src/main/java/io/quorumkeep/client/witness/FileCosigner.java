@@ -47,7 +47,7 @@ public final class FileCosigner implements Cosigner {
       }
     }
     byte[] content = Files.readAllBytes(file);
-    String problem = file + " holds no Ed25519 key; put back the file that the witness made";
+    String problem = file + " contains no Ed25519 key; restore the file that the witness created";
     try {
       List<PemBlock> blocks = PemBlock.in(content);
       if (blocks.size() == 1

@@ -35,7 +35,7 @@ final class TrustFile {
     } catch (IOException e) {
       if (!e.toString().equals(problem)) {
         problem = e.toString();
-        log.accept("warning: the trusted keys stay as they were; cannot use " + e.getMessage());
+        log.accept("warning: keeping the previous trusted keys; cannot use " + e.getMessage());
       }
     }
     return keys;
@@ -47,7 +47,7 @@ final class TrustFile {
       now = in.readNBytes(MOST_BYTES + 1);
     }
     if (now.length > MOST_BYTES) {
-      throw new IOException(file + ": it is too long for a file of keys");
+      throw new IOException(file + ": it is too long for a key file");
     }
     if (!Arrays.equals(now, content)) {
       try {
@@ -56,7 +56,7 @@ final class TrustFile {
         throw new IOException(file + ", " + e.getMessage(), e);
       }
       content = now;
-      log.accept("keys of clusters in " + file + ": " + keys.keys().size());
+      log.accept("cluster keys in " + file + ": " + keys.keys().size());
     }
   }
 }

@@ -71,7 +71,7 @@ public final class Witness implements Closeable {
       int note = body.indexOf("\n\n") + 2;
       if (!body.startsWith(OLD) || note < 2) {
         throw new IllegalArgumentException(
-            "a request has the line \"old SIZE\", a proof, an empty line and a checkpoint");
+            "a request must have the line \"old SIZE\", a proof, an empty line and a checkpoint");
       }
       return new Offer(
           NoteText.number(body.substring(OLD.length(), proof - 1)),
@@ -124,7 +124,7 @@ public final class Witness implements Closeable {
         .filter(known -> nameHash.equals(names.get(known.originHash())))
         .max(Comparator.comparing(known -> known.checkpoint().time()))
         .map(known -> new WitnessReply(WitnessReply.OK, known.note().toString()))
-        .orElse(new WitnessReply(WitnessReply.UNKNOWN, "no cluster has told this name\n"));
+        .orElse(new WitnessReply(WitnessReply.UNKNOWN, "no cluster has registered this name\n"));
   }
 
   /** Answers a request of a cluster that does not tell its name. */
@@ -183,7 +183,7 @@ public final class Witness implements Closeable {
         size, root, checkpoint.size(), checkpoint.root(), offer.proof())) {
       return refuse(
           WitnessReply.INCONSISTENT,
-          describe(checkpoint) + " is not proved to continue the one of size " + size);
+          describe(checkpoint) + " has no valid consistency proof from size " + size);
     }
     if (known != null && known.checkpoint().equals(checkpoint)) {
       return new WitnessReply(WitnessReply.OK, known.cosignature().toString());

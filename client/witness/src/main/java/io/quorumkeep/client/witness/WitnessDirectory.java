@@ -40,7 +40,7 @@ final class WitnessDirectory implements CheckpointMemory, Closeable {
     if (!isLockedNow()) {
       lock.close();
       throw new IOException(
-          "another witness uses " + path + "; stop it, or name another directory");
+          "another witness is using " + path + "; stop it, or choose another directory");
     }
   }
 

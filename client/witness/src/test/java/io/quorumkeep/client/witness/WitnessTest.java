@@ -145,7 +145,7 @@ class WitnessTest {
 
     Files.writeString(trust, "half a key");
     assertThat(add(rotated.offer(3, 4))).isEqualTo(200);
-    assertThat(log).anyMatch(line -> line.contains("stay as they were"));
+    assertThat(log).anyMatch(line -> line.contains("keeping the previous trusted keys"));
 
     Files.writeString(trust, "");
     assertThat(add(rotated.offer(4, 5))).isEqualTo(404);
@@ -155,7 +155,9 @@ class WitnessTest {
   @Test
   void givenRunningWitness_whenAnotherStarts_thenItIsRefusedButTheKeyCanBeRead()
       throws IOException {
-    assertThatIOException().isThrownBy(this::open).withMessageContaining("another witness uses");
+    assertThatIOException()
+        .isThrownBy(this::open)
+        .withMessageContaining("another witness is using");
 
     assertThat(FileCosigner.in(directory).verifierKey(null)).isEqualTo(witness.key());
     assertThat(Files.getPosixFilePermissions(directory.resolve("witness.key")))

@@ -40,7 +40,8 @@ public record ClientCas(Supplier<List<X509Certificate>> trusted) {
         && trusted.get().stream().noneMatch(ca -> fingerprint(ca).equals(login.signer()))) {
       throw IdentityException.proved(
           "token " + login.token() + " of " + holder.principal(),
-          "the CA of the certificate that got this token is no longer trusted; log in again");
+          "this token was obtained with a certificate whose CA is no longer trusted; log in"
+              + " again");
     }
     return holder;
   }

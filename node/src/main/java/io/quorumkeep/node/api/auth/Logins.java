@@ -85,7 +85,7 @@ public final class Logins implements Authentication {
       String id, Predicate<byte[]> isMadeWith, String caller) {
     return CREDENTIAL_ID.matcher(id).matches()
         ? find(() -> holder(id, isMadeWith), caller)
-        : refused("malformed credential id");
+        : refused("malformed credential ID");
   }
 
   /** A token is looked up by its digest, so the time that takes says nothing of any token. */

@@ -77,7 +77,7 @@ public final class PeerIdentity {
     try {
       List<String> purposes = leaf.getExtendedKeyUsage();
       if (purposes == null || !purposes.contains(CLIENT_AUTH)) {
-        throw new IdentityException("the certificate is not one for clients (clientAuth)");
+        throw new IdentityException("the certificate is not a client certificate (clientAuth)");
       }
       return principal(uris(leaf));
     } catch (CertificateParsingException e) {
@@ -88,16 +88,16 @@ public final class PeerIdentity {
   private Principal principal(List<String> uris) {
     if (uris.size() != 1) {
       throw new IdentityException(
-          "the certificate must have exactly one URI name and has " + uris.size());
+          "the certificate must have exactly one URI SAN, but has " + uris.size());
     }
     String uri = uris.get(0);
     if (!uri.startsWith(prefix)) {
-      throw new IdentityException("the certificate is of another trust domain");
+      throw new IdentityException("the certificate belongs to another trust domain");
     }
     try {
       return new Principal(uri);
     } catch (IllegalArgumentException e) {
-      throw new IdentityException("the URI name is not a SPIFFE id: " + e.getMessage(), e);
+      throw new IdentityException("the URI SAN is not a SPIFFE ID: " + e.getMessage(), e);
     }
   }
 

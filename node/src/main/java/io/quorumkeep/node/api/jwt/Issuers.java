@@ -201,7 +201,7 @@ public final class Issuers implements AutoCloseable {
   private static IdentityException ended(LoginToken token, String why) {
     return IdentityException.proved(
         "token " + token.id() + " of " + token.source().credential(),
-        "the token has ended, because " + why + "; log in again");
+        "the token is no longer valid because " + why + "; log in again");
   }
 
   /** RFC 7515 lets a type have the prefix "application/". */
@@ -209,7 +209,7 @@ public final class Issuers implements AutoCloseable {
     if (type != null
         && !TYPES.contains(
             type.getType().toLowerCase(Locale.ROOT).replaceFirst("^application/", ""))) {
-      throw issuer.refused("the token's typ must be JWT, JOSE, at+jwt or jwt-svid+jwt");
+      throw issuer.refused("the JWT's typ must be JWT, JOSE, at+jwt or jwt-svid+jwt");
     }
   }
 
@@ -217,18 +217,18 @@ public final class Issuers implements AutoCloseable {
     IssuerSettings settings = issuer.settings();
     Instant now = time.now();
     if (claims.getAudience().stream().noneMatch(settings.audience()::equals)) {
-      throw issuer.refused("the token must be made for the audience " + settings.audience());
+      throw issuer.refused("the JWT must be issued for the audience " + settings.audience());
     }
     if (claims.getExpirationTime() == null) {
-      throw issuer.refused("the token must have an end (exp)");
+      throw issuer.refused("the JWT must have an expiration time (exp)");
     }
     Instant end = claims.getExpirationTime().toInstant();
     if (!now.isBefore(end)) {
-      throw issuer.refused("the token has ended; get a new one from its issuer");
+      throw issuer.refused("the JWT has expired; get a new one from its issuer");
     }
     if (claims.getNotBeforeTime() != null
         && claims.getNotBeforeTime().toInstant().isAfter(now.plus(LEEWAY))) {
-      throw issuer.refused("the token does not count yet (nbf); look at the clocks");
+      throw issuer.refused("the JWT is not yet valid (nbf); check the clocks");
     }
     Instant latest = now.plus(settings.maxLifetime());
     Login login = Login.ofIssuer(settings.name(), end.isAfter(latest) ? latest : end);
@@ -241,14 +241,14 @@ public final class Issuers implements AutoCloseable {
             login.signedBy(key.thumbprint(), ruleId, settings.people()));
       }
     }
-    throw issuer.refused("no rule of the issuer " + settings.name() + " fits the token's claims");
+    throw issuer.refused("no rule of the issuer " + settings.name() + " matches the JWT's claims");
   }
 
   private static Principal principal(Issuer issuer, String uri) {
     try {
       return new Principal(uri);
     } catch (IllegalArgumentException e) {
-      throw issuer.refused("the token's claims give no principal: " + e.getMessage());
+      throw issuer.refused("the JWT's claims do not map to a principal: " + e.getMessage());
     }
   }
 }

@@ -58,7 +58,7 @@ public final class KeySource {
     URI page = URI.create(issuer.replaceFirst("/$", "") + "/.well-known/openid-configuration");
     Map<String, Object> document = JSONObjectUtils.parse(get(page));
     if (!issuer.equals(document.get("issuer"))) {
-      throw new IOException(page + " names another issuer than " + issuer);
+      throw new IOException(page + " names an issuer other than " + issuer);
     }
     URI keys = JSONObjectUtils.getURI(document, "jwks_uri");
     if (keys == null || !"https".equals(keys.getScheme())) {
@@ -74,7 +74,7 @@ public final class KeySource {
       String token = text(tokenFile).strip();
       // The client would name the token in its own complaint.
       if (!token.matches("[!-~]+")) {
-        throw new IOException(tokenFile + " does not hold one token");
+        throw new IOException(tokenFile + " does not contain exactly one bearer token");
       }
       request.header("Authorization", "Bearer " + token);
     }
@@ -87,12 +87,12 @@ public final class KeySource {
     } catch (CompletionException e) {
       String why =
           e.getCause() instanceof TimeoutException
-              ? "no answer came within " + TIMEOUT.toSeconds() + " s"
+              ? "timed out after " + TIMEOUT.toSeconds() + " s"
               : String.valueOf(e.getCause());
       throw new IOException("cannot read " + page + ": " + why, e);
     }
     if (answer.statusCode() != OK) {
-      throw new IOException(page + " answers with status " + answer.statusCode());
+      throw new IOException(page + " returned status " + answer.statusCode());
     }
     return answer.body();
   }

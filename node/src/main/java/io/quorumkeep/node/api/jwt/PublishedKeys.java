@@ -73,7 +73,7 @@ public final class PublishedKeys {
             .ifPresent(entries::add);
       } catch (ParseException | JOSEException | RuntimeException e) {
         // RFC 7517, section 5: the other keys count.
-        LOG.debug("a key of a JWK set cannot be read and is skipped: {}", e.getMessage());
+        LOG.debug("skipping an unreadable key in a JWKS: {}", e.getMessage());
       }
     }
     return new PublishedKeys(entries);

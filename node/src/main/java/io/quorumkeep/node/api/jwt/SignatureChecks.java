@@ -20,7 +20,7 @@ import java.util.concurrent.Executor;
  * milliseconds. So only some may wait, and a token that has passed one needs no other.
  */
 final class SignatureChecks {
-  static final String NOT_SIGNED = "this is no token that a configured issuer has signed";
+  static final String NOT_SIGNED = "this is not a JWT signed by a configured issuer";
 
   /** One caller gets half of what the others leave. */
   static final int MAX_WAITING = 256;

@@ -106,7 +106,9 @@ public final class ArchiveOperations {
     KeyVersionName key = ReplicatedFields.keyVersionName("parent", parent);
     if (key.version() != 0) {
       throw RefusedException.ofField(
-          ErrorCatalog.INVALID_NAME, "parent", "a parent is a namespace or a key, not a version");
+          ErrorCatalog.INVALID_NAME,
+          "parent",
+          "the parent must be a namespace or a key, not a version");
     }
     return key.key();
   }

@@ -51,7 +51,8 @@ public final class BackupOperations {
             RefusedException.ofField(
                 ErrorCatalog.INVALID_ARGUMENT,
                 "backup",
-                "name the backup as CreateBackup did, and a part from 0"));
+                "specify the backup name that CreateBackup returned, and a part number of at"
+                    + " least 0"));
       }
       return backups
           .read(request.getBackup(), request.getPart())

@@ -63,8 +63,8 @@ public final class CheckpointOperations {
                   && sequences.size() <= MAX_RECORDS
                   && Collections.min(sequences) > 0,
               "sequences",
-              "name 1 to " + MAX_RECORDS + " records, which are numbered from 1");
-          require(request.getTreeSize() >= 0, "tree_size", "a size is not negative");
+              "specify 1 to " + MAX_RECORDS + " records, numbered from 1");
+          require(request.getTreeSize() >= 0, "tree_size", "a size must not be negative");
           return (sight, deps) ->
               deps.proofs()
                   .admit(sight.principal(), () -> prove(sequences, request.getTreeSize(), deps));

@@ -126,7 +126,7 @@ public final class CredentialOperations {
       throw RefusedException.ofField(
           ErrorCatalog.INVALID_NAME,
           "name",
-          "the name of a credential has the form credentials/{credential}");
+          "a credential name must have the form credentials/{credential}");
     }
     return ReplicatedFields.resourceId(
         "name", name.substring(Login.CREDENTIALS.length()), "a credential");
@@ -142,7 +142,7 @@ public final class CredentialOperations {
       throw RefusedException.ofField(
           ErrorCatalog.INVALID_ARGUMENT,
           field,
-          field + " is from " + least.toSeconds() + " s to " + LONGEST.toDays() + " days");
+          field + " must be from " + least.toSeconds() + " s to " + LONGEST.toDays() + " days");
     }
     return span;
   }

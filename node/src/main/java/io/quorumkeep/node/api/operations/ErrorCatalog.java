@@ -21,8 +21,8 @@ public enum ErrorCatalog {
       Code.NOT_FOUND, "There is no key with this name.", "Check the name, or create the key."),
   KEY_ALREADY_EXISTS(
       Code.ALREADY_EXISTS,
-      "There is a key with this name, or there was one. The name of a destroyed key is never used"
-          + " again.",
+      "A key with this name exists or once existed. The name of a destroyed key is never"
+          + " reused.",
       "Choose another name, or use the existing key."),
   KEY_VERSION_NOT_FOUND(
       Code.NOT_FOUND, "The key has no version with this number.", "Check the number."),
@@ -37,28 +37,28 @@ public enum ErrorCatalog {
           + " etag."),
   OUTSIDE_CRYPTOPERIOD(
       Code.FAILED_PRECONDITION,
-      "The version is not active yet, or the period in which it may be used like this is over.",
+      "The version is not active yet, or its usage period for this operation has ended.",
       "Rotate the key, and use the new version."),
   ALIAS_NOT_FOUND(
-      Code.NOT_FOUND, "The namespace has no alias with this id.", "Check the id with ListAliases."),
+      Code.NOT_FOUND, "The namespace has no alias with this ID.", "Check the ID with ListAliases."),
   ALIAS_ALREADY_EXISTS(
       Code.ALREADY_EXISTS,
-      "The namespace has an alias with this id.",
-      "Choose another id, or set replace to let the alias name another key."),
+      "The namespace already has an alias with this ID.",
+      "Choose another ID, or set replace to point the alias at another key."),
   GRANT_NOT_FOUND(
       Code.NOT_FOUND, "There is no grant with this name.", "Check the name with ListGrants."),
   GRANT_ALREADY_EXISTS(
       Code.ALREADY_EXISTS,
-      "There is a grant with this name.",
+      "A grant with this name already exists.",
       "Choose another name, or revoke the existing grant first."),
   TOO_MANY_ALIASES(
       Code.FAILED_PRECONDITION,
-      "The namespace holds as many aliases as it can. The message gives the limit.",
+      "The namespace has reached its alias limit. The message gives the limit.",
       "Delete aliases that are not needed."),
   TOO_MANY_GRANTS(
       Code.FAILED_PRECONDITION,
-      "The cluster holds as many grants as it can. The message gives the limit.",
-      "Revoke grants that are not needed, or replace several grants by one with a pattern."),
+      "The cluster has reached its grant limit. The message gives the limit.",
+      "Revoke unused grants, or replace several grants with one that has a pattern."),
   LAST_ADMINISTRATOR(
       Code.FAILED_PRECONDITION,
       "After this change, nobody could create grants for all resources, and no two principals"
@@ -66,20 +66,20 @@ public enum ErrorCatalog {
       "First give another principal CREATE_GRANT or APPROVE_PROPOSAL for all resources."),
   TOO_MANY_VERSIONS(
       Code.FAILED_PRECONDITION,
-      "The key has as many versions as a key can have. The message gives the limit.",
+      "The key has reached its version limit. The message gives the limit.",
       "Create a new key, and use it from now on."),
   REQUEST_ID_REUSED(
       Code.ABORTED,
       "The request_id was used for a different request within the last 24 hours.",
-      "Use a new request_id for each new request. Repeat one only to send the same request again."),
+      "Use a new request_id for each new request. Reuse one only to retry the same request."),
   ALREADY_BOOTSTRAPPED(
       Code.FAILED_PRECONDITION,
       "The cluster already has its first administrator.",
       "Ask an administrator for a grant."),
   VERSION_TAKEN(
       Code.ABORTED,
-      "Another rotation of the key was faster. The node repeats the request by itself, so callers"
-          + " should not see this error.",
+      "A concurrent rotation of the key finished first. The node retries automatically, so"
+          + " callers should not see this error.",
       "Retry with the same request_id."),
   KEY_NOT_DELETABLE(
       Code.FAILED_PRECONDITION,
@@ -104,30 +104,30 @@ public enum ErrorCatalog {
       "Nothing: there is no destruction to cancel."),
   KEY_USAGE_FORBIDS(
       Code.FAILED_PRECONDITION,
-      "The key is for something else. Its usages were fixed when it was created.",
+      "The key's usages do not allow this operation. They were fixed when it was created.",
       "Use a key for this purpose. GetKey shows the usages of a key."),
   KEY_RESERVED(
       Code.FAILED_PRECONDITION,
-      "The cluster needs this key for itself: to sign checkpoints, or to derive the secrets of"
-          + " credentials. Callers can read it and rotate it. With a key of checkpoints they can"
-          + " also verify, and revoke its earlier versions.",
+      "This key is reserved for the cluster, which uses it to sign checkpoints or derive"
+          + " credential secrets. Callers can read and rotate it. With a checkpoint key, they"
+          + " can also verify signatures and revoke earlier versions.",
       "Use another key."),
   RECORD_NOT_FOUND(
       Code.NOT_FOUND,
       "No record of the caller's use of this key has this number, or it is too old to be proved.",
-      "Name the key and the audit sequence as the answer to the use named them."),
+      "Use the key name and audit sequence from the response to that use."),
   INPUT_REFUSED(
       Code.INVALID_ARGUMENT,
-      "The input is not a ciphertext, signature, authentication code or wrapped key of"
-          + " this version, or it was changed, or the associated data differs. The error does"
-          + " not say which, because that would help a forger. For obvious mistakes, `input` in"
-          + " the metadata of ErrorInfo is `EMPTY`, `TEXT` (base64 or PEM in place of the bytes)"
-          + " or `UNKNOWN_FORMAT` (not in the format of ciphertexts of secret keys).",
-      "Check that the bytes are complete, that the associated data is the same as before, and that"
-          + " the version is the right one. If all of that is so, treat it as an attack."),
+      "The input is not a ciphertext, signature, MAC or wrapped key of this version, or it was"
+          + " modified, or the associated data differs. The error does not say which, because"
+          + " that would help an attacker. For obvious mistakes, `input` in the ErrorInfo"
+          + " metadata is `EMPTY`, `TEXT` (base64 or PEM instead of raw bytes) or"
+          + " `UNKNOWN_FORMAT` (not in the symmetric ciphertext format).",
+      "Check that the input is complete, the associated data matches, and the version is"
+          + " correct. If so, treat it as an attack."),
   USAGE_BUDGET_EXHAUSTED(
       Code.RESOURCE_EXHAUSTED,
-      "The current version has protected as many operations or bytes as it is allowed to.",
+      "The current version has used up its budget of operations or bytes.",
       "Rotate the key. A rotation policy can do that before the budget is used up."),
   NOT_DUE(
       Code.FAILED_PRECONDITION,
@@ -148,32 +148,31 @@ public enum ErrorCatalog {
       "Ask others to approve it, and send the request again. The proposal stays valid."),
   PROPOSAL_MISMATCH(
       Code.FAILED_PRECONDITION,
-      "The proposal is for another operation, resource, version or content, or another principal"
-          + " created it. Only its creator can carry out a proposal.",
+      "The proposal is for another operation, resource, version or content, or another"
+          + " principal created it. Only its creator can execute a proposal.",
       "Send exactly what was proposed, or create a new proposal."),
   PROPOSAL_NOT_FOUND(
       Code.NOT_FOUND, "There is no proposal with this name.", "Check the name with ListProposals."),
   PROPOSAL_ALREADY_EXISTS(
       Code.ALREADY_EXISTS,
-      "There is a proposal with this name, or there was one. Names of proposals are never used"
-          + " again.",
+      "A proposal with this name exists or once existed. Proposal names are never reused.",
       "Choose another name."),
   PROPOSAL_EXPIRED(
       Code.FAILED_PRECONDITION,
-      "The proposal has expired. It can no longer be approved or carried out.",
+      "The proposal has expired. It can no longer be approved or executed.",
       "Create a new proposal."),
   PROPOSAL_CLOSED(
       Code.FAILED_PRECONDITION,
-      "The proposal was carried out or withdrawn, or it holds as many approvals as it can.",
+      "The proposal was executed or withdrawn, or has reached its approval limit.",
       "Read it with GetProposal. If the operation is still wanted, create a new proposal."),
   TOO_MANY_PROPOSALS(
       Code.FAILED_PRECONDITION,
       "Too many proposals are open, either in the whole cluster or from this principal. The message"
           + " says which, and gives the limit.",
-      "Withdraw or carry out open proposals, or wait until some have expired."),
+      "Withdraw or execute open proposals, or wait until some expire."),
   SELF_APPROVAL(
       Code.FAILED_PRECONDITION,
-      "You created this proposal, and nobody can approve a proposal of their own.",
+      "You cannot approve your own proposal.",
       "Ask another principal to approve it."),
   ALREADY_APPROVED(
       Code.FAILED_PRECONDITION,
@@ -181,62 +180,62 @@ public enum ErrorCatalog {
       "Nothing. If more approvals are needed, ask other principals."),
   ALGORITHM_FORBIDDEN(
       Code.FAILED_PRECONDITION,
-      "The policy of the namespace does not allow new keys with this algorithm.",
+      "The namespace policy does not allow new keys with this algorithm.",
       "Choose an algorithm that GetNamespacePolicy lists."),
   STRENGTH_TOO_LOW(
       Code.FAILED_PRECONDITION,
-      "The policy of the namespace asks for more bits of security than this algorithm has (NIST SP"
-          + " 800-57 Part 1 Rev. 5, section 5.6.1).",
+      "The namespace policy requires a higher security strength than this algorithm has (NIST"
+          + " SP 800-57 Part 1 Rev. 5, section 5.6.1).",
       "Choose a stronger algorithm."),
   ARCHIVE_IMAGE_REQUIRED(
       Code.FAILED_PRECONDITION,
-      "A version of the mirrored key has no image in the archive yet. The node makes the image and"
-          + " repeats the request by itself, so callers should not see this error.",
+      "A version of the mirrored key has no escrow copy in the archive yet. The node creates it"
+          + " and retries automatically, so callers should not see this error.",
       "Retry with the same request_id."),
   IMAGE_NOT_FOUND(
       Code.NOT_FOUND,
-      "The archive has no image of this version.",
-      "See with ListImages which versions have one. If the version is not destroyed, make an image"
-          + " with ArchiveKeyVersion."),
+      "The archive has no escrow copy of this version.",
+      "ListImages shows which versions have one. If the version is not destroyed, create an"
+          + " escrow copy with ArchiveKeyVersion."),
   RECOVERY_MISMATCH(
       Code.FAILED_PRECONDITION,
-      "The payload is not what was archived for this version. It belongs to another version, key or"
-          + " cluster, or to an image that was replaced later.",
-      "Export the current image, decrypt it, and send its content unchanged."),
+      "The payload is not what was archived for this version. It belongs to another version,"
+          + " key or cluster, or to an escrow copy that was replaced later.",
+      "Export the current escrow copy, decrypt it, and send its content unchanged."),
   ERASURE_RUNNING(
       Code.FAILED_PRECONDITION,
       "An erasure is running, and only one can run at a time.",
       "Follow it with GetErasure, and start the next one when it is complete."),
   MEMBER_EXISTS(
       Code.ALREADY_EXISTS,
-      "A node of this name belongs to the cluster already, or was allowed to come in.",
-      "Read the members with GetClusterStatus. To replace a node, add one of another name."),
+      "A node with this name is already a member, or is already allowed to join.",
+      "List the members with GetClusterStatus. To replace a node, add one with a different"
+          + " name."),
   MEMBER_NOT_FOUND(
       Code.NOT_FOUND,
-      "No node of this name belongs to the cluster.",
-      "Read the members with GetClusterStatus."),
+      "The cluster has no member with this name.",
+      "List the members with GetClusterStatus."),
   MEMBER_NOT_INVITED(
       Code.FAILED_PRECONDITION,
-      "A node asks to come into the cluster, and no administrator has allowed it. Only nodes are"
-          + " told so.",
-      "Run `quorumkeep cluster member add NAME`. The node then comes in by itself."),
+      "A node tried to join the cluster, but no administrator has added it. Only nodes receive"
+          + " this error.",
+      "Run `quorumkeep cluster member add NAME`. The node then joins automatically."),
   MEMBER_REMOVED(
       Code.FAILED_PRECONDITION,
-      "The data directory of a node is that of a member that has left the cluster. Only nodes are"
-          + " told so.",
-      "Empty the data directory, and allow the node to come in: see [Members](../operations/members.md)."),
+      "The node's data directory belongs to a member that has left the cluster. Only nodes"
+          + " receive this error.",
+      "Empty the data directory and add the node again: see"
+          + " [Members](../operations/members.md)."),
   LAST_MEMBER(
       Code.FAILED_PRECONDITION,
-      "The node cannot leave, because no other member that votes would be left.",
-      "Add another node first, and wait until it votes."),
+      "The node cannot be removed, because it is the last voter.",
+      "Add another node first, and wait until it is a voter."),
   TOO_MANY_MEMBERS(
-      Code.RESOURCE_EXHAUSTED,
-      "The cluster has reached its limit of members.",
-      "Remove one first."),
+      Code.RESOURCE_EXHAUSTED, "The cluster has reached its member limit.", "Remove one first."),
   EPOCH_STALE(
       Code.ABORTED,
-      "An erasure changed the epoch while the node encrypted key material. The node repeats the"
-          + " request by itself, so callers should not see this error.",
+      "An erasure changed the epoch while the node was wrapping key material. The node retries"
+          + " automatically, so callers should not see this error.",
       "Retry with the same request_id."),
   ERASURE_STEP_REFUSED(
       Code.FAILED_PRECONDITION,
@@ -247,116 +246,115 @@ public enum ErrorCatalog {
   NO_LEADER(
       Code.UNAVAILABLE,
       Duration.ofMillis(100),
-      "The cluster has no leader, or the leader did not take the request in time. The request had"
-          + " no effect and will have none.",
-      "Retry, at another node if there is one. Operators: /readyz of each node says what is"
-          + " wrong."),
+      "The cluster has no leader, or the leader did not accept the request in time. The request"
+          + " had no effect and will have none.",
+      "Retry, on another node if possible. Operators: check /readyz on each node."),
   OVERLOADED(
       Code.RESOURCE_EXHAUSTED,
       Duration.ofMillis(100),
-      "Too many requests are waiting at this node, either in total or from this principal. The"
+      "Too many requests are queued on this node, either in total or from this principal. The"
           + " request had no effect.",
-      "Retry after the pause in RetryInfo, and send fewer requests at the same time."),
+      "Retry after the delay in RetryInfo, and send fewer concurrent requests."),
   REFUSED_BY_LEADER(
       Code.FAILED_PRECONDITION,
-      "The leader runs an older version than the node that took the request, and does not"
-          + " understand it. The request had no effect.",
+      "The leader runs an older version than the node that received the request, and does not"
+          + " support it. The request had no effect.",
       "Retry when all nodes run the same version."),
   AUDIT_OUTBOX_FULL(
       Code.UNAVAILABLE,
       Duration.ofSeconds(1),
-      "Too many audit records wait to be published to the audit topic or file. The cluster refuses"
-          + " requests until some of them are published.",
+      "Too many audit records are waiting to be published to the audit topic or file. The"
+          + " cluster refuses requests until the backlog shrinks.",
       "Retry later. Operators: see [When publishing stops](../operations/audit.md#when-publishing-stops)."),
   SEALED(
       Code.UNAVAILABLE,
       Duration.ofSeconds(1),
       "The node does not have the current secret that protects key material, so it can neither read"
           + " nor create keys. Or the whole cluster was sealed by command.",
-      "Retry, at another node if there is one. Operators: `quorumkeep cluster seal-status`, /readyz"
-          + " and the log of the node say why."),
+      "Retry, on another node if possible. Operators: check `quorumkeep cluster seal-status`,"
+          + " /readyz and the node's log."),
   WITNESS_NOT_HEARD(
       Code.UNAVAILABLE,
       Duration.ofSeconds(1),
-      "The node has just started, and no witness has told it yet that the cluster was not set back."
-          + " The request had no effect.",
-      "Retry at another node. If all say so, /readyz of a node says why."),
+      "The node has just started, and no witness has confirmed yet that the cluster was not"
+          + " rolled back. The request had no effect.",
+      "Retry on another node. If all nodes return this error, check /readyz."),
   ISSUER_UNAVAILABLE(
       Code.UNAVAILABLE,
       Duration.ofSeconds(1),
-      "The node cannot read the keys of the issuer of this token, so it cannot check it.",
-      "Retry later, or at another node. On the node, \"quorumkeep doctor\" says what is wrong."),
+      "The node cannot fetch the issuer's signing keys (JWKS), so it cannot verify the JWT.",
+      "Retry later, or on another node. On the node, \"quorumkeep doctor\" says what is wrong."),
   CLUSTER_SET_BACK(
       Code.FAILED_PRECONDITION,
-      "A witness holds a checkpoint of audit records that the cluster does not have, so the cluster"
-          + " was set back to older data. It serves nobody.",
+      "A witness holds a checkpoint of audit records that the cluster does not have, so the"
+          + " cluster was rolled back to older data. It refuses all requests.",
       "Tell the operators: /readyz and the log of each node say what is missing."),
   SHUTTING_DOWN(
       Code.UNAVAILABLE,
       Duration.ofMillis(100),
       "The node is stopping. The request had no effect.",
-      "Retry at another node."),
+      "Retry on another node."),
   OUTCOME_UNKNOWN(
       Code.UNAVAILABLE,
       Duration.ofMillis(100),
-      "The request may have taken effect, or may still do so. The metadata of ErrorInfo says"
+      "The request may have taken effect, or may still do so. The ErrorInfo metadata says"
           + " outcome=UNKNOWN.",
-      "Retry with the same request_id. A change then takes effect only once, and the answer tells"
-          + " you its outcome."),
+      "Retry with the same request_id. The retry is idempotent: a change takes effect only"
+          + " once, and the response has its outcome."),
   TOO_MUCH_CONTENTION(
       Code.ABORTED,
       Duration.ofMillis(100),
-      "Other changes came first each time that the node tried this one. The request had no effect.",
-      "Retry after the pause in RetryInfo."),
+      "Every attempt conflicted with a concurrent change. The request had no effect.",
+      "Retry after the delay in RetryInfo."),
   MATERIAL_UNREADABLE(
       Code.INTERNAL,
       "The request was allowed and recorded, but this node cannot decrypt its copy of the key"
           + " material. No material left the node.",
-      "Retry at another node. Operators: the log of the node names the key. Check the disk and the"
+      "Retry on another node. Operators: the node's log names the key. Check the disk and the"
           + " epoch file of the node."),
   ARCHIVE_NOT_CONFIGURED(
       Code.FAILED_PRECONDITION,
-      "The version needs an image in the archive, or a backup was asked for, but this node has no"
-          + " recovery recipient to encrypt it for. Nothing was changed.",
-      "Operators: set archive.recipients on every node (see [Archive and recovery](../guides/archive.md)),"
-          + " then send the request again. To destroy or revoke the key without an image, switch"
-          + " mirroring off first."),
+      "The request needs an escrow copy or a backup, but this node has no recovery recipient to"
+          + " encrypt it for. Nothing was changed.",
+      "Operators: set archive.recipients on every node (see [Archive and"
+          + " recovery](../guides/archive.md)), then send the request again. To destroy or"
+          + " revoke the key without an escrow copy, switch mirroring off first."),
   LOSS_NOT_ACCEPTED(
       Code.FAILED_PRECONDITION,
       "The cluster was restored, and may lack revocations that were made after" + " the backup.",
-      "Operators: repeat them, then run `quorumkeep cluster accept-loss` (see"
-          + " [Backup and"
+      "Operators: reapply them, then run `quorumkeep cluster accept-loss` (see [Backup and"
           + " restore](../operations/backup.md#accept-the-loss))."),
   LOGIN_ENDED(
       Code.UNAUTHENTICATED,
-      "The credential or token that the request came with was revoked, or has expired.",
+      "The request's credential or token was revoked or has expired.",
       "Log in again, or ask for a new credential (see [Credentials](../guides/credentials.md))."),
   CREDENTIAL_NOT_FOUND(
       Code.NOT_FOUND, "No credential has this name.", "Check the name with ListCredentials."),
   CREDENTIAL_ALREADY_EXISTS(
       Code.ALREADY_EXISTS,
-      "There is a credential with this name.",
+      "A credential with this name already exists.",
       "Choose another name. To get a new secret for this credential, rotate it."),
   TOO_MANY_CREDENTIALS(
       Code.FAILED_PRECONDITION,
-      "The cluster holds as many credentials as it may: 10,000.",
-      "Revoke those that have expired, or that nobody needs."),
+      "The cluster has reached its limit of 10,000 credentials.",
+      "Revoke expired or unused credentials."),
   TOKEN_NOT_FOUND(
       Code.NOT_FOUND,
-      "No token has this id, or the request is about the caller's own token and came with none.",
-      "Check the id. A token that has expired needs no revocation."),
+      "No token has this ID, or the request refers to the caller's own token but was sent"
+          + " without one.",
+      "Check the ID. An expired token does not need to be revoked."),
   BACKUP_NOT_FOUND(
       Code.NOT_FOUND,
-      "No node has this part of this backup. A node forgets a backup when it restarts, and when"
-          + " nobody has read from it for a minute.",
-      "Begin a new backup."),
+      "No node has this part of this backup. A node discards a backup when it restarts, or"
+          + " after a minute without reads.",
+      "Start a new backup."),
   IMAGES_INCOMPLETE(
       Code.UNAVAILABLE,
       Duration.ofSeconds(1),
-      "Many versions of the mirrored key had no image in the archive, and there was not enough time"
-          + " to make them all. Nothing else was changed.",
-      "Retry, with a later deadline if you can. The images that were made stay, so each try gets"
-          + " further."),
+      "Many versions of the mirrored key had no escrow copy, and the request timed out before"
+          + " all were created. Nothing else was changed.",
+      "Retry, with a later deadline if you can. The escrow copies already created are kept, so"
+          + " each attempt makes progress."),
 
   INVALID_ARGUMENT(
       Code.INVALID_ARGUMENT,
@@ -364,29 +362,28 @@ public enum ErrorCatalog {
       "Correct the request. A retry does not help."),
   FEATURE_NOT_ENABLED(
       Code.FAILED_PRECONDITION,
-      "The request uses an operation, a field or a value that the feature level of the cluster does"
-          + " not know yet, or that this node is too old for. The request had no effect.",
-      "Upgrade all nodes, then raise the feature level (see [Upgrades](../operations/upgrades.md)). Or leave"
-          + " out what is new."),
+      "The request uses an operation, field or value that the cluster's feature level or this"
+          + " node's version does not support. The request had no effect.",
+      "Upgrade all nodes, then raise the feature level (see"
+          + " [Upgrades](../operations/upgrades.md)). Or avoid the new feature."),
   FEATURE_LEVEL_NOT_HIGHER(
       Code.FAILED_PRECONDITION,
       "The cluster already has this feature level, or a higher one. The level never goes down.",
       "Read the level with GetClusterStatus."),
   FEATURE_LEVEL_NOT_SUPPORTED(
       Code.FAILED_PRECONDITION,
-      "A member runs a build that does not support the feature level, or has not said yet what it"
-          + " supports. The message names the member.",
-      "Upgrade that member, and ask again once it runs."),
+      "A member runs a build that does not support the feature level, or has not reported its"
+          + " level yet. The message names the member.",
+      "Upgrade that member, and retry once it is running."),
   INVALID_NAME(
       Code.INVALID_ARGUMENT,
-      "The name of a resource, a principal or a pattern does not have the right form. BadRequest"
-          + " names the field.",
+      "A resource name, principal or pattern is malformed. BadRequest names the field.",
       "Correct the name. A retry does not help."),
   INVALID_REQUEST_ID(
       Code.INVALID_ARGUMENT,
-      "The request_id is not a UUID of 36 characters.",
-      "Send a UUID, or leave the field empty. If it is empty, the node makes one up, and a retry"
-          + " counts as a new request."),
+      "The request_id is not a 36-character UUID.",
+      "Send a UUID, or leave the field empty. If it is empty, the node generates one, and a"
+          + " retry counts as a new request."),
   INVALID_PAGE_TOKEN(
       Code.INVALID_ARGUMENT,
       "The page_token does not belong to this list.",
@@ -399,7 +396,7 @@ public enum ErrorCatalog {
       "Correct the request, or upgrade the cluster first."),
   TOO_MANY_ITEMS(
       Code.INVALID_ARGUMENT,
-      "The request holds more items than one request may.",
+      "The request has too many items.",
       "Split the request, or use StreamRetrieveKeys."),
   MALFORMED_MESSAGE(
       Code.INVALID_ARGUMENT,
@@ -407,21 +404,21 @@ public enum ErrorCatalog {
       "Use the published schema. A retry does not help."),
   MESSAGE_TOO_LARGE(
       Code.RESOURCE_EXHAUSTED,
-      "The message is larger than the server accepts, or larger than an entry of its log can be."
-          + " The request had no effect. The metadata of ErrorInfo says as `limit` how many bytes a"
-          + " request may have.",
+      "The message exceeds the server's size limit for a request or a Raft log entry. The"
+          + " request had no effect. `limit` in the ErrorInfo metadata is the maximum request"
+          + " size in bytes.",
       "Split the request. Data of any size can be encrypted with `quorumkeep file encrypt`. A retry"
           + " does not help."),
   INVALID_IDENTITY(
       Code.UNAUTHENTICATED,
-      "The client certificate does not identify a client. It must be a certificate for clients, and"
-          + " must have exactly one URI name: a SPIFFE id in the trust domain of the cluster.",
+      "The certificate does not identify a client. It must be a client certificate with exactly"
+          + " one URI SAN: a SPIFFE ID in the cluster's trust domain.",
       "Connect with another certificate."),
-  CANCELLED(Code.CANCELLED, "The caller cancelled the call.", "Nothing."),
+  CANCELLED(Code.CANCELLED, "The caller canceled the call.", "Nothing."),
   DEADLINE_EXCEEDED(
       Code.DEADLINE_EXCEEDED,
-      "The deadline passed before the server took the request. If the client itself reports this"
-          + " error, the request may still have taken effect.",
+      "The deadline passed before the server accepted the request. If the client itself reports"
+          + " this error, the request may still have taken effect.",
       "Retry with the same request_id and a later deadline."),
   UNIMPLEMENTED(
       Code.UNIMPLEMENTED,
@@ -433,10 +430,10 @@ public enum ErrorCatalog {
       "Ask for the empty name, or for one of the services of quorumkeep.v1."),
   INTERNAL(
       Code.INTERNAL,
-      "An unexpected error. The outcome is unknown. The error gives no details on purpose; the log"
-          + " of the node has them, under the request id in RequestInfo.",
-      "Retry at another node, with the same request_id. If it fails there too, report it with the"
-          + " request id.");
+      "An unexpected error. The outcome is unknown. The error gives no details on purpose; the"
+          + " node's log has them, under the request ID in RequestInfo.",
+      "Retry on another node, with the same request_id. If it fails there too, report it with"
+          + " the request ID.");
 
   private final Code code;
   private final @Nullable Duration retryAfter;

@@ -102,7 +102,7 @@ public final class EvidenceOperations {
     }
     if (ReplicatedFields.duration("duration", request.getDuration()).isNegative()) {
       throw RefusedException.ofField(
-          ErrorCatalog.INVALID_ARGUMENT, "duration", "a duration is not negative");
+          ErrorCatalog.INVALID_ARGUMENT, "duration", "a duration must not be negative");
     }
     var unusedParticipants = ReplicatedFields.text("participants", request.getParticipants(), LINE);
     var unusedFindings = ReplicatedFields.text("findings", request.getFindings(), PARAGRAPH);
@@ -132,7 +132,7 @@ public final class EvidenceOperations {
   private static void requireDigest(String field, String text) {
     if (!SHA256.matcher(text).matches()) {
       throw RefusedException.ofField(
-          ErrorCatalog.INVALID_ARGUMENT, field, field + " is 64 lower-case hexadecimal digits");
+          ErrorCatalog.INVALID_ARGUMENT, field, field + " must be 64 lowercase hexadecimal digits");
     }
   }
 

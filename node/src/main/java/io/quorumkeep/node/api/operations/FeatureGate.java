@@ -122,7 +122,7 @@ public final class FeatureGate {
         what
             + " needs feature level "
             + since
-            + ", and the cluster is at "
+            + ", but the cluster is at "
             + level
             + ": upgrade all nodes, then raise the level");
   }

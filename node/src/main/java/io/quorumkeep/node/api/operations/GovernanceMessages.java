@@ -73,7 +73,7 @@ public final class GovernanceMessages {
       GuardedOperation operation = operation(field, one.getOperationValue());
       if (approvals.put(operation, one.getCount()) != null) {
         throw RefusedException.ofField(
-            ErrorCatalog.INVALID_ARGUMENT, field, operation + " is named twice");
+            ErrorCatalog.INVALID_ARGUMENT, field, operation + " is listed twice");
       }
     }
     // What says no more than the default is the same policy without it.
@@ -104,7 +104,7 @@ public final class GovernanceMessages {
       throw RefusedException.ofField(
           ErrorCatalog.INVALID_ARGUMENT,
           "action.policy",
-          "SET_NAMESPACE_POLICY, and nothing else, has a policy");
+          "a policy is required for SET_NAMESPACE_POLICY, and not allowed otherwise");
     }
     NamespacePolicy policy = needsPolicy ? policy("action.policy", action.getPolicy()) : null;
     try {
@@ -191,7 +191,9 @@ public final class GovernanceMessages {
     if (lifetime.compareTo(NamespacePolicy.MIN_LIFETIME) < 0
         || lifetime.compareTo(NamespacePolicy.MAX_LIFETIME) > 0) {
       throw RefusedException.ofField(
-          ErrorCatalog.INVALID_ARGUMENT, "lifetime", "a proposal lives 5 minutes to 30 days");
+          ErrorCatalog.INVALID_ARGUMENT,
+          "lifetime",
+          "a proposal's lifetime must be 5 minutes to 30 days");
     }
     return lifetime;
   }

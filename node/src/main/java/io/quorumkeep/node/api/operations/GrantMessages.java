@@ -77,7 +77,7 @@ final class GrantMessages {
       throw RefusedException.ofField(
           ErrorCatalog.INVALID_ARGUMENT,
           "conditions",
-          "uses_per_day is at least 1; leave it out to allow any number of uses");
+          "uses_per_day must be at least 1; omit it for no limit");
     }
     try {
       Conditions conditions =

@@ -47,7 +47,7 @@ final class HistoryRequests {
       throw RefusedException.ofField(
           ErrorCatalog.INVALID_ARGUMENT,
           "permission",
-          "RETRIEVE_KEY is for the name of a key, RETRIEVE_KEY_VERSION for that of a version");
+          "RETRIEVE_KEY applies to a key name, RETRIEVE_KEY_VERSION to a version name");
     }
     return new Access(
         ReplicatedFields.principal("principal", request.getPrincipal()),
@@ -65,7 +65,7 @@ final class HistoryRequests {
       throw RefusedException.ofField(
           ErrorCatalog.INVALID_ARGUMENT,
           "associated_data",
-          "write fields such as tenant=acme,table=cards, without blanks, and each name once");
+          "expected fields such as tenant=acme,table=cards, without spaces or duplicate names");
     }
     return new Demand(1, (field, effect) -> field.isMetBy(fields), grant -> DailyUses.NONE);
   }
@@ -75,7 +75,7 @@ final class HistoryRequests {
       throw RefusedException.ofField(
           ErrorCatalog.INVALID_ARGUMENT,
           "source_address",
-          "write one IP address, such as 10.1.2.3");
+          "expected one IP address, such as 10.1.2.3");
     }
     return address.isEmpty() ? "" : address + ":0";
   }
@@ -116,7 +116,7 @@ final class HistoryRequests {
       throw RefusedException.ofField(
           ErrorCatalog.INVALID_ARGUMENT,
           from < 0 ? "from_sequence" : "to_sequence",
-          "a range of audit records begins at 1 and does not end before it begins");
+          "a range of audit records must start at 1 or later and must not end before it starts");
     }
     return new Range(from, to);
   }
@@ -126,7 +126,7 @@ final class HistoryRequests {
       throw RefusedException.ofField(
           ErrorCatalog.INVALID_ARGUMENT,
           "max_examples",
-          "there are from 0 to " + MAX_EXAMPLES + " examples on a page");
+          "a page may have 0 to " + MAX_EXAMPLES + " examples");
     }
     return asked;
   }

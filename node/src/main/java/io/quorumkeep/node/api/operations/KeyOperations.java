@@ -172,7 +172,7 @@ public final class KeyOperations {
     int length = request.getLength();
     if (length < 1 || length > MAX_RANDOM_BYTES) {
       throw RefusedException.ofField(
-          ErrorCatalog.INVALID_ARGUMENT, "length", "length is 1 to " + MAX_RANDOM_BYTES);
+          ErrorCatalog.INVALID_ARGUMENT, "length", "length must be 1 to " + MAX_RANDOM_BYTES);
     }
     return (sight, deps) ->
         GenerateRandomBytesResponse.newBuilder()
@@ -206,7 +206,7 @@ public final class KeyOperations {
       throw RefusedException.ofField(
           ErrorCatalog.INVALID_ARGUMENT,
           "compromise_time",
-          "compromise_time is for the reasons that are a compromise");
+          "compromise_time is allowed only if the reason is a compromise");
     }
     return new KeyCommand.Revoke(name.key(), name.version(), reason, compromisedAt);
   }

@@ -40,7 +40,7 @@ public final class KeyUpdates {
           ROTATION,
           BUDGET,
           ACTIVATION);
-  private static final String NO_ETAG = "an etag is what a key was read with, unchanged";
+  private static final String NO_ETAG = "the etag must be exactly as it was returned with the key";
 
   private KeyUpdates() {}
 
@@ -91,7 +91,7 @@ public final class KeyUpdates {
   private static Set<String> paths(UpdateKeyRequest request) {
     Set<String> paths = new TreeSet<>(request.getUpdateMask().getPathsList());
     if (paths.isEmpty()) {
-      throw refused(MASK, "update_mask must name what is to change");
+      throw refused(MASK, "update_mask must list the fields to change");
     }
     for (String path : paths) {
       if (!EDITABLE.contains(path)) {
@@ -105,7 +105,7 @@ public final class KeyUpdates {
       }
     }
     if (paths.contains(ORIGINATOR) != paths.contains(RECIPIENT)) {
-      throw refused(MASK, "the two usage periods are edited together: name both");
+      throw refused(MASK, "the two usage periods must be updated together: specify both");
     }
     return paths;
   }

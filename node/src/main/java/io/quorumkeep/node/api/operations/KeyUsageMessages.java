@@ -38,10 +38,7 @@ public final class KeyUsageMessages {
       throw RefusedException.ofField(
           ErrorCatalog.INVALID_ARGUMENT,
           "usages",
-          "a key of this algorithm is for one of "
-              + purposes
-              + ", and not for "
-              + usages.purpose());
+          "this algorithm supports one of " + purposes + ", but not " + usages.purpose());
     }
     return usages;
   }

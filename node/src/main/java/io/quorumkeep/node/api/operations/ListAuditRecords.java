@@ -53,7 +53,7 @@ final class ListAuditRecords
   private static AuditSearch search(ListAuditRecordsRequest request) {
     int size = page(request).size();
     if (request.getFromSequence() < 0) {
-      throw invalid("from_sequence", "a sequence is not negative");
+      throw invalid("from_sequence", "a sequence must not be negative");
     }
     Instant start =
         request.hasStartTime()
@@ -82,12 +82,13 @@ final class ListAuditRecords
     }
     var unused = ReplicatedFields.text("resource", request.getResource(), MAX_RESOURCE_LENGTH);
     if (!request.getOperation().matches("[A-Z_]{0,64}")) {
-      throw invalid("operation", "write an operation as records have it, such as RETRIEVE_KEY");
+      throw invalid(
+          "operation", "expected an operation name as in audit records, such as RETRIEVE_KEY");
     }
     if (request.getDecisionsCount() > DECISIONS
         || request.getDecisionsList().contains(Decision.DECISION_UNSPECIFIED)
         || request.getDecisionsList().contains(Decision.UNRECOGNIZED)) {
-      throw invalid("decisions", "name at most three decisions: allowed, denied or rejected");
+      throw invalid("decisions", "specify at most three decisions: allowed, denied or rejected");
     }
     return record ->
         filter.passes(
@@ -100,10 +101,10 @@ final class ListAuditRecords
   private static Duration waitOf(ListAuditRecordsRequest request) {
     Duration wait = ReplicatedFields.duration("wait", request.getWait());
     if (wait.isNegative() || wait.compareTo(LONGEST_WAIT) > 0) {
-      throw invalid("wait", "wait is from 0 to " + LONGEST_WAIT.toSeconds() + " seconds");
+      throw invalid("wait", "wait must be from 0 to " + LONGEST_WAIT.toSeconds() + " seconds");
     }
     if (!wait.isZero() && (request.getNewestFirst() || request.hasEndTime())) {
-      throw invalid("wait", "wait goes with neither newest_first nor end_time");
+      throw invalid("wait", "wait cannot be combined with newest_first or end_time");
     }
     return wait;
   }

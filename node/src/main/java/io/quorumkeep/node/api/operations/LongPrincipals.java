@@ -24,7 +24,7 @@ public final class LongPrincipals {
     if (level < Principal.LONG_SINCE && length > Principal.ALWAYS_ALLOWED) {
       throw RefusedException.of(
           ErrorCatalog.FEATURE_NOT_ENABLED,
-          "the SPIFFE id in "
+          "the SPIFFE ID in "
               + where
               + " has "
               + length
@@ -32,7 +32,7 @@ public final class LongPrincipals {
               + Principal.ALWAYS_ALLOWED
               + " need feature level "
               + Principal.LONG_SINCE
-              + ", and the cluster is at "
+              + ", but the cluster is at "
               + level
               + ": upgrade all nodes, then finalize the upgrade");
     }

@@ -66,7 +66,7 @@ public final class NewKeys {
       throw RefusedException.ofField(
           ErrorCatalog.INVALID_ARGUMENT,
           "activation_time",
-          "a key is left pre-active, or activated at a time: set one of the two");
+          "a key is either left pre-active or activated at a given time: set only one");
     }
     return ReplicatedFields.timestamp("activation_time", request.getActivationTime());
   }
@@ -91,7 +91,7 @@ public final class NewKeys {
       throw RefusedException.ofField(
           ErrorCatalog.INVALID_ARGUMENT,
           "without_end",
-          "a key has usage periods or is without end: set one of the two");
+          "a key either has usage periods or never expires: set only one");
     }
     return ReplicatedFields.usagePeriods(
         request.hasOriginatorUsagePeriod() ? request.getOriginatorUsagePeriod() : null,

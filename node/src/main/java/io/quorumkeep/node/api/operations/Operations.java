@@ -101,7 +101,7 @@ public final class Operations implements RequestReader {
     byRequest.put(request.getDescriptorForType(), entry);
     if (byNumber.put(schema.number(), entry) != null || schema.number() < 1) {
       throw new IllegalArgumentException(
-          "another operation has the number " + schema.number() + ", or it is none");
+          "operation number " + schema.number() + " is a duplicate or invalid");
     }
     highestLevel = Math.max(highestLevel, schema.gate().highest());
   }
@@ -121,7 +121,7 @@ public final class Operations implements RequestReader {
   static <A extends Message> A showing(A answer, Outcome outcome) {
     Resource resource = outcome.resource();
     if (resource == null) {
-      throw new IllegalStateException("a request was accepted, but with nothing to answer");
+      throw new IllegalStateException("a request was accepted but has no response");
     }
     Message shown = Resources.message(resource);
     Message.Builder builder = answer.newBuilderForType();

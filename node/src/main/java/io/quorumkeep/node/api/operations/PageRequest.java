@@ -54,8 +54,8 @@ record PageRequest(String list, String afterText, int size) {
     }
     throw text.startsWith(type) && !text.startsWith(list)
         ? invalid(
-            "the page_token belongs to another request of this list: all but page_size must stay as"
-                + " it was")
+            "the page_token belongs to a different request: only page_size may change between"
+                + " pages")
         : invalid();
   }
 
@@ -71,7 +71,7 @@ record PageRequest(String list, String afterText, int size) {
   }
 
   static RefusedException invalid() {
-    return invalid("the page_token is not of this list");
+    return invalid("the page_token does not belong to this list");
   }
 
   private static RefusedException invalid(String why) {

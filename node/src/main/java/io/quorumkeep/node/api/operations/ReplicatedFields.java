@@ -64,7 +64,9 @@ public final class ReplicatedFields {
   static String namespace(String parent) {
     if (!parent.startsWith(NAMESPACES)) {
       throw RefusedException.ofField(
-          ErrorCatalog.INVALID_NAME, "parent", "a parent has the form namespaces/{namespace}");
+          ErrorCatalog.INVALID_NAME,
+          "parent",
+          "a parent must have the form namespaces/{namespace}");
     }
     return resourceId("parent", parent.substring(NAMESPACES.length()), "a namespace");
   }
@@ -73,7 +75,7 @@ public final class ReplicatedFields {
   static String grantName(String name) {
     if (!name.startsWith(GRANTS)) {
       throw RefusedException.ofField(
-          ErrorCatalog.INVALID_NAME, "name", "the name of a grant has the form grants/{grant}");
+          ErrorCatalog.INVALID_NAME, "name", "a grant name must have the form grants/{grant}");
     }
     return resourceId("name", name.substring(GRANTS.length()), "a grant");
   }
@@ -84,7 +86,7 @@ public final class ReplicatedFields {
       throw RefusedException.ofField(
           ErrorCatalog.INVALID_NAME,
           "name",
-          "the name of a namespace has the form namespaces/{namespace}");
+          "a namespace name must have the form namespaces/{namespace}");
     }
     return resourceId("name", name.substring(NAMESPACES.length()), "a namespace");
   }
@@ -95,7 +97,7 @@ public final class ReplicatedFields {
       throw RefusedException.ofField(
           ErrorCatalog.INVALID_NAME,
           field,
-          "the name of a proposal has the form proposals/{proposal}");
+          "a proposal name must have the form proposals/{proposal}");
     }
     return resourceId(field, name.substring(PROPOSALS.length()), "a proposal");
   }
@@ -131,7 +133,7 @@ public final class ReplicatedFields {
           throw RefusedException.ofField(
               ErrorCatalog.INVALID_ARGUMENT,
               "order_by",
-              "keys come in the order of their names: order_by is \"name\" or \"name desc\"");
+              "keys are sorted by name: order_by must be \"name\" or \"name desc\"");
     };
   }
 
@@ -147,7 +149,9 @@ public final class ReplicatedFields {
   static List<Label> labels(Map<String, String> labels) {
     if (labels.size() > MAX_LABELS) {
       throw RefusedException.ofField(
-          ErrorCatalog.INVALID_ARGUMENT, "labels", "a key has at most " + MAX_LABELS + " labels");
+          ErrorCatalog.INVALID_ARGUMENT,
+          "labels",
+          "a key may have at most " + MAX_LABELS + " labels");
     }
     List<Label> sorted = new ArrayList<>(labels.size());
     new TreeMap<>(labels)
@@ -203,7 +207,7 @@ public final class ReplicatedFields {
       throw RefusedException.ofField(
           ErrorCatalog.INVALID_ARGUMENT,
           field,
-          field + " has at most " + maxLength + " characters, and no control characters");
+          field + " may have at most " + maxLength + " characters, and no control characters");
     }
     return text;
   }
@@ -218,7 +222,7 @@ public final class ReplicatedFields {
     KeyVersionName version = keyVersionName(name);
     if (version.version() == 0) {
       throw RefusedException.ofField(
-          ErrorCatalog.INVALID_NAME, "name", "this needs a version: {name of a key}/versions/{n}");
+          ErrorCatalog.INVALID_NAME, "name", "expected a version: {key name}/versions/{n}");
     }
     return version;
   }
@@ -246,7 +250,7 @@ public final class ReplicatedFields {
     int nanos = timestamp.getNanos();
     if (nanos < 0 || nanos >= NANOS_IN_SECOND || seconds < 1 || seconds > MAX_TIMESTAMP_SECONDS) {
       throw RefusedException.ofField(
-          ErrorCatalog.INVALID_ARGUMENT, field, "a time is between the years 1970 and 9999");
+          ErrorCatalog.INVALID_ARGUMENT, field, "a time must be between the years 1970 and 9999");
     }
     return Instant.ofEpochMilli(Instant.ofEpochSecond(seconds, nanos).toEpochMilli());
   }
@@ -255,19 +259,21 @@ public final class ReplicatedFields {
   static int pageSize(int asked) {
     if (asked < 0) {
       throw RefusedException.ofField(
-          ErrorCatalog.INVALID_ARGUMENT, "page_size", "a page size is not negative");
+          ErrorCatalog.INVALID_ARGUMENT, "page_size", "a page size must not be negative");
     }
     return asked;
   }
 
   /** A field holds the number of an enum that must be given. */
   static RefusedException unset(String field) {
-    return RefusedException.ofField(ErrorCatalog.INVALID_ARGUMENT, field, field + " must be given");
+    return RefusedException.ofField(ErrorCatalog.INVALID_ARGUMENT, field, field + " is required");
   }
 
   /** A field holds the number of an enum that this server does not know. */
   static RefusedException unknownEnum(String field, int number) {
     return RefusedException.ofField(
-        ErrorCatalog.UNKNOWN_ENUM_VALUE, field, field + " has no value " + number + " here");
+        ErrorCatalog.UNKNOWN_ENUM_VALUE,
+        field,
+        field + " does not accept the value " + number + " here");
   }
 }

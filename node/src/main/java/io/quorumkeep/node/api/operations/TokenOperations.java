@@ -100,7 +100,7 @@ public final class TokenOperations {
       throw RefusedException.ofField(
           ErrorCatalog.INVALID_NAME,
           "issuer",
-          "expected issuers/{issuer}, with the name that the issuer has in the configuration");
+          "expected issuers/{issuer}, with the issuer's configured name");
     }
     try {
       return TokenFilter.of(issuer, principal);
@@ -114,7 +114,7 @@ public final class TokenOperations {
       throw RefusedException.ofField(
           ErrorCatalog.INVALID_NAME,
           "token_id",
-          "the id of a token has 32 hexadecimal digits, as audit records show it");
+          "a token ID must be 32 hexadecimal digits, as shown in audit records");
     }
     return text;
   }
@@ -123,7 +123,9 @@ public final class TokenOperations {
     Duration lifetime = ReplicatedFields.duration("lifetime", asked);
     if (lifetime.toSeconds() < 1) {
       throw RefusedException.ofField(
-          ErrorCatalog.INVALID_ARGUMENT, "lifetime", "a token lives for one second at least");
+          ErrorCatalog.INVALID_ARGUMENT,
+          "lifetime",
+          "a token's lifetime must be at least one second");
     }
     return lifetime;
   }
@@ -184,7 +186,7 @@ public final class TokenOperations {
       var unused = ReplicatedFields.reason(request.getReason());
       if (request.getIssuer().isEmpty() && request.getPrincipal().isEmpty()) {
         throw RefusedException.ofField(
-            ErrorCatalog.INVALID_ARGUMENT, "principal", "name an issuer, a principal or both");
+            ErrorCatalog.INVALID_ARGUMENT, "principal", "specify an issuer, a principal or both");
       }
       return new Intent.ChangeToken(
           new TokenCommand.RevokeAll(filter(request.getIssuer(), request.getPrincipal())));

@@ -131,7 +131,7 @@ public final class Notary {
                       LOG.warn("no checkpoint was signed: {}", outcome.rejection());
                     }
                   }),
-          failure -> LOG.warn("no checkpoint was signed; trying again: {}", failure.toString()));
+          failure -> LOG.warn("no checkpoint was signed; retrying: {}", failure.toString()));
     }
   }
 

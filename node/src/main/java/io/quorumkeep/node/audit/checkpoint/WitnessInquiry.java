@@ -94,7 +94,8 @@ final class WitnessInquiry {
   private CompletableFuture<String> holds(long size, SignedNote note, long cosigned) {
     if (size < cosigned) {
       throw new IllegalStateException(
-          "it has lost a checkpoint that it cosigned; restore it, or replace it by a new witness");
+          "it has lost a checkpoint that it cosigned; restore it, or replace it with a new"
+              + " witness");
     }
     if (published != null && size == sizeOf(published)) {
       return AGREES;
@@ -124,14 +125,14 @@ final class WitnessInquiry {
     if (answer instanceof Answer.Inconsistent) {
       return link.otherRecords();
     }
-    throw new IllegalStateException("its answer changed while it was asked; asking again");
+    throw new IllegalStateException("its response changed between requests; retrying");
   }
 
   /** Gets a checkpoint of at least this size, which is signed only if the cluster has none. */
   private CompletableFuture<String> signAndAsk(long size) {
     if (hasSigned) {
       throw new IllegalStateException(
-          "no checkpoint could be signed to ask it with; is the cluster sealed, or below feature"
+          "cannot sign a checkpoint to query it with; is the cluster sealed, or below feature"
               + " level 9?");
     }
     hasSigned = true;

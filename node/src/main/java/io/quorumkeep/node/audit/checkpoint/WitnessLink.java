@@ -107,10 +107,10 @@ final class WitnessLink {
   CompletableFuture<String> compare(SignedNote note, NodeCommands commands) {
     Checkpoint held = Checkpoint.parse(note.text());
     if (!isCosigned(note)) {
-      throw new IllegalStateException("its answer is not signed with the configured key");
+      throw new IllegalStateException("its response is not signed with the configured key");
     }
     if (!held.origin().equals(origin())) {
-      throw new IllegalStateException("it answers with a checkpoint of " + held.origin());
+      throw new IllegalStateException("it returned a checkpoint of " + held.origin());
     }
     if (held.size() >= offered) {
       unsigned = "";
@@ -221,8 +221,8 @@ final class WitnessLink {
               }
               if (size > 0 && !reader.reaches(size - 1)) {
                 throw new IllegalStateException(
-                    "it holds a checkpoint of records that this node has deleted, so nothing can be"
-                        + " proved to it; replace it by a new witness");
+                    "it holds a checkpoint of records that this node has deleted, so nothing"
+                        + " can be proved to it; replace it with a new witness");
               }
               return add(note, tree, commands, /* mayRepeat= */ false);
             },
@@ -246,7 +246,7 @@ final class WitnessLink {
     List<SignedNote.Line> whole = cosignatures(note.text(), answer.cosignatures());
     String head = note.text().lines().limit(3).collect(Collectors.joining("\n", "", "\n"));
     if (whole.isEmpty() && cosignatures(head, answer.cosignatures()).isEmpty()) {
-      throw new IllegalStateException("its answer is not signed with the configured key");
+      throw new IllegalStateException("its response is not signed with the configured key");
     }
     if (whole.isEmpty() && !heard) {
       LOG.warn(

@@ -82,9 +82,9 @@ public final class WitnessWatch implements Admission {
   public String problem() {
     RequestFailure now = refusal;
     if (now == RequestFailure.CLUSTER_SET_BACK) {
-      return "the cluster was set back: " + joined(WitnessLink::setBack);
+      return "the cluster was rolled back: " + joined(WitnessLink::setBack);
     }
-    return now == null ? "" : ("this node waits for its witnesses. " + trouble()).strip();
+    return now == null ? "" : ("this node is waiting for its witnesses. " + trouble()).strip();
   }
 
   /** What went wrong with the last call to each witness; empty if nothing did. */
@@ -123,7 +123,7 @@ public final class WitnessWatch implements Admission {
 
   private void setBack() {
     refusal = RequestFailure.CLUSTER_SET_BACK;
-    LOG.error("{}. This node serves nobody: see docs/operations/checkpoints.md", problem());
+    LOG.error("{}. This node refuses all requests: see docs/operations/checkpoints.md", problem());
   }
 
   private void conclude() {

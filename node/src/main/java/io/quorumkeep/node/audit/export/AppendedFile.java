@@ -46,7 +46,7 @@ record AppendedFile(Path path, FileChannel content, FileChannel end, Object iden
       end = FileChannel.open(path, StandardOpenOption.APPEND);
       lock(path, content);
       if (identity == null || !identity.equals(identityOf(path))) {
-        throw new IOException("it was moved while it was opened");
+        throw new IOException("it was moved while being opened");
       }
       return new AppendedFile(path, content, end, identity);
     } catch (IOException | SinkException e) {
@@ -81,7 +81,7 @@ record AppendedFile(Path path, FileChannel content, FileChannel end, Object iden
           path, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
       forceDirectory(path);
     } catch (FileAlreadyExistsException e) {
-      LOG.debug("{} goes on", path, e);
+      LOG.debug("{} already exists; appending", path, e);
     }
   }
 

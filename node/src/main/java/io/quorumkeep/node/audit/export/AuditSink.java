@@ -49,7 +49,7 @@ public interface AuditSink extends AutoCloseable {
             + tail.sequence()
             + ", but the store begins after "
             + next.sequence()
-            + ": what is between them is gone",
+            + ": the records in between are gone",
         null);
   }
 

@@ -12,9 +12,9 @@ import io.quorumkeep.node.domain.ResourceId;
  */
 public record ChainName(String clusterId, int group) {
   public ChainName {
-    ResourceId.check(clusterId, "a cluster id");
+    ResourceId.check(clusterId, "a cluster ID");
     if (group < 0) {
-      throw new IllegalArgumentException("a group is a number from 0");
+      throw new IllegalArgumentException("a group number must not be negative");
     }
   }
 

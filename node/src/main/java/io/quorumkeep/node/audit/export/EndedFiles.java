@@ -55,7 +55,7 @@ record EndedFiles(Path file, FileLimits limits) {
     List<Path> ended = oldestFirst(file);
     for (Path old : ended.subList(0, Math.max(0, ended.size() - limits.files()))) {
       Files.delete(old);
-      LOG.info("deleted {}: {} ended files stay (audit.file.maxFiles)", old, limits.files());
+      LOG.info("deleted {}: keeping {} rotated files (audit.file.maxFiles)", old, limits.files());
     }
   }
 

@@ -78,7 +78,7 @@ public final class FileAuditSink implements AuditSink {
       lastMs = Files.getLastModifiedTime(file).toMillis();
       tail = length == 0 ? resume.read() : end.head();
       if (length == 0 && tail.sequence() > 0) {
-        LOG.info("{} is empty: records go on after {}", file, tail.sequence());
+        LOG.info("{} is empty: continuing after record {}", file, tail.sequence());
       }
       return tail;
     } catch (IOException e) {
@@ -178,7 +178,7 @@ public final class FileAuditSink implements AuditSink {
 
   private void cut(FileChannel content, long to) throws IOException {
     if (content.size() > to) {
-      LOG.warn("{}: cut {} bytes that were never finished", file, content.size() - to);
+      LOG.warn("{}: truncated {} bytes of an incomplete write", file, content.size() - to);
       content.truncate(to);
     }
   }
@@ -201,7 +201,7 @@ public final class FileAuditSink implements AuditSink {
     ChainHead last = tail;
     resume.write(last);
     if (!openAndFindTail().equals(last) || current == null) {
-      throw new IOException("another file was put in its place, which ends with another record");
+      throw new IOException("it was replaced by a file that ends with a different record");
     }
     return current;
   }
@@ -224,7 +224,7 @@ public final class FileAuditSink implements AuditSink {
   }
 
   private String changed(long size) {
-    return "somebody emptied it or wrote to it: it has "
+    return "it was truncated or written to externally: it has "
         + size
         + " bytes instead of "
         + length
@@ -242,8 +242,8 @@ public final class FileAuditSink implements AuditSink {
     String problem = file + ", " + end.damage();
     move(aside, problem);
     LOG.error(
-        "{}. The file was moved to {}, and a new one goes on after record {}. Find out who wrote to"
-            + " it, or which disk fails",
+        "{}. The file was moved to {}, and a new one continues after record {}. Find out who"
+            + " wrote to it, or whether the disk is failing",
         problem,
         aside,
         end.head().sequence());

@@ -66,7 +66,7 @@ record FileTail(ChainHead head, long length, @Nullable String damage) {
     ByteBuffer bytes = ByteBuffer.allocate(size);
     while (bytes.hasRemaining()) {
       if (channel.read(bytes, start + bytes.position()) < 0) {
-        throw new IOException("the file shrinks while it is read");
+        throw new IOException("the file shrank while being read");
       }
     }
     return bytes.array();

@@ -39,7 +39,7 @@ public record PublishedRecord(String clusterId, AuditRecord record, ChainHead af
             .filter(each -> each.number() == decision && sequence > 0)
             .findFirst()
             .orElseThrow(
-                () -> new IllegalArgumentException("it holds something that is no audit record"));
+                () -> new IllegalArgumentException("it contains data that is not an audit record"));
     return new PublishedRecord(
         attestation.path("authority_uid").asText(),
         new AuditRecord(

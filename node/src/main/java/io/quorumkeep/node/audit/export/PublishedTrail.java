@@ -34,7 +34,7 @@ public final class PublishedTrail {
     try {
       return PublishedRecord.of(MAPPER.readTree(json));
     } catch (IOException e) {
-      throw new IllegalArgumentException("it holds something that is no JSON", e);
+      throw new IllegalArgumentException("it contains data that is not JSON", e);
     }
   }
 
@@ -65,7 +65,7 @@ public final class PublishedTrail {
     boolean isDirectory = Files.isDirectory(path);
     if (!isDirectory && !Files.isRegularFile(path)) {
       throw new IllegalArgumentException(
-          path + " is no file or directory; write kafka:TOPIC for a topic");
+          path + " is not a file or directory; use kafka:TOPIC for a topic");
     }
     String rotated = path.getFileName() + ".until-";
     try (Stream<Path> all =

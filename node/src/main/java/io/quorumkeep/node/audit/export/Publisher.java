@@ -81,7 +81,7 @@ public final class Publisher {
     started = true;
     executor.execute(
         () -> {
-          LOG.info("publishing of audit records begins, term {}", term);
+          LOG.info("starting to publish audit records, term {}", term);
           worked();
           reopenLater();
           step();
@@ -169,7 +169,8 @@ public final class Publisher {
       LOG.info("audit sink holds records up to {}", start.sequence());
       if (start.sequence() != tail.sequence()) {
         LOG.warn(
-            "audit sink is empty, and what was before is gone: begins after {}", start.sequence());
+            "audit sink is empty, and earlier records are gone: starting after {}",
+            start.sequence());
       }
     }
     return start;
@@ -218,8 +219,7 @@ public final class Publisher {
     failures = Math.min(failures + 1, Integer.MAX_VALUE - 1);
     listener.failed(failure, failures);
     if (Integer.bitCount(failures) == 1) {
-      LOG.warn(
-          "audit records cannot be published, attempt {}; it is tried again", failures, failure);
+      LOG.warn("audit records cannot be published, attempt {}; retrying", failures, failure);
     }
     stepAfter(backOff());
   }
@@ -232,8 +232,8 @@ public final class Publisher {
     listener.halted(cause);
     if (!halted || Integer.bitCount(failures) == 1) {
       LOG.error(
-          "audit records are not published until somebody acts: \"When publishing stops\" in"
-              + " docs/operations/audit.md says what to do. Attempt {}; the next follows in {} s",
+          "audit publishing is blocked until an operator intervenes: see \"When publishing"
+              + " stops\" in docs/operations/audit.md. Attempt {}; retrying in {} s",
           failures,
           settings.backOffMax().toSeconds(),
           cause);

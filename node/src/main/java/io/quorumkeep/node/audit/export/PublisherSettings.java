@@ -30,13 +30,15 @@ public record PublisherSettings(
     Duration aheadPatience) {
   public PublisherSettings {
     if (batchRecords < 1 || batchBytes < 1 || cursorRecords < 1) {
-      throw new IllegalArgumentException("a publisher's batches and cursor steps are not empty");
+      throw new IllegalArgumentException(
+          "a publisher's batch sizes and cursor steps must be positive");
     }
     if (backOffMin.toMillis() < 1 || backOffMax.compareTo(backOffMin) < 0) {
-      throw new IllegalArgumentException("a publisher's back-off is 1 ms or more and may grow");
+      throw new IllegalArgumentException(
+          "a publisher's backoff must be at least 1 ms and must not exceed its maximum");
     }
     if (pause.isNegative() || poll.toMillis() < 1 || cursorInterval.toMillis() < 1) {
-      throw new IllegalArgumentException("a publisher's intervals are 1 ms or more");
+      throw new IllegalArgumentException("a publisher's intervals must be at least 1 ms");
     }
   }
 

@@ -30,7 +30,7 @@ public record RecordTail(ChainHead before, ChainHead after) {
         throw new IllegalArgumentException("not an audit record");
       }
       if (!attestation.path("chain_uid").asText().equals(chain.uid())) {
-        throw new IllegalArgumentException("a record of another chain than " + chain);
+        throw new IllegalArgumentException("a record of a chain other than " + chain);
       }
       return new RecordTail(
           new ChainHead(sequence - 1, digest(attestation.path("prev_event"))),

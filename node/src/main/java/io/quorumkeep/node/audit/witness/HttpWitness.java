@@ -117,7 +117,7 @@ public final class HttpWitness implements RemoteWitness {
       case FORBIDDEN, NOT_FOUND -> new Answer.Distrusted(status, body.startsWith(UNKNOWN_CLUSTER));
       case BAD_REQUEST ->
           throw new IllegalStateException(
-              "it answers with status 400: a witness must accept checkpoints with extension lines,"
+              "it returned status 400: a witness must accept checkpoints with extension lines,"
                   + " which Sunlight does not; replace it in audit.witnesses");
       default -> new Answer.Cosigned(SignedNote.parseLines(good(response)));
     };
@@ -129,7 +129,7 @@ public final class HttpWitness implements RemoteWitness {
       throw new IllegalStateException(new Answer.Distrusted(status, false).advice());
     }
     if (status != OK) {
-      throw new IllegalStateException("it answers with status " + status);
+      throw new IllegalStateException("it returned status " + status);
     }
     return response.body();
   }

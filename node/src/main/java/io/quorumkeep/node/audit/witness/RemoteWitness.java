@@ -47,10 +47,10 @@ public interface RemoteWitness {
      */
     record Distrusted(int status, boolean isUnknownCluster) implements Answer {
       public String advice() {
-        return "it answers with status "
+        return "it returned status "
             + status
-            + ": its URL is wrong, or it does not trust this cluster; give it what \"quorumkeep"
-            + " audit keys\" prints";
+            + ": its URL is wrong, or it does not trust this cluster; give it the output of"
+            + " \"quorumkeep audit keys\"";
       }
     }
   }

@@ -43,7 +43,7 @@ public final class BackupReader {
     if (!facts.clusterId().equals(description.clusterId())
         || facts.appliedIndex() != description.index()
         || !secrets.epochs().equals(description.epochs())) {
-      throw new BackupException("the backup holds another state than its manifest says");
+      throw new BackupException("the state in the backup does not match its manifest");
     }
   }
 
@@ -51,8 +51,7 @@ public final class BackupReader {
     try {
       return BackupKey.read(opened, secrets);
     } catch (UnwrapException e) {
-      throw new BackupException(
-          "this is no key of a backup: take what 'backup unlock' writes for it", e);
+      throw new BackupException("this is not a backup key: use the output of 'backup unlock'", e);
     }
   }
 
@@ -60,7 +59,7 @@ public final class BackupReader {
     try {
       return key.open(nonce, digest, part);
     } catch (UnwrapException e) {
-      throw new BackupException("a part of the backup was changed, or the key is another one", e);
+      throw new BackupException("a part of the backup was changed, or the key is wrong", e);
     }
   }
 }

@@ -146,7 +146,7 @@ public final class Backups {
       OpenBackup begun = new OpenBackup(description, view, key);
       open.put(name, begun);
       parts.scheduler().after(IDLE, () -> closeIfIdle(name, 0));
-      LOG.info("a backup begins, of the state at index {}", description.index());
+      LOG.info("starting a backup of the state at index {}", description.index());
       return new Begun(parts.node() + "/" + name, description, sealed);
     } catch (RuntimeException e) {
       key.close();
@@ -190,7 +190,7 @@ public final class Backups {
     }
     if (backup.readings() == readings) {
       if (!backup.isOver()) {
-        LOG.info("nobody reads a backup any more; it is closed");
+        LOG.info("closing an idle backup");
       }
       close(name);
     } else {
@@ -230,7 +230,7 @@ public final class Backups {
             .handle(
                 (answer, failure) -> {
                   if (failure != null) {
-                    LOG.debug("{} did not give a part of its backup", owner, failure);
+                    LOG.debug("{} did not return a part of its backup", owner, failure);
                     throw new RequestFailedException(RequestFailure.OUTCOME_UNKNOWN);
                   }
                   return Piece.decode(answer);

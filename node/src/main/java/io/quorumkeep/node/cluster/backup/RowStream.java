@@ -126,10 +126,10 @@ final class RowStream {
         }
       }
     } catch (EOFException e) {
-      throw new BackupException("the backup ends within a row", e);
+      throw new BackupException("the backup ends in the middle of a row", e);
     }
     if (data.read() >= 0) {
-      throw new BackupException("the backup goes on after its end");
+      throw new BackupException("the backup has trailing data");
     }
   }
 
@@ -140,13 +140,13 @@ final class RowStream {
       }
     }
     throw new BackupException(
-        "the backup has rows of a later build: restore it with the build that the cluster ran");
+        "the backup has rows from a newer build: restore it with the build that the cluster ran");
   }
 
   private static byte[] bytes(DataInputStream in) throws IOException {
     int length = in.readInt();
     if (length < 0 || length > MAX_BYTES) {
-      throw new BackupException("the backup has a row of an impossible length");
+      throw new BackupException("the backup has a row with an invalid length");
     }
     byte[] bytes = new byte[length];
     in.readFully(bytes);

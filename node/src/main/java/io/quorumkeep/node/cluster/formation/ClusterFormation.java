@@ -198,7 +198,7 @@ public final class ClusterFormation {
    */
   public ByteString onOffer(ByteString offer, ReplicatedLog log) {
     if (isFormed()) {
-      throw new HandoverException("the cluster has begun already");
+      throw new HandoverException("the cluster is already bootstrapped");
     }
     if (!passesGuard()) {
       return ByteString.copyFromUtf8(VETO + obstacle);
@@ -213,7 +213,7 @@ public final class ClusterFormation {
   private boolean isFree(long term) {
     String conflict = vault.conflictWith("");
     if (!conflict.isEmpty() && refusedTerm != term) {
-      LOG.error("this node cannot begin a cluster: {}", conflict);
+      LOG.error("this node cannot bootstrap a cluster: {}", conflict);
       refusedTerm = term;
     }
     return conflict.isEmpty();
@@ -287,7 +287,8 @@ public final class ClusterFormation {
         objection =
             "no cluster forms until node "
                 + peer.value()
-                + " runs and is unsealed: its audit file may hold the chain of an earlier cluster";
+                + " is running and unsealed: its audit file may hold the chain of an earlier"
+                + " cluster";
       }
     }
     report(objection);
@@ -300,7 +301,7 @@ public final class ClusterFormation {
     try {
       return future.get(patience.toMillis(), TimeUnit.MILLISECONDS);
     } catch (ExecutionException | TimeoutException e) {
-      LOG.debug("a step of forming the cluster failed", e);
+      LOG.debug("a cluster bootstrap step failed", e);
       return null;
     }
   }

@@ -69,7 +69,7 @@ public final class FeatureAnnouncement {
     } else {
       loop.await(
           commands.submit(words.get(), TIMEOUT),
-          failure -> LOG.debug("the feature level was not announced yet; trying again", failure));
+          failure -> LOG.debug("the feature level was not announced yet; retrying", failure));
     }
   }
 }

@@ -63,8 +63,8 @@ final class FormationGuard {
     }
     return "refusing to form a blank cluster: "
         + String.join("; ", facts)
-        + ". To get its keys back, stop all nodes and restore it: see docs/operations/backup.md. To begin anew"
-        + " without its keys, "
+        + ". To get its keys back, stop all nodes and restore it: see"
+        + " docs/operations/backup.md. To start over without its keys, "
         + String.join(" and ", steps)
         + " on every node, and restart them: see docs/operations/operations.md#empty-disks";
   }
@@ -79,7 +79,7 @@ final class FormationGuard {
 
     Inquiry(Source source) {
       this.source = source;
-      this.doubt = source.name() + " has not answered yet";
+      this.doubt = source.name() + " has not responded yet";
     }
 
     /** Asks, or takes the answer. Returns whether the source is clear. */

@@ -47,7 +47,7 @@ public final class Opening {
 
   /** Why the client plane is not open yet; empty if it is. */
   public String problem() {
-    return open ? "" : "this node catches up with the others before it takes requests";
+    return open ? "" : "this node is catching up with the others before it accepts requests";
   }
 
   private void askForBarrier() {

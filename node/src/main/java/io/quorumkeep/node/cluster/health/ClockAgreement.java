@@ -30,7 +30,7 @@ public record ClockAgreement(List<Other> others, Duration bound) {
 
     private String inWords() {
       if (ahead == null) {
-        return member + " does not answer";
+        return member + " is not responding";
       }
       String side = ahead.isNegative() ? " behind " : " ahead of ";
       return "it is " + inWords(ahead.abs()) + side + member;
@@ -87,20 +87,20 @@ public record ClockAgreement(List<Other> others, Duration bound) {
     }
     String all = others.stream().map(Other::inWords).collect(Collectors.joining(", "));
     if (isOutvoted()) {
-      return "the clock of this node is wrong: "
+      return "this node's clock is wrong: "
           + all
-          + ". Set it right, for instance with NTP; until then this node cannot lead";
+          + ". Correct it, for example with NTP; until then this node cannot be the leader";
     }
     if (isDisputed()) {
-      return "the clock of this node agrees with no majority: "
+      return "this node's clock does not agree with a majority: "
           + all
-          + ". Set the clocks of all members right, for instance with NTP, and start those that are"
-          + " down";
+          + ". Synchronize the clocks of all members, for example with NTP, and start those"
+          + " that are down";
     }
-    return "the clock of this node cannot be compared with those of a majority: "
+    return "this node's clock cannot be compared with a majority: "
         + all
-        + ". Start the members that are down; if they run, see whether their certificates are valid"
-        + " by the clock of this node";
+        + ". Start the members that are down; if they are running, check that their"
+        + " certificates are valid according to this node's clock";
   }
 
   private int count(boolean agreeing) {

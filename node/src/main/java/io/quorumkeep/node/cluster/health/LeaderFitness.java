@@ -74,7 +74,7 @@ public final class LeaderFitness {
     problem = found;
     if (found != null && pause == 0 && status.members().size() > 1) {
       pause = PAUSE_LOOKS;
-      LOG.info("this node gives up leadership, so that the others elect another leader");
+      LOG.info("this node is stepping down so that another leader can be elected");
       handOver.run();
     }
   }

@@ -148,7 +148,7 @@ public final class MemberClocks implements LogClock {
                 (answer, failure) -> {
                   long answered = time.nanos();
                   if (failure != null || answer.size() != Long.BYTES) {
-                    LOG.debug("{} does not tell its time", member, failure);
+                    LOG.debug("{} did not report its time", member, failure);
                   } else if (answered - asked <= LONGEST_CALL.toNanos()) {
                     Instant shown = Instant.ofEpochMilli(answer.asReadOnlyByteBuffer().getLong());
                     readings.put(member, ClockReading.of(shown, asked, answered));
@@ -161,11 +161,11 @@ public final class MemberClocks implements LogClock {
     if (now.isDisputed()) {
       looksInDispute++;
       if (looksInDispute == LOOKS_UNTIL_CERTAIN) {
-        LOG.warn("this node proposes nothing: {}", now.problem());
+        LOG.warn("this node is not appending entries: {}", now.problem());
       }
     } else if (now.isReached()) {
       if (isCertain()) {
-        LOG.info("the clock of this node agrees with those of a majority again");
+        LOG.info("this node's clock agrees with a majority again");
       }
       looksInDispute = 0;
     }

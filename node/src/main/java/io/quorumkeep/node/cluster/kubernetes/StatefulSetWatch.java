@@ -65,7 +65,7 @@ public final class StatefulSetWatch implements IntSupplier, AutoCloseable {
     String port = environment.getOrDefault("KUBERNETES_SERVICE_PORT", "443");
     if (host == null) {
       throw new IllegalStateException(
-          "the section kubernetes is for pods, and this process runs in none");
+          "the kubernetes section is set, but this process is not running in a pod");
     }
     String authority = host.indexOf(':') >= 0 ? "[" + host + "]" : host;
     return start(
@@ -105,7 +105,7 @@ public final class StatefulSetWatch implements IntSupplier, AutoCloseable {
       Thread.currentThread().interrupt();
     } catch (IOException | RuntimeException e) {
       if (!complained) {
-        LOG.warn("cannot read {}; the members of the cluster stay as they are", address, e);
+        LOG.warn("cannot read {}; cluster membership is unchanged", address, e);
         complained = true;
       }
     }
@@ -120,7 +120,7 @@ public final class StatefulSetWatch implements IntSupplier, AutoCloseable {
             .build();
     HttpResponse<String> answer = http.send(request, HttpResponse.BodyHandlers.ofString());
     if (answer.statusCode() != OK) {
-      throw new IOException("the answer is " + answer.statusCode());
+      throw new IOException("the response is " + answer.statusCode());
     }
     return new ObjectMapper().readTree(answer.body()).at("/spec/replicas").asInt(UNKNOWN);
   }
@@ -141,7 +141,7 @@ public final class StatefulSetWatch implements IntSupplier, AutoCloseable {
       context.init(null, trust, null);
       return context;
     } catch (IOException | GeneralSecurityException e) {
-      throw new IllegalStateException("the pod has no certificate authority in " + account, e);
+      throw new IllegalStateException("the pod has no CA certificate in " + account, e);
     }
   }
 }

@@ -170,7 +170,8 @@ public final class Arrival {
   private CompletableFuture<ByteString> answer(PeerId caller, ByteString request) {
     RaftNode known = raft;
     if (known == null) {
-      return CompletableFuture.failedFuture(new IllegalStateException("this node only starts"));
+      return CompletableFuture.failedFuture(
+          new IllegalStateException("this node is still starting"));
     }
     EnterClusterRequest asked;
     try {
@@ -237,9 +238,9 @@ public final class Arrival {
     unanswered = failure == null ? 0 : unanswered + 1;
     if (unanswered == Math.max(SILENCE, others.size())) {
       say(
-          "none of the nodes that it knows answers: "
+          "none of the known nodes is responding: "
               + others.stream().map(Peer::id).toList()
-              + ". If they have left the cluster, name nodes under 'members' that belong to it");
+              + ". If they have left the cluster, list current members under 'members'");
     }
   }
 
@@ -257,7 +258,7 @@ public final class Arrival {
     try {
       answer = EnterClusterResponse.parseFrom(bytes);
     } catch (InvalidProtocolBufferException e) {
-      throw new IllegalStateException("another node answers with what is no answer", e);
+      throw new IllegalStateException("another node sent a malformed response", e);
     }
     if (answer.getMembersCount() == 0) {
       return;
@@ -273,7 +274,7 @@ public final class Arrival {
 
   private void await(CompletableFuture<?> future) {
     loop.await(
-        future, failure -> LOG.debug("a member did not answer; the next one is asked", failure));
+        future, failure -> LOG.debug("a member did not respond; trying the next one", failure));
   }
 
   private static PeerAddress address(Peer peer) {

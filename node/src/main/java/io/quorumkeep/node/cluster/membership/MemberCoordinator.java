@@ -111,7 +111,7 @@ public final class MemberCoordinator implements MemberChanges {
     RaftNode known = raft;
     PeerId leader = known == null ? null : known.log().status().leader();
     if (known == null || leader == null) {
-      return CompletableFuture.failedFuture(new IllegalStateException("nobody leads"));
+      return CompletableFuture.failedFuture(new IllegalStateException("there is no leader"));
     }
     if (known.log().status().isLeader()) {
       return known.transferLeadership(to.isEmpty() ? null : new PeerId(to), TRANSFER_PATIENCE);
@@ -129,7 +129,7 @@ public final class MemberCoordinator implements MemberChanges {
       progress.forget();
       waiting = "";
     } else if (parts.admission().check() != null) {
-      waiting = "the leader waits for its witnesses, or the cluster was set back";
+      waiting = "the leader is waiting for its witnesses, or the cluster was rolled back";
     } else {
       lead(known, status);
     }
@@ -153,7 +153,7 @@ public final class MemberCoordinator implements MemberChanges {
     } else if (step instanceof NextStep.Invite invite) {
       settle(new CommandBody.SettleMember(invite.name(), MemberState.INVITED, invite.listener()));
     } else if (step instanceof NextStep.HandOver) {
-      await("hand over", known.transferLeadership(null, TRANSFER_PATIENCE));
+      await("transfer leadership", known.transferLeadership(null, TRANSFER_PATIENCE));
     } else if (step instanceof NextStep.Reconfigure change) {
       reconfigure(known, status.members(), change);
     }
@@ -187,10 +187,10 @@ public final class MemberCoordinator implements MemberChanges {
   private void reconfigure(RaftNode known, List<Peer> before, NextStep.Reconfigure change) {
     List<Peer> after = change.seats().stream().map(MemberCoordinator::peer).toList();
     if (after.size() > before.size() && !parts.mayAdd().getAsBoolean()) {
-      waiting = "an erasure is under way, and a node comes in only after it";
+      waiting = "an erasure is in progress, and nodes can join only after it completes";
       return;
     }
-    LOG.info("the members of the cluster change from {} to {}", names(before), names(after));
+    LOG.info("changing cluster membership from {} to {}", names(before), names(after));
     await("change the members", known.changeMembers(before, after, LONGEST_CHANGE));
   }
 
@@ -201,7 +201,7 @@ public final class MemberCoordinator implements MemberChanges {
 
   /** Looks at nothing else until it is done. A failure is no harm: the next look tries again. */
   private void await(String what, CompletableFuture<?> future) {
-    loop.await(future, failure -> LOG.warn("cannot {} yet; it will be tried again", what, failure));
+    loop.await(future, failure -> LOG.warn("cannot {} yet; will retry", what, failure));
   }
 
   private static List<String> names(List<Peer> peers) {

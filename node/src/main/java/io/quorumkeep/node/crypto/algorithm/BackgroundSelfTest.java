@@ -37,7 +37,7 @@ public final class BackgroundSelfTest implements AutoCloseable {
       while (!stopped.await(rest, TimeUnit.NANOSECONDS)) {
         long begin = System.nanoTime();
         if (!algorithms.tryNext()) {
-          LOG.info("all quick algorithms were tried");
+          LOG.info("finished the self-tests of all fast algorithms");
           return;
         }
         rest = REST * (System.nanoTime() - begin);

@@ -25,7 +25,7 @@ final class ChaChaPoly {
       cipher.updateAAD(associatedData);
       return cipher.doFinal(plaintext);
     } catch (GeneralSecurityException e) {
-      throw new CryptoException("ChaCha20-Poly1305 cannot seal", e);
+      throw new CryptoException("ChaCha20-Poly1305 encryption failed", e);
     } finally {
       chacha.destroy();
     }
@@ -45,7 +45,7 @@ final class ChaChaPoly {
     } catch (AEADBadTagException e) {
       throw new UnwrapException();
     } catch (GeneralSecurityException e) {
-      throw new CryptoException("ChaCha20-Poly1305 cannot open", e);
+      throw new CryptoException("ChaCha20-Poly1305 decryption failed", e);
     } finally {
       chacha.destroy();
     }

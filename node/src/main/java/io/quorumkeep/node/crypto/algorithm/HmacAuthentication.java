@@ -45,7 +45,7 @@ record HmacAuthentication(SchemeId id, String algorithm) implements MessageAuthe
     try {
       return Mac.getInstance(algorithm, PROVIDER);
     } catch (GeneralSecurityException e) {
-      throw new CryptoException("this JDK has no " + algorithm + " by " + PROVIDER, e);
+      throw new CryptoException("this JDK has no " + algorithm + " from provider " + PROVIDER, e);
     }
   }
 }

@@ -27,7 +27,8 @@ final class JcaCiphers {
     try {
       return Cipher.getInstance(transformation, PROVIDER);
     } catch (GeneralSecurityException e) {
-      throw new CryptoException("this JDK has no " + transformation + " by " + PROVIDER, e);
+      throw new CryptoException(
+          "this JDK has no " + transformation + " from provider " + PROVIDER, e);
     }
   }
 }

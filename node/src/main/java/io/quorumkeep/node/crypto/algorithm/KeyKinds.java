@@ -56,7 +56,7 @@ public final class KeyKinds {
   public static KeyKind of(String label) {
     KeyKind kind = find(label);
     if (kind == null) {
-      throw new IllegalArgumentException("there is no kind of keys " + label);
+      throw new IllegalArgumentException("unknown key type " + label);
     }
     return kind;
   }

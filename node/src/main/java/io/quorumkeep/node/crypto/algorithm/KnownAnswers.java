@@ -184,7 +184,7 @@ final class KnownAnswers {
             ? decrypts(encryption, answer)
             : Arrays.equals(answer.out(), output(scheme, answer));
     if (!right) {
-      throw new CryptoException("another answer than the one that is known");
+      throw new CryptoException("the known-answer test failed");
     }
     return true;
   }

@@ -34,7 +34,7 @@ final class PairwiseTest {
         kind instanceof RsaKind ? RsaTestKey.material() : kind.generate(entropy)) {
       byte[] publicKey = kind.publicKey(key);
       if (publicKey == null || !new PairwiseTest(entropy, key, publicKey).fits(scheme)) {
-        throw new CryptoException("its operations do not fit together");
+        throw new CryptoException("the pairwise consistency test failed");
       }
     }
   }

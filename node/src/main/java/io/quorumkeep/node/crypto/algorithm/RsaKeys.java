@@ -108,7 +108,7 @@ final class RsaKeys {
     try {
       return KeyFactory.getInstance("RSA", "SunRsaSign");
     } catch (GeneralSecurityException e) {
-      throw new CryptoException("this JDK has no RSA by SunRsaSign", e);
+      throw new CryptoException("this JDK has no RSA from provider SunRsaSign", e);
     }
   }
 }

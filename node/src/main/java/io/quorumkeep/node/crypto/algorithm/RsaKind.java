@@ -30,7 +30,7 @@ record RsaKind(String label, int modulusBits) implements KeyKind {
           new EntropyRandom(entropy));
       return SecretBytes.takeOwnership(generator.generateKeyPair().getPrivate().getEncoded());
     } catch (GeneralSecurityException e) {
-      throw new CryptoException("RSA cannot make a key pair", e);
+      throw new CryptoException("RSA key generation failed", e);
     }
   }
 
@@ -40,7 +40,7 @@ record RsaKind(String label, int modulusBits) implements KeyKind {
     try {
       key = material.lend(RsaKind::parse);
     } catch (IllegalArgumentException e) {
-      throw new InvalidMaterialException("this is no RSA private key with its primes in PKCS#8");
+      throw new InvalidMaterialException("this is not a PKCS#8 RSA private key with its primes");
     }
     require(
         key.getModulus().bitLength() == modulusBits,
@@ -70,7 +70,7 @@ record RsaKind(String label, int modulusBits) implements KeyKind {
             && secret.multiply(open).mod(beforeQ).equals(BigInteger.ONE)
             && secret.mod(beforeP).equals(key.getPrimeExponentP())
             && secret.mod(beforeQ).equals(key.getPrimeExponentQ()),
-        "the private exponent is short, or is not the one of this public key");
+        "the private exponent is too short, or does not match the public key");
   }
 
   private static void checkPrimes(RSAPrivateCrtKey key) {
@@ -84,14 +84,15 @@ record RsaKind(String label, int modulusBits) implements KeyKind {
         p.subtract(q).abs().bitLength() > key.getModulus().bitLength() / 2 - DISTANCE_BITS,
         "the primes are so close that the modulus is easily factored");
     require(
-        p.isProbablePrime(CERTAINTY) && q.isProbablePrime(CERTAINTY), "one of the primes is none");
+        p.isProbablePrime(CERTAINTY) && q.isProbablePrime(CERTAINTY),
+        "one of the factors is not prime");
   }
 
   private static RSAPrivateCrtKey parse(byte[] pkcs8) {
     try {
       return RsaKeys.parsePrivate(pkcs8);
     } catch (InvalidKeySpecException e) {
-      throw new IllegalArgumentException("no RSA key");
+      throw new IllegalArgumentException("not an RSA key");
     }
   }
 

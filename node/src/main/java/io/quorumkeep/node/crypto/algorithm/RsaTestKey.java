@@ -51,7 +51,7 @@ final class RsaTestKey {
       return SecretBytes.takeOwnership(
           KeyFactory.getInstance("RSA", "SunRsaSign").generatePrivate(key).getEncoded());
     } catch (GeneralSecurityException e) {
-      throw new CryptoException("this JDK has no RSA by SunRsaSign", e);
+      throw new CryptoException("this JDK has no RSA from provider SunRsaSign", e);
     }
   }
 }

@@ -134,6 +134,6 @@ public final class Schemes {
         .orElseThrow(
             () ->
                 new IllegalArgumentException(
-                    "keys of kind " + keyLabel + " have no use " + use.getSimpleName()));
+                    "keys of type " + keyLabel + " do not support " + use.getSimpleName()));
   }
 }

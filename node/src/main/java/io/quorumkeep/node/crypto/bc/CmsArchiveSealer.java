@@ -76,7 +76,7 @@ public final class CmsArchiveSealer implements ArchiveSealer {
           .toASN1Structure()
           .getEncoded(ASN1Encoding.DER);
     } catch (CMSException | IOException | GeneralSecurityException e) {
-      throw new CryptoException("an image cannot be sealed to its recipients", e);
+      throw new CryptoException("cannot encrypt an escrow copy for its recipients", e);
     }
   }
 
@@ -86,7 +86,8 @@ public final class CmsArchiveSealer implements ArchiveSealer {
     List<Recipient> found = new ArrayList<>();
     for (RecipientInformation information : parse(image).getRecipientInfos()) {
       if (!(information.getRID() instanceof PKIXRecipientId id) || id.getIssuer() == null) {
-        throw new MalformedImageException("the image names a recipient in a way that we do not");
+        throw new MalformedImageException(
+            "the escrow copy has an unsupported recipient identifier");
       }
       boolean configured = left.removeIf(recipient -> recipient.is(id));
       found.add(
@@ -105,7 +106,7 @@ public final class CmsArchiveSealer implements ArchiveSealer {
     try {
       CMSAuthEnvelopedData envelope = new CMSAuthEnvelopedData(image);
       if (!CMSAlgorithm.AES256_GCM.getId().equals(envelope.getEncryptionAlgOID())) {
-        throw new MalformedImageException("the image is not under AES-256-GCM");
+        throw new MalformedImageException("the escrow copy is not encrypted with AES-256-GCM");
       }
       return envelope;
     } catch (CMSException | IllegalArgumentException | IllegalStateException e) {

@@ -80,7 +80,7 @@ public final class DevelopmentPki {
           identifiers.createSubjectKeyIdentifier(keys.getPublic()));
       return sign(builder, keys, keys);
     } catch (GeneralSecurityException | IOException | OperatorCreationException e) {
-      throw new PkiException("cannot make the authority " + commonName, e);
+      throw new PkiException("cannot create the CA " + commonName, e);
     }
   }
 
@@ -98,7 +98,7 @@ public final class DevelopmentPki {
           new JcaX509ExtensionUtils().createSubjectKeyIdentifier(keys.getPublic()));
       return sign(builder, keys, keys);
     } catch (GeneralSecurityException | IOException | OperatorCreationException e) {
-      throw new PkiException("cannot make a recovery certificate", e);
+      throw new PkiException("cannot create a recovery certificate", e);
     }
   }
 
@@ -159,7 +159,7 @@ public final class DevelopmentPki {
           identifiers.createAuthorityKeyIdentifier(issuer.getPublicKey()));
       return sign(builder, new KeyPair(issuer.getPublicKey(), authority.privateKey()), keys);
     } catch (GeneralSecurityException | IOException | OperatorCreationException e) {
-      throw new PkiException("cannot make a certificate for " + subject, e);
+      throw new PkiException("cannot create a certificate for " + subject, e);
     }
   }
 

@@ -70,7 +70,7 @@ public final class MlDsa {
 
   private static byte[][] split(byte[] whole, int... lengths) {
     if (Arrays.stream(lengths).sum() != whole.length) {
-      throw new CryptoException("a private key of ML-DSA has " + whole.length + " bytes");
+      throw new CryptoException("an ML-DSA private key must have " + whole.length + " bytes");
     }
     byte[][] parts = new byte[lengths.length][];
     int at = 0;

@@ -29,7 +29,7 @@ public record NodeIdentity(String trustDomain, String name, List<String> hosts) 
   static void requireName(String name) {
     if (!NAME.matcher(name).matches()) {
       throw new IllegalArgumentException(
-          "a name has 1 to 63 characters of a-z, 0-9 and \"-\", not \"" + name + "\"");
+          "a name must have 1 to 63 characters of a-z, 0-9 and \"-\", not \"" + name + "\"");
     }
   }
 

@@ -105,7 +105,7 @@ public final class PairFormat {
       fits = Untrusted.read(() -> publicInfo(info(pkcs8)).equals(computed(info(pkcs8))));
     } catch (RefusedInputException e) {
       throw new InvalidMaterialException(
-          "this is no private key of this kind in PKCS#8; post-quantum keys need their seed");
+          "this is not a PKCS#8 private key of this type; post-quantum keys need their seed");
     }
     if (!fits) {
       throw new InvalidMaterialException("the public key in it belongs to another private key");

@@ -124,7 +124,7 @@ public final class PkiWriter {
       try {
         Files.createDirectories(stem.toAbsolutePath().getParent());
       } catch (IOException e) {
-        throw new PkiException("cannot make the directory of " + stem, e);
+        throw new PkiException("cannot create the directory of " + stem, e);
       }
     }
   }

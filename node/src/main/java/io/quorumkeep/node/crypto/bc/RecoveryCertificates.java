@@ -52,7 +52,7 @@ public final class RecoveryCertificates {
       X509Certificate certificate = read(file);
       checkKey(file, certificate);
       if (certificates.contains(certificate)) {
-        throw unfit(file, "is there twice");
+        throw unfit(file, "is listed twice");
       }
       warnOfDates(file, certificate, now);
       certificates.add(certificate);
@@ -73,15 +73,15 @@ public final class RecoveryCertificates {
     Instant end = certificate.getNotAfter().toInstant();
     if (now.isAfter(end)) {
       LOG.warn(
-          "The recovery certificate {} expired at {}. Images are still sealed to its key, which"
-              + " opens them as before. Make sure that somebody still has this key, and name a"
-              + " certificate that is valid in archive.recipients on every node.",
+          "The recovery certificate {} expired at {}. Escrow copies are still encrypted for its"
+              + " key, which can still decrypt them. Make sure that someone still has this key,"
+              + " and set a valid certificate in archive.recipients on every node.",
           file,
           end);
     } else if (now.isBefore(begin)) {
       LOG.warn(
-          "The recovery certificate {} is not valid before {}. Images are sealed to its key all the"
-              + " same. Check the clock of this machine.",
+          "The recovery certificate {} is not valid before {}. Escrow copies are encrypted for"
+              + " its key anyway. Check this machine's clock.",
           file,
           begin);
     }
@@ -105,8 +105,7 @@ public final class RecoveryCertificates {
     if (!key.getAlgorithm().equals("EC") || !CURVES.contains(curve(key))) {
       throw unfit(
           file,
-          "has a key of another kind than RSA of 3072 bits or more, or EC on P-256, P-384 or"
-              + " P-521");
+          "has an unsupported key; use RSA of 3072 bits or more, or EC on P-256, P-384 or P-521");
     }
     checkUsage(file, certificate, KEY_AGREEMENT, "keyAgreement");
   }

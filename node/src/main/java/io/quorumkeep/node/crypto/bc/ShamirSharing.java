@@ -20,7 +20,7 @@ public final class ShamirSharing implements SecretSharing {
   public List<byte[]> split(byte[] secret, int threshold, int shares) {
     if (threshold < 2 || threshold > shares || shares > MAX_SHARES) {
       throw new IllegalArgumentException(
-          "it takes 2 to 255 shares, and a threshold from 2 to the number of shares");
+          "there must be 2 to 255 shares, and a threshold from 2 to the number of shares");
     }
     ShamirSplitSecret split =
         ShamirSecretSplitter.getInstance(Algorithm.AES, secret.length, new SecureRandom())
@@ -32,7 +32,7 @@ public final class ShamirSharing implements SecretSharing {
       }
       return values;
     } catch (IOException e) {
-      throw new CryptoException("the secret cannot be divided", e);
+      throw new CryptoException("the secret cannot be split", e);
     }
   }
 
@@ -46,7 +46,7 @@ public final class ShamirSharing implements SecretSharing {
       return SecretBytes.takeOwnership(
           ShamirSplitSecret.getInstance(Algorithm.AES, values).getSecret());
     } catch (IOException e) {
-      throw new CryptoException("the shares cannot be joined", e);
+      throw new CryptoException("the shares cannot be combined", e);
     }
   }
 }

@@ -53,7 +53,7 @@ final class ByteReader {
         return value;
       }
     }
-    throw new CorruptLogException("audit record has an endless number");
+    throw new CorruptLogException("audit record has an unterminated varint");
   }
 
   /** A varint that an int can hold, and not negative. */
@@ -92,13 +92,13 @@ final class ByteReader {
   /** Checks that nothing is left. */
   void end() {
     if (position != bytes.length) {
-      throw new CorruptLogException("audit record has bytes after its end");
+      throw new CorruptLogException("audit record has trailing bytes");
     }
   }
 
   private void need(int size) {
     if (size < 0 || size > bytes.length - position) {
-      throw new CorruptLogException("audit record is cut short");
+      throw new CorruptLogException("audit record is truncated");
     }
   }
 }

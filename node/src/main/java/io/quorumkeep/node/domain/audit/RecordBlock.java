@@ -109,7 +109,7 @@ public final class RecordBlock {
       return known.get(known.size() - 1);
     }
     if (number > known.size()) {
-      throw new CorruptLogException("audit record names a text that is not there");
+      throw new CorruptLogException("audit record refers to a missing string");
     }
     return known.get(number - 1);
   }

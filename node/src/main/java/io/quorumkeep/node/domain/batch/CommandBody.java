@@ -50,7 +50,7 @@ public sealed interface CommandBody {
                   && bytes == 0
                   && (operations == 0 || (operations > 1 && !kind.releases()));
       if (!good || (kind == UseKind.RETRIEVE_VERSION && version == 0)) {
-        throw new IllegalArgumentException("the current version protects, and no other does");
+        throw new IllegalArgumentException("only the current version protects data");
       }
     }
 
@@ -154,7 +154,7 @@ public sealed interface CommandBody {
       implements CommandBody {
     public Bootstrap {
       if (!EpochOffer.isFingerprint(fingerprint)) {
-        throw new IllegalArgumentException("a secret is known by its fingerprint");
+        throw new IllegalArgumentException("a secret must be identified by its fingerprint");
       }
     }
 

@@ -31,13 +31,15 @@ public final class CredentialKey {
   public static final Rejection RESERVED =
       new Rejection(
           Reason.KEY_RESERVED,
-          "the secrets of credentials come from this key: callers can only read it and rotate it");
+          "credential secrets are derived from this key: callers can only read it and rotate it");
 
   /** Why no secret is issued if somebody took the name at a lower feature level. */
   public static final Rejection TAKEN =
       new Rejection(
           Reason.KEY_RESERVED,
-          "credentials need the name " + NAME + ", and a caller has made a key of that name");
+          "credentials need the key name "
+              + NAME
+              + ", but a caller has already created a key with that name");
 
   private static final int SINCE = 10;
 

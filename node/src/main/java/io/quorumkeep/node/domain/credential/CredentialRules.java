@@ -59,11 +59,13 @@ public final class CredentialRules {
 
   private static Decision create(Situation at, CredentialCommand.Create create, Principal asking) {
     if (at.credential() != null) {
-      return rejected(Reason.CREDENTIAL_ALREADY_EXISTS, "there is a credential with this name");
+      return rejected(
+          Reason.CREDENTIAL_ALREADY_EXISTS, "a credential with this name already exists");
     }
     if (at.count() >= MAX_CREDENTIALS) {
       return rejected(
-          Reason.TOO_MANY_CREDENTIALS, "the cluster holds " + MAX_CREDENTIALS + " credentials");
+          Reason.TOO_MANY_CREDENTIALS,
+          "the cluster has reached its limit of " + MAX_CREDENTIALS + " credentials");
     }
     Instant end = at.now().plus(create.lifetime());
     return new Decision.Accepted(

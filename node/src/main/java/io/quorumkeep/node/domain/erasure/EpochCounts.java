@@ -18,7 +18,7 @@ public record EpochCounts(SortedMap<Integer, Long> byEpoch) {
     byEpoch.forEach(
         (epoch, count) -> {
           if (epoch < 1 || count < 1) {
-            throw new IllegalArgumentException("epochs and what is counted in them are positive");
+            throw new IllegalArgumentException("epochs and their counts must be positive");
           }
         });
   }
@@ -31,7 +31,7 @@ public record EpochCounts(SortedMap<Integer, Long> byEpoch) {
   public EpochCounts plus(int epoch, long change) {
     long count = in(epoch) + change;
     if (count < 0) {
-      throw new IllegalArgumentException("fewer than none in epoch " + epoch);
+      throw new IllegalArgumentException("negative count in epoch " + epoch);
     }
     SortedMap<Integer, Long> next = new TreeMap<>(byEpoch);
     if (count == 0) {

@@ -14,7 +14,7 @@ public record EpochOffer(String fingerprint, String member) {
 
   public EpochOffer {
     if (!isFingerprint(fingerprint) || member.isEmpty()) {
-      throw new IllegalArgumentException("an offer is a fingerprint and a member");
+      throw new IllegalArgumentException("an offer needs a fingerprint and a member");
     }
   }
 

@@ -36,7 +36,7 @@ public record ErasureCertificate(
       throw new IllegalArgumentException("certificates and epochs count from 1");
     }
     if (attestations.isEmpty()) {
-      throw new IllegalArgumentException("a certificate rests on attestations");
+      throw new IllegalArgumentException("a certificate needs attestations");
     }
   }
 }

@@ -27,11 +27,11 @@ public sealed interface ErasureCommand {
           || members.size() > MAX_MEMBERS
           || members.stream().distinct().count() != members.size()) {
         throw new IllegalArgumentException(
-            "an erasure has 1 to " + MAX_MEMBERS + " members, each once");
+            "an erasure must have 1 to " + MAX_MEMBERS + " distinct members");
       }
       if (reason.length() > MAX_REASON_LENGTH) {
         throw new IllegalArgumentException(
-            "a reason has at most " + MAX_REASON_LENGTH + " characters");
+            "a reason may have at most " + MAX_REASON_LENGTH + " characters");
       }
     }
 
@@ -82,7 +82,7 @@ public sealed interface ErasureCommand {
     public RewrapMaterials {
       items = List.copyOf(items);
       if (items.isEmpty() || items.size() > MAX_ITEMS) {
-        throw new IllegalArgumentException("a command moves 1 to " + MAX_ITEMS + " materials");
+        throw new IllegalArgumentException("a command must rewrap 1 to " + MAX_ITEMS + " versions");
       }
     }
 

@@ -78,7 +78,8 @@ public final class ErasureDecider {
       if (run != null) {
         return rejected(
             new Rejection(
-                Reason.ERASURE_RUNNING, "an erasure to epoch " + run.toEpoch() + " is under way"));
+                Reason.ERASURE_RUNNING,
+                "an erasure to epoch " + run.toEpoch() + " is in progress"));
       }
       if (command.scheduled() && !isDue(state, position.now())) {
         return rejected(NOT_NOW);
@@ -192,7 +193,7 @@ public final class ErasureDecider {
       ErasureState state, ErasureRun complete, Position position) {
     Instant turnedAt = complete.turnedAt();
     if (turnedAt == null) {
-      throw new IllegalStateException("an epoch that never turned cannot be purged");
+      throw new IllegalStateException("cannot purge before the epoch has changed");
     }
     return new ErasureCertificate(
         state.certificates() + 1,

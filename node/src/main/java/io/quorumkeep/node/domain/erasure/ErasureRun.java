@@ -39,11 +39,11 @@ public record ErasureRun(
     holders = List.copyOf(holders);
     attestations = List.copyOf(attestations);
     if (toEpoch < 2 || members.isEmpty() || total < 0 || purgeIndex < 0) {
-      throw new IllegalArgumentException("an erasure leads its members to a later epoch");
+      throw new IllegalArgumentException("an erasure needs members and a later epoch");
     }
     boolean turned = phase != ErasurePhase.DISTRIBUTING;
     if (turned != (turnedAt != null) || (turned && offer == null)) {
-      throw new IllegalArgumentException("an epoch turns once, and with a secret");
+      throw new IllegalArgumentException("the epoch changes only once, and needs a secret");
     }
   }
 

@@ -42,7 +42,7 @@ public record ErasureState(
         || certificates < 0
         || (certificates > 0) != (lastErasedAt != null)
         || unfinished < 0) {
-      throw new IllegalArgumentException("not the epochs of a cluster");
+      throw new IllegalArgumentException("invalid cluster epochs");
     }
   }
 

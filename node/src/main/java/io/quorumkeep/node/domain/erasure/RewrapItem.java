@@ -24,7 +24,7 @@ public record RewrapItem(KeyName name, int version, int oldEpoch, byte[] oldEnd,
         || oldEnd.length > END_BYTES
         || blob.length == 0
         || blob.length > WrappedMaterial.MAX_BLOB_BYTES) {
-      throw new IllegalArgumentException("not material of a version");
+      throw new IllegalArgumentException("invalid key version material");
     }
   }
 

@@ -60,7 +60,7 @@ public record Features(int level, SortedMap<String, Integer> supported) implemen
   public @Nullable Rejection refusal(int next, List<String> members) {
     if (next <= level) {
       return new Rejection(
-          Reason.FEATURE_LEVEL_NOT_HIGHER, "the cluster is at feature level " + level + " already");
+          Reason.FEATURE_LEVEL_NOT_HIGHER, "the cluster is already at feature level " + level + "");
     }
     for (String name : members) {
       int highest = supported.getOrDefault(name, 0);

@@ -30,7 +30,7 @@ public final class KeyFilter {
   public static KeyFilter parse(String text, String namespace) {
     if (text.length() > MAX_LENGTH) {
       throw new IllegalArgumentException(
-          "a filter has at most " + MAX_LENGTH + " characters, not " + text.length());
+          "a filter may have at most " + MAX_LENGTH + " characters, not " + text.length());
     }
     List<KeyTerm> terms = Parser.terms(text, namespace);
     return terms.isEmpty() ? ALL : new KeyFilter(terms);

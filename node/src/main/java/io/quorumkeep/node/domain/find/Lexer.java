@@ -78,13 +78,13 @@ final class Lexer {
       if (text.charAt(at) == '\\') {
         at++;
         if (at == text.length() || (text.charAt(at) != '"' && text.charAt(at) != '\\')) {
-          throw FilterToken.error(at, "in a string, \\ stands before \" or \\ only");
+          throw FilterToken.error(at, "in a string, \\ may only precede \" or \\");
         }
       }
       value.append(text.charAt(at++));
     }
     if (at == text.length()) {
-      throw FilterToken.error(start + 1, "the string that begins here has no end");
+      throw FilterToken.error(start + 1, "unterminated string");
     }
     at++;
     return new FilterToken(FilterToken.Kind.STRING, value.toString(), start + 1);

@@ -48,7 +48,8 @@ final class Parser {
         throw and.expected("AND, or the end,");
       }
       if (terms.size() == MAX_TERMS) {
-        throw FilterToken.error(and.position(), "a filter has at most " + MAX_TERMS + " terms");
+        throw FilterToken.error(
+            and.position(), "a filter may have at most " + MAX_TERMS + " terms");
       }
       terms.add(parser.term());
     }
@@ -69,7 +70,7 @@ final class Parser {
     FilterToken field = take();
     if (field.kind() == FilterToken.Kind.WORD && ELSEWHERE.contains(field.text())) {
       throw FilterToken.error(
-          field.position(), field.text() + " is not understood here: terms are joined by AND only");
+          field.position(), field.text() + " is not supported: terms are joined by AND only");
     }
     if (field.kind() == FilterToken.Kind.WORD && field.text().startsWith(LABELS)) {
       return label(field);
@@ -122,7 +123,7 @@ final class Parser {
   private KeyTerm label(FilterToken field) {
     String name = field.text().substring(LABELS.length());
     try {
-      ResourceId.check(name, "the name of a label");
+      ResourceId.check(name, "a label name");
     } catch (IllegalArgumentException e) {
       throw FilterToken.error(field.position() + LABELS.length(), String.valueOf(e.getMessage()));
     }
@@ -157,7 +158,7 @@ final class Parser {
     try {
       return OffsetDateTime.parse(value.text()).toInstant();
     } catch (DateTimeException e) {
-      throw value.expected("a time as \"2026-03-01T12:00:00Z\" (RFC 3339)");
+      throw value.expected("a time such as \"2026-03-01T12:00:00Z\" (RFC 3339)");
     }
   }
 
@@ -166,14 +167,14 @@ final class Parser {
     if (!operator.isOperator("=")) {
       throw operator.expected("=");
     }
-    FilterToken value = value("the name of a key");
+    FilterToken value = value("a key name");
     String own = "namespaces/" + namespace + "/keys/";
     String id = value.text().startsWith(own) ? value.text().substring(own.length()) : value.text();
     boolean begins = id.endsWith("*");
     String start = begins ? id.substring(0, id.length() - 1) : id;
     if (!begins || !start.isEmpty()) {
       try {
-        ResourceId.check(start, "the name of a key, before its *,");
+        ResourceId.check(start, "a key name, before its *,");
       } catch (IllegalArgumentException e) {
         throw FilterToken.error(value.position(), String.valueOf(e.getMessage()));
       }

@@ -74,7 +74,7 @@ public final class ApprovalRules {
     if (closing != null) {
       return new Rejection(
           Reason.PROPOSAL_CLOSED,
-          "the proposal was " + (closing.consumed() ? "carried out" : "withdrawn"));
+          "the proposal was " + (closing.consumed() ? "executed" : "withdrawn"));
     }
     return proposal.isExpiredAt(now)
         ? new Rejection(Reason.PROPOSAL_EXPIRED, "the proposal expired at " + proposal.expiresAt())

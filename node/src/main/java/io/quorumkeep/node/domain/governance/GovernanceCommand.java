@@ -44,7 +44,7 @@ public sealed interface GovernanceCommand {
       ResourceId.check(id, "a proposal");
       checkReason(reason);
       if (lifetime != null && !NamespacePolicy.isLifetime(lifetime)) {
-        throw new IllegalArgumentException("a proposal lives 5 minutes to 30 days");
+        throw new IllegalArgumentException("a proposal's lifetime must be 5 minutes to 30 days");
       }
     }
 
@@ -82,7 +82,7 @@ public sealed interface GovernanceCommand {
   private static void checkReason(String reason) {
     if (reason.length() > Proposal.MAX_REASON_LENGTH) {
       throw new IllegalArgumentException(
-          "a reason has at most " + Proposal.MAX_REASON_LENGTH + " characters");
+          "a reason may have at most " + Proposal.MAX_REASON_LENGTH + " characters");
     }
   }
 

@@ -57,7 +57,7 @@ public final class GovernanceRules {
     public Decision createProposal(GovernanceCommand.CreateProposal command) {
       if (situation.proposal() != null) {
         return rejected(
-            Reason.PROPOSAL_ALREADY_EXISTS, "there is or was a proposal with this name");
+            Reason.PROPOSAL_ALREADY_EXISTS, "a proposal with this name exists or once existed");
       }
       if (situation.openProposals() >= MAX_OPEN_PROPOSALS) {
         return rejected(
@@ -96,15 +96,15 @@ public final class GovernanceRules {
         return new Decision.Rejected(useless);
       }
       if (proposal.proposer().equals(principal)) {
-        return rejected(Reason.SELF_APPROVAL, "nobody approves of a proposal of his own");
+        return rejected(Reason.SELF_APPROVAL, "you cannot approve your own proposal");
       }
       if (proposal.isApprovedBy(principal)) {
-        return rejected(Reason.ALREADY_APPROVED, "this principal approved of it before");
+        return rejected(Reason.ALREADY_APPROVED, "this principal has already approved it");
       }
       if (proposal.approvals().size() >= Proposal.MAX_APPROVALS) {
         return rejected(
             Reason.PROPOSAL_CLOSED,
-            "the proposal has " + Proposal.MAX_APPROVALS + " approvals and takes no more");
+            "the proposal has reached its limit of " + Proposal.MAX_APPROVALS + " approvals");
       }
       return new Decision.Accepted(
           new GovernanceEvent.ProposalApproved(command.id(), now, principal, command.reason()));
@@ -143,7 +143,7 @@ public final class GovernanceRules {
       NamespacePolicy before, GovernanceEvent.NamespacePolicySet event) {
     if (!before.equals(event.before())) {
       throw new CorruptLogException(
-          "the policy of " + event.namespace() + " was set over another than there was");
+          "the policy change of " + event.namespace() + " does not match the previous policy");
     }
     return event.after();
   }

@@ -39,13 +39,14 @@ public record GuardedAction(
       case REVOKE_GRANT -> checkGrant(resource);
     }
     if (version < 0 || (version > 0 && !resource.contains("/keys/"))) {
-      throw new IllegalArgumentException("only keys have versions, from 1");
+      throw new IllegalArgumentException("only keys have versions, starting at 1");
     }
     if ((policy == null) == (operation == GuardedOperation.SET_NAMESPACE_POLICY)) {
-      throw new IllegalArgumentException("SET_NAMESPACE_POLICY, and nothing else, has a policy");
+      throw new IllegalArgumentException(
+          "a policy is required for SET_NAMESPACE_POLICY, and not allowed otherwise");
     }
     if (!digest.isEmpty() && !isDigest(digest)) {
-      throw new IllegalArgumentException("a digest is 64 hexadecimal digits in lower case");
+      throw new IllegalArgumentException("a digest must be 64 lowercase hexadecimal digits");
     }
   }
 
@@ -130,14 +131,14 @@ public record GuardedAction(
 
   private static void checkNamespace(String resource) {
     if (!resource.startsWith(NAMESPACES)) {
-      throw new IllegalArgumentException("a namespace has the form namespaces/{namespace}");
+      throw new IllegalArgumentException("a namespace must have the form namespaces/{namespace}");
     }
     ResourceId.check(resource.substring(NAMESPACES.length()), "a namespace");
   }
 
   private static void checkGrant(String resource) {
     if (!resource.startsWith(GRANTS)) {
-      throw new IllegalArgumentException("the name of a grant has the form grants/{grant}");
+      throw new IllegalArgumentException("a grant name must have the form grants/{grant}");
     }
     ResourceId.check(resource.substring(GRANTS.length()), "a grant");
   }

@@ -53,7 +53,7 @@ public record NamespacePolicy(
     if (minimumStrengthBits < SecurityStrength.FLOOR_BITS
         || minimumStrengthBits > SecurityStrength.MAX_BITS) {
       throw new IllegalArgumentException(
-          "a minimum strength is "
+          "the minimum strength must be "
               + SecurityStrength.FLOOR_BITS
               + " to "
               + SecurityStrength.MAX_BITS
@@ -61,13 +61,13 @@ public record NamespacePolicy(
     }
     approvals.forEach(NamespacePolicy::check);
     if (!isLifetime(proposalLifetime)) {
-      throw new IllegalArgumentException("a proposal lives 5 minutes to 30 days");
+      throw new IllegalArgumentException("a proposal's lifetime must be 5 minutes to 30 days");
     }
   }
 
   private static void check(GuardedOperation operation, int count) {
     if (!operation.isInNamespace()) {
-      throw new IllegalArgumentException(operation + " is not about a namespace");
+      throw new IllegalArgumentException(operation + " does not apply to a namespace");
     }
     if (count < 0 || count > MAX_APPROVALS) {
       throw new IllegalArgumentException(operation + " needs 0 to " + MAX_APPROVALS + " approvals");
@@ -113,8 +113,7 @@ public record NamespacePolicy(
   public @Nullable Rejection refusal(KeyAlgorithm algorithm) {
     if (!allows(algorithm)) {
       return new Rejection(
-          Reason.ALGORITHM_FORBIDDEN,
-          "the policy of the namespace does not allow " + algorithm + " keys");
+          Reason.ALGORITHM_FORBIDDEN, "the namespace policy does not allow " + algorithm + " keys");
     }
     int strength = algorithm.strengthBits();
     return strength >= minimumStrengthBits
@@ -124,7 +123,7 @@ public record NamespacePolicy(
             algorithm
                 + " has a strength of "
                 + strength
-                + " bits, and the namespace asks for "
+                + " bits, but the namespace requires "
                 + minimumStrengthBits);
   }
 }

@@ -31,7 +31,7 @@ public record AliasChange(AliasName name, boolean exists, @Nullable KeyName key)
     if (exists != (before != null)) {
       return exists
           ? NOT_FOUND
-          : new Rejection(Reason.ALIAS_ALREADY_EXISTS, "there is an alias with this name");
+          : new Rejection(Reason.ALIAS_ALREADY_EXISTS, "an alias with this name already exists");
     }
     if (key == null) {
       return null;
@@ -40,11 +40,12 @@ public record AliasChange(AliasName name, boolean exists, @Nullable KeyName key)
       return new Rejection(Reason.KEY_NOT_FOUND, "no key has this name");
     }
     if (after.state() == KeyState.DESTROYED) {
-      return new Rejection(Reason.KEY_STATE_FORBIDS, "key is DESTROYED, and gets no alias");
+      return new Rejection(Reason.KEY_STATE_FORBIDS, "key is DESTROYED and cannot have an alias");
     }
     if (after.schedule().destruction() != null) {
       return new Rejection(
-          Reason.DESTRUCTION_SCHEDULED, "it is to be destroyed; cancel that to give it an alias");
+          Reason.DESTRUCTION_SCHEDULED,
+          "it is scheduled for destruction; cancel that to give it an alias");
     }
     return before == null || isAlike(before, after)
         ? null

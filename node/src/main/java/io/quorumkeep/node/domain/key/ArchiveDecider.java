@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 final class ArchiveDecider {
   private static final KeyDecision IMAGE_REQUIRED =
       KeyDecider.rejected(
-          Reason.ARCHIVE_IMAGE_REQUIRED, "a version has no image in the archive yet");
+          Reason.ARCHIVE_IMAGE_REQUIRED, "a version has no escrow copy in the archive yet");
   private static final KeyDecision KEY_NOT_FOUND =
       KeyDecider.rejected(Reason.KEY_NOT_FOUND, "no key has this name");
   private static final KeyDecision VERSION_NOT_FOUND =
@@ -22,12 +22,13 @@ final class ArchiveDecider {
   private static final KeyDecision UNFINISHED =
       KeyDecider.rejected(
           Reason.KEY_STATE_FORBIDS,
-          "other versions of the destroyed key still lose their material; ask again in a minute");
+          "other versions of the key are still being destroyed; retry in a minute");
   private static final KeyDecision IMAGE_NOT_FOUND =
-      KeyDecider.rejected(Reason.IMAGE_NOT_FOUND, "the version has no image in the archive");
+      KeyDecider.rejected(Reason.IMAGE_NOT_FOUND, "the version has no escrow copy in the archive");
   private static final KeyDecision MISMATCH =
       KeyDecider.rejected(
-          Reason.RECOVERY_MISMATCH, "the payload is not what was archived of this version");
+          Reason.RECOVERY_MISMATCH,
+          "the payload does not match what was archived for this version");
 
   private ArchiveDecider() {}
 
@@ -85,7 +86,7 @@ final class ArchiveDecider {
     if (version.state() != KeyState.DESTROYED) {
       return KeyDecider.rejected(
           Reason.KEY_STATE_FORBIDS,
-          "version is " + version.state() + "; only a DESTROYED one is recovered");
+          "version is " + version.state() + "; only a DESTROYED one can be recovered");
     }
     if (key.isUnfinished()) {
       return UNFINISHED;
@@ -122,7 +123,9 @@ final class ArchiveDecider {
     if (version.state() != KeyState.DESTROYED) {
       return KeyDecider.rejected(
           Reason.KEY_STATE_FORBIDS,
-          "version is " + version.state() + "; only a DESTROYED one may lose its image");
+          "version is "
+              + version.state()
+              + "; only the escrow copy of a DESTROYED one can be removed");
     }
     if (key.isUnfinished()) {
       return UNFINISHED;

@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class DueDecider {
   private static final KeyDecision NOT_DUE =
-      new KeyDecision.Rejected(new Rejection(Reason.NOT_DUE, "it is not due, or was done already"));
+      new KeyDecision.Rejected(new Rejection(Reason.NOT_DUE, "it is not due, or is already done"));
 
   private DueDecider() {}
 
@@ -68,7 +68,7 @@ public final class DueDecider {
     }
     return ArchiveDecider.missingImage(key, version) == null
         ? null
-        : "the key is mirrored, and a version has no image in the archive";
+        : "the key is mirrored, and a version has no escrow copy in the archive";
   }
 
   /**
@@ -88,10 +88,11 @@ public final class DueDecider {
     public Due {
       if ((kind == DueKind.ROTATE) != (material != null)
           || (newVersion > 0) != (material != null)) {
-        throw new IllegalArgumentException("a rotation, and nothing else, brings material");
+        throw new IllegalArgumentException(
+            "material is required for a rotation, and not allowed otherwise");
       }
       if (image != null && kind != DueKind.DEACTIVATE) {
-        throw new IllegalArgumentException("a deactivation, and nothing else, brings an image");
+        throw new IllegalArgumentException("only a deactivation carries an escrow copy");
       }
     }
 

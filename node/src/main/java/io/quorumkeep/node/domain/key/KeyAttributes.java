@@ -36,7 +36,7 @@ public record KeyAttributes(
     labels = List.copyOf(labels);
     if (owner.length() > MAX_OWNER_LENGTH || description.length() > MAX_DESCRIPTION_LENGTH) {
       throw new IllegalArgumentException(
-          "an owner has at most "
+          "an owner may have at most "
               + MAX_OWNER_LENGTH
               + " characters, a description "
               + MAX_DESCRIPTION_LENGTH);

@@ -153,7 +153,7 @@ public sealed interface KeyCommand {
       implements KeyCommand {
     public Update {
       if (edit.equals(KeyEdit.NOTHING) || expectedRevision < 0) {
-        throw new IllegalArgumentException("an update changes something, at a revision from 1");
+        throw new IllegalArgumentException("an update needs a change and a revision of at least 1");
       }
       checkReason(reason);
     }
@@ -193,7 +193,7 @@ public sealed interface KeyCommand {
 
     public ScheduleDestruction {
       if (after.compareTo(SHORTEST) < 0 || after.compareTo(LONGEST) > 0) {
-        throw new IllegalArgumentException("a destruction is scheduled 7 to 365 days ahead");
+        throw new IllegalArgumentException("a destruction must be scheduled 7 to 365 days ahead");
       }
       checkReason(reason);
     }
@@ -290,7 +290,7 @@ public sealed interface KeyCommand {
   private static void checkReason(String reason) {
     if (reason.length() > MAX_REASON_LENGTH) {
       throw new IllegalArgumentException(
-          "a reason has at most " + MAX_REASON_LENGTH + " characters");
+          "a reason may have at most " + MAX_REASON_LENGTH + " characters");
     }
   }
 

@@ -70,7 +70,7 @@ public final class KeyDecider {
     @Override
     public KeyDecision create(KeyCommand.Create command) {
       if (key != null) {
-        return rejected(Reason.KEY_ALREADY_EXISTS, "there is or was a key with this name");
+        return rejected(Reason.KEY_ALREADY_EXISTS, "a key with this name exists or once existed");
       }
       Instant activation = command.activation();
       boolean later = activation != null && activation.isAfter(now);
@@ -113,7 +113,8 @@ public final class KeyDecider {
       }
       if (key.state() != ACTIVE) {
         return rejected(
-            Reason.KEY_STATE_FORBIDS, "key is " + key.state() + "; only an ACTIVE key rotates");
+            Reason.KEY_STATE_FORBIDS,
+            "key is " + key.state() + "; only an ACTIVE key can be rotated");
       }
       if (key.schedule().destruction() != null) {
         return destructionPlanned();
@@ -122,7 +123,7 @@ public final class KeyDecider {
         return rejected(Reason.TOO_MANY_VERSIONS, "key has " + MAX_VERSIONS + " versions");
       }
       if (command.newVersion() != key.currentVersion() + 1 + lost) {
-        return rejected(Reason.VERSION_TAKEN, "the next version is not the one proposed");
+        return rejected(Reason.VERSION_TAKEN, "the next version is not the one submitted");
       }
       return accepted(rotation(key, now, command.material(), command.reason(), lost));
     }
@@ -194,7 +195,7 @@ public final class KeyDecider {
         return keyNotFound();
       }
       if (key.state() == DESTROYED) {
-        return rejected(Reason.KEY_STATE_FORBIDS, "key is DESTROYED; its attributes are history");
+        return rejected(Reason.KEY_STATE_FORBIDS, "key is DESTROYED; its attributes are read-only");
       }
       long expected = command.expectedRevision();
       if (expected != 0 && expected != key.revision()) {
@@ -207,8 +208,8 @@ public final class KeyDecider {
             Reason.KEY_STATE_FORBIDS,
             "key is "
                 + key.state()
-                + ", and only a PRE_ACTIVE key waits to be activated; leave its time out of the"
-                + " edit");
+                + ", and only a PRE_ACTIVE key can have an activation time; omit it from the"
+                + " update");
       }
       KeyAttributes before = key.attributes();
       KeyAttributes after = command.edit().appliedTo(before);
@@ -263,7 +264,8 @@ public final class KeyDecider {
       }
       if (plannedDestruction(command.version()) == null) {
         return rejected(
-            Reason.DESTRUCTION_NOT_SCHEDULED, "no destruction of it is planned; nothing to cancel");
+            Reason.DESTRUCTION_NOT_SCHEDULED,
+            "it is not scheduled for destruction; nothing to cancel");
       }
       return accepted(
           new KeyEvent.DestructionCancelled(
@@ -306,7 +308,8 @@ public final class KeyDecider {
         return forbidden(command.version() == 0 ? "key" : "version", DESTROYED, DESTROYED);
       }
       if (!key.attributes().deletable()) {
-        return rejected(Reason.KEY_NOT_DELETABLE, "the key is not deletable; edit that first");
+        return rejected(
+            Reason.KEY_NOT_DELETABLE, "the key is not deletable; set deletable to true first");
       }
       if (command.version() == key.currentVersion()) {
         return rejected(
@@ -404,7 +407,8 @@ public final class KeyDecider {
 
   private static KeyDecision destructionPlanned() {
     return rejected(
-        Reason.DESTRUCTION_SCHEDULED, "it is to be destroyed; cancel that first to use it");
+        Reason.DESTRUCTION_SCHEDULED,
+        "it is scheduled for destruction; cancel that first to use it");
   }
 
   private static KeyDecision keyNotFound() {

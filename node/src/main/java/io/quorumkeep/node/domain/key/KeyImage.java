@@ -17,7 +17,7 @@ public record KeyImage(byte[] content, Digest digest, Digest commitment) {
 
   public KeyImage {
     if (content.length == 0 || content.length > MAX_BYTES) {
-      throw new IllegalArgumentException("not an image");
+      throw new IllegalArgumentException("not an escrow copy");
     }
   }
 

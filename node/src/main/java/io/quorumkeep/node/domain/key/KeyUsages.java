@@ -33,8 +33,8 @@ public record KeyUsages(int mask) {
   public KeyUsages {
     if (purposeOf(mask) == null) {
       throw new IllegalArgumentException(
-          "the usages of a key belong to one purpose: encrypt and decrypt, wrap and unwrap, make"
-              + " and check MACs, derive, sign and verify, or agree on keys");
+          "the usages of a key must belong to one purpose: encrypt and decrypt, wrap and"
+              + " unwrap, generate and verify MACs, derive, sign and verify, or key agreement");
     }
   }
 

@@ -19,7 +19,8 @@ public record RotationPolicy(@Nullable Duration period, long operations, long by
   public RotationPolicy {
     UsagePeriods.check(period, "rotation_policy.period");
     if (operations < 0 || bytes < 0) {
-      throw new IllegalArgumentException("rotation_policy counts operations and bytes from 0");
+      throw new IllegalArgumentException(
+          "rotation_policy operations and bytes must not be negative");
     }
   }
 

@@ -16,7 +16,7 @@ public record Usage(
     long count, long operations, long bytes, Instant lastUsedAt, long lastSequence) {
   public Usage {
     if (count < 0 || operations < 0 || bytes < 0 || lastSequence < 0) {
-      throw new IllegalArgumentException("uses are counted from 0");
+      throw new IllegalArgumentException("use counts must not be negative");
     }
   }
 

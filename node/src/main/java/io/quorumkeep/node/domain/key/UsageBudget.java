@@ -24,7 +24,7 @@ public record UsageBudget(long operations, long bytes) {
   public UsageBudget {
     if (operations < 0 || operations > MAX_OPERATIONS || bytes < 0) {
       throw new IllegalArgumentException(
-          "usage_budget has operations from 0 to 2^31, and bytes from 0");
+          "usage_budget operations must be from 0 to 2^31, and bytes must not be negative");
     }
   }
 

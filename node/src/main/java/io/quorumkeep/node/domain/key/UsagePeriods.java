@@ -38,7 +38,7 @@ public record UsagePeriods(@Nullable Duration originatorUsage, @Nullable Duratio
 
   static void check(@Nullable Duration period, String what) {
     if (period != null && (period.compareTo(SHORTEST) < 0 || period.compareTo(LONGEST) > 0)) {
-      throw new IllegalArgumentException(what + " is from one second to one hundred years");
+      throw new IllegalArgumentException(what + " must be from one second to one hundred years");
     }
   }
 }

@@ -23,10 +23,11 @@ public final class UseRules {
   private static final Rejection NOT_EXPORTABLE =
       new Rejection(Reason.KEY_NOT_EXPORTABLE, "the key is not exportable");
   private static final Rejection USAGE_FORBIDS =
-      new Rejection(Reason.KEY_USAGE_FORBIDS, "the usages of the key do not include this");
+      new Rejection(Reason.KEY_USAGE_FORBIDS, "the key's usages do not allow this operation");
   private static final Rejection TO_BE_DESTROYED =
       new Rejection(
-          Reason.DESTRUCTION_SCHEDULED, "it is to be destroyed; until then it can be cancelled");
+          Reason.DESTRUCTION_SCHEDULED,
+          "it is scheduled for destruction, which can still be canceled");
 
   private UseRules() {}
 
@@ -65,7 +66,9 @@ public final class UseRules {
     if (period == null || !stateAllows(state, kind.protects(), mayUseCompromised)) {
       return new Rejection(
           Reason.KEY_STATE_FORBIDS,
-          (kind.protects() ? "current version is " : "version is ") + state + " and is not used");
+          (kind.protects() ? "current version is " : "version is ")
+              + state
+              + " and cannot be used");
     }
     if (kind.protects() ? !period.allowsProtectionAt(now) : !period.allowsProcessingAt(now)) {
       return new Rejection(Reason.OUTSIDE_CRYPTOPERIOD, outside(period, kind.protects(), now));

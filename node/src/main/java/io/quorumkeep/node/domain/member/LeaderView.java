@@ -54,6 +54,6 @@ public record LeaderView(
     long here = voters.stream().filter(voter -> present.contains(voter.name())).count();
     return here > voters.size() / 2
         ? new NextStep.Reconfigure(next)
-        : new NextStep.Wait("too few of the members that would vote answer now");
+        : new NextStep.Wait("too few of the resulting voters are responding");
   }
 }

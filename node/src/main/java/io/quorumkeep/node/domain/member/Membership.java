@@ -46,13 +46,14 @@ public record Membership(SortedMap<String, Member> members, SortedMap<Long, Stri
    */
   public Change invite(String name, boolean listener, String replaces, List<String> current) {
     if (current.contains(name) || members.containsKey(name)) {
-      return refused(Reason.MEMBER_EXISTS, name + " belongs to the cluster already");
+      return refused(Reason.MEMBER_EXISTS, name + " is already a member of the cluster");
     }
     if (!replaces.isEmpty() && !current.contains(replaces)) {
-      return refused(Reason.MEMBER_NOT_FOUND, "no member is called " + replaces);
+      return refused(Reason.MEMBER_NOT_FOUND, "no member is named " + replaces);
     }
     if (Math.max(members.size(), current.size()) >= MAX_MEMBERS) {
-      return refused(Reason.TOO_MANY_MEMBERS, "a cluster has at most " + MAX_MEMBERS + " members");
+      return refused(
+          Reason.TOO_MANY_MEMBERS, "a cluster may have at most " + MAX_MEMBERS + " members");
     }
     Change invited =
         accepted(name, new Member(MemberState.INVITED, listener, replaces, Contact.NONE));
@@ -69,10 +70,10 @@ public record Membership(SortedMap<String, Member> members, SortedMap<Long, Stri
   public Change dismiss(String name, List<String> current) {
     Member known = members.get(name);
     if (known == null && !current.contains(name)) {
-      return refused(Reason.MEMBER_NOT_FOUND, "no member is called " + name);
+      return refused(Reason.MEMBER_NOT_FOUND, "no member is named " + name);
     }
     if (current.stream().noneMatch(other -> !other.equals(name) && canVote(other))) {
-      return refused(Reason.LAST_MEMBER, "no other member that votes would be left");
+      return refused(Reason.LAST_MEMBER, "no other voter would be left");
     }
     return accepted(name, (known == null ? NEVER_HEARD : known).in(MemberState.LEAVING));
   }
@@ -87,7 +88,7 @@ public record Membership(SortedMap<String, Member> members, SortedMap<Long, Stri
     Member known = members.get(name);
     if (retired.containsValue(contact.disk())) {
       return refused(
-          Reason.MEMBER_REMOVED, "the data directory is that of a node that left the cluster");
+          Reason.MEMBER_REMOVED, "the data directory belongs to a node that left the cluster");
     }
     if (known == null && isMember) {
       return accepted(name, NEVER_HEARD.at(contact));
@@ -101,7 +102,7 @@ public record Membership(SortedMap<String, Member> members, SortedMap<Long, Stri
     boolean isSame = before.isEmpty() || before.equals(contact.disk());
     if (known.state() == MemberState.LEAVING && !isSame) {
       return refused(
-          Reason.MEMBER_NOT_INVITED, name + " leaves the cluster, and can come in anew after that");
+          Reason.MEMBER_NOT_INVITED, name + " is leaving the cluster, and can rejoin afterward");
     }
     Member heard = known.at(contact);
     Change entered =
@@ -122,7 +123,7 @@ public record Membership(SortedMap<String, Member> members, SortedMap<Long, Stri
       return accepted(name, NEVER_HEARD.in(reached));
     }
     if (known == null || known.state().number() >= reached.number()) {
-      return refused(Reason.MEMBER_NOT_FOUND, name + " is not on its way there");
+      return refused(Reason.MEMBER_NOT_FOUND, name + " is not transitioning to that state");
     }
     if (reached != MemberState.REMOVED) {
       return accepted(name, known.in(reached));

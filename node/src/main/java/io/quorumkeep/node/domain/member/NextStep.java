@@ -67,14 +67,14 @@ public sealed interface NextStep {
 
   private static NextStep joining(String name, Member member, LeaderView sight) {
     if (!sight.present().contains(name)) {
-      return new Wait(name + " is to come in, and does not answer");
+      return new Wait(name + " is expected to join, but is not responding");
     }
     if (!sight.has(name)) {
       return sight.change(sight.with(seat(name, member, false)));
     }
     return sight.ready().contains(name)
         ? new Settle(name, MemberState.ACTIVE)
-        : new Wait(name + " does not have all of the log and the secrets yet");
+        : new Wait(name + " has not caught up on the log and the secrets yet");
   }
 
   private static NextStep active(

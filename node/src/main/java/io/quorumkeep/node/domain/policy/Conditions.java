@@ -52,17 +52,17 @@ public record Conditions(
   public Conditions {
     if (hours.size() > MAX_ALTERNATIVES || networks.size() > MAX_ALTERNATIVES) {
       throw new IllegalArgumentException(
-          "a grant has at most " + MAX_ALTERNATIVES + " spans of hours, and as many networks");
+          "a grant may have at most " + MAX_ALTERNATIVES + " time windows, and as many networks");
     }
     if (associatedData.size() > AssociatedField.MAX_FIELDS
         || !AssociatedField.haveDistinctNames(associatedData)) {
       throw new IllegalArgumentException(
-          "a grant asks for at most "
+          "a grant may require at most "
               + AssociatedField.MAX_FIELDS
               + " fields, each once; for another value of a field, create another grant");
     }
     if (usesPerDay < 0) {
-      throw new IllegalArgumentException("a number of uses is not negative");
+      throw new IllegalArgumentException("a number of uses must not be negative");
     }
     associatedData = List.copyOf(associatedData);
     hours = List.copyOf(hours);
@@ -90,7 +90,7 @@ public record Conditions(
   public void check(List<Permission> permissions, Effect effect) {
     if (usesPerDay > 0 && effect == Effect.DENY) {
       throw new IllegalArgumentException(
-          "a deny has no uses_per_day; put the bound into the grant that allows");
+          "a deny cannot have uses_per_day; set the limit on the grant that allows");
     }
     for (Permission permission : permissions) {
       if (!isEmpty() && UNCONDITIONAL.contains(permission)) {
@@ -100,14 +100,13 @@ public record Conditions(
         throw misfit(permission, "takes no associated data");
       }
       if (usesPerDay > 0 && UseKind.of(permission) == null) {
-        throw misfit(permission, "is no use of a key, so uses_per_day cannot count it");
+        throw misfit(permission, "is not a key use, so uses_per_day cannot count it");
       }
     }
   }
 
   private static IllegalArgumentException misfit(Permission permission, String why) {
-    return new IllegalArgumentException(
-        permission + " " + why + "; put it into a grant of its own");
+    return new IllegalArgumentException(permission + " " + why + "; put it in a separate grant");
   }
 
   boolean haveExpiredAt(Instant time) {

@@ -32,7 +32,7 @@ public record Grant(
   public Grant {
     ResourceId.check(id, "a grant");
     if (permissions.isEmpty()) {
-      throw new IllegalArgumentException("a grant has at least one permission");
+      throw new IllegalArgumentException("a grant must have at least one permission");
     }
     permissions = List.copyOf(EnumSet.copyOf(permissions));
     conditions.check(permissions, effect);

@@ -49,7 +49,8 @@ public record Network(long high, long low, int bits) {
     }
     int bits = Integer.parseInt(range.group(2)) + (text.contains(".") ? BITS_BEFORE_V4 : 0);
     if (bits > ALL_BITS) {
-      throw new IllegalArgumentException("a prefix has at most 32 bits in IPv4, and 128 in IPv6");
+      throw new IllegalArgumentException(
+          "a prefix may have at most 32 bits in IPv4, and 128 in IPv6");
     }
     Network network = address.first(bits);
     if (network.high != address.high || network.low != address.low) {
@@ -58,7 +59,7 @@ public record Network(long high, long low, int bits) {
               + network.text()
               + " for the network, or "
               + address.text()
-              + " for the one address");
+              + " for the single address");
     }
     return network;
   }

@@ -20,7 +20,7 @@ public sealed interface PolicyCommand {
     public Create {
       ResourceId.check(grantId, "a grant");
       if (permissions.isEmpty()) {
-        throw new IllegalArgumentException("a grant has at least one permission");
+        throw new IllegalArgumentException("a grant must have at least one permission");
       }
       permissions = List.copyOf(permissions);
     }

@@ -67,14 +67,16 @@ public final class PolicyRules {
       long sequence,
       Principal principal) {
     if (grants.find(command.grantId()) != null) {
-      return rejected(Reason.GRANT_ALREADY_EXISTS, "there is a grant with this name");
+      return rejected(Reason.GRANT_ALREADY_EXISTS, "a grant with this name already exists");
     }
     if (grants.size() >= Grants.MAX_GRANTS) {
-      return rejected(Reason.TOO_MANY_GRANTS, "the cluster holds " + Grants.MAX_GRANTS + " grants");
+      return rejected(
+          Reason.TOO_MANY_GRANTS,
+          "the cluster has reached its limit of " + Grants.MAX_GRANTS + " grants");
     }
     if (command.conditions().haveExpiredAt(now)) {
       return rejected(
-          Reason.INVALID_ARGUMENT, "the grant would have expired already: it is " + now);
+          Reason.INVALID_ARGUMENT, "the grant would already have expired: it is now " + now);
     }
     Grant grant =
         new Grant(
@@ -94,7 +96,7 @@ public final class PolicyRules {
     return WayBack.isClosed(grants, grant, event)
         ? rejected(
             Reason.LAST_ADMINISTRATOR,
-            "after this nobody could change grants about everything any more")
+            "this would leave nobody able to change grants for all resources")
         : new Decision.Accepted(event, grant);
   }
 

@@ -104,10 +104,10 @@ final class EpochFetch {
   private boolean take(PeerId peer, ByteString answer, CompletableFuture<Void> done) {
     try {
       if (vault.add(answer.toByteArray(), facts.get().clusterId(), missing(epochs.get()))) {
-        LOG.info("took a secret from {}: epochs {}", peer, vault.secrets().epochs());
+        LOG.info("received a secret from {}: epochs {}", peer, vault.secrets().epochs());
       }
     } catch (HandoverException e) {
-      LOG.warn("refused epoch secrets that {} gave", peer, e);
+      LOG.warn("refused epoch secrets from {}", peer, e);
     } catch (EpochFileException e) {
       return !done.completeExceptionally(e);
     }

@@ -172,7 +172,7 @@ public final class ErasureCoordinator {
   }
 
   private void rest(EpochFileException e) {
-    LOG.error("the epoch secrets cannot be stored; this is tried again soon", e);
+    LOG.error("the epoch secrets cannot be stored; retrying soon", e);
     fileRestTicks = FILE_REST_TICKS;
   }
 
@@ -283,7 +283,7 @@ public final class ErasureCoordinator {
         parts.history().drop(),
         (history, failure) -> {
           if (history == null || history.snapshotIndex() < run.purgeIndex()) {
-            LOG.warn("cannot give up history before index {} yet", run.purgeIndex(), failure);
+            LOG.warn("cannot purge history before index {} yet", run.purgeIndex(), failure);
           } else {
             attest(run, history);
           }
@@ -342,7 +342,7 @@ public final class ErasureCoordinator {
       offer(run, "");
     } else if (missing.lacksOffer(run)) {
       LOG.warn(
-          "nobody gives the secret of epoch {} that is on offer: making another", run.toEpoch());
+          "no member provides the offered secret of epoch {}: generating another", run.toEpoch());
       offer(run, offer.fingerprint());
     } else if (mayTurn(run) && state.unfinished() == 0) {
       rewrapping.restart();
@@ -365,7 +365,7 @@ public final class ErasureCoordinator {
     }
     String fingerprint = parts.vault().fingerprint(run.toEpoch());
     if (fingerprint == null) {
-      throw new IllegalStateException("a secret that was just made is not there");
+      throw new IllegalStateException("a newly generated secret is missing");
     }
     propose(
         new ErasureCommand.OfferEpoch(
@@ -387,8 +387,8 @@ public final class ErasureCoordinator {
       // The next pass, at the next tick or later, finds what this one could not move.
       if (rewrapping.unreadable() > 0) {
         LOG.error(
-            "{} materials do not open here: the erasure waits until another leader moves them, or"
-                + " they are destroyed",
+            "{} key versions cannot be unwrapped on this node: the erasure waits until another"
+                + " leader rewraps them, or they are destroyed",
             rewrapping.unreadable());
         restTicks = REST_TICKS;
       }
@@ -424,7 +424,7 @@ public final class ErasureCoordinator {
         (outcome, failure) -> {
           Rejection rejection = outcome == null ? null : outcome.rejection();
           if (failure != null || rejection != null) {
-            LOG.debug("a step of the erasure was not taken: {} {}", step, rejection, failure);
+            LOG.debug("an erasure step failed: {} {}", step, rejection, failure);
             pausing = true;
           }
         });

@@ -134,7 +134,7 @@ final class Rewrapping {
             return wrapped < found.size();
           });
       if (wrapped < found.size()) {
-        throw new IllegalStateException("a version of no key");
+        throw new IllegalStateException("a version without a key");
       }
     }
 
@@ -168,7 +168,8 @@ final class Rewrapping {
       } catch (UnwrapException | CryptoException e) {
         unreadable++;
         LOG.error(
-            "material of {} version {} does not open here, so it cannot be moved to epoch {}",
+            "material of {} version {} cannot be unwrapped on this node, so it cannot be"
+                + " rewrapped for epoch {}",
             key.name(),
             version.version().number(),
             epoch,

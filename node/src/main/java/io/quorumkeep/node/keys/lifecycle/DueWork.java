@@ -89,7 +89,7 @@ public final class DueWork {
         return;
       }
     } catch (RuntimeException e) {
-      LOG.error("cannot see to what is due; trying again", e);
+      LOG.error("cannot process scheduled actions; retrying", e);
     }
     last = null;
   }
@@ -106,7 +106,7 @@ public final class DueWork {
     if (!due.isEmpty()) {
       loop.await(
           CompletableFuture.allOf(asked),
-          failure -> LOG.warn("what was due was not carried out and will be tried again", failure));
+          failure -> LOG.warn("a scheduled action failed and will be retried", failure));
     }
     if (more) {
       loop.hurry();

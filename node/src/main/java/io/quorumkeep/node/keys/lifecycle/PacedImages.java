@@ -81,7 +81,7 @@ public final class PacedImages implements DueImages {
     if (cause instanceof RequestFailedException refused) {
       say(name, refused.failure());
     } else {
-      LOG.error("no image of {} can be made, so it is not deactivated", name, failure);
+      LOG.error("cannot create an escrow copy of {}, so it is not deactivated", name, failure);
     }
     return null;
   }
@@ -90,11 +90,12 @@ public final class PacedImages implements DueImages {
     if (failure == RequestFailure.ARCHIVE_NOT_CONFIGURED) {
       complain(name);
     } else if (failure != RequestFailure.MATERIAL_UNREADABLE) {
-      LOG.warn("no image of {} can be made for the time being: {}", name, failure);
+      LOG.warn("cannot create an escrow copy of {} right now: {}", name, failure);
     } else if (hasMaterial(name)) {
       LOG.error(
-          "the time of {} is over, and it is not deactivated: its material does not open here, so"
-              + " no image of it can be made. Transfer leadership to a node whose copy is sound",
+          "{} has expired but is not deactivated: its material cannot be unwrapped on this"
+              + " node, so no escrow copy can be created. Transfer leadership to a node whose"
+              + " material is intact",
           name);
     }
   }
@@ -120,9 +121,9 @@ public final class PacedImages implements DueImages {
     complained = true;
     silentUntil = time.nanos() + SILENCE.toNanos();
     LOG.warn(
-        "the time of {} is over, and it is not deactivated, nor is any version of a mirrored key"
-            + " that has no image in the archive: this node has no recovery recipient to seal"
-            + " images to. Set archive.recipients on every node and start it again",
+        "{} has expired but is not deactivated, nor is any version of a mirrored key without an"
+            + " escrow copy: this node has no recovery recipient to encrypt escrow copies for."
+            + " Set archive.recipients on every node and restart it",
         name);
   }
 }

@@ -54,7 +54,7 @@ public final class Images {
       throw new RequestFailedException(RequestFailure.SEALED);
     }
     if (key == null || version == null) {
-      throw new IllegalStateException("a version that was just looked at is not there");
+      throw new IllegalStateException("a version that was just read is missing");
     }
     try (SecretBytes payload = materials.imagePayload(key, version, entropy)) {
       byte[] content = sealer.seal(payload);

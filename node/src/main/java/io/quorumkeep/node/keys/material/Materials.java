@@ -163,7 +163,10 @@ public final class Materials {
       return open(use.key(), use.version(), wrapper::unwrapForUse);
     } catch (UnwrapException | CryptoException e) {
       LOG.error(
-          "material of {} version {} does not open", use.key().name(), use.version().number(), e);
+          "material of {} version {} cannot be unwrapped",
+          use.key().name(),
+          use.version().number(),
+          e);
       return null;
     }
   }
@@ -206,7 +209,7 @@ public final class Materials {
     MaterialContext context = context(name, 1, algorithm, usages);
     ByteBuffer in = ByteBuffer.wrap(sealed);
     if (sealed.length <= Integer.BYTES) {
-      throw new IllegalArgumentException("this is no sealed material");
+      throw new IllegalArgumentException("this is not sealed material");
     }
     int sealedIn = in.getInt();
     byte[] blob = Arrays.copyOfRange(sealed, Integer.BYTES, sealed.length);

@@ -43,7 +43,7 @@ final class Base32 {
       int value = ALPHABET.indexOf(letter(character));
       if (value < 0) {
         Arrays.fill(bytes, (byte) 0);
-        throw new IllegalArgumentException("a character is no digit of base32");
+        throw new IllegalArgumentException("invalid base32 character");
       }
       for (int bit = BITS - 1; bit >= 0; bit--, bits++) {
         bytes[bits / Byte.SIZE] |= (byte) ((value >> bit & 1) << (7 - bits % Byte.SIZE));

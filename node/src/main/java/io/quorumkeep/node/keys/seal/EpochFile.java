@@ -29,9 +29,9 @@ import org.jspecify.annotations.Nullable;
 public final class EpochFile implements EpochStore {
   /** What to do about a file that cannot be used. */
   static final String REMEDY =
-      " If the other members of the cluster are up, move the file away and restart this node: it"
-          + " asks them for the secrets. Never do that on all members at once: without an epoch"
-          + " secret no key can be opened.";
+      " If the other members of the cluster are up, move the file away and restart this node:"
+          + " it fetches the secrets from them. Never do that on all members at once: without"
+          + " an epoch secret no key can be unwrapped.";
 
   private final Path path;
   private final SlotDisk disk;
@@ -88,7 +88,7 @@ public final class EpochFile implements EpochStore {
   @Override
   public synchronized void store(String clusterId, EpochSecrets secrets) {
     if (!UUID.fromString(clusterId).toString().equals(clusterId)) {
-      throw new IllegalArgumentException("a cluster id is a UUID in lower case: " + clusterId);
+      throw new IllegalArgumentException("a cluster ID must be a lowercase UUID: " + clusterId);
     }
     overwrite(clusterId, secrets, /* without= */ -1);
   }

@@ -87,7 +87,9 @@ public final class EpochHandover {
     }
     if (asked.getLastSeal() > lastSeal) {
       throw new HandoverException(
-          "this node has not applied seal " + asked.getLastSeal() + " yet, so it gives no secrets");
+          "this node has not applied seal "
+              + asked.getLastSeal()
+              + " yet, so it does not share secrets");
     }
     List<byte[]> copies = new ArrayList<>();
     try {
@@ -194,7 +196,7 @@ public final class EpochHandover {
       return secrets;
     } catch (IllegalArgumentException | IllegalStateException e) {
       secrets.close();
-      throw new HandoverException("an epoch secret has a wrong form, or there are two of an epoch");
+      throw new HandoverException("an epoch secret is malformed or duplicated");
     }
   }
 
@@ -206,7 +208,7 @@ public final class EpochHandover {
       in.enableAliasing(true);
       return parser.parseFrom(in);
     } catch (InvalidProtocolBufferException e) {
-      throw new HandoverException("the message is not one about epoch secrets");
+      throw new HandoverException("not an epoch secrets message");
     }
   }
 }

@@ -40,7 +40,7 @@ public final class EpochVault implements AutoCloseable {
   private boolean rehearsed;
 
   /** Empty if the vault is open. */
-  private volatile String whySealed = "the root key was not asked for yet";
+  private volatile String whySealed = "the root key has not been requested yet";
 
   /** Takes over what is in {@code store}. The vault is sealed if that does not open now. */
   public EpochVault(EpochStore store, Entropy entropy) {
@@ -49,7 +49,7 @@ public final class EpochVault implements AutoCloseable {
     this.clusterId = store.clusterId();
     this.lock = new VaultLock(store, secrets);
     if (!unseal()) {
-      LOG.warn("this node starts sealed: {}", whySealed());
+      LOG.warn("this node is starting sealed: {}", whySealed());
     }
   }
 
@@ -141,7 +141,7 @@ public final class EpochVault implements AutoCloseable {
     }
     String conflict = conflictWith(clusterId);
     return conflict.isEmpty()
-        ? "this node asks the other members for epoch secrets that it lacks"
+        ? "this node is fetching missing epoch secrets from the other members"
         : conflict;
   }
 
@@ -161,9 +161,9 @@ public final class EpochVault implements AutoCloseable {
         + mine
         + ", but the node belongs to "
         + (cluster.isEmpty() ? "a new cluster" : "cluster " + cluster)
-        + ". They may open keys, so the node does not overwrite them. If the disks of two nodes"
-        + " were exchanged, put each file back. Otherwise move the file to a safe place and restart"
-        + " the node: it gets the secrets of its own cluster from the other members";
+        + ". Keys may depend on them, so the node does not overwrite them. If the disks of two"
+        + " nodes were swapped, put each file back. Otherwise move the file to a safe place and"
+        + " restart the node: it gets the secrets of its own cluster from the other members";
   }
 
   /**
@@ -225,7 +225,8 @@ public final class EpochVault implements AutoCloseable {
   public synchronized String accept(byte[] offer, long term) {
     HandoverKey key = handoverKey;
     if (key == null) {
-      throw new HandoverException("a secret is offered, and this node gave no key for it");
+      throw new HandoverException(
+          "a secret was offered, but this node issued no transport key for it");
     }
     EpochHandover.Offer read = EpochHandover.readOffer(key.open(offer));
     dropHandoverKey();
@@ -268,7 +269,7 @@ public final class EpochVault implements AutoCloseable {
    */
   public synchronized void create(int epoch) {
     if (isSealed()) {
-      throw new EpochFileException("no epoch secret can be made here: " + whySealed);
+      throw new EpochFileException("cannot generate an epoch secret: " + whySealed);
     }
     try (EpochSecrets next = secrets.copy()) {
       next.remove(epoch);
@@ -367,7 +368,7 @@ public final class EpochVault implements AutoCloseable {
 
   private void save(String ofCluster, EpochSecrets next) {
     if (lock.order() != 0) {
-      throw new EpochFileException("no epoch secret is stored now: " + lock.reason());
+      throw new EpochFileException("cannot store an epoch secret now: " + lock.reason());
     }
     store.store(ofCluster, next);
     clusterId = ofCluster;

@@ -42,7 +42,7 @@ final class HandoverKey implements AutoCloseable {
     try {
       return SCHEME.encryptFor(publicKey, entropy, NO_DATA, message);
     } catch (RefusedInputException e) {
-      throw new HandoverException("the other member gave no key for its epoch secrets");
+      throw new HandoverException("the other member sent no key for its epoch secrets");
     } finally {
       Arrays.fill(message, (byte) 0);
     }
@@ -57,7 +57,7 @@ final class HandoverKey implements AutoCloseable {
     try {
       return SCHEME.decrypt(key.material(), NO_DATA, sealed);
     } catch (RefusedInputException | IllegalStateException e) {
-      throw new HandoverException("the epoch secrets were for another member, or come too late");
+      throw new HandoverException("the epoch secrets were for another member, or arrived too late");
     }
   }
 

@@ -28,7 +28,7 @@ public final class PassphraseSeal implements Seal {
   private static final int HEADER_BYTES = 3 * Integer.BYTES + 2 + SALT_BYTES;
   private static final int CIPHERTEXT_AT = HEADER_BYTES + AesGcm.NONCE_BYTES;
   private static final String DOES_NOT_OPEN =
-      "the sealed bytes do not open: another passphrase, or they were changed or moved";
+      "the sealed bytes cannot be decrypted: wrong passphrase, or they were changed or moved";
 
   private final Path file;
   private final PassphraseKdf kdf;

@@ -40,7 +40,7 @@ final class RootKey implements AutoCloseable {
   static RootKey take(SecretBytes key) {
     if (key.length() != AesGcm.KEY_BYTES) {
       key.close();
-      throw new UnsealException("what the provider opened is no root key");
+      throw new UnsealException("the provider did not return a valid root key");
     }
     return new RootKey(OffHeapSecret.take(key));
   }

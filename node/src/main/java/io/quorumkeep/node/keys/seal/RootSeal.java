@@ -103,7 +103,7 @@ public final class RootSeal implements Seal {
   @Override
   public synchronized SecretBytes unseal(byte[] sealed, byte[] associatedData) {
     if (!Envelopes.isAtStartOf(sealed)) {
-      SecretBytes opened = ask(provider -> sealed, associatedData, "what an older build sealed");
+      SecretBytes opened = ask(provider -> sealed, associatedData, "data sealed by an older build");
       older = true;
       return opened;
     }
@@ -203,7 +203,8 @@ public final class RootSeal implements Seal {
       }
       Root fresh = new Root(key, new Envelopes(key.fingerprint(), byProvider));
       become(fresh);
-      LOG.info("there is a new root key, {}, which {} can open", name(fresh.envelopes()), names());
+      LOG.info(
+          "generated a new root key, {}, which {} can unwrap", name(fresh.envelopes()), names());
       return fresh;
     } catch (UnsealException e) {
       key.close();
@@ -220,7 +221,7 @@ public final class RootSeal implements Seal {
                 "the root key " + name(envelopes)));
     if (!MessageDigest.isEqual(key.fingerprint(), envelopes.fingerprint())) {
       key.close();
-      throw new UnsealException("the root key is another one than " + name(envelopes));
+      throw new UnsealException("the root key does not match " + name(envelopes));
     }
     return key;
   }
@@ -238,12 +239,12 @@ public final class RootSeal implements Seal {
       try {
         return provider.seal().unseal(sealed, associatedData);
       } catch (UnsealException e) {
-        LOG.debug("a provider of the root key refuses", e);
+        LOG.debug("a root key provider failed", e);
         reasons.add(provider.name() + ": " + e.getMessage());
       }
     }
     throw new UnsealException(
-        "no provider opens " + what + " (" + String.join("; ", reasons) + ")");
+        "no provider can decrypt " + what + " (" + String.join("; ", reasons) + ")");
   }
 
   private static SecretBytes open(

@@ -65,7 +65,7 @@ public final class SharesSeal implements Seal {
     if (!share.isOf(key)) {
       share.close();
       throw new UnsealException(
-          "this share belongs to another unseal key than " + key.name() + ", which is in use here");
+          "this share does not belong to the unseal key " + key.name() + ", which is in use here");
     }
     OffHeapSecret before = entered.put(share.index(), share.value());
     if (before != null) {
@@ -102,7 +102,7 @@ public final class SharesSeal implements Seal {
   }
 
   private String missing() {
-    return (key.threshold() - entered.size()) + " more shares have to be entered";
+    return (key.threshold() - entered.size()) + " more shares are required";
   }
 
   /** Forgets the shares that were entered. */
@@ -136,7 +136,7 @@ public final class SharesSeal implements Seal {
       joined.close();
       forget();
       throw new UnsealException(
-          "the shares do not fit together, so at least one is wrong: enter all of them again");
+          "the shares do not match, so at least one is wrong: enter all of them again");
     }
     seed = OffHeapSecret.take(joined);
   }
@@ -154,7 +154,7 @@ public final class SharesSeal implements Seal {
     try {
       return seed.lend(bytes -> tools.box().open(bytes, sealed, associatedData));
     } catch (UnwrapException e) {
-      throw new UnsealException("the unseal key is another one, or the bytes were changed", e);
+      throw new UnsealException("wrong unseal key, or the bytes were changed", e);
     }
   }
 

@@ -89,7 +89,7 @@ final class SlotFile implements SlotDisk {
     int at = slot * EpochSlot.BYTES;
     write(path, at, bytes);
     if (!Arrays.equals(read(), at, at + EpochSlot.BYTES, bytes, 0, EpochSlot.BYTES)) {
-      throw new IOException("what was written does not read back");
+      throw new IOException("read-back verification failed");
     }
   }
 

@@ -53,7 +53,7 @@ final class Token implements AutoCloseable {
     try {
       Provider provider = provider(settings);
       if (provider.getService("KeyStore", "PKCS11") == null) {
-        throw new ProviderException("there is no token in it");
+        throw new ProviderException("the slot is empty");
       }
       KeyStore keys = KeyStore.getInstance("PKCS11", provider);
       keys.load(null, pin);
@@ -61,7 +61,7 @@ final class Token implements AutoCloseable {
     } catch (IOException e) {
       if (causes(e).stream().anyMatch(Token::isWrongPin)) {
         throw new WrongPinException(
-            "the token refuses the PIN in " + settings.pinFile() + ": correct it and restart");
+            "the HSM rejected the PIN in " + settings.pinFile() + ": correct it and restart");
       }
       throw unreachable(settings, e);
     } catch (GeneralSecurityException | ProviderException | InvalidParameterException e) {
@@ -97,7 +97,7 @@ final class Token implements AutoCloseable {
     keys.setKeyEntry(label, generator.generateKey(), null, null);
     SecretKey made = key(label);
     if (made == null) {
-      throw new GeneralSecurityException("the token did not keep the key that it made");
+      throw new GeneralSecurityException("the HSM did not store the key that it generated");
     }
     return made;
   }
@@ -108,7 +108,7 @@ final class Token implements AutoCloseable {
       try {
         session.logout();
       } catch (LoginException e) {
-        throw new UnsealException("cannot log out from the token", e);
+        throw new UnsealException("cannot log out of the HSM", e);
       }
     }
   }
@@ -116,7 +116,7 @@ final class Token implements AutoCloseable {
   private static Provider provider(TokenSettings settings) {
     Provider pkcs11 = Security.getProvider("SunPKCS11");
     if (pkcs11 == null) {
-      throw new UnsealException("this Java has no support of PKCS#11 (SunPKCS11)");
+      throw new UnsealException("this JVM does not support PKCS#11 (SunPKCS11)");
     }
     return pkcs11.configure(
         String.format(
@@ -153,7 +153,7 @@ final class Token implements AutoCloseable {
   private static UnsealException unreachable(TokenSettings settings, Exception failure) {
     List<Throwable> causes = causes(failure);
     return new UnsealException(
-        "cannot reach the token in slot "
+        "cannot reach the HSM in slot "
             + settings.slot()
             + " with "
             + settings.library()

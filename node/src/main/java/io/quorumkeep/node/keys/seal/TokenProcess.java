@@ -50,9 +50,9 @@ public final class TokenProcess {
       return readAnswer(message);
     } catch (IOException e) {
       throw new UnsealException(
-          "the process that uses the token ended, or took longer than "
+          "the HSM subprocess exited, or took longer than "
               + PATIENCE_SECONDS
-              + " seconds. If it died, the lines before this one say why",
+              + " seconds. If it crashed, the preceding log lines show why",
           e);
     } finally {
       message.clear().put(new byte[MESSAGE_BYTES]);
@@ -145,7 +145,7 @@ public final class TokenProcess {
       message.put((byte) (work.encrypts() ? 1 : 0));
       put(put(put(message, work.nonce()), work.associatedData()), input);
     } catch (BufferOverflowException e) {
-      throw new UnsealException("this is too much for a token: " + input.length + " bytes", e);
+      throw new UnsealException("too much data for the HSM: " + input.length + " bytes", e);
     }
   }
 
@@ -188,7 +188,7 @@ public final class TokenProcess {
     message.clear();
     while (message.hasRemaining()) {
       if (from.read(message) < 0) {
-        throw new IOException("the other side ended");
+        throw new IOException("the other process exited");
       }
     }
     message.flip();

@@ -56,7 +56,7 @@ public final class TokenSeal implements Seal {
   @Override
   public synchronized SecretBytes unseal(byte[] sealed, byte[] associatedData) {
     if (sealed.length < CIPHERTEXT_AT + AesGcm.TAG_BYTES || sealed[0] != FORMAT) {
-      throw new UnsealException("the bytes were not sealed with a token");
+      throw new UnsealException("the bytes were not sealed with an HSM");
     }
     byte[] nonce = Arrays.copyOfRange(sealed, 1, CIPHERTEXT_AT);
     byte[] ciphertext = Arrays.copyOfRange(sealed, CIPHERTEXT_AT, sealed.length);

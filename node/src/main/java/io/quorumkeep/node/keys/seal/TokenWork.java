@@ -32,10 +32,9 @@ record TokenWork(TokenSettings settings, boolean encrypts, byte[] nonce, byte[] 
       return cipher.doFinal(input);
     } catch (AEADBadTagException e) {
       throw new UnsealException(
-          "the key " + settings.key() + " of the token is another one, or the bytes were changed",
-          e);
+          "the HSM key " + settings.key() + " is the wrong key, or the bytes were changed", e);
     } catch (GeneralSecurityException | ProviderException e) {
-      throw new UnsealException("the token does not do its work: " + e.getMessage(), e);
+      throw new UnsealException("the HSM operation failed: " + e.getMessage(), e);
     }
   }
 
@@ -46,7 +45,7 @@ record TokenWork(TokenSettings settings, boolean encrypts, byte[] nonce, byte[] 
     }
     if (!encrypts) {
       throw new UnsealException(
-          "the token in slot " + settings.slot() + " has no key " + settings.key());
+          "the HSM in slot " + settings.slot() + " has no key " + settings.key());
     }
     return token.create(settings.key());
   }

@@ -86,13 +86,13 @@ public record UnsealKey(int threshold, int shares, byte[] publicKey) {
       }
       String text = Files.readString(file, StandardCharsets.US_ASCII).strip();
       if (!text.startsWith(BEGIN) || !text.endsWith(END)) {
-        throw new UnsealException("the file " + file + " holds no unseal key");
+        throw new UnsealException("the file " + file + " contains no unseal key");
       }
       byte[] bytes =
           Base64.getMimeDecoder()
               .decode(text.substring(BEGIN.length(), text.length() - END.length()));
       if (bytes.length <= HEADER_BYTES || bytes[0] != FORMAT) {
-        throw new UnsealException("the unseal key in " + file + " is of a later format");
+        throw new UnsealException("the unseal key in " + file + " is in a newer format");
       }
       return new UnsealKey(
           Byte.toUnsignedInt(bytes[1]),

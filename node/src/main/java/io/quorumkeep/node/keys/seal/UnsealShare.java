@@ -51,9 +51,9 @@ record UnsealShare(byte[] keyId, int threshold, int index, OffHeapSecret value)
           && Arrays.equals(check(bytes), Arrays.copyOfRange(bytes, CHECKED_BYTES, bytes.length))) {
         return read(ByteBuffer.wrap(bytes).position(1));
       }
-      throw new UnsealException("this is no share, or it has a typing error");
+      throw new UnsealException("this is not a share, or it has a typo");
     } catch (IllegalArgumentException e) {
-      throw new UnsealException("this is no share, or it has a typing error", e);
+      throw new UnsealException("this is not a share, or it has a typo", e);
     } finally {
       Arrays.fill(bytes, (byte) 0);
     }

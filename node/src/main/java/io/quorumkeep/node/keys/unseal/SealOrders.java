@@ -42,7 +42,7 @@ public final class SealOrders {
   private volatile Supplier<List<PeerId>> others = List::of;
   private volatile PeerChannel channel =
       (peer, method, request, timeout) ->
-          CompletableFuture.failedFuture(new IllegalStateException("this node only just starts"));
+          CompletableFuture.failedFuture(new IllegalStateException("this node is still starting"));
 
   /**
    * What it works with.
@@ -117,7 +117,7 @@ public final class SealOrders {
         }
       }
     } catch (EpochFileException e) {
-      LOG.error("a seal cannot be carried out in full; it is tried again", e);
+      LOG.error("sealing did not complete; retrying", e);
       parts.scheduler().after(PATIENCE, this::settle);
     }
     unsealing.start();

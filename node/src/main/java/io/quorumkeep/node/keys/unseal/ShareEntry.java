@@ -147,7 +147,7 @@ public final class ShareEntry {
     if (parts == null) {
       Arrays.fill(text, (byte) 0);
       return CompletableFuture.failedFuture(
-          new ShareRefusedException("this node has no unseal key, so it takes no shares"));
+          new ShareRefusedException("this node has no unseal key, so it does not accept shares"));
     }
     return CompletableFuture.completedFuture(0)
         .thenComposeAsync(now -> work.get(), parts.scheduler());
@@ -163,11 +163,11 @@ public final class ShareEntry {
     LOG.info("share {} of unseal key {} was entered", number, known.shares().key().name());
     long seal = known.shares().isComplete() ? known.vault().lock().seal() : 0;
     if (seal != 0) {
-      LOG.info("the shares are enough; this node opens when the log has lifted seal {}", seal);
+      LOG.info("share threshold reached; this node unseals once the log has lifted seal {}", seal);
     } else if (known.shares().isComplete()) {
       boolean open = known.vault().unseal();
       known.shares().forget();
-      LOG.info("the shares are enough; this node is {}", open ? "unsealed" : "still sealed");
+      LOG.info("share threshold reached; this node is {}", open ? "unsealed" : "still sealed");
     }
     taken++;
     int last = taken;
@@ -185,7 +185,7 @@ public final class ShareEntry {
   private void forget(int last) {
     if (parts != null && taken == last && !parts.shares().entered().isEmpty()) {
       parts.shares().forget();
-      LOG.info("the shares that were entered are forgotten, because too few came");
+      LOG.info("discarded the entered shares, because the threshold was not reached in time");
     }
   }
 
@@ -216,7 +216,7 @@ public final class ShareEntry {
                         .whenComplete(
                             (answer, failure) -> {
                               if (failure != null) {
-                                LOG.warn("{} did not take a share that was entered here", peer);
+                                LOG.warn("{} did not accept a share that was entered here", peer);
                               }
                             })
                         .exceptionally(failure -> ByteString.EMPTY)

@@ -71,13 +71,13 @@ public record ClaimRule(Map<String, String> claims, String principal) {
   /** Notes what is wrong with this rule in the section that it was read from. */
   void check(Section section, String trustDomain) {
     if (claims.isEmpty()) {
-      section.problem("claims", "expected at least one, or every token of the issuer would fit");
+      section.problem("claims", "expected at least one, or every JWT from the issuer would match");
     }
     Set<String> places = new TreeSet<>();
     claims.forEach((name, pattern) -> checkClaim(section, "claims." + name, pattern, places));
     String domain = "spiffe://" + trustDomain + "/";
     if (!principal.startsWith(domain)) {
-      section.problem("principal", "expected an id of the trust domain: " + domain + "…");
+      section.problem("principal", "expected an ID in the trust domain: " + domain + "…");
       return;
     }
     String[] segments = principal.substring(domain.length()).split("/", -1);
@@ -94,7 +94,9 @@ public record ClaimRule(Map<String, String> claims, String principal) {
       } else if (i == 0 && !principal.equals(claims.get("sub"))) {
         section.problem(
             "principal",
-            "expected a fixed word before " + place.group() + ", or a token could name anybody");
+            "expected a fixed word before "
+                + place.group()
+                + ", or a JWT could name any principal");
       }
     }
   }
@@ -106,10 +108,10 @@ public record ClaimRule(Map<String, String> claims, String principal) {
     for (MatchResult place : PLACE.matcher(pattern).results().toList()) {
       String rest = pattern.substring(place.end());
       if (!places.add(place.group())) {
-        section.problem(key, place.group() + " stands twice in the claims");
+        section.problem(key, place.group() + " appears twice in the claims");
       } else if (rest.matches("(?s)(\\{|" + (isPath(place) ? PATH : WORD) + ").*")) {
         section.problem(
-            key, "expected the end, or a sign such as \":\" that ends " + place.group());
+            key, "expected the end, or a delimiter such as \":\" after " + place.group());
       }
     }
   }

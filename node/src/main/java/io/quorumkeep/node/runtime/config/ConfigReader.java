@@ -301,8 +301,7 @@ public final class ConfigReader {
     static void check(NodeConfig config, ConfigSource source) {
       checkMembers(config, source);
       if (config.raft().electionTimeoutMin().compareTo(config.raft().electionTimeoutMax()) >= 0) {
-        source.problem(
-            "raft.electionTimeoutMin", "expected a shorter time than raft.electionTimeoutMax");
+        source.problem("raft.electionTimeoutMin", "expected a value below raft.electionTimeoutMax");
       }
       if (config.limits().maxPendingCommands() < config.limits().maxBatchCommands()) {
         source.problem("limits.maxPendingCommands", "expected at least limits.maxBatchCommands");
@@ -310,7 +309,7 @@ public final class ConfigReader {
       String admin = config.bootstrap().admin();
       String domain = "spiffe://" + config.cluster().trustDomain() + "/";
       if (admin != null && !admin.startsWith(domain)) {
-        source.problem("bootstrap.admin", "expected an id of the trust domain: " + domain + "…");
+        source.problem("bootstrap.admin", "expected an ID in the trust domain: " + domain + "…");
       }
     }
 
@@ -323,10 +322,10 @@ public final class ConfigReader {
       TreeSet<String> addresses = new TreeSet<>();
       for (NodeConfig.Member member : members) {
         if (!names.add(member.node())) {
-          source.problem("members", "two are called " + member.node());
+          source.problem("members", "duplicate name " + member.node());
         }
         if (!addresses.add(member.peerAddress().toString())) {
-          source.problem("members", "two have the peerAddress " + member.peerAddress());
+          source.problem("members", "duplicate peerAddress " + member.peerAddress());
         }
       }
     }

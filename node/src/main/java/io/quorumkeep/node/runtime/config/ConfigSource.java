@@ -78,14 +78,14 @@ final class ConfigSource {
     List<Node> sources = new ArrayList<>(List.of(mapping));
     for (int i = 0; i < sources.size(); i++) {
       if (!(sources.get(i) instanceof MappingNode source)) {
-        problem(path, "expected the name of a mapping behind <<, such as *tls");
+        problem(path, "expected a mapping alias after <<, such as *tls");
         continue;
       }
       Set<String> own = new HashSet<>();
       for (NodeTuple entry : source.getValue()) {
         Node value = entry.getValueNode();
         if (!(entry.getKeyNode() instanceof ScalarNode key)) {
-          problem(path, "expected a text as key in line " + YamlText.line(entry.getKeyNode()));
+          problem(path, "expected a string key in line " + YamlText.line(entry.getKeyNode()));
         } else if (key.getTag().equals(Tag.MERGE)) {
           List<Node> merged = value instanceof SequenceNode list ? list.getValue() : List.of(value);
           // A mapping may contain itself.
@@ -93,7 +93,7 @@ final class ConfigSource {
         } else {
           String name = path.isEmpty() ? key.getValue() : path + "." + key.getValue();
           if (!own.add(key.getValue())) {
-            problem(name, "stands here again, in line " + YamlText.line(key));
+            problem(name, "duplicate key in line " + YamlText.line(key));
           } else if (entries.putIfAbsent(key.getValue(), value) == null
               && origin != Section.Origin.VARIABLE) {
             places.put(name, " (line " + YamlText.line(key) + ")");

@@ -64,7 +64,7 @@ public final class ConfigWriter {
       Files.writeString(file, text(node, operations), StandardOpenOption.CREATE_NEW);
     } catch (FileAlreadyExistsException e) {
       throw new ConfigException(
-          "configuration " + file, List.of("the file exists and is not overwritten"));
+          "configuration " + file, List.of("the file exists and will not be overwritten"));
     } catch (IOException e) {
       throw new ConfigException(
           "configuration " + file, List.of("the file cannot be written: " + e.getMessage()));

@@ -38,7 +38,7 @@ final class EvidenceReader {
     try {
       if (TextPattern.VERIFIER_KEY.pattern().matcher(key).matches()
           && VerifierKey.parse(key).type() != VerifierKey.Type.COSIGNATURE) {
-        section.problem("key", "expected the key of a witness, found that of a cluster");
+        section.problem("key", "expected a witness key, found a cluster key");
       }
     } catch (IllegalArgumentException e) {
       section.problem("key", "" + e.getMessage());

@@ -71,15 +71,16 @@ public record IssuerSettings(
             section.optionalFile("ca"),
             section.optionalFile("tokenFile"));
     if (keys.file() != null && (keys.url() != null || keys.ca() != null)) {
-      section.problem("keysFile", "expected neither keysUrl nor ca beside it");
+      section.problem("keysFile", "cannot be combined with keysUrl or ca");
     }
     if (keys.file() == null
         && keys.url() == null
         && !TextPattern.HTTPS_URL.pattern().matcher(issuer).matches()) {
-      section.problem("issuer", "expected an address with https://, or else keysUrl or keysFile");
+      section.problem("issuer", "expected an https:// URL, or else keysUrl or keysFile");
     }
     if (keys.tokenFile() != null && keys.url() == null) {
-      section.problem("tokenFile", "expected keysUrl too, which alone gets that token");
+      section.problem(
+          "tokenFile", "requires keysUrl, the only URL that the bearer token is sent to");
     }
     List<ClaimRule> rules = section.sections("rules", each -> rule(each, trustDomain));
     if (rules.isEmpty() || rules.size() > MAX_RULES) {

@@ -89,7 +89,7 @@ final class Section implements AutoCloseable {
 
   /** The path of a file that must be there. */
   Path file(String key) {
-    return orMissing(key, "the path of a file", file(key, REQUIRED), source.resolve("."));
+    return orMissing(key, "a file path", file(key, REQUIRED), source.resolve("."));
   }
 
   /** The path of a file, or null if the key is absent. */
@@ -159,13 +159,12 @@ final class Section implements AutoCloseable {
             what + " from " + least + " to " + most,
             text -> {
               if (Literals.isDoubtful(text)) {
-                problem(
-                    key, "write " + text + " without zeros in front, because it could be octal");
+                problem(key, "write " + text + " without leading zeros, because it could be octal");
                 return null;
               }
               long parsed = Literals.whole(text);
               if (parsed < least || parsed > most) {
-                throw new IllegalArgumentException("outside the bounds");
+                throw new IllegalArgumentException("out of range");
               }
               return parsed;
             });

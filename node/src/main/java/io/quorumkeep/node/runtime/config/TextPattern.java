@@ -8,28 +8,27 @@ enum TextPattern {
   NODE_NAME("1 to 63 characters of a-z, 0-9 and \"-\"", "[a-z0-9][a-z0-9-]{0,62}"),
   CLUSTER_NAME("1 to 63 characters of a-z, 0-9, \".\" and \"-\"", "[a-z0-9][a-z0-9.-]{0,62}"),
   CLUSTER_IDS(
-      "the id of a cluster as /readyz shows it, several with commas between",
-      "[0-9a-f-]{36}(,[0-9a-f-]{36}){0,15}"),
+      "comma-separated cluster IDs, as shown by /readyz", "[0-9a-f-]{36}(,[0-9a-f-]{36}){0,15}"),
   TRUST_DOMAIN("a SPIFFE trust domain, such as quorumkeep.local", "[a-z0-9._-]{1,255}"),
   SPIFFE_ID(
-      "a SPIFFE id, such as spiffe://quorumkeep.local/admin",
+      "a SPIFFE ID, such as spiffe://quorumkeep.local/admin",
       "spiffe://[a-z0-9._-]{1,255}(/[a-zA-Z0-9._-]+)+"),
   TOPIC("a Kafka topic of letters, digits, \".\", \"_\" and \"-\"", "[a-zA-Z0-9._-]{1,249}"),
   SERVERS(
-      "host:port, several with commas between",
+      "a comma-separated list of host:port",
       "[a-zA-Z0-9.\\[\\]:_-]+:[0-9]{1,5}(,[a-zA-Z0-9.\\[\\]:_-]+:[0-9]{1,5})*"),
   TOKEN_KEY(
       "1 to 64 characters of letters, digits, \".\", \"_\" and \"-\"", "[a-zA-Z0-9._-]{1,64}"),
   /** Helm makes false of off. */
   // Whoever could answer in its place could repeat an old answer, so other machines need TLS.
   WITNESS_URL(
-      "an address that begins with https://, or with http:// for 127.0.0.1, [::1] or localhost",
+      "a URL that starts with https://, or with http:// for 127.0.0.1, [::1] or localhost",
       "(https://([a-zA-Z0-9.-]+|\\[[0-9a-fA-F:]+])|http://(127\\.0\\.0\\.1|\\[::1]|localhost))"
           + "(:[0-9]{1,5})?(/[a-zA-Z0-9._~/-]*)?"),
   HTTPS_URL(
-      "an address that begins with https://",
+      "a URL that starts with https://",
       "https://([a-zA-Z0-9.-]+|\\[[0-9a-fA-F:]+])(:[0-9]{1,5})?(/[a-zA-Z0-9._~/@=?&-]*)?"),
-  CLAIM("1 to 2048 characters without blanks", "[!-~]{1,2048}"),
+  CLAIM("1 to 2048 characters without spaces", "[!-~]{1,2048}"),
   VERIFIER_KEY("the key that the witness prints, as name+id+base64", "\\S+\\+[0-9a-f]{8}\\+\\S+"),
   ERASURE_SCHEDULE("off or daily", "off|no|false|daily");
 

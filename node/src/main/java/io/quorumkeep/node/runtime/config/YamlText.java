@@ -33,9 +33,9 @@ final class YamlText {
           "found undefined alias",
           "text that begins with * needs quotes",
           "mapping values are not allowed",
-          "no colon can be here; check the indentation, and put text with a colon in quotes",
+          "unexpected colon; check the indentation, and quote strings that contain a colon",
           "expected <block end>",
-          "the indentation fits no line above, or something stands behind a text in quotes",
+          "the indentation matches no line above, or there is text after a quoted string",
           "could not find expected ':'",
           "expected a key, a colon and a space",
           "found unknown escape character",
@@ -80,7 +80,7 @@ final class YamlText {
       throw new IllegalArgumentException(explain(e, clean), e);
     } catch (ReaderException e) {
       throw new IllegalArgumentException(
-          "a character that belongs to no text ("
+          "a non-printable character ("
               + codePoint(e.getCodePoint())
               + ") in line "
               + lineAt(clean, e.getPosition())
@@ -125,7 +125,9 @@ final class YamlText {
         + (line + 1)
         + ": "
         + advice
-        + (unfinished ? ", in what begins in line " + (e.getContextMark().getLine() + 1) : "");
+        + (unfinished
+            ? ", in the element that starts in line " + (e.getContextMark().getLine() + 1)
+            : "");
   }
 
   private static String lineOf(String text, int line) {

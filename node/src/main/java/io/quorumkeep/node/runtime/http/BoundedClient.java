@@ -50,12 +50,12 @@ public final class BoundedClient {
       if (ca == null) {
         return SSLContext.getDefault();
       }
-      TrustManager[] trust = TrustManagers.of(Pem.certificates("the authority of " + server, ca));
+      TrustManager[] trust = TrustManagers.of(Pem.certificates("the CA of " + server, ca));
       SSLContext context = SSLContext.getInstance("TLS");
       context.init(null, trust, null);
       return context;
     } catch (GeneralSecurityException | IOException e) {
-      throw new IllegalStateException("cannot trust the authority of " + server + " in " + ca, e);
+      throw new IllegalStateException("cannot trust the CA of " + server + " in " + ca, e);
     }
   }
 
@@ -100,7 +100,7 @@ public final class BoundedClient {
         if (part.remaining() > bytes.remaining()) {
           onError(
               new IllegalStateException(
-                  "its answer is longer than " + bytes.capacity() + " bytes"));
+                  "its response is longer than " + bytes.capacity() + " bytes"));
           return;
         }
         bytes.put(part);

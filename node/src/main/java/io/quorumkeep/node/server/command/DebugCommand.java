@@ -20,7 +20,7 @@ import picocli.CommandLine.Spec;
 @Command(
     name = "debug",
     mixinStandardHelpOptions = true,
-    description = "Collects what others need to find a fault.")
+    description = "Collects diagnostics for troubleshooting.")
 public final class DebugCommand implements Runnable {
   private static final int WRONG = 1;
 
@@ -28,16 +28,17 @@ public final class DebugCommand implements Runnable {
 
   @Override
   public void run() {
-    throw new ParameterException(spec.commandLine(), "name a command: bundle");
+    throw new ParameterException(spec.commandLine(), "specify a command: bundle");
   }
 
   @Command(
       name = "bundle",
       mixinStandardHelpOptions = true,
       description = {
-        "Writes a zip file with the findings of doctor, the configuration in force, metrics, health"
-            + " and threads of the node on this machine.",
-        "It has no key, no passphrase and no password, but names of hosts, files and members."
+        "Writes a zip file with the doctor findings, effective configuration, metrics, health"
+            + " and thread dump of the local node.",
+        "It contains no keys, passphrases or passwords, but does contain host, file and member"
+            + " names."
       })
   int bundle(
       @Option(
@@ -45,7 +46,7 @@ public final class DebugCommand implements Runnable {
               converter = FileOption.class,
               required = true,
               paramLabel = "FILE",
-              description = "The configuration of the node.")
+              description = "The node's configuration file.")
           Path config,
       @Option(
               names = "--out",

@@ -19,12 +19,12 @@ import picocli.CommandLine.Spec;
     name = "doctor",
     mixinStandardHelpOptions = true,
     description = {
-      "Examines a node on its own machine, whether it runs or not, and says how to repair what is"
-          + " wrong: certificates, disk, memory, ports, names, other members and their clocks.",
-      "Run it as the user of the node, with the same environment."
+      "Diagnoses the local node, running or not, and suggests fixes: certificates, disk,"
+          + " memory, ports, DNS, other members and their clocks.",
+      "Run it as the node's user, with the same environment."
     },
     exitCodeListHeading = "Exit codes:%n",
-    exitCodeList = {"0:nothing must be repaired", "1:something must be repaired"})
+    exitCodeList = {"0:nothing needs repair", "1:something needs repair"})
 public final class DoctorCommand implements Callable<Integer> {
   private static final int SICK = 1;
 
@@ -33,7 +33,7 @@ public final class DoctorCommand implements Callable<Integer> {
       converter = FileOption.class,
       required = true,
       paramLabel = "FILE",
-      description = "The configuration of the node.")
+      description = "The node's configuration file.")
   private Path config = Path.of("node.yaml");
 
   @Spec private CommandSpec spec = CommandSpec.create();

@@ -43,13 +43,13 @@ final class FileOption implements ITypeConverter<Path> {
   /** Why a file could not be used. Java only names the file. */
   static String reason(IOException e) {
     if (e instanceof FileAlreadyExistsException exists) {
-      return exists.getFile() + " exists and is not overwritten";
+      return exists.getFile() + " already exists and will not be overwritten";
     }
     if (e instanceof NoSuchFileException missing) {
-      return "there is no " + missing.getFile() + ", or no directory for it";
+      return "cannot find " + missing.getFile() + " or its directory";
     }
     if (e instanceof AccessDeniedException denied) {
-      return "this user may not use " + denied.getFile();
+      return "permission denied for " + denied.getFile();
     }
     return String.valueOf(e.getMessage());
   }

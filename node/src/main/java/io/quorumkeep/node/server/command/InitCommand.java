@@ -30,7 +30,7 @@ import picocli.CommandLine.Spec;
     name = "init",
     mixinStandardHelpOptions = true,
     description = {
-      "Makes certificates and configurations of a new cluster on this machine, for development.",
+      "Generates certificates and configuration files for a local development cluster.",
       "Existing files are never overwritten. Client certificates can be added later with --client."
     })
 public final class InitCommand implements Callable<Integer> {
@@ -45,7 +45,7 @@ public final class InitCommand implements Callable<Integer> {
       converter = FileOption.class,
       defaultValue = "quorumkeep-dev",
       paramLabel = "DIR",
-      description = "Where to put everything. Default: ${DEFAULT-VALUE}.")
+      description = "The output directory. Default: ${DEFAULT-VALUE}.")
   private Path directory = Path.of("quorumkeep-dev");
 
   @Option(
@@ -59,7 +59,7 @@ public final class InitCommand implements Callable<Integer> {
       names = "--trust-domain",
       defaultValue = "quorumkeep.local",
       paramLabel = "NAME",
-      description = "Of the SPIFFE ids in a new cluster. Default: ${DEFAULT-VALUE}.")
+      description = "The SPIFFE trust domain of a new cluster. Default: ${DEFAULT-VALUE}.")
   private String trustDomain = "quorumkeep.local";
 
   @Option(
@@ -67,8 +67,8 @@ public final class InitCommand implements Callable<Integer> {
       defaultValue = "7443",
       paramLabel = "PORT",
       description =
-          "The first node's client port; its peer port is one more, its operations port two; the"
-              + " next node's are ten more. Default: ${DEFAULT-VALUE}.")
+          "The first node's client port. Its peer port is +1, its operations port +2, and each"
+              + " further node adds 10. Default: ${DEFAULT-VALUE}.")
   private int port = 7443;
 
   @Option(
@@ -76,22 +76,23 @@ public final class InitCommand implements Callable<Integer> {
       defaultValue = "0",
       paramLabel = "N",
       description =
-          "Protects the cluster with an unseal key that N people have shares of, and prints the"
-              + " shares once. Default: a passphrase in a file.")
+          "Protects the cluster with an unseal key split into N shares, and prints the shares"
+              + " once. Default: a passphrase in a file.")
   private int shares;
 
   @Option(
       names = "--threshold",
       defaultValue = "3",
       paramLabel = "K",
-      description = "How many of the shares open the cluster. Default: ${DEFAULT-VALUE}.")
+      description =
+          "How many shares are required to unseal the cluster. Default: ${DEFAULT-VALUE}.")
   private int threshold = 3;
 
   @Option(
       names = "--client",
       paramLabel = "NAME",
       description =
-          "Only adds a client certificate to the cluster in DIR, with the id"
+          "Only adds a client certificate to the cluster in DIR, with the ID"
               + " spiffe://TRUST-DOMAIN/NAME.")
   private List<String> clients = new ArrayList<>();
 
@@ -104,14 +105,14 @@ public final class InitCommand implements Callable<Integer> {
             directory.resolve("pki"),
             new DevelopmentPki(Clock.systemUTC(), AUTHORITY_VALIDITY, LEAF_VALIDITY));
     if (nodes < 1 || nodes > 9) {
-      return refused("--nodes is 1 to 9");
+      return refused("--nodes must be 1 to 9");
     }
     if (shares != 0 && !NewUnsealKey.isPossible(threshold, shares)) {
       return refused(NewUnsealKey.POSSIBLE);
     }
     if (clients.isEmpty() && pki.hasAuthorities()) {
       return refused(
-          directory + " holds a cluster already; choose another --directory, or remove it");
+          directory + " already contains a cluster; choose another --directory, or remove it");
     }
     try {
       if (clients.isEmpty()) {
@@ -160,7 +161,7 @@ public final class InitCommand implements Callable<Integer> {
       pki.addNode(name);
       configurations.write(name, address(i, 2));
     }
-    say("cluster laid out in " + directory + "; start each node with");
+    say("cluster initialized in " + directory + "; start each node with");
     say("  quorumkeep server --config " + directory + "/node-1.yaml");
   }
 

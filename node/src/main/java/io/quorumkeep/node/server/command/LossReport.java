@@ -16,11 +16,11 @@ record LossReport(LostRecords lost, RestoreEntry.Result result, Consumer<String>
     Long count = restore.lostRecords();
     if (count == null) {
       say.accept(
-          "warning: what happened after "
+          "warning: everything after "
               + restore.stateAt()
-              + " is lost, and no trail or witness tells what that was. Revoked grants and"
-              + " credentials, and suspended or compromised keys, may work again. Name the"
-              + " old audit trail with --trail, or say --hold.");
+              + " is lost, and no trail or witness shows what happened. Revoked grants and"
+              + " credentials, and suspended or compromised keys, may work again. Pass the old"
+              + " audit trail with --trail, or use --hold.");
     } else if (count == 0) {
       say.accept("No audit record is known after number " + (restore.sequence() - 1) + ".");
     } else {
@@ -40,9 +40,9 @@ record LossReport(LostRecords lost, RestoreEntry.Result result, Consumer<String>
         .forEach(
             (key, version) ->
                 say.accept("lost rotation: " + key + " had reached version " + version));
-    list("repeated: ", Repetition.REPEATED);
-    list("lost, and not repeated because it forbids nothing: ", Repetition.LOST);
-    list("warning: could not be repeated: ", Repetition.FAILED);
+    list("reapplied: ", Repetition.REPEATED);
+    list("lost, and not reapplied because it is not a restriction: ", Repetition.LOST);
+    list("warning: could not be reapplied: ", Repetition.FAILED);
     for (Deadline due : result.postponed()) {
       say.accept(
           "destruction postponed to "
@@ -53,14 +53,14 @@ record LossReport(LostRecords lost, RestoreEntry.Result result, Consumer<String>
     say.accept(
         "The next rotation of each key skips "
             + restore.skippedVersions()
-            + " version numbers, which the old cluster may have given out.");
+            + " version numbers, which the old cluster may have used.");
     if (result.sealed()) {
       say.accept("The cluster is sealed by command, until 'quorumkeep cluster lift-seal'.");
     }
     if (restore.held()) {
       say.accept(
-          "The cluster refuses uses of keys. Repeat the revocations that are missing,"
-              + " then run 'quorumkeep cluster accept-loss'.");
+          "The cluster refuses uses of keys. Reapply the missing revocations, then run"
+              + " 'quorumkeep cluster accept-loss'.");
     }
   }
 

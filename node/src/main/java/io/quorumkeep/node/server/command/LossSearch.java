@@ -80,12 +80,12 @@ final class LossSearch {
         }
       }
       if (records > 0 && !isOfFormerCluster && lost.replayed() == 0) {
-        throw new IllegalArgumentException("it is not of the cluster " + facts.clusterId());
+        throw new IllegalArgumentException(
+            "it does not belong to the cluster " + facts.clusterId());
       }
     } catch (IllegalArgumentException e) {
       throw new IllegalArgumentException(
-          "cannot use --trail. Name the old cluster's trail, or leave it out and say" + " --hold",
-          e);
+          "cannot use --trail. Pass the old cluster's trail, or omit it and use --hold", e);
     }
     return lost;
   }
@@ -119,7 +119,7 @@ final class LossSearch {
             take(record);
             return true;
           })) {
-        say.accept("warning: " + file + " is cut off or damaged after record " + last);
+        say.accept("warning: " + file + " is truncated or damaged after record " + last);
         lost.reached(last + 1);
       }
     }
@@ -196,7 +196,7 @@ final class LossSearch {
             .filter(witness.key()::isNamedBy)
             .noneMatch(line -> witness.key().verifiesEd25519(note.text(), line.signature()))) {
       throw new IllegalArgumentException(
-          "its checkpoint is not of this cluster, or not signed with the configured key");
+          "its checkpoint is not from this cluster, or not signed with the configured key");
     }
     say.accept("the witness " + witness.key().name() + " has seen audit record " + held.sequence());
     lost.witnessed(new ChainHead(held.sequence(), held.chainHead()));

@@ -57,9 +57,9 @@ final class NewCluster implements AutoCloseable {
   static NewCluster in(NodeConfig config, Entropy entropy) {
     if (config.members().size() != 1) {
       throw new StartRefusedException(
-          "the new cluster begins with one member: leave only "
+          "the new cluster starts with one member: leave only "
               + config.node()
-              + " in members. The others join it later, with empty disks");
+              + " in members. The others join later, with empty disks");
     }
     Path data = NodeSettings.privateDirectory(config.dataDirectory());
     List<Path> there = children(data);
@@ -67,9 +67,9 @@ final class NewCluster implements AutoCloseable {
       throw new StartRefusedException(
           "the data directory "
               + data
-              + " is not empty: it holds "
+              + " is not empty: it contains "
               + there.get(0).getFileName()
-              + ". Name an empty one as dataDirectory");
+              + ". Set dataDirectory to an empty one");
     }
     return new NewCluster(config, entropy, data);
   }

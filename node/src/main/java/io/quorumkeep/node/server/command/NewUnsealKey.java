@@ -31,7 +31,8 @@ import org.jspecify.annotations.Nullable;
  * @param old a key that is to be divided anew, with enough of its shares; null to make another one
  */
 record NewUnsealKey(int threshold, int shares, @Nullable SharesSeal old) {
-  static final String POSSIBLE = "--shares is 2 to 255, and --threshold 2 to the number of shares";
+  static final String POSSIBLE =
+      "--shares must be 2 to 255, and --threshold 2 to the number of shares";
 
   private static final int LINE = 64;
 
@@ -64,8 +65,8 @@ record NewUnsealKey(int threshold, int shares, @Nullable SharesSeal old) {
     out.println(
         "Any "
             + threshold
-            + " of these shares open the cluster. Give each to another person. They are not shown"
-            + " again, and nobody can make them anew.");
+            + " of these shares unseal the cluster. Give each to a different person. They are"
+            + " not shown again and cannot be regenerated.");
     out.flush();
   }
 
@@ -101,7 +102,7 @@ record NewUnsealKey(int threshold, int shares, @Nullable SharesSeal old) {
     }
     files.forEach(each -> out.println("wrote " + each));
     out.println(
-        "Any " + threshold + " of these shares open the cluster. Send each file to its owner.");
+        "Any " + threshold + " of these shares unseal the cluster. Send each file to its owner.");
     out.flush();
   }
 

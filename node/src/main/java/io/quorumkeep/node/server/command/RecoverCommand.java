@@ -32,10 +32,11 @@ import picocli.CommandLine.Option;
     name = "recover",
     mixinStandardHelpOptions = true,
     description = {
-      "For a cluster that lost the disks of most members for good. Makes the first member of a new"
-          + " cluster from the data directory of a member that is left, which must be stopped.",
-      "The directory stays as it is. If you can start most members again, do that instead:"
-          + " see docs/operations/backup.md."
+      "Recovers from the permanent loss of a majority of the members' disks. Creates the first"
+          + " member of a new cluster from the data directory of a surviving member, which must"
+          + " be stopped.",
+      "That directory is not modified. If you can restart a majority of the members, do that"
+          + " instead: see docs/operations/backup.md."
     })
 public final class RecoverCommand implements Callable<Integer> {
   private static final String OPERATION = "RECOVER_CLUSTER";
@@ -48,7 +49,7 @@ public final class RecoverCommand implements Callable<Integer> {
       converter = FileOption.class,
       required = true,
       paramLabel = "DIR",
-      description = "The data directory of the member that is left.")
+      description = "The data directory of the surviving member.")
   private Path from = Path.of("data");
 
   @Option(
@@ -58,7 +59,9 @@ public final class RecoverCommand implements Callable<Integer> {
       description = "A file with a share of the unseal key, if the cluster has one.")
   private List<Path> shares = List.of();
 
-  @Option(names = "--yes", description = "Begin the new cluster. Without it, nothing is changed.")
+  @Option(
+      names = "--yes",
+      description = "Create the new cluster. Without this flag, nothing is changed.")
   private boolean confirmed;
 
   @Override
@@ -70,12 +73,12 @@ public final class RecoverCommand implements Callable<Integer> {
     RaftSettings raft = NodeSettings.raftSettings(config);
     if (Files.exists(from.resolve("raft/log").resolve(raft.clusterId().toString()))) {
       throw new StartRefusedException(
-          "the new cluster needs another cluster.name than "
+          "the new cluster needs a cluster.name other than "
               + config.cluster().name()
-              + ", so that members of the old one and of the new one refuse each other");
+              + ", so that old and new members reject each other");
     }
     if (!Files.exists(from.resolve("store"))) {
-      throw new StartRefusedException(from + " is no data directory of a node");
+      throw new StartRefusedException(from + " is not a node's data directory");
     }
     SystemEntropy entropy = new SystemEntropy();
     // Stays open to the end, so that the old node cannot start meanwhile.
@@ -88,7 +91,7 @@ public final class RecoverCommand implements Callable<Integer> {
       tellWhereItEnds(facts);
       if (!confirmed) {
         options.begin(config, cluster, OPERATION, lastTime(facts), null);
-        options.say("Nothing was changed. Say --yes to begin the new cluster.");
+        options.say("Nothing was changed. Add --yes to create the new cluster.");
         return;
       }
       try (EpochSecrets secrets = secrets(config, entropy)) {
@@ -104,9 +107,9 @@ public final class RecoverCommand implements Callable<Integer> {
 
   private void tellWhereItEnds(ClusterFacts facts) {
     options.say(
-        "The last entry that this member has is number "
+        "This member's last log entry is number "
             + facts.appliedIndex()
-            + ", of "
+            + ", from "
             + facts.logTime()
             + ". The last audit record is number "
             + facts.auditHead().sequence()
@@ -127,7 +130,7 @@ public final class RecoverCommand implements Callable<Integer> {
                 throw new StartRefusedException(
                     "this member lacks the secret of epoch "
                         + epoch
-                        + ", so keys could not be opened: try with another member");
+                        + ", so keys could not be unwrapped: try another member");
               }
               if (!needed) {
                 secrets.remove(epoch);
@@ -153,7 +156,7 @@ public final class RecoverCommand implements Callable<Integer> {
       for (Path share : shares) {
         if (people == null) {
           throw new UnsealException(
-              "the configuration has no seal.unsealKey, so it takes no share");
+              "the configuration has no seal.unsealKey, so shares cannot be used");
         }
         people.enter(FileOption.read(share, MAX_SHARE_BYTES));
       }

@@ -24,8 +24,8 @@ import picocli.CommandLine.Option;
     name = "restore",
     mixinStandardHelpOptions = true,
     description = {
-      "Makes the first member of a new cluster from a backup, in its empty data directory.",
-      "The new cluster has another id, and never talks to members of the old one: see"
+      "Restores a backup into the empty data directory of the first member of a new cluster.",
+      "The new cluster has a new ID and never talks to members of the old one: see"
           + " docs/operations/backup.md."
     })
 public final class RestoreCommand implements Callable<Integer> {
@@ -46,7 +46,8 @@ public final class RestoreCommand implements Callable<Integer> {
       converter = FileOption.class,
       required = true,
       paramLabel = "FILE",
-      description = "What 'quorumkeep backup unlock' writes for this backup: a file, a pipe or -.")
+      description =
+          "The output of 'quorumkeep backup unlock' for this backup: a file, a pipe or -.")
   private Path keyFile = Path.of("key");
 
   @Override
@@ -89,9 +90,9 @@ public final class RestoreCommand implements Callable<Integer> {
     }
     if (backup.cluster().equals(config.cluster().fullName())) {
       throw new BackupException(
-          "the new cluster needs another cluster.name than "
+          "the new cluster needs a cluster.name other than "
               + config.cluster().name()
-              + ", so that members of the old one and of the new one refuse each other");
+              + ", so that old and new members reject each other");
     }
   }
 }

@@ -18,12 +18,13 @@ import picocli.CommandLine.Spec;
 @Command(
     name = "server",
     mixinStandardHelpOptions = true,
-    description = "Runs a node until it gets SIGTERM. Health is on the operations plane.",
+    description =
+        "Runs a node until it receives SIGTERM. Health endpoints are on the operations port.",
     exitCodeListHeading = "Exit codes:%n",
     exitCodeList = {
-      "0:stopped as asked",
-      "1:the configuration or something it names is wrong; nothing was started",
-      "70:the node could no longer be a faithful replica, and halted"
+      "0:stopped on request",
+      "1:the configuration or something it refers to is invalid; nothing was started",
+      "70:the node halted because it could no longer be a consistent replica"
     })
 public final class ServerCommand implements Callable<Integer> {
   private static final int WRONG = 1;

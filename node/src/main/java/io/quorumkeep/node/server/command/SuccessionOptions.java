@@ -43,19 +43,21 @@ final class SuccessionOptions {
   @Option(
       names = "--by",
       paramLabel = "NAME",
-      description = "Who does this, for the audit record. Default: the user of this machine.")
+      description = "The operator's name, for the audit record. Default: the current OS user.")
   private String person = System.getProperty("user.name", "");
 
-  @Option(names = "--reason", paramLabel = "TEXT", description = "Why, for the audit record.")
+  @Option(
+      names = "--reason",
+      paramLabel = "TEXT",
+      description = "The reason, for the audit record.")
   private String reason = "";
 
   @Option(
       names = "--trail",
       paramLabel = "FILE|DIR|kafka:TOPIC",
       description =
-          "The audit trail of the old cluster, from which lost restrictions are"
-              + " repeated. May be given several times. Default: the configured topic or"
-              + " file, if it has that trail.")
+          "The old cluster's audit trail, from which lost restrictions are reapplied. May be"
+              + " repeated. Default: the configured topic or file, if it has that trail.")
   private List<String> trails = new ArrayList<>();
 
   @Option(
@@ -75,7 +77,7 @@ final class SuccessionOptions {
   /** Works, and says on one line for each cause why that cannot be done. */
   int run(Work work) {
     if (person.length() > MAX_TEXT || reason.length() > MAX_TEXT) {
-      say("error: --by and --reason have at most " + MAX_TEXT + " characters");
+      say("error: --by and --reason may have at most " + MAX_TEXT + " characters");
       return WRONG;
     }
     try {
@@ -84,7 +86,7 @@ final class SuccessionOptions {
     } catch (ConfigException | BackupException e) {
       say("error: " + e.getMessage());
     } catch (IOException | RuntimeException e) {
-      LoggerFactory.getLogger(SuccessionOptions.class).debug("the new cluster did not begin", e);
+      LoggerFactory.getLogger(SuccessionOptions.class).debug("the new cluster was not created", e);
       for (Throwable cause = e; cause != null; cause = cause.getCause()) {
         say("error: " + cause.getMessage());
       }

@@ -23,9 +23,9 @@ import picocli.CommandLine.Spec;
     name = "unseal-key",
     mixinStandardHelpOptions = true,
     description = {
-      "Makes an unseal key, and prints the shares of it once, or encrypts them for their owners.",
-      "Name the file as seal.unsealKey in the configuration of each node, and restart one node"
-          + " after the other: see docs/operations/root-of-trust.md."
+      "Generates an unseal key and prints its shares once, or encrypts them for their owners.",
+      "Set seal.unsealKey to the file on each node, then do a rolling restart: see"
+          + " docs/operations/root-of-trust.md."
     })
 public final class UnsealKeyCommand implements Callable<Integer> {
   private static final int WRONG = 1;
@@ -36,7 +36,7 @@ public final class UnsealKeyCommand implements Callable<Integer> {
       converter = FileOption.class,
       required = true,
       paramLabel = "FILE",
-      description = "Where to put the public half, which is no secret.")
+      description = "The output file for the public key, which is not secret.")
   private Path out = Path.of("unseal-key.pem");
 
   @Option(
@@ -50,7 +50,8 @@ public final class UnsealKeyCommand implements Callable<Integer> {
       names = "--threshold",
       defaultValue = "3",
       paramLabel = "K",
-      description = "How many of the shares open the cluster. Default: ${DEFAULT-VALUE}.")
+      description =
+          "How many shares are required to unseal the cluster. Default: ${DEFAULT-VALUE}.")
   private int threshold = 3;
 
   @Option(
@@ -58,8 +59,9 @@ public final class UnsealKeyCommand implements Callable<Integer> {
       converter = FileOption.class,
       paramLabel = "CERTIFICATE",
       description = {
-        "Encrypts a share for the owner of this certificate, and writes it to a file beside --out.",
-        "Name it once for each person, in place of --shares. Nothing is printed then."
+        "Encrypts a share for the owner of this certificate and writes it to a file next to"
+            + " --out.",
+        "Repeat for each person, instead of --shares. The shares are then not printed."
       })
   private List<Path> people = List.of();
 
@@ -68,8 +70,9 @@ public final class UnsealKeyCommand implements Callable<Integer> {
       converter = FileOption.class,
       paramLabel = "FILE",
       description = {
-        "Divides this unseal key anew instead of making another one. Needs enough of its shares.",
-        "The old shares stay valid, but do not fit together with the new ones."
+        "Splits this unseal key into new shares instead of generating a key. Needs a threshold"
+            + " of its shares.",
+        "The old shares stay valid, but cannot be combined with the new ones."
       })
   private @Nullable Path old;
 
@@ -77,7 +80,7 @@ public final class UnsealKeyCommand implements Callable<Integer> {
       names = "--share",
       converter = FileOption.class,
       paramLabel = "FILE",
-      description = "A file with a share of the key to --renew. Name as many as open it.")
+      description = "A file with a share of the key to --renew. Repeat to reach the threshold.")
   private List<Path> oldShares = List.of();
 
   @Spec private CommandSpec spec = CommandSpec.create();
@@ -85,7 +88,7 @@ public final class UnsealKeyCommand implements Callable<Integer> {
   @Override
   public Integer call() {
     if (FileOption.isStandard(out)) {
-      return refused("--out takes a file, because standard output has the shares");
+      return refused("--out must be a file, because the shares go to standard output");
     }
     int count = people.isEmpty() ? shares : people.size();
     if (!NewUnsealKey.isPossible(threshold, count)) {
@@ -120,9 +123,7 @@ public final class UnsealKeyCommand implements Callable<Integer> {
     }
     if (!seal.isComplete()) {
       throw new UnsealException(
-          "there are too few shares: name "
-              + seal.key().threshold()
-              + " different ones with --share");
+          "too few shares: pass " + seal.key().threshold() + " different ones with --share");
     }
     return seal;
   }

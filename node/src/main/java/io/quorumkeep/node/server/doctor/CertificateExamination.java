@@ -16,7 +16,7 @@ import java.util.Locale;
 /** The certificates of both planes: whether they can be read, fit together, last and name hosts. */
 record CertificateExamination(NodeConfig config, Instant now) implements Doctor.Examination {
   private static final String RENEW =
-      "put a renewed certificate and its key in place; the node takes them without a restart";
+      "install a renewed certificate and its key; the node reloads them without a restart";
 
   @Override
   public List<Finding> findings() {
@@ -43,7 +43,9 @@ record CertificateExamination(NodeConfig config, Instant now) implements Doctor.
     } catch (IllegalArgumentException e) {
       return List.of(
           Finding.broken(
-              plane, String.valueOf(e.getMessage()), "see docs/reference/configuration.md#certificates"));
+              plane,
+              String.valueOf(e.getMessage()),
+              "see docs/reference/configuration.md#certificates"));
     }
     List<Finding> findings = new ArrayList<>();
     findings.add(life(plane, "certificate", identity.certificate(), RENEW));
@@ -51,7 +53,7 @@ record CertificateExamination(NodeConfig config, Instant now) implements Doctor.
       findings.add(
           life(
               plane,
-              "authority " + authority.getSubjectX500Principal(),
+              "CA " + authority.getSubjectX500Principal(),
               authority,
               "add its successor to the file first; see docs/operations/operations.md#certificates"));
     }
@@ -59,7 +61,7 @@ record CertificateExamination(NodeConfig config, Instant now) implements Doctor.
       findings.add(
           Finding.broken(
               plane,
-              "the certificate does not name " + host + ", by which others reach this node",
+              "the certificate does not name " + host + ", which others use to reach this node",
               "issue it with that subject alternative name"));
     }
     return findings;
@@ -71,16 +73,16 @@ record CertificateExamination(NodeConfig config, Instant now) implements Doctor.
     Instant end = certificate.getNotAfter().toInstant();
     Duration life = Duration.between(begin, end);
     Duration left = Duration.between(now, end);
-    String text = what + " ends at " + end;
+    String text = what + " expires at " + end;
     if (now.isBefore(begin)) {
       return Finding.broken(
-          plane, what + " is valid only from " + begin, "set the clock right, or wait");
+          plane, what + " is not valid before " + begin, "correct the clock, or wait");
     }
     if (left.isNegative()) {
-      return Finding.broken(plane, what + " ended at " + end, repair);
+      return Finding.broken(plane, what + " expired at " + end, repair);
     }
     if (left.compareTo(life.dividedBy(10)) < 0) {
-      return Finding.broken(plane, text + ", after nine tenths of its life", repair);
+      return Finding.broken(plane, text + ", and 90% of its lifetime has passed", repair);
     }
     return left.compareTo(life.dividedBy(4)) < 0
         ? Finding.notice(plane, text + ", which is soon", repair)

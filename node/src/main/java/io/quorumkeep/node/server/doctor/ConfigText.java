@@ -49,7 +49,7 @@ final class ConfigText {
       Object value = part.getAccessor().invoke(group);
       return value == null ? "(none)" : value;
     } catch (IllegalAccessException | InvocationTargetException e) {
-      throw new IllegalStateException("a record does not show its " + part.getName(), e);
+      throw new IllegalStateException("cannot read the record component " + part.getName(), e);
     }
   }
 }

@@ -42,7 +42,7 @@ public final class DebugBundle {
     StringBuilder findings = new StringBuilder();
     boolean well =
         Doctor.examine(config, version, finding -> findings.append(finding.line()).append('\n'));
-    findings.append(well ? "nothing must be repaired\n" : "something must be repaired\n");
+    findings.append(well ? "nothing needs repair\n" : "something needs repair\n");
     Map<String, String> parts = new LinkedHashMap<>();
     parts.put("doctor.txt", findings.toString());
     parts.put("versions.txt", versions(version));

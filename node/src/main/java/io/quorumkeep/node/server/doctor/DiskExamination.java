@@ -36,7 +36,7 @@ record DiskExamination(Path data, boolean nonDurableAllowed) implements Doctor.E
       return List.of(
           Finding.notice(
               "disk",
-              data + " does not exist yet; it is made at the first start",
+              data + " does not exist yet; it is created on first start",
               "none is needed"));
     }
     List<Finding> findings = new ArrayList<>();
@@ -49,7 +49,7 @@ record DiskExamination(Path data, boolean nonDurableAllowed) implements Doctor.E
           Finding.broken(
               "disk",
               "cannot write in " + data + ": " + e,
-              "run this as the user of the node, and see whether the disk is well"));
+              "run this as the node's user, and check the health of the disk"));
     }
     return findings;
   }
@@ -72,11 +72,11 @@ record DiskExamination(Path data, boolean nonDurableAllowed) implements Doctor.E
     String text =
         String.format(
             Locale.ROOT,
-            "a durable write takes %.1f ms, and the slowest of %d took %.1f ms",
+            "an fsync takes %.1f ms, and the slowest of %d took %.1f ms",
             usual,
             WRITES,
             millis[WRITES - 1]);
-    String repair = "use a faster disk, and share it with nobody";
+    String repair = "use a faster, dedicated disk";
     if (usual > USELESS_MILLIS) {
       return Finding.broken("disk", text, repair);
     }
@@ -86,7 +86,7 @@ record DiskExamination(Path data, boolean nonDurableAllowed) implements Doctor.E
   private Finding space() throws IOException {
     long free = Files.getFileStore(data).getUsableSpace();
     String text = (free >> 20) + " MiB are free";
-    String repair = "make room, or use a larger disk";
+    String repair = "free up space, or use a larger disk";
     if (free < LEAST_FREE_BYTES) {
       return Finding.broken("disk", text + ", and the log needs 256", repair);
     }
@@ -98,7 +98,7 @@ record DiskExamination(Path data, boolean nonDurableAllowed) implements Doctor.E
   private Finding durability() {
     String complaint = DurableDirectories.complaint(data);
     if (complaint == null) {
-      return Finding.good("disk", "what is written stays");
+      return Finding.good("disk", "writes are durable");
     }
     String repair = "put the data directory on a disk";
     return nonDurableAllowed

@@ -18,16 +18,17 @@ record IssuerExamination(List<IssuerSettings> issuers) implements Doctor.Examina
     try {
       int count = new KeySource(issuer).read().count();
       return count > 0
-          ? Finding.good(subject, "keys that may sign tokens: " + count)
+          ? Finding.good(subject, "JWT signing keys: " + count)
           : Finding.broken(
               subject,
-              "it has no key that may sign tokens",
-              "let it sign with RSA of at least 2048 bits, or with P-256, P-384 or P-521");
+              "it has no usable JWT signing key",
+              "configure it to sign with RSA of at least 2048 bits, or with P-256, P-384 or"
+                  + " P-521");
     } catch (IOException e) {
       return Finding.broken(
           subject,
           String.valueOf(e.getMessage()),
-          "see that the issuer runs, and check its address and its ca under issuers");
+          "make sure that the issuer is running, and check its URL and ca under issuers");
     }
   }
 }

@@ -57,7 +57,9 @@ record MemberExamination(NodeConfig config, boolean running) implements Doctor.E
       InetAddress unused = InetAddress.getByName(host);
     } catch (UnknownHostException e) {
       return Finding.broken(
-          member.node(), "the name " + host + " leads nowhere", "correct it, or the DNS");
+          member.node(),
+          "the name " + host + " does not resolve",
+          "correct the name or its DNS record");
     }
     long asked;
     ByteString answer;
@@ -67,9 +69,9 @@ record MemberExamination(NodeConfig config, boolean running) implements Doctor.E
       asked = System.nanoTime();
       answer = ask(member, client);
     } catch (CompletionException e) {
-      String text = "no answer from " + member.peerAddress() + ": " + reason(e);
+      String text = "no response from " + member.peerAddress() + ": " + reason(e);
       String repair =
-          "start it if it is down; else let this node reach that port, and run doctor there";
+          "start it if it is down; otherwise open that port to this node, and run doctor there";
       // Somebody has to be started first.
       return running
           ? Finding.broken(member.node(), text, repair)
@@ -92,8 +94,8 @@ record MemberExamination(NodeConfig config, boolean running) implements Doctor.E
   private Finding clock(String member, Duration ahead) {
     Duration bound = config.raft().maxClockOffset();
     String side = ahead.isNegative() ? " ms behind" : " ms ahead";
-    String text = "answers; the clock here is " + ahead.abs().toMillis() + side;
-    String repair = "set both clocks with NTP";
+    String text = "responds; the local clock is " + ahead.abs().toMillis() + side;
+    String repair = "synchronize both clocks with NTP";
     if (ahead.abs().compareTo(bound) > 0) {
       return Finding.broken(member, text + ", which is too much", repair);
     }

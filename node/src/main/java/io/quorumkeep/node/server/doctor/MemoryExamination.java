@@ -34,9 +34,9 @@ record MemoryExamination(NodeConfig.Store store) implements Doctor.Examination {
   private Finding memory(long limit) {
     long row = Math.min(store.rowCacheBytes(), HEAP_BYTES / 2);
     long needed = HEAP_BYTES + store.blockCacheBytes() + row + OTHER_BYTES;
-    String text = (limit >> 20) + " MiB are there, and a node needs at least " + (needed >> 20);
+    String text = (limit >> 20) + " MiB are available, and a node needs at least " + (needed >> 20);
     return limit < needed
-        ? Finding.broken("memory", text, "raise the limit, or make store.blockCacheBytes smaller")
+        ? Finding.broken("memory", text, "raise the limit, or reduce store.blockCacheBytes")
         : Finding.good("memory", text);
   }
 

@@ -32,7 +32,8 @@ record PortExamination(NodeConfig config, boolean running) implements Doctor.Exa
       return Finding.broken(
           subject,
           "cannot listen on " + listen + ": " + e.getMessage(),
-          "end the process that has the port ('ss -ltnp' shows it), or choose another port");
+          "stop the process that is using the port ('ss -ltnp' shows it), or choose another"
+              + " port");
     }
   }
 }

@@ -38,7 +38,8 @@ record RunningNode(String metrics, String readiness) {
   List<Finding> findings(String installed) {
     Matcher version = VERSION.matcher(metrics);
     if (!version.find()) {
-      return List.of(Finding.notice("node", "it does not run", "start it, if it should"));
+      return List.of(
+          Finding.notice("node", "it is not running", "start it if it should be running"));
     }
     List<Finding> findings = new ArrayList<>();
     findings.add(
@@ -46,7 +47,7 @@ record RunningNode(String metrics, String readiness) {
             ? Finding.good("node", "runs version " + installed)
             : Finding.notice(
                 "node",
-                "runs version " + version.group(1) + ", and " + installed + " is installed",
+                "runs version " + version.group(1) + ", but " + installed + " is installed",
                 "restart it to finish the upgrade"));
     for (String line : readiness.lines().toList()) {
       String repair = "docs/reference/metrics.md#health says what to do";

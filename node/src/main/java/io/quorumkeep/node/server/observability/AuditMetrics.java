@@ -42,7 +42,7 @@ public final class AuditMetrics implements PublisherListener {
             .register(registry);
     this.failures =
         Counter.builder("quorumkeep.audit.publish.failures")
-            .description("Attempts to publish audit records that failed")
+            .description("Failed attempts to publish audit records")
             .register(registry);
     Gauge.builder("quorumkeep.audit.outbox.records", this::outboxRecords)
         .description("Audit records committed and not yet published")
@@ -78,14 +78,15 @@ public final class AuditMetrics implements PublisherListener {
 
   @Override
   public void failed(SinkException failure, int attempt) {
-    publisherProblem = "audit records wait, attempt " + attempt + ": " + failure.getMessage();
+    publisherProblem =
+        "audit records are waiting, attempt " + attempt + ": " + failure.getMessage();
     failures.increment();
   }
 
   @Override
   public void halted(RuntimeException cause) {
-    String what = cause instanceof SinkException ? cause.getMessage() : "see the log of this node";
-    publisherProblem = "audit records wait until somebody acts: " + what;
+    String what = cause instanceof SinkException ? cause.getMessage() : "see this node's log";
+    publisherProblem = "audit records are waiting until an operator intervenes: " + what;
     failures.increment();
   }
 
@@ -107,7 +108,7 @@ public final class AuditMetrics implements PublisherListener {
   private String problem() {
     long waiting = outboxRecords();
     return waiting > outboxMaxRecords
-        ? waiting + " audit records wait and requests are refused. " + publisherProblem
+        ? waiting + " audit records are waiting and requests are refused. " + publisherProblem
         : publisherProblem;
   }
 }

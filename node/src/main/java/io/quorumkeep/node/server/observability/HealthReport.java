@@ -43,8 +43,8 @@ record HealthReport(boolean healthy, String text) {
     try {
       return check.problem().get();
     } catch (RuntimeException e) {
-      LOG.warn("The health check {} broke", check.name(), e);
-      return "the check itself broke with " + e.getClass().getSimpleName();
+      LOG.warn("The health check {} threw an exception", check.name(), e);
+      return "the check itself failed with " + e.getClass().getSimpleName();
     }
   }
 }

@@ -65,8 +65,8 @@ public final class LogGuard extends TurboFilter {
   public static LogGuard install() {
     if (!(LoggerFactory.getILoggerFactory() instanceof LoggerContext context)) {
       throw new IllegalStateException(
-          "a node logs by Logback only, where it keeps keys out of the log:"
-              + " remove the other SLF4J provider from the class path");
+          "a node requires Logback to keep keys out of its log: remove the other SLF4J provider"
+              + " from the class path");
     }
     SLF4JBridgeHandler.removeHandlersForRootLogger();
     SLF4JBridgeHandler.install();
@@ -124,7 +124,7 @@ public final class LogGuard extends TurboFilter {
     over.forEach(
         (which, count) -> {
           if (count > LINES_PER_MINUTE) {
-            own.warn("{} {} were left out within a minute", count - LINES_PER_MINUTE, which);
+            own.warn("{} {} were suppressed within a minute", count - LINES_PER_MINUTE, which);
           }
         });
     return written <= LINES_PER_MINUTE;

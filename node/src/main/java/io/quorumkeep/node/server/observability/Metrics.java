@@ -55,7 +55,7 @@ public final class Metrics implements AutoCloseable {
     requests = new RequestMetrics(registry);
     batches = new BatchMetrics(registry);
     Gauge.builder("quorumkeep.build.info", () -> 1)
-        .description("Always 1; the labels say what runs")
+        .description("Always 1; the labels identify the build")
         .tag("version", version)
         .tag("java", Runtime.version().toString())
         .register(registry);
@@ -88,7 +88,7 @@ public final class Metrics implements AutoCloseable {
         () -> status.get().members().size());
     FunctionCounter.builder(
             "quorumkeep.raft.leader.changes", status, now -> now.get().term() - firstTerm)
-        .description("Times that this node saw another leader than before")
+        .description("Leader changes seen by this node")
         .register(registry);
   }
 
@@ -116,16 +116,16 @@ public final class Metrics implements AutoCloseable {
     erasureGauge(
         epochs,
         "quorumkeep.erasure.phase",
-        "0 if no erasure is under way, 1 distributing, 2 rewrapping, 3 purging",
+        "0 if no erasure is in progress, 1 distributing, 2 rewrapping, 3 purging",
         run -> run.phase().number());
     gauge(
         "quorumkeep.erasure.remaining",
-        "Materials that the erasure under way is yet to wrap anew",
+        "Key versions that the current erasure has yet to rewrap",
         () -> epochs.get().remaining());
     erasureGauge(
         epochs,
         "quorumkeep.erasure.members.to.attest",
-        "Members that have not attested to the erasure under way",
+        "Members that have not attested to the erasure in progress",
         run -> run.members().size() - run.attestations().size());
     gauge(
         "quorumkeep.erasure.destroyed.versions",
@@ -167,7 +167,7 @@ public final class Metrics implements AutoCloseable {
   /** Shows how much was not logged. To be called once. */
   public void watchLog(LogGuard guard) {
     FunctionCounter.builder("quorumkeep.log.lines.left.out", guard, LogGuard::leftOut)
-        .description("Lines not logged because their logger had written enough within a minute")
+        .description("Log lines suppressed by the per-minute rate limit of their logger")
         .register(registry);
   }
 
@@ -184,7 +184,7 @@ public final class Metrics implements AutoCloseable {
   /** Shows whether the keys of an issuer of tokens can be read. To be called once for each. */
   public void watchIssuer(String name, Supplier<Duration> ageOfKeys) {
     Gauge.builder("quorumkeep.issuer.keys.age", () -> ageOfKeys.get().toSeconds())
-        .description("How long ago this node last read the keys of an issuer of tokens")
+        .description("Time since this node last fetched the JWKS of an issuer")
         .baseUnit("seconds")
         .tag("issuer", name)
         .strongReference(true)
@@ -241,13 +241,13 @@ public final class Metrics implements AutoCloseable {
   /** Shows how full the disk of the data directory is. To be called once. */
   public void watchDisk(Path directory) {
     File data = directory.toFile();
-    gauge("quorumkeep.disk.free.bytes", "What the node may still write", data::getUsableSpace);
+    gauge("quorumkeep.disk.free.bytes", "Disk space available to the node", data::getUsableSpace);
     gauge("quorumkeep.disk.size.bytes", "The size of the disk", data::getTotalSpace);
   }
 
   private void watchEnd(String use, DoubleSupplier seconds) {
     Gauge.builder("quorumkeep.cert.expiry.timestamp", seconds::getAsDouble)
-        .description("When a certificate that this node uses ends, as a Unix time")
+        .description("When a certificate that this node uses expires, as a Unix time")
         .baseUnit("seconds")
         .tag("use", use)
         .strongReference(true)

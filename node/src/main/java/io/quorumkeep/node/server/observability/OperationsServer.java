@@ -138,6 +138,6 @@ public final class OperationsServer implements AutoCloseable {
         () ->
             ManagementFactory.getThreadMXBean().findDeadlockedThreads() == null
                 ? ""
-                : "threads wait for each other");
+                : "threads are deadlocked");
   }
 }

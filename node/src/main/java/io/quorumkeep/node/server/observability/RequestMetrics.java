@@ -87,7 +87,7 @@ public final class RequestMetrics implements CallObserver {
             .tags(tags)
             .register(registry),
         Timer.builder("quorumkeep.request.duration")
-            .description("Time from a request's arrival to its answer")
+            .description("Request latency, from arrival to response")
             .tags(tags)
             .serviceLevelObjectives(DURATIONS)
             .register(registry));

@@ -151,7 +151,7 @@ public final class AuditStream implements AutoCloseable {
             .submit(new CommandBody.AdvanceCursor(sequence), CURSOR_TIMEOUT)
             .exceptionally(
                 failure -> {
-                  LOG.debug("the audit cursor was not moved this time", failure);
+                  LOG.debug("the audit cursor was not advanced this time", failure);
                   return null;
                 });
   }
@@ -169,7 +169,7 @@ public final class AuditStream implements AutoCloseable {
       } catch (InterruptedException e) {
         Thread.currentThread().interrupt();
       } catch (ExecutionException | TimeoutException e) {
-        LOG.warn("the publisher of audit records did not stop in time", e);
+        LOG.warn("the audit publisher did not stop in time", e);
       }
     }
     thread.close();

@@ -84,7 +84,7 @@ public final class CheckpointStream implements AutoCloseable {
       problem = "";
     } catch (IOException | RuntimeException e) {
       if (problem.isEmpty() && !thread.isShutdown()) {
-        LOG.warn("a checkpoint was not written; trying again", e);
+        LOG.warn("a checkpoint was not written; retrying", e);
       }
       problem = "a checkpoint was not written: " + e.getMessage();
     }

@@ -65,8 +65,8 @@ public final class DiskName {
 
   private static StartRefusedException left(Path directory) {
     return new StartRefusedException(
-        "this node has left the cluster, and its data must not come back. To make it a new node,"
-            + " empty "
+        "this node has left the cluster, and its data must not be reused. To add it as a new"
+            + " node, empty "
             + directory
             + " and run: quorumkeep cluster member add NAME");
   }

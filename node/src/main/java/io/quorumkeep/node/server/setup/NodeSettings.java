@@ -100,7 +100,7 @@ public final class NodeSettings {
     long most = Runtime.getRuntime().maxMemory() / 2;
     if (store.rowCacheBytes() > most) {
       LOG.info(
-          "store.rowCacheBytes is {}; {}, half of the heap's limit, are used",
+          "store.rowCacheBytes is {}; using {}, half of the maximum heap size",
           store.rowCacheBytes(),
           most);
     }
@@ -133,7 +133,7 @@ public final class NodeSettings {
       Files.setPosixFilePermissions(directory, PosixFilePermissions.fromString("rwx------"));
       return directory;
     } catch (IOException e) {
-      throw new UncheckedIOException("cannot make the data directory " + directory, e);
+      throw new UncheckedIOException("cannot create the data directory " + directory, e);
     }
   }
 }

@@ -24,7 +24,7 @@ public record ClusterFacts(
     RequestClock requestClock) {
   public ClusterFacts {
     if (publishedSequence > auditHead.sequence()) {
-      throw new IllegalArgumentException("no record is published before it is written");
+      throw new IllegalArgumentException("a record cannot be published before it is written");
     }
   }
 

@@ -46,7 +46,7 @@ final class Logged {
   record Command(int origin, long idHigh, long idLow, long requestHash, CommandBody body) {
     private io.quorumkeep.node.domain.batch.Command toDomain(List<Origin> origins) {
       if (origin < 0 || origin >= origins.size()) {
-        throw new CorruptLogException("a command refers to an origin that is not there");
+        throw new CorruptLogException("a command refers to a missing origin");
       }
       return new io.quorumkeep.node.domain.batch.Command(
           origins.get(origin), new RequestId(idHigh, idLow), requestHash, body);

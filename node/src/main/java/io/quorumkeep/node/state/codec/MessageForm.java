@@ -116,7 +116,7 @@ final class MessageForm {
     FieldDescriptor field = field(component.getName() + (isTime ? "Ms" : ""));
     if (field.toProto().getProto3Optional() != isNullable) {
       throw new IllegalArgumentException(
-          field.getFullName() + " must be optional if " + component + " may be null, else not");
+          field.getFullName() + " must be optional if and only if " + component + " is nullable");
     }
     add(field, type, isNullable);
   }
@@ -186,7 +186,7 @@ final class MessageForm {
           int outer = in.pushLimit(in.readRawVarint32());
           Object value = read(in);
           if (in.getBytesUntilLimit() != 0) {
-            throw new CorruptLogException(message.getName() + " is cut short");
+            throw new CorruptLogException(message.getName() + " is truncated");
           }
           in.popLimit(outer);
           return value;
@@ -234,13 +234,13 @@ final class MessageForm {
       int number = WireFormat.getTagFieldNumber(tag);
       Field field = number < fields.length ? fields[number] : null;
       if (field == null || field.tag != tag) {
-        throw new CorruptLogException("a field of a later version in " + message.getName());
+        throw new CorruptLogException("a field from a newer version in " + message.getName());
       }
       Object content = field.form.reader().read(in);
       if (!field.isRepeated) {
         contents[field.part] = content;
       } else if (!add(contents[field.part], content)) {
-        throw new CorruptLogException("the same twice in " + message.getName());
+        throw new CorruptLogException("a duplicate element in " + message.getName());
       }
     }
     for (int i = 0; i < contents.length; i++) {

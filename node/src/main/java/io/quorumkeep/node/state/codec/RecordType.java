@@ -113,7 +113,8 @@ public final class RecordType {
     try {
       return (Object[]) all.invokeExact(record);
     } catch (Throwable e) {
-      throw new IllegalStateException("cannot take apart a " + constructor.getName(), e);
+      throw new IllegalStateException(
+          "cannot read the components of a " + constructor.getName(), e);
     }
   }
 
@@ -151,7 +152,7 @@ public final class RecordType {
     } catch (InvocationTargetException e) {
       throw new CorruptLogException("not a " + constructor.getName(), e);
     } catch (ReflectiveOperationException e) {
-      throw new IllegalStateException("cannot make a " + constructor.getName(), e);
+      throw new IllegalStateException("cannot construct a " + constructor.getName(), e);
     }
   }
 }

@@ -22,7 +22,7 @@ public record RequestClock(Instant proposedAt, Duration age) {
 
   public RequestClock {
     if (age.isNegative()) {
-      throw new IllegalArgumentException("the request clock does not run backwards");
+      throw new IllegalArgumentException("the request clock must not run backward");
     }
   }
 

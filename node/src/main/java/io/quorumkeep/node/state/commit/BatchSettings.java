@@ -20,10 +20,10 @@ public record BatchSettings(
 
   public BatchSettings {
     if (maxCommands < 1 || maxInFlight < 1 || maxPending < 1) {
-      throw new IllegalArgumentException("every bound is at least 1");
+      throw new IllegalArgumentException("every limit must be at least 1");
     }
     if (maxEntryBytes < 2 * BatchWriter.MAX_FRAME_BYTES) {
-      throw new IllegalArgumentException("an entry has room for a command");
+      throw new IllegalArgumentException("an entry must have room for a command");
     }
   }
 

@@ -98,7 +98,7 @@ public final class CatchUp {
                   if (failure == null) {
                     look(round, index, MAX_LOOKS);
                   } else {
-                    LOG.debug("no leader tells its commit index", failure);
+                    LOG.debug("cannot get the commit index from a leader", failure);
                     end(round, RequestFailure.NO_LEADER);
                   }
                 },

@@ -268,7 +268,7 @@ public final class GroupCommit implements BatchListener {
     try {
       how.run();
     } catch (RuntimeException | Error e) {
-      LOG.error("a caller could not be told how its request ended", e);
+      LOG.error("cannot notify a caller of its request's outcome", e);
     } finally {
       // Not before: until then it takes memory.
       pending.leave();

@@ -69,7 +69,7 @@ final class PeerBatches {
       LogCodec.decodeBatch(bytes);
       return true;
     } catch (RuntimeException e) {
-      LOG.error("refused a batch of another node: does it run a later version than this one?", e);
+      LOG.error("refused a batch from another node: is it running a newer version?", e);
       return false;
     }
   }

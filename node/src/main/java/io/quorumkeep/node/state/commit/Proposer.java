@@ -203,10 +203,13 @@ final class Proposer {
     try {
       end = send.get();
     } catch (IllegalArgumentException e) {
-      LOG.error("the log refuses an entry for good; its requests go again in smaller ones", e);
+      LOG.error(
+          "the Raft log permanently rejected an entry; resubmitting its requests in smaller"
+              + " entries",
+          e);
       end = CompletableFuture.completedFuture(Fate.REFUSED);
     } catch (RuntimeException | Error e) {
-      LOG.error("cannot propose; trying again until the time of the requests is over", e);
+      LOG.error("cannot append to the Raft log; retrying until the requests time out", e);
       end = CompletableFuture.completedFuture(Fate.UNKNOWN);
     }
     if (end == null) {

@@ -57,12 +57,12 @@ record Changes(
     boolean isRepeated)
     implements Intent.Cases<Judgement> {
   static final Rejection EPOCH_STALE =
-      new Rejection(Reason.EPOCH_STALE, "the epoch turned while the material was wrapped");
+      new Rejection(Reason.EPOCH_STALE, "the epoch changed while the material was being wrapped");
 
   private static final Rejection NAME_LOST =
       new Rejection(
           Reason.KEY_ALREADY_EXISTS,
-          "a key of this name was lost in a restore; choose another name");
+          "a key with this name was lost in a restore; choose another name");
 
   @Override
   public Judgement changeKey(Intent.ChangeKey change) {

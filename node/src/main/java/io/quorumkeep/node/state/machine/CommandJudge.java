@@ -27,7 +27,7 @@ import java.util.List;
 final class CommandJudge implements CommandBody.Cases<Outcome> {
   private static final String FIRST_GRANT = "bootstrap-admin";
   private static final Rejection ANOTHER_LEADER =
-      new Rejection(Reason.ERASURE_STEP_REFUSED, "another leader begins the cluster");
+      new Rejection(Reason.ERASURE_STEP_REFUSED, "another leader is bootstrapping the cluster");
 
   private final LiveState state;
   private final EntryWork work;
@@ -101,7 +101,7 @@ final class CommandJudge implements CommandBody.Cases<Outcome> {
   public Outcome bootstrap(CommandBody.Bootstrap bootstrap) {
     if (!work.clusterId().isEmpty()) {
       Rejection rejection =
-          new Rejection(Reason.ALREADY_BOOTSTRAPPED, "the cluster has an administrator already");
+          new Rejection(Reason.ALREADY_BOOTSTRAPPED, "the cluster already has an administrator");
       return Outcome.rejected(0, rejection);
     }
     if (bootstrap.term() != work.position().term()) {

@@ -22,10 +22,10 @@ import java.util.List;
  */
 final class DueJudge {
   private static final Rejection LATER =
-      new Rejection(Reason.NOT_DUE, "the entry holds enough destructions; ask again");
+      new Rejection(Reason.NOT_DUE, "the entry has reached its limit of destructions; retry");
 
   private static final Rejection HELD =
-      new Rejection(Reason.NOT_DUE, "the records that a restore lost may have cancelled it");
+      new Rejection(Reason.NOT_DUE, "the records that a restore lost may have canceled it");
 
   private final LiveState state;
   private final EntryWork work;

@@ -106,7 +106,7 @@ final class LiveState {
   Key existing(KeyName name) {
     Key key = key(name);
     if (key == null) {
-      throw new IllegalStateException("a key that was just changed is not there");
+      throw new IllegalStateException("a key that was just changed is missing");
     }
     return key;
   }

@@ -49,10 +49,11 @@ record LoginJudge(LiveState state, EntryWork work, Grants grants, Origin origin)
   private static final Rejection IN_PERSON =
       new Rejection(
           Reason.PERMISSION_DENIED,
-          "no credential may do this: come with a certificate or a personal JWT");
+          "a credential cannot be used for this: use a certificate or a personal JWT");
   private static final Rejection NO_SOURCE =
       new Rejection(
-          Reason.PERMISSION_DENIED, "a token is got with a certificate, a credential or a JWT");
+          Reason.PERMISSION_DENIED,
+          "obtaining a token requires a certificate, a credential or a JWT");
   private static final Rejection NO_TOKEN =
       new Rejection(Reason.TOKEN_NOT_FOUND, "there is no such token");
 

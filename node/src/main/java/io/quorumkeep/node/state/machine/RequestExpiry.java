@@ -90,7 +90,7 @@ final class RequestExpiry {
   private static void deleteAll(KeyValueStore.Batch batch, KeyValueStore.Row row) {
     byte[] keys = row.value();
     if (keys.length % RequestKey.BYTES != 0) {
-      throw new CorruptLogException("a row of expiring requests has a part of a key");
+      throw new CorruptLogException("a row of expiring requests has a truncated key");
     }
     for (int at = 0; at < keys.length; at += RequestKey.BYTES) {
       batch.delete(Table.REQUESTS, Arrays.copyOfRange(keys, at, at + RequestKey.BYTES));

@@ -26,7 +26,7 @@ import java.util.List;
 final class RequestJudge {
   private static final Rejection REUSED =
       new Rejection(
-          Reason.REQUEST_ID_REUSED, "this request_id was used for another request before");
+          Reason.REQUEST_ID_REUSED, "this request_id was already used for another request");
 
   private final LiveState state;
   private final EntryWork work;

@@ -38,7 +38,8 @@ final class UseJudge {
 
   private static final Rejection INPUT_REFUSED =
       new Rejection(
-          Reason.INPUT_REFUSED, "what was given is not of this key and version, or was changed");
+          Reason.INPUT_REFUSED,
+          "the input does not belong to this key and version, or was changed");
 
   static final Rejection SEALED = new Rejection(Reason.SEALED, "the cluster was sealed by command");
 

@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
 /** Reads of the archive, of whoever was authorised before. */
 public final class ArchiveQueries {
   private static final Rejection NO_IMAGE =
-      new Rejection(Reason.IMAGE_NOT_FOUND, "the version has no image in the archive");
+      new Rejection(Reason.IMAGE_NOT_FOUND, "the version has no escrow copy in the archive");
 
   private final StateReader state;
   private final ImageReader images;

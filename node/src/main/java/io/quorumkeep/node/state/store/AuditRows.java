@@ -163,7 +163,7 @@ public final class AuditRows {
   private static long sequenceOf(Row row) {
     long sequence = row.key().length == Long.BYTES ? RowKeys.sequenceOf(row.key()) : 0;
     if (sequence <= 0) {
-      throw new CorruptLogException("audit row has a key that is no sequence");
+      throw new CorruptLogException("audit row has a key that is not a sequence number");
     }
     return sequence;
   }
@@ -189,7 +189,7 @@ public final class AuditRows {
       long sequence = firstSequence + records.size();
       int size = in.remaining() < Integer.BYTES ? -1 : in.getInt();
       if (size < 0 || size > in.remaining()) {
-        throw new CorruptLogException("audit record " + sequence + " is cut short in its row");
+        throw new CorruptLogException("audit record " + sequence + " is truncated in its row");
       }
       byte[] canonical = new byte[size];
       in.get(canonical);

@@ -65,7 +65,7 @@ final class RowCache {
    */
   RowCache(long bytes) {
     if (bytes < 64L << 10) {
-      throw new IllegalArgumentException("a cache of rows has at least 64 KiB");
+      throw new IllegalArgumentException("the row cache must be at least 64 KiB");
     }
     this.chunkBytes = (int) Math.min(MAX_CHUNK_BYTES, bytes / CHUNKS / ALIGNMENT * ALIGNMENT);
     this.chunks = new ByteBuffer[Math.toIntExact(bytes / chunkBytes)];

@@ -242,9 +242,9 @@ public final class RowKeys {
         }
       }
     } catch (RuntimeException e) {
-      throw new CorruptLogException("a row of deadlines has a key that is none", e);
+      throw new CorruptLogException("a deadline row has an invalid key", e);
     }
-    throw new CorruptLogException("a row of deadlines has a key that is none");
+    throw new CorruptLogException("a deadline row has an invalid key");
   }
 
   /** The age in a key of {@link Table#REQUEST_EXPIRY}. */

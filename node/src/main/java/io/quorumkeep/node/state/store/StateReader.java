@@ -165,7 +165,7 @@ public final class StateReader implements KnownLogins {
     for (long number = from; number > 0 && certificates.size() < limit; number--) {
       byte[] row = rows.get(Table.CERTIFICATES, RowKeys.sequence(number));
       if (row == null) {
-        throw new CorruptLogException("certificate " + number + " is not there");
+        throw new CorruptLogException("certificate " + number + " is missing");
       }
       certificates.add(Stored.CERTIFICATE.decode(row));
     }

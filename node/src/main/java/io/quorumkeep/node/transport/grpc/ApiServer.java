@@ -138,7 +138,7 @@ public final class ApiServer implements AutoCloseable {
       release();
       throw new ApiServerException("cannot listen on " + settings.address(), e);
     }
-    log.info("client plane listens on port {}", port());
+    log.info("client plane is listening on port {}", port());
   }
 
   /** The port it listens on. */
@@ -178,7 +178,7 @@ public final class ApiServer implements AutoCloseable {
     server.shutdown();
     try {
       if (!server.awaitTermination(settings.grace().toMillis(), TimeUnit.MILLISECONDS)) {
-        log.warn("calls did not end within {}; they are cut off", settings.grace());
+        log.warn("calls did not finish within {}; canceling them", settings.grace());
         server.shutdownNow();
         server.awaitTermination(settings.grace().toMillis(), TimeUnit.MILLISECONDS);
       }

@@ -63,7 +63,7 @@ final class ConnectionGate extends ServerTransportFilter {
     String refusal = enter(principal(caller));
     if (refusal != null) {
       observer.connectionRefused();
-      log.warn("connection of {} closed: {}", principal(caller), refusal);
+      log.warn("connection from {} closed: {}", principal(caller), refusal);
       throw new TooManyConnectionsException(refusal);
     }
     return transport.toBuilder().set(Caller.OF_CONNECTION, caller).build();
@@ -91,7 +91,7 @@ final class ConnectionGate extends ServerTransportFilter {
       Identity who = identity.of(session, new ClientCas(() -> tls.identity().authorities()));
       return Caller.known(new Origin(who.principal(), source, "", keyExchange, who.login()));
     } catch (IdentityException e) {
-      log.warn("certificate of {} names nobody: {}", source, e.getMessage());
+      log.warn("certificate of {} identifies no principal: {}", source, e.getMessage());
       return Caller.unknown(String.valueOf(e.getMessage()));
     }
   }
@@ -100,11 +100,11 @@ final class ConnectionGate extends ServerTransportFilter {
     int own = open.getOrDefault(principal, 0);
     if (total >= maxTotal) {
       refused++;
-      return "the node has " + maxTotal + " connections, which is all it may";
+      return "the node has reached its limit of " + maxTotal + " connections";
     }
     if (own >= maxPerPrincipal) {
       refused++;
-      return "the principal has " + maxPerPrincipal + " connections, which is all it may";
+      return "the principal has reached its limit of " + maxPerPrincipal + " connections";
     }
     total++;
     open.put(principal, own + 1);

@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 record Deadlines(Duration longest) {
   Deadlines {
     if (longest.isNegative() || longest.isZero()) {
-      throw new IllegalArgumentException("a call takes some time");
+      throw new IllegalArgumentException("the call timeout must be positive");
     }
   }
 
@@ -34,7 +34,7 @@ record Deadlines(Duration longest) {
     long nanos = deadline.timeRemaining(TimeUnit.NANOSECONDS);
     if (nanos <= 0) {
       throw RefusedException.of(
-          ErrorCatalog.DEADLINE_EXCEEDED, "the deadline had passed before the request was taken");
+          ErrorCatalog.DEADLINE_EXCEEDED, "the deadline passed before the request was accepted");
     }
     return nanos < longest.toNanos() ? Duration.ofNanos(nanos) : longest;
   }

@@ -55,7 +55,7 @@ final class GuardedMethod<ReqT, RespT> implements ServerCallHandler<Inbound<ReqT
     Caller caller = call.getAttributes().get(Caller.OF_CONNECTION);
     Origin origin = caller == null ? null : caller.origin();
     if (origin == null) {
-      String complaint = caller == null ? "the connection was not let in" : caller.complaint();
+      String complaint = caller == null ? "the connection was not admitted" : caller.complaint();
       guarded.close(
           ErrorStatus.of(RefusedException.of(ErrorCatalog.INVALID_IDENTITY, complaint), null));
       return new ServerCall.Listener<>() {};

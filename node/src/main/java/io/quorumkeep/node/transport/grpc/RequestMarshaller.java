@@ -57,7 +57,7 @@ final class RequestMarshaller<T> implements Marshaller<Inbound<T>> {
             ErrorCatalog.MESSAGE_TOO_LARGE,
             "the request has "
                 + size
-                + " bytes, and this node takes at most "
+                + " bytes, but this node accepts at most "
                 + maxBytes
                 + " in one request")
         .with("limit", Integer.toString(maxBytes));
@@ -65,6 +65,6 @@ final class RequestMarshaller<T> implements Marshaller<Inbound<T>> {
 
   @Override
   public InputStream stream(Inbound<T> value) {
-    throw new UnsupportedOperationException("a server sends no requests");
+    throw new UnsupportedOperationException("a server does not send requests");
   }
 }

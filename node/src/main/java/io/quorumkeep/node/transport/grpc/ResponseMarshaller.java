@@ -20,7 +20,7 @@ final class ResponseMarshaller<T> implements Marshaller<T> {
 
   @Override
   public T parse(InputStream stream) {
-    throw new UnsupportedOperationException("a server reads no answers");
+    throw new UnsupportedOperationException("a server does not read responses");
   }
 
   private static final class Written extends ByteArrayInputStream

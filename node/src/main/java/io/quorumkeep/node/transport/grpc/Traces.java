@@ -64,7 +64,7 @@ public final class Traces implements AutoCloseable {
               .build()
               .getOpenTelemetrySdk());
     } catch (ConfigurationException e) {
-      log.error("calls are not traced: correct the variables OTEL_…", e);
+      log.error("tracing is disabled: correct the OTEL_… variables", e);
       return new Traces(null);
     }
   }

@@ -334,10 +334,10 @@ final class HttpConnection extends ChannelInboundHandlerAdapter {
   @Override
   public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
     if (cause instanceof IOException || cause instanceof DecoderException) {
-      log.debug("connection of {} ends: {}", channel.remoteAddress(), cause.getClass().getName());
+      log.debug(
+          "connection from {} closed: {}", channel.remoteAddress(), cause.getClass().getName());
     } else {
-      log.error(
-          "connection of {} ends in a way that nobody foresaw", channel.remoteAddress(), cause);
+      log.error("connection from {} closed unexpectedly", channel.remoteAddress(), cause);
     }
     close();
   }

@@ -48,18 +48,20 @@ public final class HttpErrors {
   }
 
   static HttpRefusal malformed() {
-    return of(400, ErrorCatalog.MALFORMED_MESSAGE, "this is no request of HTTP/1.1");
+    return of(400, ErrorCatalog.MALFORMED_MESSAGE, "not an HTTP/1.1 request");
   }
 
   static HttpRefusal headTooLong() {
     return of(
         431,
         ErrorCatalog.MESSAGE_TOO_LARGE,
-        "the first line, and the headers, may each have " + HttpPlane.MAX_HEAD_BYTES + " bytes");
+        "the request line and the headers may each have at most "
+            + HttpPlane.MAX_HEAD_BYTES
+            + " bytes");
   }
 
   static HttpRefusal bodyTooLong(int most) {
-    return of(413, ErrorCatalog.MESSAGE_TOO_LARGE, "a body may have " + most + " bytes");
+    return of(413, ErrorCatalog.MESSAGE_TOO_LARGE, "a body may have at most " + most + " bytes");
   }
 
   static HttpRefusal webPage() {

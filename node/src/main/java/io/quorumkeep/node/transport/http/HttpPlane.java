@@ -79,7 +79,7 @@ public final class HttpPlane implements AutoCloseable {
     }
     listener = bound.channel();
     var unused = loops.group().scheduleWithFixedDelay(connections::sweep, 0, 1, TimeUnit.SECONDS);
-    log.info("HTTP plane listens on port {}", port());
+    log.info("HTTP plane is listening on port {}", port());
   }
 
   /** The port it listens on. */

@@ -61,8 +61,8 @@ public final class RenewedSslContext extends SslContext implements AutoCloseable
       this.provider = SslProvider.OPENSSL;
     } else {
       log.warn(
-          "BoringSSL cannot be loaded here; TLS is the JDK's, which is slower, and before Java 27"
-              + " has no post-quantum key exchange");
+          "cannot load BoringSSL; using the JDK's TLS, which is slower and has no post-quantum"
+              + " key exchange before Java 27");
       this.provider = SslProvider.JDK;
     }
     this.renewal = new TlsRenewal(plane == Plane.GRPC ? "client plane" : "HTTP plane", files);

@@ -54,7 +54,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class IssuersTest {
-  private static final String NOT_SIGNED = "this is no token that a configured issuer has signed";
+  private static final String NOT_SIGNED = "this is not a JWT signed by a configured issuer";
   private static final String CALLER = "caller";
   private static final String PRINCIPAL = "spiffe://example.org/ci/payments";
   private static final long END = Duration.ofDays(1).toSeconds();
@@ -104,13 +104,14 @@ class IssuersTest {
 
     assertRefused(token(key, "aud", "another"), "audience quorumkeep");
     assertRefused(token(key, "aud", List.of()), "audience quorumkeep");
-    assertRefused(token(key, "exp", 0), "has ended");
-    assertRefused(token(key, "nbf", 61), "does not count yet");
+    assertRefused(token(key, "exp", 0), "has expired");
+    assertRefused(token(key, "nbf", 61), "is not yet valid");
     assertRefused(token(key, "sub", "person:payments"), "no rule");
     assertRefused(token(key, "sub", "job:../admin"), "no principal");
     Map<String, Object> endless = claims();
     endless.remove("exp");
-    assertRefused(signed(header(key).build(), endless, new ECDSASigner(key)), "must have an end");
+    assertRefused(
+        signed(header(key).build(), endless, new ECDSASigner(key)), "must have an expiration time");
     assertThat(principal(token(key, "nbf", 60))).isEqualTo(PRINCIPAL);
     assertThat(principal(token(key, "aud", List.of("another", "quorumkeep")))).isEqualTo(PRINCIPAL);
     assertThat(identify(token(key, "exp", 1L << 50)).join().login())
@@ -239,7 +240,7 @@ class IssuersTest {
     assertThat(principal(brief)).isEqualTo(principal(lasting));
 
     thread.runFor(Duration.ofSeconds(10));
-    assertRefused(brief, "has ended");
+    assertRefused(brief, "has expired");
 
     publish(newKey(key.getKeyID()));
     thread.runFor(KeyWatch.INTERVAL);
@@ -329,7 +330,7 @@ class IssuersTest {
     server.discover(server.url(), server.url().replace("https", "http") + MockIssuer.KEYS);
     assertThatThrownBy(source::read).hasMessageContaining("no jwks_uri that begins with https://");
     server.discover(server.url() + "/other", server.url() + MockIssuer.KEYS);
-    assertThatThrownBy(source::read).hasMessageContaining("names another issuer");
+    assertThatThrownBy(source::read).hasMessageContaining("names an issuer other than");
   }
 
   @Test

@@ -94,7 +94,7 @@ class FileAuditSinkTest extends AuditSinkContract {
       assertThatThrownBy(() -> sink.append(trail.exported(101)))
           .isInstanceOfSatisfying(
               SinkException.class, e -> assertThat(e.kind()).isEqualTo(Kind.RETRYABLE))
-          .hasMessageContaining("somebody emptied it");
+          .hasMessageContaining("truncated or written to externally");
       goOn(sink, trail);
 
       assertThat(contents()).isEqualTo(trail.lines().subList(105 - contents().size(), 105));

@@ -342,7 +342,7 @@ class PublisherTest {
     publisher(later, new InMemoryAuditSink(topic)).start(2);
     scheduler.run(LONG_ENOUGH);
 
-    assertThat(recorded.halts).first().asString().contains("is gone");
+    assertThat(recorded.halts).first().asString().contains("are gone");
     assertThat(topic.lines()).hasSize(5);
   }
 

@@ -28,7 +28,7 @@ class HttpWitnessTest {
             exchange.getResponseBody().write(new byte[SignedNote.MAX_LENGTH]);
           }
         },
-        "its answer is longer than");
+        "its response is longer than");
   }
 
   @Test

@@ -44,7 +44,7 @@ class ClockAgreementTest {
         List.of(agreement(ahead, ahead), agreement(ahead, ahead, ahead, UNKNOWN))) {
       assertThat(wrong.isReached()).isFalse();
       assertThat(wrong.isOutvoted()).isTrue();
-      assertThat(wrong.problem()).contains("the clock of this node is wrong");
+      assertThat(wrong.problem()).contains("this node's clock is wrong");
     }
   }
 
@@ -70,8 +70,8 @@ class ClockAgreementTest {
     assertThat(split.isOutvoted()).isFalse();
     assertThat(split.isDisputed()).isTrue();
     assertThat(split.problem())
-        .contains("agrees with no majority")
-        .contains("it is 40 days ahead of n2, n3 does not answer");
+        .contains("does not agree with a majority")
+        .contains("it is 40 days ahead of n2, n3 is not responding");
   }
 
   @Test

@@ -68,7 +68,7 @@ class MemberClocksTest {
     ahead = Duration.ofDays(40);
     scheduler.runFor(Duration.ofMillis(1_500));
 
-    assertThat(clocks.reasonNotToLead()).contains("the clock of this node is wrong");
+    assertThat(clocks.reasonNotToLead()).contains("this node's clock is wrong");
   }
 
   @Test

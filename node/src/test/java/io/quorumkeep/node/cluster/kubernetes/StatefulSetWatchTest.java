@@ -69,6 +69,6 @@ class StatefulSetWatchTest {
   @Test
   void givenNoPod_whenStarted_thenRefused() {
     assertThatThrownBy(() -> StatefulSetWatch.start("quorumkeep", Map.of(), account))
-        .hasMessageContaining("runs in none");
+        .hasMessageContaining("is not running in a pod");
   }
 }

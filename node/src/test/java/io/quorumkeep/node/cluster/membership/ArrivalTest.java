@@ -70,7 +70,7 @@ class ArrivalTest {
       fixture.runFor(SECOND);
     }
 
-    assertThat(arrival.problem()).contains("n2", "n3", "name nodes under 'members'");
+    assertThat(arrival.problem()).contains("n2", "n3", "list current members under 'members'");
   }
 
   @Test

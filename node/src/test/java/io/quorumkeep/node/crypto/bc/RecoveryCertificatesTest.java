@@ -75,7 +75,7 @@ class RecoveryCertificatesTest {
   @Test
   void givenUnfitCertificates_whenRead_thenTheMessageSaysWhichAndWhy() throws IOException {
     assertUnfit(RecoveryFixture.rsa(2048), "has an RSA key of 2048 bits; at least 3072 are needed");
-    assertUnfit(RecoveryFixture.ec("secp256k1"), "has a key of another kind");
+    assertUnfit(RecoveryFixture.ec("secp256k1"), "has an unsupported key");
     assertUnfit(
         RecoveryFixture.of(RecoveryFixture.ecKeys("secp256r1"), KeyUsage.digitalSignature, DAY),
         "has a key usage without keyAgreement");
@@ -84,7 +84,7 @@ class RecoveryCertificatesTest {
         "has a key usage without keyEncipherment");
     Path file = file("fit", RecoveryFixture.ec("secp256r1"));
     assertThatThrownBy(() -> RecoveryCertificates.read(List.of(file, file), Instant.now()))
-        .hasMessageContaining("is there twice");
+        .hasMessageContaining("is listed twice");
     Path text = Files.writeString(directory.resolve("text.pem"), "no certificate");
     assertThatThrownBy(() -> RecoveryCertificates.read(List.of(text), Instant.now()))
         .isInstanceOf(PkiException.class)

@@ -102,7 +102,7 @@ class NamespacePolicyTest {
         .isEqualTo(
             new Rejection(
                 Reason.STRENGTH_TOO_LOW,
-                "AES_128 has a strength of 128 bits, and the namespace asks for 129"));
+                "AES_128 has a strength of 128 bits, but the namespace requires 129"));
   }
 
   private static @Nullable Reason reason(@Nullable Rejection rejection) {

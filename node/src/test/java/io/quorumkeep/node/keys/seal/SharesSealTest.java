@@ -97,7 +97,7 @@ class SharesSealTest extends SealContract {
         assertThatThrownBy(() -> enter(seal, new String(typed)))
             .as("character %d", at)
             .isInstanceOf(UnsealException.class)
-            .hasMessageContaining("typing error");
+            .hasMessageContaining("typo");
       }
       for (String none : List.of("", "A", "!", shares.get(1) + "AAAAAA")) {
         assertThatThrownBy(() -> enter(seal, none)).isInstanceOf(UnsealException.class);
@@ -128,7 +128,7 @@ class SharesSealTest extends SealContract {
     try (SharesSeal seal = openWith(key, shares, 0, 1)) {
       assertThatThrownBy(() -> seal.enter(forged))
           .isInstanceOf(UnsealException.class)
-          .hasMessageContaining("do not fit together");
+          .hasMessageContaining("do not match");
       assertThat(seal.entered()).isEmpty();
       assertThat(seal.isComplete()).isFalse();
     }

@@ -42,7 +42,7 @@ class TokenSealTest extends SealContract {
       HSM.take(/* out= */ true);
       assertThatThrownBy(() -> seal.unseal(sealed, DATA))
           .isInstanceOf(UnsealException.class)
-          .hasMessageContaining("cannot reach the token in slot " + SLOT);
+          .hasMessageContaining("cannot reach the HSM in slot " + SLOT);
       HSM.take(/* out= */ false);
 
       seal.unseal(sealed, DATA).close();
@@ -89,7 +89,7 @@ class TokenSealTest extends SealContract {
         SecretBytes secret = SecretBytes.takeOwnership(new byte[32])) {
       assertThatThrownBy(() -> seal.seal(secret, DATA))
           .isInstanceOf(Token.WrongPinException.class)
-          .hasMessageContaining("refuses the PIN")
+          .hasMessageContaining("HSM rejected the PIN")
           .hasMessageNotContaining("13579");
       SoftHsm.writePin(pin);
 

@@ -339,10 +339,10 @@ class ConfigReaderTest {
             "client.certificate (line 4): there is no file " + directory.resolve("missing.pem"),
             "client.privateKey (line 4): expected a path, found a list",
             "peer (line 5): expected a mapping, found \"here\"",
-            "peer.certificate (line 5): missing; expected the path of a file",
+            "peer.certificate (line 5): missing; expected a file path",
             "seal.tokens: missing; expected tokens, unsealKey or passphraseFile",
-            "audit.kafka.bootstrapServers (line 8): missing; expected host:port, several with"
-                + " commas between",
+            "audit.kafka.bootstrapServers (line 8): missing; expected a comma-separated list of"
+                + " host:port",
             "audit.kafka.topic (line 8): expected a Kafka topic of letters, digits, \".\", \"_\""
                 + " and \"-\", found \"no spaces\"",
             "audit.kafka.properties.a (line 8): expected a single value",
@@ -355,8 +355,7 @@ class ConfigReaderTest {
             "raft.allowNonDurableDirectories (line 7): expected true or false, found \"perhaps\"",
             "raft.snapshotThreshold (from QUORUMKEEP_RAFT_SNAPSHOT_THRESHOLD): expected a whole"
                 + " number from 100 to 1000000000, found \"soon\"",
-            "raft.electionTimeoutMin (line 7): expected a shorter time than"
-                + " raft.electionTimeoutMax")
+            "raft.electionTimeoutMin (line 7): expected a value below raft.electionTimeoutMax")
         .anyMatch(
             problem -> problem.startsWith("logging (line 9): unknown key; expected one of node,"));
   }
@@ -375,8 +374,8 @@ class ConfigReaderTest {
                 + " of this node",
             "peer.address (line 7): missing; expected host:port, because no member has the name of"
                 + " this node",
-            "members (line 3): two are called node-1",
-            "members (line 3): two have the peerAddress 127.0.0.1:7444");
+            "members (line 3): duplicate name node-1",
+            "members (line 3): duplicate peerAddress 127.0.0.1:7444");
   }
 
   @Test
@@ -396,7 +395,7 @@ class ConfigReaderTest {
 
     assertThat(problems(yaml, Map.of()))
         .containsExactlyInAnyOrder(
-            "bootstrap.admin (line 9): expected an id of the trust domain:"
+            "bootstrap.admin (line 9): expected an ID in the trust domain:"
                 + " spiffe://quorumkeep.local/…",
             "limits.maxPendingCommands (line 10): expected at least limits.maxBatchCommands",
             "audit.kafka.properties (line 14): expected names that begin with security., ssl. or"
@@ -556,8 +555,8 @@ class ConfigReaderTest {
   void givenNumberThatCouldBeOctal_whenRead_thenRefused() {
     assertThat(problems(MINIMAL + "raft: {snapshotThreshold: 01750}\n", Map.of()))
         .containsExactly(
-            "raft.snapshotThreshold (line 9): write 01750 without zeros in front, because it could"
-                + " be octal");
+            "raft.snapshotThreshold (line 9): write 01750 without leading zeros, because it"
+                + " could be octal");
   }
 
   @ParameterizedTest
@@ -701,12 +700,12 @@ class ConfigReaderTest {
     "'a:\n  b: c\n\td: e\n', a tab in line 3; use spaces",
     "'a:\n\u00a0\u00a0b: c\n', a special space (U+00A0) in line 2; use ordinary ones",
     "'a: b\n---\nc: d\n', another document begins in line 3; expected only one",
-    "'a: \"b\nc: d\n', 'line 3: not valid YAML: found unexpected end of stream, in what begins in"
-        + " line 1'",
+    "'a: \"b\nc: d\n', 'line 3: not valid YAML: found unexpected end of stream, in the element"
+        + " that starts in line 1'",
     "'a: *secret\n', line 1: text that begins with * needs quotes",
     "'a: \"C:\\data\"\n', 'line 1: text with a backslash needs single quotes, not double ones'",
-    "'a:\n    b: c\n  d: e\n', 'line 3: the indentation fits no line above, or something stands"
-        + " behind a text in quotes, in what begins in line 1'"
+    "'a:\n    b: c\n  d: e\n', 'line 3: the indentation matches no line above, or there is text"
+        + " after a quoted string, in the element that starts in line 1'"
   })
   void givenTextThatIsNotYaml_whenRead_thenTheReasonAndTheLineAreNamed(String yaml, String why) {
     String text = yaml.replace("\\n", "\n").replace("\\t", "\t");
@@ -743,7 +742,7 @@ class ConfigReaderTest {
   @Test
   void givenTextThatIsNotYaml_whenRead_thenTheLineIsNamed() {
     assertThat(problems("node: a\nnode: b\n", Map.of()))
-        .contains("node (line 1): stands here again, in line 2");
+        .contains("node (line 1): duplicate key in line 2");
     assertThat(problems("a: [1\nb: 2\n", Map.of())).hasSize(1);
     assertThat(problems("- a\n", Map.of()))
         .containsExactly("the file: expected a mapping, with lines such as \"node: node-1\"");
@@ -805,7 +804,7 @@ class ConfigReaderTest {
     Path file = Files.writeString(directory.resolve("node.yaml"), text);
 
     assertThatThrownBy(() -> ConfigReader.read(file, Map.of()))
-        .hasMessageContainingAll("begins with https://", "it is damaged");
+        .hasMessageContainingAll("starts with https://", "it is damaged");
   }
 
   @Test

@@ -58,7 +58,7 @@ class IssuerSettingsTest {
       delimiter = '|',
       textBlock =
           """
-          sub: "{a}"                | {a}           | a token could name anybody
+          sub: "{a}"                | {a}           | a JWT could name any principal
           sub: "{a}:{b}"            | k/{a}-{b}     | one {name} alone
           sub: "{a}"                | k/../{a}      | one {name} alone
           sub: "{a}-{b}"            | k/{a}/{b}     | that ends {a}
@@ -85,11 +85,11 @@ class IssuerSettingsTest {
       delimiter = '|',
       textBlock =
           """
-          issuer: "http://a", audience: q                     | an address with https://
+          issuer: "http://a", audience: q                     | an https://
           keysUrl: "http://a", issuer: "https://a", audience: q | begins with https://
           issuer: "https://a"                                 | audience (line 1): missing
           issuer: "https://a", audience: q, tokenFile: file   | expected keysUrl too
-          keysFile: file, ca: file, audience: q               | neither keysUrl nor ca
+          keysFile: file, ca: file, audience: q               | cannot be combined with keysUrl or ca
           """)
   void givenIssuerThatCannotWork_whenRead_thenItIsRefused(String keys, String words)
       throws IOException {
@@ -108,7 +108,7 @@ class IssuerSettingsTest {
     assertThat(problems("[{name: a, " + rest + "}, {name: b, " + rest + "}]").toString())
         .contains("each with its own name and issuer");
     assertThat(problems("[{name: a, " + rest.replace("example", "other") + "}]").toString())
-        .contains("an id of the trust domain");
+        .contains("an ID in the trust domain");
   }
 
   @Test

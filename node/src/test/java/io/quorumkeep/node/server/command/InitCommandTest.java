@@ -47,7 +47,7 @@ class InitCommandTest {
     assertThat(init()).isZero();
 
     assertThat(init()).isEqualTo(1);
-    assertThat(errors.toString()).contains("holds a cluster already");
+    assertThat(errors.toString()).contains("already contains a cluster");
   }
 
   @Test
@@ -57,7 +57,9 @@ class InitCommandTest {
     assertThat(init()).isEqualTo(1);
 
     assertThat(errors.toString())
-        .contains("is not within 1 to 65535", "error: " + file + " exists and is not overwritten")
+        .contains(
+            "is not within 1 to 65535",
+            "error: " + file + " already exists and will not be overwritten")
         .doesNotContain("Exception");
     Files.delete(file);
     assertThat(init()).isZero();

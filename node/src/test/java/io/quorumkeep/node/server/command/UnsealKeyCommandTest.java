@@ -57,7 +57,8 @@ class UnsealKeyCommandTest {
 
     assertThat(make()).isEqualTo(1);
 
-    assertThat(errors.toString()).contains("person-0.share exists and is not overwritten");
+    assertThat(errors.toString())
+        .contains("person-0.share already exists and will not be overwritten");
     assertThat(Files.readString(directory.resolve("person-0.share"))).isEqualTo(before);
   }
 
@@ -79,7 +80,7 @@ class UnsealKeyCommandTest {
     assertThat(run("unseal-key", "--out", "-")).isEqualTo(1);
 
     assertThat(errors.toString())
-        .contains("there is no " + missing, "--out takes a file")
+        .contains("cannot find " + missing, "--out must be a file")
         .doesNotContain("Exception");
     assertThat(output.toString()).isEmpty();
   }
@@ -98,7 +99,7 @@ class UnsealKeyCommandTest {
         List.of("unseal-key", "--renew", key.toString(), "--threshold", "2", "--out", next);
 
     assertThat(run(renew, "--share", one.toString())).isEqualTo(1);
-    assertThat(errors.toString()).contains("too few shares: name 2");
+    assertThat(errors.toString()).contains("too few shares: pass 2");
     assertThat(run(renew, "--shares", "3", "--share", one.toString(), "--share", two.toString()))
         .isZero();
 
@@ -108,7 +109,7 @@ class UnsealKeyCommandTest {
         new SharesSeal(() -> UnsealKey.read(key), RootOfTrust.tools(new SystemEntropy()));
     seal.enter(old.get(0).getBytes(StandardCharsets.US_ASCII));
     assertThatThrownBy(() -> seal.enter(fresh.get(1).getBytes(StandardCharsets.US_ASCII)))
-        .hasMessageContaining("do not fit together");
+        .hasMessageContaining("do not match");
     seal.enter(fresh.get(0).getBytes(StandardCharsets.US_ASCII));
     seal.enter(fresh.get(1).getBytes(StandardCharsets.US_ASCII));
     assertThat(seal.isComplete()).isTrue();

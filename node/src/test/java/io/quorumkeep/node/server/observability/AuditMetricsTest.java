@@ -59,7 +59,8 @@ class AuditMetricsTest {
   @Test
   void givenPublisherThatNeedsSomebody_whenProbed_thenSaidUntilItWorksAgain() {
     audit.halted(new SinkException(Kind.FATAL, "the sink holds another history", null));
-    assertThat(audit.health().problem().get()).contains("until somebody acts", "another history");
+    assertThat(audit.health().problem().get())
+        .contains("until an operator intervenes", "another history");
 
     audit.settled();
 
@@ -71,7 +72,7 @@ class AuditMetricsTest {
     trail.append(9);
 
     assertThat(audit.health().problem().get())
-        .contains("9 audit records wait and requests are refused");
+        .contains("9 audit records are waiting and requests are refused");
   }
 
   @Test

@@ -52,7 +52,7 @@ class LogGuardTest {
 
     assertThat(lines().subList(MOST + 1, MOST + 3))
         .containsExactly(
-            (MANY - MOST) + " WARN lines of io.quorumkeep.Gate were left out within a minute",
+            (MANY - MOST) + " WARN lines of io.quorumkeep.Gate were suppressed within a minute",
             "another minute");
     assertThat(guard.leftOut()).isEqualTo(MANY - MOST);
   }

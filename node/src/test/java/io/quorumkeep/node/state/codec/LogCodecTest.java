@@ -105,7 +105,7 @@ class LogCodecTest {
 
     assertThatThrownBy(() -> LogCodec.decodeEntry(entry.concat(later)))
         .isInstanceOf(CorruptLogException.class)
-        .hasMessageContaining("later version");
+        .hasMessageContaining("newer version");
   }
 
   @Test

@@ -89,7 +89,7 @@ class StoredTest {
     for (Message later : withUnknownField(kind.parse(bytes))) {
       assertThatThrownBy(() -> kind.stored().decode(later.toByteArray()), "%s", later)
           .isInstanceOf(CorruptLogException.class)
-          .hasMessageContaining("later version");
+          .hasMessageContaining("newer version");
     }
   }
 
@@ -155,7 +155,7 @@ class StoredTest {
         Arguments.of(Named.class, Label.getDescriptor(), "has nothing for"),
         Arguments.of(Valued.class, Label.getDescriptor(), "has no field for more"),
         Arguments.of(Counted.class, Label.getDescriptor(), "Label.value holds no int"),
-        Arguments.of(Periodic.class, RotationPolicy.getDescriptor(), "may be null"));
+        Arguments.of(Periodic.class, RotationPolicy.getDescriptor(), "is nullable"));
   }
 
   @ParameterizedTest

@@ -150,7 +150,7 @@ class PastTest {
           }
         });
     assertThat(past.find(new Moment.AtTime(end.plusMillis(1))).complaint())
-        .contains("after the cluster's");
+        .contains("in the future");
     assertThat(past.find(new Moment.AtSequence(history.after.lastKey() + 1)).complaint())
         .contains("ends with record " + history.after.lastKey());
     assertThat(

@@ -172,7 +172,7 @@ public final class InMemoryKeyValueStore implements KeyValueStore {
   private Tables usable() {
     StoreException before = failure;
     if (before != null) {
-      throw new StoreException("the store failed before: " + before.getMessage(), before);
+      throw new StoreException("the store failed earlier: " + before.getMessage(), before);
     }
     if (closed) {
       throw new IllegalStateException("the store is closed");

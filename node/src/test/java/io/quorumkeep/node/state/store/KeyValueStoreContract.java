@@ -385,7 +385,7 @@ public abstract class KeyValueStoreContract {
         .hasMessageContaining("one");
     assertThatThrownBy(() -> store.get(Table.KEYS, bytes("a")))
         .isInstanceOf(StoreException.class)
-        .hasMessageContaining("failed before");
+        .hasMessageContaining("failed earlier");
   }
 
   @Test

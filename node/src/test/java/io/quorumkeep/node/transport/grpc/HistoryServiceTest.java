@@ -354,7 +354,7 @@ class HistoryServiceTest {
                         .setPageToken(token)
                         .build()));
     assertThat(other.reason()).isEqualTo("INVALID_PAGE_TOKEN");
-    assertThat(other.status().getMessage()).contains("another request");
+    assertThat(other.status().getMessage()).contains("a different request");
   }
 
   /** A key with more on record than fits on one page. */

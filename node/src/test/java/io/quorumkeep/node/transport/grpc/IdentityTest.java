@@ -151,7 +151,7 @@ class IdentityTest {
         "another trust domain");
     assertNobody(
         api.pki().odd("x", List.of("spiffe://quorumkeep.test/a/../admin"), CLIENT),
-        "not a SPIFFE id");
+        "not a SPIFFE ID");
   }
 
   @Test

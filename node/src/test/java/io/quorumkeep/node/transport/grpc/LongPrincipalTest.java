@@ -105,7 +105,7 @@ class LongPrincipalTest {
 
       assertThat(refusal.reason()).isEqualTo("INVALID_IDENTITY");
       assertThat(refusal.status().getMessage())
-          .endsWith("a SPIFFE id has at most 2048 bytes, and this one has 2049");
+          .endsWith("a SPIFFE ID may have at most 2048 bytes, but this one has 2049");
     }
   }
 }

@@ -29,28 +29,27 @@ public final class AccessCommands {
     return List.of(
         CliCommand.of(
                 "check",
-                "Says whether a principal could do something to a key at a moment.",
-                "Done in either case: look at the answer, not at the exit code.")
+                "Checks whether a principal had access to a key at a given time.",
+                "Exits with 0 either way: check the output, not the exit code.")
             .filling(CheckAccessRequest.getDefaultInstance())
             .about("KEY", Names::keyOrVersion, CommonHelp.KEY_OR_VERSION)
             .field("--principal", "Who.")
             .last(Flag::required)
             .flag("--at", "MOMENT", Moments.FORM)
             .last(Flag::required)
-            .field("--permission", "retrieve-key, rotate-key, … Default: to retrieve it.")
+            .field("--permission", "retrieve-key, rotate-key, … Default: retrieval.")
             .field("--source-address", "The caller's IP address, for grants with --network.")
-            .field("--associated-data", "For grants that ask for fields: tenant=acme,table=cards.")
+            .field("--associated-data", "For grants that require fields: tenant=acme,table=cards.")
             .does(AccessCommands::check),
         ExplainCommand.command(),
         GrantCommands.grant(
                 CliCommand.of(
                         "dry-run",
-                        "Counts the uses on record that would end otherwise if the grants were"
-                            + " changed.",
-                        "Changes nothing. Give --revoke, or --principal, --resource and"
+                        "Counts the recorded uses whose outcome a grant change would alter.",
+                        "Changes nothing. Pass --revoke, or the --principal, --resource and"
                             + " --permission of a grant.")
                     .filling(DryRunGrantRequest.getDefaultInstance())
-                    .field("--revoke", "A grant to take back.")
+                    .field("--revoke", "A grant to revoke.")
                     .last(flag -> flag.named(Names::grant)),
                 "create.",
                 flag -> flag)
@@ -73,11 +72,11 @@ public final class AccessCommands {
   private static ExitCode dryRun(Invocation invocation) {
     boolean revokes = invocation.has("--revoke");
     if (revokes && Stream.concat(GRANT.stream(), CONDITIONS.stream()).anyMatch(invocation::has)) {
-      throw new UsageException("one change at a time: --revoke stands alone");
+      throw new UsageException("one change at a time: use --revoke on its own");
     }
     if (!revokes && !GRANT.stream().allMatch(invocation::has)) {
       throw new UsageException(
-          "say which change: --revoke GRANT, or --principal, --resource and --permission");
+          "specify a change: --revoke GRANT, or --principal, --resource and --permission");
     }
     DryRunGrantRequest.Builder request = invocation.fillFlags(DryRunGrantRequest.newBuilder());
     if (revokes) {

@@ -32,19 +32,21 @@ public final class CredentialCommands {
   private static final String CREDENTIALS = "credentials/";
   private static final String ISSUERS = "issuers/";
   private static final String NAME = "billing, or credentials/billing.";
-  private static final String REASON = "Why, for the record.";
-  private static final String LIFETIME = "How long it works from now on. Default: 365d.";
+  private static final String REASON = "The reason, for the audit record.";
+  private static final String LIFETIME = "Its lifetime from now. Default: 365d.";
   private static final String SHOWN =
-      "The secret is shown only now, in lines for a shell: for AWS clients, and for AppRole.";
+      "The secret is shown only once, as shell variables for AWS clients and AppRole.";
 
   private CredentialCommands() {}
 
   public static List<CliCommand> all() {
     return List.of(
-        issuing("create", "Makes a credential, with which a client acts as a principal.")
+        issuing("create", "Creates a credential that authenticates a client as a principal.")
             .filling(CreateCredentialRequest.getDefaultInstance())
             .about("CREDENTIAL", CredentialCommands::name, "Its name, such as billing.")
-            .field("--principal", "As whom the client acts. Its grants say what the client may do.")
+            .field(
+                "--principal",
+                "The principal that the client acts as. Its grants apply to the client.")
             .last(Flag::required)
             .field("--lifetime", LIFETIME)
             .field("--reason", REASON)
@@ -54,30 +56,30 @@ public final class CredentialCommands {
         issuing("rotate", "Gives a credential a new secret.")
             .filling(RotateCredentialRequest.getDefaultInstance())
             .about("CREDENTIAL", CredentialCommands::name, NAME)
-            .field("--overlap", "How long the old secret and its tokens go on. Default: 24h.")
+            .field("--overlap", "How long the old secret and its tokens stay valid. Default: 24h.")
             .field("--reason", REASON)
             .does(CredentialCommands::rotate),
         CliCommand.calling(
                 "prolong",
                 CredentialServiceGrpc.getProlongCredentialMethod(),
-                "Moves the end of a credential. Its secret stays.")
+                "Changes when a credential expires. Its secret stays the same.")
             .about("CREDENTIAL", CredentialCommands::name, NAME)
             .field("--lifetime", LIFETIME)
             .field("--reason", REASON),
         CliCommand.calling(
                 "revoke",
                 CredentialServiceGrpc.getRevokeCredentialMethod(),
-                "Ends a credential, and all tokens that were got with it.")
+                "Revokes a credential and all tokens obtained with it.")
             .about("CREDENTIAL", CredentialCommands::name, NAME)
-            .sets("--previous", "previous_only", "true", "End only the secret before the last.")
+            .sets("--previous", "previous_only", "true", "Revoke only the previous secret.")
             .field("--reason", REASON)
-            .asking("Revoking a secret of %s takes effect at once, and cannot be undone."),
+            .asking("Revoking a secret of %s takes effect immediately and cannot be undone."),
         CliCommand.calling(
-                "revoke-token", CredentialServiceGrpc.getRevokeTokenMethod(), "Ends one token.")
+                "revoke-token", CredentialServiceGrpc.getRevokeTokenMethod(), "Revokes one token.")
             .about(
                 "ID",
                 id -> id,
-                "As list-tokens shows it, and audit records in the detail 'token'."),
+                "The ID shown by list-tokens, or in the 'token' detail of audit records."),
         selecting(
             CliCommand.calling(
                 "list-tokens",
@@ -86,35 +88,39 @@ public final class CredentialCommands {
         selecting(
                 CliCommand.of(
                         "revoke-tokens",
-                        "Ends all tokens of an issuer or a principal.",
-                        "With both flags, a token must match both. New logins stay possible.")
+                        "Revokes all tokens of an issuer or a principal.",
+                        "With both flags, a token must match both. Does not block new logins.")
                     .filling(RevokeTokensRequest.getDefaultInstance()))
             .field("--reason", REASON)
-            .flag("--yes", "", "Do not ask.")
+            .flag("--yes", "", "Do not prompt for confirmation.")
             .does(CredentialCommands::revokeTokens));
   }
 
   private static CliCommand selecting(CliCommand command) {
     return command
-        .field("--issuer", "Only tokens got with a JWT of this issuer: ci, or issuers/ci.")
+        .field("--issuer", "Only tokens obtained with a JWT from this issuer: ci, or issuers/ci.")
         .last(flag -> flag.named(text -> text.startsWith(ISSUERS) ? text : ISSUERS + text))
-        .field("--principal", "Only tokens of this SPIFFE id, or of all below one: ID/*.");
+        .field("--principal", "Only tokens of this SPIFFE ID, or of all IDs under it: ID/*.");
   }
 
   private static ExitCode revokeTokens(Invocation invocation) {
     RevokeTokensRequest request = invocation.fill(RevokeTokensRequest.newBuilder()).build();
     String whose = request.getPrincipal().isEmpty() ? request.getIssuer() : request.getPrincipal();
     if (whose.isEmpty()) {
-      throw new UsageException("say whose tokens to revoke: --issuer, --principal or both");
+      throw new UsageException("specify whose tokens to revoke: --issuer, --principal or both");
     }
     invocation.confirm(
-        "Revoking the tokens of " + whose + " takes effect at once, and cannot be undone.", whose);
+        "Revoking the tokens of " + whose + " takes effect immediately and cannot be undone.",
+        whose);
     return invocation.call(CredentialServiceGrpc.getRevokeTokensMethod(), request);
   }
 
   private static CliCommand issuing(String name, String description) {
     return CliCommand.of(name, description, SHOWN)
-        .flag("--out", "FILE", "Write to a new file that only you can read. Default: the output.");
+        .flag(
+            "--out",
+            "FILE",
+            "Write to a new file that only you can read. Default: standard output.");
   }
 
   private static String name(String text) {
@@ -180,7 +186,7 @@ public final class CredentialCommands {
     String lines() {
       String old =
           credential.hasPreviousExpireTime()
-              ? "# The old secret ends at "
+              ? "# The old secret expires at "
                   + Times.instant(credential.getPreviousExpireTime())
                   + ".\n"
               : "";

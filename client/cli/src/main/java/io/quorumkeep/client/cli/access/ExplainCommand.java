@@ -61,9 +61,9 @@ final class ExplainCommand {
   static CliCommand command() {
     return CliCommand.of(
             "explain",
-            "Says why requests were refused: by which grant, or which one is missing.",
-            "Searches the audit records of the period, and needs the permission read-audit.")
-        .flag("--principal", "TEXT", "Only the requests of this SPIFFE id.")
+            "Explains refused requests: which grant denied them, or which one is missing.",
+            "Searches the audit records of the period. Requires the read-audit permission.")
+        .flag("--principal", "TEXT", "Only the requests of this SPIFFE ID.")
         .flag("--since", "TIME", "The start of the period. Default: a day before its end.")
         .flag("--until", "TIME", "The end of the period. Default: now.")
         .does(invocation -> new ExplainCommand(invocation).run());
@@ -75,7 +75,7 @@ final class ExplainCommand {
         .filter(who -> !who.startsWith("spiffe://") || who.endsWith("*"))
         .isPresent()) {
       throw new UsageException(
-          "--principal takes one whole SPIFFE id, such as spiffe://example.org/payments");
+          "--principal must be one full SPIFFE ID, such as spiffe://example.org/payments");
     }
     ListAuditRecordsResponse oldest = AuditCommands.page(invocation, 0, 1);
     long last = oldest.getLastSequence();
@@ -104,7 +104,7 @@ final class ExplainCommand {
     refusals.forEach(this::print);
     if (leftOut > 0) {
       invocation.message(
-          "Refusals left out: " + leftOut + ". Give --principal or a shorter period to see them.");
+          "Refusals omitted: " + leftOut + ". Use --principal or a shorter period to see them.");
     }
     return ExitCode.OK;
   }

@@ -36,7 +36,7 @@ public final class GovernanceCommands {
             "Lists the namespaces whose keys you may list."),
         CliCommand.group(
             "policy",
-            "Shows or sets the policy: how strong keys are, and what needs approval.",
+            "Shows or sets the policy: minimum key strength and required approvals.",
             GovernanceCommands::ofPolicies));
   }
 
@@ -45,20 +45,20 @@ public final class GovernanceCommands {
         CliCommand.calling(
                 "get",
                 GovernanceServiceGrpc.getGetNamespacePolicyMethod(),
-                "Shows the policy in force.")
+                "Shows the current policy.")
             .about("NAMESPACE", Names::namespace, NAMESPACE),
         Policies.addTo(
                 CliCommand.of(
                         "set",
-                        "Changes the policy; what is not named stays as it is.",
-                        "To ask for less than now needs a proposal that others approved: with"
-                            + " --proposal alone, what was proposed is set.")
+                        "Updates the policy; omitted settings are unchanged.",
+                        "Weakening it requires an approved proposal. With only --proposal, sets"
+                            + " the proposed policy.")
                     .filling(SetNamespacePolicyRequest.getDefaultInstance())
                     .about("NAMESPACE", Names::namespace, NAMESPACE),
                 "policy")
             .guardedAs("set-namespace-policy")
             .field("--reason", CommonHelp.WHY)
-            .flag("--dry-run", "", "Show what would be set, and set nothing.")
+            .flag("--dry-run", "", "Show the resulting policy without setting it.")
             .does(GovernanceCommands::setPolicy));
   }
 
@@ -68,20 +68,22 @@ public final class GovernanceCommands {
         CliCommand.calling(
                 "approve",
                 GovernanceServiceGrpc.getApproveProposalMethod(),
-                "Shows a proposal, asks, and approves of it.")
+                "Shows a proposal and approves it after confirmation.")
             .about("PROPOSAL", Names::proposal, PROPOSAL)
             .field("--reason", CommonHelp.WHY)
-            .flag("--yes", "", "Neither show nor ask.")
+            .flag("--yes", "", "Approve without showing it or prompting.")
             .does(GovernanceCommands::approve),
         CliCommand.calling(
                 "withdraw",
                 GovernanceServiceGrpc.getWithdrawProposalMethod(),
-                "Ends a proposal without effect: your own, or one you might approve of.")
+                "Withdraws a proposal: your own, or one that you may approve.")
             .about("PROPOSAL", Names::proposal, PROPOSAL)
             .field("--reason", CommonHelp.WHY)
-            .asking("Withdrawing %s ends it."),
+            .asking("Withdrawing %s cancels it."),
         CliCommand.calling(
-                "get", GovernanceServiceGrpc.getGetProposalMethod(), "Shows all of a proposal.")
+                "get",
+                GovernanceServiceGrpc.getGetProposalMethod(),
+                "Shows the details of a proposal.")
             .about("PROPOSAL", Names::proposal, PROPOSAL),
         CliCommand.calling(
                 "list", GovernanceServiceGrpc.getListProposalsMethod(), "Lists proposals by name.")
@@ -102,7 +104,7 @@ public final class GovernanceCommands {
       request.setPolicy(proposal(invocation, request.getProposal()).getAction().getPolicy());
     }
     if (invocation.has("--dry-run")) {
-      invocation.message("nothing was set; this would be:");
+      invocation.message("nothing was set; the policy would be:");
       invocation.output().print(request.getPolicy());
       return ExitCode.OK;
     }
@@ -113,10 +115,10 @@ public final class GovernanceCommands {
     return Policies.addTo(
             CliCommand.of(
                     "create",
-                    "Asks others to approve of one operation on one thing. Once they did, carry it"
-                        + " out with the --proposal option of that operation.",
-                    "For set-namespace-policy the options say what is to change of the policy in"
-                        + " force.")
+                    "Requests approval for one operation on one resource. Once it is approved,"
+                        + " run the operation with --proposal.",
+                    "For set-namespace-policy, the options specify the changes to the current"
+                        + " policy.")
                 .filling(CreateProposalRequest.getDefaultInstance())
                 .argument(
                     "OPERATION",
@@ -124,16 +126,16 @@ public final class GovernanceCommands {
                         + " revoke-grant.")
                 .argument(
                     "RESOURCE",
-                    "pay/card, pay/card/3, a namespace or a grant; as the operation takes.")
-                .field("--id", "proposal_id", "Its name. Default: one that is made up.")
+                    "pay/card, pay/card/3, a namespace or a grant, depending on the operation.")
+                .field("--id", "proposal_id", "Its name. Default: a generated name.")
                 .field("--reason", CommonHelp.WHY)
-                .field("--lifetime", "How long it lives, such as 2h; at most what the policy says.")
+                .field("--lifetime", "Its lifetime, such as 2h, up to the policy's limit.")
                 .field(
                     "--digest",
                     "action.digest",
-                    "SHA-256 of what else the operation depends on, in hexadecimal."),
+                    "SHA-256 of the operation's other parameters, in hexadecimal."),
             "action.policy")
-        .flag("--dry-run", "", "Show what would be proposed, and send nothing.")
+        .flag("--dry-run", "", "Show the proposal without submitting it.")
         .does(GovernanceCommands::propose);
   }
 
@@ -145,7 +147,7 @@ public final class GovernanceCommands {
         action.getOperation() == GuardedOperation.GUARDED_OPERATION_SET_NAMESPACE_POLICY;
     if (ofPolicy != Policies.areGiven(invocation)) {
       throw new UsageException(
-          "set-namespace-policy, and nothing else, needs to be told what is to change");
+          "policy options are required for set-namespace-policy, and not allowed otherwise");
     }
     if (ofPolicy) {
       action.setPolicy(Policies.inForce(invocation, resource));
@@ -156,7 +158,7 @@ public final class GovernanceCommands {
             .setAction(action.setResource(resource));
     invocation.fillFlags(request);
     if (invocation.has("--dry-run")) {
-      invocation.message("nothing was proposed; this would be:");
+      invocation.message("nothing was proposed; the proposal would be:");
       invocation.output().print(request.getAction());
       return ExitCode.OK;
     }

@@ -27,16 +27,16 @@ public final class GrantCommands {
             CliCommand.calling(
                     "create",
                     GrantServiceGrpc.getCreateGrantMethod(),
-                    "Allows, or with --deny forbids, something.")
+                    "Creates a grant that allows access, or denies it with --deny.")
                 .about("GRANT", Names::grant, "Its name, such as payments-read."),
             "",
             Flag::required),
         CliCommand.calling("list", GrantServiceGrpc.getListGrantsMethod(), "Lists all grants.")
             .does(GrantCommands::list),
-        CliCommand.calling("revoke", GrantServiceGrpc.getRevokeGrantMethod(), "Takes a grant back.")
+        CliCommand.calling("revoke", GrantServiceGrpc.getRevokeGrantMethod(), "Revokes a grant.")
             .about("GRANT", Names::grant, "payments-read, or grants/payments-read.")
             .guardedAs("revoke-grant")
-            .asking("Revoking %s takes effect at once."));
+            .asking("Revoking %s takes effect immediately."));
   }
 
   /** The answer does not carry the time of the cluster, so the local clock decides on expiry. */
@@ -67,33 +67,33 @@ public final class GrantCommands {
   static CliCommand grant(
       CliCommand command, String path, java.util.function.UnaryOperator<Flag> each) {
     return command
-        .field("--principal", path + "principal", "Who; a path may end with /*.")
+        .field("--principal", path + "principal", "The principal; its path may end with /*.")
         .last(each)
         .field("--resource", path + "resource", "pay/card, pay/card-*, pay/*, or * for everything.")
         .last(flag -> each.apply(flag.named(Names::resource)))
         .field(
-            "--permission",
-            path + "permissions",
-            "retrieve-key, create-key, …; several separated by commas.")
+            "--permission", path + "permissions", "retrieve-key, create-key, …; comma-separated.")
         .last(each)
-        .sets("--deny", path + "effect", "deny", "Forbid it, whatever else allows it.")
+        .sets(
+            "--deny", path + "effect", "deny", "Deny access, overriding any grant that allows it.")
         .last(flag -> flag.defaultsTo("allow"))
-        .field("--until", path + "conditions.expire_time", "From then on it no longer counts.")
+        .field("--until", path + "conditions.expire_time", "When the grant expires.")
         .field(
             "--hours",
             path + "conditions.hours",
-            "It counts only then: 'Mon-Fri 08:00-18:00 +01:00', 'Sat 22:00-06:00 UTC'.")
+            "Applies only during these hours: 'Mon-Fri 08:00-18:00 +01:00', 'Sat 22:00-06:00"
+                + " UTC'.")
         .field(
             "--network",
             path + "conditions.networks",
-            "It counts only for connections from there: 10.1.0.0/16, 2001:db8::/32.")
+            "Applies only to connections from these networks: 10.1.0.0/16, 2001:db8::/32.")
         .field(
             "--associated-data",
             path + "conditions.associated_data",
-            "It counts only if the associated data has these fields: tenant=acme,table.")
+            "Applies only if the associated data has these fields: tenant=acme,table.")
         .field(
             "--uses-per-day",
             path + "conditions.uses_per_day",
-            "It allows so many uses of keys on each day of UTC.");
+            "The maximum number of key uses per UTC day.");
   }
 }

@@ -30,37 +30,39 @@ public final class ArchiveCommands {
         CliCommand.calling(
                 "list",
                 ArchiveServiceGrpc.getListImagesMethod(),
-                "Lists the images of a key, or of a namespace.")
+                "Lists the escrow copies of a key, or of a namespace.")
             .about("PARENT", Names::parent, "pay, pay/card, or a full name."),
-        CliCommand.of("get", "Exports an image to a new file. It opens only with a recovery key.")
+        CliCommand.of(
+                "get", "Exports an escrow copy to a new file. Only a recovery key can decrypt it.")
             .filling(GetImageRequest.getDefaultInstance())
             .about("VERSION", Names::version, CommonHelp.VERSION)
             .flag("--out", "FILE", "A new file that only you can read.")
             .last(Flag::required)
             .guardedAs("export-archive")
             .does(ArchiveCommands::get),
-        CliCommand.of("verify", "Has a node check an image, and says who can open it.")
+        CliCommand.of("verify", "Verifies an escrow copy on a node and shows who can decrypt it.")
             .about("VERSION", Names::version, CommonHelp.VERSION)
             .does(ArchiveCommands::verify),
         CliCommand.calling(
                 "create",
                 ArchiveServiceGrpc.getArchiveKeyVersionMethod(),
-                "Makes an image of a version now, or anew for the recipients of now.")
+                "Creates an escrow copy of a version, or recreates it for the current"
+                    + " recipients.")
             .about("VERSION", Names::version, CommonHelp.VERSION),
         CliCommand.calling(
                 "delete",
                 ArchiveServiceGrpc.getDeleteImageMethod(),
-                "Removes the image of a destroyed version, which nothing brings back then.")
+                "Deletes the escrow copy of a destroyed version, which makes it unrecoverable.")
             .about("VERSION", Names::version, CommonHelp.VERSION)
             .field("--reason", CommonHelp.WHY)
             .guardedAs("destroy-key")
-            .asking("Without its image %s can never be recovered."),
+            .asking("Without its escrow copy, %s can never be recovered."),
         RecoveryKeyFlags.addTo(
             CliCommand.of(
                     "open",
-                    "Opens an image here, to see that it opens and what it is of. Asks no cluster,"
-                        + " and prints",
-                    "no material: 'quorumkeep key recover' gives it back to its cluster.")
+                    "Decrypts an escrow copy offline to test it and show what it contains."
+                        + " Prints",
+                    "no material: 'quorumkeep key recover' restores it to its cluster.")
                 .argument("IMAGE", "A file from 'archive get'.")
                 .does(ArchiveCommands::open)));
   }
@@ -77,7 +79,7 @@ public final class ArchiveCommands {
           if (!OpenedImage.digestOf(content)
               .equals(Values.hex(answer.getImage().getImageDigest()))) {
             throw new UsageException(
-                "the image that came is not the one on record; nothing was kept");
+                "the downloaded escrow copy does not match the one on record; nothing was saved");
           }
           out.write(content);
           if (!to.isStandard()) {
@@ -94,7 +96,7 @@ public final class ArchiveCommands {
             .verifyImage(VerifyImageRequest.newBuilder().setName(invocation.subject()).build());
     invocation.output().print(answer);
     if (!answer.getIntact()) {
-      invocation.message("the image is not what was archived");
+      invocation.message("the escrow copy is not what was archived");
       return ExitCode.VERIFICATION_FAILED;
     }
     return ExitCode.OK;

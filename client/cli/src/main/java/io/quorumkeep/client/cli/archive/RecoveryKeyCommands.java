@@ -34,20 +34,21 @@ public final class RecoveryKeyCommands {
     return List.of(
         CliCommand.of(
                 "init",
-                "Makes a recovery key: a certificate for archive.recipients of the nodes, and the"
-                    + " private",
-                "key as shares for as many people, or with --no-shares under a passphrase.",
-                "Best on a machine without a network; take the files away from it afterwards.")
-            .flag("--out", "DIR", "Where to put the files; it must be new or empty.")
+                "Generates a recovery key: a certificate for the nodes' archive.recipients, and"
+                    + " the private",
+                "key, split into one share per person or, with --no-shares, encrypted with a"
+                    + " passphrase.",
+                "Run it on an offline machine if you can, and move the files off it afterward.")
+            .flag("--out", "DIR", "The output directory; it must be new or empty.")
             .last(Flag::required)
             .flag("--shares", "N", "How many shares, 2 to 255. Default: 5.")
             .last(flag -> flag.defaultsTo("5"))
-            .flag("--threshold", "K", "How many of them it takes. Default: 3.")
+            .flag("--threshold", "K", "How many shares are required. Default: 3.")
             .last(flag -> flag.defaultsTo("3"))
             .flag(
                 "--no-shares",
                 "",
-                "Write the key whole, under the passphrase in --passphrase-file.")
+                "Do not split the key; encrypt it with the passphrase in --passphrase-file.")
             .flag(
                 "--passphrase-file",
                 "FILE",
@@ -70,13 +71,13 @@ public final class RecoveryKeyCommands {
   private static ExitCode init(Invocation invocation) throws IOException {
     Optional<String> passphrase = invocation.text("--passphrase-file");
     if (invocation.has("--no-shares") != passphrase.isPresent()) {
-      throw new UsageException("--no-shares and --passphrase-file go together");
+      throw new UsageException("--no-shares and --passphrase-file must be used together");
     }
     int shares = (int) Fields.number(invocation.text("--shares").orElseThrow(), 255);
     int threshold = (int) Fields.number(invocation.text("--threshold").orElseThrow(), 255);
     if (passphrase.isEmpty() && (threshold < 2 || threshold > shares)) {
       throw new UsageException(
-          "--shares is 2 to 255, and --threshold is 2 to the number of shares");
+          "--shares must be 2 to 255, and --threshold 2 to the number of shares");
     }
     Path out = Path.of(invocation.text("--out").orElseThrow());
     requireEmpty(out);
@@ -150,7 +151,7 @@ public final class RecoveryKeyCommands {
     try {
       return RecoveryKeyType.valueOf(text.toUpperCase(Locale.ROOT).replace('-', '_'));
     } catch (IllegalArgumentException e) {
-      throw new UsageException("not a type of key: \"" + text + "\"; see init --help", e);
+      throw new UsageException("not a key type: \"" + text + "\"; see init --help", e);
     }
   }
 }

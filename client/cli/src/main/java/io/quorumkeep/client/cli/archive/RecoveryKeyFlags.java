@@ -32,17 +32,20 @@ public final class RecoveryKeyFlags {
   public static CliCommand addTo(CliCommand command) {
     return command
         .flag("--recovery-key", "FILE", "PEM: the recovery key, PKCS #8, encrypted or not.")
-        .flag("--share", "FILE", "A share of the recovery key, in its place; once for each share.")
+        .flag(
+            "--share",
+            "FILE",
+            "A share of the recovery key, instead of the key; repeat for each share.")
         .last(Flag::repeated)
         .flag(
             "--passphrase-file",
             "FILE",
-            "The passphrase of an encrypted --recovery-key; its first line.");
+            "A file whose first line is the passphrase of an encrypted --recovery-key.");
   }
 
   /** Opens an image. The caller closes what it holds. */
   public static OpenedImage open(Invocation invocation, String image) {
-    return key(invocation).open(invocation.inputs().read(image, MAX_IMAGE_BYTES, "an image"));
+    return key(invocation).open(invocation.inputs().read(image, MAX_IMAGE_BYTES, "an escrow copy"));
   }
 
   /** The key that the flags name. */
@@ -50,7 +53,8 @@ public final class RecoveryKeyFlags {
     List<Path> shares = invocation.texts("--share").stream().map(Path::of).toList();
     Optional<Path> file = invocation.text("--recovery-key").map(Path::of);
     if (file.isPresent() != shares.isEmpty()) {
-      throw new UsageException("give either --recovery-key FILE, or --share FILE for each share");
+      throw new UsageException(
+          "specify either --recovery-key FILE, or --share FILE for each share");
     }
     Inputs inputs = invocation.inputs();
     Function<Path, byte[]> reader =

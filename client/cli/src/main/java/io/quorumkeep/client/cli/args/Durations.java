@@ -58,7 +58,7 @@ public enum Durations {
         return span;
       }
     } catch (DateTimeParseException e) {
-      throw new UsageException("not a span of time: \"" + text + "\"; write " + FORM, e);
+      throw new UsageException("not a duration: \"" + text + "\"; use " + FORM, e);
     } catch (ArithmeticException e) {
       throw new UsageException(tooLong(text), e);
     }
@@ -66,7 +66,7 @@ public enum Durations {
   }
 
   private static String tooLong(String text) {
-    return "not a span of time from 0 to " + text(LONGEST) + ": \"" + text + "\"";
+    return "not a duration from 0 to " + text(LONGEST) + ": \"" + text + "\"";
   }
 
   private static Duration sum(Matcher parts) {

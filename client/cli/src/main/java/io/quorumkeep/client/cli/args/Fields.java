@@ -100,7 +100,7 @@ public final class Fields {
               ? Times.duration(Durations.parse(text))
               : Times.timestamp(Moments.time(text));
       case BYTE_STRING -> ByteString.copyFromUtf8(text); // Inputs reads files.
-      default -> throw new IllegalStateException(field.getFullName() + " is no flag");
+      default -> throw new IllegalStateException(field.getFullName() + " is not a flag");
     };
   }
 
@@ -145,7 +145,7 @@ public final class Fields {
       }
     }
     throw new UsageException(
-        "not known: \""
+        "unknown value: \""
             + text
             + "\"; one of "
             + type.getValues().stream()

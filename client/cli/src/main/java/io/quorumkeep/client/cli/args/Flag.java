@@ -146,8 +146,7 @@ public final class Flag {
     return Stream.concat(
         Stream.ofNullable(FORMS.get(label)),
         repeated && !label.equals("FILE")
-            ? Stream.of(
-                "A flag that may be repeated also takes several values with commas between.")
+            ? Stream.of("A repeatable flag also accepts comma-separated values.")
             : Stream.empty());
   }
 

@@ -19,7 +19,7 @@ public final class Moments {
 
   /** What people are told to write. */
   static final String TIME_FORM =
-      "a day, a time and a zone, such as 2026-03-01T12:00:00Z or 2026-03-01T13:00+01:00";
+      "a date, time and zone, such as 2026-03-01T12:00:00Z or 2026-03-01T13:00+01:00";
 
   /** What people are told to write if a record is possible too. */
   static final String MOMENT_FORM = TIME_FORM + "; or an audit record, such as 4711 or record:4711";
@@ -75,7 +75,7 @@ public final class Moments {
       Timestamps.checkValid(Times.timestamp(time));
       return time;
     } catch (DateTimeException | IllegalArgumentException e) {
-      throw new UsageException("not a moment: \"" + text + "\"; write " + form, e);
+      throw new UsageException("not a point in time: \"" + text + "\"; use " + form, e);
     }
   }
 }

@@ -20,9 +20,9 @@ public final class Names {
     boolean version = parts.length == VERSION_PARTS && parts[2].matches("[1-9][0-9]{0,9}");
     if ((parts.length != KEY_PARTS && !version) || parts[0].isEmpty() || parts[1].isEmpty()) {
       throw new UsageException(
-          "not the name of a key: \""
+          "not a key name: \""
               + text
-              + "\"; write pay/card, pay/card/3 for its version 3, or namespaces/pay/keys/card");
+              + "\"; use pay/card, pay/card/3 for version 3, or namespaces/pay/keys/card");
     }
     String key = NAMESPACES + parts[0] + "/keys/" + parts[1];
     return version ? key + "/versions/" + parts[2] : key;
@@ -32,7 +32,7 @@ public final class Names {
   public static String key(String text) {
     String name = keyOrVersion(text);
     if (isVersion(name)) {
-      throw new UsageException("this needs a key, not a version: \"" + text + "\"");
+      throw new UsageException("expected a key, not a version: \"" + text + "\"");
     }
     return name;
   }
@@ -41,7 +41,7 @@ public final class Names {
   public static String version(String text) {
     String name = keyOrVersion(text);
     if (!isVersion(name)) {
-      throw new UsageException("this needs a version, as pay/card/3: \"" + text + "\"");
+      throw new UsageException("expected a version, such as pay/card/3: \"" + text + "\"");
     }
     return name;
   }
@@ -65,7 +65,7 @@ public final class Names {
   public static String namespace(String text) {
     String id = text.startsWith(NAMESPACES) ? text.substring(NAMESPACES.length()) : text;
     if (id.contains("/")) {
-      throw new UsageException("this needs a namespace, as pay: \"" + text + "\"");
+      throw new UsageException("expected a namespace, such as pay: \"" + text + "\"");
     }
     return NAMESPACES + id;
   }

@@ -32,22 +32,22 @@ public final class AuditCommands {
             .flag(
                 "--file",
                 "FILE",
-                "Records as JSON, also compressed by gzip, or - for standard input. May be"
-                    + " repeated, the oldest file first.")
+                "JSON records, optionally gzipped, or - for standard input. May be repeated,"
+                    + " oldest file first.")
             .last(Flag::repeated)
-            .flag("--bootstrap-servers", "HOST:PORT,…", "Where Kafka listens.")
+            .flag("--bootstrap-servers", "HOST:PORT,…", "The Kafka bootstrap servers.")
             .flag("--topic", "TEXT", "The Kafka topic. Default: " + AuditTopic.DEFAULT_NAME + ".")
             .last(flag -> flag.defaultsTo(AuditTopic.DEFAULT_NAME))
             .flag(
                 "--kafka-property",
                 "NAME=VALUE",
-                "A property of the Kafka consumer; may be repeated. No secrets: use a file.")
+                "A Kafka consumer property; may be repeated. Put secrets in a file instead.")
             .last(Flag::repeated)
-            .flag("--kafka-config", "FILE", "Properties of the Kafka consumer.")
+            .flag("--kafka-config", "FILE", "A file of Kafka consumer properties.")
             .flag(
                 "--expect-head",
                 "HEX",
-                "Fail unless the trail ends with this chain head: shows that none is missing.")
+                "Fail unless the trail ends with this chain head. Detects truncation.")
             .with(CheckpointCommands.CHECKPOINTS)
             .with(CheckpointCommands.trust())
             .does(AuditCommands::verify));

@@ -45,12 +45,12 @@ public final class CheckpointCommands {
       new Flag(
               "--checkpoints",
               "FILE",
-              "Fail unless the trail agrees with these checkpoints, and reaches the last one."
-                  + " May be repeated.",
+              "Fail unless the trail matches these checkpoints and reaches the last one. May be"
+                  + " repeated.",
               null)
           .repeated();
 
-  private static final String OUT = "Write to a new file. Default: the output.";
+  private static final String OUT = "Write to a new file. Default: standard output.";
   private static final int MOST_BYTES = 4 << 20;
   private static final int PROGRESS_EVERY = 2_000;
 
@@ -65,34 +65,34 @@ public final class CheckpointCommands {
             .flag("--out", "FILE", OUT)
             .does(CheckpointCommands::keys),
         CliCommand.of("checkpoint", "Prints the last checkpoint that the cluster has signed.")
-            .flag("--fresh", "", "Have a new one signed, which covers all records up to now.")
+            .flag("--fresh", "", "Sign a new checkpoint that covers all records so far.")
             .flag("--out", "FILE", OUT)
             .does(CheckpointCommands::checkpoint),
-        CliCommand.of("prove", "Prints the proof that a record is in the audit trail.")
-            .argument("SEQUENCE", "The number of the record.")
+        CliCommand.of("prove", "Prints an inclusion proof for an audit record.")
+            .argument("SEQUENCE", "The record's sequence number.")
             .flag(
                 "--use-of",
                 "KEY",
-                "The record is your own use of this key. Then you need not be allowed to read the"
+                "The record is your own use of this key. Requires no permission to read the"
                     + " trail.")
             .flag("--out", "FILE", OUT)
             .does(CheckpointCommands::prove),
-        CliCommand.of("check-proof", "Checks a proof, and shows its record. Talks to no cluster.")
-            .argument("FILE", "What 'audit prove' printed, or - for standard input.")
+        CliCommand.of("check-proof", "Verifies a proof and shows its record. Works offline.")
+            .argument("FILE", "The output of 'audit prove', or - for standard input.")
             .with(trust().required())
             .does(CheckpointCommands::checkProof),
         CliCommand.of(
                 "check-checkpoint",
-                "Checks the signatures of checkpoints, and shows the newest. Talks to no cluster.",
-                "'audit verify --checkpoints' also holds the records against them.")
-            .argument("FILE", "One checkpoint or many, or - for standard input.")
+                "Verifies checkpoint signatures and shows the newest checkpoint. Works offline.",
+                "'audit verify --checkpoints' also checks the records against them.")
+            .argument("FILE", "A file of one or more checkpoints, or - for standard input.")
             .with(trust().required())
             .does(CheckpointCommands::checkCheckpoints));
   }
 
   static Flag trust() {
     String text =
-        "The keys that must have signed: what 'audit keys' printed, and those of witnesses. May be"
+        "The keys that must have signed: the output of 'audit keys', and witness keys. May be"
             + " repeated.";
     return new Flag("--trust", "FILE", text, null).repeated();
   }
@@ -106,7 +106,7 @@ public final class CheckpointCommands {
     if (keys.isEmpty()) {
       return notFound(
           invocation,
-          "the cluster has no keys for checkpoints yet; 'audit checkpoint --fresh' makes them");
+          "the cluster has no checkpoint keys yet; 'audit checkpoint --fresh' creates them");
     }
     return invocation.write(String.join("\n", keys) + "\n");
   }
@@ -116,7 +116,7 @@ public final class CheckpointCommands {
         GetCheckpointRequest.newBuilder().setFresh(invocation.has("--fresh")).build();
     String note = invocation.admin().getCheckpoint(request).getCheckpoint();
     return note.isEmpty()
-        ? notFound(invocation, "the cluster has signed no checkpoint yet; use --fresh")
+        ? notFound(invocation, "the cluster has not signed a checkpoint yet; use --fresh")
         : invocation.write(note);
   }
 
@@ -162,7 +162,7 @@ public final class CheckpointCommands {
               .setChainHead(ByteString.copyFrom(proof.head()))
               .build();
     } catch (IllegalArgumentException e) {
-      throw new EvidenceException("the proof is refused: " + e.getMessage(), e);
+      throw new EvidenceException("the proof is invalid: " + e.getMessage(), e);
     }
     invocation.output().print(record);
     invocation.message(
@@ -205,7 +205,7 @@ public final class CheckpointCommands {
   /** What {@code audit verify} is to hold the trail against. */
   static Optional<CheckpointComparison> comparison(Invocation invocation) throws IOException {
     if (invocation.has("--checkpoints") != invocation.has("--trust")) {
-      throw new UsageException("give both --checkpoints and --trust, or neither");
+      throw new UsageException("specify both --checkpoints and --trust, or neither");
     }
     if (!invocation.has("--checkpoints")) {
       return Optional.empty();
@@ -222,7 +222,7 @@ public final class CheckpointCommands {
   static TrustedKeys trusted(Invocation invocation) {
     List<VerifierKey> keys = new ArrayList<>();
     for (String file : invocation.texts("--trust")) {
-      String text = SavedText.of(invocation.inputs().read(file, MOST_BYTES, "a file of keys"));
+      String text = SavedText.of(invocation.inputs().read(file, MOST_BYTES, "a key file"));
       try {
         keys.addAll(TrustedKeys.parse(text).keys());
       } catch (IllegalArgumentException e) {
@@ -231,7 +231,7 @@ public final class CheckpointCommands {
     }
     TrustedKeys trusted = new TrustedKeys(keys.stream().distinct().toList());
     if (trusted.ofClusters().keys().isEmpty()) {
-      throw new UsageException("--trust names no key of a cluster; 'audit keys' prints them");
+      throw new UsageException("--trust contains no cluster key; 'audit keys' prints them");
     }
     return trusted;
   }
@@ -250,12 +250,12 @@ public final class CheckpointCommands {
       }
     } catch (IllegalArgumentException e) {
       throw new EvidenceException(
-          "checkpoint " + (all.size() + 1) + " of " + name + " is refused: " + e.getMessage(), e);
+          "checkpoint " + (all.size() + 1) + " of " + name + " is invalid: " + e.getMessage(), e);
     } catch (EOFException | ZipException e) {
-      throw new EvidenceException("the compressed file " + name + " is cut off or damaged", e);
+      throw new EvidenceException("the compressed file " + name + " is truncated or damaged", e);
     }
     if (all.isEmpty()) {
-      throw new UsageException("the file " + name + " holds no checkpoint");
+      throw new UsageException("the file " + name + " contains no checkpoint");
     }
     return all;
   }

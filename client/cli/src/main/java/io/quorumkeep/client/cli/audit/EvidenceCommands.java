@@ -37,36 +37,39 @@ public final class EvidenceCommands {
   public static List<CliCommand> all() {
     return List.of(
         CliCommand.of(
-                "accept-custody", "Says that you understand and accept the duties of a custodian.")
+                "accept-custody",
+                "Records that you understand and accept the duties of a key custodian.")
             .filling(AcceptCustodyRequest.getDefaultInstance())
             .field("--person", "Your name.")
             .last(Flag::required)
-            .field("--custody", "What you keep, such as 'share 2 of the unseal key'.")
+            .field("--custody", "What you hold, such as 'share 2 of the unseal key'.")
             .last(Flag::required)
-            .field("--duties", "What you accept, or the title of the document that says it.")
+            .field(
+                "--duties",
+                "The duties that you accept, or the title of the document that lists them.")
             .last(Flag::required)
-            .flag("--document", "FILE", "That document. Only its SHA-256 goes on record.")
+            .flag("--document", "FILE", "That document. Only its SHA-256 is recorded.")
             .does(EvidenceCommands::accept),
-        CliCommand.of("end-custody", "Says that somebody is no custodian any more.")
+        CliCommand.of("end-custody", "Records that someone is no longer a custodian.")
             .filling(EndCustodyRequest.getDefaultInstance())
-            .field("--acceptance", "The record of his acceptance, as 'evidence list' shows it.")
+            .field("--acceptance", "The record of their acceptance, as shown by 'evidence list'.")
             .last(Flag::required)
-            .field("--reason", "Why, for the record.")
+            .field("--reason", "The reason, for the audit record.")
             .does(EvidenceCommands::end),
-        CliCommand.of("drill", "Says that a recovery was practised, and how that went.")
+        CliCommand.of("drill", "Records a disaster recovery drill and its outcome.")
             .filling(RecordDrillRequest.getDefaultInstance())
-            .field("--exercise", "What was practised, such as 'restore of the backup of 4 May'.")
+            .field("--exercise", "What was tested, such as 'restore of the backup of 4 May'.")
             .last(Flag::required)
             .field("--outcome", "passed or failed.")
             .last(Flag::required)
-            .field("--began", "start_time", "When it began. Default: now.")
+            .field("--began", "start_time", "When it started. Default: now.")
             .field("--duration", "How long the recovery took.")
             .field("--participants", "Who took part.")
-            .field("--findings", "What was learnt.")
+            .field("--findings", "The findings.")
             .does(EvidenceCommands::drill),
-        CliCommand.of("root-key", "Has each member say what can open its root key.")
+        CliCommand.of("root-key", "Records what protects the root key of each member.")
             .does(EvidenceCommands::rootKeys),
-        CliCommand.of("list", "Lists all that these commands put on record, the oldest first.")
+        CliCommand.of("list", "Lists all recorded evidence, oldest first.")
             .does(EvidenceCommands::list));
   }
 

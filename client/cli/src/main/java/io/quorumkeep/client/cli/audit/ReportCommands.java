@@ -55,15 +55,19 @@ public final class ReportCommands {
             standard.title() + ".",
             "Shows the evidence of a period on the screen, or writes it to a signed file. It states"
                 + " facts, and never says that a requirement is met.")
-        .optionalArgument("REQUIREMENT", "A number or its first parts, such as 3.7. Default: all.")
+        .optionalArgument(
+            "REQUIREMENT", "A requirement number or prefix, such as 3.7. Default: all.")
         .flag("--period", "PERIOD", ReportPeriod.FORM + ". Default: the last 30 days.")
-        .flag("--from", "DAY", "Instead: the first day, such as 2026-10-01, or a time.")
+        .flag("--from", "DAY", "Instead of --period: the first day, such as 2026-10-01, or a time.")
         .flag("--to", "DAY", "The first day after the period, or a time. Default: now.")
         .flag("--namespace", "NAMESPACE", "Leave out the keys of other namespaces.")
-        .flag("--max-lines", "N", "Of one table. Default: " + ReportScope.USUAL_LINES + ".")
+        .flag(
+            "--max-lines",
+            "N",
+            "The maximum number of lines per table. Default: " + ReportScope.USUAL_LINES + ".")
         .last(flag -> flag.defaultsTo(Integer.toString(ReportScope.USUAL_LINES)))
         .flag("--out", "FILE", "Write a signed report to a new .pdf, .html, .json or .csv file.")
-        .flag("--format", "FORMAT", "One of these four, whatever the file is called.")
+        .flag("--format", "FORMAT", "The format, regardless of the file extension.")
         .does(invocation -> make(invocation, standard));
   }
 
@@ -71,7 +75,7 @@ public final class ReportCommands {
     return CliCommand.of(
             "check",
             "Checks the signature of a report, and every record that it cites.",
-            "Talks to no cluster.")
+            "Works offline.")
         .argument("FILE", "A report in any format, or - for standard input.")
         .with(CheckpointCommands.trust().required())
         .flag("--records", "", "Print the cited records, to compare them with the lines.")
@@ -93,7 +97,7 @@ public final class ReportCommands {
       return ExitCode.OK;
     }
     return Destination.at(invocation.terminal(), invocation.text("--out").orElse(Inputs.STANDARD))
-        .butNoTerminal("a signed report is not for a terminal; use --out FILE or a pipe")
+        .butNoTerminal("refusing to write a signed report to a terminal; use --out FILE or a pipe")
         .take(
             out -> {
               Reporter.Signed signed = reporter.signed(scope, format.get());

@@ -26,16 +26,17 @@ public final class TailCommand {
   }
 
   static CliCommand command() {
-    return CliCommand.of("tail", "Shows the last records, or those from a number or a time on.")
+    return CliCommand.of(
+            "tail", "Shows the latest audit records, or those since a sequence number or time.")
         .filling(ListAuditRecordsRequest.getDefaultInstance())
         .flag("--from", "N", "The first record to show.")
-        .flag("--since", "TIME", "Show all records from this time on.")
+        .flag("--since", "TIME", "Show all records since this time.")
         .flag("--until", "TIME", "Only records up to this time.")
-        .flag("--lines,-n", "N", "How many of the last ones. Default: 20.")
+        .flag("--lines,-n", "N", "How many of the latest records to show. Default: 20.")
         .last(flag -> flag.defaultsTo("20"))
-        .flag("--follow,-f", "", "Go on as records are written.")
-        .field("--principal", "Only the requests of this SPIFFE id.")
-        .field("--resource", "Only about this: pay, pay/card, grants, grants/NAME, or *.")
+        .flag("--follow,-f", "", "Keep printing new records as they are written.")
+        .field("--principal", "Only the requests of this SPIFFE ID.")
+        .field("--resource", "Only this resource: pay, pay/card, grants, grants/NAME, or *.")
         .last(flag -> flag.named(TailCommand::resource))
         .field("--operation", "Only this operation, such as retrieve-key.")
         .last(flag -> flag.named(text -> text.toUpperCase(Locale.ROOT).replace('-', '_')))

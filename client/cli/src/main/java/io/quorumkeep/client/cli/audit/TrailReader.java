@@ -103,7 +103,7 @@ public final class TrailReader {
   private void countLooks(long more, long sequence) {
     lookedAt += more;
     if (lookedAt / RECORDS_UNTIL_PROGRESS > (lookedAt - more) / RECORDS_UNTIL_PROGRESS) {
-      invocation.message("looked at " + lookedAt + " records; now at record " + sequence);
+      invocation.message("scanned " + lookedAt + " records; now at record " + sequence);
     }
   }
 

@@ -76,14 +76,14 @@ final class Verification {
       readJson(new AuditFile(in)::read);
     } catch (UnfinishedRecordException e) {
       if (accepted == 0) {
-        leaveOut("the file " + name + " holds no whole record: " + e.getMessage());
+        leaveOut("the file " + name + " contains no complete record: " + e.getMessage());
         return;
       }
       invocation.message("the file " + name + " ends early: " + e.getMessage() + ", and not read");
       broken = verifier.endOfFile().orElse(null);
     } catch (MalformedRecordException e) {
       if (accepted == 0 && !new String(last, StandardCharsets.UTF_8).contains(MARK)) {
-        leaveOut("the file " + name + " is no audit file: " + whyNone(name, e));
+        leaveOut("the file " + name + " is not an audit file: " + whyNone(name, e));
       } else {
         broken = noRecord(e);
       }
@@ -122,7 +122,7 @@ final class Verification {
 
   private void sayWhole(ChainSummary summary) {
     invocation.message(
-        "records " + summary.firstSequence() + " to " + summary.lastSequence() + " are whole");
+        "records " + summary.firstSequence() + " to " + summary.lastSequence() + " are intact");
   }
 
   /** Reads the records of a topic. */
@@ -147,7 +147,7 @@ final class Verification {
 
   private ChainBreak noRecord(MalformedRecordException e) {
     return new ChainBreak(
-        verifier.summary().lastSequence() + 1, "in its place is no true record: " + e.getMessage());
+        verifier.summary().lastSequence() + 1, "it is not a valid record: " + e.getMessage());
   }
 
   /** Reads records from the cluster, up to the last that there is when reading begins. */
@@ -192,9 +192,9 @@ final class Verification {
     restores.descriptions().forEach(restore -> invocation.message("warning: " + restore));
     if (summary.startTrusted()) {
       invocation.message(
-          "the records begin with "
+          "the records start at "
               + summary.firstSequence()
-              + ": the chain before it was taken on trust");
+              + ": the chain before that was not verified");
     }
     if (first != null) {
       beginAnew();

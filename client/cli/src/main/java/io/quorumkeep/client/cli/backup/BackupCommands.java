@@ -26,7 +26,7 @@ import java.util.Map;
 /** Commands about backups. A node restores them: 'quorumkeep restore'. */
 public final class BackupCommands {
   private static final String BACKUP = "The backup: " + Places.FORM + ".";
-  private static final String BACKUPS = "What the backups are in: " + Places.FORM + ".";
+  private static final String BACKUPS = "The location of the backups: " + Places.FORM + ".";
   private static final int READ_BYTES = 1 << 20;
 
   private BackupCommands() {}
@@ -35,55 +35,58 @@ public final class BackupCommands {
     return List.of(
         CliCommand.of(
                 "create",
-                "Writes a backup of all state, as it is now, to a new place, and checks it.",
+                "Writes a full backup of the current state to a new location and verifies it.",
                 "Nobody can read it without a recovery key: docs/operations/backup.md.")
             .filling(CreateBackupRequest.getDefaultInstance())
-            .flag("--to", "PLACE", Places.NEW + " {time} in it stands for the time.")
+            .flag("--to", "PLACE", Places.NEW + " {time} is replaced with the current time.")
             .last(Flag::required)
-            .flag("--rate", "MIB", "The most that is read in a second, in MiB. Default: no limit.")
+            .flag("--rate", "MIB", "The maximum read rate, in MiB per second. Default: no limit.")
             .field("--reason", CommonHelp.WHY)
             .does(invocation -> new NewBackup(invocation).write()),
         RecoveryKeyFlags.addTo(
             CliCommand.of(
                     "verify",
-                    "Checks that a backup is whole. With the recovery key, opens all of it, too.",
-                    "Asks no cluster.")
+                    "Verifies the integrity of a backup. With the recovery key, also decrypts"
+                        + " all of it.",
+                    "Works offline.")
                 .argument("BACKUP", BACKUP)
                 .does(BackupCommands::verify)),
         RecoveryKeyFlags.addTo(
             CliCommand.of(
                     "unlock",
-                    "Opens the keys of a backup, for 'quorumkeep restore'. Asks no cluster.",
-                    "Whoever has them and the backup has every key of the cluster.")
+                    "Decrypts the keys of a backup for 'quorumkeep restore'. Works offline.",
+                    "Anyone who has them and the backup has every key of the cluster.")
                 .argument("BACKUP", BACKUP)
                 .flag("--out", "FILE", "A new file that only you can read. Default: a pipe.")
                 .does(BackupCommands::unlock)),
         CliCommand.of(
-                "copy", "Copies a backup to a new place, and checks the copy.", "Asks no cluster.")
+                "copy",
+                "Copies a backup to a new location and verifies the copy.",
+                "Works offline.")
             .argument("FROM", BACKUP)
             .argument("TO", Places.NEW)
             .does(BackupCommands::copy),
         CliCommand.of(
                 "expire",
-                "Destroys the keys of backups that could bring back what an erasure has erased.",
-                "Nobody can read these backups afterwards. At least one other backup must be left.")
+                "Destroys the keys of backups that could restore erased key material.",
+                "These backups become unreadable. At least one other backup must remain.")
             .argument("PLACE", BACKUPS)
-            .flag("--yes", "", "Do not ask.")
+            .flag("--yes", "", "Do not prompt for confirmation.")
             .does(invocation -> new BackupExpiry(invocation).run()),
         CliCommand.of(
-                "prune", "Deletes all but the newest backups of each cluster.", "Asks no cluster.")
+                "prune", "Deletes all but the newest backups of each cluster.", "Works offline.")
             .argument("PLACE", BACKUPS)
-            .flag("--keep", "NUMBER", "How many stay.")
+            .flag("--keep", "NUMBER", "How many backups to keep.")
             .last(Flag::required)
             .flag(
                 "--unfinished",
                 "",
-                "Delete what interrupted backups left, too. Only if no backup is made now.")
+                "Also delete unfinished backups. Use only while no backup is running.")
             .flag(
                 BackupInventory.SKIP_DAMAGED,
                 "",
-                "End well although a backup is damaged. It stays.")
-            .flag("--yes", "", "Do not ask.")
+                "Exit with 0 even if a backup is damaged. It is not deleted.")
+            .flag("--yes", "", "Do not prompt for confirmation.")
             .does(invocation -> new OldBackups(invocation).delete()));
   }
 
@@ -120,7 +123,7 @@ public final class BackupCommands {
       Places.make(folder, filling);
     } catch (IOException e) {
       throw new UsageException(
-          "the backup " + folder + " cannot be made: " + Destination.reason(e), e);
+          "cannot create the backup " + folder + ": " + Destination.reason(e), e);
     }
   }
 

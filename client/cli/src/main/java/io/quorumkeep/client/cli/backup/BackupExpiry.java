@@ -35,7 +35,7 @@ final class BackupExpiry {
             .getClusterId();
     int erased = lastErasedEpoch();
     if (erased == 0) {
-      invocation.message("the cluster has erased nothing yet");
+      invocation.message("the cluster has not erased anything yet");
       return ExitCode.OK;
     }
     List<Folder> expired = new ArrayList<>();
@@ -60,11 +60,11 @@ final class BackupExpiry {
     }
     if (left == 0) {
       throw new UsageException(
-          "no backup of this cluster would be left; make one first with 'quorumkeep backup"
+          "no backup of this cluster would be left; create one first with 'quorumkeep backup"
               + " create'");
     }
     invocation.confirm(
-        expired.size() + " backups in " + backups.place() + " become useless for good.",
+        expired.size() + " backups in " + backups.place() + " will become permanently unreadable.",
         Places.lastPart(backups.place()));
     backups.each(
         expired,
@@ -83,7 +83,7 @@ final class BackupExpiry {
       } else {
         backups.fail(
             folder,
-            "it is not finished, and may hold what was erased; 'quorumkeep backup prune"
+            "it is unfinished and may contain erased material; 'quorumkeep backup prune"
                 + " --unfinished' deletes it");
       }
     }

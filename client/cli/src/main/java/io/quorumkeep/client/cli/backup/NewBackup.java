@@ -54,7 +54,7 @@ final class NewBackup {
 
   private static long rate(String text) {
     if (!text.matches("[1-9][0-9]{0,6}")) {
-      throw new UsageException("--rate is a number of MiB, from 1");
+      throw new UsageException("--rate must be at least 1 MiB");
     }
     return Long.parseLong(text) << 20;
   }

@@ -29,7 +29,7 @@ final class OldBackups {
 
   private static int keep(String text) {
     if (!text.matches("[1-9][0-9]{0,4}")) {
-      throw new UsageException("--keep is a number of backups, from 1");
+      throw new UsageException("--keep must be at least 1");
     }
     return Integer.parseInt(text);
   }
@@ -46,7 +46,7 @@ final class OldBackups {
       return backups.result();
     }
     invocation.confirm(
-        old.size() + " backups in " + backups.place() + " are deleted for good.",
+        old.size() + " backups in " + backups.place() + " will be deleted permanently.",
         Places.lastPart(backups.place()));
     backups.each(
         old,

@@ -39,7 +39,7 @@ final class Places {
     try {
       folder.create();
     } catch (FileAlreadyExistsException e) {
-      throw new UsageException(folder + " exists already; name a new place", e);
+      throw new UsageException(folder + " already exists; choose a new location", e);
     }
     try {
       filling.fill(folder);

@@ -13,14 +13,12 @@ public final class ClusterCommands {
   public static List<CliCommand> all() {
     return List.of(
         StatusCommand.command(),
-        CliCommand.group(
-            "upgrade", "Lets the cluster use what a new build can do.", UpgradeCommands::all),
-        CliCommand.group(
-            "member", "Says which nodes belong to the cluster.", ClusterCommands::ofMembers),
+        CliCommand.group("upgrade", "Enables the features of a new build.", UpgradeCommands::all),
+        CliCommand.group("member", "Manages cluster membership.", ClusterCommands::ofMembers),
         CliCommand.calling(
                 "transfer-leader",
                 ClusterServiceGrpc.getTransferLeadershipMethod(),
-                "Has another member lead. Requests go on meanwhile.")
+                "Transfers leadership to another member without downtime.")
             .field("--to", "node", "The next leader. Default: any that is ready.")
             .field("--reason", CommonHelp.WHY),
         CliCommand.calling(
@@ -31,23 +29,23 @@ public final class ClusterCommands {
         CliCommand.calling(
                 "lift-seal",
                 ClusterServiceGrpc.getLiftSealMethod(),
-                "Lets a cluster open again that was sealed by command.")
+                "Allows a cluster that was sealed by command to unseal.")
             .field("--reason", CommonHelp.WHY),
         CliCommand.calling(
                 "accept-loss",
                 ClusterServiceGrpc.getAcceptLossMethod(),
-                "Lets a restored cluster serve keys in spite of what it has lost.")
+                "Lets a restored cluster serve keys despite its data loss.")
             .field("--reason", CommonHelp.WHY),
         CliCommand.calling(
                 "rotate-root-keys",
                 ClusterServiceGrpc.getRotateRootKeysMethod(),
-                "Has each node draw a new root key for the providers in its files.")
+                "Generates a new root key on each node, for its configured providers.")
             .field("--reason", CommonHelp.WHY),
         UnsealCommand.command(),
         CliCommand.calling(
             "seal-status",
             ClusterServiceGrpc.getGetSealStatusMethod(),
-            "Says whether the node that answers is sealed, and which shares it has."));
+            "Shows whether the responding node is sealed and which shares it has."));
   }
 
   private static List<CliCommand> ofMembers() {
@@ -55,17 +53,21 @@ public final class ClusterCommands {
         CliCommand.calling(
                 "add",
                 ClusterServiceGrpc.getAddMemberMethod(),
-                "Lets a node come into the cluster. It comes when it is started.")
+                "Allows a node to join the cluster. It joins when it starts.")
             .about("NODE", name -> name, "The name of the new node.")
-            .sets("--listener", "listener", "true", "It never votes, but answers requests.")
-            .field("--replaces", "The member that leaves when the new node has its place.")
+            .sets(
+                "--listener",
+                "listener",
+                "true",
+                "Add it as a non-voting member that serves requests.")
+            .field("--replaces", "The member to remove once the new node has joined.")
             .field("--reason", CommonHelp.WHY),
         CliCommand.calling(
                 "remove",
                 ClusterServiceGrpc.getRemoveMemberMethod(),
-                "Has a member leave for good. Its data directory cannot be used again.")
+                "Removes a member permanently. Its data directory cannot be reused.")
             .about("NODE", name -> name, "The name of the member.")
             .field("--reason", CommonHelp.WHY)
-            .asking("%s leaves the cluster for good."));
+            .asking("%s will be removed from the cluster permanently."));
   }
 }

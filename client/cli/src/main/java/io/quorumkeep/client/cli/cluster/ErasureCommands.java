@@ -25,18 +25,19 @@ public final class ErasureCommands {
         CliCommand.calling(
                 "finalize",
                 ErasureServiceGrpc.getFinalizeDestructionMethod(),
-                "Begins to erase the material of all versions destroyed so far.")
-            .field("--reason", "Why, for the certificate.")
-            .flag("--dry-run", "", "Only tell what it would cover.")
-            .flag("--yes", "", "Do not ask.")
+                "Starts erasing (crypto-shredding) the material of all versions destroyed so"
+                    + " far.")
+            .field("--reason", "The reason, for the erasure certificate.")
+            .flag("--dry-run", "", "Only show what it would cover.")
+            .flag("--yes", "", "Do not prompt for confirmation.")
             .does(ErasureCommands::finalizeDestruction),
-        CliCommand.of("status", "Shows how far the erasure is.")
-            .flag("--watch,-w", "", "Go on until none is under way.")
+        CliCommand.of("status", "Shows the progress of the erasure.")
+            .flag("--watch,-w", "", "Keep watching until no erasure is in progress.")
             .does(ErasureCommands::status),
         CliCommand.calling(
             "list",
             ErasureServiceGrpc.getListErasuresMethod(),
-            "Lists the certificates, the newest first."));
+            "Lists erasure certificates, newest first."));
   }
 
   private static ExitCode finalizeDestruction(Invocation invocation) {
@@ -44,7 +45,7 @@ public final class ErasureCommands {
     String coverage =
         String.format(
             Locale.ROOT,
-            "It covers %d destroyed versions, and wraps the material of %d others anew.",
+            "It covers %d destroyed versions and rewraps the material of %d others.",
             before.getDestroyedVersions(),
             before.getMaterials());
     if (invocation.has("--dry-run")) {

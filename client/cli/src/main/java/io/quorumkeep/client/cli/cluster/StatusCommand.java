@@ -43,9 +43,10 @@ final class StatusCommand {
     return CliCommand.of(
             "status",
             "Shows each node, and the cluster as one of them sees it.",
-            "Works without a quorum too: it says who is missing since when, and what to do.")
+            "Also works without a quorum: shows which nodes are down, since when, and what to"
+                + " do.")
         .filling(Invocation.prototype(ClusterServiceGrpc.getGetClusterStatusMethod()))
-        .sets("--digest", "state_digest", "true", "With a digest of all of that node's state.")
+        .sets("--digest", "state_digest", "true", "Include a digest of that node's entire state.")
         .does(StatusCommand::run);
   }
 
@@ -71,7 +72,7 @@ final class StatusCommand {
       throw refusal.get();
     }
     if (canElect(answers)) {
-      invocation.message("no node leads yet; waiting for an election …");
+      invocation.message("no leader yet; waiting for an election …");
       try {
         return showCluster(invocation);
       } catch (QuorumkeepException.Unavailable | QuorumkeepException.DeadlineExceeded e) {
@@ -88,9 +89,9 @@ final class StatusCommand {
       }
     }
     invocation.message(
-        "no node leads, so the cluster answers no request. Start the nodes that are missing: more"
-            + " than half of the voters must run and reach each other. On the machine of a node,"
-            + " 'quorumkeep doctor --config FILE' says what is wrong with it");
+        "there is no leader, so the cluster cannot serve requests. Start the missing nodes: a"
+            + " majority of the voters must be running and able to reach each other. To"
+            + " diagnose a node, run 'quorumkeep doctor --config FILE' on its host");
     return ExitCode.UNAVAILABLE;
   }
 
@@ -113,7 +114,7 @@ final class StatusCommand {
     }
     if (status.getRestoresList().stream().anyMatch(Restore::getHeld)) {
       invocation.message(
-          "to end the hold, repeat the revocations that were lost, then run 'quorumkeep cluster"
+          "to end the hold, reapply the lost revocations, then run 'quorumkeep cluster"
               + " accept-loss'");
     }
     return ExitCode.OK;
@@ -190,7 +191,7 @@ final class StatusCommand {
             .mapToObj(addresses::get)
             .collect(Collectors.joining(", "));
     if (!silent.isEmpty()) {
-      invocation.message("waiting for an answer of " + silent + " …");
+      invocation.message("waiting for a response from " + silent + " …");
     }
   }
 

@@ -30,7 +30,7 @@ final class UnsealCommand {
             "unseal",
             "Enters your share of the unseal key. Type it when asked, or send it to standard"
                 + " input.",
-            "The other nodes get it from the one that answers.")
+            "The node that receives it forwards it to the others.")
         .does(UnsealCommand::run);
   }
 

@@ -21,13 +21,14 @@ final class UpgradeCommands {
     return List.of(
         CliCommand.of(
                 "status",
-                "Says what the build of each node supports, and whether to finalize the upgrade.")
+                "Shows the feature level that each node supports, and whether to finalize the"
+                    + " upgrade.")
             .filling(Invocation.prototype(ClusterServiceGrpc.getGetClusterStatusMethod()))
             .does(UpgradeCommands::status),
         CliCommand.calling(
                 "finalize",
                 ClusterServiceGrpc.getRaiseFeatureLevelMethod(),
-                "Lets the cluster use what all of its nodes have learnt. There is no way back.")
+                "Enables the features that all nodes support. This cannot be undone.")
             .field("--level", "Default: the highest that every member supports.")
             .field("--reason", CommonHelp.WHY));
   }
@@ -66,6 +67,6 @@ final class UpgradeCommands {
     }
     return behind.isEmpty()
         ? "All nodes support " + highest + ": 'quorumkeep cluster upgrade finalize' raises it."
-        : "Level " + highest + " has to wait for the new build on " + behind + ".";
+        : "Level " + highest + " requires the new build on " + behind + ".";
   }
 }

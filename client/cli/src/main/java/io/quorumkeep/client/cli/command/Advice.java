@@ -16,34 +16,36 @@ import java.util.stream.Stream;
  */
 enum Advice {
   GRANT(
-      "ask for a grant; 'quorumkeep grant create --help' shows its form",
+      "ask for a grant; 'quorumkeep grant create --help' shows the syntax",
       "PERMISSION_DENIED",
       "ALREADY_BOOTSTRAPPED"),
   IDENTITY(
-      "check --cert: it must be a certificate for clients, with one SPIFFE id of the trust domain"
-          + " of the cluster",
+      "check --cert: it must be a client certificate with one SPIFFE ID in the cluster's trust"
+          + " domain",
       "INVALID_IDENTITY"),
-  KEY_NAME("check the name; 'quorumkeep key list NAMESPACE' shows what there is", "KEY_NOT_FOUND"),
+  KEY_NAME(
+      "check the name; 'quorumkeep key list NAMESPACE' shows the existing keys", "KEY_NOT_FOUND"),
   VERSION_NUMBER(
       "check the number; 'quorumkeep key get KEY' shows the current version",
       "KEY_VERSION_NOT_FOUND"),
   NEW_KEY_NAME(
-      "choose another name, because names are never used twice; with --if-missing, the key that is"
-          + " there is shown",
+      "choose another name, because names are never reused; --if-missing shows the existing key"
+          + " instead",
       "KEY_ALREADY_EXISTS"),
   KEY_STATE(
       "'quorumkeep key get KEY' shows the state; 'key activate' or 'key reactivate' may help",
       "KEY_STATE_FORBIDS"),
   PERIOD(
-      "'quorumkeep key get KEY' shows the periods; 'quorumkeep key rotate KEY' makes a new version",
+      "'quorumkeep key get KEY' shows the usage periods; 'quorumkeep key rotate KEY' creates a"
+          + " new version",
       "OUTSIDE_CRYPTOPERIOD"),
   BUDGET(
-      "'quorumkeep key rotate KEY' makes a new version with a new budget",
+      "'quorumkeep key rotate KEY' creates a new version with a new budget",
       "USAGE_BUDGET_EXHAUSTED"),
   NEW_KEY("create a new key, and use it from now on", "TOO_MANY_VERSIONS"),
   CHANGED(
-      "somebody else changed the key: look at it with 'quorumkeep key get KEY', and repeat the"
-          + " command if you still want the change",
+      "someone else changed the key: check it with 'quorumkeep key get KEY', and retry if you"
+          + " still want the change",
       "ETAG_MISMATCH"),
   REPEAT(
       "repeat the command",
@@ -65,9 +67,13 @@ enum Advice {
   CURRENT("rotate the key first, or destroy the whole key", "CURRENT_VERSION"),
   KEEP("if it is still needed, 'quorumkeep key keep KEY' cancels that", "DESTRUCTION_SCHEDULED"),
   ACCEPT(
-      "an administrator repeats the lost revocations, and runs 'quorumkeep cluster accept-loss'",
+      "an administrator must reapply the lost revocations and run 'quorumkeep cluster"
+          + " accept-loss'",
       "LOSS_NOT_ACCEPTED"),
-  NOTHING("nothing: it is as you want it", "DESTRUCTION_NOT_SCHEDULED", "FEATURE_LEVEL_NOT_HIGHER"),
+  NOTHING(
+      "nothing: it is already in that state",
+      "DESTRUCTION_NOT_SCHEDULED",
+      "FEATURE_LEVEL_NOT_HIGHER"),
   USAGE(
       "use another key; 'quorumkeep key get KEY' shows what this one is for", "KEY_USAGE_FORBIDS"),
   INPUT(
@@ -77,12 +83,13 @@ enum Advice {
   EMPTY_INPUT("check --in: there was nothing to read", "EMPTY"),
   TEXT_INPUT("decode it first, for example with 'base64 -d'", "TEXT"),
   OTHER_INPUT(
-      "check that --in is what 'quorumkeep crypto encrypt' wrote; 'quorumkeep file decrypt' opens"
-          + " what 'file encrypt' wrote, and --with-key what a public key encrypted",
+      "check that --in is the output of 'quorumkeep crypto encrypt'; use 'quorumkeep file"
+          + " decrypt' for the output of 'file encrypt', and --with-key for data encrypted with"
+          + " a public key",
       "UNKNOWN_FORMAT"),
   SIZE(
-      "give less at once; 'quorumkeep file encrypt' and 'quorumkeep file sign' take files of any"
-          + " size",
+      "send less data per call; 'quorumkeep file encrypt' and 'quorumkeep file sign' accept"
+          + " files of any size",
       "MESSAGE_TOO_LARGE",
       "RESOURCE_EXHAUSTED"),
   ALIAS_NAME("check the name of the alias", "ALIAS_NOT_FOUND", "ALIAS_ALREADY_EXISTS"),
@@ -90,7 +97,7 @@ enum Advice {
   NEW_GRANT_NAME("choose another name, or revoke that grant first", "GRANT_ALREADY_EXISTS"),
   FEWER_ALIASES("delete aliases that are not needed", "TOO_MANY_ALIASES"),
   FEWER_GRANTS(
-      "revoke grants that are not needed, or replace several by one with a pattern such as pay/*",
+      "revoke unused grants, or replace several with one that has a pattern such as pay/*",
       "TOO_MANY_GRANTS"),
   CREDENTIAL_NAME("'quorumkeep credential list' shows all credentials", "CREDENTIAL_NOT_FOUND"),
   NEW_CREDENTIAL_NAME(
@@ -99,7 +106,7 @@ enum Advice {
   FEWER_CREDENTIALS(
       "revoke those that have expired; 'quorumkeep credential list' shows them",
       "TOO_MANY_CREDENTIALS"),
-  TOKEN_ID("check the id; a token that has expired needs no revocation", "TOKEN_NOT_FOUND"),
+  TOKEN_ID("check the ID; an expired token does not need to be revoked", "TOKEN_NOT_FOUND"),
   NEW_LOGIN("log in again, or ask for a new credential", "LOGIN_ENDED"),
   SECOND_ADMINISTRATOR(
       "first grant create-grant or approve-proposal for the resource '*' to another principal",
@@ -116,45 +123,46 @@ enum Advice {
       "ALGORITHM_FORBIDDEN",
       "STRENGTH_TOO_LOW"),
   IMAGE(
-      "'quorumkeep archive list NAMESPACE' shows the images, and 'quorumkeep archive create' makes"
-          + " one",
+      "'quorumkeep archive list NAMESPACE' shows the escrow copies, and 'quorumkeep archive"
+          + " create' creates one",
       "IMAGE_NOT_FOUND"),
   CURRENT_IMAGE(
-      "fetch the current image with 'quorumkeep archive get', and recover from that",
+      "fetch the current escrow copy with 'quorumkeep archive get', and recover from that",
       "RECOVERY_MISMATCH"),
   RECIPIENTS(
       "set archive.recipients on every node; see docs/guides/archive.md", "ARCHIVE_NOT_CONFIGURED"),
-  LONGER("repeat the command with a longer --timeout; each try gets further", "IMAGES_INCOMPLETE"),
+  LONGER("retry with a longer --timeout; each attempt makes progress", "IMAGES_INCOMPLETE"),
   ERASURE("'quorumkeep erasure status --watch' shows when it is complete", "ERASURE_RUNNING"),
-  BACKUP("begin a new backup", "BACKUP_NOT_FOUND"),
+  BACKUP("start a new backup", "BACKUP_NOT_FOUND"),
   MEMBERS("'quorumkeep cluster status' shows the members", "MEMBER_EXISTS", "MEMBER_NOT_FOUND"),
   INVITE(
-      "'quorumkeep cluster member add NODE' lets a node come in; its data directory must be empty",
+      "'quorumkeep cluster member add NODE' lets a node join; its data directory must be empty",
       "MEMBER_NOT_INVITED",
       "MEMBER_REMOVED"),
-  ANOTHER_MEMBER("add another node first, and wait until it votes", "LAST_MEMBER"),
+  ANOTHER_MEMBER("add another node first, and wait until it is a voter", "LAST_MEMBER"),
   FEWER_MEMBERS("remove a member first", "TOO_MANY_MEMBERS"),
   QUORUM(
-      "check --nodes; 'quorumkeep cluster status' says which nodes are missing and what they lack;"
-          + " a busy cluster may need a longer --timeout",
+      "check --nodes; 'quorumkeep cluster status' shows which nodes are unavailable and why; a"
+          + " busy cluster may need a longer --timeout",
       "NO_LEADER",
       "UNAVAILABLE",
       "DEADLINE_EXCEEDED"),
-  PAUSE("wait a little, then repeat the command", "OVERLOADED"),
+  PAUSE("wait a moment, then retry", "OVERLOADED"),
   ISSUER("'quorumkeep doctor' on a node says why it cannot read the keys", "ISSUER_UNAVAILABLE"),
   PUBLISHING(
       "repeat the command when audit records are published again; see 'When publishing stops' in"
           + " docs/operations/audit.md",
       "AUDIT_OUTBOX_FULL"),
-  SEAL("'quorumkeep cluster seal-status' says what it waits for", "SEALED"),
-  RESERVED_KEY("use another key; the cluster needs this one for itself", "KEY_RESERVED"),
-  OWN_RECORD("check the number of the record, and the key after --use-of", "RECORD_NOT_FOUND"),
+  SEAL("'quorumkeep cluster seal-status' shows what it is waiting for", "SEALED"),
+  RESERVED_KEY("use another key; this one is reserved for the cluster", "KEY_RESERVED"),
+  OWN_RECORD("check the record number and the key passed to --use-of", "RECORD_NOT_FOUND"),
   WITNESS(
-      "'quorumkeep cluster status' says what the witnesses answer; see docs/operations/checkpoints.md",
+      "'quorumkeep cluster status' shows the state of the witnesses; see"
+          + " docs/operations/checkpoints.md",
       "WITNESS_NOT_HEARD",
       "CLUSTER_SET_BACK"),
   OTHER_NODE(
-      "repeat the command, so that another node answers; the log of this node says what is wrong",
+      "retry to reach another node; this node's log shows the cause",
       "MATERIAL_UNREADABLE",
       "INTERNAL"),
   LEVEL(
@@ -163,7 +171,7 @@ enum Advice {
       "FEATURE_LEVEL_NOT_SUPPORTED",
       "REFUSED_BY_LEADER"),
   SAME_BUILD(
-      "use a command line and nodes of the same version",
+      "use the same version of the CLI and the nodes",
       "UNIMPLEMENTED",
       "UNKNOWN_ENUM_VALUE",
       "INVALID_REQUEST_ID",
@@ -171,47 +179,40 @@ enum Advice {
       "MALFORMED_MESSAGE",
       "SERVICE_UNKNOWN"),
   CORRECT(
-      "correct the command; --help shows what it takes",
+      "correct the command; --help shows the usage",
       "INVALID_ARGUMENT",
       "INVALID_NAME",
       "TOO_MANY_ITEMS"),
   PROPOSE(
-      "run 'quorumkeep proposal create {command} --id NAME', let others run 'quorumkeep proposal"
-          + " approve NAME', then repeat the command with --proposal NAME",
+      "run 'quorumkeep proposal create {command} --id NAME', have others run 'quorumkeep"
+          + " proposal approve NAME', then repeat the command with --proposal NAME",
       "APPROVAL_REQUIRED"),
-  APPROVE("let others run 'quorumkeep proposal approve {proposal}'", "APPROVALS_MISSING"),
+  APPROVE("have others run 'quorumkeep proposal approve {proposal}'", "APPROVALS_MISSING"),
   ANOTHER_APPROVER(
-      "let another principal run 'quorumkeep proposal approve {proposal}'", "SELF_APPROVAL"),
+      "have another principal run 'quorumkeep proposal approve {proposal}'", "SELF_APPROVAL"),
   PROPOSAL(
-      "'quorumkeep proposal get {proposal}' shows what it is good for; create a new one if you"
-          + " still want this",
+      "'quorumkeep proposal get {proposal}' shows what it covers; create a new one if you still"
+          + " want this",
       "PROPOSAL_MISMATCH",
       "PROPOSAL_EXPIRED",
       "PROPOSAL_CLOSED"),
   NODE_DATES(
-      "renew the certificate of the node; if its dates are right, correct the clock of this"
-          + " machine",
+      "renew the node's certificate; if its dates are right, correct this machine's clock",
       "NODE_EXPIRED",
       "NODE_NOT_YET_VALID"),
   OWN_DATES(
-      "look at the dates with 'openssl x509 -noout -dates -in FILE' for the file of --cert; if they"
-          + " are right, correct the clock of this machine or of the node",
+      "check the dates of --cert with 'openssl x509 -noout -dates -in FILE'; if they are right,"
+          + " correct the clock of this machine or the node",
       "CALLER_NOT_VALID_NOW"),
   OWN_AUTHORITY(
-      "check --cert: it must come from an authority that the nodes trust for clients",
-      "CALLER_REFUSED"),
-  AUTHORITY(
-      "name with --ca the authority that made the certificates of the nodes",
-      "NODE_OF_OTHER_AUTHORITY"),
-  HOST("write in --nodes a name or address that the certificate has", "NODE_OF_OTHER_NAME"),
-  PORT(
-      "check the port in --nodes: it must be the one for clients, usually 7443",
-      "NO_TLS",
-      "OLD_TLS"),
+      "check --cert: it must be issued by a client CA that the nodes trust", "CALLER_REFUSED"),
+  AUTHORITY("set --ca to the CA that issued the nodes' certificates", "NODE_OF_OTHER_AUTHORITY"),
+  HOST("set --nodes to a name or address that is in the certificate", "NODE_OF_OTHER_NAME"),
+  PORT("check the port in --nodes: it must be the client port, usually 7443", "NO_TLS", "OLD_TLS"),
   TLS(
       "check --ca, --cert and that --nodes are the names in the nodes' certificates",
       "TLS_HANDSHAKE_FAILED"),
-  REPORT("only nodes ask for this: report it", "NOT_DUE", "ERASURE_STEP_REFUSED");
+  REPORT("only nodes send this request: report it as a bug", "NOT_DUE", "ERASURE_STEP_REFUSED");
 
   private static final Map<String, String> BY_REASON = new HashMap<>();
 
@@ -245,7 +246,7 @@ enum Advice {
             .orElseGet(() -> byCode(failure.code()));
     Optional<Flag> wrong = invocation.command().flagOf(details.getOrDefault("field", ""));
     if (text.equals(CORRECT.text) && wrong.isPresent()) {
-      return "correct " + wrong.get().name() + "; --help shows what it takes";
+      return "correct " + wrong.get().name() + "; --help shows the usage";
     }
     // Not every command has these.
     return text.contains("{")

@@ -70,7 +70,10 @@ public final class CliCommand {
   public static <Q extends Message, A extends Message> CliCommand computing(
       String name, MethodDescriptor<Q, A> method, String field, String... description) {
     return calling(name, method, description)
-        .flag("--out", "FILE", "Write to a new file that only you can read. Default: the output.")
+        .flag(
+            "--out",
+            "FILE",
+            "Write to a new file that only you can read. Default: standard output.")
         .does(invocation -> invocation.write(method, field));
   }
 
@@ -127,7 +130,7 @@ public final class CliCommand {
   /** A flag that fills in the field at {@code path}. */
   public CliCommand field(String names, String path, String text) {
     if (request == null) {
-      throw new IllegalStateException(name + " fills in no request");
+      throw new IllegalStateException(name + " does not build a request");
     }
     var field = Fields.find(request, path);
     Flag flag = new Flag(names, Fields.label(field), text, path);
@@ -153,7 +156,7 @@ public final class CliCommand {
   /** Asks for the name of its subject, unless there is {@code --yes}. */
   public CliCommand asking(String text) {
     question = text;
-    return flag("--yes", "", "Do not ask.");
+    return flag("--yes", "", "Do not prompt for confirmation.");
   }
 
   /** Says what became of a version: the answer of the API is only about its key. */
@@ -165,7 +168,7 @@ public final class CliCommand {
   /** May need a proposal of this operation that others approved. */
   public CliCommand guardedAs(String operation) {
     guardedOperation = operation;
-    String text = "A proposal of just this that others approved, if the cluster asks for one.";
+    String text = "An approved proposal for this exact operation, if dual control requires one.";
     return with(new Flag("--proposal", "PROPOSAL", text, "proposal").named(Names::proposal));
   }
 

@@ -45,7 +45,7 @@ public final class ErrorReport {
       return local(e);
     } catch (CharacterCodingException e) {
       trace(e, debug);
-      return local(new UsageException("a file that must be text is not saved as UTF-8", e));
+      return local(new UsageException("a text file is not valid UTF-8", e));
     } catch (FileSystemException e) {
       trace(e, debug);
       return local(new UsageException(problem(e), e));
@@ -53,7 +53,7 @@ public final class ErrorReport {
       trace(e, debug);
       local(e);
       err.println("why:   " + e.getClass().getSimpleName());
-      err.println("do:    run it again with --debug to see where it came from");
+      err.println("do:    run it again with --debug to see the stack trace");
       return ExitCode.USAGE;
     }
   }
@@ -73,11 +73,11 @@ public final class ErrorReport {
   private static String problem(FileSystemException e) {
     String what =
         e instanceof NoSuchFileException
-            ? "there is no such file or directory"
+            ? "no such file or directory"
             : e instanceof AccessDeniedException
-                ? "you may not read or write it"
+                ? "permission denied"
                 : e instanceof FileAlreadyExistsException
-                    ? "it exists already"
+                    ? "it already exists"
                     : Objects.requireNonNullElse(e.getReason(), e.getClass().getSimpleName());
     return e.getFile() + ": " + what;
   }
@@ -107,7 +107,7 @@ public final class ErrorReport {
 
   private static String advice(QuorumkeepException failure, Invocation invocation) {
     return failure.outcomeUnknown() && !failure.requestId().isEmpty()
-        ? "look whether it took effect: the audit trail knows the request id below, if it did"
+        ? "check whether it took effect: if so, the request ID below is in the audit trail"
         : Advice.on(failure, invocation);
   }
 }

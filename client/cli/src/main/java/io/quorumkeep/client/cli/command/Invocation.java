@@ -134,7 +134,7 @@ public final class Invocation implements AutoCloseable {
   /** Says how far a walk over the audit trail has come, if it has not come to the end. */
   public void progress(long sequence, long end) {
     if (sequence < end) {
-      message("looked at records up to " + sequence + " of " + end);
+      message("scanned records up to " + sequence + " of " + end);
     }
   }
 
@@ -175,7 +175,8 @@ public final class Invocation implements AutoCloseable {
       MethodDescriptor<Q, A> method, String field) throws IOException {
     Destination to = Destination.ofSecret(terminal(), text("--out").orElse(Inputs.STANDARD));
     if (!output.isJson()) {
-      to.butNoTerminal("these bytes are not for a terminal; use --out FILE, a pipe, or -o json");
+      to.butNoTerminal(
+          "refusing to write binary data to a terminal; use --out FILE, a pipe, or -o json");
     }
     Q request = built(fill(prototype(method).toBuilder()));
     return to.take(

@@ -26,12 +26,14 @@ public final class Policies {
   public static CliCommand addTo(CliCommand command, String path) {
     return command
         .field(
-            "--algorithms", path + ".algorithms", "What new keys may be, such as AES_256; or all.")
+            "--algorithms",
+            path + ".algorithms",
+            "The algorithms allowed for new keys, such as AES_256; or all.")
         .last(flag -> flag.emptiedBy("all"))
         .field(
             "--minimum-strength",
             path + ".minimum_strength_bits",
-            "Least security strength of new keys, 112 to 256.")
+            "The minimum security strength of new keys, 112 to 256 bits.")
         .flag(
             APPROVALS,
             "OPERATION=COUNT",
@@ -40,7 +42,7 @@ public final class Policies {
         .field(
             "--proposals-live",
             path + ".proposal_lifetime",
-            "The longest that a proposal lives, 5m to 30d.");
+            "The maximum lifetime of a proposal, 5m to 30d.");
   }
 
   public static boolean areGiven(Invocation invocation) {

@@ -188,7 +188,7 @@ public final class Settings {
               return new UsageException(
                   String.format(
                       Locale.ROOT,
-                      "--%s is missing; give it, set %s, or write %s=… into %s",
+                      "--%s is missing; pass it, set %s, or add %s=… to %s",
                       name,
                       variable,
                       variable,

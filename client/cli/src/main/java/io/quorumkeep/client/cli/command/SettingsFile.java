@@ -115,7 +115,7 @@ final class SettingsFile {
       } else if (c == '"') {
         doubleQuoted(value);
       } else if (c == '\'' && at == start) {
-        throw wrong("has a quote that does not end");
+        throw wrong("has an unterminated quote");
       } else if (next(TILDE) != null) {
         value.append(home);
       } else {
@@ -143,7 +143,7 @@ final class SettingsFile {
     }
     if (at == text.length()) {
       at = start;
-      throw wrong("has a quote that does not end");
+      throw wrong("has an unterminated quote");
     }
     at++;
   }
@@ -164,8 +164,8 @@ final class SettingsFile {
       throw wrong(
           "has a "
               + text.charAt(at)
-              + " that only a shell understands; write the value itself, or put single quotes"
-              + " around it if it is meant as it stands");
+              + " that only a shell understands; write the value itself, or put it in single"
+              + " quotes if it is meant literally");
     }
   }
 

@@ -30,7 +30,7 @@ final class CertificateNames {
   /** A host name; one in another script is written as DNS has it. */
   static GeneralName host(String text) {
     if (isAddress(withoutBrackets(text))) {
-      throw new UsageException("\"" + text + "\" is an address; give it with --ip");
+      throw new UsageException("\"" + text + "\" is an IP address; pass it with --ip");
     }
     String name = text.endsWith(".") ? text.substring(0, text.length() - 1) : text;
     try {
@@ -47,7 +47,7 @@ final class CertificateNames {
   private static String notHost(String text) {
     return "not a host name: \""
         + text
-        + "\"; write a.example.org, *.example.org, or the xn--… form of a name in another script";
+        + "\"; use a.example.org, *.example.org, or the xn--… form of an internationalized name";
   }
 
   static GeneralName address(String text) {
@@ -56,8 +56,7 @@ final class CertificateNames {
       throw new UsageException(
           "not an IP address: \""
               + text
-              + "\"; write 10.0.0.1 or 2001:db8::1, and a host name with"
-              + " --dns");
+              + "\"; use 10.0.0.1 or 2001:db8::1, or --dns for a host name");
     }
     return new GeneralName(GeneralName.iPAddress, address);
   }
@@ -75,7 +74,7 @@ final class CertificateNames {
   }
 
   private static String notUri(String text) {
-    return "not a URI: \"" + text + "\"; write it whole, such as spiffe://example.org/pay";
+    return "not a URI: \"" + text + "\"; use an absolute URI, such as spiffe://example.org/pay";
   }
 
   private static String withoutBrackets(String text) {

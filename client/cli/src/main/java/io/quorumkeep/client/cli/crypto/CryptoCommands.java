@@ -12,8 +12,8 @@ import java.util.List;
 /** Commands that have the cluster compute with a key. The key itself stays there. */
 public final class CryptoCommands {
   private static final String CONTEXT =
-      "Data that must be the same again to decrypt; TEXT, or @FILE for the content of a file.";
-  private static final String INPUT = "What to read. Default: standard input.";
+      "Associated data (AAD), which must match on decryption: TEXT, or @FILE to read a file.";
+  private static final String INPUT = "The input file. Default: standard input.";
 
   private CryptoCommands() {}
 
@@ -32,16 +32,20 @@ public final class CryptoCommands {
                 "--deterministic",
                 "deterministic",
                 "true",
-                "The same data gives the same ciphertext, which whoever sees both can notice."),
+                "Equal plaintexts produce equal ciphertexts, which reveals that they are equal."),
         input(
                 CliCommand.computing(
                     "decrypt",
                     CryptoServiceGrpc.getDecryptMethod(),
                     "plaintext",
-                    "Decrypts what 'encrypt' made. The ciphertext says which key it needs."),
+                    "Decrypts the output of 'encrypt'. The ciphertext identifies its key."),
                 "ciphertext")
             .with(
-                new Flag("--with-key", "KEY", "Needed if a public key encrypted it.", "name")
+                new Flag(
+                        "--with-key",
+                        "KEY",
+                        "Required if it was encrypted with a public key.",
+                        "name")
                     .named(Names::keyOrVersion))
             .field("--associated-data", CONTEXT),
         input(
@@ -59,12 +63,12 @@ public final class CryptoCommands {
                         "Verifies a signature. Fails if it is not valid.")
                     .about("KEY", Names::keyOrVersion, CommonHelp.KEY_OR_VERSION),
                 "message")
-            .with(file("--signature", "signature", "The file with the signature.").required()),
+            .with(file("--signature", "signature", "The signature file.").required()),
         CliCommand.computing(
                 "export",
                 CryptoServiceGrpc.getExportKeyMethod(),
                 "wrapped_material",
-                "Writes the material of a key, wrapped for somebody's public key.")
+                "Exports key material, wrapped with a recipient's public key.")
             .about("KEY", Names::keyOrVersion, CommonHelp.KEY_OR_VERSION)
             .with(
                 file("--recipient", "recipient_public_key", "The public key, as DER or PEM.")

@@ -31,16 +31,16 @@ public final class FileCommands {
                 "With the key pair of another service, only that service can decrypt it.")
             .about("KEY", Names::key, CommonHelp.KEY)
             .argument("FILE", "The file to encrypt, or - for standard input.")
-            .flag("--out", "FILE", "Default: the name of the file with " + SUFFIX + " added.")
+            .flag("--out", "FILE", "Default: the file name with " + SUFFIX + " appended.")
             .does(FileCommands::encrypt),
         CliCommand.of(
                 "decrypt",
-                "Decrypts a file that 'file encrypt' made.",
-                "With --out -, the content goes to standard output as it comes. If the file was"
-                    + " changed or cut short, the output ends before that place, and the exit code"
-                    + " is not 0: then throw away what came.")
-            .argument("FILE", "The file to decrypt, or -. It says itself which key it needs.")
-            .flag("--out", "FILE", "Default: the name of the file without " + SUFFIX + ".")
+                "Decrypts a file written by 'file encrypt'.",
+                "With --out -, the plaintext is streamed to standard output. If the file was"
+                    + " modified or truncated, the output stops before that point and the exit"
+                    + " code is nonzero: discard the output in that case.")
+            .argument("FILE", "The file to decrypt, or -. Its header identifies the key.")
+            .flag("--out", "FILE", "Default: the file name without " + SUFFIX + ".")
             .does(FileCommands::decrypt),
         SigningCommands.sign(),
         SigningCommands.verify());
@@ -64,7 +64,7 @@ public final class FileCommands {
             .orElseGet(
                 () -> {
                   if (!Inputs.isStandard(file) && !file.endsWith(SUFFIX)) {
-                    throw new UsageException("say with --out where the plaintext is to go");
+                    throw new UsageException("specify the plaintext file with --out");
                   }
                   return Inputs.isStandard(file)
                       ? Inputs.STANDARD

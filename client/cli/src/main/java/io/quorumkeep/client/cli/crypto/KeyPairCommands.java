@@ -54,18 +54,18 @@ final class KeyPairCommands {
   static CliCommand certificateRequest() {
     return CliCommand.of(
             "certificate-request",
-            "Asks an authority for a certificate of a key pair (PKCS #10, as PEM).",
+            "Creates a certificate signing request (CSR) for a key pair (PKCS #10, as PEM).",
             "The private key signs the request, and stays in the cluster.")
         .about("KEY", Names::key, CommonHelp.KEY)
-        .flag("--subject", "NAME", "Who the certificate is for, as CN=pay.example.org,O=Example.")
+        .flag("--subject", "NAME", "The subject DN, such as CN=pay.example.org,O=Example.")
         .last(flag -> flag.defaultsTo(""))
-        .flag("--dns", "NAME", "A host name that it shall hold for. May be repeated.")
+        .flag("--dns", "NAME", "A DNS subject alternative name (SAN). May be repeated.")
         .last(Flag::repeated)
-        .flag("--ip", "ADDRESS", "An IP address that it shall hold for. May be repeated.")
+        .flag("--ip", "ADDRESS", "An IP address SAN. May be repeated.")
         .last(Flag::repeated)
-        .flag("--uri", "URI", "A URI that it shall hold for, such as a SPIFFE ID. May be repeated.")
+        .flag("--uri", "URI", "A URI SAN, such as a SPIFFE ID. May be repeated.")
         .last(Flag::repeated)
-        .flag("--out", "FILE", "Write to a new file. Default: the output.")
+        .flag("--out", "FILE", "Write to a new file. Default: standard output.")
         .does(KeyPairCommands::requestCertificate);
   }
 
@@ -77,7 +77,7 @@ final class KeyPairCommands {
     invocation.texts("--ip").forEach(text -> names.add(CertificateNames.address(text)));
     invocation.texts("--uri").forEach(text -> names.add(CertificateNames.uri(text)));
     if (subject.getRDNs().length == 0 && names.isEmpty()) {
-      throw new UsageException("say with --subject or --dns who the certificate is for");
+      throw new UsageException("specify who the certificate is for with --subject or --dns");
     }
     PKCS10CertificationRequest request =
         CertificateRequests.create(invocation.client(), invocation.subject(), subject, names);
@@ -93,7 +93,7 @@ final class KeyPairCommands {
       return new X500Name(text);
     } catch (IllegalArgumentException e) {
       throw new UsageException(
-          "not the name of a subject: \"" + text + "\"; write CN=pay.example.org,O=Example", e);
+          "not a subject DN: \"" + text + "\"; use CN=pay.example.org,O=Example", e);
     }
   }
 }

@@ -69,17 +69,17 @@ final class ReEncryptCommand {
   static CliCommand command() {
     return CliCommand.of(
             "re-encrypt",
-            "Encrypts many ciphertexts anew. Nobody sees what is in them.",
-            "Each line of the file is a JSON object with a \"ciphertext\" and, if there is one, its"
-                + " \"associatedData\", both in base64. All else in a line stays as it is. A line"
-                + " that cannot be used stays, too, and gets the reason as \"error\"; the exit code"
-                + " is not 0 then. After an interruption, the same command goes on where it was,"
-                + " unless it reads or writes a pipe.")
+            "Re-encrypts ciphertexts in bulk without exposing the plaintext.",
+            "Each line is a JSON object with a \"ciphertext\" and optional \"associatedData\","
+                + " both in base64. Other fields are preserved. A line that fails is kept, with"
+                + " the reason in \"error\", and the exit code is nonzero. After an"
+                + " interruption, the same command resumes where it stopped, unless it reads or"
+                + " writes a pipe.")
         .flag("--in", "FILE", "The file to read, or - for standard input.")
         .last(Flag::required)
         .flag("--out", "FILE", "The file to write, or -. It appears when all lines are done.")
         .last(Flag::required)
-        .flag("--to", "KEY", "Encrypt with this key. Default: the key that each has already.")
+        .flag("--to", "KEY", "Encrypt with this key. Default: each ciphertext's own key.")
         .does(invocation -> new ReEncryptCommand(invocation).run());
   }
 
@@ -101,7 +101,7 @@ final class ReEncryptCommand {
         Files.isRegularFile(Path.of(source)) && Destination.isNew(target) ? resume() : pipe();
     if (refused > 0) {
       invocation.message(
-          refused + " could not be re-encrypted, and have the reason as \"" + ERROR + "\"");
+          refused + " could not be re-encrypted; the reason is in \"" + ERROR + "\"");
     }
     return refused == 0 ? code : ExitCode.REMOTE;
   }
@@ -155,7 +155,7 @@ final class ReEncryptCommand {
 
   private void skip(BufferedReader in, long lines) throws IOException {
     if (lines > 0) {
-      invocation.message("going on after line " + lines);
+      invocation.message("resuming after line " + lines);
     }
     while (written < lines) {
       String text = in.readLine();
@@ -180,7 +180,7 @@ final class ReEncryptCommand {
       content = JsonParser.parseString(text).getAsJsonObject();
     } catch (JsonParseException | IllegalStateException e) {
       content.addProperty("text", text);
-      return useless(content, "NOT_JSON", "is no JSON object");
+      return useless(content, "NOT_JSON", "is not a JSON object");
     }
     JsonElement ciphertext = content.get(CIPHERTEXT);
     if (ciphertext == null) {
@@ -193,7 +193,7 @@ final class ReEncryptCommand {
           new EncryptedData(bytes(ciphertext), bytes(content.get(CONTEXT))),
           Optional.empty());
     } catch (IllegalArgumentException | IllegalStateException | UnsupportedOperationException e) {
-      return useless(content, "NOT_BASE64", "has something else than base64: " + e.getMessage());
+      return useless(content, "NOT_BASE64", "has invalid base64: " + e.getMessage());
     }
   }
 

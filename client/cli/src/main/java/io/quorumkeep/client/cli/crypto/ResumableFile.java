@@ -64,7 +64,7 @@ final class ResumableFile implements AutoCloseable {
     }
     if (!isLocked(channel)) {
       channel.close();
-      throw new UsageException("another command is at work on " + name + "; wait until it is done");
+      throw new UsageException("another command is writing " + name + "; wait until it finishes");
     }
     // That command may have been done just now.
     Destination.place(name);

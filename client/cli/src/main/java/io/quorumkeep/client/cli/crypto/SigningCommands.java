@@ -31,18 +31,18 @@ final class SigningCommands {
             "The file itself is not sent, only its digest.")
         .about("KEY", Names::key, CommonHelp.KEY)
         .argument("FILE", "The file to sign, or - for standard input.")
-        .flag("--out", "FILE", "Default: the name of the file with " + SUFFIX + " added.")
+        .flag("--out", "FILE", "Default: the file name with " + SUFFIX + " appended.")
         .does(SigningCommands::sign);
   }
 
   static CliCommand verify() {
     return CliCommand.of(
             "verify",
-            "Verifies what 'file sign' made, and says who signed.",
-            "Whoever may use some key to sign can make a valid signature: look at the name, or give"
-                + " --signer.")
+            "Verifies a signature from 'file sign' and shows the signer.",
+            "Anyone who may sign with any key can create a valid signature: check the name, or"
+                + " pass --signer.")
         .argument("FILE", "The file that was signed, or - for standard input.")
-        .flag("--signature", "FILE", "Default: the name of the file with " + SUFFIX + " added.")
+        .flag("--signature", "FILE", "Default: the file name with " + SUFFIX + " appended.")
         .flag("--signer", "KEY", "Fail if another key signed, or another version if you name one.")
         .does(SigningCommands::verify);
   }
@@ -66,7 +66,7 @@ final class SigningCommands {
     String file = invocation.argument(0);
     Optional<String> beside = invocation.text("--signature");
     if (beside.isEmpty() && Inputs.isStandard(file)) {
-      throw new UsageException("say with --signature where the signature is");
+      throw new UsageException("specify the signature file with --signature");
     }
     String signature =
         SavedText.of(

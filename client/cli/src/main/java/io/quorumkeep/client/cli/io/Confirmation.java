@@ -14,9 +14,9 @@ public final class Confirmation {
   /** Returns if the user typed {@code answer}; otherwise nothing is to be done. */
   public static void ask(Terminal terminal, String what, String answer) {
     if (!terminal.inIsTerminal()) {
-      throw new UsageException("nobody can be asked here; add --yes to go on without");
+      throw new UsageException("cannot prompt for confirmation here; add --yes to skip it");
     }
-    terminal.err().print(what + " Type its name to go on: ");
+    terminal.err().print(what + " Type its name to continue: ");
     terminal.err().flush();
     BufferedReader reader =
         new BufferedReader(new InputStreamReader(terminal.in(), StandardCharsets.UTF_8));

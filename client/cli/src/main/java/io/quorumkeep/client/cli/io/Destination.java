@@ -28,7 +28,7 @@ import java.util.Set;
  */
 public final class Destination {
   public static final String NO_BYTES =
-      "these bytes are not for a terminal; use --out FILE or a pipe";
+      "refusing to write binary data to a terminal; use --out FILE or a pipe";
 
   private static final Set<String> STANDARD =
       Set.of(Inputs.STANDARD, "/dev/stdout", "/dev/fd/1", "/proc/self/fd/1");
@@ -199,7 +199,7 @@ public final class Destination {
   }
 
   private static UsageException exists(String name) {
-    return new UsageException("the file " + name + " exists already");
+    return new UsageException("the file " + name + " already exists");
   }
 
   public static UsageException unwritable(String name, IOException e) {

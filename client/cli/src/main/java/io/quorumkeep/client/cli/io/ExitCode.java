@@ -8,13 +8,14 @@ import java.util.Map;
 /** How a command ended, for scripts. The numbers are permanent. */
 public enum ExitCode {
   OK(0, "done"),
-  USAGE(1, "the command line or a local file is wrong; nothing was sent"),
+  USAGE(1, "invalid arguments or local file; nothing was sent"),
   REMOTE(2, "the cluster failed or refused"),
   NOT_FOUND(3, "not found"),
-  DENIED(4, "permission denied, or the caller is not known"),
-  CONFLICT(5, "the state forbids it, or it exists already"),
-  UNAVAILABLE(6, "no node answered in time"),
-  VERIFICATION_FAILED(7, "the audit trail, a proof, an image or a backup is not what was written"),
+  DENIED(4, "permission denied or not authenticated"),
+  CONFLICT(5, "not allowed in the current state, or already exists"),
+  UNAVAILABLE(6, "timed out: no node responded"),
+  VERIFICATION_FAILED(
+      7, "the audit trail, a proof, an escrow copy or a backup failed verification"),
   INTERRUPTED(130, "interrupted");
 
   private final int number;

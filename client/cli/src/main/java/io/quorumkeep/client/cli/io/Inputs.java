@@ -47,7 +47,7 @@ public final class Inputs {
       }
       taken = true;
       if (terminal.inIsTerminal()) {
-        terminal.err().println("reading what you type; end it with Ctrl+D on a line of its own");
+        terminal.err().println("reading from the terminal; finish with Ctrl+D on an empty line");
         terminal.err().flush();
       }
       return terminal.in();
@@ -55,7 +55,7 @@ public final class Inputs {
     Path file = Path.of(name);
     if (Files.isDirectory(file)) {
       throw new UsageException(
-          "the file " + name + " cannot be read: it is a directory; 'tar' makes one file of it");
+          "the file " + name + " cannot be read: it is a directory; pack it with 'tar' first");
     }
     try {
       // The older kind of streams takes a third of the processor time that those of Files take.

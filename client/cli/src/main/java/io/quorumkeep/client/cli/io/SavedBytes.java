@@ -64,7 +64,8 @@ public final class SavedBytes {
             .filter(block -> !block.type().endsWith("PRIVATE KEY"))
             .findFirst()
             .orElseThrow(
-                () -> new UsageException("the file holds only a private key, which is not sent"));
+                () ->
+                    new UsageException("the file contains only a private key, which is not sent"));
     if (!first.type().equals("CERTIFICATE")) {
       return first.content();
     }
@@ -74,7 +75,7 @@ public final class SavedBytes {
           .getPublicKey()
           .getEncoded();
     } catch (CertificateException e) {
-      throw new UsageException("the file holds a certificate that cannot be read", e);
+      throw new UsageException("the file contains a certificate that cannot be read", e);
     }
   }
 

@@ -22,27 +22,29 @@ import java.util.Optional;
 /** Destroys a key or a version: in some time, so that it can be taken back, or at once. */
 final class KeyDestruction {
   private static final String MIRRORED =
-      "It is mirrored: versions without an image in the archive get one first, and without that"
-          + " nothing is destroyed. To destroy it for good, switch mirroring off before:"
-          + " key update --mirrored false";
+      "It is mirrored: nothing is destroyed until each version has an escrow copy in the"
+          + " archive, and missing copies are created first. To destroy it permanently, first"
+          + " turn mirroring off: key update --mirrored false";
 
   private KeyDestruction() {}
 
   static CliCommand command() {
     return CliCommand.of(
             "destroy",
-            "Plans the destruction of a key with all its versions, or of one version.",
-            "Until then it is not dispensed, and key keep takes it back. With --now it is gone at",
-            "once, which needs an approved proposal. Material is unrecoverable after erasure"
-                + " finalize.")
+            "Schedules the destruction of a key with all its versions, or of one version.",
+            "Until then it cannot be used, and 'key keep' cancels the destruction. --now"
+                + " destroys it",
+            "immediately and needs an approved proposal. Material is unrecoverable after"
+                + " 'erasure finalize'.")
         .filling(DestroyKeyRequest.getDefaultInstance())
         .about("KEY", Names::keyOrVersion, CommonHelp.KEY_OR_VERSION)
-        .with(new Flag("--in", "SPAN", "When, from 7d to 365d. Default: 30d.", "after"))
-        .flag("--now", "", "At once.")
+        .with(
+            new Flag("--in", "SPAN", "The waiting period, from 7d to 365d. Default: 30d.", "after"))
+        .flag("--now", "", "Destroy it immediately.")
         .guardedAs("destroy-key")
         .field("--reason", CommonHelp.WHY)
         .flag("--dry-run", "", "Show what it is, who used it last and what would be refused.")
-        .flag("--yes", "", "Do not ask.")
+        .flag("--yes", "", "Do not prompt for confirmation.")
         .does(KeyDestruction::run);
   }
 
@@ -52,7 +54,7 @@ final class KeyDestruction {
       throw new UsageException("--now or --in, not both");
     }
     if (!now && invocation.has("--proposal")) {
-      throw new UsageException("--proposal is for --now");
+      throw new UsageException("--proposal requires --now");
     }
     boolean dryRun = invocation.has("--dry-run");
     if (dryRun || !invocation.has("--yes")) {
@@ -69,8 +71,8 @@ final class KeyDestruction {
       }
       invocation.confirm(
           now
-              ? "Destroying " + invocation.subject() + " cannot be taken back."
-              : "Planning its destruction.",
+              ? "Destroying " + invocation.subject() + " cannot be undone."
+              : "Scheduling its destruction.",
           invocation.subject());
     }
     return now
@@ -95,7 +97,7 @@ final class KeyDestruction {
         whole ? key.hasScheduledDestructionTime() : version.hasScheduledDestructionTime();
     if (key.getState() == KeyState.KEY_STATE_DESTROYED
         || (!whole && version.getState() == KeyState.KEY_STATE_DESTROYED)) {
-      return Optional.of("it is destroyed already");
+      return Optional.of("it is already destroyed");
     }
     if (!key.getDeletable()) {
       return Optional.of("the key is not deletable; 'key update --deletable true' changes that");
@@ -104,17 +106,17 @@ final class KeyDestruction {
       return Optional.of("the version is the current one; rotate the key first, or destroy it");
     }
     if (planned && !invocation.has("--now")) {
-      return Optional.of("its destruction is planned already");
+      return Optional.of("its destruction is already scheduled");
     }
     return Optional.empty();
   }
 
   private static String lastUse(KeyVersion version) {
     return version.getLastUsePrincipal().isEmpty()
-        ? version.getName() + " was never used, as far as is recorded"
+        ? version.getName() + " has no recorded use"
         : String.format(
             Locale.ROOT,
-            "%s was used last by %s at %s, audit sequence %d",
+            "%s was last used by %s at %s, audit sequence %d",
             version.getName(),
             version.getLastUsePrincipal(),
             Times.instant(version.getLastUseTime()),

@@ -31,17 +31,20 @@ final class KeyRecovery {
     CliCommand command =
         CliCommand.of(
                 "recover",
-                "Brings a destroyed version back from its image, which is opened on this machine.",
-                "It comes back deactivated, or compromised if it ever was.")
+                "Recovers a destroyed version from its escrow copy, which is decrypted locally.",
+                "It is recovered as deactivated, or as compromised if it ever was.")
             .filling(RecoverKeyVersionRequest.getDefaultInstance())
             .about("VERSION", Names::version, CommonHelp.VERSION)
-            .flag("--image", "FILE", "Its image, from 'quorumkeep archive get'.")
+            .flag("--image", "FILE", "Its escrow copy, from 'quorumkeep archive get'.")
             .last(Flag::required);
     return RecoveryKeyFlags.addTo(command)
         .guardedAs("recover-key")
         .field("--reason", CommonHelp.WHY)
-        .flag("--dry-run", "", "Only open the image, and compare with the cluster.")
-        .flag("--yes", "", "Do not ask.")
+        .flag(
+            "--dry-run",
+            "",
+            "Only decrypt the escrow copy and compare it with the cluster's record.")
+        .flag("--yes", "", "Do not prompt for confirmation.")
         .does(KeyRecovery::run);
   }
 
@@ -51,7 +54,11 @@ final class KeyRecovery {
     try (OpenedImage opened = RecoveryKeyFlags.open(invocation, image)) {
       if (!opened.name().equals(version)) {
         throw new UsageException(
-            "the image is of " + opened.name() + ", not of " + version + "; nothing was sent");
+            "the escrow copy is for "
+                + opened.name()
+                + ", not for "
+                + version
+                + "; nothing was sent");
       }
       return invocation.has("--dry-run")
           ? compare(invocation, opened)
@@ -74,7 +81,8 @@ final class KeyRecovery {
             .getState();
     ArchiveCommands.print(invocation, opened);
     if (!Values.hex(archived).equals(opened.commitment())) {
-      invocation.message("the cluster would refuse: the image holds not what was archived last");
+      invocation.message(
+          "the cluster would refuse: the escrow copy does not match what was last archived");
       return ExitCode.CONFLICT;
     }
     if (state != KeyState.KEY_STATE_DESTROYED) {
@@ -83,7 +91,8 @@ final class KeyRecovery {
               + Fields.shortName(state.getValueDescriptor()));
       return ExitCode.CONFLICT;
     }
-    invocation.message("the image opens, and holds what was archived; nothing was changed");
+    invocation.message(
+        "the escrow copy decrypts and matches what was archived; nothing was changed");
     return ExitCode.OK;
   }
 

@@ -25,8 +25,8 @@ final class KeyUpdate {
     return KeyCommands.attributes(
             CliCommand.of(
                     "update",
-                    "Edits attributes; what is not named stays.",
-                    "Refused if somebody else changes the key meanwhile.")
+                    "Updates attributes; omitted ones are unchanged.",
+                    "Fails if the key is modified concurrently.")
                 .filling(Key.getDefaultInstance())
                 .about("KEY", Names::key, CommonHelp.KEY)
                 .field("--label", "labels", "May be repeated.")
@@ -35,12 +35,12 @@ final class KeyUpdate {
         .field(
             "--activate-time,--activate-at",
             "scheduled_activation_time",
-            "Activate a pre-active key by itself then, as RFC 3339.")
+            "Activate a pre-active key automatically at this time (RFC 3339).")
         .sets(
             "--no-activate-time",
             "scheduled_activation_time",
             "none",
-            "Do not activate a pre-active key by itself.")
+            "Cancel the scheduled activation of a pre-active key.")
         .field("--etag", "Only if the key still has this etag.")
         .flag("--reason", "TEXT", CommonHelp.WHY)
         .does(KeyUpdate::run);

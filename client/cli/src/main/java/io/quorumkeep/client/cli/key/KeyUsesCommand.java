@@ -65,7 +65,7 @@ final class KeyUsesCommand {
                   .build());
     }
     if (all.size() > MAX_ROWS) {
-      throw new UsageException("the answer has more than 100,000 rows: choose a shorter period");
+      throw new UsageException("the result has more than 100,000 rows: choose a shorter period");
     }
     invocation.progress(page.getToSequence(), page.getEndSequence());
     if (page.hasHeldSinceTime() && page.getNextPageToken().isEmpty()) {

@@ -109,7 +109,7 @@ public final class BucketMemory implements CheckpointMemory {
                             + "); find out who did that, and give the witness a new prefix"));
     S3Object object = folder.object(folder.nameOf(first.key()), first.versionId());
     if (!Boolean.TRUE.equals(first.isLatest())) {
-      log.accept("warning: somebody has hidden or overwritten " + object + "; it still counts");
+      log.accept("warning: someone has hidden or overwritten " + object + "; it still applies");
     }
     byte[] content =
         first.size() == 0
@@ -119,8 +119,8 @@ public final class BucketMemory implements CheckpointMemory {
     if (!first.key().equals(keyOf(found))) {
       throw new IOException(
           object
-              + " holds another checkpoint than its name says; find out who wrote it, and give the"
-              + " witness a new prefix");
+              + " contains a checkpoint that does not match its name; find out who wrote it,"
+              + " and give the witness a new prefix");
     }
     return found;
   }

@@ -71,11 +71,11 @@ final class S3Connection {
 
   private static TlsTrustManagersProvider trusting(Path file) {
     try {
-      TrustManager[] trust = TrustManagers.of(Pem.certificates("authority", file));
+      TrustManager[] trust = TrustManagers.of(Pem.certificates("CA", file));
       return () -> trust;
     } catch (IOException | GeneralSecurityException e) {
       throw new IllegalArgumentException(
-          "the file " + file + " that " + AUTHORITIES + " names holds no certificates", e);
+          "the file " + file + " named by " + AUTHORITIES + " contains no certificates", e);
     }
   }
 }

@@ -38,7 +38,7 @@ public record S3Folder(S3Client client, String bucket, String prefix) implements
     Matcher parts = NAME.matcher(name);
     if (!parts.matches()) {
       throw new IllegalArgumentException(
-          "\"" + name + "\" names no folder in S3; the form is s3://BUCKET/PREFIX");
+          "\"" + name + "\" is not an S3 location; use s3://BUCKET/PREFIX");
     }
     String prefix = parts.group(2);
     return new S3Folder(

@@ -30,9 +30,9 @@ record S3Object(S3Client client, String bucket, String key, @Nullable String ver
         missing.initCause(e);
         throw missing;
       }
-      throw new IOException("S3 refused a request about " + subject + ": " + reason(e), e);
+      throw new IOException("S3 refused a request for " + subject + ": " + reason(e), e);
     } catch (SdkException e) {
-      throw new IOException("S3 cannot be asked for " + subject + ": " + reason(e), e);
+      throw new IOException("the S3 request for " + subject + " failed: " + reason(e), e);
     }
   }
 

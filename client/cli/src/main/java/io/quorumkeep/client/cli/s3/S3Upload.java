@@ -146,8 +146,7 @@ final class S3Upload extends OutputStream {
   private void sendPart() throws IOException {
     int number = written.size() + 1;
     if (number > MAX_PARTS) {
-      throw new IOException(
-          object + " is larger than 312 GiB, which is too much for S3; use a directory");
+      throw new IOException(object + " exceeds the S3 upload limit of 312 GiB; use a directory");
     }
     String id = begun();
     String tag =
@@ -195,7 +194,7 @@ final class S3Upload extends OutputStream {
       }
       return Base64.getEncoder().encodeToString(md5.digest());
     } catch (NoSuchAlgorithmException e) {
-      throw new IllegalStateException("every Java has MD5", e);
+      throw new IllegalStateException("every JDK has MD5", e);
     }
   }
 

@@ -24,10 +24,10 @@ public final class ConsoleCommand {
   public static CliCommand command() {
     return CliCommand.of(
             "console",
-            "Shows the cluster in your browser, until Ctrl-C.",
-            "It prints an address on loopback. Whoever has that address acts with your identity and"
-                + " your rights, but gets no key material.")
-        .flag("--port", "PORT", "Where to listen on 127.0.0.1. Default: any free port.")
+            "Serves the web console until Ctrl-C.",
+            "Prints a loopback URL. Anyone with that URL acts with your identity and"
+                + " permissions, but cannot get key material.")
+        .flag("--port", "PORT", "The port on 127.0.0.1. Default: any free port.")
         .does(ConsoleCommand::serve);
   }
 
@@ -54,7 +54,7 @@ public final class ConsoleCommand {
     int port = text.matches("[0-9]{1,5}") ? Integer.parseInt(text) : -1;
     if (port != 0 && (port < FIRST_PORT || port > LAST_PORT)) {
       throw new UsageException(
-          "--port takes " + FIRST_PORT + " to " + LAST_PORT + ", not \"" + text + "\"");
+          "--port must be " + FIRST_PORT + " to " + LAST_PORT + ", not \"" + text + "\"");
     }
     return port;
   }
@@ -70,7 +70,8 @@ public final class ConsoleCommand {
                 .map(name -> String.valueOf(name.get(1)))
                 .toList();
     if (uris.size() != 1) {
-      throw new UsageException(file + " names no principal; it must have exactly one URI name");
+      throw new UsageException(
+          file + " does not identify a principal; it must have exactly one URI SAN");
     }
     return uris.get(0);
   }

@@ -23,15 +23,15 @@ public final class KubernetesKmsCommand {
     return CliCommand.of(
             "kubernetes-kms",
             "Lets a Kubernetes API server encrypt its secrets with a key, until Ctrl-C.",
-            "It is a KMS v2 provider, and runs on the machine of the API server. It needs the"
-                + " permissions encrypt and decrypt for the key.")
+            "This KMS v2 provider runs on the API server's host. It needs the encrypt and"
+                + " decrypt permissions on the key.")
         .about("KEY", Names::key, "The key, such as kubernetes/production.")
         .flag("--socket", "FILE", "Where to listen. Default: " + DEFAULT_SOCKET + ".")
         .last(flag -> flag.defaultsTo(DEFAULT_SOCKET))
         .flag(
             "--operations",
             "HOST:PORT",
-            "Serve /livez, /readyz and /metrics there, such as at " + USUAL_OPERATIONS + ".")
+            "Serve /livez, /readyz and /metrics at this address, such as " + USUAL_OPERATIONS + ".")
         .does(KubernetesKmsCommand::serve);
   }
 

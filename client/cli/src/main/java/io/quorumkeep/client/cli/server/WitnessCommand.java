@@ -38,10 +38,14 @@ public final class WitnessCommand {
   public static CliCommand command() {
     return CliCommand.of(
             "witness",
-            "Countersigns checkpoints of clusters and remembers the last ones, until Ctrl-C.",
-            "It prints its verifier key, which the nodes' configuration and auditors need. Run it"
-                + " where the administrators of those clusters have no say.")
-        .flag("--directory", "DIR", "For its key and what it has signed. It is made if need be.")
+            "Runs a witness until Ctrl-C: it cosigns cluster checkpoints and stores the latest"
+                + " ones.",
+            "Prints its verifier key, for the node configuration and for auditors. Run it"
+                + " outside the control of the clusters' administrators.")
+        .flag(
+            "--directory",
+            "DIR",
+            "The directory for its key and signed checkpoints. Created if missing.")
         .last(Flag::required)
         .flag("--print-key", "", "Only print the verifier key.")
         .flag(
@@ -49,15 +53,17 @@ public final class WitnessCommand {
             "FILE",
             "The keys of the clusters, as 'audit keys' prints them. The file may be empty, and may"
                 + " change at any time.")
-        .flag(
-            "--name", "TEXT", "The name in its signatures. Default: one that follows from its key.")
+        .flag("--name", "TEXT", "The name in its signatures. Default: derived from its key.")
         .flag("--listen", "HOST:PORT", "Default: " + DEFAULT_ADDRESS + ".")
         .last(flag -> flag.defaultsTo(DEFAULT_ADDRESS))
         .flag("--tls-cert", "FILE", "PEM: serve HTTPS with this certificate.")
         .flag("--tls-key", "FILE", "PEM: its private key.")
         .flag(
             "--bucket", "URL", "Also keep each checkpoint in s3://BUCKET/PREFIX, with Object Lock.")
-        .flag("--lock-for", "SPAN", "For so long, nobody can delete a checkpoint from the bucket.")
+        .flag(
+            "--lock-for",
+            "SPAN",
+            "The retention period, during which a checkpoint cannot be deleted from the bucket.")
         .flag("--sign-with", "KEY", "Sign with this ED25519 key of the cluster at --nodes.")
         .flag(
             "--remember-in",
@@ -91,7 +97,8 @@ public final class WitnessCommand {
     String trust =
         invocation
             .text("--trust")
-            .orElseThrow(() -> new UsageException("say with --trust FILE which clusters to serve"));
+            .orElseThrow(
+                () -> new UsageException("specify which clusters to serve with --trust FILE"));
     InetSocketAddress address =
         ListenAddress.parse("--listen", invocation.text("--listen").orElseThrow(), DEFAULT_ADDRESS);
     TlsFiles tls = tls(invocation);
@@ -108,7 +115,8 @@ public final class WitnessCommand {
       invocation.terminal().out().flush();
       if (tls == null && !address.getAddress().isLoopbackAddress()) {
         invocation.message(
-            "warning: without --tls-cert, the network can hide from a node what was signed");
+            "warning: without --tls-cert, a network attacker can hide signed checkpoints from a"
+                + " node");
       }
       invocation.message("the witness listens on " + server.address());
       server.awaitEnd();
@@ -132,7 +140,7 @@ public final class WitnessCommand {
     if (bucket.isPresent()) {
       Duration lock = Durations.parse(invocation.text("--lock-for").orElseThrow());
       if (lock.compareTo(Duration.ofDays(1)) < 0) {
-        throw new UsageException("--lock-for takes at least 1d");
+        throw new UsageException("--lock-for must be at least 1d");
       }
       S3Folder folder = S3Folder.at(bucket.get(), invocation.terminal().environment());
       memories.add(new BucketMemory(folder, lock, invocation::message));
@@ -155,7 +163,7 @@ public final class WitnessCommand {
 
   private static void together(Invocation invocation, String one, String other) {
     if (invocation.has(one) != invocation.has(other)) {
-      throw new UsageException("give both " + one + " and " + other + ", or neither");
+      throw new UsageException("specify both " + one + " and " + other + ", or neither");
     }
   }
 }

@@ -127,7 +127,7 @@ class GovernanceCommandTest {
         .contains("action policy required approvals     DESTROY_KEY=2\n")
         .contains("reason                               old terminal\n")
         .contains("proposer                             spiffe://example.org/admin\n")
-        .contains("Type its name to go on");
+        .contains("Type its name to continue");
     assertThat(cli.out()).contains("spiffe://example.org/approver");
     ApproveProposalRequest request = cluster.requests(ApproveProposalRequest.class).get(0);
     assertThat(request.getName()).isEqualTo("proposals/lower-it");
@@ -184,7 +184,7 @@ class GovernanceCommandTest {
     assertThat(cli.run("proposal", "approve", "lower-it", "--yes")).isEqualTo(5);
 
     assertThat(cli.err())
-        .contains("let another principal run 'quorumkeep proposal approve lower-it'");
+        .contains("have another principal run 'quorumkeep proposal approve lower-it'");
   }
 
   @ParameterizedTest

@@ -278,7 +278,7 @@ class ArchiveCommandTest {
     assertThat(recover(recovery, image, "pay/card/3")).isEqualTo(1);
     assertThat(cli.err()).contains("not confirmed");
     assertThat(recover(recovery, image, "pay/card/4", "--yes")).isEqualTo(1);
-    assertThat(cli.err()).contains("the image is of " + VERSION);
+    assertThat(cli.err()).contains("the escrow copy is for " + VERSION);
     assertThat(cluster.requests(RecoverKeyVersionRequest.class)).isEmpty();
   }
 
@@ -298,7 +298,7 @@ class ArchiveCommandTest {
                 "" + recovery.resolve("share-2-of-3.pem"),
                 "--yes"))
         .isEqualTo(1);
-    assertThat(cli.err()).contains("it takes 2 different shares");
+    assertThat(cli.err()).contains("this key requires 2 different shares");
   }
 
   @Test

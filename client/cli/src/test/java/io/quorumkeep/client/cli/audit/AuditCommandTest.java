@@ -87,7 +87,7 @@ class AuditCommandTest {
     assertThat(cli.run("audit", "verify", "--file", file.toString())).isZero();
 
     assertThat(cli.out()).isEqualTo("ok: 100 records, 101 to 200, head " + head(200) + "\n");
-    assertThat(cli.err()).contains("begin with 101").contains("on trust");
+    assertThat(cli.err()).contains("begin with 101").contains("not verified");
   }
 
   @Test
@@ -110,7 +110,7 @@ class AuditCommandTest {
     assertThat(verify(first, third)).isEqualTo(7);
     assertThat(cli.out()).contains("records 101 to 150 are missing");
     assertThat(verify(third, first)).isEqualTo(7);
-    assertThat(cli.out()).contains("the oldest first");
+    assertThat(cli.out()).contains("oldest first");
     assertThat(verify(second)).isZero();
   }
 
@@ -122,7 +122,8 @@ class AuditCommandTest {
     assertThat(verify(write("1", trail.subList(0, 100)), write("2", forged.subList(90, 150))))
         .isEqualTo(7);
 
-    assertThat(cli.out()).isEqualTo("broken at 100: is another record in the file before\n");
+    assertThat(cli.out())
+        .isEqualTo("broken at 100: differs from the same record in the previous file\n");
   }
 
   /** As a copy of a file that is being written. */
@@ -135,7 +136,7 @@ class AuditCommandTest {
     assertThat(verify(file)).isZero();
 
     assertThat(cli.out()).isEqualTo("ok: 9 records, 1 to 9, head " + head(9) + "\n");
-    assertThat(cli.err()).contains("ends early: the last record was cut off");
+    assertThat(cli.err()).contains("ends early: the last record was truncated");
   }
 
   @Test
@@ -149,7 +150,7 @@ class AuditCommandTest {
       assertThat(cli.run("audit", "verify", "--file", file.toString(), "-o", "json")).isEqualTo(7);
 
       assertThat(cli.out())
-          .contains("\"verified\":false", "\"problem\":\"in its place is no true record");
+          .contains("\"verified\":false", "\"problem\":\"it is not a valid record");
     }
   }
 
@@ -173,7 +174,7 @@ class AuditCommandTest {
       assertThat(cli.out()).isEqualTo("ok: 50 records, 1 to 50, head " + head(50) + "\n");
     }
     assertThat(verify(Files.write(home.resolve("audit"), Arrays.copyOf(packed, 3_000)))).isZero();
-    assertThat(cli.err()).contains("the compressed file was cut off");
+    assertThat(cli.err()).contains("the compressed file was truncated");
   }
 
   /** In two parts, as programs do that compress on several processors. */
@@ -198,7 +199,7 @@ class AuditCommandTest {
 
     assertThat(cli.out()).isEqualTo("incomplete: 50 records, 151 to 200, head " + head(200) + "\n");
     assertThat(cli.err())
-        .contains("records 1 to 100 are whole", other + " is no audit file", "No such file");
+        .contains("records 1 to 100 are intact", other + " is not an audit file", "No such file");
     Files.write(other, new byte[] {0x28, (byte) 0xb5, 0x2f, (byte) 0xfd, 4, 0});
     assertThat(verify(other)).isEqualTo(1);
     assertThat(cli.err()).contains("zstd -dc " + other + " | quorumkeep audit verify --file -");
@@ -213,7 +214,7 @@ class AuditCommandTest {
     assertThat(verify(write("1", changed), write("2", trail.subList(100, 200)))).isEqualTo(7);
 
     assertThat(cli.out()).startsWith("broken at 51: ").hasLineCount(1);
-    assertThat(cli.err()).contains("records 101 to 200 are whole");
+    assertThat(cli.err()).contains("records 101 to 200 are intact");
   }
 
   @Test

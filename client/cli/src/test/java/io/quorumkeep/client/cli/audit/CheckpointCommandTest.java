@@ -61,7 +61,7 @@ class CheckpointCommandTest {
     assertThat(cli.run("audit", "check-proof", proof, "--trust", keys)).isEqualTo(7);
 
     assertThat(cli.out()).isEmpty();
-    assertThat(cli.err()).contains("the proof is refused");
+    assertThat(cli.err()).contains("the proof is invalid");
   }
 
   @Test
@@ -122,7 +122,7 @@ class CheckpointCommandTest {
     assertThat(verify(checkpoints, List.of(trail.subList(0, 33)))).isEqualTo(7);
     assertThat(cli.out()).startsWith("broken at 34: the trail ends too early");
     assertThat(verify(checkpoints, List.of(forged))).isEqualTo(7);
-    assertThat(cli.out()).startsWith("broken at 3:").contains("another chain head");
+    assertThat(cli.out()).startsWith("broken at 3:").contains("a different chain head");
     assertThat(verify(checkpoints, List.of(forged.subList(34, 40)))).isEqualTo(7);
     assertThat(cli.out()).contains("all checkpoints are older");
   }
@@ -137,7 +137,7 @@ class CheckpointCommandTest {
 
     assertThat(verify(cluster.sign(lie).toString(), List.of(trail))).isEqualTo(7);
 
-    assertThat(cli.out()).contains("another Merkle root");
+    assertThat(cli.out()).contains("a different Merkle root");
   }
 
   @Test

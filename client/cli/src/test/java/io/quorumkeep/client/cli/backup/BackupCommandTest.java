@@ -61,9 +61,9 @@ class BackupCommandTest {
         .as(cli.err())
         .isZero();
     assertThat(cli.run("backup", "verify", "" + backup, "--share", backups.share(1))).isEqualTo(1);
-    assertThat(cli.err()).contains("it takes 2 different shares");
+    assertThat(cli.err()).contains("this key requires 2 different shares");
     assertThat(cli.run("backup", "create", "--to", "" + backup)).isEqualTo(1);
-    assertThat(cli.err()).contains("exists already");
+    assertThat(cli.err()).contains("already exists");
   }
 
   @Test

@@ -58,7 +58,7 @@ class StatusCommandTest {
         .containsPattern("node-3 +127.0.0.1:3 +missing since 2026-03-01T12:00:00Z");
     assertThat(cli.err())
         .contains("node-1: no leader is known")
-        .contains("no node leads")
+        .contains("no leader")
         .contains("quorumkeep doctor --config FILE");
     assertThat(cluster.requests(GetClusterStatusRequest.class)).isEmpty();
   }
@@ -118,7 +118,7 @@ class StatusCommandTest {
 
     assertThat(cli.run("cluster", "status", "--timeout", "60s")).as(cli.err()).isZero();
     assertThat(cli.out()).containsPattern("node-2 +127.0.0.1:2 +leader");
-    assertThat(cli.err()).contains("waiting for an answer of " + cluster.node(0).address());
+    assertThat(cli.err()).contains("waiting for a response from " + cluster.node(0).address());
   }
 
   @Test
@@ -149,7 +149,7 @@ class StatusCommandTest {
         CliRun.of(cluster, home).with("QUORUMKEEP_CA", cluster.callerCertificate().toString());
 
     assertThat(cli.run("cluster", "status")).isEqualTo(ExitCode.UNAVAILABLE.number());
-    assertThat(cli.err()).contains("name with --ca").doesNotContain("nodes that are missing");
+    assertThat(cli.err()).contains("set --ca").doesNotContain("the missing nodes");
   }
 
   /** Later than a client waits that takes silence for death. */

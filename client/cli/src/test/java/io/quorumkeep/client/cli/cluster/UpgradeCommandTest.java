@@ -19,8 +19,8 @@ class UpgradeCommandTest {
   @ParameterizedTest
   @CsvSource({
     "5, 5, No node supports a higher one",
-    "6, 5, Level 6 has to wait for the new build on node-2.",
-    "6, 0, Level 6 has to wait for the new build on node-2.",
+    "6, 5, Level 6 requires the new build on node-2.",
+    "6, 0, Level 6 requires the new build on node-2.",
     "6, 6, 'All nodes support 6: ''quorumkeep cluster upgrade finalize'' raises it.'"
   })
   void givenBuildsOfTwoNodes_whenAskedAtLevel5_thenSaysWhatIsLeftToDo(

@@ -250,7 +250,7 @@ class CryptoCommandTest {
 
     assertThat(cli.run("file", "encrypt", "pay/card", text.toString())).as(cli.err()).isZero();
     assertThat(cli.run("file", "decrypt", text + ".qk")).isNotZero();
-    assertThat(cli.err()).contains("exists already");
+    assertThat(cli.err()).contains("already exists");
     Files.delete(text);
     assertThat(cli.run("file", "decrypt", text + ".qk")).as(cli.err()).isZero();
 

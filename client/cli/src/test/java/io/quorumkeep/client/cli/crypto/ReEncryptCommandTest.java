@@ -121,7 +121,7 @@ class ReEncryptCommandTest {
     int code = run();
 
     assertThat(code).isEqualTo(ExitCode.REMOTE.number());
-    assertThat(cli.err()).contains("going on after line").contains("1 could not be re-encrypted");
+    assertThat(cli.err()).contains("resuming after line").contains("1 could not be re-encrypted");
     List<String> lines = Files.readAllLines(made);
     assertThat(lines).hasSize(LINES);
     for (int i = 0; i < LINES; i++) {
@@ -158,7 +158,7 @@ class ReEncryptCommandTest {
             "{\"text\":\"{\\\"name\\\":\\\"Zo\u00eb\",\"error\":\"NOT_JSON\"}",
             "{\"ciphertext\":\"bmV3IDk=\",\"associatedData\":null}");
     assertThat(cli.err())
-        .contains("line 5 is no JSON object", "line 6 has no \"ciphertext\"", "4 could not be");
+        .contains("line 5 is not a JSON object", "line 6 has no \"ciphertext\"", "4 could not be");
   }
 
   private static byte[] concat(String before, byte[] middle, String after) {
@@ -202,6 +202,6 @@ class ReEncryptCommandTest {
       assertThat(run()).isEqualTo(ExitCode.USAGE.number());
     }
 
-    assertThat(cli.err()).contains("another command is at work");
+    assertThat(cli.err()).contains("another command is writing");
   }
 }

@@ -89,7 +89,7 @@ class DestinationTest {
                           at(file).take("", "first");
                           return "";
                         }))
-        .hasMessageContaining("exists already");
+        .hasMessageContaining("already exists");
 
     assertThat(file).hasContent("first");
     assertThat(home.toFile().list()).hasSize(1);
@@ -102,7 +102,7 @@ class DestinationTest {
     at(link).take("", "text");
 
     assertThat(link).isSymbolicLink().hasContent("text");
-    assertThatThrownBy(() -> at(link).take("", "text")).hasMessageContaining("exists already");
+    assertThatThrownBy(() -> at(link).take("", "text")).hasMessageContaining("already exists");
     assertThat(at("/dev/null").take("", "text")).isEqualTo(ExitCode.OK);
     assertThatThrownBy(() -> at("/dev/full").take("", "text"))
         .hasMessage("the file /dev/full cannot be written: No space left on device");

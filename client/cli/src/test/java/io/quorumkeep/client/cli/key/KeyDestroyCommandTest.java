@@ -61,7 +61,7 @@ class KeyDestroyCommandTest {
   void givenTerminal_whenDestroyed_thenItWarnsAndAsksForTheName() {
     cli.atTerminal("yes\n");
     assertThat(run("destroy", "pay/card", "--now")).isEqualTo(1);
-    assertThat(cli.err()).contains("was never used").contains("cannot be taken back");
+    assertThat(cli.err()).contains("has no recorded use").contains("cannot be undone");
     assertNothingWasDestroyed();
 
     cli.atTerminal(CARD + "\n");

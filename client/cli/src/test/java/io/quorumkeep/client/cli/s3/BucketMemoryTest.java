@@ -124,7 +124,9 @@ class BucketMemoryTest {
   void givenOlderCheckpointUnderANewerName_whenRecalled_thenItIsRefused() {
     put(key(11), cluster.note(9).toString());
 
-    assertThatIOException().isThrownBy(memory::recall).withMessageContaining("than its name says");
+    assertThatIOException()
+        .isThrownBy(memory::recall)
+        .withMessageContaining("that does not match its name");
   }
 
   @Test

@@ -36,7 +36,7 @@ class WitnessCommandTest {
                 script, "witness", "--directory=w", "--trust=trust", "--listen=127.0.0.1:0");
 
     assertThat(printed)
-        .contains("listens on http://127.0.0.1:", "the same key", "another witness uses")
+        .contains("listens on http://127.0.0.1:", "the same key", "another witness is using")
         .endsWith("\n1\n");
   }
 

@@ -133,7 +133,7 @@ public final class KafkaAuditSink implements AuditSink {
    * Nobody has seen the records that are aborted with it, and they are published again.
    */
   private void abortForgottenTransaction(Producer<byte[], byte[]> open) {
-    LOG.warn("the brokers forgot to end a transaction in topic {}; it is aborted now", settings);
+    LOG.warn("aborting a hanging transaction in topic {}", settings);
     Sent sent = new Sent();
     open.beginTransaction();
     var unused = open.send(new ProducerRecord<>(settings.topic(), 0, key, null), sent);
@@ -157,15 +157,15 @@ public final class KafkaAuditSink implements AuditSink {
         || (first > nextOffset && !gap.isEmpty(nextOffset, first))) {
       throw new SinkException(
           Kind.RETRYABLE,
-          "records came to offsets "
+          "records were written at offsets "
               + first
               + " to "
               + sent.lastOffset()
-              + " instead of "
+              + " instead of from "
               + nextOffset
-              + " on: topic "
+              + ": topic "
               + settings
-              + " is not what it was",
+              + " has changed",
           null);
     }
     return last;
@@ -191,8 +191,9 @@ public final class KafkaAuditSink implements AuditSink {
   private static String reason(Throwable failure) {
     for (Throwable at = failure; at != null; at = at.getCause()) {
       if (at instanceof InvalidTimestampException || at instanceof InvalidRecordException) {
-        return ": the brokers refuse the time of a record. Compare the clocks, and set"
-            + " message.timestamp.after.max.ms and message.timestamp.before.max.ms of the topic to "
+        return ": the brokers reject a record's timestamp. Compare the clocks, and set"
+            + " message.timestamp.after.max.ms and message.timestamp.before.max.ms of the"
+            + " topic to "
             + Long.MAX_VALUE;
       }
       if (at instanceof ApiException) {

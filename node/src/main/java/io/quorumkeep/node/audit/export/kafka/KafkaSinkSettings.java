@@ -49,7 +49,7 @@ public record KafkaSinkSettings(
     public TopicCreation {
       if (minInSyncReplicas < 1 || replicationFactor < minInSyncReplicas) {
         throw new IllegalArgumentException(
-            "a topic has at least as many replicas as have to be in sync");
+            "a topic's replication factor must be at least its minimum of in-sync replicas");
       }
     }
   }

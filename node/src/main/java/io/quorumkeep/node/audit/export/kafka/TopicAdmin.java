@@ -113,7 +113,7 @@ final class TopicAdmin {
           .entries()
           .forEach(entry -> found.put(entry.name(), Objects.requireNonNullElse(entry.value(), "")));
     } catch (AuthorizationException e) {
-      warn(List.of("this node cannot see them, for it lacks the right DescribeConfigs"));
+      warn(List.of("this node cannot read them without the DescribeConfigs permission"));
     }
     return found;
   }
@@ -133,7 +133,7 @@ final class TopicAdmin {
     if (creation == null) {
       throw new SinkException(
           Kind.RETRYABLE,
-          "topic " + settings.topic() + " does not exist, and creating it was not asked for",
+          "topic " + settings.topic() + " does not exist, and topic creation is disabled",
           missing);
     }
     Map<String, String> configs = TopicSettings.ofNew(creation.minInSyncReplicas());
@@ -142,7 +142,7 @@ final class TopicAdmin {
     try {
       create(admin, creation, all);
     } catch (InvalidConfigurationException e) {
-      LOG.debug("these brokers know no limit for the time of a record", e);
+      LOG.debug("these brokers do not support record timestamp limits", e);
       create(admin, creation, configs);
     }
     LOG.info("created topic {}", settings.topic());
@@ -178,8 +178,8 @@ final class TopicAdmin {
   private String hanging(long offset) {
     return String.format(
         Locale.ROOT,
-        "topic %1$s has a transaction at offset %2$d that does not end, and nobody can read past"
-            + " it. If it stays for more than 15 minutes, end it: kafka-transactions.sh"
+        "topic %1$s has a hanging transaction at offset %2$d, and consumers cannot read past"
+            + " it. If it lasts more than 15 minutes, abort it: kafka-transactions.sh"
             + " --bootstrap-server %3$s abort --topic %1$s --partition 0 --start-offset %2$d",
         settings.topic(),
         offset,

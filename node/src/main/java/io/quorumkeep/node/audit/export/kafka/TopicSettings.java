@@ -48,7 +48,7 @@ final class TopicSettings {
   /** Why a topic cannot hold the records, and what to do; null if it can. */
   static @Nullable String refusal(int partitions, Map<String, String> found) {
     if (partitions != 1) {
-      return "has " + partitions + " partitions; order needs one";
+      return "has " + partitions + " partitions; ordering requires exactly one";
     }
     String cleanup = found.getOrDefault(TopicConfig.CLEANUP_POLICY_CONFIG, "");
     return cleanup.contains(TopicConfig.CLEANUP_POLICY_COMPACT)

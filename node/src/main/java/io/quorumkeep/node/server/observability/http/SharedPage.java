@@ -84,8 +84,7 @@ final class SharedPage {
   }
 
   private HttpPage broken(Throwable failure) {
-    LOG.warn("The page {} cannot be made", name, failure);
-    return HttpPage.text(
-        HttpPage.BROKEN, "this page cannot be made; the log of the node says why\n");
+    LOG.warn("The page {} cannot be rendered", name, failure);
+    return HttpPage.text(HttpPage.BROKEN, "this page cannot be rendered; see the node's log\n");
   }
 }

@@ -270,7 +270,7 @@ public final class HistoryQueries {
       return Answer.refused(ReplayedCounts.TOO_MANY);
     }
     if (!replayed.resume(counts)) {
-      return Past.complaint("the grants changed during the dry run: begin it again");
+      return Past.complaint("the grants changed during the dry run: start it again");
     }
     return Past.of(
         DryRun.read(

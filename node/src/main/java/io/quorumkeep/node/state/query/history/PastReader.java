@@ -37,7 +37,7 @@ public final class PastReader {
     ClusterFacts facts = new StateReader(rows).cluster();
     if (moment instanceof Moment.AtTime at) {
       return at.time().isAfter(facts.logTime())
-          ? complaint("the time is after the cluster's, which is " + facts.logTime())
+          ? complaint("the time is in the future; the cluster time is " + facts.logTime())
           : new Found(new Cut(Long.MAX_VALUE, at.time()), "");
     }
     long sequence = ((Moment.AtSequence) moment).sequence();
@@ -47,7 +47,7 @@ public final class PastReader {
     }
     AuditRecord record = record(sequence);
     return record == null
-        ? complaint("audit record " + sequence + " is no longer held here; name a time instead")
+        ? complaint("audit record " + sequence + " is no longer retained; specify a time instead")
         : new Found(new Cut(sequence, Instant.ofEpochMilli(record.timeMs())), "");
   }
 
@@ -145,7 +145,7 @@ public final class PastReader {
       throw new CorruptLogException(
           "event "
               + RowKeys.sequenceOf(position)
-              + " is in a history, but not there, or of another kind");
+              + " is listed in a history, but is missing or has another type");
     }
     return kind.cast(event);
   }

@@ -14,7 +14,7 @@ public record ScanLimits(int records, int recipients) {
 
   public ScanLimits {
     if (records < 1 || recipients < 1) {
-      throw new IllegalArgumentException("a page has room for something");
+      throw new IllegalArgumentException("page limits must be positive");
     }
   }
 }

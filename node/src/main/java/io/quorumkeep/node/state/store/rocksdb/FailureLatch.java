@@ -22,7 +22,7 @@ final class FailureLatch {
   void check() {
     StoreException failure = first.get();
     if (failure != null) {
-      throw new StoreException("the store failed before: " + failure.getMessage(), failure);
+      throw new StoreException("the store failed earlier: " + failure.getMessage(), failure);
     }
   }
 }

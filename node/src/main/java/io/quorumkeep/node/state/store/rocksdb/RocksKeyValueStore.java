@@ -104,7 +104,7 @@ public final class RocksKeyValueStore implements KeyValueStore {
               + sequence
               + " but "
               + live.sequence()
-              + " had been forced to disk: its MANIFEST lost its end, or it was put back");
+              + " had been synced to disk: its MANIFEST was truncated, or it was rolled back");
     }
   }
 

@@ -53,7 +53,7 @@ final class SmallFiles {
       if (code != Status.Code.Aborted && code != Status.Code.InvalidArgument) {
         throw e;
       }
-      LOG.debug("RocksDB has just taken one of these files itself; the next merge looks again", e);
+      LOG.debug("RocksDB is already compacting one of these files; the next merge retries", e);
     }
   }
 

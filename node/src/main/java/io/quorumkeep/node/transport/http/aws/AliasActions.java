@@ -29,7 +29,7 @@ final class AliasActions {
     KmsName alias = KmsName.parseAlias(call.get(NAME).text(), call.region());
     KmsName key = call.key(TARGET);
     if (!key.namespace().equals(alias.namespace())) {
-      throw call.get(TARGET).refusal("must be in the region of the request, as the alias is");
+      throw call.get(TARGET).refusal("must be in the same region as the request and the alias");
     }
     return call.read(
         SetAliasRequest.newBuilder()

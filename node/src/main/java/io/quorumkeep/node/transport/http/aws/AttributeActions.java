@@ -86,7 +86,7 @@ final class AttributeActions {
 
   private static JsonValue required(KmsCall call, String name) {
     if (!call.get(name).isPresent()) {
-      throw call.get(name).refusal("must be given");
+      throw call.get(name).refusal("is required");
     }
     return call.get(name);
   }
@@ -162,7 +162,7 @@ final class AttributeActions {
     if (AwsKeySpec.of(key.getAlgorithm()) != AwsKeySpec.SYMMETRIC_DEFAULT
         || AwsUsage.of(key.getUsagesList()) != AwsUsage.ENCRYPT_DECRYPT) {
       throw AwsError.UNSUPPORTED_OPERATION.because(
-          "only symmetric keys for encryption rotate; create a new key, and update the alias");
+          "only symmetric encryption keys can be rotated; create a new key and update the alias");
     }
   }
 

@@ -42,7 +42,7 @@ enum AwsError {
 
   /** An unknown id, a wrong secret and a revoked credential all get these words. */
   private static final String NOT_RECOGNIZED =
-      "the access key id or the signature is not valid; check the credential";
+      "the access key ID or the signature is not valid; check the credential";
 
   private final String type;
   private final int code;

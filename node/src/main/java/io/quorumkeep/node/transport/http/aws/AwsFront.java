@@ -37,7 +37,7 @@ public final class AwsFront implements Front {
   public CompletableFuture<HttpAnswer> answer(HttpCall call) {
     if (!call.verb().equals("POST") || !call.rawPath().equals("/") || !call.rawQuery().isEmpty()) {
       throw AwsError.UNKNOWN_OPERATION.because(
-          "requests are a POST to /: give the endpoint without a path");
+          "requests must be a POST to /: set the endpoint without a path");
     }
     SignedRequest signed;
     try {

@@ -157,7 +157,7 @@ final class EncryptionActions {
   private static int keyLength(KmsCall call) {
     JsonValue spec = call.get("KeySpec");
     if (spec.isPresent() == call.get(LENGTH).isPresent()) {
-      throw AwsError.VALIDATION.because("give either KeySpec or NumberOfBytes");
+      throw AwsError.VALIDATION.because("specify either KeySpec or NumberOfBytes");
     }
     if (!spec.isPresent()) {
       return call.number(LENGTH, LEAST_KEY_BYTES, MOST_BYTES, 0);

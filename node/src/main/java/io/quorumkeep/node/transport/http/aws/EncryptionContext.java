@@ -36,7 +36,7 @@ final class EncryptionContext {
               // Half of a surrogate pair would become a question mark.
               if (value.kind() != JsonValue.Kind.TEXT
                   || !StandardCharsets.UTF_8.newEncoder().canEncode(name)) {
-                throw context.refusal("must have texts as its names and values");
+                throw context.refusal("must have strings as its keys and values");
               }
               sorted.put(name.getBytes(StandardCharsets.UTF_8), value.utf8());
             });

@@ -51,7 +51,8 @@ final class KeyActions {
             ? KmsCall.oneOf(named, List.of(AwsUsage.values()))
             : AwsUsage.ENCRYPT_DECRYPT;
     if (spec.algorithms(spec.kind(), usage).isEmpty()) {
-      throw AwsError.VALIDATION.because("a key of " + spec + " is not for the KeyUsage " + usage);
+      throw AwsError.VALIDATION.because(
+          "a key of " + spec + " does not support the KeyUsage " + usage);
     }
     // The id of the request names the key, so that each attempt asks for the same one.
     String id = call.requestId();

@@ -41,7 +41,7 @@ final class KmsActions {
     Action action = byTarget.get(target);
     if (action == null) {
       throw AwsError.UNSUPPORTED_OPERATION.because(
-          shown(target) + " is not served; docs/guides/aws-kms.md lists what is");
+          shown(target) + " is not supported; docs/guides/aws-kms.md lists what is");
     }
     call.parameters()
         .fields()
@@ -49,7 +49,7 @@ final class KmsActions {
             (name, value) -> {
               if (!action.parameters().contains(name) && !changesNothing(name, value)) {
                 throw AwsError.UNSUPPORTED_OPERATION.because(
-                    shown(name) + " cannot be honoured; leave it out");
+                    shown(name) + " is not supported; omit it");
               }
             });
     return action.answer().apply(call);

@@ -32,7 +32,7 @@ record KmsName(String namespace, String id, boolean isAlias) {
     Matcher arn = ARN_FORM.matcher(text);
     if (!arn.matches()) {
       throw AwsError.NOT_FOUND.because(
-          "an ARN has the form "
+          "an ARN must have the form "
               + ARN
               + "NAMESPACE:"
               + ACCOUNT
@@ -73,7 +73,7 @@ record KmsName(String namespace, String id, boolean isAlias) {
           new KeyName(slash < 0 ? region : text.substring(0, slash), text.substring(slash + 1));
       return new KmsName(name.namespace(), name.key(), false);
     } catch (IllegalArgumentException e) {
-      throw AwsError.NOT_FOUND.because("no key can have this id: " + e.getMessage());
+      throw AwsError.NOT_FOUND.because("no key can have this ID: " + e.getMessage());
     }
   }
 

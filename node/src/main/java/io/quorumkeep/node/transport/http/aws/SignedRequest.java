@@ -81,10 +81,10 @@ final class SignedRequest {
     try {
       signedAt = TIME.parse(time, Instant::from);
     } catch (DateTimeParseException e) {
-      throw AwsError.INCOMPLETE_SIGNATURE.because("X-Amz-Date has the form 20300131T235959Z");
+      throw AwsError.INCOMPLETE_SIGNATURE.because("X-Amz-Date must have the form 20300131T235959Z");
     }
     if (!time.regionMatches(0, scope, 0, scope.indexOf('/'))) {
-      throw AwsError.INCOMPLETE_SIGNATURE.because("Credential must name the day of X-Amz-Date");
+      throw AwsError.INCOMPLETE_SIGNATURE.because("Credential must match the date of X-Amz-Date");
     }
     if (Duration.between(signedAt, now).abs().compareTo(WINDOW) > 0) {
       // By the first two words, some clients know that they must correct their clock.
@@ -97,14 +97,14 @@ final class SignedRequest {
   private static String canonical(HttpCall call, String signedHeaders) {
     List<String> names = List.of(signedHeaders.split(";", -1));
     if (!names.containsAll(MUST_BE_SIGNED)) {
-      throw AwsError.INCOMPLETE_SIGNATURE.because("SignedHeaders must have " + MUST_BE_SIGNED);
+      throw AwsError.INCOMPLETE_SIGNATURE.because("SignedHeaders must include " + MUST_BE_SIGNED);
     }
     StringBuilder text = new StringBuilder(512).append("POST\n/\n\n");
     String previous = "";
     for (String name : names) {
       // So no header counts twice, and the text is no longer than the request.
       if (name.compareTo(previous) <= 0 || !name.equals(name.toLowerCase(Locale.ROOT))) {
-        throw AwsError.INCOMPLETE_SIGNATURE.because("SignedHeaders are sorted, in lower case");
+        throw AwsError.INCOMPLETE_SIGNATURE.because("SignedHeaders must be sorted and lowercase");
       }
       previous = name;
       String values = String.join(",", call.headers(name));
@@ -139,7 +139,7 @@ final class SignedRequest {
       mac.init(new LentKey(KEY_PREFIX));
       return MessageDigest.isEqual(key, signature);
     } catch (GeneralSecurityException e) {
-      throw new IllegalStateException("every Java has " + HMAC, e);
+      throw new IllegalStateException("every JDK has " + HMAC, e);
     } finally {
       Arrays.fill(key, (byte) 0);
     }

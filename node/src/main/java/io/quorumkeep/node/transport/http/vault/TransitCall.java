@@ -28,7 +28,7 @@ record TransitCall(HttpCall http, Identity who, String mount, String keyId, Json
   void requireOwnName(JsonValue object) {
     JsonValue name = object.get("name");
     if (VaultParameters.isSet(name) && !name.text().equals(keyId)) {
-      throw name.refusal("differs from the key in the path: leave it out");
+      throw name.refusal("differs from the key in the path: omit it");
     }
   }
 

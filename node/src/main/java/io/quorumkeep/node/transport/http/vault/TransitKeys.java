@@ -56,7 +56,7 @@ final class TransitKeys {
   /** Clients create their key at each start. That is no error if it is the key that they mean. */
   private static HttpAnswer existing(Key key, TransitKeyType type, CreateKeyRequest asked) {
     if (key.getState() == KeyState.KEY_STATE_DESTROYED) {
-      throw HttpRefusal.invalid("", "a key of this name was destroyed: choose another name");
+      throw HttpRefusal.invalid("", "a key with this name was destroyed: choose another name");
     }
     TransitKeyType has = TransitKeyType.of(key.getAlgorithm());
     boolean isSame =
@@ -70,7 +70,7 @@ final class TransitKeys {
                     .equals(key.getRotationPolicy().getPeriod()));
     if (!isSame) {
       throw HttpRefusal.invalid(
-          "", "a key of this name exists with other settings: read it, or choose another name");
+          "", "a key with this name exists with other settings: read it, or choose another name");
     }
     return VaultAnswers.noContent();
   }

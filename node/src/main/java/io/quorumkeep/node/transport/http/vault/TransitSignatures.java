@@ -118,7 +118,7 @@ final class TransitSignatures {
   private TransitItem verifying(JsonValue item, int width) {
     boolean isMac = VaultParameters.isSet(item.get("hmac"));
     if (isMac == VaultParameters.isSet(item.get("signature"))) {
-      throw item.get("signature").refusal("or \"hmac\" must be given, and not both");
+      throw item.get("signature").refusal("or \"hmac\" is required, but not both");
     }
     return new TransitItem(
         isMac ? ofMac(item) : ofSignature(item, width),
@@ -160,7 +160,7 @@ final class TransitSignatures {
   private ByteString input(JsonValue item) {
     ByteString input = VaultParameters.bytes(item.get(INPUT));
     if (options.isPrehashed() && input.size() * Byte.SIZE != options.hashBits()) {
-      throw item.get(INPUT).refusal("must be a digest by the \"hash_algorithm\"");
+      throw item.get(INPUT).refusal("must be a digest computed with the \"hash_algorithm\"");
     }
     return input;
   }

@@ -118,7 +118,7 @@ final class VaultAnswers {
         try {
           return detail.unpack(ErrorInfo.class).getReason();
         } catch (InvalidProtocolBufferException e) {
-          throw new IllegalStateException("this node made a status that it cannot read", e);
+          throw new IllegalStateException("this node cannot parse its own error status", e);
         }
       }
     }

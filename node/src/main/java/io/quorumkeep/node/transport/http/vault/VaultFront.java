@@ -61,7 +61,7 @@ public final class VaultFront implements Front {
   public CompletableFuture<HttpAnswer> answer(HttpCall call) {
     for (String header : UNSUPPORTED_HEADERS) {
       if (call.headers(header).stream().anyMatch(value -> !value.isEmpty())) {
-        throw HttpRefusal.invalid("", "the header " + header + " is not supported: leave it out");
+        throw HttpRefusal.invalid("", "the header " + header + " is not supported: omit it");
       }
     }
     if (Set.copyOf(call.headers(TOKEN)).size() > 1) {
@@ -202,7 +202,7 @@ public final class VaultFront implements Front {
       throw HttpRefusal.wrongVerb("LIST, GET");
     }
     if (!Set.of("list").containsAll(call.query().keySet())) {
-      throw HttpRefusal.invalid("", "a list has no pages here: leave out all but \"list\"");
+      throw HttpRefusal.invalid("", "lists are not paginated: omit all parameters but \"list\"");
     }
     if (!TRUE.containsAll(call.query().getOrDefault("list", List.of()))) {
       throw HttpRefusal.invalid("list", "this path can only be listed: send list=true");

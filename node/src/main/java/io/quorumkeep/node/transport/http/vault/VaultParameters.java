@@ -50,7 +50,7 @@ final class VaultParameters {
               boolean isKnown =
                   known.contains(name) || knownToo.contains(name) || name.equals("name");
               if (!isKnown && isSet(value)) {
-                throw value.refusal("is not supported here: leave it out");
+                throw value.refusal("is not supported here: omit it");
               }
             });
   }
@@ -66,7 +66,7 @@ final class VaultParameters {
       return value;
     }
     if (isSet(value) && !value.text().equals(other) && !value.text().equals(usual)) {
-      throw value.refusal("differs from what the request says elsewhere: give it once");
+      throw value.refusal("conflicts with another part of the request: specify it once");
     }
     return JsonValue.of(name, other);
   }
@@ -76,7 +76,7 @@ final class VaultParameters {
     JsonValue value = object.get("key_version");
     long version = value.number(usual);
     if (version < 0 || version > Integer.MAX_VALUE) {
-      throw value.refusal("must be 0 or the number of a version");
+      throw value.refusal("must be 0 or a version number");
     }
     return (int) version;
   }
@@ -93,7 +93,7 @@ final class VaultParameters {
   /** The bytes of a parameter in base64 that may be empty, but must be there. */
   static ByteString bytes(JsonValue value) {
     if (!value.isPresent()) {
-      throw value.refusal("must be given");
+      throw value.refusal("is required");
     }
     return value.base64(Base64Form.STANDARD_LINES);
   }
@@ -102,7 +102,7 @@ final class VaultParameters {
   static long seconds(JsonValue period) {
     Matcher parts = PERIOD.matcher(period.text(""));
     if (!parts.matches()) {
-      throw period.refusal("must be seconds, or a time such as 30d or 1h30m");
+      throw period.refusal("must be seconds, or a duration such as 30d or 1h30m");
     }
     long seconds = 0;
     for (int i = 0; i < SECONDS_OF_UNITS.size(); i++) {
@@ -117,7 +117,7 @@ final class VaultParameters {
     long code = value.number(0);
     // 204 and 205 may have no body, and 3xx would send the client elsewhere.
     if (code != 0 && (code < 200 || code > 599 || code == 204 || code == 205 || code / 100 == 3)) {
-      throw value.refusal("must be a code of HTTP whose answer has a body, such as 207");
+      throw value.refusal("must be an HTTP status code that allows a response body, such as 207");
     }
     return code == 0 ? usual : (int) code;
   }

@@ -260,7 +260,7 @@ class RocksDamageTest {
 
       assertThatThrownBy(() -> store.get(Table.CLUSTER, new byte[1]))
           .isInstanceOf(StoreException.class)
-          .hasMessageContaining("failed before")
+          .hasMessageContaining("failed earlier")
           .hasMessageContaining(database.toString());
       assertThatThrownBy(store::begin).isInstanceOf(StoreException.class);
       assertThatThrownBy(store::view).isInstanceOf(StoreException.class);

@@ -202,7 +202,7 @@ class VaultTransitTest {
     create("pss", "rsa-3072");
 
     assertThat(admin.write("t/sign/pss", "{'input':'','signature_algorithm':'pkcs1v15'}").error())
-        .startsWith("400 a key of the kind RSA_3072 does this only by RSA-PSS");
+        .startsWith("400 a key of type RSA_3072 supports this only with RSA-PSS");
   }
 
   @Test
@@ -237,7 +237,7 @@ class VaultTransitTest {
     assertThat(bytes(mac)).hasSize(32);
     assertThat(checked.data("batch_results.0.valid")).isEqualTo("true");
     assertThat(checked.data("batch_results.1.valid")).isEqualTo("false");
-    assertThat(checked.data("batch_results.2.error")).contains("must be given");
+    assertThat(checked.data("batch_results.2.error")).contains("is required");
   }
 
   @Test
@@ -358,7 +358,7 @@ class VaultTransitTest {
           t/encrypt/aes | {'plaintext':'','context':'YQ==','associated_data':'YQ=='} | 400 "context" counts as
           t/encrypt/aes | {'context':'YQ==','batch_input':[{'plaintext':''}]} | 400 "context" is not supported
           t/encrypt/aes | {'plaintext':'not base64'} | 400 "plaintext" must be base64
-          t/encrypt/aes | {} | 400 "plaintext" must be given
+          t/encrypt/aes | {} | 400 "plaintext" is required
           t/encrypt/aes | {'batch_input':[]} | 400 "batch_input" must have
           t/encrypt/none | {'plaintext':''} | 400 encryption key not found
           t/encrypt/none | {'batch_input':[{'plaintext':''}]} | 400 encryption key not found
@@ -369,12 +369,12 @@ class VaultTransitTest {
           t/datakey/plaintext/aes | {'bits':100} | 400 "bits" must be
           t/datakey/other/aes | {} | 400 "the form" must be
           t/sign/ec/sha1 | {'input':''} | 400 "algorithm" must be sha2-256 or
-          t/sign/ec | {'input':'','hash_algorithm':'sha2-512'} | 400 a key of the kind EC_P256 does this only by
+          t/sign/ec | {'input':'','hash_algorithm':'sha2-512'} | 400 a key of type EC_P256 supports this only with
           t/sign/ec | {'input':'YQ==','prehashed':true} | 400 "input" must be a digest
           t/sign/ec | {'input':'','context':'YQ=='} | 400 "context" is not supported
           t/sign/ec | {'input':'','salt_length':20} | 400 "salt_length" must be
           t/sign/ec | {'input':'','key_version':2} | 400 "key_version" must be 0 or 1
-          t/hmac/mac/sha2-512 | {'input':''} | 400 a key of the kind HMAC_SHA256 does this only by
+          t/hmac/mac/sha2-512 | {'input':''} | 400 a key of type HMAC_SHA256 supports this only with
           t/hmac/aes | {'input':''} | 400
           t/random/2000 | {} | 400 "bytes" must be from
           t/random/seal | {} | 400 "source" must be platform
@@ -382,8 +382,8 @@ class VaultTransitTest {
           t/keys/new | {'type':'managed_key'} | 400 "type" must be
           t/keys/new | {'type':'hmac','key_size':33} | 400 "key_size" is only
           t/keys/new | {'auto_rotate_period':'soon'} | 400 "auto_rotate_period" must be
-          t/keys/aes | {'type':'ed25519'} | 400 a key of this name exists with other settings
-          t/keys/aes | {'exportable':true} | 400 a key of this name exists with other settings
+          t/keys/aes | {'type':'ed25519'} | 400 a key with this name exists with other settings
+          t/keys/aes | {'exportable':true} | 400 a key with this name exists with other settings
           t/keys/aes/config | {} | 404 unsupported path
           t/export/encryption-key/aes | {} | 404 unsupported path
           sys/mounts/t | {} | 404 unsupported path
