@@ -7,15 +7,15 @@ final class KeyFieldMeaning {
 
   static String of(String field) {
     return switch (field) {
-      case "name" -> "The full name. It is never used again, not even after destruction.";
-      case "algorithm" -> "What the material is made for. Set when the key is created.";
+      case "name" -> "The full name. It is never reused, not even after destruction.";
+      case "algorithm" -> "The key type. Set when the key is created.";
       case "state" -> "The state of the key as a whole.";
-      case "current_version" -> "The version that is handed out if the caller names none.";
+      case "current_version" -> "The version that is used if the caller specifies none.";
       case "create_time" -> "When the key was created.";
       case "creator" -> "The principal that created it.";
       case "originator_usage_period" -> "How long a version can protect.";
       case "recipient_usage_period" -> "How long a version can process.";
-      case "labels" -> "Names and values of your own, to find keys by.";
+      case "labels" -> "Your own name-value pairs, for filtering.";
       case "etag" -> "Changes whenever the key changes.";
       case "usages" -> "What the key is for. Set when the key is created.";
       case "owner" -> "Who is responsible for the key.";
@@ -23,13 +23,13 @@ final class KeyFieldMeaning {
       case "deletable" -> "Whether the key and its versions may be destroyed.";
       case "exportable" -> "Whether its material may leave the cluster.";
       case "mirrored" ->
-          "Whether each version gets an [archive image](../guides/archive.md) before it is revoked or"
+          "Whether each version gets an [escrow copy](../guides/archive.md) before it is revoked or"
               + " destroyed.";
-      case "rotation_policy" -> "When the key is rotated by itself.";
+      case "rotation_policy" -> "When the key is rotated automatically.";
       case "usage_budget" -> "How many operations and bytes a version may protect.";
-      case "scheduled_activation_time" -> "When a `PRE_ACTIVE` key becomes `ACTIVE` by itself.";
-      case "next_rotation_time" -> "When the key is rotated by itself next.";
-      case "scheduled_destruction_time" -> "When the key is destroyed, if that is planned.";
+      case "scheduled_activation_time" -> "When a `PRE_ACTIVE` key is due to be activated.";
+      case "next_rotation_time" -> "When the key is next rotated automatically.";
+      case "scheduled_destruction_time" -> "When the key is destroyed, if scheduled.";
       case "revocation_reason" -> "Why the key was revoked, if it was.";
       case "compromise_time" -> "When it was compromised, if it was.";
       default -> throw new AssertionError("say what " + field + " means");

@@ -170,7 +170,7 @@ final class LifeDocument {
   private static String use() {
     StringBuilder table =
         new StringBuilder(
-            "| both are | no version named | a version named |"
+            "| state of both | no version named | a version named |"
                 + " a version named, with `RETRIEVE_COMPROMISED_KEY` |\n"
                 + line(4));
     for (KeyState state : KeyState.values()) {

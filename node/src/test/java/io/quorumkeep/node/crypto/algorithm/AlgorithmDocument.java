@@ -29,7 +29,7 @@ final class AlgorithmDocument {
   /** One row for each kind of keys, with the default scheme of each use. */
   static String kinds() {
     StringBuilder table =
-        new StringBuilder("| kind | strength | used to |\n| --- | ---: | --- |\n");
+        new StringBuilder("| key type | strength | used to |\n| --- | ---: | --- |\n");
     for (KeyKind kind : KeyKinds.all()) {
       String uses =
           USES.entrySet().stream()
@@ -56,7 +56,7 @@ final class AlgorithmDocument {
   static String schemes() {
     StringBuilder table =
         new StringBuilder(
-            "| number | scheme | use | kinds of keys |\n| ---: | --- | --- | --- |\n");
+            "| number | scheme | use | key types |\n| ---: | --- | --- | --- |\n");
     List<Scheme> schemes = new ArrayList<>(Schemes.all());
     schemes.sort(Comparator.comparingInt(Scheme::number));
     for (Scheme scheme : schemes) {

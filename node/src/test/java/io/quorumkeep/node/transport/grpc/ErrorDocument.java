@@ -10,34 +10,34 @@ final class ErrorDocument {
       """
       # Errors
 
-      For everybody who writes programs against the API, and for whoever sees one of these reasons in a log, an audit
+      For developers who use the API, and for anyone who sees one of these reasons in a log, an audit
       record or on the command line.
 
       A node answers every failed request with a `google.rpc.Status` that holds a `google.rpc.ErrorInfo` with the domain
-      `quorumkeep.io` and a `reason`. **Write your program against the reason, and not against the message:** the message
-      is for people and may change, but a reason always keeps its meaning and its gRPC code. The Java client has the reason
-      as `QuorumkeepException.reason()`, the command line prints it after `why:`.
+      `quorumkeep.io` and a `reason`. **Match on the reason, not on the message:** the message
+      is for people and may change, but a reason always keeps its meaning and its gRPC code. The Java client exposes the reason
+      as `QuorumkeepException.reason()`, and the CLI prints it after `why:`.
 
       The status can hold more details:
 
       | detail | what it says |
       |---|---|
-      | `google.rpc.BadRequest` | Which field of the request is wrong. The metadata of `ErrorInfo` has the same as `field`. |
-      | `google.rpc.RetryInfo` | How long to wait before the next try. |
-      | `google.rpc.RequestInfo` | The request id, even if the node made it up. The audit record and the log of the node have the same id. |
+      | `google.rpc.BadRequest` | Which field of the request is wrong. Also available as `field` in the `ErrorInfo` metadata. |
+      | `google.rpc.RetryInfo` | How long to wait before retrying. |
+      | `google.rpc.RequestInfo` | The request ID, even if the node generated it. The audit record and the node's log have the same ID. |
 
       **An error without an `ErrorInfo`** does not come from a node but from the connection: there was no connection, the
       client itself found that the deadline had passed, or the headers were too large. In most of these cases nobody can
-      say whether the request took effect. Send it again with the same `request_id`: a change then takes effect only once.
+      say whether the request took effect. Retry with the same `request_id`, which makes the change idempotent.
 
       **Too large or too busy?** Both have the code `RESOURCE_EXHAUSTED`. A request that is too large has the reason
-      `MESSAGE_TOO_LARGE`, and to wait does not help. If it is far larger than any limit, gRPC refuses it before the
+      `MESSAGE_TOO_LARGE`, and waiting does not help. If it is far larger than any limit, gRPC refuses it before the
       node sees it. Then there is no `ErrorInfo`, and the message begins with `gRPC message exceeds maximum size`.
 
       ## All reasons
 
-      This table is made from `ErrorCatalog`, and `ErrorCatalogTest` compares the two. Run that test with
-      `-Dquorumkeep.regenerate=true` to write this page again.
+      This table is generated from `ErrorCatalog`, and `ErrorCatalogTest` compares the two. Run that test with
+      `-Dquorumkeep.regenerate=true` to regenerate this page.
 
       | reason | code | retry after | meaning | what to do |
       |---|---|---|---|---|
