@@ -167,7 +167,7 @@ class ClusterFormationTest {
     one.formation.step(
         one, (peer, method, request, timeout) -> CompletableFuture.failedFuture(new IOException()));
 
-    assertThat(one.formation.problem()).contains("no cluster forms until node n2 runs");
+    assertThat(one.formation.problem()).contains("no cluster forms until node n2 is running");
   }
 
   @Test

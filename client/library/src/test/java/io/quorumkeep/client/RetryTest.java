@@ -371,7 +371,7 @@ class RetryTest {
 
       assertThat(failure.failure().description())
           .startsWith("no node responded within 1000 ms")
-          .contains("asked: " + cluster.node(0).address())
+          .contains("tried: " + cluster.node(0).address())
           .endsWith(
               "; no connection to: "
                   + cluster.node(1).address()

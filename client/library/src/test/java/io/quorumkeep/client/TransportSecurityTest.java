@@ -104,7 +104,7 @@ class TransportSecurityTest {
   @ParameterizedTest
   @CsvSource({
     "-9, NODE_EXPIRED, has expired",
-    "9, NODE_NOT_YET_VALID, is not valid yet",
+    "9, NODE_NOT_YET_VALID, is not yet valid",
   })
   void givenNodeWithOtherDates_whenCalled_thenItSaysSoAndWhatTheClockSays(
       int days, String problem, String words) {
@@ -213,7 +213,7 @@ class TransportSecurityTest {
 
     assertThatIllegalArgumentException()
         .isThrownBy(() -> builder(pki.caller()).trust(missing).build())
-        .withMessage("the authority file %s does not exist", missing);
+        .withMessage("the CA file %s does not exist", missing);
   }
 
   @Test

@@ -538,7 +538,7 @@ class QuorumkeepCliTest {
     assertThat(cli.err())
         .isEqualTo(
             "error: --cert is missing; pass it, set QUORUMKEEP_CERT, or add QUORUMKEEP_CERT=…"
-                + " into "
+                + " to "
                 + home.resolve(".config/quorumkeep/client.env")
                 + "\n");
   }

@@ -55,8 +55,7 @@ final class AlgorithmDocument {
   /** One row for each scheme. */
   static String schemes() {
     StringBuilder table =
-        new StringBuilder(
-            "| number | scheme | use | key types |\n| ---: | --- | --- | --- |\n");
+        new StringBuilder("| number | scheme | use | key types |\n| ---: | --- | --- | --- |\n");
     List<Scheme> schemes = new ArrayList<>(Schemes.all());
     schemes.sort(Comparator.comparingInt(Scheme::number));
     for (Scheme scheme : schemes) {

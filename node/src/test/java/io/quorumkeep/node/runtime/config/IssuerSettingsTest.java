@@ -61,11 +61,11 @@ class IssuerSettingsTest {
           sub: "{a}"                | {a}           | a JWT could name any principal
           sub: "{a}:{b}"            | k/{a}-{b}     | one {name} alone
           sub: "{a}"                | k/../{a}      | one {name} alone
-          sub: "{a}-{b}"            | k/{a}/{b}     | that ends {a}
-          sub: "{a}{b}"             | k/{a}/{b}     | that ends {a}
-          sub: "{a...}/{b}"         | k/{b}         | that ends {a...}
+          sub: "{a}-{b}"            | k/{a}/{b}     | after {a}
+          sub: "{a}{b}"             | k/{a}/{b}     | after {a}
+          sub: "{a...}/{b}"         | k/{b}         | after {a...}
           sub: "{a...}:{b}"         | k/{a...}/{b}  | {a...} at the end
-          sub: "{a}", ref: "{a}"    | k/{a}         | stands twice
+          sub: "{a}", ref: "{a}"    | k/{a}         | appears twice
           sub: "{a}"                | k/{b}         | no claim of the rule has {b}
           sub: "repo:*"             | k             | {name} for any word
           ''                        | k             | at least one
@@ -88,8 +88,8 @@ class IssuerSettingsTest {
           issuer: "http://a", audience: q                     | an https://
           keysUrl: "http://a", issuer: "https://a", audience: q | begins with https://
           issuer: "https://a"                                 | audience (line 1): missing
-          issuer: "https://a", audience: q, tokenFile: file   | expected keysUrl too
-          keysFile: file, ca: file, audience: q               | cannot be combined with keysUrl or ca
+          issuer: "https://a", audience: q, tokenFile: file   | requires keysUrl
+          keysFile: file, ca: file, audience: q               | with keysUrl or ca
           """)
   void givenIssuerThatCannotWork_whenRead_thenItIsRefused(String keys, String words)
       throws IOException {

@@ -42,7 +42,7 @@ class FrontRefusalsTest {
           vault | none         | 200 | "client_token":
           vault | web page     | 403 | {"errors":["permission denied"]}
           vault | long body    | 413 | {"errors":["a body may have
-          vault | long headers | 413 | {"errors":["the first line
+          vault | long headers | 413 | {"errors":["the request line
           vault | OVERLOADED   | 429 | {"errors":["
           vault | SEALED       | 503 | {"errors":["
           aws   | web page     | 400 | "__type":"AccessDeniedException"

@@ -145,7 +145,7 @@ public final class Fields {
       }
     }
     throw new UsageException(
-        "unknown value: \""
+        "not a valid value: \""
             + text
             + "\"; one of "
             + type.getValues().stream()

@@ -87,7 +87,7 @@ class AuditCommandTest {
     assertThat(cli.run("audit", "verify", "--file", file.toString())).isZero();
 
     assertThat(cli.out()).isEqualTo("ok: 100 records, 101 to 200, head " + head(200) + "\n");
-    assertThat(cli.err()).contains("begin with 101").contains("not verified");
+    assertThat(cli.err()).contains("start at 101").contains("not verified");
   }
 
   @Test

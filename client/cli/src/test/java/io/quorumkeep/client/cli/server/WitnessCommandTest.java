@@ -56,6 +56,6 @@ class WitnessCommandTest {
               assertThat(cli.err()).contains(advice);
             });
     assertThat(cli.run("witness", "--directory=" + home, trust + "-typo")).isEqualTo(1);
-    assertThat(cli.err()).contains("trust-typo: there is no such file");
+    assertThat(cli.err()).contains("trust-typo: no such file");
   }
 }

@@ -66,7 +66,7 @@ final class VaultParameters {
       return value;
     }
     if (isSet(value) && !value.text().equals(other) && !value.text().equals(usual)) {
-      throw value.refusal("conflicts with another part of the request: specify it once");
+      throw value.refusal("differs from another part of the request: specify it once");
     }
     return JsonValue.of(name, other);
   }

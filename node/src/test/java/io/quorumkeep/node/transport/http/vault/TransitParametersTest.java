@@ -120,7 +120,7 @@ class TransitParametersTest {
           PUT | t/encrypt/aes | {'plaintext':'','name':'mac'} | "name" differs
           PUT | t/encrypt/aes | {'batch_input':[{'plaintext':'','name':'mac'}]} | name" differs
           PUT | t/encrypt/aes | {'plaintext':'','type':'rot13'} | "type" must be
-          PUT | t/encrypt/aes | {'plaintext':'','type':'chacha20-poly1305'} | supports this only with AES
+          PUT | t/encrypt/aes | {'plaintext':'','type':'chacha20-poly1305'} | this only with AES
           PUT | t/encrypt/aes | {'plaintext':'','key_version':4294967297} | "key_version" must be
           PUT | t/encrypt/aes | {'plaintext':'YQ==','batch_input':[{'plaintext':''}]} | "plaintext" is not
           PUT | t/decrypt/aes | {'ciphertext':'vault:v1:AAAA','key_version':2} | "key_version" differs

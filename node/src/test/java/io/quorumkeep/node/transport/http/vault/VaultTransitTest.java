@@ -369,7 +369,7 @@ class VaultTransitTest {
           t/datakey/plaintext/aes | {'bits':100} | 400 "bits" must be
           t/datakey/other/aes | {} | 400 "the form" must be
           t/sign/ec/sha1 | {'input':''} | 400 "algorithm" must be sha2-256 or
-          t/sign/ec | {'input':'','hash_algorithm':'sha2-512'} | 400 a key of type EC_P256 supports this only with
+          t/sign/ec | {'input':'','hash_algorithm':'sha2-512'} | 400 a key of type EC_P256 supports this only
           t/sign/ec | {'input':'YQ==','prehashed':true} | 400 "input" must be a digest
           t/sign/ec | {'input':'','context':'YQ=='} | 400 "context" is not supported
           t/sign/ec | {'input':'','salt_length':20} | 400 "salt_length" must be
