@@ -1,0 +1,82 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorumkeep.raft.ratis;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.quorumkeep.raft.ReplicatedStateMachine.Role;
+import io.quorumkeep.raft.config.LogLimits;
+import io.quorumkeep.raft.testing.TestCluster;
+import java.lang.management.ManagementFactory;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Arrays;
+import java.util.concurrent.atomic.AtomicLong;
+import org.apache.ratis.protocol.RaftGroupId;
+import org.awaitility.Awaitility;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Pins the workarounds in docs/internals/ratis.md that no other test depends on. */
+class RatisWorkaroundsTest {
+  @TempDir Path directory;
+
+  @Test
+  void givenFollowerThatIsDown_whenTheLeaderIsIdle_thenItsAppenderDoesNotSpin() {
+    try (TestCluster cluster = new TestCluster(directory, 3, LogLimits.DEFAULT)) {
+      // Heartbeats must be less frequent than retries, or the retry delay hides the spin.
+      cluster.electSlowly();
+      cluster.startAll();
+      String follower = cluster.aFollower();
+      cluster.awaitApplied(follower, cluster.propose("before"));
+      cluster.stop(follower);
+      String appender = RaftGroupId.valueOf(cluster.clusterId()) + "->" + follower;
+      AtomicLong previous = new AtomicLong(cpuNanos(appender));
+
+      Awaitility.await()
+          .atMost(Duration.ofSeconds(20))
+          .pollInterval(Duration.ofSeconds(2))
+          .untilAsserted(
+              () -> {
+                long now = cpuNanos(appender);
+                Duration used = Duration.ofNanos(now - previous.getAndSet(now));
+                assertThat(used).isPositive().isLessThan(Duration.ofMillis(50));
+              });
+    }
+  }
+
+  @Test
+  void givenNodeThatDoesNotLead_whenALateCallbackSaysItDoes_thenItStaysAFollower() {
+    try (TestCluster cluster = TestCluster.growing(directory, 1, 2)) {
+      RatisNode node = (RatisNode) cluster.start("n2");
+
+      node.division().getStateMachine().leaderEvent().notifyLeaderReady();
+
+      assertThat(cluster.stateMachine("n2").roles()).containsOnly(Role.FOLLOWER);
+    }
+  }
+
+  /** {@link Resignation} matches two of these in exception messages. Review it if they change. */
+  @Test
+  void givenRatis_whenItsTransferResultsAreListed_thenAllAreKnown() throws ClassNotFoundException {
+    Class<?> type = Class.forName("org.apache.ratis.server.impl.TransferLeadership$Result$Type");
+
+    assertThat(Arrays.stream(type.getEnumConstants()).map(Object::toString))
+        .containsExactlyInAnyOrder(
+            "SUCCESS",
+            "DIFFERENT_LEADER",
+            "NULL_FOLLOWER",
+            "NULL_LOG_APPENDER",
+            "NOT_UP_TO_DATE",
+            "TIMED_OUT",
+            "FAILED_TO_START",
+            "COMPLETED_EXCEPTIONALLY");
+  }
+
+  private static long cpuNanos(String threadName) {
+    var threads = ManagementFactory.getThreadMXBean();
+    return Arrays.stream(threads.dumpAllThreads(false, false, 0))
+        .filter(thread -> thread.getThreadName().contains(threadName))
+        .mapToLong(thread -> threads.getThreadCpuTime(thread.getThreadId()))
+        .sum();
+  }
+}
