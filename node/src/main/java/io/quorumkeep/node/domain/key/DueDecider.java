@@ -62,13 +62,14 @@ public final class DueDecider {
             : new KeyEvent.DestructionCancelled(key.name(), now, number, obstacle));
   }
 
+  /** These texts are stored in events. Rewording one would make replicas of two builds diverge. */
   private static @Nullable String obstacle(Key key, @Nullable KeyVersion version) {
     if (!key.attributes().deletable()) {
       return "the key is not deletable";
     }
     return ArchiveDecider.missingImage(key, version) == null
         ? null
-        : "the key is mirrored, and a version has no escrow copy in the archive";
+        : "the key is mirrored, and a version has no image in the archive";
   }
 
   /**

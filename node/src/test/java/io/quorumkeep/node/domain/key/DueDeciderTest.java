@@ -350,7 +350,7 @@ class DueDeciderTest {
                     NAME,
                     day,
                     number,
-                    "the key is mirrored, and a version has no escrow copy in the archive")));
+                    "the key is mirrored, and a version has no image in the archive")));
     assertThat(with)
         .isEqualTo(KeyDecider.accepted(new KeyEvent.Destroyed(NAME, day, number, "as scheduled")));
   }
