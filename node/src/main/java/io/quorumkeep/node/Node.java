@@ -37,6 +37,7 @@ import io.quorumkeep.node.server.setup.ReplicaPorts;
 import io.quorumkeep.node.server.setup.ReplicaSettings;
 import io.quorumkeep.node.server.setup.RootOfTrust;
 import io.quorumkeep.node.server.setup.TrailSources;
+import io.quorumkeep.node.state.commit.BootstrapAdmission;
 import io.quorumkeep.node.state.commit.OutboxBound;
 import io.quorumkeep.node.state.machine.AuditRetention;
 import io.quorumkeep.node.state.query.history.ScanLimits;
@@ -323,7 +324,7 @@ public final class Node implements AutoCloseable {
         ReplicaSettings.rulesOfThisBuild(),
         NodeSettings.capacity(config.store(), retention),
         NodeSettings.batchSettings(config),
-        facts -> new OutboxBound(facts, config.audit().outboxMaxRecords()),
+        facts -> new BootstrapAdmission(facts).and(new OutboxBound(facts, config.audit().outboxMaxRecords())),
         ScanLimits.DEFAULT,
         config.erasure().daily(),
         /* signsRegularly= */ true,

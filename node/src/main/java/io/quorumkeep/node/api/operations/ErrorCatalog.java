@@ -273,6 +273,12 @@ public enum ErrorCatalog {
           + " nor create keys. Or the whole cluster was sealed by command.",
       "Retry, on another node if possible. Operators: check `quorumkeep cluster seal-status`,"
           + " /readyz and the node's log."),
+  CLUSTER_NOT_FORMED(
+      Code.UNAVAILABLE,
+      Duration.ofMillis(250),
+      "The nodes have empty disks and have not formed a cluster. The request had no effect.",
+      "Retry. Operators: /readyz says what the nodes are waiting for. If the disks were lost,"
+          + " restore a backup."),
   WITNESS_NOT_HEARD(
       Code.UNAVAILABLE,
       Duration.ofSeconds(1),

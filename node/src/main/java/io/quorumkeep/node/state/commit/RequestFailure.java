@@ -29,6 +29,9 @@ public enum RequestFailure {
   /** A witness holds a checkpoint of audit records that the cluster does not have. */
   CLUSTER_SET_BACK(false),
 
+  /** The members have not bootstrapped a cluster yet, or refuse to. It had no effect. */
+  CLUSTER_NOT_FORMED(false),
+
   /** The node is stopping. */
   SHUTTING_DOWN(false),
   /** The request may take effect or not: ask again under the same request_id. */

@@ -145,6 +145,7 @@ enum Advice {
       "check --nodes; 'quorumkeep cluster status' shows which nodes are unavailable and why; a"
           + " busy cluster may need a longer --timeout",
       "NO_LEADER",
+      "CLUSTER_NOT_FORMED",
       "UNAVAILABLE",
       "DEADLINE_EXCEEDED"),
   PAUSE("wait a moment, then retry", "OVERLOADED"),
