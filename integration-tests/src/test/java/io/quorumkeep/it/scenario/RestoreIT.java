@@ -42,6 +42,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -170,6 +171,21 @@ class RestoreIT {
     run("audit prove " + earlierRecord + " --out ~/earlier.proof");
     assertThat(run("audit check-proof ~/earlier.proof --trust ~/restored.keys"))
         .contains("ENCRYPT", KEYS + "card");
+    assertSecondRestoreHonorsBothTrails();
+  }
+
+  private static void assertSecondRestoreHonorsBothTrails() throws IOException {
+    run("key suspend pay/card");
+    try (QuorumkeepClient admin = client(ADMIN)) {
+      long last = Collections.max(Checks.verifiedTrail(admin).keySet());
+      await().atMost(Checks.PATIENCE).until(() -> topic("audit.restored").lastSequence() >= last);
+    }
+    node.stop();
+
+    restore("again", "--trail", "kafka:" + OLD_TOPIC, "--trail", "kafka:audit.restored");
+
+    assertRefused("app", "card", "KEY_STATE_FORBIDS");
+    assertRefused("fired", "rescued", "PERMISSION_DENIED");
   }
 
   @Test

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorumkeep.node.api.operations;
 
+import static io.quorumkeep.node.domain.credential.CredentialCommand.USUAL_LIFETIME;
+
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Message;
 import io.quorumkeep.node.domain.Digest;
@@ -32,7 +34,6 @@ import org.jspecify.annotations.Nullable;
 
 /** The operations of {@code CredentialService} that are about credentials. */
 public final class CredentialOperations {
-  private static final Duration USUAL_LIFETIME = Duration.ofDays(365);
   private static final Duration USUAL_OVERLAP = Duration.ofDays(1);
   private static final Duration SHORTEST = Duration.ofSeconds(1);
   private static final Duration LONGEST = Duration.ofDays(3_650);

@@ -2,9 +2,12 @@
 package io.quorumkeep.node.domain.audit;
 
 import io.quorumkeep.node.domain.KeyName;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.function.Function;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** A record of an ancestor that is not in this cluster's chain, of a request that was allowed. */
 public record LostChange(AuditRecord record) {
@@ -28,6 +31,16 @@ public record LostChange(AuditRecord record) {
   /** A detail that is a number; 0 if the record has none. */
   public long number(String name) {
     return detail(name).isEmpty() ? 0 : Long.parseLong(detail(name));
+  }
+
+  /** A detail that is a duration; null if the record has none, or the request unset it. */
+  public @Nullable Duration duration(String name) {
+    String text = detail(name);
+    return text.isEmpty() || text.equals("none") ? null : Duration.parse(text);
+  }
+
+  public Instant time() {
+    return Instant.ofEpochMilli(record.timeMs());
   }
 
   public KeyName key() {

@@ -9,6 +9,9 @@ import org.jspecify.annotations.Nullable;
 
 /** A request to change a credential, not yet judged. */
 public sealed interface CredentialCommand {
+  /** The lifetime if a request names none. */
+  Duration USUAL_LIFETIME = Duration.ofDays(365);
+
   String id();
 
   /**

@@ -13,7 +13,7 @@ import java.util.function.Consumer;
 record LossReport(LostRecords lost, RestoreEntry.Result result, Consumer<String> say) {
   void print() {
     Restore restore = result.restore();
-    Long count = restore.lostRecords();
+    Long count = lost.count();
     if (count == null) {
       say.accept(
           "warning: everything after "
@@ -30,16 +30,22 @@ record LossReport(LostRecords lost, RestoreEntry.Result result, Consumer<String>
               + " to "
               + (restore.sequence() + count - 1)
               + " are lost. "
-              + restore.replayedRecords()
+              + lost.replayed()
               + " of these "
               + count
               + " were read from the trail.");
+    }
+    if (lost.forkRecords() > 0) {
+      say.accept("Also lost: " + lost.forkRecords() + " records of earlier restores.");
     }
     lost.keys().forEach(key -> say.accept("lost key: " + key));
     lost.highestVersions()
         .forEach(
             (key, version) ->
                 say.accept("lost rotation: " + key + " had reached version " + version));
+    if (!lost.highestVersions().isEmpty()) {
+      say.accept("warning: rotate these keys again. Until then, an old version protects new data.");
+    }
     list("reapplied: ", Repetition.REPEATED);
     list("lost, and not reapplied because it is not a restriction: ", Repetition.LOST);
     list("warning: could not be reapplied: ", Repetition.FAILED);

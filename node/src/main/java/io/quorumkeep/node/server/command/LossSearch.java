@@ -8,7 +8,6 @@ import io.quorumkeep.node.audit.export.PublishedTrail;
 import io.quorumkeep.node.audit.export.SinkException;
 import io.quorumkeep.node.audit.export.kafka.TopicTrail;
 import io.quorumkeep.node.audit.witness.RemoteWitness;
-import io.quorumkeep.node.domain.audit.AuditRecord.Detail;
 import io.quorumkeep.node.domain.audit.ChainHead;
 import io.quorumkeep.node.domain.checkpoint.AuditTree;
 import io.quorumkeep.node.runtime.config.NodeConfig;
@@ -42,7 +41,8 @@ final class LossSearch {
   private final LostRecords lost;
   private final Consumer<String> say;
   private boolean isWitnessSilent;
-  private boolean isOfFormerCluster;
+  private String unrelatedCluster = "";
+  private String lastCluster = "";
   private long records;
   private long last;
 
@@ -79,9 +79,12 @@ final class LossSearch {
               "there is no topic " + trail.substring(TOPIC.length()));
         }
       }
-      if (records > 0 && !isOfFormerCluster && lost.replayed() == 0) {
+      if (!unrelatedCluster.isEmpty()) {
         throw new IllegalArgumentException(
-            "it does not belong to the cluster " + facts.clusterId());
+            "it has records of cluster "
+                + unrelatedCluster
+                + ", and no trail before it shows that this was restored from "
+                + facts.clusterId());
       }
     } catch (IllegalArgumentException e) {
       throw new IllegalArgumentException(
@@ -120,7 +123,7 @@ final class LossSearch {
             return true;
           })) {
         say.accept("warning: " + file + " is truncated or damaged after record " + last);
-        lost.reached(last + 1);
+        lost.cutOff(lastCluster, last);
       }
     }
   }
@@ -135,18 +138,11 @@ final class LossSearch {
         AuditStream.settings(kafka, topic), facts.logTime().minus(SLACK), this::take);
   }
 
-  /** The trail of an earlier restore of the same state has another name, but continues it too. */
   private void take(PublishedRecord published) {
     last = published.record().sequence();
-    boolean isFormer = published.clusterId().equals(facts.clusterId());
-    isOfFormerCluster |= isFormer;
-    if (isFormer
-        || lost.replayed() > 0
-        || published
-            .record()
-            .details()
-            .contains(new Detail("former_cluster_id", facts.clusterId()))) {
-      lost.add(published.record(), published.after());
+    lastCluster = published.clusterId();
+    if (!lost.add(lastCluster, published.record(), published.after())) {
+      unrelatedCluster = lastCluster;
     }
     if (++records % PROGRESS == 0) {
       say.accept("read up to record " + last);

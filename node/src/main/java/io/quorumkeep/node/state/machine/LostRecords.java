@@ -11,14 +11,19 @@ import io.quorumkeep.node.domain.audit.LostChange;
 import io.quorumkeep.node.domain.audit.RecordEncoding;
 import io.quorumkeep.node.domain.key.Key;
 import io.quorumkeep.node.domain.key.Usage;
+import io.quorumkeep.node.domain.key.UseKind;
+import io.quorumkeep.node.domain.policy.DailyUses;
+import io.quorumkeep.node.domain.policy.Demand;
 import io.quorumkeep.node.state.store.Rows;
 import io.quorumkeep.node.state.store.StateReader;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
@@ -28,7 +33,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * What the former cluster did after the state that is restored, as far as its audit trail and its
- * witnesses tell. Only records that continue the chain of that state are believed.
+ * witnesses tell, and what the clusters of earlier restores did. Restrictions are taken only from
+ * an unbroken chain. Names are reserved from every record.
  */
 public final class LostRecords {
   /** Changes are held in memory, and repeated in one write. */
@@ -68,6 +74,18 @@ public final class LostRecords {
   private final SortedSet<KeyName> keys = new TreeSet<>();
   private final SortedMap<KeyName, Integer> highestVersions = new TreeMap<>();
   private final Map<VersionId, Usage> protections = new LinkedHashMap<>();
+  private final SortedMap<String, DailyUses> dailyUses = new TreeMap<>();
+
+  /** The last renewal of each restored token. */
+  private final Map<String, LostChange> renewals = new TreeMap<>();
+
+  /** How far the chain of each earlier restore is verified, by its cluster id. */
+  private final Map<String, ChainHead> forks = new TreeMap<>();
+
+  private final String formerId;
+  private final List<String> ancestorIds;
+  private long forkRecords;
+  private boolean hasBrokenFork;
   private ChainHead replayed;
   private long lastKnown = -1;
   private long versions;
@@ -78,6 +96,8 @@ public final class LostRecords {
     this.sha256 = sha256;
     this.restored = state.cluster().auditHead();
     this.replayed = restored;
+    this.formerId = state.cluster().clusterId();
+    this.ancestorIds = state.ancestors().clusterIds();
   }
 
   /** The former cluster had a record of this sequence. */
@@ -116,37 +136,118 @@ public final class LostRecords {
       replayed = head;
     }
     reached(sequence);
-    if (isNext && record.decision() == AuditDecision.ALLOWED) {
-      take(new LostChange(record));
+    if (isNext || sequence > replayed.sequence()) {
+      take(new LostChange(record), isNext);
     }
   }
 
-  private void take(LostChange change) {
-    AuditRecord record = change.record();
-    RecordedUse use = RecordedUse.of(record);
-    if (use != null) {
-      if (use.operations() > 0) {
-        protections.put(
-            use.version(),
-            protections
-                .getOrDefault(use.version(), Usage.NONE)
-                .plusOne(Instant.EPOCH, 0, use.operations(), use.bytes()));
+  /**
+   * Takes the next record of any trail. That of an earlier restore forks from the former cluster's,
+   * and uses the same sequences for other records.
+   *
+   * @return false if the cluster is not known to be related to the restored state
+   * @throws IllegalArgumentException if the record does not continue the chain of its cluster
+   */
+  public boolean add(String clusterId, AuditRecord record, ChainHead after) {
+    ChainHead head = forks.get(clusterId);
+    if (clusterId.equals(formerId)) {
+      add(record, after);
+    } else if (head == null) {
+      return ancestorIds.contains(clusterId) || fork(clusterId, new LostChange(record), after);
+    } else if (record.sequence() > head.sequence()) {
+      boolean isNext = record.sequence() == head.sequence() + 1 && changes.size() < MAX_CHANGES;
+      if (isNext) {
+        advanceFork(clusterId, head, record, after);
       }
-    } else if (record.operation().equals(Permission.CREATE_KEY.name())) {
+      hasBrokenFork |= !isNext;
+      take(new LostChange(record), isNext);
+    }
+    return true;
+  }
+
+  private boolean fork(String clusterId, LostChange first, ChainHead after) {
+    String parent = first.detail("former_cluster_id");
+    long forkedAt = first.record().sequence() - 1;
+    if (parent.equals(formerId)) {
+      if (forkedAt > restored.sequence() || !first.detail("lost_records").isEmpty()) {
+        reached(forkedAt + first.number("lost_records"));
+      }
+      if (forkedAt == restored.sequence()) {
+        advanceFork(clusterId, restored, first.record(), after);
+        return true;
+      }
+    } else if (!forks.containsKey(parent) && !ancestorIds.contains(parent)) {
+      return false;
+    }
+    // It began with another backup, whose head is not at hand.
+    forks.put(clusterId, after);
+    forkRecords++;
+    return true;
+  }
+
+  private void advanceFork(String clusterId, ChainHead head, AuditRecord record, ChainHead after) {
+    if (!head.next(RecordEncoding.encode(record), sha256).equals(after)) {
+      throw new IllegalArgumentException(
+          "record " + record.sequence() + " does not continue the audit chain of " + clusterId);
+    }
+    forks.put(clusterId, after);
+    forkRecords++;
+  }
+
+  /** A cluster's trail is damaged after this record. */
+  public void cutOff(String clusterId, long sequence) {
+    if (clusterId.equals(formerId)) {
+      reached(sequence + 1);
+    }
+    hasBrokenFork |= forks.containsKey(clusterId);
+  }
+
+  private void take(LostChange change, boolean isVerified) {
+    AuditRecord record = change.record();
+    if (record.decision() != AuditDecision.ALLOWED) {
+      return;
+    }
+    if (record.operation().equals(Permission.CREATE_KEY.name())) {
       keys.add(change.key());
-      versions++;
+      versions += isVerified ? 1 : 0;
     } else if (record.operation().equals(Permission.ROTATE_KEY.name())) {
       highestVersions.merge(change.key(), record.version(), Math::max);
-      versions++;
-    } else if (isKept(change)) {
-      changes.add(change);
+      versions += isVerified ? 1 : 0;
+    } else if (isVerified) {
+      RecordedUse use = RecordedUse.of(record);
+      if (use != null) {
+        countUse(use, change);
+      } else if (isKept(change)) {
+        changes.add(change);
+      } else if (change.detail("method").equals("RenewToken")
+          && state.token(change.detail("token")) != null) {
+        renewals.merge(
+            change.detail("token"), change, (a, b) -> a.time().isAfter(b.time()) ? a : b);
+      }
+    }
+  }
+
+  private void countUse(RecordedUse use, LostChange change) {
+    if (use.operations() > 0) {
+      protections.put(
+          use.version(),
+          protections
+              .getOrDefault(use.version(), Usage.NONE)
+              .plusOne(Instant.EPOCH, 0, use.operations(), use.bytes()));
+    }
+    String grant = change.detail("counted_by").replace("grants/", "");
+    DailyUses before = dailyUses.getOrDefault(grant, DailyUses.NONE);
+    if (!grant.isEmpty() && before.day() <= DailyUses.dayOf(change.time())) {
+      UseKind kind = UseKind.of(Permission.valueOf(change.record().operation()));
+      long uses = Demand.uses(Objects.requireNonNull(kind), change.number(Demand.OPERATIONS));
+      dailyUses.put(grant, before.plus(uses, change.time()));
     }
   }
 
   /** What happened on schedule is still planned in the restored state, or by an earlier change. */
   private static boolean isKept(LostChange change) {
     String operation = change.record().operation();
-    return CHANGES.contains(operation)
+    return CHANGES.contains(operation) && change.detail("postponed_from").isEmpty()
         ? change.detail("scheduled").isEmpty()
             || operation.equals(Permission.CANCEL_DESTRUCTION.name())
         : change.detail("method").equals("RevokeToken") || change.number("lifted_seal") != 0;
@@ -164,7 +265,12 @@ public final class LostRecords {
 
   /** Whether records are known to be lost that could not be read. */
   public boolean hasUnread() {
-    return lastKnown > replayed.sequence();
+    return lastKnown > replayed.sequence() || hasBrokenFork;
+  }
+
+  /** How many records of earlier restores were read. They are lost too. */
+  public long forkRecords() {
+    return forkRecords;
   }
 
   /** Keys that were created, and are lost with all their versions. */
@@ -191,8 +297,28 @@ public final class LostRecords {
     return versions;
   }
 
+  /** In the order of time, without an earlier restore's repetitions of those that are here. */
   List<LostChange> changes() {
-    return changes;
+    List<LostChange> all = new ArrayList<>(changes);
+    all.addAll(renewals.values());
+    all.sort(Comparator.comparing(LostChange::time));
+    Set<String> seen = new TreeSet<>();
+    List<LostChange> distinct = new ArrayList<>();
+    for (LostChange change : all) {
+      AuditRecord record = change.record();
+      if (!seen.contains(change.detail("repeats") + " " + record.resource())) {
+        distinct.add(change);
+      }
+      if (change.detail("repeats").isEmpty()) {
+        seen.add(record.sequence() + " " + record.resource());
+      }
+    }
+    return distinct;
+  }
+
+  /** The lost uses of each grant with a daily limit, on the last day that had any. */
+  Map<String, DailyUses> dailyUses() {
+    return dailyUses;
   }
 
   /** What each version has protected, which counts against its budget. */

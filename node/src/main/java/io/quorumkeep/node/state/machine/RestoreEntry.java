@@ -44,7 +44,7 @@ public final class RestoreEntry {
   /** Version numbers to skip for rotations that never reached a trail. */
   private static final int MARGIN = 1_000;
 
-  /** One more number is skipped for each minute, so that two restores of one backup differ. */
+  private static final long SECONDS_OF_DAY = Duration.ofDays(1).toSeconds();
   private static final long MAX_MINUTES = Duration.ofDays(3_650).toMinutes();
 
   private final KeyValueStore store;
@@ -218,23 +218,34 @@ public final class RestoreEntry {
     for (LostChange change : lost.changes()) {
       changes.computeIfAbsent(repeat(change, keys, access), kind -> new ArrayList<>()).add(change);
     }
+    lost.dailyUses().forEach(access::count);
     List<Deadline> postponed = keys.postponeDestructions(new StateReader(store));
     ClusterFacts before = state.facts();
-    long minutes =
-        Math.min(MAX_MINUTES, Duration.between(before.logTime(), work.now()).toMinutes());
+    Long count = lost.count();
     Restore restore =
         new Restore(
             sequence,
             before.clusterId(),
             work.now(),
             before.logTime(),
-            lost.count(),
-            lost.replayed(),
-            Math.toIntExact(MARGIN + minutes + lost.mostVersions()),
+            count == null ? null : Long.valueOf(count + lost.forkRecords()),
+            lost.replayed() + lost.forkRecords(),
+            versionsToSkip(Duration.between(before.logTime(), work.now())),
             cause.hold() || lost.hasUnread() || changes.containsKey(Repetition.FAILED),
             0);
     state.put(state.ancestors().and(restore));
     return new Result(restore, changes, postponed, state.seal().inForce());
+  }
+
+  /**
+   * Grows with the age of the state, so that two restores of it differ even if neither knows of the
+   * other. It grows more slowly after a day, because destroying a key steps through the gap.
+   */
+  private int versionsToSkip(Duration age) {
+    long byAge = Math.min(SECONDS_OF_DAY, age.toSeconds()) + Math.min(MAX_MINUTES, age.toMinutes());
+    // The margin covers a few lost versions. Adding them could hit a later restore's number.
+    int known = lost.mostVersions();
+    return Math.toIntExact(MARGIN + byAge + (known > MARGIN / 2 ? known : 0));
   }
 
   private static Repetition repeat(LostChange change, RestoredKeys keys, RestoredAccess access) {
@@ -255,7 +266,7 @@ public final class RestoreEntry {
     details.add(new Detail("former_index", Long.toString(before.appliedIndex())));
     details.addAll(cause.details());
     details.addAll(StateDetails.ofLoss(planned.restore()));
-    if (lost.replayed() > 0) {
+    if (planned.restore().replayedRecords() > 0) {
       details.add(
           new Detail(
               "repeated_restrictions",

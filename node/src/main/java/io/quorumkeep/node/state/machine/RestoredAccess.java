@@ -7,6 +7,7 @@ import io.quorumkeep.node.domain.Principal;
 import io.quorumkeep.node.domain.audit.AuditRecord.Detail;
 import io.quorumkeep.node.domain.audit.LostChange;
 import io.quorumkeep.node.domain.credential.Credential;
+import io.quorumkeep.node.domain.credential.CredentialCommand;
 import io.quorumkeep.node.domain.credential.CredentialEvent;
 import io.quorumkeep.node.domain.credential.LoginToken;
 import io.quorumkeep.node.domain.credential.TokenFilter;
@@ -17,6 +18,7 @@ import io.quorumkeep.node.domain.governance.Proposal;
 import io.quorumkeep.node.domain.key.KeyAlgorithm;
 import io.quorumkeep.node.domain.policy.AssociatedField;
 import io.quorumkeep.node.domain.policy.Conditions;
+import io.quorumkeep.node.domain.policy.DailyUses;
 import io.quorumkeep.node.domain.policy.Effect;
 import io.quorumkeep.node.domain.policy.Grant;
 import io.quorumkeep.node.domain.policy.Network;
@@ -30,9 +32,9 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.stream.Stream;
 
 /** Repeats for a restore what was lost of grants, logins, policies, proposals and the seal. */
 final class RestoredAccess {
@@ -46,6 +48,9 @@ final class RestoredAccess {
 
   /** The denies that were repeated: the id that each has now, by the one that it had. */
   private final Map<String, String> denies = new TreeMap<>();
+
+  /** When credentials expired in the restored state. A trail cannot extend that. */
+  private final Map<String, Instant> expiries = new TreeMap<>();
 
   RestoredAccess(
       LiveState state, EntryWork work, RestoreEntry.Recorder recorder, Principal principal) {
@@ -66,11 +71,13 @@ final class RestoredAccess {
           change.detail("method").equals("WithdrawProposal")
               ? closeProposal(change.id(), change)
               : Repetition.LOST;
-      // The new secret is lost, and the old one was to end.
       case ISSUE_CREDENTIAL ->
-          change.detail("method").equals("RotateCredential")
-              ? revokeCredential(change)
-              : Repetition.LOST;
+          switch (change.detail("method")) {
+            // The new secret is lost, and the old one was to end.
+            case "RotateCredential" -> revokeCredential(change);
+            case "ProlongCredential" -> shortenCredential(change);
+            default -> Repetition.LOST;
+          };
       case REVOKE_CREDENTIAL ->
           change.detail("method").equals("RevokeTokens")
               ? revoke(
@@ -80,16 +87,7 @@ final class RestoredAccess {
                           TokenFilter.of(change.detail("issuer"), change.detail("principal"))),
                   change)
               : revokeCredential(change);
-      case LOG_IN ->
-          revoke(
-              Stream.ofNullable(
-                      state
-                          .logins()
-                          .token(
-                              change.detail(
-                                  change.detail("token_id").isEmpty() ? "token" : "token_id")))
-                  .toList(),
-              change);
+      case LOG_IN -> restrictToken(change);
       case END_CUSTODY -> endCustody(change);
       case SEAL -> seal(change);
       case LIFT_SEAL, UNSEAL -> liftSeal(change);
@@ -203,6 +201,55 @@ final class RestoredAccess {
     return Repetition.REPEATED;
   }
 
+  /** A new lifetime counts from the request, so it can end earlier than the old one. */
+  private Repetition shortenCredential(LostChange change) {
+    Credential credential = state.logins().credential(change.id());
+    if (credential == null) {
+      return Repetition.NEEDLESS;
+    }
+    Instant latest = expiries.computeIfAbsent(change.id(), id -> credential.expiresAt());
+    Duration lifetime =
+        Objects.requireNonNullElse(change.duration("lifetime"), CredentialCommand.USUAL_LIFETIME);
+    Instant asked = change.time().plus(lifetime);
+    Instant end = asked.isBefore(latest) ? asked : latest;
+    if (end.equals(credential.expiresAt())) {
+      return Repetition.LOST;
+    }
+    work.credentials()
+        .evolve(
+            recorder.repeat(change.record().operation(), change),
+            0,
+            new CredentialEvent.CredentialProlonged(change.id(), work.now(), end));
+    return Repetition.REPEATED;
+  }
+
+  /** Repeats the revocation of one token, or a renewal that shortened it. */
+  private Repetition restrictToken(LostChange change) {
+    String id = change.detail(change.detail("token_id").isEmpty() ? "token" : "token_id");
+    LoginToken token = state.logins().token(id);
+    if (token == null) {
+      return Repetition.NEEDLESS;
+    }
+    if (!change.detail("method").equals("RenewToken")) {
+      return revoke(List.of(token), change);
+    }
+    LoginToken renewed =
+        token.renewed(change.duration("lifetime"), change.time(), token.expiresAt());
+    if (renewed.expiresAt().equals(token.expiresAt())) {
+      return Repetition.NEEDLESS;
+    }
+    var unused = recorder.repeat(change.record().operation(), change);
+    state.logins().put(renewed);
+    return Repetition.REPEATED;
+  }
+
+  /** Counts today's lost uses against the daily limit of a grant. */
+  void count(String grantId, DailyUses lost) {
+    if (state.grants().find(grantId) != null && lost.on(work.now()) > 0) {
+      var unused = state.grantCounts().count(grantId, lost.count(), work.now());
+    }
+  }
+
   private Repetition revoke(List<LoginToken> tokens, LostChange change) {
     if (tokens.isEmpty()) {
       return Repetition.NEEDLESS;
@@ -213,6 +260,10 @@ final class RestoredAccess {
   }
 
   private Repetition endCustody(LostChange change) {
+    // The number of a lost acceptance will belong to another record.
+    if (change.number("acceptance") > state.facts().auditHead().sequence()) {
+      return Repetition.NEEDLESS;
+    }
     var unused = recorder.repeat(change.record().operation(), change);
     work.keepLastRecord();
     return Repetition.REPEATED;

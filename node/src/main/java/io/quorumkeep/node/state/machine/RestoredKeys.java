@@ -17,7 +17,9 @@ import io.quorumkeep.node.domain.key.KeyEvent;
 import io.quorumkeep.node.domain.key.KeyState;
 import io.quorumkeep.node.domain.key.KeyVersion;
 import io.quorumkeep.node.domain.key.RevocationReason;
+import io.quorumkeep.node.domain.key.RotationPolicy;
 import io.quorumkeep.node.domain.key.UsageBudget;
+import io.quorumkeep.node.domain.key.UsagePeriods;
 import io.quorumkeep.node.state.store.StateReader;
 import java.time.Duration;
 import java.time.Instant;
@@ -109,7 +111,11 @@ final class RestoredKeys {
     }
     KeyState before = version == null ? key.state() : version.state();
     if (before == KeyState.DESTROYED) {
-      return Repetition.NEEDLESS;
+      // A deleted escrow copy is back. It is the last copy, so an administrator must decide.
+      boolean isRecoverable = version != null && version.archive() != null;
+      return isRecoverable && change.detail("method").equals("DeleteImage")
+          ? Repetition.FAILED
+          : Repetition.NEEDLESS;
     }
     String target = key.name() + "/" + number;
     if (before == KeyState.ACTIVE) {
@@ -169,8 +175,7 @@ final class RestoredKeys {
       return Repetition.NEEDLESS;
     }
     String given = change.detail("compromise_time");
-    Instant since =
-        given.isEmpty() ? Instant.ofEpochMilli(change.record().timeMs()) : Instant.parse(given);
+    Instant since = given.isEmpty() ? change.time() : Instant.parse(given);
     // A mirrored key is not deactivated without an image, which may be lost too.
     return first(
         change,
@@ -188,18 +193,27 @@ final class RestoredKeys {
     KeyAttributes had = key.attributes();
     UsageBudget budget =
         new UsageBudget(
-            lower(had.budget().operations(), change.number("usage_budget.operations")),
-            lower(had.budget().bytes(), change.number("usage_budget.bytes")));
+            lower(had.budget().operations(), change.number("usage_budget.max_operations")),
+            lower(had.budget().bytes(), change.number("usage_budget.max_bytes")));
+    UsagePeriods periods =
+        new UsagePeriods(
+            shorter(had.usagePeriods().originatorUsage(), change, "originator_usage_period"),
+            shorter(had.usagePeriods().recipientUsage(), change, "recipient_usage_period"));
+    RotationPolicy rotation =
+        new RotationPolicy(
+            shorter(had.rotation().period(), change, "rotation_policy.period"),
+            lower(had.rotation().operations(), change.number("rotation_policy.max_operations")),
+            lower(had.rotation().bytes(), change.number("rotation_policy.max_bytes")));
     KeyEdit edit =
         new KeyEdit(
-            null,
+            periods.equals(had.usagePeriods()) ? null : periods,
             null,
             null,
             null,
             (had.deletable() && change.detail("deletable").equals("false")) ? false : null,
             (had.exportable() && change.detail("exportable").equals("false")) ? false : null,
             (!had.mirrored() && change.detail("mirrored").equals("true")) ? true : null,
-            null,
+            rotation.equals(had.rotation()) ? null : rotation,
             budget.equals(had.budget()) ? null : budget);
     if (key.schedule().activation() != null
         && !change.detail("scheduled_activation_time").isEmpty()) {
@@ -208,6 +222,13 @@ final class RestoredKeys {
     return edit.equals(KeyEdit.NOTHING)
         ? Repetition.LOST
         : first(change, new KeyCommand.Update(key.name(), edit, 0, WHY));
+  }
+
+  /** The shorter of a period and a lost edit of it, where null is unlimited. */
+  private static @Nullable Duration shorter(
+      @Nullable Duration had, LostChange change, String detail) {
+    Duration edited = change.duration(detail);
+    return had == null || (edited != null && edited.compareTo(had) < 0) ? edited : had;
   }
 
   /** The lower of two limits, where 0 is none. */

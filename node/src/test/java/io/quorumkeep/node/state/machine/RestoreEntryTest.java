@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorumkeep.node.state.machine;
 
-import static io.quorumkeep.node.state.machine.Requests.ADMIN;
 import static io.quorumkeep.node.state.machine.Requests.APP;
 import static io.quorumkeep.node.state.machine.Requests.KEY;
 import static io.quorumkeep.node.state.machine.StateMachineFixture.START;
@@ -10,29 +9,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.protobuf.FieldMask;
-import com.google.protobuf.Message;
-import io.quorumkeep.node.api.ApiRequests;
-import io.quorumkeep.node.domain.KeyName;
 import io.quorumkeep.node.domain.Permission;
 import io.quorumkeep.node.domain.Reason;
-import io.quorumkeep.node.domain.Rejection;
-import io.quorumkeep.node.domain.RequestId;
 import io.quorumkeep.node.domain.Restore;
-import io.quorumkeep.node.domain.batch.Command;
-import io.quorumkeep.node.domain.batch.CommandBody;
-import io.quorumkeep.node.domain.batch.Outcome;
-import io.quorumkeep.node.domain.batch.Settled;
 import io.quorumkeep.node.domain.key.Deadline;
-import io.quorumkeep.node.domain.key.DueDecider;
 import io.quorumkeep.node.domain.key.DueKind;
-import io.quorumkeep.node.domain.key.Key;
 import io.quorumkeep.node.domain.key.KeyCommand;
 import io.quorumkeep.node.domain.key.KeyVersion;
 import io.quorumkeep.node.domain.key.RevocationReason;
 import io.quorumkeep.node.domain.policy.ResourcePattern;
-import io.quorumkeep.node.server.setup.ReplicaSettings;
-import io.quorumkeep.node.state.codec.JcaSha256;
-import io.quorumkeep.node.state.store.AuditRows;
 import io.quorumkeep.v1.AcceptLossRequest;
 import io.quorumkeep.v1.CreateGrantRequest;
 import io.quorumkeep.v1.GrantConditions;
@@ -40,31 +25,10 @@ import io.quorumkeep.v1.LiftSealRequest;
 import io.quorumkeep.v1.SealRequest;
 import io.quorumkeep.v1.UpdateKeyRequest;
 import java.time.Duration;
-import java.time.Instant;
-import java.util.List;
-import org.jspecify.annotations.Nullable;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** One replica is the former cluster. The other stops at the backup, and is restored. */
-class RestoreEntryTest {
-  private static final Duration WEEK = Duration.ofDays(7);
-  private static final KeyName OTHER = new KeyName("payments", "other");
-
-  private final StateMachineFixture former = new StateMachineFixture();
-  private final StateMachineFixture restored = new StateMachineFixture();
-  private final Requests requests = new Requests();
-  private Instant now = START.plusSeconds(120);
-
-  @BeforeEach
-  void begin() {
-    beforeBackup(
-        requests.bootstrap(),
-        requests.of(ADMIN, new CommandBody.SupportFeatureLevel("n1", 10, List.of("n1"))),
-        requests.create(KEY),
-        requests.grant("app", APP, ResourcePattern.EVERYTHING, Permission.RETRIEVE_KEY));
-  }
-
+/** What a restore postpones, skips, repeats and holds. */
+class RestoreEntryTest extends RestoreFixture {
   @Test
   void givenDestructionThatIsDue_whenRestored_thenItWaitsAnotherWeek() {
     beforeBackup(requests.change(new KeyCommand.ScheduleDestruction(KEY, 0, WEEK, "")));
@@ -92,7 +56,7 @@ class RestoreEntryTest {
     restore(trail(), false);
     int next = restored.state().nextVersion(key(restored));
 
-    assertThat(next).isEqualTo(2 + 1 + 1_000 + 2);
+    assertThat(next).isEqualTo(2 + 1_000 + 120 + 2);
     assertThat(refusal(requests.rotate(KEY, 2))).isEqualTo(Reason.VERSION_TAKEN);
     assertThat(restored.one(requests.rotate(KEY, next)).rejection()).isNull();
     assertThat(restored.one(requests.rotate(KEY, next + 1)).rejection()).isNull();
@@ -111,8 +75,10 @@ class RestoreEntryTest {
         requests.change(new KeyCommand.ScheduleDestruction(KEY, 0, WEEK, "")));
     restored.setClock(now.plus(WEEK));
 
-    restored.apply(destruction());
-    restored.apply(destruction());
+    // The first step covers 16 version numbers, and each further one 1,000.
+    for (int step = 0; step < 3; step++) {
+      restored.apply(destruction());
+    }
 
     assertThat(key(restored).isUnfinished()).isFalse();
     assertThat(requireNonNull(restored.state().version(KEY, 1)).material()).isNull();
@@ -244,71 +210,5 @@ class RestoreEntryTest {
     restored.apply(requests.ungrant("app"));
 
     assertThatThrownBy(this::trail).hasMessageContaining("does not continue");
-  }
-
-  private void beforeBackup(Command... commands) {
-    afterBackup(commands);
-    restored.apply(commands);
-  }
-
-  private void afterBackup(Command... commands) {
-    assertThat(former.apply(commands)).extracting(Outcome::rejection).containsOnlyNulls();
-  }
-
-  private Command request(Message message) {
-    return requests.of(ADMIN, ApiRequests.logged(message, Settled.NOTHING));
-  }
-
-  private Command destruction() {
-    return requests.of(
-        ADMIN, new CommandBody.Due(KEY, new DueDecider.Due(DueKind.DESTROY, 0, 0, null)));
-  }
-
-  private LostRecords nothing() {
-    return new LostRecords(restored.store, new JcaSha256());
-  }
-
-  private LostRecords trail() {
-    LostRecords lost = nothing();
-    AuditRows.read(
-        former.store,
-        new JcaSha256(),
-        1,
-        (record, before, after) -> {
-          lost.add(record, after);
-          return true;
-        });
-    return lost;
-  }
-
-  private RestoreEntry.Result restore(LostRecords lost, boolean hold) {
-    RestoreEntry.Result result =
-        new RestoreEntry(
-                restored.store,
-                ReplicaSettings.rulesOfThisBuild(),
-                new RestoreEntry.Cause("RESTORE_BACKUP", "n1", ADMIN, List.of(), now, hold),
-                lost,
-                new RequestId(1, 1))
-            .write("restored");
-    restored.reopen();
-    return result;
-  }
-
-  private @Nullable Reason refusalAfterRestore() {
-    restore(trail(), false);
-    return refusal();
-  }
-
-  private @Nullable Reason refusal() {
-    return refusal(requests.use(APP, KEY, 0));
-  }
-
-  private static Key key(StateMachineFixture replica) {
-    return requireNonNull(replica.state().key(KEY));
-  }
-
-  private @Nullable Reason refusal(Command command) {
-    Rejection rejection = restored.one(command).rejection();
-    return rejection == null ? null : rejection.reason();
   }
 }

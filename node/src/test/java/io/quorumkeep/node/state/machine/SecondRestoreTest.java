@@ -1,0 +1,82 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorumkeep.node.state.machine;
+
+import static io.quorumkeep.node.state.machine.Requests.KEY;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.quorumkeep.node.domain.Reason;
+import io.quorumkeep.node.domain.key.KeyCommand;
+import org.junit.jupiter.api.Test;
+
+/** A backup is restored, that cluster is lost too, and the same backup is restored again. */
+class SecondRestoreTest extends RestoreFixture {
+  private long forkedAt;
+
+  @Test
+  void givenNoTrails_whenRestoredTwiceInAMinute_thenTheNextVersionsDiffer() {
+    restoreEarlier(nothing());
+
+    restore(nothing(), false);
+
+    assertThat(next(restored)).isGreaterThan(next(restoredEarlier));
+  }
+
+  @Test
+  void givenBothTrails_whenRestoredAgain_thenRestrictionsAndNamesOfBothHold() {
+    afterBackup(requests.suspend(KEY, 0), requests.reactivate(KEY, 0), requests.create(OTHER));
+    restoreEarlier(trail());
+    for (int i = 0; i < 50; i++) {
+      restoredEarlier.apply(requests.rotate(KEY, next(restoredEarlier)));
+    }
+    restoredEarlier.apply(requests.ungrant("app"));
+
+    RestoreEntry.Result result = restore(read(restoredEarlier, forkedAt, trail()), false);
+
+    assertThat(result.restore().held()).isFalse();
+    assertThat(result.changes(Repetition.REPEATED)).hasSize(3);
+    assertThat(next(restored)).isGreaterThan(key(restoredEarlier).currentVersion());
+    assertThat(refusal()).isEqualTo(Reason.PERMISSION_DENIED);
+    assertThat(refusal(requests.create(OTHER))).isEqualTo(Reason.KEY_ALREADY_EXISTS);
+  }
+
+  @Test
+  void givenOnlyTheTrailOfAHeldRestore_whenRestoredAgain_thenTheLossIsStillKnown() {
+    afterBackup(requests.suspend(KEY, 0));
+    LostRecords witnessed = nothing();
+    witnessed.witnessed(former.machine().facts().auditHead());
+    restoreEarlier(witnessed);
+
+    restore(read(restoredEarlier, forkedAt, nothing()), false);
+
+    assertThat(refusal()).isEqualTo(Reason.LOSS_NOT_ACCEPTED);
+  }
+
+  @Test
+  void givenCancellationThatTheFirstRestoreMissed_whenRestoredAgain_thenTheKeyIsKept() {
+    beforeBackup(requests.change(new KeyCommand.ScheduleDestruction(KEY, 0, WEEK, "")));
+    afterBackup(requests.change(new KeyCommand.CancelDestruction(KEY, 0, "")));
+    restoreEarlier(nothing());
+
+    restore(read(restoredEarlier, forkedAt, trail()), false);
+
+    assertThat(refusal()).isNull();
+  }
+
+  @Test
+  void givenKeyCreatedAfterAGapInTheTrail_whenRestored_thenItsNameIsReserved() {
+    afterBackup(requests.suspend(KEY, 0), requests.create(OTHER));
+
+    restore(read(former, former.lastRecord().sequence(), nothing()), false);
+
+    assertThat(refusal(requests.create(OTHER))).isEqualTo(Reason.KEY_ALREADY_EXISTS);
+  }
+
+  private void restoreEarlier(LostRecords lost) {
+    forkedAt = restore(restoredEarlier, lost, false).restore().sequence();
+    now = now.plusSeconds(10);
+  }
+
+  private static int next(StateMachineFixture replica) {
+    return replica.state().nextVersion(key(replica));
+  }
+}
