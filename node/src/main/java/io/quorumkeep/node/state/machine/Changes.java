@@ -59,6 +59,9 @@ record Changes(
   static final Rejection EPOCH_STALE =
       new Rejection(Reason.EPOCH_STALE, "the epoch changed while the material was being wrapped");
 
+  private static final int AWS_FREEZE_SINCE = 11;
+  private static final Rejection PENDING_DELETION =
+      new Rejection(Reason.DESTRUCTION_SCHEDULED, "the key is pending deletion; cancel that first");
   private static final Rejection NAME_LOST =
       new Rejection(
           Reason.KEY_ALREADY_EXISTS,
@@ -84,6 +87,9 @@ record Changes(
     if (CredentialKey.forbids(asked, key, state.features().rules())) {
       return Judgement.refused(CredentialKey.RESERVED);
     }
+    if (key != null && key.schedule().destruction() != null && isAwsEdit(asked)) {
+      return Judgement.refused(PENDING_DELETION);
+    }
     KeyVersion version = state.versionOf(key, asked.version());
     if (key == null && asked instanceof KeyCommand.Create && state.isLost(asked.name())) {
       return Judgement.refused(NAME_LOST);
@@ -107,6 +113,15 @@ record Changes(
           work.keys().accepted(asked);
           return new Judgement.Left(events.size(), state.existing(asked.name()));
         });
+  }
+
+  /** AWS freezes a key that is pending deletion. Its adapter cannot see that without GET_KEY. */
+  private boolean isAwsEdit(KeyCommand asked) {
+    return state.features().rules() >= AWS_FREEZE_SINCE
+        && logins.origin().front().equals("aws")
+        && (asked instanceof KeyCommand.Suspend
+            || asked instanceof KeyCommand.Reactivate
+            || asked instanceof KeyCommand.Update);
   }
 
   private List<Permission> permissions(KeyCommand asked) {

@@ -11,6 +11,7 @@ import io.quorumkeep.v1.GetKeyResponse;
 import io.quorumkeep.v1.Key;
 import io.quorumkeep.v1.ListAuditRecordsRequest;
 import io.quorumkeep.v1.ListAuditRecordsResponse;
+import io.quorumkeep.v1.Permission;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -54,6 +55,32 @@ class KeyStatesTest {
                     .as("%s after %s", action, before)
                     .isEqualTo("KMSInvalidStateException"));
 
+        assertThat(read(admin, key)).isEqualTo(pending);
+      }
+    }
+  }
+
+  @Test
+  void givenCallerWithoutGetKey_whenAKeyPendingDeletionIsChanged_thenItIsRefused() {
+    try (HttpFixture http = HttpFixture.of(SingleNode.start(), directory)) {
+      KmsUser admin = KmsUser.of(http, "admin");
+      KmsUser operator = KmsUser.of(http, "operator");
+      admin.asAdmin(
+          operator.grant(
+              "*",
+              Permission.PERMISSION_SUSPEND_KEY,
+              Permission.PERMISSION_REACTIVATE_KEY,
+              Permission.PERMISSION_UPDATE_KEY));
+      for (String before : List.of("DisableKey", "EnableKey")) {
+        String key = admin.createKey("{}");
+        admin.ask(before, KEY, key);
+        admin.ask("ScheduleKeyDeletion", KEY, key);
+        Key pending = read(admin, key);
+
+        for (String action : List.of("EnableKey", "DisableKey", "UpdateKeyDescription")) {
+          assertThat(operator.refusal(action, CHANGES.getOrDefault(action, ""), key))
+              .isEqualTo("KMSInvalidStateException");
+        }
         assertThat(read(admin, key)).isEqualTo(pending);
       }
     }
