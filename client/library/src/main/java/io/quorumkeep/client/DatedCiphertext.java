@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param keyVersion the full name of the version
  * @param ciphertext what {@link QuorumkeepClient#decrypt} takes
- * @param versionCreateTime when the version was made; null if the node is too old to say
+ * @param versionCreateTime when the version was made; null below feature level 11
  */
 @SuppressWarnings("ArrayRecordComponent") // never compared
 public record DatedCiphertext(

@@ -157,6 +157,32 @@ class KmsProviderTest {
   }
 
   @Test
+  void givenDatedId_whenAnOlderProviderSendsItAsTheName_thenTheSeedOpens() throws IOException {
+    start(KEY);
+    EncryptedSeed seed = encrypt();
+    byte[] ciphertext = seed.getCiphertext().toByteArray();
+    byte[] purpose = ByteString.copyFromUtf8("purpose=kubernetes-kms").toByteArray();
+
+    assertThat(client.decrypt(seed.getKeyId(), ciphertext, purpose)).isEqualTo(SEED.toByteArray());
+    assertThatThrownBy(
+            () -> client.decrypt(KEY + "/versions/1@" + Instant.EPOCH, ciphertext, purpose))
+        .hasMessageContaining("INPUT_REFUSED");
+  }
+
+  @Test
+  void givenUpgradeThatCanStillBeRolledBack_whenAsked_thenTheIdIsAsReleased() throws IOException {
+    try (ApiFixture old = ApiFixture.of(SingleNode.startAt(10));
+        QuorumkeepClient admin = connect(old.environment("admin"))) {
+      List<String> create = List.of("key", "create", "kubernetes/one");
+      assertThat(InProcessCli.run(old.environment("admin"), home, create).exitCode()).isZero();
+      Deadline end = Deadline.after(20, TimeUnit.SECONDS);
+
+      assertThat(new SeedCipher(admin, KEY).encrypt(SEED, end).getKeyId())
+          .isEqualTo(KEY + "/versions/1");
+    }
+  }
+
+  @Test
   void givenOlderAndNewerNodes_whenTheyAnswerInTurn_thenTheIdChangesOnlyOnce() {
     KeyIds ids = new KeyIds();
     String first = KEY + "/versions/1";

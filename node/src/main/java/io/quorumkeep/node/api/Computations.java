@@ -177,6 +177,10 @@ public final class Computations {
         });
   }
 
+  int featureLevel() {
+    return featureLevel.getAsInt();
+  }
+
   /** Whether a request is one for the crypto service. */
   boolean takes(Message request) {
     return byRequest.containsKey(request.getDescriptorForType());

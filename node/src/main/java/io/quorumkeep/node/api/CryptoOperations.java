@@ -63,6 +63,9 @@ final class CryptoOperations {
   private static final int MIN_KEY_BYTES = 16;
   private static final int MAX_KEY_BYTES = 1_024;
 
+  /** Kubernetes stores the time in key ids, which nodes of a lower level cannot read. */
+  private static final int VERSION_TIME_SINCE = 11;
+
   private CryptoOperations() {}
 
   static void declare(Computations all) {
@@ -80,12 +83,14 @@ final class CryptoOperations {
           byte[] plaintext = bytes(request.getPlaintext());
           byte[] associatedData = bytes(request.getAssociatedData());
           try {
-            return EncryptResponse.newBuilder()
-                .setVersionCreateTime(TimeMessages.of(key.createdAt()))
-                .setCiphertext(
-                    wrap(
-                        Encrypting.encrypt(
-                            key, request.getDeterministic(), associatedData, plaintext)));
+            EncryptResponse.Builder response = EncryptResponse.newBuilder();
+            if (all.featureLevel() >= VERSION_TIME_SINCE) {
+              response.setVersionCreateTime(TimeMessages.of(key.createdAt()));
+            }
+            return response.setCiphertext(
+                wrap(
+                    Encrypting.encrypt(
+                        key, request.getDeterministic(), associatedData, plaintext)));
           } finally {
             Arrays.fill(plaintext, (byte) 0);
           }
@@ -94,21 +99,32 @@ final class CryptoOperations {
         DecryptRequest.getDefaultInstance(),
         request ->
             Encrypting.use(
-                UseKind.DECRYPT, request.getName(), request.getCiphertext().toByteArray()),
-        (request, key) ->
-            DecryptResponse.newBuilder()
-                .setPlaintext(
-                    wrap(
-                        Encrypting.decrypt(
-                            key,
-                            bytes(request.getAssociatedData()),
-                            bytes(request.getCiphertext())))));
+                UseKind.DECRYPT, undated(request.getName()), request.getCiphertext().toByteArray()),
+        CryptoOperations::decrypt);
     all.add(ReEncryptRequest.getDefaultInstance(), new ReEncrypting());
     all.add(
         GenerateDataKeyRequest.getDefaultInstance(),
         request ->
             protect(UseKind.GENERATE_DATA_KEY, request.getName(), keyLength(request.getLength())),
         CryptoOperations::dataKey);
+  }
+
+  /** Older Kubernetes providers pass a key id on as it is: {@code <version>@<creation time>}. */
+  private static String undated(String name) {
+    int at = name.indexOf('@');
+    return at > 0 && name.lastIndexOf("/versions/", at) > 0 ? name.substring(0, at) : name;
+  }
+
+  private static DecryptResponse.Builder decrypt(DecryptRequest request, KeyInUse key) {
+    String name = request.getName();
+    if (name.contains("@") && !name.equals(key.fullName() + "@" + key.createdAt())) {
+      throw new RefusedInputException();
+    }
+    return DecryptResponse.newBuilder()
+        .setPlaintext(
+            wrap(
+                Encrypting.decrypt(
+                    key, bytes(request.getAssociatedData()), bytes(request.getCiphertext()))));
   }
 
   private static GenerateDataKeyResponse.Builder dataKey(
