@@ -107,7 +107,7 @@ class IssuersTest {
     assertRefused(token(key, "exp", 0), "has expired");
     assertRefused(token(key, "nbf", 61), "is not yet valid");
     assertRefused(token(key, "sub", "person:payments"), "no rule");
-    assertRefused(token(key, "sub", "job:../admin"), "no principal");
+    assertRefused(token(key, "sub", "job:../admin"), "not map to a principal");
     Map<String, Object> endless = claims();
     endless.remove("exp");
     assertRefused(

@@ -144,7 +144,7 @@ class KeyFilterTest {
         "labels.team = AND|15|a value is expected",
         "labels.team = |14|a value is expected, not the end",
         "labels.team = \"x|15|unterminated string",
-        "labels.team = \"\\x\"|16|stands before",
+        "labels.team = \"\\x\"|16|may only precede",
         "creator = admin|11|a principal in quotes",
         "create_time = \"2026-03-01T12:00:00Z\"|13|<, <=, > or >=",
         "create_time > 2026|15|a time in quotes",

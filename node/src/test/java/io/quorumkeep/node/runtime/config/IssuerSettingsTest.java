@@ -86,7 +86,7 @@ class IssuerSettingsTest {
       textBlock =
           """
           issuer: "http://a", audience: q                     | an https://
-          keysUrl: "http://a", issuer: "https://a", audience: q | begins with https://
+          keysUrl: "http://a", issuer: "https://a", audience: q | starts with https://
           issuer: "https://a"                                 | audience (line 1): missing
           issuer: "https://a", audience: q, tokenFile: file   | requires keysUrl
           keysFile: file, ca: file, audience: q               | with keysUrl or ca
