@@ -195,7 +195,7 @@ public final class Destination {
       // Not every file system has links.
       Files.move(part, place(place.toString()), StandardCopyOption.ATOMIC_MOVE);
     }
-    Fsync.force(place.toAbsolutePath().getParent());
+    Fsync.force(place.resolveSibling("."));
   }
 
   private static UsageException exists(String name) {
