@@ -22,7 +22,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class AlertsTest {
-  private static final Path RULES = Chart.DIRECTORY.resolve("files/alerts.yaml");
+  private static final Path RULES = HelmChart.DIRECTORY.resolve("files/alerts.yaml");
   private static final List<Path> TESTS =
       Stream.of("alerts-test.yaml", "slow-alerts-test.yaml")
           .map(name -> Path.of("src/test/alerts", name).toAbsolutePath())
@@ -76,7 +76,7 @@ class AlertsTest {
     TreeSet<String> documented = new TreeSet<>();
     metrics(DOCS.resolve("reference/metrics.md")).forEach(documented::add);
 
-    TreeSet<String> unknown = new TreeSet<>(metrics(Chart.DIRECTORY.resolve(file)));
+    TreeSet<String> unknown = new TreeSet<>(metrics(HelmChart.DIRECTORY.resolve(file)));
     assertThat(unknown).isNotEmpty();
     unknown.removeIf(
         name ->

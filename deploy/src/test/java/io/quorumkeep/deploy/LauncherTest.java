@@ -23,18 +23,18 @@ class LauncherTest {
   private static final String JAVA_HOME = "JAVA_HOME";
 
   @TempDir private Path home;
-  private Machine machine;
+  private LauncherSandbox machine;
 
   @BeforeEach
   void setUp() throws IOException {
-    machine = new Machine(home);
+    machine = new LauncherSandbox(home);
   }
 
   @Test
   void givenDebianWithoutJava17_whenDemoStarts_thenOldestJdkThatFitsIsInstalled() throws Exception {
     machine.debian(25, 21, 11);
 
-    Machine.Run run = machine.run(Map.of(), "demo");
+    LauncherSandbox.Run run = machine.run(Map.of(), "demo");
 
     assertThat(run.exitCode()).as(run.output()).isZero();
     assertThat(run.output()).contains("missing on this machine: JDK 17 or later, maven");
@@ -50,7 +50,7 @@ class LauncherTest {
     machine.java("jvm/17-jre", "17.0.1", "java");
     machine.program("mvn", "echo Java version: 17.0.1; mkdir -p \"$PWD/deploy/dev/target\"");
 
-    Machine.Run run = machine.run(Map.of(), "demo");
+    LauncherSandbox.Run run = machine.run(Map.of(), "demo");
 
     assertThat(run.exitCode()).as(run.output()).isZero();
     assertThat(machine.calls())
@@ -62,7 +62,7 @@ class LauncherTest {
     machine.debian(17);
     machine.program("apt-get", "echo 'Inst openjdk-17-jre-headless [17.0.1] (17.0.2 Debian)'");
 
-    Machine.Run run = machine.run(Map.of(), "demo");
+    LauncherSandbox.Run run = machine.run(Map.of(), "demo");
 
     assertThat(run.exitCode()).isEqualTo(1);
     assertThat(run.output())
@@ -76,7 +76,7 @@ class LauncherTest {
     machine.debian(17);
     machine.program("apt-get", "[ \"$1\" = install ] || { echo 'E: no room' >&2; exit 100; }");
 
-    Machine.Run run = machine.run(Map.of(), "demo");
+    LauncherSandbox.Run run = machine.run(Map.of(), "demo");
 
     assertThat(run.exitCode()).isEqualTo(1);
     assertThat(run.output()).contains("E: no room");
@@ -87,7 +87,7 @@ class LauncherTest {
     machine.debian(17);
     machine.program("id", "echo 1000");
 
-    Machine.Run run = machine.run(Map.of(), "demo");
+    LauncherSandbox.Run run = machine.run(Map.of(), "demo");
 
     assertThat(run.exitCode()).isEqualTo(1);
     assertThat(run.output()).contains("apt-get install openjdk-17-jdk-headless maven");
@@ -96,7 +96,7 @@ class LauncherTest {
 
   @Test
   void givenMachineWithoutApt_whenDemoStarts_thenItSaysWhatToInstall() throws Exception {
-    Machine.Run run = machine.run(Map.of(), "demo");
+    LauncherSandbox.Run run = machine.run(Map.of(), "demo");
 
     assertThat(run.exitCode()).isEqualTo(1);
     assertThat(run.output()).contains("JDK 17 or later, maven").contains("its package manager");
@@ -152,7 +152,7 @@ class LauncherTest {
     machine.program("mvn", "echo Java version: 21.0.1");
     Path java = machine.java("jvm/21", "21.0.1", "java", "javac");
 
-    Machine.Run run = machine.run(Map.of(JAVA_HOME, java.toString()), command, "--train");
+    LauncherSandbox.Run run = machine.run(Map.of(JAVA_HOME, java.toString()), command, "--train");
 
     assertThat(run.exitCode()).isOne();
     assertThat(run.output()).contains("--train needs Java 25 or later");
@@ -166,7 +166,7 @@ class LauncherTest {
     machine.debian(17);
     Path java = machine.java("jvm/21", "21.0.1", "java", "javac");
 
-    Machine.Run run = machine.run(Map.of(JAVA_HOME, "/nowhere"), "quorumkeep", command, "-v");
+    LauncherSandbox.Run run = machine.run(Map.of(JAVA_HOME, "/nowhere"), "quorumkeep", command, "-v");
 
     assertThat(run.exitCode()).as(run.output()).isZero();
     assertThat(run.output()).contains("JAVA_HOME is /nowhere").contains(java + " is used");
@@ -182,7 +182,7 @@ class LauncherTest {
     machine.build();
     machine.debian(21);
 
-    Machine.Run run = machine.run(Map.of(), "quorumkeep", command);
+    LauncherSandbox.Run run = machine.run(Map.of(), "quorumkeep", command);
 
     assertThat(run.exitCode()).isEqualTo(1);
     assertThat(run.output()).contains("sudo apt-get install openjdk-21-jdk-headless");
@@ -194,7 +194,7 @@ class LauncherTest {
     machine.debian(21);
     machine.java("jvm/21", "21.0.1", "java", "javac");
 
-    Machine.Run run = machine.run(Map.of(), "quorumkeep", "key", "get", "pay/card");
+    LauncherSandbox.Run run = machine.run(Map.of(), "quorumkeep", "key", "get", "pay/card");
 
     assertThat(run.exitCode()).isEqualTo(1);
     assertThat(run.output()).contains("sudo apt-get install maven");
@@ -206,7 +206,7 @@ class LauncherTest {
     machine.java("jvm/21", "21.0.1", "java", "javac");
     machine.program("mvn", "echo Java version: 21.0.1; mkdir -p \"$PWD/deploy/dev/target\"");
 
-    Machine.Run run = machine.run(Map.of(), "quorumkeep", "init");
+    LauncherSandbox.Run run = machine.run(Map.of(), "quorumkeep", "init");
 
     assertThat(run.exitCode()).as(run.output()).isZero();
     assertThat(machine.calls())
@@ -251,7 +251,7 @@ class LauncherTest {
         exit 1
         """);
 
-    Machine.Run run = machine.run(Map.of(), "demo");
+    LauncherSandbox.Run run = machine.run(Map.of(), "demo");
 
     assertThat(run.exitCode()).isOne();
     assertThat(run.output()).contains("[4/9] quorumkeep-node", "cannot find symbol", "build.log");
@@ -264,7 +264,7 @@ class LauncherTest {
     Path good = machine.java("good", "17.0.1", "java");
     String path = old + "/bin:" + good + "/bin:" + home + "/bin";
 
-    Machine.Run run = machine.run(Map.of("PATH", path), "quorumkeep", "key");
+    LauncherSandbox.Run run = machine.run(Map.of("PATH", path), "quorumkeep", "key");
 
     assertThat(run.exitCode()).as(run.output()).isZero();
     assertThat(machine.calls()).isNotEmpty().allMatch(call -> call.startsWith("java 17.0.1"));
@@ -277,7 +277,7 @@ class LauncherTest {
     Path launcher = home.resolve("project/deploy/bin/quorumkeep");
     Path link = Files.createSymbolicLink(home.resolve("link"), launcher);
 
-    Machine.Run run = machine.run(Map.of(), link.toString(), "key");
+    LauncherSandbox.Run run = machine.run(Map.of(), link.toString(), "key");
 
     assertThat(run.exitCode()).as(run.output()).isZero();
   }
@@ -287,7 +287,7 @@ class LauncherTest {
     machine.java("jvm/17", "17.0.1", "java", "javac");
     machine.program("mvn", "echo Java version: 11.0.1");
 
-    Machine.Run run = machine.run(Map.of(), "demo");
+    LauncherSandbox.Run run = machine.run(Map.of(), "demo");
 
     assertThat(run.exitCode()).isEqualTo(1);
     assertThat(run.output()).contains("~/.mavenrc");

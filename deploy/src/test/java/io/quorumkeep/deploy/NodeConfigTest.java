@@ -53,7 +53,7 @@ class NodeConfigTest {
   })
   void givenPod_whenItsNodeReadsTheConfiguration_thenItIsAccepted(String values, String name)
       throws IOException {
-    NodeConfig read = read(Chart.render(values, "1.33.0", Map.of()), name);
+    NodeConfig read = read(HelmChart.render(values, "1.33.0", Map.of()), name);
 
     assertThat(read.self())
         .hasToString(
@@ -72,13 +72,13 @@ class NodeConfigTest {
 
   @Test
   void givenTextThatLooksLikeANumber_whenTheNodeReadsIt_thenItIsAsTyped() throws IOException {
-    NodeConfig read = read(Chart.render("literal", "1.33.0", Map.of()), "quorumkeep-0");
+    NodeConfig read = read(HelmChart.render("literal", "1.33.0", Map.of()), "quorumkeep-0");
 
     assertThat(read.cluster()).isEqualTo(new NodeConfig.Cluster("2026.10", "1e5"));
     assertThat(read.seal().tokens())
         .singleElement()
-        .returns(Long.MAX_VALUE, NodeConfig.Token::slot)
-        .returns("0042", NodeConfig.Token::key);
+        .returns(Long.MAX_VALUE, NodeConfig.Hsm::slot)
+        .returns("0042", NodeConfig.Hsm::key);
     assertThat(read.audit().kafka())
         .returns("1.0", NodeConfig.Kafka::topic)
         .returns(
@@ -95,8 +95,8 @@ class NodeConfigTest {
   /** Values files have such passwords, and they work as long as Helm does not change them. */
   @Test
   void givenPasswordWithoutQuotes_whenRendered_thenItsDigitsAreTheText() throws IOException {
-    Chart.Rendered chart =
-        Chart.render(
+    HelmChart.Rendered chart =
+        HelmChart.render(
             "literal",
             "1.33.0",
             Map.of("config.audit.kafka.properties.ssl\\.key\\.password", 42798));
@@ -106,7 +106,7 @@ class NodeConfigTest {
         .isEqualTo("42798");
   }
 
-  private NodeConfig read(Chart.Rendered chart, String name) throws IOException {
+  private NodeConfig read(HelmChart.Rendered chart, String name) throws IOException {
     String set = name.replaceAll("-[0-9]$", "");
     PodSpec pod = chart.named(StatefulSet.class, set).getSpec().getTemplate().getSpec();
     Container container = pod.getContainers().get(0);
@@ -130,7 +130,7 @@ class NodeConfigTest {
   @Test
   void givenSchema_whenComparedWithTheHandbook_thenItHasTheSameKeys() throws IOException {
     JsonNode schema =
-        new ObjectMapper().readTree(Chart.DIRECTORY.resolve("values.schema.json").toFile());
+        new ObjectMapper().readTree(HelmChart.DIRECTORY.resolve("values.schema.json").toFile());
     TreeSet<String> keys = new TreeSet<>();
     leaves("", schema.at("/properties/config"), keys);
 

@@ -11,7 +11,7 @@ import software.amazon.awssdk.http.auth.aws.signer.AwsV4HttpSigner;
 import software.amazon.awssdk.identity.spi.AwsCredentialsIdentity;
 
 /** The API of AWS KMS. The load signs a request once, but the node checks it every time. */
-final class AwsDialect implements Dialect {
+final class AwsDialect implements HttpApiDialect {
   private final AwsCredentialsIdentity credential;
 
   AwsDialect(String id, String secret) {
@@ -24,12 +24,12 @@ final class AwsDialect implements Dialect {
   }
 
   @Override
-  public boolean offers(CryptoWorkload workload, Shape shape) {
-    return shape.keysPerCall() == 1;
+  public boolean offers(CryptoWorkload workload, CallMode mode) {
+    return mode.keysPerCall() == 1;
   }
 
   @Override
-  public RawRequest request(CryptoWorkload workload, Shape shape, String keyId) {
+  public RawHttpRequest request(CryptoWorkload workload, CallMode mode, String keyId) {
     String field =
         workload.encrypts()
             ? "\"Plaintext\":\"" + workload.base64() + "\""
@@ -38,7 +38,7 @@ final class AwsDialect implements Dialect {
     SdkHttpRequest request =
         SdkHttpRequest.builder()
             .method(SdkHttpMethod.POST)
-            .uri(URI.create("https://" + RawRequest.HOST + "/"))
+            .uri(URI.create("https://" + RawHttpRequest.HOST + "/"))
             .putHeader("Content-Type", "application/x-amz-json-1.1")
             .putHeader(
                 "X-Amz-Target",
@@ -57,6 +57,6 @@ final class AwsDialect implements Dialect {
         .request()
         .forEachHeader((name, values) -> headers.put(name, values.get(0)));
     headers.remove("Host");
-    return RawRequest.post("/", headers, body);
+    return RawHttpRequest.post("/", headers, body);
   }
 }

@@ -145,7 +145,7 @@ public final class BenchMain implements Callable<Integer> {
       description =
           "json, vault, aws. With --interleave: also ask these fronts for encrypt and data-key, in"
               + " the shapes that each has, with one connection for each call under way.")
-  private List<String> fronts = new ArrayList<>();
+  private List<String> adapters = new ArrayList<>();
 
   @Option(
       names = "--kafka",
@@ -206,7 +206,7 @@ public final class BenchMain implements Callable<Integer> {
   private boolean json;
 
   @Spec private CommandSpec spec = CommandSpec.create();
-  private @Nullable Runner runner;
+  private @Nullable BenchRunner runner;
 
   public static void main(String[] arguments) {
     System.exit(new CommandLine(new BenchMain()).execute(arguments));
@@ -236,8 +236,8 @@ public final class BenchMain implements Callable<Integer> {
       throw new ParameterException(spec.commandLine(), e.getMessage());
     }
     runner =
-        new Runner(
-            new Runner.Settings(
+        new BenchRunner(
+            new BenchRunner.Settings(
                 seconds, warmup, json, profile == null ? null : new Profiler(profile)),
             spec.commandLine().getOut(),
             spec.commandLine().getErr());
@@ -267,7 +267,7 @@ public final class BenchMain implements Callable<Integer> {
     if (peer != null && !peer.equals(ETCD) && !peer.equals(VAULT)) {
       throw new IllegalArgumentException("--peer takes etcd or vault");
     }
-    boolean overHttp = !allFronts().isEmpty() || VAULT.equals(peer);
+    boolean overHttp = !allAdapters().isEmpty() || VAULT.equals(peer);
     if (overHttp && (interleave == 0 || computed.isEmpty())) {
       throw new IllegalArgumentException(
           "--front and --peer vault need --interleave and a workload such as encrypt-64");
@@ -284,9 +284,9 @@ public final class BenchMain implements Callable<Integer> {
     boolean good = true;
     runner().forgetWarmth();
     try (EtcdCluster etcd = new EtcdCluster(directory);
-        Target target = new EtcdTarget(etcd, workload)) {
+        LoadTarget target = new EtcdTarget(etcd, workload)) {
       for (int concurrency : concurrencies) {
-        good &= run(target, workload, Shape.UNARY, concurrency);
+        good &= run(target, workload, CallMode.UNARY, concurrency);
       }
     }
     return good;
@@ -295,10 +295,10 @@ public final class BenchMain implements Callable<Integer> {
   /** Everything side by side, in turn. */
   private boolean interleaved(Path directory, List<Workload> wanted, List<CryptoWorkload> computed)
       throws IOException, InterruptedException {
-    Contenders.Loads loads =
-        new Contenders.Loads(
-            wanted, computed, allFronts(), allShapes(), concurrencies, keys, warmup);
-    try (Contenders contenders = new Contenders(directory, loads)) {
+    ComparedClusters.Loads loads =
+        new ComparedClusters.Loads(
+            wanted, computed, allAdapters(), allShapes(), concurrencies, keys, warmup);
+    try (ComparedClusters contenders = new ComparedClusters(directory, loads)) {
       if (ETCD.equals(peer)) {
         contenders.addEtcd();
       } else if (VAULT.equals(peer)) {
@@ -314,7 +314,7 @@ public final class BenchMain implements Callable<Integer> {
       if (kafka != null) {
         contenders.addCluster("kafka", options(kafka, settings, /* asked= */ false), allNodes());
       }
-      return new Interleaved(runner(), interleave).run(contenders.all());
+      return new InterleavedComparison(runner(), interleave).run(contenders.all());
     }
   }
 
@@ -349,12 +349,12 @@ public final class BenchMain implements Callable<Integer> {
     runner().forgetWarmth();
     try (LocalCluster cluster = LocalCluster.create(directory, options)) {
       BenchRequests requests = new BenchRequests(keys, many);
-      for (Shape shape : shapes.stream().map(BenchMain::shape).toList()) {
+      for (CallMode mode : shapes.stream().map(BenchMain::shape).toList()) {
         if (wanted.contains(Workload.ECHO)) {
           runner().forgetWarmth();
-          try (Target echo = new EchoTarget(cluster, directory.resolve("pki"), requests, shape)) {
+          try (LoadTarget echo = new EchoTarget(cluster, directory.resolve("pki"), requests, mode)) {
             for (int concurrency : concurrencies) {
-              good &= run(echo, Workload.ECHO, shape, concurrency);
+              good &= run(echo, Workload.ECHO, mode, concurrency);
             }
           }
         }
@@ -362,7 +362,7 @@ public final class BenchMain implements Callable<Integer> {
       List<Workload> logged =
           wanted.stream()
               .filter(w -> !w.isEtcd() && w != Workload.ECHO)
-              .sorted(Comparator.comparing(ManyKeyRuns::turn))
+              .sorted(Comparator.comparing(ManyKeysBench::turn))
               .toList();
       if (!logged.isEmpty() || !computed.isEmpty()) {
         runner().forgetWarmth();
@@ -377,7 +377,7 @@ public final class BenchMain implements Callable<Integer> {
 
   private void createKeys(LocalCluster cluster, BenchRequests requests, boolean withVersions)
       throws InterruptedException {
-    try (ClusterTarget setUp = target(cluster, requests, Workload.CREATE, Shape.UNARY)) {
+    try (ClusterTarget setUp = target(cluster, requests, Workload.CREATE, CallMode.UNARY)) {
       setUp.createKeys(keys);
       if (withVersions) {
         setUp.createVersions(versions);
@@ -388,44 +388,44 @@ public final class BenchMain implements Callable<Integer> {
   private boolean computed(
       LocalCluster cluster, BenchRequests requests, List<CryptoWorkload> computed)
       throws InterruptedException {
-    CryptoRuns.Plan plan =
-        new CryptoRuns.Plan(
+    CryptoBench.Plan plan =
+        new CryptoBench.Plan(
             computed,
             allShapes(),
             concurrencies,
             rounds,
             beside == null ? null : CryptoWorkload.named(beside).get(0));
-    return new CryptoRuns(
-            runner(), plan, (workload, shape) -> target(cluster, requests, workload, shape))
+    return new CryptoBench(
+            runner(), plan, (workload, mode) -> target(cluster, requests, workload, mode))
         .run();
   }
 
   private boolean logged(LocalCluster cluster, BenchRequests requests, List<Workload> wanted)
       throws InterruptedException {
     boolean good = true;
-    ManyKeyRuns amongMany =
-        new ManyKeyRuns(
+    ManyKeysBench amongMany =
+        new ManyKeysBench(
             runner(),
-            new ManyKeyRuns.Plan(concurrencies, warmup, keys, many, due),
-            (workload, shape) -> target(cluster, requests, workload, shape));
+            new ManyKeysBench.Plan(concurrencies, warmup, keys, many, due),
+            (workload, mode) -> target(cluster, requests, workload, mode));
     for (Workload workload : wanted) {
-      if (ManyKeyRuns.takes(workload)) {
+      if (ManyKeysBench.takes(workload)) {
         good &= amongMany.run(workload);
         continue;
       }
       if (workload == Workload.RETRIEVE_RESTART) {
-        RestartRuns restarts =
-            new RestartRuns(
-                runner(), cluster, () -> target(cluster, requests, workload, Shape.UNARY));
+        RestartBench restarts =
+            new RestartBench(
+                runner(), cluster, () -> target(cluster, requests, workload, CallMode.UNARY));
         for (int concurrency : concurrencies) {
           good &= restarts.run(concurrency, warmup);
         }
         continue;
       }
-      for (Shape shape : workload.isRetrieval() ? allShapes() : List.of(Shape.UNARY)) {
+      for (CallMode mode : workload.isRetrieval() ? allShapes() : List.of(CallMode.UNARY)) {
         for (int concurrency : concurrencies) {
-          try (ClusterTarget target = target(cluster, requests, workload, shape)) {
-            good &= run(target, workload, shape, concurrency);
+          try (ClusterTarget target = target(cluster, requests, workload, mode)) {
+            good &= run(target, workload, mode, concurrency);
           }
         }
       }
@@ -443,30 +443,30 @@ public final class BenchMain implements Callable<Integer> {
     return wanted.stream().filter(workload -> !workload.isEtcd()).toList();
   }
 
-  private List<FrontLogin> allFronts() {
-    return fronts.stream().map(FrontLogin::of).toList();
+  private List<HttpApiLogin> allAdapters() {
+    return adapters.stream().map(HttpApiLogin::of).toList();
   }
 
-  private List<Shape> allShapes() {
+  private List<CallMode> allShapes() {
     return shapes.stream().map(BenchMain::shape).toList();
   }
 
   private ClusterTarget target(
-      LocalCluster cluster, BenchRequests requests, Workload workload, Shape shape) {
-    return new ClusterTarget(cluster, allNodes().get(0), requests, versions, workload, shape);
+      LocalCluster cluster, BenchRequests requests, Workload workload, CallMode mode) {
+    return new ClusterTarget(cluster, allNodes().get(0), requests, versions, workload, mode);
   }
 
-  private Runner runner() {
+  private BenchRunner runner() {
     return Objects.requireNonNull(runner);
   }
 
-  private boolean run(Target target, Workload workload, Shape shape, int concurrency)
+  private boolean run(LoadTarget target, Workload workload, CallMode mode, int concurrency)
       throws InterruptedException {
-    return runner().check(runner().run(target, workload.label(), shape, concurrency));
+    return runner().check(runner().run(target, workload.label(), mode, concurrency));
   }
 
-  private static Shape shape(String name) {
-    return Shape.valueOf(name.toUpperCase(Locale.ROOT));
+  private static CallMode shape(String name) {
+    return CallMode.valueOf(name.toUpperCase(Locale.ROOT));
   }
 
   static void remove(Path directory) throws IOException {

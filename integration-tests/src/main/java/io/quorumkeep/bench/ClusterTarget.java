@@ -37,7 +37,7 @@ import java.util.function.Consumer;
 import java.util.stream.IntStream;
 
 /** A cluster of three real nodes. */
-final class ClusterTarget implements Target {
+final class ClusterTarget implements LoadTarget {
   private static final int SETUP_CONCURRENCY = 64;
   private static final int MANY_CONCURRENCY = 256;
   private static final int SETUP_SECONDS = 120;
@@ -45,14 +45,14 @@ final class ClusterTarget implements Target {
   private static final int SLOWEST_SETUP_PER_SECOND = 50;
 
   private final LocalCluster cluster;
-  private final Channels channels = new Channels();
+  private final BenchChannels channels = new BenchChannels();
   private final BenchRequests requests;
   private final List<Channel> connections = new ArrayList<>();
-  private final KeyTarget keys;
+  private final KeyServiceTarget keys;
   private final AuditServiceGrpc.AuditServiceBlockingStub audit;
   private final ErasureServiceGrpc.ErasureServiceBlockingStub erasures;
   private final ClusterServiceGrpc.ClusterServiceBlockingStub status;
-  private final ErrorLog errors = new ErrorLog();
+  private final ErrorCounts errors = new ErrorCounts();
   private Consumer<Call> calls;
   private long ownReads;
 
@@ -87,15 +87,15 @@ final class ClusterTarget implements Target {
       BenchRequests requests,
       int versions,
       Workload workload,
-      Shape shape) {
+      CallMode mode) {
     this.cluster = cluster;
     this.requests = requests;
-    Channels.Identity identity = Channels.Identity.ofAdmin(cluster);
+    BenchChannels.Identity identity = BenchChannels.Identity.ofAdmin(cluster);
     NodeProcess leader = cluster.leader();
     for (NodeProcess node : to.of(cluster)) {
       connections.add(channels.open(node.clientAddress(), identity));
     }
-    this.keys = new KeyTarget(connections, requests, versions, workload, shape, errors);
+    this.keys = new KeyServiceTarget(connections, requests, versions, workload, mode, errors);
     this.calls = keys::call;
     Channel toLeader = channels.open(leader.clientAddress(), identity);
     this.audit = AuditServiceGrpc.newBlockingStub(toLeader);
@@ -200,7 +200,7 @@ final class ClusterTarget implements Target {
    *
    * @return how large a call is, in bytes
    */
-  int compute(CryptoWorkload workload, Shape shape) {
+  int compute(CryptoWorkload workload, CallMode mode) {
     CryptoServiceGrpc.CryptoServiceBlockingStub service =
         CryptoServiceGrpc.newBlockingStub(connections.get(0))
             .withDeadlineAfter(SETUP_SECONDS, TimeUnit.SECONDS);
@@ -211,15 +211,15 @@ final class ClusterTarget implements Target {
             keysFor(workload.algorithm()).stream()
                 .map(key -> workload.request().make(service, key, data))
                 .toList(),
-            shape,
+            mode,
             errors);
     calls = computing::call;
     return computing.bytes();
   }
 
   /** Asks a front of the HTTP plane for computations from now on. */
-  void compute(CryptoWorkload workload, Shape shape, KeptConnections http, Dialect dialect) {
-    calls = new HttpLoad(http, dialect, workload, shape, errors)::call;
+  void compute(CryptoWorkload workload, CallMode mode, HttpConnectionPool http, HttpApiDialect dialect) {
+    calls = new HttpLoad(http, dialect, workload, mode, errors)::call;
   }
 
   private List<String> keysFor(KeyAlgorithm algorithm) {
@@ -328,7 +328,7 @@ final class ClusterTarget implements Target {
       stored.put(
           kind,
           cluster.nodes().stream()
-              .mapToLong(node -> ProcessFiles.lengthWithEnded(node.data().resolve(kind)))
+              .mapToLong(node -> ProcFsStats.lengthWithEnded(node.data().resolve(kind)))
               .sum());
     }
     return stored;

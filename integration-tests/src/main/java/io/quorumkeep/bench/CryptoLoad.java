@@ -21,7 +21,7 @@ final class CryptoLoad {
   private final List<? extends Message> requests;
   private final MethodDescriptor<Message, Message> method;
   private final int items;
-  private final ErrorLog errors;
+  private final ErrorCounts errors;
   private final AtomicLong turn = new AtomicLong();
 
   /**
@@ -29,9 +29,9 @@ final class CryptoLoad {
    *
    * @param requests all of one kind; many of them go in a call, if the shape says so
    */
-  CryptoLoad(List<Channel> channels, List<Message> requests, Shape shape, ErrorLog errors) {
+  CryptoLoad(List<Channel> channels, List<Message> requests, CallMode mode, ErrorCounts errors) {
     this.channels = channels;
-    this.items = shape.keysPerCall();
+    this.items = mode.keysPerCall();
     this.requests =
         items == 1 ? requests : requests.stream().map(one -> computing(one, items)).toList();
     this.method = methodFor(this.requests.get(0));
@@ -69,7 +69,7 @@ final class CryptoLoad {
     return requests.get(0).getSerializedSize();
   }
 
-  void call(Target.Call call) {
+  void call(LoadTarget.Call call) {
     long now = turn.getAndIncrement();
     Channel channel = channels.get((int) (now % channels.size()));
     ClientCalls.asyncUnaryCall(
@@ -79,9 +79,9 @@ final class CryptoLoad {
   }
 
   private final class Answer implements StreamObserver<Message> {
-    private final Target.Call call;
+    private final LoadTarget.Call call;
 
-    Answer(Target.Call call) {
+    Answer(LoadTarget.Call call) {
       this.call = call;
     }
 

@@ -3,8 +3,8 @@ package io.quorumkeep.bench;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Message;
-import io.quorumkeep.node.crypto.algorithm.Schemes;
-import io.quorumkeep.node.crypto.algorithm.Signing;
+import io.quorumkeep.node.crypto.algorithm.SchemeRegistry;
+import io.quorumkeep.node.crypto.algorithm.SignatureScheme;
 import io.quorumkeep.node.domain.governance.NamespacePolicy;
 import io.quorumkeep.node.domain.key.KeyAlgorithm;
 import io.quorumkeep.v1.CryptoServiceGrpc.CryptoServiceBlockingStub;
@@ -33,7 +33,7 @@ record CryptoWorkload(
     KeyAlgorithm algorithm,
     int bytes,
     RequestMaker request,
-    Function<Primitives, Runnable> bare) {
+    Function<CryptoPrimitivesBench, Runnable> bare) {
   private static final KeyAlgorithm AES = KeyAlgorithm.AES_256;
 
   static final List<CryptoWorkload> ALL =
@@ -43,9 +43,9 @@ record CryptoWorkload(
               encryption("64k", 64 << 10),
               Stream.of(
                   new CryptoWorkload(
-                      "data-key", AES, 32, CryptoWorkload::dataKey, Primitives::dataKey)),
+                      "data-key", AES, 32, CryptoWorkload::dataKey, CryptoPrimitivesBench::dataKey)),
               Arrays.stream(KeyAlgorithm.values())
-                  .filter(kind -> !Schemes.forKey(Signing.class, kind.label()).isEmpty())
+                  .filter(kind -> !SchemeRegistry.forKey(SignatureScheme.class, kind.label()).isEmpty())
                   .filter(kind -> NamespacePolicy.DEFAULT.refusal(kind) == null)
                   .flatMap(CryptoWorkload::signatures))
           .flatMap(Function.identity())
@@ -84,7 +84,7 @@ record CryptoWorkload(
   private static Stream<CryptoWorkload> encryption(String size, int bytes) {
     return Stream.of(
         new CryptoWorkload(
-            "encrypt-" + size, AES, bytes, CryptoWorkload::encrypt, Primitives::encrypt),
+            "encrypt-" + size, AES, bytes, CryptoWorkload::encrypt, CryptoPrimitivesBench::encrypt),
         new CryptoWorkload(
             "decrypt-" + size,
             AES,
@@ -93,7 +93,7 @@ record CryptoWorkload(
                 DecryptRequest.newBuilder()
                     .setCiphertext(cluster.encrypt(encrypt(cluster, key, data)).getCiphertext())
                     .build(),
-            Primitives::decrypt));
+            CryptoPrimitivesBench::decrypt));
   }
 
   private static EncryptRequest encrypt(
@@ -108,8 +108,8 @@ record CryptoWorkload(
   private static Stream<CryptoWorkload> signatures(KeyAlgorithm kind) {
     String name = kind.label().toLowerCase(Locale.ROOT).replace('_', '-');
     return Stream.of(
-        new CryptoWorkload("sign-" + name, kind, 64, CryptoWorkload::sign, Primitives::sign),
-        new CryptoWorkload("verify-" + name, kind, 64, CryptoWorkload::verify, Primitives::verify));
+        new CryptoWorkload("sign-" + name, kind, 64, CryptoWorkload::sign, CryptoPrimitivesBench::sign),
+        new CryptoWorkload("verify-" + name, kind, 64, CryptoWorkload::verify, CryptoPrimitivesBench::verify));
   }
 
   private static SignRequest sign(CryptoServiceBlockingStub unused, String key, ByteString data) {

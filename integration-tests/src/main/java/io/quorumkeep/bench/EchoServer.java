@@ -4,8 +4,8 @@ package io.quorumkeep.bench;
 import com.google.protobuf.UnsafeByteOperations;
 import io.grpc.Status;
 import io.grpc.stub.StreamObserver;
-import io.quorumkeep.node.transport.grpc.ApiServer;
-import io.quorumkeep.node.transport.grpc.ApiServerSettings;
+import io.quorumkeep.node.transport.grpc.GrpcServer;
+import io.quorumkeep.node.transport.grpc.GrpcServerSettings;
 import io.quorumkeep.node.transport.netty.CallObserver;
 import io.quorumkeep.tls.TlsFiles;
 import io.quorumkeep.v1.BatchRetrieveKeysRequest;
@@ -31,13 +31,13 @@ final class EchoServer extends RetrievalServiceImplBase {
 
   /** Arguments: port, trust domain, certificate, key, client CA. */
   public static void main(String[] arguments) throws InterruptedException {
-    ApiServerSettings settings =
-        ApiServerSettings.of(
+    GrpcServerSettings settings =
+        GrpcServerSettings.of(
             new InetSocketAddress(InetAddress.getLoopbackAddress(), Integer.parseInt(arguments[0])),
             arguments[1],
             new TlsFiles(Path.of(arguments[2]), Path.of(arguments[3]), Path.of(arguments[4])));
-    ApiServer server =
-        new ApiServer(settings, List.of(new EchoServer().bindService()), CallObserver.NONE);
+    GrpcServer server =
+        new GrpcServer(settings, List.of(new EchoServer().bindService()), CallObserver.NONE);
     server.start();
     new CountDownLatch(1).await();
   }

@@ -14,15 +14,15 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
 /** The upper bound of this machine: a process that answers without asking anybody. */
-final class EchoTarget implements Target {
+final class EchoTarget implements LoadTarget {
   private static final int START_ATTEMPTS = 300;
 
   private final Process process;
-  private final Channels channels = new Channels();
-  private final KeyTarget keys;
-  private final ErrorLog errors = new ErrorLog();
+  private final BenchChannels channels = new BenchChannels();
+  private final KeyServiceTarget keys;
+  private final ErrorCounts errors = new ErrorCounts();
 
-  EchoTarget(LocalCluster certificates, Path pki, BenchRequests requests, Shape shape) {
+  EchoTarget(LocalCluster certificates, Path pki, BenchRequests requests, CallMode mode) {
     int port = Ports.free(1).get(0);
     Path node = pki.resolve("nodes").resolve("node-1");
     ProcessBuilder builder =
@@ -47,18 +47,18 @@ final class EchoTarget implements Target {
       throw new UncheckedIOException("cannot start the echo process", e);
     }
     awaitPort(port);
-    Channels.Identity identity =
-        new Channels.Identity(
+    BenchChannels.Identity identity =
+        new BenchChannels.Identity(
             certificates.clientCertificate(LocalCluster.ADMIN),
             certificates.clientKey(LocalCluster.ADMIN),
             certificates.clientCa());
     keys =
-        new KeyTarget(
+        new KeyServiceTarget(
             List.of(channels.open("127.0.0.1:" + port, identity)),
             requests,
             1,
             Workload.ECHO,
-            shape,
+            mode,
             errors);
   }
 

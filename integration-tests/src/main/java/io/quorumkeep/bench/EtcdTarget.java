@@ -17,16 +17,16 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 
 /** Reads or writes keys of an {@link EtcdCluster}, over four connections to its leader. */
-final class EtcdTarget implements Target {
+final class EtcdTarget implements LoadTarget {
   private static final int CONNECTIONS = 4;
   private static final int VALUE_BYTES = 200;
   private static final int KEYS = 1_000;
   private static final int SETUP_SECONDS = 25;
 
   private final EtcdCluster cluster;
-  private final Channels channels = new Channels();
+  private final BenchChannels channels = new BenchChannels();
   private final List<KVGrpc.KVStub> stubs = new ArrayList<>();
-  private final ErrorLog errors = new ErrorLog();
+  private final ErrorCounts errors = new ErrorCounts();
   private final AtomicLong turn = new AtomicLong();
   private final ByteString value = ByteString.copyFrom(new byte[VALUE_BYTES]);
   private final Workload workload;

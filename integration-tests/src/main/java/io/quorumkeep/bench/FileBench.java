@@ -6,7 +6,7 @@ import io.quorumkeep.client.file.EncryptedFiles;
 import io.quorumkeep.dev.cluster.ClusterOptions;
 import io.quorumkeep.dev.cluster.CommandRun;
 import io.quorumkeep.dev.cluster.LocalCluster;
-import io.quorumkeep.dev.cluster.Requests;
+import io.quorumkeep.dev.cluster.CommonRequests;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -62,7 +62,7 @@ public final class FileBench implements Callable<Integer> {
       Path plain = content(directory.resolve("plain"));
       cluster.start();
       try (QuorumkeepClient client = cluster.client(LocalCluster.ADMIN)) {
-        client.admin().createKey(Requests.createKey(KEY));
+        client.admin().createKey(CommonRequests.createKey(KEY));
         measureProcesses(cluster, plain);
         measureCalls(new EncryptedFiles(client), plain);
       }
@@ -116,7 +116,7 @@ public final class FileBench implements Callable<Integer> {
     List<String> command = new ArrayList<>();
     command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
     command.addAll(List.of("-cp", System.getProperty("java.class.path")));
-    command.add(BareCipher.class.getName());
+    command.add(CipherBaseline.class.getName());
     command.addAll(List.of(arguments));
     return command;
   }
@@ -137,7 +137,7 @@ public final class FileBench implements Callable<Integer> {
       double encrypt = rate(plain, encrypted, (from, to) -> files.encrypt(KEY, from, to, at -> {}));
       double decrypt = rate(encrypted, decrypted, (from, to) -> files.decrypt(from, to, at -> {}));
       double copy = rate(plain, decrypted, FileBench::copy);
-      double bare = rate(() -> BareCipher.encrypt(mib));
+      double bare = rate(() -> CipherBaseline.encrypt(mib));
       print(
           String.format(
               Locale.ROOT,

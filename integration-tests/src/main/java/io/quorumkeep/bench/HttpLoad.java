@@ -18,31 +18,31 @@ final class HttpLoad {
   /** Requests are made anew so often, because signatures grow old. */
   private static final long RENEWAL_NANOS = TimeUnit.MINUTES.toNanos(1);
 
-  private final KeptConnections connections;
-  private final Dialect dialect;
+  private final HttpConnectionPool connections;
+  private final HttpApiDialect dialect;
   private final CryptoWorkload workload;
-  private final Shape shape;
+  private final CallMode mode;
   private final String result;
-  private final ErrorLog errors;
+  private final ErrorCounts errors;
   private List<byte[]> requests = List.of();
   private long madeAt;
   private int turn;
 
   HttpLoad(
-      KeptConnections connections,
-      Dialect dialect,
+      HttpConnectionPool connections,
+      HttpApiDialect dialect,
       CryptoWorkload workload,
-      Shape shape,
-      ErrorLog errors) {
+      CallMode mode,
+      ErrorCounts errors) {
     this.connections = connections;
     this.dialect = dialect;
     this.workload = workload;
-    this.shape = shape;
+    this.mode = mode;
     this.result = "\"" + dialect.resultField() + "\"";
     this.errors = errors;
   }
 
-  void call(Target.Call call) {
+  void call(LoadTarget.Call call) {
     connections.send(next(), new Results(call));
   }
 
@@ -50,7 +50,7 @@ final class HttpLoad {
     if (requests.isEmpty() || System.nanoTime() - madeAt > RENEWAL_NANOS) {
       requests =
           IntStream.range(0, BenchRequests.COMPUTING_KEYS)
-              .mapToObj(key -> dialect.request(workload, shape, BenchRequests.keyId(key)).bytes())
+              .mapToObj(key -> dialect.request(workload, mode, BenchRequests.keyId(key)).bytes())
               .toList();
       madeAt = System.nanoTime();
     }
@@ -58,20 +58,20 @@ final class HttpLoad {
     return requests.get(turn);
   }
 
-  private final class Results implements KeptConnections.Outcome {
-    private final Target.Call call;
+  private final class Results implements HttpConnectionPool.Outcome {
+    private final LoadTarget.Call call;
 
-    Results(Target.Call call) {
+    Results(LoadTarget.Call call) {
       this.call = call;
     }
 
     @Override
     public void answered(int code, ByteBuf body) {
       String text = body.toString(ISO_8859_1);
-      if (code == OK && count(text) == shape.keysPerCall()) {
-        call.answered(shape.keysPerCall(), 0);
+      if (code == OK && count(text) == mode.keysPerCall()) {
+        call.answered(mode.keysPerCall(), 0);
       } else if (code == TOO_MANY_REQUESTS) {
-        call.answered(0, shape.keysPerCall(), 0);
+        call.answered(0, mode.keysPerCall(), 0);
       } else if (code == OK) {
         failed(new IOException("an answer has " + count(text) + " results"));
       } else {
@@ -91,7 +91,7 @@ final class HttpLoad {
     @Override
     public void failed(Throwable failure) {
       errors.add(failure);
-      call.answered(0, shape.keysPerCall());
+      call.answered(0, mode.keysPerCall());
     }
   }
 }

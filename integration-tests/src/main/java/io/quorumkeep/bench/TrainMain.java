@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorumkeep.bench;
 
-import io.quorumkeep.dev.cluster.ClassArchive;
+import io.quorumkeep.dev.cluster.CdsArchive;
 import io.quorumkeep.dev.cluster.ClusterOptions;
 import io.quorumkeep.dev.cluster.LocalCluster;
-import io.quorumkeep.dev.cluster.Training;
+import io.quorumkeep.dev.cluster.AotCacheTraining;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -35,20 +35,20 @@ public final class TrainMain implements Callable<Integer> {
   /** Java notes how a method behaves only after some thousand calls. */
   private static final int CALLS = 6_000;
 
-  private static final double LOOK_SECONDS = 0.1;
+  private static final double POLL_SECONDS = 0.1;
   private static final int MOST_LOOKS = 600;
 
   @Option(
       names = "--out",
       paramLabel = "FILE",
       description = "Where the cache goes. Default: where the nodes of this clone find it.")
-  private Path out = ClassArchive.trainedCache();
+  private Path out = CdsArchive.trainedCache();
 
   @Option(
       names = "--class-path",
       paramLabel = "JARS",
       description = "Of the node. Default: the jars of this clone.")
-  private String classPath = ClassArchive.classPath();
+  private String classPath = CdsArchive.classPath();
 
   @Option(names = "--jvm", paramLabel = "FLAG", description = "One more flag for the node's JVM.")
   private List<String> jvm = new ArrayList<>();
@@ -68,7 +68,7 @@ public final class TrainMain implements Callable<Integer> {
       return FAILED;
     }
     say("starting two nodes …");
-    new Training(classPath, jvm, TrainMain::writeFlags).run(out, this::teach);
+    new AotCacheTraining(classPath, jvm, TrainMain::writeFlags).run(out, this::teach);
     say(out + ": " + (Files.size(out) >> 20) + " MiB");
     return 0;
   }
@@ -85,14 +85,14 @@ public final class TrainMain implements Callable<Integer> {
   private void teach(LocalCluster cluster, boolean leads) throws InterruptedException {
     say("training a " + (leads ? "leader" : "follower") + " …");
     ClusterTarget.Nodes to = leads ? ClusterTarget.Nodes.LEADER : ClusterTarget.Nodes.ALL;
-    try (ClusterTarget target = target(cluster, to, Workload.CREATE, Shape.UNARY)) {
+    try (ClusterTarget target = target(cluster, to, Workload.CREATE, CallMode.UNARY)) {
       if (leads) {
         load(target, CONCURRENCY, CALLS / 2);
       } else {
         target.createKeys(KEYS);
       }
     }
-    try (ClusterTarget target = target(cluster, to, Workload.RETRIEVE, Shape.UNARY)) {
+    try (ClusterTarget target = target(cluster, to, Workload.RETRIEVE, CallMode.UNARY)) {
       load(target, CONCURRENCY, leads ? 3 * CALLS : CALLS);
       if (!leads) {
         return;
@@ -100,12 +100,12 @@ public final class TrainMain implements Callable<Integer> {
       // With few callers, the work for each entry of the log comes up often enough.
       load(target, 1, CALLS / 10);
       for (String name : List.of("encrypt-64", "decrypt-64", "data-key")) {
-        target.compute(CryptoWorkload.named(name).get(0), Shape.UNARY);
+        target.compute(CryptoWorkload.named(name).get(0), CallMode.UNARY);
         load(target, CONCURRENCY, CALLS);
       }
     }
-    for (Shape shape : List.of(Shape.BATCH10, Shape.STREAM)) {
-      try (ClusterTarget target = target(cluster, to, Workload.RETRIEVE, shape)) {
+    for (CallMode mode : List.of(CallMode.BATCH10, CallMode.STREAM)) {
+      try (ClusterTarget target = target(cluster, to, Workload.RETRIEVE, mode)) {
         load(target, CONCURRENCY, CALLS);
       }
     }
@@ -113,17 +113,17 @@ public final class TrainMain implements Callable<Integer> {
   }
 
   private ClusterTarget target(
-      LocalCluster cluster, ClusterTarget.Nodes to, Workload workload, Shape shape) {
-    return new ClusterTarget(cluster, to, requests, 1, workload, shape);
+      LocalCluster cluster, ClusterTarget.Nodes to, Workload workload, CallMode mode) {
+    return new ClusterTarget(cluster, to, requests, 1, workload, mode);
   }
 
   /** It counts answers and not seconds, so that a busy machine makes as good a cache. */
-  private static void load(Target target, int concurrency, int answers)
+  private static void load(LoadTarget target, int concurrency, int answers)
       throws InterruptedException {
-    Load load = new Load(target, concurrency);
+    LoadGenerator load = new LoadGenerator(target, concurrency);
     load.start();
     for (int look = 0; look < MOST_LOOKS && load.answers() < answers; look++) {
-      var unused = load.measure(LOOK_SECONDS);
+      var unused = load.measure(POLL_SECONDS);
     }
     load.stop();
     if (load.answers() == 0) {

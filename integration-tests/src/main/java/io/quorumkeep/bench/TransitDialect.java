@@ -5,7 +5,7 @@ import java.util.Collections;
 import java.util.Map;
 
 /** Vault's transit API. The front and a real Vault get the same requests. */
-final class TransitDialect implements Dialect {
+final class TransitDialect implements HttpApiDialect {
   static final TransitDialect ANYBODY = new TransitDialect("");
 
   private final String token;
@@ -21,27 +21,27 @@ final class TransitDialect implements Dialect {
   }
 
   @Override
-  public boolean offers(CryptoWorkload workload, Shape shape) {
-    return workload.encrypts() || shape.keysPerCall() == 1;
+  public boolean offers(CryptoWorkload workload, CallMode mode) {
+    return workload.encrypts() || mode.keysPerCall() == 1;
   }
 
   @Override
-  public RawRequest request(CryptoWorkload workload, Shape shape, String keyId) {
+  public RawHttpRequest request(CryptoWorkload workload, CallMode mode, String keyId) {
     if (workload.makesDataKeys()) {
       return post(
           BenchRequests.NAMESPACE + "/datakey/plaintext/" + keyId,
           "{\"bits\":" + workload.bytes() * Byte.SIZE + "}");
     }
     String item = "{\"plaintext\":\"" + workload.base64() + "\"}";
-    String items = String.join(",", Collections.nCopies(shape.keysPerCall(), item));
+    String items = String.join(",", Collections.nCopies(mode.keysPerCall(), item));
     return post(
         BenchRequests.NAMESPACE + "/encrypt/" + keyId,
-        shape.keysPerCall() == 1 ? item : "{\"batch_input\":[" + items + "]}");
+        mode.keysPerCall() == 1 ? item : "{\"batch_input\":[" + items + "]}");
   }
 
   /** Any request of Vault's API that has a body. */
-  RawRequest post(String path, String body) {
-    return RawRequest.post(
+  RawHttpRequest post(String path, String body) {
+    return RawHttpRequest.post(
         "/v1/" + path,
         token.isEmpty() ? Map.of("X-Vault-Request", "true") : Map.of("X-Vault-Token", token),
         body);

@@ -28,7 +28,7 @@ import java.util.Map;
  */
 final class VaultCluster implements AutoCloseable {
   private static final int SERVERS = 3;
-  private static final Duration PATIENCE = Duration.ofMinutes(2);
+  private static final Duration TIMEOUT = Duration.ofMinutes(2);
   private static final Duration VALIDITY = Duration.ofDays(1);
   private static final Duration POLL = Duration.ofMillis(200);
 
@@ -38,7 +38,7 @@ final class VaultCluster implements AutoCloseable {
   private final Path directory;
   private final List<Integer> ports = Ports.free(2 * SERVERS);
   private final Map<String, Process> servers = new LinkedHashMap<>();
-  private final List<KeptConnections> connections = new ArrayList<>();
+  private final List<HttpConnectionPool> connections = new ArrayList<>();
   private final TransitDialect caller;
   private long bytesRead;
   private long lines;
@@ -64,10 +64,10 @@ final class VaultCluster implements AutoCloseable {
     PkiWriter pki =
         new PkiWriter(directory, new DevelopmentPki(Clock.systemUTC(), VALIDITY, VALIDITY));
     Files.createDirectories(directory);
-    pki.createAuthorities("vault.local");
+    pki.createCas("vault.local");
     pki.addClient("load");
-    Channels.Identity load =
-        new Channels.Identity(
+    BenchChannels.Identity load =
+        new BenchChannels.Identity(
             directory.resolve("clients/load.pem"), directory.resolve("clients/load.key"), ca());
     for (int i = 0; i < SERVERS; i++) {
       pki.addNode(name(i));
@@ -81,7 +81,7 @@ final class VaultCluster implements AutoCloseable {
       builder.environment().keySet().retainAll(List.of("PATH"));
       builder.environment().put("HOME", home(i).toString());
       servers.put(name(i), builder.start());
-      connections.add(new KeptConnections(List.of(address(i)), load));
+      connections.add(new HttpConnectionPool(List.of(address(i)), load));
     }
   }
 
@@ -115,7 +115,7 @@ final class VaultCluster implements AutoCloseable {
     }
     JsonNode init =
         active().ask(ANYBODY.post("sys/init", "{\"secret_shares\":1,\"secret_threshold\":1}"));
-    RawRequest unseal = ANYBODY.post("sys/unseal", "{\"key\":" + init.at("/keys/0") + "}");
+    RawHttpRequest unseal = ANYBODY.post("sys/unseal", "{\"key\":" + init.at("/keys/0") + "}");
     active().ask(unseal);
     awaitHealth(0, "");
     ObjectNode join = JsonNodeFactory.instance.objectNode();
@@ -154,10 +154,10 @@ final class VaultCluster implements AutoCloseable {
     long start = System.nanoTime();
     while (true) {
       try {
-        connections.get(server).ask(RawRequest.get("/v1/sys/health" + query));
+        connections.get(server).ask(RawHttpRequest.get("/v1/sys/health" + query));
         return;
       } catch (IOException e) {
-        if (System.nanoTime() - start > PATIENCE.toNanos()
+        if (System.nanoTime() - start > TIMEOUT.toNanos()
             || !servers.values().stream().allMatch(Process::isAlive)) {
           throw new IOException(name(server) + " says: " + Files.readString(output(server)), e);
         }
@@ -191,7 +191,7 @@ final class VaultCluster implements AutoCloseable {
   }
 
   /** To the server that answers. */
-  KeptConnections active() {
+  HttpConnectionPool active() {
     return connections.get(0);
   }
 
@@ -225,7 +225,7 @@ final class VaultCluster implements AutoCloseable {
 
   @Override
   public void close() {
-    connections.forEach(KeptConnections::close);
+    connections.forEach(HttpConnectionPool::close);
     servers.values().forEach(server -> server.destroyForcibly().onExit().join());
   }
 }

@@ -5,14 +5,14 @@ import java.util.List;
 import java.util.Map;
 
 /** One workload on a {@link VaultCluster}. */
-final class VaultTarget implements Target {
+final class VaultTarget implements LoadTarget {
   private final VaultCluster cluster;
-  private final ErrorLog errors = new ErrorLog();
+  private final ErrorCounts errors = new ErrorCounts();
   private final HttpLoad load;
 
-  VaultTarget(VaultCluster cluster, CryptoWorkload workload, Shape shape) {
+  VaultTarget(VaultCluster cluster, CryptoWorkload workload, CallMode mode) {
     this.cluster = cluster;
-    this.load = new HttpLoad(cluster.active(), cluster.caller(), workload, shape, errors);
+    this.load = new HttpLoad(cluster.active(), cluster.caller(), workload, mode, errors);
   }
 
   @Override

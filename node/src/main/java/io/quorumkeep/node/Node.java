@@ -2,22 +2,22 @@
 package io.quorumkeep.node;
 
 import io.quorumkeep.common.DaemonThreads;
-import io.quorumkeep.node.api.DataLimits;
-import io.quorumkeep.node.api.Door;
-import io.quorumkeep.node.api.auth.Logins;
-import io.quorumkeep.node.api.jwt.Issuers;
-import io.quorumkeep.node.cluster.formation.Opening;
-import io.quorumkeep.node.cluster.kubernetes.StatefulSets;
-import io.quorumkeep.node.crypto.ArchiveSealer;
-import io.quorumkeep.node.crypto.Entropy;
+import io.quorumkeep.node.api.PayloadLimits;
+import io.quorumkeep.node.api.ApiGateway;
+import io.quorumkeep.node.api.auth.LoginVerifier;
+import io.quorumkeep.node.api.jwt.JwtAuthenticator;
+import io.quorumkeep.node.cluster.formation.StartupGate;
+import io.quorumkeep.node.cluster.kubernetes.StatefulSetScaleSource;
+import io.quorumkeep.node.crypto.EscrowSealer;
+import io.quorumkeep.node.crypto.EntropySource;
 import io.quorumkeep.node.crypto.SelfTest;
 import io.quorumkeep.node.crypto.SystemEntropy;
 import io.quorumkeep.node.crypto.algorithm.AlgorithmSelfTest;
 import io.quorumkeep.node.crypto.algorithm.BackgroundSelfTest;
-import io.quorumkeep.node.crypto.algorithm.Schemes;
-import io.quorumkeep.node.crypto.bc.CmsArchiveSealer;
+import io.quorumkeep.node.crypto.algorithm.SchemeRegistry;
+import io.quorumkeep.node.crypto.bc.CmsEscrowSealer;
 import io.quorumkeep.node.crypto.bc.RecoveryCertificates;
-import io.quorumkeep.node.keys.seal.EpochVault;
+import io.quorumkeep.node.keys.seal.EpochKeyring;
 import io.quorumkeep.node.runtime.config.HostAndPort;
 import io.quorumkeep.node.runtime.config.NodeConfig;
 import io.quorumkeep.node.runtime.time.SystemThreads;
@@ -28,28 +28,28 @@ import io.quorumkeep.node.server.observability.HealthCheck;
 import io.quorumkeep.node.server.observability.LogGuard;
 import io.quorumkeep.node.server.observability.Metrics;
 import io.quorumkeep.node.server.observability.OperationsServer;
-import io.quorumkeep.node.server.setup.AuditStream;
-import io.quorumkeep.node.server.setup.CheckpointStream;
-import io.quorumkeep.node.server.setup.DiskName;
-import io.quorumkeep.node.server.setup.Fronts;
+import io.quorumkeep.node.server.setup.AuditExportRunner;
+import io.quorumkeep.node.server.setup.CheckpointExporter;
+import io.quorumkeep.node.server.setup.DataDirectoryId;
+import io.quorumkeep.node.server.setup.HttpApiFactory;
 import io.quorumkeep.node.server.setup.NodeSettings;
 import io.quorumkeep.node.server.setup.ReplicaPorts;
 import io.quorumkeep.node.server.setup.ReplicaSettings;
 import io.quorumkeep.node.server.setup.RootOfTrust;
-import io.quorumkeep.node.server.setup.TrailSources;
+import io.quorumkeep.node.server.setup.AuditTrailSources;
 import io.quorumkeep.node.state.commit.BootstrapAdmission;
-import io.quorumkeep.node.state.commit.OutboxBound;
+import io.quorumkeep.node.state.commit.AuditBacklogLimit;
 import io.quorumkeep.node.state.machine.AuditRetention;
 import io.quorumkeep.node.state.query.history.ScanLimits;
 import io.quorumkeep.node.state.store.StateReader;
 import io.quorumkeep.node.state.store.rocksdb.RocksKeyValueStore;
 import io.quorumkeep.node.state.store.rocksdb.RocksTuning;
 import io.quorumkeep.node.transport.grpc.ApiLimits;
-import io.quorumkeep.node.transport.grpc.ApiServer;
-import io.quorumkeep.node.transport.grpc.ApiServerSettings;
-import io.quorumkeep.node.transport.grpc.ApiServices;
-import io.quorumkeep.node.transport.grpc.Traces;
-import io.quorumkeep.node.transport.http.HttpPlane;
+import io.quorumkeep.node.transport.grpc.GrpcServer;
+import io.quorumkeep.node.transport.grpc.GrpcServerSettings;
+import io.quorumkeep.node.transport.grpc.GrpcServices;
+import io.quorumkeep.node.transport.grpc.TraceExporter;
+import io.quorumkeep.node.transport.http.HttpApiServer;
 import io.quorumkeep.raft.HaltPolicy;
 import io.quorumkeep.raft.PeerId;
 import io.quorumkeep.raft.ReplicatedStateMachine;
@@ -82,33 +82,33 @@ public final class Node implements AutoCloseable {
 
   private final Metrics metrics;
   private final Replica replica;
-  private final AuditStream audit;
-  private final List<CheckpointStream> checkpoints;
+  private final AuditExportRunner audit;
+  private final List<CheckpointExporter> checkpoints;
   private final BackgroundSelfTest selfTest;
   private final ExecutorService calculators;
-  private final Traces traces;
-  private final ApiServer api;
-  private final Issuers issuers;
-  private final Optional<HttpPlane> http;
+  private final TraceExporter traces;
+  private final GrpcServer api;
+  private final JwtAuthenticator jwtAuthenticator;
+  private final Optional<HttpApiServer> http;
   private final ThreadScheduler openingThread;
-  private final StatefulSets statefulSets;
+  private final StatefulSetScaleSource statefulSets;
   private final OperationsServer operations;
 
   private Node(NodeConfig config, HaltPolicy halt) {
     LogGuard guard = LogGuard.install();
     SystemEntropy entropy = new SystemEntropy();
     SelfTest.run(entropy);
-    ArchiveSealer sealer =
-        new CmsArchiveSealer(
+    EscrowSealer sealer =
+        new CmsEscrowSealer(
             RecoveryCertificates.read(config.archive().recipients(), Instant.now()));
     this.metrics = new Metrics(Main.version());
-    AtomicReference<@Nullable AuditStream> stream = new AtomicReference<>();
-    this.statefulSets = StatefulSets.of(config.kubernetes(), System.getenv());
+    AtomicReference<@Nullable AuditExportRunner> stream = new AtomicReference<>();
+    this.statefulSets = StatefulSetScaleSource.of(config.kubernetes(), System.getenv());
     Path data = NodeSettings.privateDirectory(config.dataDirectory());
-    DiskName disk = DiskName.of(data, entropy);
+    DataDirectoryId disk = DataDirectoryId.of(data, entropy);
     RootOfTrust root = RootOfTrust.open(config.seal(), entropy);
-    EpochVault vault = EpochVault.open(data.resolve("epoch"), root.seal(), entropy);
-    AlgorithmSelfTest algorithms = selfTest(vault, entropy);
+    EpochKeyring keyring = EpochKeyring.open(data.resolve("epoch"), root.seal(), entropy);
+    AlgorithmSelfTest algorithms = selfTest(keyring, entropy);
     RaftSettings raft = NodeSettings.raftSettings(config);
     this.replica =
         Replica.start(
@@ -117,12 +117,12 @@ public final class Node implements AutoCloseable {
                 RocksKeyValueStore.open(
                     data.resolve("store"),
                     RocksTuning.DEFAULT.withBlockCache(config.store().blockCacheBytes())),
-                vault,
+                keyring,
                 root.shares(),
                 algorithms::passes,
                 sealer,
                 NodeSettings.witnesses(config),
-                TrailSources.of(config),
+                AuditTrailSources.of(config),
                 new SystemThreads(),
                 new SystemTime(),
                 entropy),
@@ -140,7 +140,7 @@ public final class Node implements AutoCloseable {
             config.audit().outboxMaxRecords(),
             System::currentTimeMillis);
     this.audit =
-        new AuditStream(
+        new AuditExportRunner(
             config,
             replica.store(),
             replica.stateMachine()::facts,
@@ -149,23 +149,23 @@ public final class Node implements AutoCloseable {
     stream.set(audit);
     audit.role(replica.raft().log().status().isLeader(), replica.raft().log().status().term());
     this.checkpoints =
-        CheckpointStream.start(
+        CheckpointExporter.start(
             config.audit(), replica.store(), () -> replica.raft().log().status().isLeader());
     this.calculators = calculators();
-    this.traces = Traces.of(System.getenv());
-    Door door = replica.door(calculators, new DataLimits(config.limits().maxMessageBytes()));
-    this.api = apiServer(config, door);
-    this.issuers = Issuers.start(config.issuers());
-    this.http = Optional.ofNullable(config.http().listen()).map(at -> httpPlane(config, at, door));
+    this.traces = TraceExporter.of(System.getenv());
+    ApiGateway gateway = replica.gateway(calculators, new PayloadLimits(config.limits().maxMessageBytes()));
+    this.api = apiServer(config, gateway);
+    this.jwtAuthenticator = JwtAuthenticator.start(config.issuers());
+    this.http = Optional.ofNullable(config.http().listen()).map(at -> httpPlane(config, at, gateway));
     this.openingThread = new ThreadScheduler("opening");
     metrics.watchLog(guard);
     watch(config);
-    Opening opening =
-        new Opening(this::openClientPlane, replica.raft().log(), replica.commands(), openingThread);
+    StartupGate startupGate =
+        new StartupGate(this::openClientPlane, replica.raft().log(), replica.commands(), openingThread);
     List<HealthCheck> ready = new ArrayList<>(replica.readiness().checks(auditMetrics));
     ready.add(HealthCheck.warning("checkpoints", this::whyNoCheckpoints));
     ready.add(HealthCheck.warning("restore", () -> replica.stateMachine().ancestors().warning()));
-    ready.add(HealthCheck.required("open", opening::problem));
+    ready.add(HealthCheck.required("open", startupGate::problem));
     this.operations =
         OperationsServer.start(
             address(config.operations().listen()),
@@ -173,7 +173,7 @@ public final class Node implements AutoCloseable {
             List.of(HealthCheck.required("log", replica.raft()::problem)),
             ready);
     operations.serveDigest(() -> replica.clusterView().digest().line());
-    opening.start();
+    startupGate.start();
   }
 
   /**
@@ -202,12 +202,12 @@ public final class Node implements AutoCloseable {
       replica.handOver().join();
     }
     replica.audit().endWaits();
-    http.ifPresent(HttpPlane::close);
-    issuers.close();
+    http.ifPresent(HttpApiServer::close);
+    jwtAuthenticator.close();
     api.close();
     traces.close();
     audit.close();
-    checkpoints.forEach(CheckpointStream::close);
+    checkpoints.forEach(CheckpointExporter::close);
     operations.close();
     selfTest.close();
     replica.close();
@@ -218,13 +218,13 @@ public final class Node implements AutoCloseable {
 
   private void openClientPlane() {
     api.start();
-    http.ifPresent(HttpPlane::start);
+    http.ifPresent(HttpApiServer::start);
     api.setServing(true);
   }
 
   private String whyNoCheckpoints() {
     return checkpoints.stream()
-        .map(CheckpointStream::problem)
+        .map(CheckpointExporter::problem)
         .collect(Collectors.joining(" "))
         .strip();
   }
@@ -242,7 +242,7 @@ public final class Node implements AutoCloseable {
     metrics.watchHandshakes("peer", replica.raft().handshakes());
     http.ifPresent(plane -> metrics.watchHandshakes("http", plane.handshakes()));
     metrics.watchRecipients(config.archive().recipients());
-    issuers.agesOfKeys().forEach(metrics::watchIssuer);
+    jwtAuthenticator.agesOfKeys().forEach(metrics::watchIssuer);
     metrics.watchDisk(config.dataDirectory());
     for (NodeConfig.Member member : config.members()) {
       metrics.watchBuild(
@@ -255,19 +255,19 @@ public final class Node implements AutoCloseable {
     }
   }
 
-  private HttpPlane httpPlane(NodeConfig config, HostAndPort listen, Door door) {
-    return new HttpPlane(
-        new HttpPlane.Parts(
-            Fronts.settings(config, listen),
-            Fronts.all(
-                new Logins(replica.logins(), issuers::identify, issuers::confirm),
+  private HttpApiServer httpPlane(NodeConfig config, HostAndPort listen, ApiGateway gateway) {
+    return new HttpApiServer(
+        new HttpApiServer.Dependencies(
+            HttpApiFactory.settings(config, listen),
+            HttpApiFactory.all(
+                new LoginVerifier(replica.logins(), jwtAuthenticator::identify, jwtAuthenticator::confirm),
                 () -> replica.readiness().problems().isEmpty()),
-            door,
+            gateway,
             metrics.requests(),
             new SystemTime()));
   }
 
-  private ApiServer apiServer(NodeConfig config, Door door) {
+  private GrpcServer apiServer(NodeConfig config, ApiGateway gateway) {
     NodeConfig.Limits limits = config.limits();
     NodeConfig.ClientPlane plane = config.client();
     ApiLimits apiLimits =
@@ -281,17 +281,17 @@ public final class Node implements AutoCloseable {
             ApiLimits.DEFAULTS.resetWindow(),
             limits.permitKeepAliveTime(),
             limits.handshakeTimeout());
-    return new ApiServer(
-        new ApiServerSettings(
+    return new GrpcServer(
+        new GrpcServerSettings(
             address(plane.listen()),
             config.cluster().trustDomain(),
             new TlsFiles(plane.certificate(), plane.privateKey(), plane.clientCa()),
-            ApiServerSettings.DEFAULT_EVENT_LOOPS,
+            GrpcServerSettings.DEFAULT_EVENT_LOOPS,
             limits.maxConnectionAge(),
             limits.maxConnectionAgeGrace(),
             apiLimits,
             traces.tracers()),
-        ApiServices.of(door, limits.requestTimeout()),
+        GrpcServices.of(gateway, limits.requestTimeout()),
         metrics.requests());
   }
 
@@ -312,7 +312,7 @@ public final class Node implements AutoCloseable {
   }
 
   private ReplicaSettings settings(
-      NodeConfig config, RaftSettings raft, DiskName disk, AuditRetention retention) {
+      NodeConfig config, RaftSettings raft, DataDirectoryId disk, AuditRetention retention) {
     return new ReplicaSettings(
         new ReplicaSettings.Place(
             config.cluster().fullName(),
@@ -324,7 +324,7 @@ public final class Node implements AutoCloseable {
         ReplicaSettings.rulesOfThisBuild(),
         NodeSettings.capacity(config.store(), retention),
         NodeSettings.batchSettings(config),
-        facts -> new BootstrapAdmission(facts).and(new OutboxBound(facts, config.audit().outboxMaxRecords())),
+        facts -> new BootstrapAdmission(facts).and(new AuditBacklogLimit(facts, config.audit().outboxMaxRecords())),
         ScanLimits.DEFAULT,
         config.erasure().daily(),
         /* signsRegularly= */ true,
@@ -332,29 +332,29 @@ public final class Node implements AutoCloseable {
         config.raft().maxClockOffset());
   }
 
-  private static AlgorithmSelfTest selfTest(EpochVault vault, Entropy entropy) {
+  private static AlgorithmSelfTest selfTest(EpochKeyring keyring, EntropySource entropy) {
     return new AlgorithmSelfTest(
-        Schemes.all(), entropy, failure -> vault.lockUntilRestart(failure + " on this node"));
+        SchemeRegistry.all(), entropy, failure -> keyring.lockUntilRestart(failure + " on this node"));
   }
 
   private static void role(
-      @Nullable AuditStream stream, ReplicatedStateMachine.Role role, long term) {
+      @Nullable AuditExportRunner stream, ReplicatedStateMachine.Role role, long term) {
     if (stream != null) {
       stream.role(role == ReplicatedStateMachine.Role.LEADER, term);
     }
   }
 
   private static AuditRetention retention(
-      NodeConfig.Audit audit, AtomicReference<@Nullable AuditStream> stream) {
+      NodeConfig.Audit audit, AtomicReference<@Nullable AuditExportRunner> stream) {
     LongSupplier readUpTo =
         () -> {
-          AuditStream running = stream.get();
+          AuditExportRunner running = stream.get();
           return running == null ? 0 : running.readUpTo();
         };
     return new AuditRetention(audit.retention(), audit.retentionMaxRecords(), readUpTo);
   }
 
-  private static void applied(@Nullable AuditStream stream) {
+  private static void applied(@Nullable AuditExportRunner stream) {
     if (stream != null) {
       stream.applied();
     }

@@ -1,51 +1,52 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorumkeep.node;
 
-import io.quorumkeep.node.api.Api;
-import io.quorumkeep.node.api.Computations;
-import io.quorumkeep.node.api.DataLimits;
-import io.quorumkeep.node.api.Door;
-import io.quorumkeep.node.api.KeysInUse;
-import io.quorumkeep.node.api.auth.Logins;
-import io.quorumkeep.node.audit.checkpoint.Notary;
-import io.quorumkeep.node.audit.checkpoint.WitnessWatch;
-import io.quorumkeep.node.cluster.backup.Backups;
-import io.quorumkeep.node.cluster.formation.ClusterFormation;
-import io.quorumkeep.node.cluster.formation.FeatureAnnouncement;
-import io.quorumkeep.node.cluster.health.LeaderFitness;
-import io.quorumkeep.node.cluster.health.MemberClocks;
-import io.quorumkeep.node.cluster.health.StalledProgress;
-import io.quorumkeep.node.cluster.membership.Arrival;
-import io.quorumkeep.node.cluster.membership.MemberCoordinator;
-import io.quorumkeep.node.cluster.membership.Roster;
-import io.quorumkeep.node.crypto.Entropy;
-import io.quorumkeep.node.crypto.MaterialWrapper;
+import io.quorumkeep.node.api.OperationDispatcher;
+import io.quorumkeep.node.api.CryptoDispatcher;
+import io.quorumkeep.node.api.PayloadLimits;
+import io.quorumkeep.node.api.ApiGateway;
+import io.quorumkeep.node.api.KeyHandleProvider;
+import io.quorumkeep.node.api.auth.LoginVerifier;
+import io.quorumkeep.node.audit.checkpoint.AuditCheckpointer;
+import io.quorumkeep.node.audit.checkpoint.RollbackDetector;
+import io.quorumkeep.node.cluster.backup.BackupSessions;
+import io.quorumkeep.node.cluster.formation.ClusterBootstrap;
+import io.quorumkeep.node.cluster.formation.FeatureLevelAnnouncer;
+import io.quorumkeep.node.cluster.health.LeaderMonitor;
+import io.quorumkeep.node.cluster.health.LeaderMonitor.Concern;
+import io.quorumkeep.node.cluster.health.ClockSkewMonitor;
+import io.quorumkeep.node.cluster.health.LeaderStallDetector;
+import io.quorumkeep.node.cluster.membership.ClusterJoin;
+import io.quorumkeep.node.cluster.membership.MembershipCoordinator;
+import io.quorumkeep.node.cluster.membership.MembershipServices;
+import io.quorumkeep.node.crypto.EntropySource;
+import io.quorumkeep.node.crypto.KeyMaterialWrapper;
 import io.quorumkeep.node.domain.batch.CommandBody;
 import io.quorumkeep.node.keys.erasure.ErasureCoordinator;
-import io.quorumkeep.node.keys.erasure.ErasureParts;
-import io.quorumkeep.node.keys.lifecycle.DueWork;
-import io.quorumkeep.node.keys.lifecycle.PacedImages;
-import io.quorumkeep.node.keys.material.CredentialSecrets;
-import io.quorumkeep.node.keys.material.Images;
-import io.quorumkeep.node.keys.material.Materials;
-import io.quorumkeep.node.keys.material.Retrieval;
-import io.quorumkeep.node.keys.material.Uses;
-import io.quorumkeep.node.keys.seal.EpochVault;
-import io.quorumkeep.node.keys.unseal.SealOrders;
-import io.quorumkeep.node.keys.unseal.ShareEntry;
-import io.quorumkeep.node.runtime.time.Job;
+import io.quorumkeep.node.keys.erasure.ErasureDependencies;
+import io.quorumkeep.node.keys.lifecycle.KeyLifecycleScheduler;
+import io.quorumkeep.node.keys.lifecycle.ThrottledEscrow;
+import io.quorumkeep.node.keys.material.CredentialSecretDeriver;
+import io.quorumkeep.node.keys.material.EscrowCopyFactory;
+import io.quorumkeep.node.keys.material.KeyMaterialService;
+import io.quorumkeep.node.keys.material.KeyRetriever;
+import io.quorumkeep.node.keys.material.KeyUseSubmitter;
+import io.quorumkeep.node.keys.seal.EpochKeyring;
+import io.quorumkeep.node.keys.unseal.SealCoordinator;
+import io.quorumkeep.node.keys.unseal.UnsealShareCollector;
+import io.quorumkeep.node.runtime.time.ThreadRole;
 import io.quorumkeep.node.runtime.time.Scheduler;
-import io.quorumkeep.node.runtime.time.Time;
-import io.quorumkeep.node.server.observability.Readiness;
+import io.quorumkeep.node.runtime.time.TimeSource;
+import io.quorumkeep.node.server.observability.ReadinessChecks;
 import io.quorumkeep.node.server.setup.OperationBindings;
-import io.quorumkeep.node.server.setup.PeerMethods;
+import io.quorumkeep.node.server.setup.PeerRoutes;
 import io.quorumkeep.node.server.setup.ReplicaPorts;
 import io.quorumkeep.node.server.setup.ReplicaSettings;
 import io.quorumkeep.node.state.commit.BatchObserver;
-import io.quorumkeep.node.state.commit.CatchUp;
+import io.quorumkeep.node.state.commit.ReadBarrier;
 import io.quorumkeep.node.state.commit.GroupCommit;
-import io.quorumkeep.node.state.commit.NodeCommands;
-import io.quorumkeep.node.state.commit.Submissions;
+import io.quorumkeep.node.state.commit.InternalCommands;
+import io.quorumkeep.node.state.commit.RequestSubmitter;
 import io.quorumkeep.node.state.machine.BatchOwner;
 import io.quorumkeep.node.state.machine.ClusterStateMachine;
 import io.quorumkeep.node.state.machine.NotifyingStateMachine;
@@ -68,43 +69,42 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A node without its outer planes: its copy of the state, its part in the log, and the way that
- * requests take through both. Real nodes, the tests of the API and the simulation all run this
+ * A node without its network servers: its state, its Raft log and the request path. Real nodes, the tests of the API and the simulation all run this
  * class.
  */
 public final class Replica implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(Replica.class);
-  private static final Duration SNAPSHOT_PATIENCE = Duration.ofMinutes(5);
-  private static final Duration TRANSFER_PATIENCE = Duration.ofSeconds(5);
+  private static final Duration SNAPSHOT_TIMEOUT = Duration.ofMinutes(5);
+  private static final Duration TRANSFER_TIMEOUT = Duration.ofSeconds(5);
 
   private final ReplicaPorts ports;
   private final ReplicaSettings settings;
   private final KeyValueStore store;
-  private final EpochVault vault;
+  private final EpochKeyring keyring;
 
   // The way of a request.
   private final GroupCommit commit;
   private final ClusterStateMachine stateMachine;
-  private final Submissions submissions;
-  private final Materials materials;
-  private final Backups backups;
+  private final RequestSubmitter submitter;
+  private final KeyMaterialService materials;
+  private final BackupSessions backups;
   private final AuditQueries audit;
   private final RaftNode raft;
-  private final CatchUp catchUp;
+  private final ReadBarrier catchUp;
 
   // What a node does by itself.
-  private final NodeCommands commands;
-  private final Roster roster;
-  private final MemberClocks clocks;
-  private final ShareEntry shares;
-  private final SealOrders seals;
-  private final ClusterFormation formation;
-  private final FeatureAnnouncement announcement;
-  private final DueWork dueWork;
+  private final InternalCommands commands;
+  private final MembershipServices members;
+  private final ClockSkewMonitor clocks;
+  private final UnsealShareCollector shares;
+  private final SealCoordinator seals;
+  private final ClusterBootstrap formation;
+  private final FeatureLevelAnnouncer announcement;
+  private final KeyLifecycleScheduler lifecycleScheduler;
   private final ErasureCoordinator erasure;
-  private final LeaderFitness fitness;
-  private final WitnessWatch witnesses;
-  private final Notary notary;
+  private final LeaderMonitor fitness;
+  private final RollbackDetector witnesses;
+  private final AuditCheckpointer checkpointer;
 
   /**
    * Who is told what a replica does.
@@ -122,68 +122,71 @@ public final class Replica implements AutoCloseable {
     this.ports = ports;
     this.settings = settings;
     this.store = ports.store();
-    this.vault = ports.vault();
+    this.keyring = ports.vault();
     String node = settings.node();
-    Time time = ports.time();
-    Entropy entropy = ports.entropy();
-    ClusterFormation.Identity identity = settings.place().identity();
+    TimeSource time = ports.time();
+    EntropySource entropy = ports.entropy();
+    ClusterBootstrap.Identity identity = settings.place().identity();
     Duration longest = settings.batches().requestTimeout();
     long incarnation = ByteBuffer.wrap(entropy.bytes(Long.BYTES)).getLong();
 
-    Scheduler signing = thread(Job.CHECKPOINTS);
+    Scheduler signing = thread(ThreadRole.CHECKPOINTS);
     this.witnesses =
-        new WitnessWatch(ports.witnesses(), settings.witnessesAtStart(), store, signing);
+        new RollbackDetector(ports.witnesses(), settings.witnessesAtStart(), store, signing);
     this.commit = newCommit(incarnation, listeners.batches());
     BatchOwner owner = new BatchOwner(node, incarnation, commit);
     this.stateMachine =
         new ClusterStateMachine(
             store, owner, settings.rules(), listeners.roles(), settings.capacity());
-    this.submissions = Submissions.ofCallers(commit, time, longest);
+    this.submitter = RequestSubmitter.ofCallers(commit, time, longest);
     this.materials = newMaterials();
     this.backups = newBackups();
+    Scheduler reader = thread(ThreadRole.READER);
+    Scheduler historian = thread(ThreadRole.HISTORIAN);
     this.audit =
         new AuditQueries(
-            store, thread(Job.READER), thread(Job.HISTORIAN), time, settings.scans().records());
+            store, reader, historian, time, settings.scans().records());
 
     this.commands =
-        new NodeCommands(Submissions.ofSelf(commit, time, longest), identity.node(), entropy);
-    this.roster = newRoster(listeners.removed());
+        new InternalCommands(RequestSubmitter.ofSelf(commit, time, longest), identity.node(), entropy);
+    this.members = newMembership(listeners.removed());
     this.clocks =
-        new MemberClocks(
-            roster::others, settings.maxClockOffset(), thread(Job.LEADER_FITNESS), time);
-    this.shares = new ShareEntry(vault, ports.shares(), thread(Job.UNSEALING));
+        new ClockSkewMonitor(
+            members::others, settings.maxClockOffset(), thread(ThreadRole.LEADER_FITNESS), time);
+    Scheduler unsealing = thread(ThreadRole.UNSEALING);
+    this.shares = new UnsealShareCollector(keyring, ports.shares(), unsealing);
     this.seals =
-        new SealOrders(
-            new SealOrders.Parts(
-                node, vault, thread(Job.UNSEALING), materials, stateMachine::seal, shares::opened));
+        new SealCoordinator(
+            new SealCoordinator.Dependencies(
+                node, keyring, unsealing, materials, stateMachine::seal, shares::opened));
     this.formation =
-        new ClusterFormation(
-            identity, vault, entropy, stateMachine::facts, commands, ports.earlier());
+        new ClusterBootstrap(
+            identity, keyring, entropy, stateMachine::facts, commands, ports.earlier());
     this.announcement =
-        new FeatureAnnouncement(
+        new FeatureLevelAnnouncer(
             () ->
                 new CommandBody.SupportFeatureLevel(
-                    node, settings.rules().featureLevel(), roster.names()),
-            thread(Job.FORMATION),
+                    node, settings.rules().featureLevel(), members.names()),
+            thread(ThreadRole.FORMATION),
             commands,
             stateMachine::features);
-    this.dueWork = newDueWork();
+    this.lifecycleScheduler = newLifecycleScheduler();
     this.erasure = newErasure();
     StateReader state = new StateReader(store);
-    this.notary =
-        new Notary(new Notary.Parts(signing, time, entropy, commands, materials, state, witnesses));
+    this.checkpointer =
+        new AuditCheckpointer(new AuditCheckpointer.Dependencies(signing, time, entropy, commands, materials, state, witnesses));
 
     Runnable applied =
         () -> {
-          seals.look();
+          seals.poll();
           listeners.applied().run();
         };
-    this.catchUp = new CatchUp(this::raft, thread(Job.CATCH_UP));
+    this.catchUp = new ReadBarrier(this::raft, thread(ThreadRole.CATCH_UP));
     Map<String, PeerChannel.Handler> handlers =
-        new PeerMethods(commit, clocks, erasure, roster, backups, shares, seals, formation, catchUp)
+        new PeerRoutes(commit, clocks, erasure, members, backups, shares, seals, formation, catchUp)
             .handlers(ports.threads(), this::raft);
     this.raft = ports.log().start(new NotifyingStateMachine(stateMachine, applied), handlers);
-    this.fitness = newFitness();
+    this.fitness = newLeaderMonitor();
   }
 
   /** Starts a replica. It serves when it has found, or become, a leader. */
@@ -194,16 +197,16 @@ public final class Replica implements AutoCloseable {
   }
 
   private void startParts() {
-    roster.start(raft);
+    members.start(raft);
     clocks.start(raft.channel());
     commit.start(raft.log(), raft.channel(), clocks);
-    seals.start(raft.channel(), roster::others);
-    shares.start(raft.channel(), roster::others);
-    formation.start(raft, thread(Job.FORMATION), announcement::start);
-    witnesses.start(commands, notary);
-    dueWork.start(raft.log());
+    seals.start(raft.channel(), members::others);
+    shares.start(raft.channel(), members::others);
+    formation.start(raft, thread(ThreadRole.FORMATION), announcement::start);
+    witnesses.start(commands, checkpointer);
+    lifecycleScheduler.start(raft.log());
     if (settings.signsRegularly()) {
-      notary.start(raft.log());
+      checkpointer.start(raft.log());
     }
     erasure.start(raft.log(), raft.channel());
     backups.start(raft.channel());
@@ -215,57 +218,57 @@ public final class Replica implements AutoCloseable {
   }
 
   /** The entry for all requests. Public-key cryptography runs on {@code calculators}. */
-  public Door door(Executor calculators, DataLimits limits) {
-    return new Door(api(), computations(calculators), retrieval(), ports.entropy(), limits);
+  public ApiGateway gateway(Executor calculators, PayloadLimits limits) {
+    return new ApiGateway(api(), computations(calculators), retrieval(), ports.entropy(), limits);
   }
 
   /** What the secrets and tokens of callers are checked with. */
-  public Logins.Parts logins() {
-    return new Logins.Parts(
+  public LoginVerifier.Dependencies logins() {
+    return new LoginVerifier.Dependencies(
         stateMachine::logins,
         () -> stateMachine.facts().logTime(),
-        new CredentialSecrets(materials, new StateReader(store)),
+        new CredentialSecretDeriver(materials, new StateReader(store)),
         catchUp::await);
   }
 
-  public Retrieval retrieval() {
-    return new Retrieval(submissions, materials);
+  public KeyRetriever retrieval() {
+    return new KeyRetriever(submitter, materials);
   }
 
   /** Behind the door: computes with keys. */
-  public Computations computations(Executor calculators) {
-    return new Computations(
-        new Uses(submissions, materials),
-        submissions,
-        new KeysInUse(materials, ports.entropy(), this::clusterId),
+  public CryptoDispatcher computations(Executor calculators) {
+    return new CryptoDispatcher(
+        new KeyUseSubmitter(submitter, materials),
+        submitter,
+        new KeyHandleProvider(materials, ports.entropy(), this::clusterId),
         calculators,
         () -> stateMachine.features().rules(),
         stateMachine::grants);
   }
 
   /** Behind the door: all other operations. */
-  public Api api() {
-    Images images = new Images(materials, new StateReader(store), imagePorts());
-    return new Api(
+  public OperationDispatcher api() {
+    EscrowCopyFactory images = new EscrowCopyFactory(materials, new StateReader(store), escrowPorts());
+    return new OperationDispatcher(
         new OperationBindings(
                 ports,
                 settings,
                 stateMachine,
                 materials,
                 images,
-                notary,
+                checkpointer,
                 audit,
                 clusterView(),
                 shares,
                 seals,
-                roster,
+                members,
                 backups)
             .router(),
-        submissions,
+        submitter,
         images,
         () -> stateMachine.features().rules(),
         origin -> stateMachine.grants().at(ports.time().now(), origin.source()),
-        thread(Job.ARCHIVE));
+        thread(ThreadRole.ARCHIVE));
   }
 
   ClusterView clusterView() {
@@ -273,8 +276,8 @@ public final class Replica implements AutoCloseable {
     return new ClusterView(raft.log(), store, StateDigest::ofReplica, news);
   }
 
-  Readiness readiness() {
-    return new Readiness(
+  ReadinessChecks readiness() {
+    return new ReadinessChecks(
         raft.log()::status,
         this::whyNotFormed,
         () -> materials.isSealed() ? whySealed() : "",
@@ -285,7 +288,7 @@ public final class Replica implements AutoCloseable {
 
   /** Why this node is no working member of a cluster yet; empty if it is one. */
   String whyNotFormed() {
-    return Stream.of(roster.problem(), formation.problem(), announcement.problem())
+    return Stream.of(members.problem(), formation.problem(), announcement.problem())
         .filter(problem -> !problem.isEmpty())
         .findFirst()
         .orElse("");
@@ -293,17 +296,17 @@ public final class Replica implements AutoCloseable {
 
   /** Why this node is sealed, if it is. */
   String whySealed() {
-    return vault.whyLacking(clusterId());
+    return keyring.whyLacking(clusterId());
   }
 
   /** The epochs whose secrets this node has. */
   List<Integer> secretEpochs() {
-    return vault.secrets().epochs();
+    return keyring.secrets().epochs();
   }
 
   /** Lets another member lead. If that fails, the log of this node says why. */
   CompletableFuture<Void> handOver() {
-    return raft.transferLeadership(null, TRANSFER_PATIENCE)
+    return raft.transferLeadership(null, TRANSFER_TIMEOUT)
         .exceptionally(
             failure -> {
               LOG.info("leadership was not transferred", failure);
@@ -315,18 +318,18 @@ public final class Replica implements AutoCloseable {
     return stateMachine;
   }
 
-  public Materials materials() {
+  public KeyMaterialService materials() {
     return materials;
   }
 
   /** For what this node asks for by itself. */
-  public NodeCommands commands() {
+  public InternalCommands commands() {
     return commands;
   }
 
   /** For what callers ask for. */
-  Submissions submissions() {
-    return submissions;
+  RequestSubmitter submissions() {
+    return submitter;
   }
 
   KeyValueStore store() {
@@ -337,15 +340,15 @@ public final class Replica implements AutoCloseable {
     return audit;
   }
 
-  Notary notary() {
-    return notary;
+  AuditCheckpointer checkpointer() {
+    return checkpointer;
   }
 
-  SealOrders seals() {
+  SealCoordinator seals() {
     return seals;
   }
 
-  MemberClocks clocks() {
+  ClockSkewMonitor clocks() {
     return clocks;
   }
 
@@ -362,11 +365,11 @@ public final class Replica implements AutoCloseable {
     fitness.stop();
     clocks.stop();
     witnesses.stop();
-    notary.stop();
-    dueWork.stop();
+    checkpointer.stop();
+    lifecycleScheduler.stop();
     announcement.stop();
     erasure.stop();
-    roster.stop();
+    members.stop();
     backups.stop();
     commit.stop();
   }
@@ -375,12 +378,12 @@ public final class Replica implements AutoCloseable {
   public void close() {
     stop();
     // These two hear from the log until it is closed.
-    EnumSet<Job> last = EnumSet.of(Job.GROUP_COMMIT, Job.RESPONDER);
+    EnumSet<ThreadRole> last = EnumSet.of(ThreadRole.GROUP_COMMIT, ThreadRole.RESPONDER);
     EnumSet.complementOf(last).forEach(ports.threads()::end);
     raft.close();
     last.forEach(ports.threads()::end);
     store.close();
-    vault.close();
+    keyring.close();
   }
 
   private GroupCommit newCommit(long incarnation, BatchObserver observer) {
@@ -388,40 +391,40 @@ public final class Replica implements AutoCloseable {
         settings.node(),
         incarnation,
         settings.batches(),
-        thread(Job.GROUP_COMMIT),
-        thread(Job.RESPONDER),
+        thread(ThreadRole.GROUP_COMMIT),
+        thread(ThreadRole.RESPONDER),
         ports.time(),
         witnesses.and(settings.admission().apply(() -> stateMachine.facts())),
         observer);
   }
 
-  private Materials newMaterials() {
-    return new Materials(
-        new MaterialWrapper(vault.secrets(), ports.entropy()),
-        vault.secrets(),
+  private KeyMaterialService newMaterials() {
+    return new KeyMaterialService(
+        new KeyMaterialWrapper(keyring.secrets(), ports.entropy()),
+        keyring.secrets(),
         this::clusterId,
         stateMachine::origin,
         stateMachine::erasure,
         ports.algorithms());
   }
 
-  private Backups newBackups() {
-    return new Backups(
-        new Backups.Parts(
+  private BackupSessions newBackups() {
+    return new BackupSessions(
+        new BackupSessions.Dependencies(
             settings.node(),
             settings.place().cluster(),
             store,
-            vault.secrets(),
+            keyring.secrets(),
             ports.sealer(),
             ports.entropy(),
-            thread(Job.BACKUP)));
+            thread(ThreadRole.BACKUP)));
   }
 
-  private Roster newRoster(Runnable removed) {
+  private MembershipServices newMembership(Runnable removed) {
     ReplicaSettings.Place place = settings.place();
-    return new Roster(
-        new MemberCoordinator.Parts(
-            thread(Job.MEMBERS),
+    return new MembershipServices(
+        new MembershipCoordinator.Dependencies(
+            thread(ThreadRole.MEMBERS),
             ports.time(),
             commands,
             stateMachine::membership,
@@ -429,23 +432,23 @@ public final class Replica implements AutoCloseable {
             materials::isSealed,
             place.scales(),
             witnesses),
-        new Arrival.Parts(
+        new ClusterJoin.Dependencies(
             place.self(),
             place.contact(),
             place.known(),
-            thread(Job.MEMBERS),
+            thread(ThreadRole.MEMBERS),
             commands,
             stateMachine::membership,
             stateMachine::features,
             removed));
   }
 
-  private DueWork newDueWork() {
+  private KeyLifecycleScheduler newLifecycleScheduler() {
     StateReader state = new StateReader(store);
-    PacedImages images =
-        new PacedImages(materials, state, imagePorts(), ports.time(), thread(Job.DUE_IMAGES));
-    return new DueWork(
-        new DueWork.Ports(thread(Job.DUE_WORK), ports.time(), images, witnesses.ownWork()),
+    ThrottledEscrow images =
+        new ThrottledEscrow(materials, state, escrowPorts(), ports.time(), thread(ThreadRole.DUE_IMAGES));
+    return new KeyLifecycleScheduler(
+        new KeyLifecycleScheduler.Ports(thread(ThreadRole.DUE_WORK), ports.time(), images, witnesses.ownWork()),
         commands,
         materials,
         state);
@@ -454,41 +457,41 @@ public final class Replica implements AutoCloseable {
   private ErasureCoordinator newErasure() {
     return new ErasureCoordinator(
         new ErasureCoordinator.Identity(
-            settings.place().self(), roster::members, settings.erasesDaily()),
-        new ErasureParts(
-            thread(Job.ERASURE),
+            settings.place().self(), members::members, settings.erasesDaily()),
+        new ErasureDependencies(
+            thread(ThreadRole.ERASURE),
             ports.time(),
             store,
-            vault,
+            keyring,
             materials,
             commands,
-            () -> raft.dropHistory(SNAPSHOT_PATIENCE),
+            () -> raft.dropHistory(SNAPSHOT_TIMEOUT),
             stateMachine::facts,
             stateMachine::erasure,
             commit::held,
             witnesses.ownWork()));
   }
 
-  private LeaderFitness newFitness() {
-    return new LeaderFitness(
-        thread(Job.LEADER_FITNESS),
+  private LeaderMonitor newLeaderMonitor() {
+    return new LeaderMonitor(
+        thread(ThreadRole.LEADER_FITNESS),
         List.of(
-            new LeaderFitness.Concern("clock", clocks::reasonNotToLead),
-            new LeaderFitness.Concern(
-                "self-test", () -> vault.lock().isUntilRestart() ? vault.whySealed() : null),
-            new LeaderFitness.Concern(
-                "progress", new StalledProgress(raft.log(), commit::hasWaiting))));
+            new Concern("clock", clocks::reasonNotToLead),
+            new Concern(
+                "self-test", () -> keyring.lock().isUntilRestart() ? keyring.whySealed() : null),
+            new Concern(
+                "progress", new LeaderStallDetector(raft.log(), commit::hasWaiting))));
   }
 
-  private Images.Ports imagePorts() {
-    return new Images.Ports(ports.sealer(), ports.entropy());
+  private EscrowCopyFactory.Ports escrowPorts() {
+    return new EscrowCopyFactory.Ports(ports.sealer(), ports.entropy());
   }
 
   private String clusterId() {
     return stateMachine.facts().clusterId();
   }
 
-  private Scheduler thread(Job job) {
-    return ports.threads().of(job);
+  private Scheduler thread(ThreadRole role) {
+    return ports.threads().of(role);
   }
 }

@@ -1,14 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorumkeep.node;
 
-import io.quorumkeep.node.runtime.time.Time;
+import io.quorumkeep.node.runtime.time.TimeSource;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.concurrent.atomic.AtomicLong;
 
 /** The machine's clocks, which a test can move. */
-final class AdjustableTime implements Time {
+final class AdjustableTime implements TimeSource {
   private volatile Duration ahead = Duration.ZERO;
 
   private final AtomicLong spentNanos = new AtomicLong();

@@ -8,7 +8,7 @@ import io.quorumkeep.node.api.ApiClient;
 import io.quorumkeep.node.domain.KeyName;
 import io.quorumkeep.node.domain.Origin;
 import io.quorumkeep.node.domain.RequestId;
-import io.quorumkeep.node.domain.batch.Outcome;
+import io.quorumkeep.node.domain.batch.CommandOutcome;
 import io.quorumkeep.node.domain.erasure.ErasureCertificate;
 import io.quorumkeep.node.domain.erasure.ErasureState;
 import io.quorumkeep.node.domain.key.KeyAlgorithm;
@@ -16,7 +16,7 @@ import io.quorumkeep.node.domain.key.KeyAttributes;
 import io.quorumkeep.node.domain.key.KeyCommand;
 import io.quorumkeep.node.domain.key.KeyUsages;
 import io.quorumkeep.node.domain.key.UsagePeriods;
-import io.quorumkeep.node.state.commit.Submissions;
+import io.quorumkeep.node.state.commit.RequestSubmitter;
 import io.quorumkeep.node.state.store.StateReader;
 import io.quorumkeep.raft.PeerId;
 import java.nio.file.Path;
@@ -33,7 +33,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Erasures that begin by themselves: nobody asks for anything but the destructions, long before.
  */
 class ErasureScheduleTest {
-  private static final Duration PATIENCE = Duration.ofSeconds(40);
+  private static final Duration TIMEOUT = Duration.ofSeconds(40);
   private static final Duration WEEK = Duration.ofDays(7);
   private static final Origin ADMIN = new Origin(LocalReplicas.ADMIN, "127.0.0.1:1");
 
@@ -45,7 +45,7 @@ class ErasureScheduleTest {
   void start() throws Exception {
     replicas = LocalReplicas.start(directory, /* erasesDaily= */ true);
     await()
-        .atMost(PATIENCE)
+        .atMost(TIMEOUT)
         .until(() -> replicas.all().stream().noneMatch(r -> r.materials().isSealed()));
   }
 
@@ -71,10 +71,10 @@ class ErasureScheduleTest {
     // A leader that did not begin one lately begins as soon as it may.
     moveLeadership();
     replicas.advance(Duration.ofHours(13));
-    await().atMost(PATIENCE).until(() -> erasure().destroyed().total() == 1);
+    await().atMost(TIMEOUT).until(() -> erasure().destroyed().total() == 1);
     await()
         .during(Duration.ofSeconds(1))
-        .atMost(PATIENCE)
+        .atMost(TIMEOUT)
         .until(() -> erasure().run() == null && erasure().certificates() == 1);
     replicas.advance(Duration.ofHours(12));
     awaitCertificates(2);
@@ -92,7 +92,7 @@ class ErasureScheduleTest {
 
     await()
         .during(Duration.ofSeconds(1))
-        .atMost(PATIENCE)
+        .atMost(TIMEOUT)
         .until(() -> erasure().run() == null && erasure().certificates() == 0);
   }
 
@@ -118,7 +118,7 @@ class ErasureScheduleTest {
     return key;
   }
 
-  private static void accepted(CompletableFuture<Outcome> answer) {
+  private static void accepted(CompletableFuture<CommandOutcome> answer) {
     assertThat(answer.join().rejection()).isNull();
   }
 
@@ -126,8 +126,8 @@ class ErasureScheduleTest {
     return LocalReplicas.client(replicas.get(0));
   }
 
-  private Submissions.Request request() {
-    return new Submissions.Request(ADMIN, new RequestId(7, ids.incrementAndGet()), 1, PATIENCE);
+  private RequestSubmitter.Request request() {
+    return new RequestSubmitter.Request(ADMIN, new RequestId(7, ids.incrementAndGet()), 1, TIMEOUT);
   }
 
   private void moveLeadership() {
@@ -136,9 +136,9 @@ class ErasureScheduleTest {
     replicas
         .get(leader)
         .raft()
-        .transferLeadership(new PeerId("node-" + (next + 1)), PATIENCE)
+        .transferLeadership(new PeerId("node-" + (next + 1)), TIMEOUT)
         .join();
-    await().atMost(PATIENCE).until(() -> replicas.get(next).raft().log().status().isLeader());
+    await().atMost(TIMEOUT).until(() -> replicas.get(next).raft().log().status().isLeader());
   }
 
   private int leader() {
@@ -155,7 +155,7 @@ class ErasureScheduleTest {
   }
 
   private void awaitCertificates(long count) {
-    await().atMost(PATIENCE).until(() -> erasure().certificates() == count);
+    await().atMost(TIMEOUT).until(() -> erasure().certificates() == count);
   }
 
   private ErasureCertificate newest() {

@@ -11,11 +11,11 @@ import io.quorumkeep.node.domain.KeyVersionName;
 import io.quorumkeep.node.domain.Origin;
 import io.quorumkeep.node.domain.Permission;
 import io.quorumkeep.node.domain.Principal;
-import io.quorumkeep.node.domain.Reason;
+import io.quorumkeep.node.domain.RejectionReason;
 import io.quorumkeep.node.domain.Rejection;
 import io.quorumkeep.node.domain.RequestId;
 import io.quorumkeep.node.domain.batch.CommandBody;
-import io.quorumkeep.node.domain.batch.Outcome;
+import io.quorumkeep.node.domain.batch.CommandOutcome;
 import io.quorumkeep.node.domain.batch.Settled;
 import io.quorumkeep.node.domain.erasure.Attestation;
 import io.quorumkeep.node.domain.erasure.EpochOffer;
@@ -32,14 +32,14 @@ import io.quorumkeep.node.domain.key.KeyAttributes;
 import io.quorumkeep.node.domain.key.KeyCommand;
 import io.quorumkeep.node.domain.key.KeyUsages;
 import io.quorumkeep.node.domain.key.UsagePeriods;
-import io.quorumkeep.node.domain.policy.Effect;
+import io.quorumkeep.node.domain.policy.GrantEffect;
 import io.quorumkeep.node.domain.policy.PolicyCommand;
 import io.quorumkeep.node.domain.policy.PrincipalPattern;
 import io.quorumkeep.node.domain.policy.ResourcePattern;
-import io.quorumkeep.node.keys.material.Retrieval;
-import io.quorumkeep.node.keys.material.UseResult;
-import io.quorumkeep.node.keys.seal.EpochVault;
-import io.quorumkeep.node.state.commit.Submissions;
+import io.quorumkeep.node.keys.material.KeyRetriever;
+import io.quorumkeep.node.keys.material.KeyUseResult;
+import io.quorumkeep.node.keys.seal.EpochKeyring;
+import io.quorumkeep.node.state.commit.RequestSubmitter;
 import io.quorumkeep.node.state.machine.EventReplay;
 import io.quorumkeep.node.state.machine.StateDigest;
 import io.quorumkeep.node.state.store.KeyValueStore;
@@ -63,7 +63,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Erasures on three replicas in this process, with their coordinators, logs and disks. */
 class ErasureTest {
-  private static final Duration PATIENCE = Duration.ofSeconds(40);
+  private static final Duration TIMEOUT = Duration.ofSeconds(40);
   private static final Origin ADMIN = new Origin(LocalReplicas.ADMIN, "127.0.0.1:1");
   private static final Origin APPROVER =
       new Origin(new Principal("spiffe://quorumkeep.test/approver"), "127.0.0.1:2");
@@ -77,7 +77,7 @@ class ErasureTest {
   void start() throws Exception {
     replicas = LocalReplicas.start(directory);
     await()
-        .atMost(PATIENCE)
+        .atMost(TIMEOUT)
         .until(() -> replicas.all().stream().noneMatch(r -> r.materials().isSealed()));
   }
 
@@ -100,7 +100,7 @@ class ErasureTest {
     awaitErased(1, 0, 1, 2);
     createAll(910, 920);
 
-    assertThat(second).extracting(Rejection::reason).isEqualTo(Reason.ERASURE_RUNNING);
+    assertThat(second).extracting(Rejection::reason).isEqualTo(RejectionReason.ERASURE_RUNNING);
     for (int node = 0; node < 3; node++) {
       Replica replica = replicas.get(node);
       ErasureState state = replica.stateMachine().erasure();
@@ -130,7 +130,7 @@ class ErasureTest {
 
     assertThat(start(0).rejection()).isNull();
     await()
-        .atMost(PATIENCE)
+        .atMost(TIMEOUT)
         .until(() -> phase(0) == ErasurePhase.PURGING && run(0).attestations().size() == 2);
     createAll(50, 60);
     replicas.restart(2);
@@ -149,10 +149,10 @@ class ErasureTest {
     int other = (leader + 1) % 3;
 
     assertThat(start(other).rejection()).isNull();
-    await().atMost(PATIENCE).until(() -> replicas.get(other).stateMachine().erasure().epoch() == 2);
+    await().atMost(TIMEOUT).until(() -> replicas.get(other).stateMachine().erasure().epoch() == 2);
     replicas.stop(leader);
     await()
-        .atMost(PATIENCE)
+        .atMost(TIMEOUT)
         .until(() -> phase(other) == ErasurePhase.PURGING && run(other).attestations().size() == 2);
     replicas.restart(leader);
     awaitErased(1, 0, 1, 2);
@@ -179,12 +179,12 @@ class ErasureTest {
     // It made the secret, and offered it, and nobody fetched it.
     String offered = secretOf(lost);
     await()
-        .atMost(PATIENCE)
+        .atMost(TIMEOUT)
         .until(() -> replicas.get(other).raft().log().status().leader() != null);
     startWithOffer(other, new EpochOffer(offered, MEMBERS.get(lost)));
 
     assertThat(run(other).holders()).isEmpty();
-    await().atMost(PATIENCE).until(() -> replicas.get(other).stateMachine().erasure().epoch() == 2);
+    await().atMost(TIMEOUT).until(() -> replicas.get(other).stateMachine().erasure().epoch() == 2);
     EpochOffer taken = Objects.requireNonNull(run(other).offer());
     assertThat(taken.member()).isNotEqualTo(MEMBERS.get(lost));
     assertThat(taken.fingerprint()).isNotEqualTo(offered);
@@ -200,9 +200,9 @@ class ErasureTest {
   }
 
   private String secretOf(int stopped) {
-    try (EpochVault vault = replicas.vaultOf(stopped)) {
-      vault.create(2);
-      return Objects.requireNonNull(vault.fingerprint(2));
+    try (EpochKeyring keyring = replicas.vaultOf(stopped)) {
+      keyring.create(2);
+      return Objects.requireNonNull(keyring.fingerprint(2));
     }
   }
 
@@ -218,12 +218,12 @@ class ErasureTest {
                   request(),
                   ApiRequests.logged(GetErasureRequest.getDefaultInstance(), Settled.NOTHING));
     }
-    CompletableFuture<Outcome> started =
+    CompletableFuture<CommandOutcome> started =
         replica
             .submissions()
             .submit(
                 request(), new CommandBody.Erase(new ErasureCommand.Start(MEMBERS, "test", false)));
-    CompletableFuture<Outcome> made =
+    CompletableFuture<CommandOutcome> made =
         replica
             .submissions()
             .submit(request(), new CommandBody.Erase(new ErasureCommand.OfferEpoch(2, offer, "")));
@@ -233,7 +233,7 @@ class ErasureTest {
 
   private void assertSameStateAndReplay() {
     await()
-        .atMost(PATIENCE)
+        .atMost(TIMEOUT)
         .untilAsserted(
             () ->
                 assertThat(replicas.all().stream().map(ErasureTest::digest).distinct()).hasSize(1));
@@ -249,14 +249,14 @@ class ErasureTest {
   private void awaitErased(long certificates, int... nodes) {
     for (int node : nodes) {
       await()
-          .atMost(PATIENCE)
+          .atMost(TIMEOUT)
           .until(() -> replicas.get(node).stateMachine().erasure().certificates() == certificates);
     }
   }
 
   private void awaitEpochs(int node, Integer... epochs) {
     await()
-        .atMost(PATIENCE)
+        .atMost(TIMEOUT)
         .untilAsserted(() -> assertThat(replicas.get(node).secretEpochs()).containsExactly(epochs));
   }
 
@@ -281,14 +281,14 @@ class ErasureTest {
     return run(node).phase();
   }
 
-  private Outcome start(int node) throws Exception {
+  private CommandOutcome start(int node) throws Exception {
     return LocalReplicas.client(replicas.get(node))
         .ask(request(), FinalizeDestructionRequest.newBuilder().setReason("test").build())
         .get();
   }
 
-  private Submissions.Request request() {
-    return new Submissions.Request(ADMIN, new RequestId(7, ids.incrementAndGet()), 1, PATIENCE);
+  private RequestSubmitter.Request request() {
+    return new RequestSubmitter.Request(ADMIN, new RequestId(7, ids.incrementAndGet()), 1, TIMEOUT);
   }
 
   private static KeyName key(int number) {
@@ -296,7 +296,7 @@ class ErasureTest {
   }
 
   private void createAll(int from, int to) {
-    List<CompletableFuture<Outcome>> answers = new ArrayList<>();
+    List<CompletableFuture<CommandOutcome>> answers = new ArrayList<>();
     for (int i = from; i < to; i++) {
       Replica replica = replicas.get(i % 2);
       ApiClient lifecycle = LocalReplicas.client(replica);
@@ -324,7 +324,7 @@ class ErasureTest {
           GuardedAction.ofKey(GuardedOperation.DESTROY_KEY, key(i), /* version= */ 0);
       govern(replica, ADMIN, new GovernanceCommand.CreateProposal(proposal, action, "over", null));
       govern(replica, APPROVER, new GovernanceCommand.ApproveProposal(proposal, "seen"));
-      Outcome outcome =
+      CommandOutcome outcome =
           lifecycle.change(request(), new KeyCommand.Destroy(key(i), 0, proposal, "over")).join();
       assertThat(outcome.rejection()).isNull();
     }
@@ -337,7 +337,7 @@ class ErasureTest {
             new PrincipalPattern(APPROVER.principal().uri()),
             ResourcePattern.EVERYTHING,
             List.of(Permission.APPROVE_PROPOSAL),
-            Effect.ALLOW);
+            GrantEffect.ALLOW);
     accept(replica, ADMIN, ApiRequests.of(grant));
   }
 
@@ -346,24 +346,24 @@ class ErasureTest {
   }
 
   private void accept(Replica replica, Origin who, CommandBody body) {
-    Submissions.Request request =
-        new Submissions.Request(who, new RequestId(8, ids.incrementAndGet()), 1, PATIENCE);
+    RequestSubmitter.Request request =
+        new RequestSubmitter.Request(who, new RequestId(8, ids.incrementAndGet()), 1, TIMEOUT);
     assertThat(replica.submissions().submit(request, body).join().rejection()).isNull();
   }
 
   private String retrieve(int node, int number) {
     Replica replica = replicas.get(node);
     CompletableFuture<String> answer = new CompletableFuture<>();
-    new Retrieval(replica.submissions(), replica.materials())
+    new KeyRetriever(replica.submissions(), replica.materials())
         .retrieve(
             ADMIN,
             List.of(
-                new Retrieval.Item(
+                new KeyRetriever.Item(
                     new KeyVersionName(key(number), 0), new RequestId(8, ids.incrementAndGet()))),
-            PATIENCE,
+            TIMEOUT,
             (results, material) ->
                 answer.complete(
-                    results.get(0) instanceof UseResult.Allowed
+                    results.get(0) instanceof KeyUseResult.Allowed
                         ? HexFormat.of().formatHex(material.at(0))
                         : results.get(0).toString()));
     return answer.join();

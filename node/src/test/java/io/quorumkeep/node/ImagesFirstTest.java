@@ -8,7 +8,7 @@ import io.quorumkeep.node.api.ApiClient;
 import io.quorumkeep.node.domain.KeyName;
 import io.quorumkeep.node.domain.Origin;
 import io.quorumkeep.node.domain.RequestId;
-import io.quorumkeep.node.domain.batch.Outcome;
+import io.quorumkeep.node.domain.batch.CommandOutcome;
 import io.quorumkeep.node.domain.key.KeyAlgorithm;
 import io.quorumkeep.node.domain.key.KeyAttributes;
 import io.quorumkeep.node.domain.key.KeyCommand;
@@ -18,7 +18,7 @@ import io.quorumkeep.node.domain.key.UsageBudget;
 import io.quorumkeep.node.domain.key.UsagePeriods;
 import io.quorumkeep.node.state.commit.RequestFailedException;
 import io.quorumkeep.node.state.commit.RequestFailure;
-import io.quorumkeep.node.state.commit.Submissions;
+import io.quorumkeep.node.state.commit.RequestSubmitter;
 import io.quorumkeep.node.state.store.StateReader;
 import java.time.Duration;
 import java.util.List;
@@ -53,7 +53,7 @@ class ImagesFirstTest {
     }
   }
 
-  private static boolean isDone(CompletableFuture<Outcome> answer) {
+  private static boolean isDone(CompletableFuture<CommandOutcome> answer) {
     if (answer.handle((outcome, failure) -> failure == null).join()) {
       assertThat(answer.join().rejection()).isNull();
       return true;
@@ -90,8 +90,8 @@ class ImagesFirstTest {
     }
   }
 
-  private Submissions.Request request() {
-    return new Submissions.Request(
+  private RequestSubmitter.Request request() {
+    return new RequestSubmitter.Request(
         new Origin(SingleNode.ADMIN, "127.0.0.1:1"),
         new RequestId(9, ++ids),
         1,

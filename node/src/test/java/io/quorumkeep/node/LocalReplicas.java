@@ -2,9 +2,9 @@
 package io.quorumkeep.node;
 
 import io.quorumkeep.node.api.ApiClient;
-import io.quorumkeep.node.audit.witness.RemoteWitness;
-import io.quorumkeep.node.cluster.formation.ClusterFormation;
-import io.quorumkeep.node.cluster.formation.EarlierClusters;
+import io.quorumkeep.node.audit.witness.WitnessClient;
+import io.quorumkeep.node.cluster.formation.ClusterBootstrap;
+import io.quorumkeep.node.cluster.formation.PreviousClusterSources;
 import io.quorumkeep.node.crypto.Argon2Cost;
 import io.quorumkeep.node.crypto.SystemEntropy;
 import io.quorumkeep.node.crypto.algorithm.AlgorithmSelfTest;
@@ -17,7 +17,7 @@ import io.quorumkeep.node.crypto.bc.RecoveryFixture;
 import io.quorumkeep.node.crypto.bc.TestSealer;
 import io.quorumkeep.node.domain.Principal;
 import io.quorumkeep.node.domain.member.Contact;
-import io.quorumkeep.node.keys.seal.EpochVault;
+import io.quorumkeep.node.keys.seal.EpochKeyring;
 import io.quorumkeep.node.keys.seal.PassphraseSeal;
 import io.quorumkeep.node.keys.seal.SwitchedSeal;
 import io.quorumkeep.node.runtime.time.SystemThreads;
@@ -25,7 +25,7 @@ import io.quorumkeep.node.server.setup.ReplicaPorts;
 import io.quorumkeep.node.server.setup.ReplicaSettings;
 import io.quorumkeep.node.state.commit.BatchObserver;
 import io.quorumkeep.node.state.commit.BatchSettings;
-import io.quorumkeep.node.state.commit.OutboxBound;
+import io.quorumkeep.node.state.commit.AuditBacklogLimit;
 import io.quorumkeep.node.state.machine.ClusterStateMachine;
 import io.quorumkeep.node.state.query.history.ScanLimits;
 import io.quorumkeep.node.state.store.rocksdb.RocksKeyValueStore;
@@ -61,7 +61,7 @@ final class LocalReplicas implements AutoCloseable {
 
   private final Path directory;
   private final boolean erasesDaily;
-  private final List<RemoteWitness> witnesses;
+  private final List<WitnessClient> witnesses;
   private final AdjustableTime time = new AdjustableTime();
   private final List<Peer> peers = new ArrayList<>();
   private final List<Replica> replicas = new ArrayList<>();
@@ -71,7 +71,7 @@ final class LocalReplicas implements AutoCloseable {
   private final AtomicBoolean rootInReach = new AtomicBoolean(true);
   private List<Scheme> algorithms = List.of();
 
-  private LocalReplicas(Path directory, boolean erasesDaily, List<RemoteWitness> witnesses) {
+  private LocalReplicas(Path directory, boolean erasesDaily, List<WitnessClient> witnesses) {
     this.witnesses = witnesses;
     this.directory = directory;
     this.erasesDaily = erasesDaily;
@@ -87,7 +87,7 @@ final class LocalReplicas implements AutoCloseable {
   }
 
   /** Starts replicas that sign checkpoints by themselves, and offer them to a witness. */
-  static LocalReplicas start(Path directory, RemoteWitness witness) throws IOException {
+  static LocalReplicas start(Path directory, WitnessClient witness) throws IOException {
     return start(new LocalReplicas(directory, /* erasesDaily= */ false, List.of(witness)));
   }
 
@@ -140,7 +140,7 @@ final class LocalReplicas implements AutoCloseable {
   }
 
   /** The epoch secrets of a replica that is stopped; the caller closes them. */
-  EpochVault vaultOf(int index) {
+  EpochKeyring vaultOf(int index) {
     return vault(directoryOf(index));
   }
 
@@ -157,7 +157,7 @@ final class LocalReplicas implements AutoCloseable {
     DevelopmentPki pki =
         new DevelopmentPki(Clock.systemUTC(), Duration.ofDays(2), Duration.ofDays(1));
     PkiWriter writer = new PkiWriter(directory.resolve("pki"), pki);
-    writer.createAuthorities(TRUST_DOMAIN);
+    writer.createCas(TRUST_DOMAIN);
     for (int i = 1; i <= SIZE; i++) {
       writer.addNode("node-" + i);
     }
@@ -171,9 +171,9 @@ final class LocalReplicas implements AutoCloseable {
     Path data = Files.createDirectories(directory.resolve(name));
     Path pki = directory.resolve("pki");
     SystemEntropy entropy = new SystemEntropy();
-    EpochVault vault = vault(data);
+    EpochKeyring keyring = vault(data);
     AlgorithmSelfTest selfTest =
-        new AlgorithmSelfTest(algorithms, entropy, vault::lockUntilRestart);
+        new AlgorithmSelfTest(algorithms, entropy, keyring::lockUntilRestart);
     selfTests.add(BackgroundSelfTest.start(selfTest));
     PeerTls tls =
         new PeerTls(
@@ -191,12 +191,12 @@ final class LocalReplicas implements AutoCloseable {
         new ReplicaPorts(
             (machine, handlers) -> RatisNode.start(raft, machine, handlers, HaltPolicy.process()),
             RocksKeyValueStore.open(data.resolve("store"), RocksTuning.DEFAULT),
-            vault,
+            keyring,
             null,
             selfTest::passes,
             sealer,
             witnesses,
-            EarlierClusters.NONE,
+            PreviousClusterSources.NONE,
             new SystemThreads(),
             time,
             entropy),
@@ -204,7 +204,7 @@ final class LocalReplicas implements AutoCloseable {
             new ReplicaSettings.Place(
                 TRUST_DOMAIN + "/test",
                 self.id(),
-                new ClusterFormation.Identity(
+                new ClusterBootstrap.Identity(
                     new Principal("spiffe://" + TRUST_DOMAIN + "/node/" + name), ADMIN, others),
                 new Contact(name, self.peerAddress(), self.clientAddress()),
                 peers,
@@ -212,7 +212,7 @@ final class LocalReplicas implements AutoCloseable {
             ReplicaSettings.rulesOfThisBuild(),
             new ClusterStateMachine.Capacity(20_000, 64 << 20),
             new BatchSettings(1024, 2 << 20, 2, 16_384, Duration.ofSeconds(10)),
-            facts -> new OutboxBound(facts, Long.MAX_VALUE),
+            facts -> new AuditBacklogLimit(facts, Long.MAX_VALUE),
             ScanLimits.DEFAULT,
             erasesDaily,
             /* signsRegularly= */ !witnesses.isEmpty(),
@@ -221,12 +221,12 @@ final class LocalReplicas implements AutoCloseable {
         new Replica.Listeners(BatchObserver.NONE, (role, term) -> {}, () -> {}, () -> {}));
   }
 
-  private EpochVault vault(Path data) {
+  private EpochKeyring vault(Path data) {
     SystemEntropy entropy = new SystemEntropy();
     PassphraseSeal seal =
         PassphraseSeal.open(
             directory.resolve("passphrase"), new Argon2Kdf(), entropy, new Argon2Cost(8192, 1, 1));
-    return EpochVault.open(data.resolve("epoch"), new SwitchedSeal(seal, rootInReach), entropy);
+    return EpochKeyring.open(data.resolve("epoch"), new SwitchedSeal(seal, rootInReach), entropy);
   }
 
   @Override

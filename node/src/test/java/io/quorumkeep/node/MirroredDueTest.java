@@ -19,8 +19,8 @@ import io.quorumkeep.node.domain.key.KeyUsages;
 import io.quorumkeep.node.domain.key.KeyVersion;
 import io.quorumkeep.node.domain.key.StoredImage;
 import io.quorumkeep.node.domain.key.UsagePeriods;
-import io.quorumkeep.node.state.codec.Stored;
-import io.quorumkeep.node.state.commit.Submissions;
+import io.quorumkeep.node.state.codec.StorageCodec;
+import io.quorumkeep.node.state.commit.RequestSubmitter;
 import io.quorumkeep.node.state.machine.StateDigest;
 import io.quorumkeep.node.state.store.KeyValueStore;
 import io.quorumkeep.node.state.store.RowKeys;
@@ -39,7 +39,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Versions of mirrored keys get their image when their time is over, from whoever leads. */
 class MirroredDueTest {
-  private static final Duration PATIENCE = Duration.ofSeconds(40);
+  private static final Duration TIMEOUT = Duration.ofSeconds(40);
   private static final Duration DAY = Duration.ofDays(1);
   private static final KeyName CARD = new KeyName("pay", "card");
   private static final KeyName OTHER = new KeyName("pay", "other");
@@ -52,19 +52,19 @@ class MirroredDueTest {
     try (LocalReplicas replicas = LocalReplicas.start(directory)) {
       replicas.recipients(SingleNode.RECOVERY);
       await()
-          .atMost(PATIENCE)
+          .atMost(TIMEOUT)
           .until(() -> replicas.all().stream().noneMatch(r -> r.materials().isSealed()));
       ApiClient lifecycle = LocalReplicas.client(replicas.get(0));
       create(lifecycle, LocalReplicas.ADMIN.uri(), CARD, Duration.ofSeconds(1), true);
 
       for (Replica replica : replicas.all()) {
         await()
-            .atMost(PATIENCE)
+            .atMost(TIMEOUT)
             .until(() -> stateOf(replica.store(), CARD) == KeyState.DEACTIVATED);
         assertImageOpens(replica.store(), CARD);
       }
       await()
-          .atMost(PATIENCE)
+          .atMost(TIMEOUT)
           .until(
               () -> replicas.all().stream().map(MirroredDueTest::digest).distinct().count() == 1);
     }
@@ -79,7 +79,7 @@ class MirroredDueTest {
       create(node, OTHER, false);
       node.advance(DAY.multipliedBy(2));
 
-      await().atMost(PATIENCE).until(() -> stateOf(node.store(), OTHER) == KeyState.DEACTIVATED);
+      await().atMost(TIMEOUT).until(() -> stateOf(node.store(), OTHER) == KeyState.DEACTIVATED);
       assertThat(stateOf(node.store(), CARD)).isEqualTo(KeyState.ACTIVE);
       node.recipients(SingleNode.RECOVERY);
       var archived =
@@ -88,7 +88,7 @@ class MirroredDueTest {
               .join();
       assertThat(archived.rejection()).isNull();
 
-      await().atMost(PATIENCE).until(() -> stateOf(node.store(), CARD) == KeyState.DEACTIVATED);
+      await().atMost(TIMEOUT).until(() -> stateOf(node.store(), CARD) == KeyState.DEACTIVATED);
       assertImageOpens(node.store(), CARD);
     }
   }
@@ -100,7 +100,7 @@ class MirroredDueTest {
       create(node, CARD, true);
       create(node, OTHER, false);
       node.advance(DAY.multipliedBy(2));
-      await().atMost(PATIENCE).until(() -> stateOf(node.store(), OTHER) == KeyState.DEACTIVATED);
+      await().atMost(TIMEOUT).until(() -> stateOf(node.store(), OTHER) == KeyState.DEACTIVATED);
 
       KeyEdit edit = new KeyEdit(null, null, null, null, null, null, false, null, null);
       var edited =
@@ -109,7 +109,7 @@ class MirroredDueTest {
               .join();
 
       assertThat(edited.rejection()).isNull();
-      await().atMost(PATIENCE).until(() -> stateOf(node.store(), CARD) == KeyState.DEACTIVATED);
+      await().atMost(TIMEOUT).until(() -> stateOf(node.store(), CARD) == KeyState.DEACTIVATED);
       assertThat(image(node.store(), CARD)).isNull();
     }
   }
@@ -122,7 +122,7 @@ class MirroredDueTest {
       create(node, OTHER, true);
       node.advance(DAY.multipliedBy(2));
 
-      await().atMost(PATIENCE).until(() -> stateOf(node.store(), OTHER) == KeyState.DEACTIVATED);
+      await().atMost(TIMEOUT).until(() -> stateOf(node.store(), OTHER) == KeyState.DEACTIVATED);
       assertImageOpens(node.store(), OTHER);
       assertThat(stateOf(node.store(), CARD)).isEqualTo(KeyState.ACTIVE);
       assertThat(image(node.store(), CARD)).isNull();
@@ -139,7 +139,7 @@ class MirroredDueTest {
 
       await()
           .during(Duration.ofMillis(1_500))
-          .atMost(PATIENCE)
+          .atMost(TIMEOUT)
           .until(() -> stateOf(node.store(), CARD) == KeyState.ACTIVE);
       assertThat(node.auditSequence()).isEqualTo(before);
     }
@@ -173,12 +173,12 @@ class MirroredDueTest {
     assertThat(outcome.rejection()).isNull();
   }
 
-  private Submissions.Request request(String principal) {
-    return new Submissions.Request(
+  private RequestSubmitter.Request request(String principal) {
+    return new RequestSubmitter.Request(
         new Origin(new Principal(principal), "127.0.0.1:1"),
         new RequestId(9, ids.incrementAndGet()),
         1,
-        PATIENCE);
+        TIMEOUT);
   }
 
   private static KeyVersion version(KeyValueStore store, KeyName name) {
@@ -192,7 +192,7 @@ class MirroredDueTest {
 
   private static @Nullable StoredImage image(KeyValueStore store, KeyName name) {
     byte[] row = store.get(Table.IMAGES, RowKeys.version(name, 1));
-    return row == null ? null : Stored.IMAGE.decode(row);
+    return row == null ? null : StorageCodec.IMAGE.decode(row);
   }
 
   /**

@@ -9,14 +9,14 @@ import io.quorumkeep.node.domain.KeyName;
 import io.quorumkeep.node.domain.KeyVersionName;
 import io.quorumkeep.node.domain.Origin;
 import io.quorumkeep.node.domain.RequestId;
-import io.quorumkeep.node.domain.batch.Outcome;
+import io.quorumkeep.node.domain.batch.CommandOutcome;
 import io.quorumkeep.node.domain.key.KeyAlgorithm;
 import io.quorumkeep.node.domain.key.KeyAttributes;
 import io.quorumkeep.node.domain.key.KeyUsages;
 import io.quorumkeep.node.domain.key.UsagePeriods;
-import io.quorumkeep.node.keys.material.Retrieval;
-import io.quorumkeep.node.keys.material.UseResult;
-import io.quorumkeep.node.state.commit.Submissions;
+import io.quorumkeep.node.keys.material.KeyRetriever;
+import io.quorumkeep.node.keys.material.KeyUseResult;
+import io.quorumkeep.node.state.commit.RequestSubmitter;
 import io.quorumkeep.node.state.machine.StateDigest;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -27,7 +27,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class ReplicaTest {
-  private static final Duration PATIENCE = Duration.ofSeconds(20);
+  private static final Duration TIMEOUT = Duration.ofSeconds(20);
   private static final Origin ADMIN = new Origin(LocalReplicas.ADMIN, "127.0.0.1:1");
 
   @Test
@@ -35,11 +35,11 @@ class ReplicaTest {
       throws Exception {
     try (LocalReplicas replicas = LocalReplicas.start(directory)) {
       await()
-          .atMost(PATIENCE)
+          .atMost(TIMEOUT)
           .until(() -> replicas.all().stream().noneMatch(r -> r.materials().isSealed()));
       KeyName name = new KeyName("pay", "card");
 
-      Outcome created = create(replicas.get(0), name);
+      CommandOutcome created = create(replicas.get(0), name);
       List<String> material =
           replicas.all().stream().map(replica -> retrieve(replica, name, 1)).toList();
 
@@ -48,7 +48,7 @@ class ReplicaTest {
       assertThat(material.get(0)).hasSize(64);
       assertThat(material).allMatch(material.get(0)::equals);
       await()
-          .atMost(PATIENCE)
+          .atMost(TIMEOUT)
           .untilAsserted(
               () ->
                   assertThat(replicas.all().stream().map(ReplicaTest::digest).distinct())
@@ -61,11 +61,11 @@ class ReplicaTest {
     return HexFormat.of().formatHex(StateDigest.ofReplica(replica.store()));
   }
 
-  private static Outcome create(Replica replica, KeyName name) throws Exception {
+  private static CommandOutcome create(Replica replica, KeyName name) throws Exception {
     ApiClient lifecycle = LocalReplicas.client(replica);
     return lifecycle
         .create(
-            new Submissions.Request(ADMIN, new RequestId(7, 7), 1, PATIENCE),
+            new RequestSubmitter.Request(ADMIN, new RequestId(7, 7), 1, TIMEOUT),
             new ApiClient.NewKey(
                 name,
                 KeyAlgorithm.AES_256,
@@ -77,16 +77,16 @@ class ReplicaTest {
   }
 
   private static String retrieve(Replica replica, KeyName name, long id) {
-    Retrieval retrieval = new Retrieval(replica.submissions(), replica.materials());
+    KeyRetriever retrieval = new KeyRetriever(replica.submissions(), replica.materials());
     CompletableFuture<String> answer = new CompletableFuture<>();
     RequestId requestId = new RequestId(id, System.identityHashCode(replica));
     retrieval.retrieve(
         ADMIN,
-        List.of(new Retrieval.Item(new KeyVersionName(name, 0), requestId)),
-        PATIENCE,
+        List.of(new KeyRetriever.Item(new KeyVersionName(name, 0), requestId)),
+        TIMEOUT,
         (results, material) ->
             answer.complete(
-                results.get(0) instanceof UseResult.Allowed
+                results.get(0) instanceof KeyUseResult.Allowed
                     ? HexFormat.of().formatHex(material.at(0))
                     : results.get(0).toString()));
     return answer.join();

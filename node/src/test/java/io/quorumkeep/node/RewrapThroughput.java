@@ -5,14 +5,14 @@ import io.quorumkeep.node.api.ApiClient;
 import io.quorumkeep.node.domain.KeyName;
 import io.quorumkeep.node.domain.Origin;
 import io.quorumkeep.node.domain.RequestId;
-import io.quorumkeep.node.domain.batch.Outcome;
+import io.quorumkeep.node.domain.batch.CommandOutcome;
 import io.quorumkeep.node.domain.erasure.ErasurePhase;
 import io.quorumkeep.node.domain.erasure.ErasureRun;
 import io.quorumkeep.node.domain.key.KeyAlgorithm;
 import io.quorumkeep.node.domain.key.KeyAttributes;
 import io.quorumkeep.node.domain.key.KeyUsages;
 import io.quorumkeep.node.domain.key.UsagePeriods;
-import io.quorumkeep.node.state.commit.Submissions;
+import io.quorumkeep.node.state.commit.RequestSubmitter;
 import io.quorumkeep.v1.FinalizeDestructionRequest;
 import java.nio.file.Files;
 import java.time.Duration;
@@ -26,7 +26,7 @@ import java.util.function.BooleanSupplier;
 /** Not a test: measures how fast three replicas in this process move keys to the next epoch. */
 final class RewrapThroughput {
   private static final Origin ADMIN = new Origin(LocalReplicas.ADMIN, "127.0.0.1:1");
-  private static final Duration PATIENCE = Duration.ofSeconds(30);
+  private static final Duration TIMEOUT = Duration.ofSeconds(30);
   private static final int AT_ONCE = 4_000;
   private static final double NANOS = 1e9;
   private static final long POLL_NANOS = 5_000_000;
@@ -73,7 +73,7 @@ final class RewrapThroughput {
 
   private static void create(Replica replica, int from, int to) {
     ApiClient lifecycle = LocalReplicas.client(replica);
-    List<CompletableFuture<Outcome>> answers = new ArrayList<>();
+    List<CompletableFuture<CommandOutcome>> answers = new ArrayList<>();
     for (int number = from; number < to; number++) {
       answers.add(
           lifecycle.create(
@@ -89,8 +89,8 @@ final class RewrapThroughput {
     answers.forEach(CompletableFuture::join);
   }
 
-  private static Submissions.Request request(long id) {
-    return new Submissions.Request(ADMIN, new RequestId(5, id), 1, PATIENCE);
+  private static RequestSubmitter.Request request(long id) {
+    return new RequestSubmitter.Request(ADMIN, new RequestId(5, id), 1, TIMEOUT);
   }
 
   /** Of this process, so that what others do beside it does not count. */

@@ -8,10 +8,10 @@ import static org.awaitility.Awaitility.await;
 import com.google.protobuf.Message;
 import io.quorumkeep.audit.Checkpoint;
 import io.quorumkeep.audit.SignedNote;
-import io.quorumkeep.node.StandInWitness.Maker;
-import io.quorumkeep.node.api.Api;
+import io.quorumkeep.node.FakeWitnessServer.Maker;
+import io.quorumkeep.node.api.OperationDispatcher;
 import io.quorumkeep.node.api.ApiClient;
-import io.quorumkeep.node.audit.checkpoint.WitnessWatch;
+import io.quorumkeep.node.audit.checkpoint.RollbackDetector;
 import io.quorumkeep.node.domain.KeyName;
 import io.quorumkeep.node.domain.Origin;
 import io.quorumkeep.node.domain.RequestId;
@@ -21,7 +21,7 @@ import io.quorumkeep.node.domain.key.KeyUsages;
 import io.quorumkeep.node.domain.key.UsagePeriods;
 import io.quorumkeep.node.runtime.time.ThreadScheduler;
 import io.quorumkeep.node.state.commit.RequestFailure;
-import io.quorumkeep.node.state.store.Rows;
+import io.quorumkeep.node.state.store.RowReader;
 import io.quorumkeep.node.state.store.StateReader;
 import io.quorumkeep.v1.GetCheckpointRequest;
 import io.quorumkeep.v1.GetCheckpointResponse;
@@ -44,7 +44,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 /** What a node concludes from each answer of a witness, over HTTP. */
 class RollbackTest {
   private static final Instant NOW = Instant.parse("2030-01-01T00:00:00Z");
-  private static final Duration PATIENCE = Duration.ofSeconds(60);
+  private static final Duration TIMEOUT = Duration.ofSeconds(60);
   private static final String SERVES = "";
   private static final String WAITS = "this node is waiting for its witnesses";
   private static final String SET_BACK = "the cluster was rolled back";
@@ -61,18 +61,18 @@ class RollbackTest {
 
   @Test
   void givenRollback_whenTheWitnessGivesNoClearAnswer_thenNobodyIsServed() {
-    StandInWitness witness = open(new StandInWitness(Maker.QUORUMKEEP));
+    FakeWitnessServer witness = open(new FakeWitnessServer(Maker.QUORUMKEEP));
     witness.trust(note -> false);
     SingleNode node = serving(witness);
     fresh(node);
-    Rows neverCosigned = disk(node);
+    RowReader neverCosigned = disk(node);
     witness.trust(note -> true);
     fresh(node);
-    Rows cosigned = disk(node);
+    RowReader cosigned = disk(node);
     fresh(node);
 
     witness.failGets(404);
-    for (int status : List.of(400, 403, 404, 429, 500, 503, 200, StandInWitness.NO_ANSWER)) {
+    for (int status : List.of(400, 403, 404, 429, 500, 503, 200, FakeWitnessServer.NO_ANSWER)) {
       witness.failPosts(status);
       assertThat(restart(node, cosigned, witness)).as("%d", status).startsWith(WAITS);
       assertThat(restart(node, neverCosigned, witness)).as("%d", status).startsWith(WAITS);
@@ -81,10 +81,10 @@ class RollbackTest {
 
   @Test
   void givenRollback_whenACacheAnswersGet_thenTheAnswerToTheOfferDecides() {
-    StandInWitness witness = open(new StandInWitness(Maker.QUORUMKEEP));
+    FakeWitnessServer witness = open(new FakeWitnessServer(Maker.QUORUMKEEP));
     SingleNode node = serving(witness);
     fresh(node);
-    Rows yesterday = disk(node);
+    RowReader yesterday = disk(node);
     witness.cacheGets();
     long sequence = Checkpoint.parse(fresh(node).text()).sequence();
 
@@ -99,10 +99,10 @@ class RollbackTest {
   @ParameterizedTest
   @EnumSource(names = {"QUORUMKEEP", "OMNIWITNESS", "LITEWITNESS"})
   void givenWitnessOfAnyMaker_whenANodeRestarts_thenItServesUnlessRolledBack(Maker maker) {
-    StandInWitness witness = open(new StandInWitness(maker));
+    FakeWitnessServer witness = open(new FakeWitnessServer(maker));
     SingleNode node = serving(witness);
     fresh(node);
-    Rows yesterday = disk(node);
+    RowReader yesterday = disk(node);
     SignedNote note = fresh(node);
 
     assertThat(note.signatures().stream().anyMatch(witness.key()::isNamedBy))
@@ -120,8 +120,8 @@ class RollbackTest {
 
   @ParameterizedTest
   @EnumSource(names = {"QUORUMKEEP", "OMNIWITNESS", "LITEWITNESS"})
-  void givenTrailThatWentOnWithOtherRecords_whenCompared_thenItCountsAsSetBack(Maker maker) {
-    StandInWitness witness = open(new StandInWitness(maker));
+  void givenTrailThatWentOnWithOtherRecords_whenCompared_thenItCountsAsRolledBack(Maker maker) {
+    FakeWitnessServer witness = open(new FakeWitnessServer(maker));
     SignedNote signed = fresh(serving(witness));
     SingleNode forked = open(SingleNode.start());
     while (forked.auditSequence() < Checkpoint.parse(signed.text()).sequence()) {
@@ -135,7 +135,7 @@ class RollbackTest {
 
   @Test
   void givenForkBeyondItsLastCheckpoint_whenTheWitnessTellsOnlyASize_thenANewOneShowsIt() {
-    StandInWitness witness = open(new StandInWitness(Maker.OMNIWITNESS));
+    FakeWitnessServer witness = open(new FakeWitnessServer(Maker.OMNIWITNESS));
     SingleNode original = serving(witness);
     fresh(original);
     SingleNode forked = open(SingleNode.start());
@@ -150,7 +150,7 @@ class RollbackTest {
   @ParameterizedTest
   @EnumSource(names = {"OMNIWITNESS", "LITEWITNESS"})
   void givenWitnessThatLacksTheKey_whenFirstConfigured_thenTheNodeWaitsAndShowsTheKey(Maker maker) {
-    StandInWitness witness = open(new StandInWitness(maker));
+    FakeWitnessServer witness = open(new FakeWitnessServer(maker));
     witness.trust(note -> false);
     SingleNode node = open(SingleNode.standingAt(NOW, witness.client()));
 
@@ -166,7 +166,7 @@ class RollbackTest {
 
   @Test
   void givenSunlight_whenFirstConfigured_thenTheNodeSaysWhyItCannotBeUsed() {
-    StandInWitness witness = open(new StandInWitness(Maker.SUNLIGHT));
+    FakeWitnessServer witness = open(new FakeWitnessServer(Maker.SUNLIGHT));
     SingleNode node = open(SingleNode.standingAt(NOW, witness.client()));
 
     soon().until(node.witnesses()::problem, text -> text.contains("extension lines"));
@@ -176,7 +176,7 @@ class RollbackTest {
 
   @Test
   void givenWitnessThatLostWhatItCosigned_whenAsked_thenItIsNotHeard() {
-    StandInWitness witness = open(new StandInWitness(Maker.QUORUMKEEP));
+    FakeWitnessServer witness = open(new FakeWitnessServer(Maker.QUORUMKEEP));
     SingleNode node = serving(witness);
     fresh(node);
     SignedNote earlier = witness.held();
@@ -192,7 +192,7 @@ class RollbackTest {
 
   @Test
   void givenRotatedKeyThatTheWitnessLacks_whenANodeRestarts_thenItServes() {
-    StandInWitness witness = open(new StandInWitness(Maker.QUORUMKEEP));
+    FakeWitnessServer witness = open(new FakeWitnessServer(Maker.QUORUMKEEP));
     SingleNode node = serving(witness);
     int known = fresh(node).signatures().get(0).keyId();
     witness.trust(note -> note.signatures().get(0).keyId() == known);
@@ -207,11 +207,11 @@ class RollbackTest {
   @ParameterizedTest
   @EnumSource(names = {"QUORUMKEEP", "OMNIWITNESS"})
   void givenAnswerThatAnotherKeySigned_whenCompared_thenItCountsForNothing(Maker maker) {
-    StandInWitness witness = open(new StandInWitness(maker));
+    FakeWitnessServer witness = open(new FakeWitnessServer(maker));
     SingleNode node = serving(witness);
     fresh(node);
 
-    witness.configure(new MemoryWitness().key());
+    witness.configure(new InMemoryWitness().key());
 
     assertThat(restart(node, node.store(), witness))
         .contains(WAITS, "not signed with the configured key");
@@ -219,7 +219,7 @@ class RollbackTest {
 
   @Test
   void givenRunningNodeThatLearnsOfARollback_whenADestructionFallsDue_thenTheKeyStays() {
-    StandInWitness witness = open(new StandInWitness(Maker.QUORUMKEEP));
+    FakeWitnessServer witness = open(new FakeWitnessServer(Maker.QUORUMKEEP));
     SingleNode node = serving(witness);
     KeyName key = new KeyName("pay", "card");
     KeyAttributes attributes = KeyAttributes.of(UsagePeriods.WITHOUT_END, List.of());
@@ -241,7 +241,7 @@ class RollbackTest {
     assertThatThrownBy(() -> fresh(node)).hasMessageContaining("CLUSTER_SET_BACK");
     long records = node.auditSequence();
     node.advance(Duration.ofDays(60));
-    node.lookForDueWork();
+    node.pollForDueWork();
     node.commands().barrier().join();
 
     assertThat(node.auditSequence()).isEqualTo(records);
@@ -252,45 +252,45 @@ class RollbackTest {
 
   @Test
   void givenNoWitnessIsNeededAtStart_whenNoneAnswers_thenTheNodeServesButDoesNothingByItself() {
-    StandInWitness witness = open(new StandInWitness(Maker.QUORUMKEEP));
+    FakeWitnessServer witness = open(new FakeWitnessServer(Maker.QUORUMKEEP));
     SingleNode node = serving(witness);
     fresh(node);
     witness.failPosts(503);
 
-    WitnessWatch watch = watch(node, node.store(), witness, 0);
+    RollbackDetector detector = watch(node, node.store(), witness, 0);
 
-    soon().until(() -> watch.check() == null);
-    assertThat(watch.ownWork().check()).isEqualTo(RequestFailure.WITNESS_NOT_HEARD);
+    soon().until(() -> detector.check() == null);
+    assertThat(detector.ownWork().check()).isEqualTo(RequestFailure.WITNESS_NOT_HEARD);
     witness.repair();
-    soon().until(() -> watch.ownWork().check() == null);
+    soon().until(() -> detector.ownWork().check() == null);
   }
 
-  private SingleNode serving(StandInWitness witness) {
+  private SingleNode serving(FakeWitnessServer witness) {
     SingleNode node = open(SingleNode.standingAt(NOW, witness.client()));
     soon().until(() -> node.witnesses().check() == null);
     return node;
   }
 
-  private Rows disk(SingleNode node) {
+  private RowReader disk(SingleNode node) {
     return open(node.store().view());
   }
 
   /** What a node that starts with these rows says after it has asked the witness. */
-  private String restart(SingleNode node, Rows rows, StandInWitness witness) {
-    WitnessWatch watch = watch(node, rows, witness, 1);
+  private String restart(SingleNode node, RowReader rows, FakeWitnessServer witness) {
+    RollbackDetector detector = watch(node, rows, witness, 1);
     try {
-      soon().until(() -> watch.check() != RequestFailure.WITNESS_NOT_HEARD || watch.failing() > 0);
-      return watch.problem();
+      soon().until(() -> detector.check() != RequestFailure.WITNESS_NOT_HEARD || detector.failing() > 0);
+      return detector.problem();
     } finally {
-      watch.stop();
+      detector.stop();
     }
   }
 
-  private WitnessWatch watch(SingleNode node, Rows rows, StandInWitness witness, int needed) {
+  private RollbackDetector watch(SingleNode node, RowReader rows, FakeWitnessServer witness, int needed) {
     ThreadScheduler thread = open(new ThreadScheduler("witnesses"));
-    WitnessWatch watch = new WitnessWatch(List.of(witness.client()), needed, rows, thread);
-    watch.start(node.commands(), node.notary());
-    return watch;
+    RollbackDetector detector = new RollbackDetector(List.of(witness.client()), needed, rows, thread);
+    detector.start(node.commands(), node.checkpointer());
+    return detector;
   }
 
   private SignedNote fresh(SingleNode node) {
@@ -301,11 +301,11 @@ class RollbackTest {
   private Message ask(SingleNode node, Message request) {
     Origin admin = new Origin(SingleNode.ADMIN, "127.0.0.1:1");
     RequestId id = new RequestId(9, requests.incrementAndGet());
-    return node.api().answer(new Api.Caller(admin, id, PATIENCE), request).join();
+    return node.api().answer(new OperationDispatcher.Caller(admin, id, TIMEOUT), request).join();
   }
 
   private static ConditionFactory soon() {
-    return await().pollInterval(Duration.ofMillis(10)).atMost(PATIENCE);
+    return await().pollInterval(Duration.ofMillis(10)).atMost(TIMEOUT);
   }
 
   private <T extends AutoCloseable> T open(T resource) {

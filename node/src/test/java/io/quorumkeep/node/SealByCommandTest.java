@@ -16,10 +16,10 @@ import io.quorumkeep.node.domain.key.KeyAlgorithm;
 import io.quorumkeep.node.domain.key.KeyAttributes;
 import io.quorumkeep.node.domain.key.KeyUsages;
 import io.quorumkeep.node.domain.key.UsagePeriods;
-import io.quorumkeep.node.keys.material.Retrieval;
-import io.quorumkeep.node.keys.material.UseResult;
-import io.quorumkeep.node.keys.unseal.SealOrders;
-import io.quorumkeep.node.state.commit.Submissions;
+import io.quorumkeep.node.keys.material.KeyRetriever;
+import io.quorumkeep.node.keys.material.KeyUseResult;
+import io.quorumkeep.node.keys.unseal.SealCoordinator;
+import io.quorumkeep.node.state.commit.RequestSubmitter;
 import io.quorumkeep.v1.LiftSealRequest;
 import io.quorumkeep.v1.SealRequest;
 import java.nio.file.Files;
@@ -37,7 +37,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Three nodes whose root keys open by themselves, and which somebody seals all the same. */
 class SealByCommandTest {
-  private static final Duration PATIENCE = Duration.ofSeconds(40);
+  private static final Duration TIMEOUT = Duration.ofSeconds(40);
   private static final Origin ADMIN = new Origin(LocalReplicas.ADMIN, "127.0.0.1:1");
   private static final KeyName CARD = new KeyName("pay", "card");
 
@@ -49,7 +49,7 @@ class SealByCommandTest {
   void start() throws Exception {
     replicas = LocalReplicas.start(directory);
     awaitOpen();
-    await().atMost(PATIENCE).until(() -> replicas.get(0).stateMachine().features().level() >= 5);
+    await().atMost(TIMEOUT).until(() -> replicas.get(0).stateMachine().features().level() >= 5);
     assertThat(
             LocalReplicas.client(replicas.get(0))
                 .create(
@@ -91,13 +91,13 @@ class SealByCommandTest {
                         }))
             .toList();
     callers.forEach(Thread::start);
-    await().atMost(PATIENCE).until(() -> released.get() > 100);
+    await().atMost(TIMEOUT).until(() -> released.get() > 100);
 
     ask(1, SealRequest.getDefaultInstance());
-    SealOrders.Report report = replicas.get(1).seals().confirm().join();
+    SealCoordinator.Report report = replicas.get(1).seals().confirm().join();
     confirmed.set(true);
     long until = ids.get() + 300;
-    await().atMost(PATIENCE).until(() -> ids.get() > until);
+    await().atMost(TIMEOUT).until(() -> ids.get() > until);
     over.set(true);
     for (Thread caller : callers) {
       caller.join();
@@ -115,7 +115,7 @@ class SealByCommandTest {
     replicas.stop(2);
 
     ask(0, SealRequest.getDefaultInstance());
-    SealOrders.Report report = replicas.get(0).seals().confirm().join();
+    SealCoordinator.Report report = replicas.get(0).seals().confirm().join();
     assertThat(report.unconfirmed()).containsExactly("node-3");
     replicas.restart(2);
     awaitSealed(2);
@@ -135,13 +135,13 @@ class SealByCommandTest {
 
   private void awaitSealed(int node) {
     await()
-        .atMost(PATIENCE)
+        .atMost(TIMEOUT)
         .until(() -> replicas.get(node).whySealed().contains("sealed by command at"));
   }
 
   private void awaitOpen() {
     await()
-        .atMost(PATIENCE)
+        .atMost(TIMEOUT)
         .until(() -> replicas.all().stream().noneMatch(r -> r.materials().isSealed()));
   }
 
@@ -156,8 +156,8 @@ class SealByCommandTest {
         .isNull();
   }
 
-  private Submissions.Request request() {
-    return new Submissions.Request(ADMIN, new RequestId(7, ids.incrementAndGet()), 1, PATIENCE);
+  private RequestSubmitter.Request request() {
+    return new RequestSubmitter.Request(ADMIN, new RequestId(7, ids.incrementAndGet()), 1, TIMEOUT);
   }
 
   private String retrieve(int node) {
@@ -168,26 +168,26 @@ class SealByCommandTest {
   private String retrieve(int node, AtomicBoolean late) {
     Replica replica = replicas.get(node);
     CompletableFuture<String> answer = new CompletableFuture<>();
-    new Retrieval(replica.submissions(), replica.materials())
+    new KeyRetriever(replica.submissions(), replica.materials())
         .retrieve(
             ADMIN,
             List.of(
-                new Retrieval.Item(
+                new KeyRetriever.Item(
                     new KeyVersionName(CARD, 0), new RequestId(8, ids.incrementAndGet()))),
-            PATIENCE,
+            TIMEOUT,
             (results, material) -> {
-              UseResult result = results.get(0);
+              KeyUseResult result = results.get(0);
               answer.complete(
-                  result instanceof UseResult.Allowed
+                  result instanceof KeyUseResult.Allowed
                       ? HexFormat.of().formatHex(material.at(0)) + (late.get() ? " late" : "")
                       : reason(result));
             });
     return answer.join();
   }
 
-  private static String reason(UseResult result) {
-    return result instanceof UseResult.Refused refused
+  private static String reason(KeyUseResult result) {
+    return result instanceof KeyUseResult.Refused refused
         ? refused.rejection().reason().name()
-        : ((UseResult.Failed) result).failure().name();
+        : ((KeyUseResult.Failed) result).failure().name();
   }
 }

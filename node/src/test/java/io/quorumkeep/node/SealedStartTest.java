@@ -6,25 +6,25 @@ import static org.awaitility.Awaitility.await;
 
 import io.quorumkeep.node.api.ApiClient;
 import io.quorumkeep.node.api.ApiRequests;
-import io.quorumkeep.node.crypto.algorithm.Schemes;
-import io.quorumkeep.node.crypto.algorithm.WrongAnswers;
+import io.quorumkeep.node.crypto.algorithm.SchemeRegistry;
+import io.quorumkeep.node.crypto.algorithm.FaultyCipher;
 import io.quorumkeep.node.domain.KeyName;
 import io.quorumkeep.node.domain.KeyVersionName;
 import io.quorumkeep.node.domain.Origin;
 import io.quorumkeep.node.domain.Permission;
 import io.quorumkeep.node.domain.RequestId;
-import io.quorumkeep.node.domain.batch.Outcome;
+import io.quorumkeep.node.domain.batch.CommandOutcome;
 import io.quorumkeep.node.domain.key.KeyAlgorithm;
 import io.quorumkeep.node.domain.key.KeyAttributes;
 import io.quorumkeep.node.domain.key.KeyUsages;
 import io.quorumkeep.node.domain.key.UsagePeriods;
-import io.quorumkeep.node.domain.policy.Effect;
+import io.quorumkeep.node.domain.policy.GrantEffect;
 import io.quorumkeep.node.domain.policy.PolicyCommand;
 import io.quorumkeep.node.domain.policy.PrincipalPattern;
 import io.quorumkeep.node.domain.policy.ResourcePattern;
-import io.quorumkeep.node.keys.material.Retrieval;
-import io.quorumkeep.node.keys.material.UseResult;
-import io.quorumkeep.node.state.commit.Submissions;
+import io.quorumkeep.node.keys.material.KeyRetriever;
+import io.quorumkeep.node.keys.material.KeyUseResult;
+import io.quorumkeep.node.state.commit.RequestSubmitter;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HexFormat;
@@ -38,7 +38,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Nodes that start while nothing opens their root key. */
 class SealedStartTest {
-  private static final Duration PATIENCE = Duration.ofSeconds(40);
+  private static final Duration TIMEOUT = Duration.ofSeconds(40);
   private static final Origin ADMIN = new Origin(LocalReplicas.ADMIN, "127.0.0.1:1");
   private static final KeyName CARD = new KeyName("pay", "card");
 
@@ -51,7 +51,7 @@ class SealedStartTest {
     replicas = LocalReplicas.start(directory);
     awaitUnsealed();
     ApiClient client = LocalReplicas.client(replicas.get(0));
-    Outcome created =
+    CommandOutcome created =
         client
             .create(
                 request(),
@@ -112,12 +112,12 @@ class SealedStartTest {
       throws Exception {
     String before = retrieve(1);
     replicas.stop(2);
-    replicas.algorithms(new WrongAnswers(Schemes.encryption("AES_256", false)));
+    replicas.algorithms(new FaultyCipher(SchemeRegistry.encryption("AES_256", false)));
 
     replicas.restart(2);
 
     await()
-        .atMost(PATIENCE)
+        .atMost(TIMEOUT)
         .untilAsserted(() -> assertThat(replicas.get(2).whySealed()).contains("AES-GCM"));
     assertThat(retrieve(2)).contains("SEALED");
     assertThat(replicas.get(2).secretEpochs()).isEmpty();
@@ -126,40 +126,40 @@ class SealedStartTest {
   }
 
   /** Something that needs the log and no secret. */
-  private Outcome grant(Replica replica, String id) {
+  private CommandOutcome grant(Replica replica, String id) {
     PolicyCommand grant =
         new PolicyCommand.Create(
             id,
             new PrincipalPattern("spiffe://test.local/payments"),
             ResourcePattern.EVERYTHING,
             List.of(Permission.RETRIEVE_KEY),
-            Effect.ALLOW);
+            GrantEffect.ALLOW);
     return replica.submissions().submit(request(), ApiRequests.of(grant)).join();
   }
 
   private void awaitUnsealed() {
     await()
-        .atMost(PATIENCE)
+        .atMost(TIMEOUT)
         .until(() -> replicas.all().stream().noneMatch(r -> r.materials().isSealed()));
   }
 
-  private Submissions.Request request() {
-    return new Submissions.Request(ADMIN, new RequestId(7, ids.incrementAndGet()), 1, PATIENCE);
+  private RequestSubmitter.Request request() {
+    return new RequestSubmitter.Request(ADMIN, new RequestId(7, ids.incrementAndGet()), 1, TIMEOUT);
   }
 
   private String retrieve(int node) {
     Replica replica = replicas.get(node);
     CompletableFuture<String> answer = new CompletableFuture<>();
-    new Retrieval(replica.submissions(), replica.materials())
+    new KeyRetriever(replica.submissions(), replica.materials())
         .retrieve(
             ADMIN,
             List.of(
-                new Retrieval.Item(
+                new KeyRetriever.Item(
                     new KeyVersionName(CARD, 0), new RequestId(8, ids.incrementAndGet()))),
-            PATIENCE,
+            TIMEOUT,
             (results, material) ->
                 answer.complete(
-                    results.get(0) instanceof UseResult.Allowed
+                    results.get(0) instanceof KeyUseResult.Allowed
                         ? HexFormat.of().formatHex(material.at(0))
                         : results.get(0).toString()));
     return answer.join();

@@ -3,18 +3,18 @@ package io.quorumkeep.node;
 
 import static org.awaitility.Awaitility.await;
 
-import io.quorumkeep.node.api.Api;
+import io.quorumkeep.node.api.OperationDispatcher;
 import io.quorumkeep.node.api.ApiClient;
-import io.quorumkeep.node.api.Computations;
-import io.quorumkeep.node.api.DataLimits;
-import io.quorumkeep.node.api.Door;
-import io.quorumkeep.node.api.auth.Logins;
-import io.quorumkeep.node.api.operations.Operations;
-import io.quorumkeep.node.audit.checkpoint.Notary;
-import io.quorumkeep.node.audit.checkpoint.WitnessWatch;
-import io.quorumkeep.node.audit.witness.RemoteWitness;
-import io.quorumkeep.node.cluster.formation.EarlierClusters;
-import io.quorumkeep.node.crypto.Entropy;
+import io.quorumkeep.node.api.CryptoDispatcher;
+import io.quorumkeep.node.api.PayloadLimits;
+import io.quorumkeep.node.api.ApiGateway;
+import io.quorumkeep.node.api.auth.LoginVerifier;
+import io.quorumkeep.node.api.operations.OperationRegistry;
+import io.quorumkeep.node.audit.checkpoint.AuditCheckpointer;
+import io.quorumkeep.node.audit.checkpoint.RollbackDetector;
+import io.quorumkeep.node.audit.witness.WitnessClient;
+import io.quorumkeep.node.cluster.formation.PreviousClusterSources;
+import io.quorumkeep.node.crypto.EntropySource;
 import io.quorumkeep.node.crypto.EpochSecrets;
 import io.quorumkeep.node.crypto.SecretBytes;
 import io.quorumkeep.node.crypto.SystemEntropy;
@@ -25,22 +25,22 @@ import io.quorumkeep.node.domain.Principal;
 import io.quorumkeep.node.domain.RequestId;
 import io.quorumkeep.node.domain.batch.CommandBody;
 import io.quorumkeep.node.domain.erasure.ErasureState;
-import io.quorumkeep.node.keys.material.Materials;
-import io.quorumkeep.node.keys.material.Retrieval;
-import io.quorumkeep.node.keys.seal.EpochVault;
-import io.quorumkeep.node.keys.seal.NoEpochs;
-import io.quorumkeep.node.runtime.time.Job;
+import io.quorumkeep.node.keys.material.KeyMaterialService;
+import io.quorumkeep.node.keys.material.KeyRetriever;
+import io.quorumkeep.node.keys.seal.EpochKeyring;
+import io.quorumkeep.node.keys.seal.EmptyEpochStore;
+import io.quorumkeep.node.runtime.time.ThreadRole;
 import io.quorumkeep.node.runtime.time.Scheduler;
 import io.quorumkeep.node.runtime.time.SystemThreads;
-import io.quorumkeep.node.runtime.time.Threads;
+import io.quorumkeep.node.runtime.time.ReplicaThreads;
 import io.quorumkeep.node.server.setup.ReplicaPorts;
 import io.quorumkeep.node.server.setup.ReplicaSettings;
-import io.quorumkeep.node.state.codec.Stored;
+import io.quorumkeep.node.state.codec.StorageCodec;
 import io.quorumkeep.node.state.commit.BatchObserver;
 import io.quorumkeep.node.state.commit.BatchSettings;
-import io.quorumkeep.node.state.commit.NodeCommands;
+import io.quorumkeep.node.state.commit.InternalCommands;
 import io.quorumkeep.node.state.commit.RequestFailure;
-import io.quorumkeep.node.state.commit.Submissions;
+import io.quorumkeep.node.state.commit.RequestSubmitter;
 import io.quorumkeep.node.state.machine.ClusterStateMachine;
 import io.quorumkeep.node.state.query.history.ScanLimits;
 import io.quorumkeep.node.state.store.InMemoryKeyValueStore;
@@ -87,7 +87,7 @@ public final class SingleNode implements AutoCloseable {
 
   private static final BatchSettings USUAL =
       new BatchSettings(256, 1 << 20, 4, 20_000, Duration.ofSeconds(10));
-  private static final Duration PATIENCE = Duration.ofSeconds(10);
+  private static final Duration TIMEOUT = Duration.ofSeconds(10);
 
   private static final PeerChannel NO_PEERS =
       (peer, method, request, timeout) ->
@@ -96,19 +96,19 @@ public final class SingleNode implements AutoCloseable {
 
   private final InMemoryKeyValueStore store = new InMemoryKeyValueStore();
   private final SystemEntropy entropy = new SystemEntropy();
-  private final EpochVault vault = new EpochVault(new OneEpoch(entropy), entropy);
-  private final EpochSecrets secrets = vault.secrets();
+  private final EpochKeyring keyring = new EpochKeyring(new OneEpoch(entropy), entropy);
+  private final EpochSecrets secrets = keyring.secrets();
   private final AdjustableTime time;
   private final AtomicReference<@Nullable RequestFailure> refusal = new AtomicReference<>();
   private final SystemThreads threads = new SystemThreads();
-  private final HeldTimers dueTimers = new HeldTimers(threads.of(Job.DUE_WORK));
+  private final ManualTimers dueTimers = new ManualTimers(threads.of(ThreadRole.DUE_WORK));
   private final ExecutorService calculators = Executors.newFixedThreadPool(2);
   private final TestSealer sealer = new TestSealer(RECOVERY);
   private final Replica replica;
   private final ImmediateLog log;
 
   private SingleNode(
-      BatchSettings settings, @Nullable Instant standing, List<RemoteWitness> witnesses) {
+      BatchSettings settings, @Nullable Instant standing, List<WitnessClient> witnesses) {
     this.time =
         standing == null
             ? new AdjustableTime()
@@ -117,19 +117,19 @@ public final class SingleNode implements AutoCloseable {
     this.replica =
         Replica.start(
             new ReplicaPorts(
-                (machine, handlers) -> new FixedMember(new ImmediateLog(self, machine), NO_PEERS),
+                (machine, handlers) -> new StaticRaftNode(new ImmediateLog(self, machine), NO_PEERS),
                 store,
-                vault,
+                keyring,
                 null,
                 label -> true,
                 sealer,
                 witnesses,
-                EarlierClusters.NONE,
-                new SomeThreads(threads, standing == null ? threads.of(Job.DUE_WORK) : dueTimers),
+                PreviousClusterSources.NONE,
+                new SomeThreads(threads, standing == null ? threads.of(ThreadRole.DUE_WORK) : dueTimers),
                 time,
                 entropy),
             new ReplicaSettings(
-                FixedMember.place(self, ADMIN),
+                StaticRaftNode.place(self, ADMIN),
                 ReplicaSettings.rulesOfThisBuild(),
                 new ClusterStateMachine.Capacity(20_000, 64 << 20),
                 settings,
@@ -138,15 +138,15 @@ public final class SingleNode implements AutoCloseable {
                 /* erasesDaily= */ false,
                 /* signsRegularly= */ false,
                 /* witnessesAtStart= */ 1,
-                PATIENCE),
+                TIMEOUT),
             new Replica.Listeners(BatchObserver.NONE, (role, term) -> {}, () -> {}, () -> {}));
     this.log = (ImmediateLog) replica.raft().log();
   }
 
   /** Leaves out the jobs that would write to the log when no test expects it. */
-  private record SomeThreads(Threads all, Scheduler dueWork) implements Threads {
+  private record SomeThreads(ReplicaThreads all, Scheduler dueWork) implements ReplicaThreads {
     @Override
-    public Scheduler of(Job job) {
+    public Scheduler of(ThreadRole job) {
       return switch (job) {
         case FORMATION, MEMBERS, LEADER_FITNESS, ERASURE -> new IdleScheduler();
         case DUE_WORK -> dueWork;
@@ -155,16 +155,16 @@ public final class SingleNode implements AutoCloseable {
     }
 
     @Override
-    public void end(Job job) {
+    public void end(ThreadRole job) {
       all.end(job);
     }
   }
 
   /** An epoch file that has the first secret from the beginning. */
-  private static final class OneEpoch extends NoEpochs {
+  private static final class OneEpoch extends EmptyEpochStore {
     private final byte[] secret;
 
-    OneEpoch(Entropy entropy) {
+    OneEpoch(EntropySource entropy) {
       this.secret = entropy.bytes(EpochSecrets.SECRET_BYTES);
     }
 
@@ -187,7 +187,7 @@ public final class SingleNode implements AutoCloseable {
   }
 
   public static SingleNode start(BatchSettings settings) {
-    return start(new SingleNode(settings, null, List.of()), Operations.all().highestLevel());
+    return start(new SingleNode(settings, null, List.of()), OperationRegistry.all().highestLevel());
   }
 
   /** A node whose cluster is at this feature level. */
@@ -197,17 +197,17 @@ public final class SingleNode implements AutoCloseable {
 
   /** A node whose clock stands still. Nothing happens by itself there but in {@link #pass}. */
   public static SingleNode standingAt(Instant now) {
-    return start(new SingleNode(USUAL, now, List.of()), Operations.all().highestLevel());
+    return start(new SingleNode(USUAL, now, List.of()), OperationRegistry.all().highestLevel());
   }
 
   /** The same with a witness. It refuses callers until it has heard the witness. */
-  public static SingleNode standingAt(Instant now, RemoteWitness witness) {
+  public static SingleNode standingAt(Instant now, WitnessClient witness) {
     SingleNode node = new SingleNode(USUAL, now, List.of(witness));
-    int level = Operations.all().highestLevel();
+    int level = OperationRegistry.all().highestLevel();
     for (CommandBody command :
         List.of(
             node.formation(), new CommandBody.SupportFeatureLevel(NODE, level, List.of(NODE)))) {
-      await(node.commands().submit(command, PATIENCE));
+      await(node.commands().submit(command, TIMEOUT));
     }
     return node;
   }
@@ -219,8 +219,8 @@ public final class SingleNode implements AutoCloseable {
   }
 
   private void bootstrap() {
-    Submissions.Request request =
-        new Submissions.Request(new Origin(ADMIN, NODE), new RequestId(0, 1), 0, PATIENCE);
+    RequestSubmitter.Request request =
+        new RequestSubmitter.Request(new Origin(ADMIN, NODE), new RequestId(0, 1), 0, TIMEOUT);
     await(submissions().submit(request, formation()));
   }
 
@@ -234,20 +234,20 @@ public final class SingleNode implements AutoCloseable {
     await(
         submissions()
             .submit(
-                new Submissions.Request(new Origin(ADMIN, NODE), new RequestId(0, 2), 0, PATIENCE),
+                new RequestSubmitter.Request(new Origin(ADMIN, NODE), new RequestId(0, 2), 0, TIMEOUT),
                 new CommandBody.SupportFeatureLevel(NODE, featureLevel, List.of(NODE))));
   }
 
   /** The door to the API. */
-  public Api api() {
+  public OperationDispatcher api() {
     return replica.api();
   }
 
-  public Door door() {
-    return new Door(api(), computations(), retrieval(), new SystemEntropy(), DataLimits.DEFAULTS);
+  public ApiGateway gateway() {
+    return new ApiGateway(api(), computations(), retrieval(), new SystemEntropy(), PayloadLimits.DEFAULTS);
   }
 
-  public Logins.Parts logins() {
+  public LoginVerifier.Dependencies logins() {
     return replica.logins();
   }
 
@@ -255,17 +255,17 @@ public final class SingleNode implements AutoCloseable {
     return replica.readiness().problems().isEmpty();
   }
 
-  public Retrieval retrieval() {
+  public KeyRetriever retrieval() {
     return replica.retrieval();
   }
 
   /** The door to the crypto service. */
-  public Computations computations() {
+  public CryptoDispatcher computations() {
     return computations(calculators);
   }
 
   /** The same, with a place of one's own for what takes long. */
-  Computations computations(Executor slow) {
+  CryptoDispatcher computations(Executor slow) {
     return replica.computations(slow);
   }
 
@@ -274,24 +274,24 @@ public final class SingleNode implements AutoCloseable {
     return new ApiClient(api());
   }
 
-  public Submissions submissions() {
+  public RequestSubmitter submissions() {
     return replica.submissions();
   }
 
-  NodeCommands commands() {
+  InternalCommands commands() {
     return replica.commands();
   }
 
-  WitnessWatch witnesses() {
+  RollbackDetector witnesses() {
     return replica.readiness().witnesses();
   }
 
-  Notary notary() {
-    return replica.notary();
+  AuditCheckpointer checkpointer() {
+    return replica.checkpointer();
   }
 
   /** On a clock that stands still: looks once for what is due. */
-  void lookForDueWork() {
+  void pollForDueWork() {
     dueTimers.fire();
   }
 
@@ -302,13 +302,13 @@ public final class SingleNode implements AutoCloseable {
           // In so much time, the log has taken what came before.
           Awaitility.await()
               .pollInterval(Duration.ofMillis(1))
-              .atMost(PATIENCE)
+              .atMost(TIMEOUT)
               .until(() -> held() == 0);
           time.spend(each);
         });
   }
 
-  Materials materials() {
+  KeyMaterialService materials() {
     return replica.materials();
   }
 
@@ -341,7 +341,7 @@ public final class SingleNode implements AutoCloseable {
 
   /** Ends {@link #holdLog}. */
   public void releaseLog() {
-    threads.of(Job.GROUP_COMMIT).execute(log::release);
+    threads.of(ThreadRole.GROUP_COMMIT).execute(log::release);
   }
 
   public void leaderless(boolean none) {
@@ -369,7 +369,7 @@ public final class SingleNode implements AutoCloseable {
     Path snapshot = Path.of("/replaced");
     synchronized (log) {
       try (KeyValueStore.Batch batch = store.begin()) {
-        batch.put(Table.ERASURE, RowKeys.single(), Stored.ERASURE.encode(epochs));
+        batch.put(Table.ERASURE, RowKeys.single(), StorageCodec.ERASURE.encode(epochs));
         batch.commit();
       }
       machine.checkpoint(snapshot);
@@ -392,7 +392,7 @@ public final class SingleNode implements AutoCloseable {
     time.advance(by);
     Awaitility.await()
         .pollInterval(Duration.ofMillis(5))
-        .atMost(PATIENCE)
+        .atMost(TIMEOUT)
         .until(
             () -> {
               dueTimers.fire();
@@ -408,7 +408,7 @@ public final class SingleNode implements AutoCloseable {
 
   private static <T> T await(CompletableFuture<T> future) {
     try {
-      return future.get(PATIENCE.toMillis(), TimeUnit.MILLISECONDS);
+      return future.get(TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       throw new IllegalStateException("interrupted", e);

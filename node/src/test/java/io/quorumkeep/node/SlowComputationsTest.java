@@ -7,8 +7,8 @@ import static org.awaitility.Awaitility.await;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Message;
-import io.quorumkeep.node.api.Api;
-import io.quorumkeep.node.api.Computations;
+import io.quorumkeep.node.api.OperationDispatcher;
+import io.quorumkeep.node.api.CryptoDispatcher;
 import io.quorumkeep.node.domain.Origin;
 import io.quorumkeep.node.domain.RequestId;
 import io.quorumkeep.node.state.commit.RequestFailedException;
@@ -31,7 +31,7 @@ import org.junit.jupiter.api.Timeout;
 /** Signatures have their turn on threads of their own, where they may have to wait. */
 @Timeout(30)
 class SlowComputationsTest {
-  private static final Duration PATIENCE = Duration.ofSeconds(10);
+  private static final Duration TIMEOUT = Duration.ofSeconds(10);
   private static final Duration SHORT = Duration.ofSeconds(1);
 
   private final SingleNode node = SingleNode.start();
@@ -47,7 +47,7 @@ class SlowComputationsTest {
             .setAlgorithm(KeyAlgorithm.KEY_ALGORITHM_ED25519)
             .build();
     var unused =
-        node.api().answer(new Api.Caller(admin, new RequestId(1, 1), PATIENCE), key).join();
+        node.api().answer(new OperationDispatcher.Caller(admin, new RequestId(1, 1), TIMEOUT), key).join();
   }
 
   @AfterEach
@@ -62,7 +62,7 @@ class SlowComputationsTest {
             .setMessage(ByteString.copyFromUtf8("4111"))
             .build();
     return node.computations(slow)
-        .answer(admin, List.of(new Computations.Asked(request, new RequestId(2, 2))), timeout)
+        .answer(admin, List.of(new CryptoDispatcher.IdentifiedRequest(request, new RequestId(2, 2))), timeout)
         .thenCompose(answers -> answers.get(0));
   }
 
@@ -75,7 +75,7 @@ class SlowComputationsTest {
 
   @Test
   void givenCallerWhoStillWaits_whenItsTurnComes_thenItIsSigned() {
-    CompletableFuture<Message> answer = sign(waiting::add, PATIENCE);
+    CompletableFuture<Message> answer = sign(waiting::add, TIMEOUT);
     await().until(() -> !waiting.isEmpty());
     assertThat(answer).isNotDone();
 
@@ -102,7 +102,7 @@ class SlowComputationsTest {
             task -> {
               throw new RejectedExecutionException();
             },
-            PATIENCE);
+            TIMEOUT);
 
     assertFailed(answer, RequestFailure.SHUTTING_DOWN);
   }

@@ -7,7 +7,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.quorumkeep.audit.Checkpoint;
 import io.quorumkeep.audit.SignedNote;
-import io.quorumkeep.node.api.Api;
+import io.quorumkeep.node.api.OperationDispatcher;
 import io.quorumkeep.node.domain.Origin;
 import io.quorumkeep.node.domain.Principal;
 import io.quorumkeep.node.domain.RequestId;
@@ -23,11 +23,11 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Three replicas with one witness. {@code SetBackIT} does it with processes and a real witness. */
+/** Three replicas with one witness. {@code RollbackIT} does it with processes and a real witness. */
 class WitnessedReplicasTest {
-  private static final Duration PATIENCE = Duration.ofSeconds(60);
+  private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
-  private final MemoryWitness witness = new MemoryWitness();
+  private final InMemoryWitness witness = new InMemoryWitness();
   private final AtomicLong requests = new AtomicLong();
 
   @TempDir Path directory;
@@ -37,7 +37,7 @@ class WitnessedReplicasTest {
       throws Exception {
     try (LocalReplicas replicas = LocalReplicas.start(directory, witness)) {
       awaitReady(replicas.all());
-      await().atMost(PATIENCE).until(() -> witness.sequence() > 0);
+      await().atMost(TIMEOUT).until(() -> witness.sequence() > 0);
 
       for (int round = 0; round < 3; round++) {
         long before = witness.sequence();
@@ -61,10 +61,10 @@ class WitnessedReplicasTest {
       replicas.stop(0);
       replicas.restart(0);
 
-      await().atMost(PATIENCE).until(() -> problems(replicas.get(0)).contains("it is down"));
+      await().atMost(TIMEOUT).until(() -> problems(replicas.get(0)).contains("it is down"));
       assertRefuses(replicas.get(0), RequestFailure.WITNESS_NOT_HEARD);
       await()
-          .atMost(PATIENCE)
+          .atMost(TIMEOUT)
           .ignoreExceptions()
           .until(() -> fresh(replicas.get(1)).join().signatures().size() == 2);
       witness.reachable(true);
@@ -80,7 +80,7 @@ class WitnessedReplicasTest {
   }
 
   private static void awaitReady(List<Replica> replicas) {
-    await().atMost(PATIENCE).until(() -> replicas.stream().allMatch(r -> problems(r).isEmpty()));
+    await().atMost(TIMEOUT).until(() -> replicas.stream().allMatch(r -> problems(r).isEmpty()));
   }
 
   private static String problems(Replica replica) {
@@ -91,10 +91,10 @@ class WitnessedReplicasTest {
     return fresh(replica.api(), LocalReplicas.ADMIN);
   }
 
-  private CompletableFuture<SignedNote> fresh(Api api, Principal admin) {
+  private CompletableFuture<SignedNote> fresh(OperationDispatcher api, Principal admin) {
     RequestId id = new RequestId(9, requests.incrementAndGet());
     return api.answer(
-            new Api.Caller(new Origin(admin, "127.0.0.1:1"), id, PATIENCE),
+            new OperationDispatcher.Caller(new Origin(admin, "127.0.0.1:1"), id, TIMEOUT),
             GetCheckpointRequest.newBuilder().setFresh(true).build())
         .thenApply(answer -> SignedNote.parse(((GetCheckpointResponse) answer).getCheckpoint()));
   }

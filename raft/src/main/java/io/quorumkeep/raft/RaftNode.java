@@ -25,7 +25,7 @@ public interface RaftNode extends AutoCloseable {
    * Asks this node, which must be the leader, to hand over.
    *
    * @param to the next leader, or null for any that answers
-   * @return completes when another node leads; fails with {@link ProposalException} otherwise
+   * @return completes when another node leads; fails with {@link AppendException} otherwise
    */
   CompletableFuture<Void> transferLeadership(@Nullable PeerId to, Duration timeout);
 
@@ -34,7 +34,7 @@ public interface RaftNode extends AutoCloseable {
    * comes in gets the log or a snapshot first, so this can take as long as that does.
    *
    * @param before who belongs to it now, as this node believes; else nothing is changed
-   * @return completes when the change is committed; fails with {@link ProposalException} otherwise
+   * @return completes when the change is committed; fails with {@link AppendException} otherwise
    */
   CompletableFuture<Void> changeMembers(List<Peer> before, List<Peer> after, Duration timeout);
 
@@ -67,7 +67,7 @@ public interface RaftNode extends AutoCloseable {
    * @return what is left; fails if the snapshot was not taken or does not verify, and nothing was
    *     removed then
    */
-  CompletableFuture<LogHistory> dropHistory(Duration timeout);
+  CompletableFuture<RetainedHistory> dropHistory(Duration timeout);
 
   /** Why this node can do nothing more until its process starts again; empty if it can. */
   String problem();

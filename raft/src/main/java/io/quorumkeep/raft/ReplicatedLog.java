@@ -10,7 +10,7 @@ public interface ReplicatedLog {
    * Asks the cluster to append an entry. Only the leader can.
    *
    * @return completes after the entry was committed by a quorum and applied on this node. Fails
-   *     with {@link ProposalException}, which says whether the entry may take effect all the same.
+   *     with {@link AppendException}, which says whether the entry may take effect all the same.
    *     Completed on a thread of the log: a continuation must not block.
    * @throws IllegalArgumentException if the entry is empty, or larger than an entry may be. It is
    *     not appended.

@@ -3,10 +3,10 @@ package io.quorumkeep.client;
 
 import io.quorumkeep.client.admin.QuorumkeepAdmin;
 import io.quorumkeep.client.internal.CallContext;
-import io.quorumkeep.client.internal.Connection;
+import io.quorumkeep.client.internal.ClusterConnection;
 import io.quorumkeep.client.internal.CryptoCalls;
-import io.quorumkeep.client.internal.Handover;
-import io.quorumkeep.client.internal.ReEncryption;
+import io.quorumkeep.client.internal.ResultHandoff;
+import io.quorumkeep.client.internal.BatchedReEncryption;
 import io.quorumkeep.client.internal.RetrievalCalls;
 import java.time.Duration;
 import java.util.Iterator;
@@ -41,13 +41,13 @@ import java.util.stream.StreamSupport;
  * takes effect at most once. All methods throw {@link QuorumkeepException}.
  */
 public final class QuorumkeepClient implements AutoCloseable {
-  private final Connection connection;
+  private final ClusterConnection connection;
   private final CallContext context;
   private final Consumer<UseReceipt> receipts;
   private final boolean owner;
 
   private QuorumkeepClient(
-      Connection connection, CallContext context, Consumer<UseReceipt> receipts, boolean owner) {
+      ClusterConnection connection, CallContext context, Consumer<UseReceipt> receipts, boolean owner) {
     this.receipts = receipts;
     this.connection = connection;
     this.context = context;
@@ -59,7 +59,7 @@ public final class QuorumkeepClient implements AutoCloseable {
     return new QuorumkeepClientBuilder();
   }
 
-  static QuorumkeepClient over(Connection connection, CallContext context) {
+  static QuorumkeepClient over(ClusterConnection connection, CallContext context) {
     return new QuorumkeepClient(connection, context, receipt -> {}, true);
   }
 
@@ -88,7 +88,7 @@ public final class QuorumkeepClient implements AutoCloseable {
 
   /** Retrieves the current version of a key, or the version that {@code name} names. */
   public RetrievedKey retrieve(String name) {
-    return Handover.await(retrievals().retrieve(name));
+    return ResultHandoff.await(retrievals().retrieve(name));
   }
 
   /**
@@ -100,7 +100,7 @@ public final class QuorumkeepClient implements AutoCloseable {
 
   /** As {@link #retrieve(String)}; completes on the callback executor. */
   public CompletableFuture<RetrievedKey> retrieveAsync(String name) {
-    return Handover.to(connection.callbacks(), retrievals().retrieve(name));
+    return ResultHandoff.to(connection.callbacks(), retrievals().retrieve(name));
   }
 
   /**
@@ -108,7 +108,7 @@ public final class QuorumkeepClient implements AutoCloseable {
    * counts against the usage budget of the key.
    */
   public RetrievedKey retrieve(String key, UseAmount amount) {
-    return Handover.await(retrievals().retrieve(key, amount));
+    return ResultHandoff.await(retrievals().retrieve(key, amount));
   }
 
   /**
@@ -116,12 +116,12 @@ public final class QuorumkeepClient implements AutoCloseable {
    * names. The caller closes every key.
    */
   public List<RetrievalResult> retrieveAll(List<String> names) {
-    return Handover.await(retrievals().retrieveAll(names));
+    return ResultHandoff.await(retrievals().retrieveAll(names));
   }
 
   /** As {@link #retrieveAll}; completes on the callback executor. */
   public CompletableFuture<List<RetrievalResult>> retrieveAllAsync(List<String> names) {
-    return Handover.to(connection.callbacks(), retrievals().retrieveAll(names));
+    return ResultHandoff.to(connection.callbacks(), retrievals().retrieveAll(names));
   }
 
   /** Opens a stream for retrieving very many keys. */
@@ -175,7 +175,7 @@ public final class QuorumkeepClient implements AutoCloseable {
   public <T> Stream<ReEncryptionResult<T>> reEncryptAll(
       String key, Stream<T> items, Function<T, EncryptedData> data) {
     Iterator<ReEncryptionResult<T>> results =
-        new ReEncryption<>(connection, context, key, items.iterator(), data);
+        new BatchedReEncryption<>(connection, context, key, items.iterator(), data);
     return StreamSupport.stream(
             Spliterators.spliteratorUnknownSize(results, Spliterator.ORDERED), false)
         .onClose(items::close);

@@ -2,7 +2,7 @@
 package io.quorumkeep.client;
 
 import io.quorumkeep.client.internal.CallContext;
-import io.quorumkeep.client.internal.Connection;
+import io.quorumkeep.client.internal.ClusterConnection;
 import io.quorumkeep.client.internal.NodeAddress;
 import io.quorumkeep.tls.TlsFiles;
 import java.nio.file.Path;
@@ -48,8 +48,8 @@ public final class QuorumkeepClientBuilder {
   }
 
   /** PEM: the authorities that issue the certificates of the nodes. No others are trusted. */
-  public QuorumkeepClientBuilder trust(Path authorityFile) {
-    authorities = authorityFile;
+  public QuorumkeepClientBuilder trust(Path caFile) {
+    authorities = caFile;
     return this;
   }
 
@@ -102,6 +102,6 @@ public final class QuorumkeepClientBuilder {
           "trust is missing: set the CA that issued the nodes' certificates");
     }
     TlsFiles files = new TlsFiles(certificate, privateKey, authorities);
-    return QuorumkeepClient.over(Connection.open(nodes, files, maxAttempts, callbacks), context);
+    return QuorumkeepClient.over(ClusterConnection.open(nodes, files, maxAttempts, callbacks), context);
   }
 }

@@ -10,7 +10,7 @@ import io.grpc.Status.Code;
 import io.quorumkeep.client.ReEncryptionResult.ReEncrypted;
 import io.quorumkeep.client.ReEncryptionResult.Refused;
 import io.quorumkeep.client.fake.FakeCluster;
-import io.quorumkeep.client.fake.Refusals;
+import io.quorumkeep.client.fake.FakeErrors;
 import io.quorumkeep.v1.ComputeItem;
 import io.quorumkeep.v1.ComputeRequest;
 import io.quorumkeep.v1.ComputeResponse;
@@ -77,7 +77,7 @@ class ReEncryptionTest {
   }
 
   private static ComputeResult refused(Code code, String reason) {
-    return ComputeResult.newBuilder().setError(Refusals.status(code, reason, "no")).build();
+    return ComputeResult.newBuilder().setError(FakeErrors.status(code, reason, "no")).build();
   }
 
   private static EncryptedData numbered(int number, int bytes) {
@@ -152,7 +152,7 @@ class ReEncryptionTest {
         "Compute",
         asked -> {
           if (calls.incrementAndGet() > 2) {
-            throw Refusals.of(Code.PERMISSION_DENIED, "PERMISSION_DENIED", "no");
+            throw FakeErrors.of(Code.PERMISSION_DENIED, "PERMISSION_DENIED", "no");
           }
           return Optional.of(compute(asked, ciphertext -> made(ciphertext).build()));
         });

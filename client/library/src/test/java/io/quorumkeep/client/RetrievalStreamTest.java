@@ -5,10 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.Message;
 import io.grpc.Status.Code;
-import io.quorumkeep.client.fake.Answers;
+import io.quorumkeep.client.fake.FakeResponses;
 import io.quorumkeep.client.fake.FakeCluster;
 import io.quorumkeep.client.fake.FakeNode;
-import io.quorumkeep.client.fake.Refusals;
+import io.quorumkeep.client.fake.FakeErrors;
 import io.quorumkeep.v1.BatchRetrieveKeysRequest;
 import io.quorumkeep.v1.RetrieveKeyRequest;
 import java.nio.file.Path;
@@ -30,7 +30,7 @@ import org.junit.jupiter.api.io.TempDir;
 class RetrievalStreamTest {
   private static final String METHOD = "BatchRetrieveKeys";
   private static final String CARD = "namespaces/pay/keys/card";
-  private static final Duration PATIENCE = Duration.ofSeconds(5);
+  private static final Duration TIMEOUT = Duration.ofSeconds(5);
 
   @TempDir Path directory;
 
@@ -52,7 +52,7 @@ class RetrievalStreamTest {
   }
 
   private static Optional<Message> releaseAll(Message batch) {
-    return Optional.of(Answers.batch(batch, Answers::released));
+    return Optional.of(FakeResponses.batch(batch, FakeResponses::released));
   }
 
   @Test
@@ -80,26 +80,26 @@ class RetrievalStreamTest {
         METHOD,
         batch ->
             Optional.of(
-                Answers.batch(
+                FakeResponses.batch(
                     batch,
                     request -> {
                       if (request.getName().endsWith("bad")) {
-                        throw Refusals.of(Code.NOT_FOUND, "KEY_NOT_FOUND", "no such key");
+                        throw FakeErrors.of(Code.NOT_FOUND, "KEY_NOT_FOUND", "no such key");
                       }
-                      return Answers.released(request);
+                      return FakeResponses.released(request);
                     })));
     try (RetrievalStream stream = client.openRetrievalStream()) {
       var bad = stream.retrieve("namespaces/pay/keys/bad");
       var good = stream.retrieve("namespaces/pay/keys/good");
 
       assertThat(bad)
-          .failsWithin(PATIENCE)
+          .failsWithin(TIMEOUT)
           .withThrowableThat()
           .havingCause()
           .isInstanceOfSatisfying(
               QuorumkeepException.NotFound.class,
               failure -> assertThat(requestIds()).contains(failure.requestId()));
-      assertThat(good).succeedsWithin(PATIENCE);
+      assertThat(good).succeedsWithin(TIMEOUT);
     }
   }
 
@@ -110,17 +110,17 @@ class RetrievalStreamTest {
         METHOD,
         batch ->
             Optional.of(
-                Answers.batch(
+                FakeResponses.batch(
                     batch,
                     request -> {
                       if (asked.getAndIncrement() < 2) {
-                        throw Refusals.noLeader();
+                        throw FakeErrors.noLeader();
                       }
-                      return Answers.released(request);
+                      return FakeResponses.released(request);
                     })));
     try (RetrievalStream stream =
         client.withDeadline(Duration.ofSeconds(20)).openRetrievalStream()) {
-      assertThat(stream.retrieve(CARD)).succeedsWithin(PATIENCE);
+      assertThat(stream.retrieve(CARD)).succeedsWithin(TIMEOUT);
     }
     assertThat(requestIds()).hasSize(3).containsOnly(requestIds().get(0));
   }
@@ -146,7 +146,7 @@ class RetrievalStreamTest {
 
       cluster.node(1).close();
 
-      assertThat(futures).allSatisfy(future -> assertThat(future).succeedsWithin(PATIENCE));
+      assertThat(futures).allSatisfy(future -> assertThat(future).succeedsWithin(TIMEOUT));
     }
     assertThat(requestIds().stream().distinct()).hasSize(100);
   }
@@ -156,7 +156,7 @@ class RetrievalStreamTest {
     FakeNode hung = cluster.node(2).hang(METHOD);
     try (RetrievalStream stream = client.openRetrievalStream()) {
       for (int i = 0; i < 3; i++) {
-        assertThat(stream.retrieve(CARD)).succeedsWithin(PATIENCE);
+        assertThat(stream.retrieve(CARD)).succeedsWithin(TIMEOUT);
       }
     }
     assertThat(hung.requests(BatchRetrieveKeysRequest.class)).isNotEmpty();
@@ -169,7 +169,7 @@ class RetrievalStreamTest {
         client.withDeadline(Duration.ofMillis(300)).openRetrievalStream()) {
 
       assertThat(stream.retrieve(CARD))
-          .failsWithin(PATIENCE)
+          .failsWithin(TIMEOUT)
           .withThrowableThat()
           .havingCause()
           .isInstanceOfSatisfying(
@@ -194,7 +194,7 @@ class RetrievalStreamTest {
         .allSatisfy(
             future ->
                 assertThat(future)
-                    .failsWithin(PATIENCE)
+                    .failsWithin(TIMEOUT)
                     .withThrowableThat()
                     .havingCause()
                     .isInstanceOf(QuorumkeepException.Cancelled.class));
@@ -208,8 +208,8 @@ class RetrievalStreamTest {
 
     client.close();
 
-    assertThat(before).failsWithin(PATIENCE);
-    assertThat(stream.retrieve(CARD)).failsWithin(PATIENCE);
+    assertThat(before).failsWithin(TIMEOUT);
+    assertThat(stream.retrieve(CARD)).failsWithin(TIMEOUT);
   }
 
   private List<String> requestIds() {

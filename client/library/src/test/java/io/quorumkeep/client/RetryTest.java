@@ -9,10 +9,10 @@ import com.google.protobuf.Message;
 import io.grpc.Status;
 import io.grpc.Status.Code;
 import io.grpc.StatusRuntimeException;
-import io.quorumkeep.client.fake.Answers;
+import io.quorumkeep.client.fake.FakeResponses;
 import io.quorumkeep.client.fake.FakeCluster;
 import io.quorumkeep.client.fake.FakeNode;
-import io.quorumkeep.client.fake.Refusals;
+import io.quorumkeep.client.fake.FakeErrors;
 import io.quorumkeep.v1.BatchRetrieveKeysRequest;
 import io.quorumkeep.v1.BatchRetrieveKeysResponse;
 import io.quorumkeep.v1.RetrieveKeyRequest;
@@ -46,7 +46,7 @@ class RetryTest {
   @BeforeEach
   void startThreeNodes() {
     cluster = FakeCluster.start(directory, 3);
-    cluster.onAll("RetrieveKey", request -> Optional.of(Answers.released(request)));
+    cluster.onAll("RetrieveKey", request -> Optional.of(FakeResponses.released(request)));
     client = cluster.client().build();
     cluster.connectToAll(client);
   }
@@ -59,7 +59,7 @@ class RetryTest {
 
   @Test
   void givenNodesWithoutLeader_whenRetrieved_thenEachIsAskedInTurnWithTheSameRequestId() {
-    cluster.onAll("RetrieveKey", failing(2, Refusals.noLeader()));
+    cluster.onAll("RetrieveKey", failing(2, FakeErrors.noLeader()));
 
     try (RetrievedKey key = client.retrieve(CARD)) {
       assertThat(key.name()).isEqualTo(CARD + "/versions/3");
@@ -108,7 +108,7 @@ class RetryTest {
 
   @Test
   void givenNoLeaderForever_whenRetrieved_thenItFailsWithinTheDeadlineAndSaysWhy() {
-    cluster.onAll("RetrieveKey", failing(Integer.MAX_VALUE, Refusals.noLeader()));
+    cluster.onAll("RetrieveKey", failing(Integer.MAX_VALUE, FakeErrors.noLeader()));
     long start = System.nanoTime();
 
     var failure =
@@ -131,7 +131,7 @@ class RetryTest {
 
   @Test
   void givenLimitOfAttempts_whenNoNodeAnswers_thenItIsKept() {
-    cluster.onAll("RetrieveKey", failing(Integer.MAX_VALUE, Refusals.noLeader()));
+    cluster.onAll("RetrieveKey", failing(Integer.MAX_VALUE, FakeErrors.noLeader()));
     try (QuorumkeepClient hasty = cluster.client().maxAttempts(3).build()) {
 
       var failure =
@@ -144,7 +144,7 @@ class RetryTest {
 
   @Test
   void givenDeniedCaller_whenRetrieved_thenItIsNotRetried() {
-    var denial = Refusals.of(Code.PERMISSION_DENIED, "NO_GRANT", "not granted");
+    var denial = FakeErrors.of(Code.PERMISSION_DENIED, "NO_GRANT", "not granted");
     cluster.onAll("RetrieveKey", failing(Integer.MAX_VALUE, denial));
 
     var failure =
@@ -162,7 +162,7 @@ class RetryTest {
 
   @Test
   void givenConflict_whenTheNodeDoesNotAdviseIt_thenItIsNotRetried() {
-    cluster.onAll("RetrieveKey", failing(1, Refusals.of(Code.ABORTED, "ETAG_MISMATCH", "changed")));
+    cluster.onAll("RetrieveKey", failing(1, FakeErrors.of(Code.ABORTED, "ETAG_MISMATCH", "changed")));
 
     assertThatThrownBy(() -> client.retrieve(CARD))
         .isInstanceOf(QuorumkeepException.Conflict.class);
@@ -173,7 +173,7 @@ class RetryTest {
   @Test
   void givenConflict_whenTheNodeAdvisesIt_thenItIsRetried() {
     cluster.onAll(
-        "RetrieveKey", failing(1, Refusals.retryable(Code.ABORTED, "BUSY", Duration.ofMillis(1))));
+        "RetrieveKey", failing(1, FakeErrors.retryable(Code.ABORTED, "BUSY", Duration.ofMillis(1))));
 
     client.retrieve(CARD).close();
 
@@ -183,7 +183,7 @@ class RetryTest {
   @Test
   void givenNodeWithUnreadableCopy_whenRetrieved_thenAnotherIsAsked() {
     cluster.onAll(
-        "RetrieveKey", failing(1, Refusals.of(Code.INTERNAL, "MATERIAL_UNREADABLE", "no")));
+        "RetrieveKey", failing(1, FakeErrors.of(Code.INTERNAL, "MATERIAL_UNREADABLE", "no")));
 
     client.retrieve(CARD).close();
 
@@ -192,7 +192,7 @@ class RetryTest {
 
   @Test
   void givenNodeThatFailed_whenRetrieved_thenAnotherIsAsked() {
-    cluster.onAll("RetrieveKey", failing(1, Refusals.of(Code.INTERNAL, "INTERNAL", "bug")));
+    cluster.onAll("RetrieveKey", failing(1, FakeErrors.of(Code.INTERNAL, "INTERNAL", "bug")));
 
     client.retrieve(CARD).close();
 
@@ -210,7 +210,7 @@ class RetryTest {
 
   @Test
   void givenAllNodesFail_whenRetrieved_thenTheCallerHearsOfIt() {
-    var bug = Refusals.of(Code.INTERNAL, "INTERNAL", "bug");
+    var bug = FakeErrors.of(Code.INTERNAL, "INTERNAL", "bug");
     cluster.onAll("RetrieveKey", failing(Integer.MAX_VALUE, bug));
     // The attempts end first. A deadline could come while one of them is under way.
     try (QuorumkeepClient few =
@@ -223,7 +223,7 @@ class RetryTest {
 
   @Test
   void givenAllNodesFail_whenTheCallerHasMuchTime_thenItIsNotSpentOnThem() {
-    var bug = Refusals.of(Code.INTERNAL, "INTERNAL", "bug");
+    var bug = FakeErrors.of(Code.INTERNAL, "INTERNAL", "bug");
     cluster.onAll("RetrieveKey", failing(Integer.MAX_VALUE, bug));
     try (QuorumkeepClient patient =
         cluster.client().maxAttempts(1_000).retrieveDeadline(Duration.ofMinutes(5)).build()) {
@@ -238,7 +238,7 @@ class RetryTest {
 
   @Test
   void givenNodeThatAsksToWait_whenRetried_thenItWaits() {
-    var busy = Refusals.retryable(Code.RESOURCE_EXHAUSTED, "OVERLOADED", Duration.ofMillis(600));
+    var busy = FakeErrors.retryable(Code.RESOURCE_EXHAUSTED, "OVERLOADED", Duration.ofMillis(600));
     cluster.onAll("RetrieveKey", failing(1, busy));
     long start = System.nanoTime();
 
@@ -259,7 +259,7 @@ class RetryTest {
             arrived.countDown();
             return Optional.empty();
           }
-          throw Refusals.of(Code.FAILED_PRECONDITION, "KEY_STATE_FORBIDS", "suspended");
+          throw FakeErrors.of(Code.FAILED_PRECONDITION, "KEY_STATE_FORBIDS", "suspended");
         });
 
     CompletableFuture<RetrievedKey> future = client.retrieveAsync(CARD);
@@ -287,7 +287,7 @@ class RetryTest {
             arrived.countDown();
             return Optional.empty();
           }
-          throw Refusals.noLeader();
+          throw FakeErrors.noLeader();
         });
 
     CompletableFuture<RetrievedKey> future = client.retrieveAsync(CARD);
@@ -333,7 +333,7 @@ class RetryTest {
     assertThatThrownBy(() -> brief.retrieve(CARD))
         .isInstanceOf(QuorumkeepException.Unavailable.class);
 
-    cluster.restart(0).on("RetrieveKey", request -> Optional.of(Answers.released(request)));
+    cluster.restart(0).on("RetrieveKey", request -> Optional.of(FakeResponses.released(request)));
 
     client.retrieve(CARD).close();
     assertThat(cluster.node(0).requests(RetrieveKeyRequest.class)).hasSize(1);
@@ -415,7 +415,7 @@ class RetryTest {
 
   @Test
   void givenClosedClient_whenCallsWaitForTheirNextAttempt_thenTheyFail() {
-    cluster.onAll("RetrieveKey", failing(Integer.MAX_VALUE, Refusals.noLeader()));
+    cluster.onAll("RetrieveKey", failing(Integer.MAX_VALUE, FakeErrors.noLeader()));
     CompletableFuture<RetrievedKey> future =
         client.withDeadline(Duration.ofSeconds(20)).retrieveAsync(CARD);
 
@@ -454,16 +454,16 @@ class RetryTest {
 
   private static BatchRetrieveKeysResponse batchAnswer(Message message, AtomicInteger asked) {
     boolean first = asked.getAndIncrement() == 0;
-    return Answers.batch(
+    return FakeResponses.batch(
         message,
         request -> {
           if (request.getName().endsWith("no")) {
-            throw Refusals.of(Code.NOT_FOUND, "KEY_NOT_FOUND", "no such key");
+            throw FakeErrors.of(Code.NOT_FOUND, "KEY_NOT_FOUND", "no such key");
           }
           if (request.getName().endsWith("late") && first) {
-            throw Refusals.noLeader();
+            throw FakeErrors.noLeader();
           }
-          return Answers.released(request);
+          return FakeResponses.released(request);
         });
   }
 
@@ -474,7 +474,7 @@ class RetryTest {
       if (asked.getAndIncrement() < times) {
         throw refusal;
       }
-      return Optional.of(Answers.released(request));
+      return Optional.of(FakeResponses.released(request));
     };
   }
 

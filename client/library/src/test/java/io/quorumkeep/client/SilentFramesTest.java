@@ -9,7 +9,7 @@ import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.AppenderBase;
 import io.grpc.netty.shaded.io.netty.util.internal.logging.InternalLoggerFactory;
 import io.grpc.netty.shaded.io.netty.util.internal.logging.Slf4JLoggerFactory;
-import io.quorumkeep.client.fake.Answers;
+import io.quorumkeep.client.fake.FakeResponses;
 import io.quorumkeep.client.fake.FakeCluster;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -31,8 +31,8 @@ class SilentFramesTest {
   /** Short, because Netty shows the first 64 bytes of a message. */
   private static final String KEY = "namespaces/a/keys/b";
 
-  private static final Duration PATIENCE = Duration.ofSeconds(30);
-  private static final String BEGIN_OF_MATERIAL = HexFormat.of().formatHex(Answers.MATERIAL, 0, 8);
+  private static final Duration TIMEOUT = Duration.ofSeconds(30);
+  private static final String BEGIN_OF_MATERIAL = HexFormat.of().formatHex(FakeResponses.MATERIAL, 0, 8);
 
   /** The fake nodes are in this process too, and say what they send. */
   private static final String SERVER = "NettyServerHandler";
@@ -61,7 +61,7 @@ class SilentFramesTest {
   @Test
   void givenApplicationThatLogsEverything_whenItRetrievesAKey_thenTheKeyIsInNoLine() {
     try (FakeCluster cluster = FakeCluster.start(directory, 1)) {
-      cluster.onAll("RetrieveKey", request -> Optional.of(Answers.released(request)));
+      cluster.onAll("RetrieveKey", request -> Optional.of(FakeResponses.released(request)));
 
       try (QuorumkeepClient client = cluster.client().build()) {
         retrieve(client);
@@ -76,14 +76,14 @@ class SilentFramesTest {
   void givenApplicationThatReplacesNettysLoggers_whenTheClientConnects_thenTheKeyIsInNoLine() {
     InternalLoggerFactory present = InternalLoggerFactory.getDefaultFactory();
     try (FakeCluster cluster = FakeCluster.start(directory, 1)) {
-      cluster.onAll("RetrieveKey", request -> Optional.of(Answers.released(request)));
+      cluster.onAll("RetrieveKey", request -> Optional.of(FakeResponses.released(request)));
 
       try (QuorumkeepClient client = cluster.client().build()) {
         InternalLoggerFactory.setDefaultFactory(Slf4JLoggerFactory.INSTANCE);
         retrieve(client);
         InternalLoggerFactory.setDefaultFactory(Slf4JLoggerFactory.INSTANCE);
         cluster.node(0).close();
-        cluster.restart(0).on("RetrieveKey", request -> Optional.of(Answers.released(request)));
+        cluster.restart(0).on("RetrieveKey", request -> Optional.of(FakeResponses.released(request)));
         retrieve(client);
       }
     } finally {
@@ -94,7 +94,7 @@ class SilentFramesTest {
   }
 
   private static void retrieve(QuorumkeepClient client) {
-    try (RetrievedKey key = client.withDeadline(PATIENCE).retrieve(KEY)) {
+    try (RetrievedKey key = client.withDeadline(TIMEOUT).retrieve(KEY)) {
       assertThat(key.name()).startsWith(KEY);
     }
   }

@@ -44,7 +44,7 @@ class TransportSecurityTest {
   }
 
   @Test
-  void givenNodeOfAnotherAuthority_whenCalled_thenItIsNotBelieved() {
+  void givenNodeOfAnotherCa_whenCalled_thenItIsNotBelieved() {
     try (FakeNode node = healthy(FakeNode.start(pki));
         QuorumkeepClient client = clientOf(node, pki.caller(), other.authority())) {
 
@@ -87,7 +87,7 @@ class TransportSecurityTest {
   }
 
   @Test
-  void givenCallerOfAnotherAuthority_whenItCalls_thenTheNodeRefusesIt() {
+  void givenCallerOfAnotherCa_whenItCalls_thenTheNodeRefusesIt() {
     try (FakeNode node = healthy(FakeNode.start(pki));
         QuorumkeepClient client = clientOf(node, other.caller(), pki.authority())) {
 

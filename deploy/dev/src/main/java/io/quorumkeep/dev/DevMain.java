@@ -2,7 +2,7 @@
 package io.quorumkeep.dev;
 
 import io.quorumkeep.client.audit.AuditTopic;
-import io.quorumkeep.dev.cluster.ClientSettings;
+import io.quorumkeep.dev.cluster.ClientEnvFile;
 import io.quorumkeep.dev.cluster.ClusterOptions;
 import io.quorumkeep.dev.cluster.KafkaBroker;
 import io.quorumkeep.dev.cluster.LocalCluster;
@@ -104,7 +104,7 @@ public final class DevMain implements Callable<Integer> {
   }
 
   private void run(Path home) throws IOException, InterruptedException {
-    ClientSettings settings = new ClientSettings(System.getenv());
+    ClientEnvFile settings = new ClientEnvFile(System.getenv());
     // A command that is given meanwhile sees that a cluster is starting, and waits for it.
     boolean written = settings.write(Map.of());
     KafkaBroker broker = kafka ? KafkaBroker.openOrCreate(home.resolve("kafka")) : null;
@@ -123,14 +123,14 @@ public final class DevMain implements Callable<Integer> {
     NodeProcess first = cluster.nodes().get(0);
     say("gRPC endpoints: " + cluster.addresses());
     say("HTTPS endpoint (JSON, Vault transit, AWS KMS): " + first.url());
-    Map<String, String> variables = ClientSettings.variables(cluster, first);
+    Map<String, String> variables = ClientEnvFile.variables(cluster, first);
     if (written && settings.write(variables)) {
       say("quorumkeep commands find this cluster through " + settings.file());
     } else {
       say(settings.file() + " points to another cluster and was not changed. To use this one:");
       PrintWriter out = spec.commandLine().getOut();
       variables.forEach(
-          (name, value) -> out.println("export " + ClientSettings.assignment(name, value)));
+          (name, value) -> out.println("export " + ClientEnvFile.assignment(name, value)));
       out.flush();
     }
     say("the cluster is ready");
@@ -145,7 +145,7 @@ public final class DevMain implements Callable<Integer> {
     say("  deploy/bin/siem scan --kafka " + broker);
   }
 
-  private static void stop(LocalCluster cluster, ClientSettings settings) {
+  private static void stop(LocalCluster cluster, ClientEnvFile settings) {
     try {
       settings.remove();
     } catch (IOException e) {

@@ -8,7 +8,7 @@ import picocli.CommandLine.Command;
 @Command(
     name = "chaos",
     mixinStandardHelpOptions = true,
-    subcommands = {AgeTrial.class, FailoverTrials.class, MemberTrials.class, SizeTrial.class},
+    subcommands = {SoakTrial.class, FailoverTrials.class, MembershipTrials.class, LargeDatasetTrial.class},
     description = {
       "Runs a cluster on this machine, does harm to its nodes while clients are at work, and checks"
           + " that every promise holds. Nothing else should run on the machine meanwhile.",

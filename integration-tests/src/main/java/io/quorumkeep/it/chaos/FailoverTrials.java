@@ -35,10 +35,10 @@ final class FailoverTrials implements Callable<Integer> {
   /** Short, because it limits how well a wait is measured. */
   private static final Duration REST = Duration.ofMillis(20);
 
-  private static final Map<Trouble, List<Goal>> GOALS =
+  private static final Map<NodeFault, List<Goal>> GOALS =
       Map.of(
-          Trouble.KILLED, List.of(new Goal(50, 1_200), new Goal(99, 2_500), new Goal(100, 5_000)),
-          Trouble.PAUSED, List.of(new Goal(99, 3_500)));
+          NodeFault.KILLED, List.of(new Goal(50, 1_200), new Goal(99, 2_500), new Goal(100, 5_000)),
+          NodeFault.PAUSED, List.of(new Goal(99, 3_500)));
 
   @Option(
       names = "--trials",
@@ -62,60 +62,60 @@ final class FailoverTrials implements Callable<Integer> {
   public Integer call() throws IOException {
     PrintWriter out = spec.commandLine().getOut();
     PrintWriter news = spec.commandLine().getErr();
-    Map<Trouble, Histogram> waits = new EnumMap<>(Trouble.class);
-    Random dice = new Random(seed);
-    try (Arena arena = Arena.open(0, REST)) {
+    Map<NodeFault, Histogram> waits = new EnumMap<>(NodeFault.class);
+    Random random = new Random(seed);
+    try (ChaosCluster chaosCluster = ChaosCluster.open(0, REST)) {
       for (int i = 0; i < trials; i++) {
-        Trouble trouble = i % 2 == 0 ? Trouble.KILLED : Trouble.PAUSED;
-        Await.pause(Duration.ofMillis(CALM_MS + dice.nextInt((int) CALM_MS)));
-        long wait = trial(arena, trouble);
-        waits.computeIfAbsent(trouble, unused -> new Histogram(2)).recordValue(wait);
-        news.printf(Locale.ROOT, "%d/%d leader %s: %d ms%n", i + 1, trials, name(trouble), wait);
+        NodeFault fault = i % 2 == 0 ? NodeFault.KILLED : NodeFault.PAUSED;
+        Await.pause(Duration.ofMillis(CALM_MS + random.nextInt((int) CALM_MS)));
+        long wait = trial(chaosCluster, fault);
+        waits.computeIfAbsent(fault, unused -> new Histogram(2)).recordValue(wait);
+        news.printf(Locale.ROOT, "%d/%d leader %s: %d ms%n", i + 1, trials, name(fault), wait);
         news.flush();
       }
-      out.println(arena.prove());
+      out.println(chaosCluster.prove());
     }
-    waits.forEach((trouble, distribution) -> out.println(line(trouble, distribution)));
+    waits.forEach((fault, distribution) -> out.println(line(fault, distribution)));
     return waits.entrySet().stream().allMatch(each -> isReached(each.getKey(), each.getValue()))
         ? 0
         : 1;
   }
 
   /** Returns the milliseconds from the fault to the first answer to a request made after it. */
-  private static long trial(Arena arena, Trouble trouble) {
-    NodeProcess leader = arena.cluster().leader();
+  private static long trial(ChaosCluster chaosCluster, NodeFault fault) {
+    NodeProcess leader = chaosCluster.cluster().leader();
     long begun = System.nanoTime();
-    trouble.strike(leader);
+    fault.strike(leader);
     long struck = System.nanoTime();
     Await.until(
         "a caller gets a key",
-        Checks.PATIENCE,
-        () -> arena.traffic().firstAnswerAfter(struck).isPresent());
-    long answered = arena.traffic().firstAnswerAfter(struck).orElseThrow();
-    trouble.healFully(leader);
+        ChaosInvariants.TIMEOUT,
+        () -> chaosCluster.traffic().firstAnswerAfter(struck).isPresent());
+    long answered = chaosCluster.traffic().firstAnswerAfter(struck).orElseThrow();
+    fault.healFully(leader);
     return Duration.ofNanos(answered - begun).toMillis();
   }
 
-  private static String line(Trouble trouble, Histogram waits) {
+  private static String line(NodeFault fault, Histogram waits) {
     return String.format(
         Locale.ROOT,
         "leader %s, %d trials: next answer after p50 %d ms, p90 %d ms, p99 %d ms,"
             + " at most %d ms%s",
-        name(trouble),
+        name(fault),
         waits.getTotalCount(),
         waits.getValueAtPercentile(50),
         waits.getValueAtPercentile(90),
         waits.getValueAtPercentile(99),
         waits.getMaxValue(),
-        isReached(trouble, waits) ? "" : ": THE GOAL IS MISSED");
+        isReached(fault, waits) ? "" : ": THE GOAL IS MISSED");
   }
 
-  private static boolean isReached(Trouble trouble, Histogram waits) {
-    return GOALS.getOrDefault(trouble, List.of()).stream()
+  private static boolean isReached(NodeFault fault, Histogram waits) {
+    return GOALS.getOrDefault(fault, List.of()).stream()
         .allMatch(goal -> waits.getValueAtPercentile(goal.percentile()) <= goal.milliseconds());
   }
 
-  private static String name(Trouble trouble) {
-    return trouble.name().toLowerCase(java.util.Locale.ROOT);
+  private static String name(NodeFault fault) {
+    return fault.name().toLowerCase(java.util.Locale.ROOT);
   }
 }

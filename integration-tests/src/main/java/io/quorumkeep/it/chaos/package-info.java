@@ -2,10 +2,10 @@
 /**
  * Trouble for clusters of real processes, and what must hold all the same.
  *
- * <p>{@link io.quorumkeep.it.chaos.Traffic} calls a cluster while {@link
- * io.quorumkeep.it.chaos.Trouble} kills or pauses its nodes and {@link
- * io.quorumkeep.it.chaos.MemberDrill} changes who belongs to it. {@link
- * io.quorumkeep.it.chaos.Checks} then compares what callers got with the audit trail. Tests use
+ * <p>{@link io.quorumkeep.it.chaos.RetrievalLoad} calls a cluster while {@link
+ * io.quorumkeep.it.chaos.NodeFault} kills or pauses its nodes and {@link
+ * io.quorumkeep.it.chaos.MembershipDriver} changes who belongs to it. {@link
+ * io.quorumkeep.it.chaos.ChaosInvariants} then compares what callers got with the audit trail. Tests use
  * these parts for short stories, and {@link io.quorumkeep.it.chaos.ChaosMain} for long runs.
  */
 @NullMarked

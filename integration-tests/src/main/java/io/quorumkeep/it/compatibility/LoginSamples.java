@@ -1,15 +1,15 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorumkeep.it.compatibility;
 
-import static io.quorumkeep.it.compatibility.HttpCaller.Api.AWS;
-import static io.quorumkeep.it.compatibility.HttpCaller.Api.VAULT;
+import static io.quorumkeep.it.compatibility.HttpApiClient.Api.AWS;
+import static io.quorumkeep.it.compatibility.HttpApiClient.Api.VAULT;
 import static io.quorumkeep.it.compatibility.RecordedHttpCalls.call;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.quorumkeep.client.admin.QuorumkeepAdmin;
 import io.quorumkeep.dev.cluster.Await;
 import io.quorumkeep.dev.cluster.LocalCluster;
-import io.quorumkeep.it.compatibility.HttpCaller.Call;
+import io.quorumkeep.it.compatibility.HttpApiClient.Call;
 import io.quorumkeep.v1.CreateCredentialRequest;
 import io.quorumkeep.v1.CreateTokenRequest;
 import io.quorumkeep.v1.CredentialServiceGrpc;
@@ -94,7 +94,7 @@ final class LoginSamples {
    *
    * @param keys the file in which the nodes look for the issuer's keys
    */
-  void ofIssuer(Path keys, HttpCaller caller) throws IOException, GeneralSecurityException {
+  void ofIssuer(Path keys, HttpApiClient caller) throws IOException, GeneralSecurityException {
     KeyPairGenerator generator = KeyPairGenerator.getInstance("RSA");
     generator.initialize(2048);
     KeyPair pair = generator.generateKeyPair();

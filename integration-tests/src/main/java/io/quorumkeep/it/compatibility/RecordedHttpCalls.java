@@ -3,8 +3,8 @@ package io.quorumkeep.it.compatibility;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import io.quorumkeep.it.compatibility.HttpCaller.Api;
-import io.quorumkeep.it.compatibility.HttpCaller.Call;
+import io.quorumkeep.it.compatibility.HttpApiClient.Api;
+import io.quorumkeep.it.compatibility.HttpApiClient.Call;
 import java.io.IOException;
 import java.net.http.HttpResponse;
 import java.nio.file.Files;
@@ -22,7 +22,7 @@ final class RecordedHttpCalls {
   private static final ObjectMapper JSON = new ObjectMapper();
   private static final int OK = 200;
 
-  private final HttpCaller caller;
+  private final HttpApiClient caller;
   private final List<String> lines = new ArrayList<>();
 
   /**
@@ -32,7 +32,7 @@ final class RecordedHttpCalls {
    */
   record Exchange(Call call, int status, Map<String, JsonNode> fields) {}
 
-  RecordedHttpCalls(HttpCaller caller) {
+  RecordedHttpCalls(HttpApiClient caller) {
     this.caller = caller;
   }
 
@@ -85,7 +85,7 @@ final class RecordedHttpCalls {
   }
 
   /** Makes all calls of a file again; returns those that have another answer now. */
-  static List<String> differences(Path file, HttpCaller caller) throws IOException {
+  static List<String> differences(Path file, HttpApiClient caller) throws IOException {
     List<String> differences = new ArrayList<>();
     List<String> lines = Files.readAllLines(file);
     for (int i = 0; i < lines.size(); i++) {

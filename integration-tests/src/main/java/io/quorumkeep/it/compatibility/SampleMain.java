@@ -42,7 +42,7 @@ import java.time.Duration;
  */
 public final class SampleMain {
   private static final String NAMESPACE = "namespaces/released";
-  private static final Duration PATIENCE = Duration.ofMinutes(1);
+  private static final Duration TIMEOUT = Duration.ofMinutes(1);
 
   /** The least that a policy can ask for, in bits. */
   private static final int WEAKEST = 112;
@@ -52,7 +52,7 @@ public final class SampleMain {
   private int proposals;
 
   private SampleMain(QuorumkeepAdmin admin, QuorumkeepAdmin approver) {
-    this.admin = admin.withDeadline(PATIENCE);
+    this.admin = admin.withDeadline(TIMEOUT);
     this.approver = approver;
   }
 
@@ -71,8 +71,8 @@ public final class SampleMain {
       RecordedCalls uses = new RecordedCalls(sample.admin);
       new AlgorithmSamples(sample.admin, NAMESPACE, uses).make();
       uses.write(directory.resolve("uses.txt"));
-      HttpCaller http =
-          new HttpCaller(arguments[3], pki.resolve("client-ca.pem"), Clock.systemUTC());
+      HttpApiClient http =
+          new HttpApiClient(arguments[3], pki.resolve("client-ca.pem"), Clock.systemUTC());
       sample
           .useHttp(http, cluster.resolve("issuer.jwks"))
           .write(directory.resolve(RecordedHttpCalls.FILE));
@@ -90,11 +90,11 @@ public final class SampleMain {
         .build();
   }
 
-  private RecordedHttpCalls useHttp(HttpCaller http, Path issuerKeys)
+  private RecordedHttpCalls useHttp(HttpApiClient http, Path issuerKeys)
       throws IOException, GeneralSecurityException {
     RecordedHttpCalls calls = new RecordedHttpCalls(http);
     LoginSamples logins = new LoginSamples(admin, calls);
-    new FrontSamples(calls, logins.token(), logins.credential("aws")).make();
+    new HttpApiSamples(calls, logins.token(), logins.credential("aws")).make();
     logins.ofCredentials();
     logins.ofCertificates();
     logins.ofIssuer(issuerKeys, http);

@@ -12,8 +12,8 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * The conditions of a grant as the {@link Ledger} sees them. It knows the forms that {@link
- * ConditionWishes} asks for.
+ * The conditions of a grant as the {@link ReferenceModel} sees them. It knows the forms that {@link
+ * ConditionalGrantGenerator} asks for.
  *
  * @param usesPerDay 0 for any number
  */
@@ -37,7 +37,7 @@ record ConditionsModel(
   record Situation(Instant time, String source, String associatedData, long uses) {
     static Situation of(AuditRecord record, String associatedData) {
       long uses =
-          record.operation().equals("ENCRYPT") ? new Details(record).number("operations", 1) : 1;
+          record.operation().equals("ENCRYPT") ? new AuditRecordDetails(record).number("operations", 1) : 1;
       return new Situation(
           Instant.ofEpochMilli(record.timeMs()), record.source(), associatedData, uses);
     }
@@ -47,7 +47,7 @@ record ConditionsModel(
     }
   }
 
-  static ConditionsModel of(Details details) {
+  static ConditionsModel of(AuditRecordDetails details) {
     String until = details.text("conditions.expire_time");
     return new ConditionsModel(
         until.isEmpty() ? Instant.MAX : Instant.parse(until),

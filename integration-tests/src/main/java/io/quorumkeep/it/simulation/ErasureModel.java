@@ -9,7 +9,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
-/** Erasures as the {@link Ledger} sees them, from the records of their steps. */
+/** Erasures as the {@link ReferenceModel} sees them, from the records of their steps. */
 final class ErasureModel {
   private static final Set<String> STEPS =
       Set.of(
@@ -70,12 +70,12 @@ final class ErasureModel {
 
   /** Whether a record is of a start that nobody asked for but the calendar. */
   static boolean isScheduledStart(AuditRecord record) {
-    return isStart(record) && new Details(record).flag("scheduled", false);
+    return isStart(record) && new AuditRecordDetails(record).flag("scheduled", false);
   }
 
   /** How a step, or a start that was permitted, should have ended. */
-  String judge(AuditRecord record) {
-    Details details = new Details(record);
+  String evaluate(AuditRecord record) {
+    AuditRecordDetails details = new AuditRecordDetails(record);
     if (isStart(record)) {
       if (run != null) {
         return "ERASURE_RUNNING";
@@ -93,7 +93,7 @@ final class ErasureModel {
     return !destroyed.isEmpty() && (lastErasedMs == null || timeMs >= lastErasedMs + DAY_MS);
   }
 
-  private static boolean mayTake(Run run, AuditRecord record, Details details) {
+  private static boolean mayTake(Run run, AuditRecord record, AuditRecordDetails details) {
     String member = details.text("member");
     boolean isMember = run.members.contains(member);
     return switch (record.operation()) {
@@ -122,7 +122,7 @@ final class ErasureModel {
 
   /** Takes over what an allowed step changed. */
   void follow(AuditRecord record) {
-    Details details = new Details(record);
+    AuditRecordDetails details = new AuditRecordDetails(record);
     if (isStart(record)) {
       run = new Run(epoch + 1, List.of(details.text("members").split(",")));
       return;

@@ -15,7 +15,7 @@ final class EventLoop {
           .thenComparingLong(Event::number);
 
   private final PriorityQueue<Event> events = new PriorityQueue<>(ORDER);
-  private final Dice dice;
+  private final SeededRandom random;
   private long nowNanos;
   private long number;
 
@@ -34,8 +34,8 @@ final class EventLoop {
     }
   }
 
-  EventLoop(Dice dice) {
-    this.dice = dice;
+  EventLoop(SeededRandom random) {
+    this.random = random;
   }
 
   long nowNanos() {
@@ -43,7 +43,7 @@ final class EventLoop {
   }
 
   void after(long delayNanos, Scope scope, Runnable task) {
-    events.add(new Event(nowNanos + Math.max(0, delayNanos), dice.any(), number++, scope, task));
+    events.add(new Event(nowNanos + Math.max(0, delayNanos), random.any(), number++, scope, task));
   }
 
   /** Runs the next task; false if there is none. */

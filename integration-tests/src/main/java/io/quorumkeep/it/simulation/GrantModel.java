@@ -4,7 +4,7 @@ package io.quorumkeep.it.simulation;
 import io.quorumkeep.node.domain.audit.AuditRecord;
 import java.util.List;
 
-/** A grant as the {@link Ledger} sees it. */
+/** A grant as the {@link ReferenceModel} sees it. */
 record GrantModel(
     String principal,
     String resource,
@@ -31,7 +31,7 @@ record GrantModel(
           "LIST_PROPOSALS");
 
   static GrantModel of(AuditRecord record) {
-    Details details = new Details(record);
+    AuditRecordDetails details = new AuditRecordDetails(record);
     return new GrantModel(
         details.text("principal"),
         details.text("resource"),

@@ -8,7 +8,7 @@ import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A key as the {@link Ledger} sees it.
+ * A key as the {@link ReferenceModel} sees it.
  *
  * @param compromised whether the key as a whole ever was
  * @param versions as they are stored, the first is version 1; the last is the current one
@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  */
 record KeyModel(
     String state,
-    KeyTerms terms,
+    KeyAttributesModel terms,
     Plans plans,
     boolean compromised,
     List<VersionModel> versions,
@@ -48,7 +48,7 @@ record KeyModel(
   }
 
   /** A new key that waits to be activated, by itself if there is a time for it. */
-  static KeyModel waiting(KeyTerms terms, @Nullable Long activation) {
+  static KeyModel waiting(KeyAttributesModel terms, @Nullable Long activation) {
     return new KeyModel(
         "PRE_ACTIVE",
         terms,
@@ -89,7 +89,7 @@ record KeyModel(
     return new KeyModel(state, terms, plans.withRotation(next), compromised, more, gone);
   }
 
-  KeyModel updated(KeyTerms next, long timeMs) {
+  KeyModel updated(KeyAttributesModel next, long timeMs) {
     boolean samePeriod =
         terms.rotationMs() == null
             ? next.rotationMs() == null

@@ -2,12 +2,12 @@
 package io.quorumkeep.it.simulation;
 
 import io.quorumkeep.node.state.store.KeyValueStore;
-import io.quorumkeep.node.state.store.Rows;
+import io.quorumkeep.node.state.store.RowReader;
 import io.quorumkeep.node.state.store.Table;
 import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 
-/** A store that passes over some changes, or makes others of them; only for {@link Bugs}. */
+/** A store that passes over some changes, or makes others of them; only for {@link BugInjector}. */
 final class LossyStore implements KeyValueStore {
   private final KeyValueStore store;
   private final Loss loss;
@@ -54,14 +54,14 @@ final class LossyStore implements KeyValueStore {
   }
 
   @Override
-  public void scan(Table table, byte[] from, Rows.Visitor visitor) {
+  public void scan(Table table, byte[] from, RowReader.Visitor visitor) {
     if (!loss.isHidden(table)) {
       store.scan(table, from, visitor);
     }
   }
 
   @Override
-  public void scanBack(Table table, byte[] from, Rows.Visitor visitor) {
+  public void scanBack(Table table, byte[] from, RowReader.Visitor visitor) {
     store.scanBack(table, from, visitor);
   }
 

@@ -8,7 +8,7 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * The policy of a namespace as the {@link Ledger} sees it.
+ * The policy of a namespace as the {@link ReferenceModel} sees it.
  *
  * @param algorithms empty for all
  * @param approvals needed for an operation, where that is not one
@@ -29,7 +29,7 @@ record PolicyModel(
   }
 
   /** The policy that a record speaks of. */
-  static PolicyModel of(Details details) {
+  static PolicyModel of(AuditRecordDetails details) {
     String algorithms = details.text("algorithms");
     Map<String, Integer> approvals = new TreeMap<>();
     for (String each : details.text("approvals").split(",", -1)) {

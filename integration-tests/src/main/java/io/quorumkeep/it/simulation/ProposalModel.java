@@ -5,7 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * A proposal as the {@link Ledger} sees it.
+ * A proposal as the {@link ReferenceModel} sees it.
  *
  * @param target what is to be done to what: operation and resource with version, and the policy
  *     where it is about one

@@ -1,18 +1,18 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorumkeep.it.simulation;
 
-import io.quorumkeep.node.api.operations.Operations;
-import io.quorumkeep.node.cluster.backup.Succession;
+import io.quorumkeep.node.api.operations.OperationRegistry;
+import io.quorumkeep.node.cluster.backup.SuccessorClusterState;
 import io.quorumkeep.node.crypto.EpochSecrets;
 import io.quorumkeep.node.domain.Principal;
 import io.quorumkeep.node.domain.erasure.ErasureState;
 import io.quorumkeep.node.keys.seal.EpochStore;
 import io.quorumkeep.node.state.codec.JcaSha256;
-import io.quorumkeep.node.state.machine.LostRecords;
+import io.quorumkeep.node.state.machine.LostAuditRecords;
 import io.quorumkeep.node.state.machine.RestoreEntry;
 import io.quorumkeep.node.state.store.InMemoryKeyValueStore;
 import io.quorumkeep.node.state.store.KeyValueStore;
-import io.quorumkeep.node.state.store.Rows;
+import io.quorumkeep.node.state.store.RowReader;
 import io.quorumkeep.node.state.store.StateReader;
 import io.quorumkeep.node.state.store.Table;
 import java.time.Instant;
@@ -24,25 +24,25 @@ import org.jspecify.annotations.Nullable;
  * It only reads the cluster, and schedules nothing, so a run is the same with and without it.
  */
 final class RestoreDrill {
-  private final World world;
+  private final SimEnvironment world;
   private final List<SimNode> nodes;
-  private final Dice dice;
+  private final SeededRandom random;
   private final int dueAfterOperations;
   private @Nullable Backup backup;
 
   private record Backup(InMemoryKeyValueStore store, EpochSecrets secrets) {}
 
-  RestoreDrill(World world, List<SimNode> nodes, Dice dice) {
+  RestoreDrill(SimEnvironment world, List<SimNode> nodes, SeededRandom random) {
     this.world = world;
     this.nodes = nodes;
-    this.dice = dice;
-    this.dueAfterOperations = dice.below(world.plan().operations());
+    this.random = random;
+    this.dueAfterOperations = random.below(world.plan().operations());
   }
 
   /** Tries one node at a time, until one is up and has the secrets. */
   void backUpIfDue(int operations) {
     if (backup == null && operations >= dueAfterOperations) {
-      backup = backUp(dice.pick(nodes));
+      backup = backUp(random.pick(nodes));
     }
   }
 
@@ -67,7 +67,7 @@ final class RestoreDrill {
   }
 
   /** Row by row, because a checkpoint would change what the next crash can lose. */
-  private static InMemoryKeyValueStore copy(Rows rows) {
+  private static InMemoryKeyValueStore copy(RowReader rows) {
     InMemoryKeyValueStore copy = new InMemoryKeyValueStore();
     try (KeyValueStore.Batch batch = copy.begin()) {
       for (Table table : Table.values()) {
@@ -103,18 +103,18 @@ final class RestoreDrill {
               now,
               /* hold= */ false);
       EpochStore file =
-          new SimEpochStore(nodes.get(0), world.journal(), dice, SeededBug.NONE, new byte[0]);
+          new SimEpochStore(nodes.get(0), world.journal(), random, SeededBug.NONE, new byte[0]);
       var unused =
-          new Succession(store, file, dice::fill, Simulation.rules(Operations.all()))
+          new SuccessorClusterState(store, file, random::fill, Simulation.rules(OperationRegistry.all()))
               .begin(cause, trailAfter(store), secrets);
-      new RestoreChecks(world.journal(), world.truth().store(), store, now).check(before);
+      new RestoreInvariants(world.journal(), world.truth().store(), store, now).check(before);
     } catch (RuntimeException e) {
       world.journal().violated("R17", "the restore fails: " + e);
     }
   }
 
-  private LostRecords trailAfter(InMemoryKeyValueStore store) {
-    LostRecords lost = new LostRecords(store, new JcaSha256());
+  private LostAuditRecords trailAfter(InMemoryKeyValueStore store) {
+    LostAuditRecords lost = new LostAuditRecords(store, new JcaSha256());
     long published = world.bug() == SeededBug.RESTORE_WITHOUT_TRAIL ? 0 : world.topic().size();
     for (long sequence = 1; sequence <= published; sequence++) {
       lost.add(world.truth().record(sequence), world.truth().head(sequence));

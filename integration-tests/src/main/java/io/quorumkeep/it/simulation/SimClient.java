@@ -16,22 +16,22 @@ final class SimClient {
   private static final int REMEMBERED = 20;
 
   private final String name;
-  private final World world;
+  private final SimEnvironment world;
   private final SimWorkload workload;
   private final List<SimNode> nodes;
-  private final Dice dice;
+  private final SeededRandom random;
   private final Scope life = new Scope();
   private final List<Session> past = new ArrayList<>();
   private int sessions;
   private boolean finished;
   private boolean onWatch;
 
-  SimClient(String name, World world, SimWorkload workload, List<SimNode> nodes, Dice dice) {
+  SimClient(String name, SimEnvironment world, SimWorkload workload, List<SimNode> nodes, SeededRandom random) {
     this.name = name;
     this.world = world;
     this.workload = workload;
     this.nodes = nodes;
-    this.dice = dice;
+    this.random = random;
   }
 
   boolean isFinished() {
@@ -49,7 +49,7 @@ final class SimClient {
     world
         .loop()
         .after(
-            dice.between(50 * MILLISECOND, 1_500 * MILLISECOND),
+            random.between(50 * MILLISECOND, 1_500 * MILLISECOND),
             life,
             () -> {
               if (world.truth().state().seal().inForce()) {
@@ -71,12 +71,12 @@ final class SimClient {
       finished = true;
       return;
     }
-    world.loop().after(dice.between(0, 10 * MILLISECOND), life, this::begin);
+    world.loop().after(random.between(0, 10 * MILLISECOND), life, this::begin);
   }
 
   private void begin() {
     if (!past.isEmpty() && world.journal().strikes(Fault.CLIENT_RETRIES_LATE, 60)) {
-      dice.pick(past).sendOnceMore();
+      random.pick(past).sendOnceMore();
     }
     if (workload.isExhausted()) {
       finished = true;
@@ -87,14 +87,14 @@ final class SimClient {
 
   /** One call and all its attempts. */
   private final class Session {
-    private final Call call;
+    private final SimRequest call;
     private final String label;
     private final long since = world.checker().acknowledged();
     private int attempts;
     private boolean ended;
     private boolean uncertain;
 
-    Session(Call call, String label) {
+    Session(SimRequest call, String label) {
       this.call = call;
       this.label = label;
       world.journal().note(() -> label + ": " + call + ", id " + call.id());
@@ -112,10 +112,10 @@ final class SimClient {
     }
 
     private void attempt() {
-      SimNode node = dice.pick(nodes);
-      String source = ConditionWishes.address(dice) + ":" + label + "/" + ++attempts;
-      Call.Attempt attempt =
-          new Call.Attempt(call, source, since, world.checker().acknowledged(), timeout());
+      SimNode node = random.pick(nodes);
+      String source = ConditionalGrantGenerator.address(random) + ":" + label + "/" + ++attempts;
+      SimRequest.Attempt attempt =
+          new SimRequest.Attempt(call, source, since, world.checker().acknowledged(), timeout());
       int number = attempts;
       world.checker().sent(attempt);
       world.journal().note(() -> attempt.source() + " to " + node);
@@ -133,7 +133,7 @@ final class SimClient {
               });
     }
 
-    private void arrive(SimNode node, Call.Attempt attempt, int number) {
+    private void arrive(SimNode node, SimRequest.Attempt attempt, int number) {
       if (!node.isUp()) {
         // Nobody listens there.
         world.loop().after(travelNanos(), life, () -> tryAgain(number));
@@ -149,11 +149,11 @@ final class SimClient {
           });
     }
 
-    private void take(Reply reply, int number) {
+    private void take(SimResponse reply, int number) {
       if (ended) {
         return;
       }
-      if (reply instanceof Reply.Failed failed) {
+      if (reply instanceof SimResponse.Failed failed) {
         if (failed.failure() == RequestFailure.MESSAGE_TOO_LARGE) {
           // So it is at every node, whatever became of other attempts.
           end();
@@ -174,14 +174,14 @@ final class SimClient {
       if (ended || number != attempts) {
         return;
       }
-      if (!uncertain && dice.chance(250)) {
+      if (!uncertain && random.chance(250)) {
         end();
         return;
       }
       world
           .loop()
           .after(
-              dice.between(MILLISECOND, 60 * MILLISECOND),
+              random.between(MILLISECOND, 60 * MILLISECOND),
               life,
               () -> {
                 if (!ended && number == attempts) {
@@ -197,14 +197,14 @@ final class SimClient {
   }
 
   private Duration timeout() {
-    return switch (dice.below(4)) {
-      case 0 -> Duration.ofMillis(dice.between(5, 60));
-      case 1 -> Duration.ofMillis(dice.between(60, 400));
-      default -> Duration.ofMillis(dice.between(400, 2_500));
+    return switch (random.below(4)) {
+      case 0 -> Duration.ofMillis(random.between(5, 60));
+      case 1 -> Duration.ofMillis(random.between(60, 400));
+      default -> Duration.ofMillis(random.between(400, 2_500));
     };
   }
 
   private long travelNanos() {
-    return dice.between(world.plan().networkNanos() / 4, world.plan().networkNanos());
+    return random.between(world.plan().networkNanos() / 4, world.plan().networkNanos());
   }
 }

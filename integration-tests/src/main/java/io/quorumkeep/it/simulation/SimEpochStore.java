@@ -18,8 +18,8 @@ final class SimEpochStore implements EpochStore {
   private static final int FAILS_PERMILLE = 80;
 
   private final SimNode node;
-  private final Journal journal;
-  private final Dice dice;
+  private final SimulationTrace journal;
+  private final SeededRandom random;
   private final SeededBug bug;
   private SortedMap<Integer, byte[]> onDisk = new TreeMap<>();
   private String clusterId = Simulation.CLUSTER;
@@ -30,10 +30,10 @@ final class SimEpochStore implements EpochStore {
    *
    * @param first that secret
    */
-  SimEpochStore(SimNode node, Journal journal, Dice dice, SeededBug bug, byte[] first) {
+  SimEpochStore(SimNode node, SimulationTrace journal, SeededRandom random, SeededBug bug, byte[] first) {
     this.node = node;
     this.journal = journal;
-    this.dice = dice;
+    this.random = random;
     this.bug = bug;
     onDisk.put(EpochSecrets.CANDIDATE, first.clone());
   }
@@ -43,10 +43,10 @@ final class SimEpochStore implements EpochStore {
     if (journal.strikes(Fault.EPOCH_FILE_LEFT_OVER, 400)) {
       onDisk.clear();
       clusterId = "";
-      if (dice.chance(700)) {
+      if (random.chance(700)) {
         clusterId = "00000000-0000-4000-8000-000000000000";
         byte[] secret = new byte[EpochSecrets.SECRET_BYTES];
-        dice.fill(secret);
+        random.fill(secret);
         boolean used = bug == SeededBug.LEFT_OVER_SECRET_USED;
         onDisk.put(used ? EpochSecrets.FIRST : EpochSecrets.CANDIDATE, secret);
       }
@@ -115,12 +115,12 @@ final class SimEpochStore implements EpochStore {
 
   private void write(String ofCluster, SortedMap<Integer, byte[]> next) {
     boolean fails = journal.strikes(Fault.EPOCH_FILE_FAILS, FAILS_PERMILLE);
-    if (!fails || dice.chance(500)) {
+    if (!fails || random.chance(500)) {
       clusterId = ofCluster;
       onDisk = next;
     }
     if (fails) {
-      if (dice.chance(500)) {
+      if (random.chance(500)) {
         node.crash(false);
       }
       throw new EpochFileException("the epoch file of " + node + " fails");

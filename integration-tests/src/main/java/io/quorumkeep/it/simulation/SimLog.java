@@ -4,8 +4,8 @@ package io.quorumkeep.it.simulation;
 import com.google.protobuf.ByteString;
 import io.quorumkeep.it.simulation.EventLoop.Scope;
 import io.quorumkeep.raft.LogPosition;
-import io.quorumkeep.raft.ProposalException;
-import io.quorumkeep.raft.ProposalException.Outcome;
+import io.quorumkeep.raft.AppendException;
+import io.quorumkeep.raft.AppendException.Outcome;
 import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -30,9 +30,9 @@ final class SimLog {
   private static final int MAX_UNDER_WAY = 4_096;
 
   private final EventLoop loop;
-  private final Journal journal;
-  private final Dice dice;
-  private final Truth truth;
+  private final SimulationTrace journal;
+  private final SeededRandom random;
+  private final ReferenceReplica referenceReplica;
   private final SeededBug bug;
   private final long networkNanos;
   private final int maxEntryBytes;
@@ -67,11 +67,11 @@ final class SimLog {
     }
   }
 
-  SimLog(EventLoop loop, Journal journal, Dice dice, Truth truth, Plan plan, SeededBug bug) {
+  SimLog(EventLoop loop, SimulationTrace journal, SeededRandom random, ReferenceReplica referenceReplica, SimulationPlan plan, SeededBug bug) {
     this.loop = loop;
     this.journal = journal;
-    this.dice = dice;
-    this.truth = truth;
+    this.random = random;
+    this.referenceReplica = referenceReplica;
     this.networkNanos = plan.networkNanos();
     this.maxEntryBytes = plan.batches().maxEntryBytes();
     this.bug = bug;
@@ -116,8 +116,8 @@ final class SimLog {
     if (bytes.size() > maxEntryBytes) {
       journal.violated("R6", node + " proposes an entry of " + bytes.size() + " bytes");
     }
-    Proposal proposal = new Proposal(node, node.believedTerm(), bytes, truth.now());
-    long delay = dice.between(10_000L, networkNanos);
+    Proposal proposal = new Proposal(node, node.believedTerm(), bytes, referenceReplica.now());
+    long delay = random.between(10_000L, networkNanos);
     if (!node.believesToLead() || journal.strikes(Fault.PROPOSAL_REFUSED, 30)) {
       fail(proposal, Outcome.NOT_PROPOSED, delay);
     } else {
@@ -129,24 +129,24 @@ final class SimLog {
   private void append(Proposal proposal) {
     if (leader != proposal.node || term != proposal.term || underWay.size() >= MAX_UNDER_WAY) {
       // Either is true of an entry that no quorum ever heard of.
-      Outcome outcome = dice.chance(500) ? Outcome.UNKNOWN : Outcome.NOT_PROPOSED;
-      fail(proposal, outcome, dice.between(0, 300 * MILLISECOND));
+      Outcome outcome = random.chance(500) ? Outcome.UNKNOWN : Outcome.NOT_PROPOSED;
+      fail(proposal, outcome, random.between(0, 300 * MILLISECOND));
       return;
     }
     if (stalls) {
       return;
     }
     if (journal.strikes(Fault.PROPOSAL_LOST, 20)) {
-      fail(proposal, Outcome.UNKNOWN, dice.between(0, 2_000 * MILLISECOND));
+      fail(proposal, Outcome.UNKNOWN, random.between(0, 2_000 * MILLISECOND));
       return;
     }
     underWay.add(proposal);
-    long delay = networkNanos + dice.between(0, networkNanos);
+    long delay = networkNanos + random.between(0, networkNanos);
     if (journal.strikes(Fault.COMMITTED_LATE, 15)) {
-      fail(proposal, Outcome.UNKNOWN, dice.between(0, 20 * MILLISECOND));
-      delay = dice.between(100 * MILLISECOND, 3_000 * MILLISECOND);
+      fail(proposal, Outcome.UNKNOWN, random.between(0, 20 * MILLISECOND));
+      delay = random.between(100 * MILLISECOND, 3_000 * MILLISECOND);
     }
-    if (bug == SeededBug.FALSE_REFUSAL && dice.chance(300)) {
+    if (bug == SeededBug.FALSE_REFUSAL && random.chance(300)) {
       fail(proposal, Outcome.NOT_PROPOSED, 0);
     }
     if (bug == SeededBug.ANSWER_BEFORE_COMMIT) {
@@ -175,7 +175,7 @@ final class SimLog {
   }
 
   private void commit(Proposal proposal) {
-    lastIndex += journal.strikes(Fault.INDEX_GAP, 50) ? 1 + dice.between(1, 3) : 1;
+    lastIndex += journal.strikes(Fault.INDEX_GAP, 50) ? 1 + random.between(1, 3) : 1;
     LogPosition position = new LogPosition(proposal.term, lastIndex);
     add(position, withOldBatches(proposal.bytes), proposal.proposedAt);
     if (proposal.life.isAlive() && !proposal.answer.isDone()) {
@@ -187,27 +187,27 @@ final class SimLog {
   private ByteString withOldBatches(ByteString entry) {
     // In protobuf one entry after another is an entry with the batches of both and the last clock.
     return journal.strikes(Fault.BATCHES_AGAIN, 200)
-        ? dice.pick(committed).bytes().concat(entry)
+        ? random.pick(committed).bytes().concat(entry)
         : entry;
   }
 
   private void add(LogPosition position, ByteString bytes, Instant proposedAt) {
-    ByteString entry = Bugs.entryAsCommitted(bug, bytes, truth.state());
+    ByteString entry = BugInjector.entryAsCommitted(bug, bytes, referenceReplica.state());
     committed.add(new Committed(position, entry));
     journal.note(() -> "committed " + position + ", " + entry.size() + " bytes");
-    truth.apply(position, entry, proposedAt);
+    referenceReplica.apply(position, entry, proposedAt);
   }
 
   /** The entry with which a cluster begins. */
   void begin(ByteString entry) {
-    add(new LogPosition(term, ++lastIndex), entry, truth.now());
+    add(new LogPosition(term, ++lastIndex), entry, referenceReplica.now());
   }
 
   private void answer(Proposal proposal, LogPosition position) {
     if (journal.strikes(Fault.PROPOSAL_ANSWER_LOST, 20)) {
-      fail(proposal, Outcome.UNKNOWN, dice.between(0, 1_000 * MILLISECOND));
+      fail(proposal, Outcome.UNKNOWN, random.between(0, 1_000 * MILLISECOND));
     } else {
-      loop.after(dice.between(0, 100_000), proposal.life, () -> proposal.answer.complete(position));
+      loop.after(random.between(0, 100_000), proposal.life, () -> proposal.answer.complete(position));
     }
   }
 
@@ -217,18 +217,18 @@ final class SimLog {
         proposal.life,
         () ->
             proposal.answer.completeExceptionally(
-                new ProposalException(outcome, "in the simulation")));
+                new AppendException(outcome, "in the simulation")));
   }
 
   /** Makes any node the leader, if a quorum is up to elect one. */
   void elect() {
-    elect(dice.pick(nodes));
+    elect(random.pick(nodes));
   }
 
   /** A node that leads hands over to one of the others. */
   void handOver(SimNode node) {
     if (leader == node) {
-      elect(dice.pick(nodes.stream().filter(each -> each != node).toList()));
+      elect(random.pick(nodes.stream().filter(each -> each != node).toList()));
     }
   }
 
@@ -238,16 +238,16 @@ final class SimLog {
       return;
     }
     settle();
-    SimNode elected = favourite.isUp() ? favourite : dice.pick(candidates);
+    SimNode elected = favourite.isUp() ? favourite : random.pick(candidates);
     term++;
     lastIndex++;
     leader = elected;
     stalls = false;
     journal.note(() -> elected + " leads in term " + term);
     for (SimNode node : candidates) {
-      long delay = dice.between(0, networkNanos);
+      long delay = random.between(0, networkNanos);
       if (node != elected && node.believesToLead() && journal.strikes(Fault.TWO_LEADERS, 700)) {
-        delay = dice.between(50 * MILLISECOND, 2_000 * MILLISECOND);
+        delay = random.between(50 * MILLISECOND, 2_000 * MILLISECOND);
       }
       tell(node, elected, delay);
     }
@@ -267,18 +267,18 @@ final class SimLog {
   void greet(SimNode node) {
     SimNode now = leader;
     if (now != null && now.isUp()) {
-      tell(node, now, dice.between(0, networkNanos * 4));
+      tell(node, now, random.between(0, networkNanos * 4));
     }
   }
 
   /** Decides what of a leader's entries outlives it. */
   private void settle() {
-    int survivors = underWay.isEmpty() ? 0 : dice.below(underWay.size() + 1);
+    int survivors = underWay.isEmpty() ? 0 : random.below(underWay.size() + 1);
     for (int i = 0; i < survivors; i++) {
       commit(underWay.remove());
     }
     for (Proposal lost : underWay) {
-      fail(lost, Outcome.UNKNOWN, dice.between(0, 1_000 * MILLISECOND));
+      fail(lost, Outcome.UNKNOWN, random.between(0, 1_000 * MILLISECOND));
     }
     underWay.clear();
     leader = null;
@@ -293,7 +293,7 @@ final class SimLog {
       // One that started while the leader was down has heard of none.
       nodes.stream().filter(node -> node.isUp() && node.believedTerm() == 0).forEach(this::greet);
     }
-    loop.after(dice.between(50 * MILLISECOND, 300 * MILLISECOND), world, this::watch);
+    loop.after(random.between(50 * MILLISECOND, 300 * MILLISECOND), world, this::watch);
   }
 
   private boolean isQuorumUp() {

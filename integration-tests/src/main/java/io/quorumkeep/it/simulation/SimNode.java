@@ -8,7 +8,7 @@ import io.quorumkeep.node.domain.key.KeyVersion;
 import io.quorumkeep.node.domain.key.WrappedMaterial;
 import io.quorumkeep.node.state.codec.ClusterFacts;
 import io.quorumkeep.node.state.store.InMemoryKeyValueStore;
-import io.quorumkeep.raft.LogHistory;
+import io.quorumkeep.raft.RetainedHistory;
 import io.quorumkeep.raft.LogPosition;
 import io.quorumkeep.raft.PeerId;
 import java.nio.file.Path;
@@ -25,8 +25,8 @@ final class SimNode {
   private static final long MILLISECOND = 1_000_000;
   private static final int CHECKPOINTS_KEPT = 3;
 
-  private final World world;
-  private final Dice dice;
+  private final SimEnvironment world;
+  private final SeededRandom random;
   private final PeerId id;
   private final Scope outside = new Scope();
   private final InMemoryKeyValueStore store;
@@ -40,18 +40,18 @@ final class SimNode {
   /** A checkpoint on the disk. */
   private record Checkpoint(Path directory, long index) {}
 
-  SimNode(int number, World world, Dice dice, byte[] firstSecret) {
+  SimNode(int number, SimEnvironment world, SeededRandom random, byte[] firstSecret) {
     this.world = world;
-    this.dice = dice;
+    this.random = random;
     this.id = new PeerId("n" + number);
     this.store = new InMemoryKeyValueStore(world.disk());
     this.epochStore =
-        new SimEpochStore(this, world.journal(), dice.split(), world.bug(), firstSecret);
+        new SimEpochStore(this, world.journal(), random.split(), world.bug(), firstSecret);
     if (number == 1) {
       epochStore.mayLackFirstSecret();
     }
-    this.entropySeed = dice.any();
-    this.process = new SimProcess(this, world, dice.split());
+    this.entropySeed = random.any();
+    this.process = new SimProcess(this, world, random.split());
     world.log().greet(this);
   }
 
@@ -121,11 +121,11 @@ final class SimNode {
     return process.answer(caller, method, request);
   }
 
-  SimEdge edge() {
+  SimApiEndpoint edge() {
     return process.edge();
   }
 
-  void send(Call.Attempt attempt, Consumer<Reply> answered) {
+  void send(SimRequest.Attempt attempt, Consumer<SimResponse> answered) {
     process.edge().send(attempt, answered);
   }
 
@@ -148,8 +148,8 @@ final class SimNode {
     clockOffsetSeconds = offsetSeconds;
   }
 
-  Dice newEntropy() {
-    return world.bug() == SeededBug.ENTROPY_REPEATS ? new Dice(entropySeed) : dice.split();
+  SeededRandom newEntropy() {
+    return world.bug() == SeededBug.ENTROPY_REPEATS ? new SeededRandom(entropySeed) : random.split();
   }
 
   void checkpoint() {
@@ -166,13 +166,13 @@ final class SimNode {
   }
 
   /** Takes a checkpoint, and gives up all others. */
-  LogHistory dropHistory() {
+  RetainedHistory dropHistory() {
     long index = facts().appliedIndex();
     if (world.bug() != SeededBug.ATTESTED_WITH_OLD_SNAPSHOTS) {
       checkpoint();
       keep(1);
     }
-    return new LogHistory(index, index + 1);
+    return new RetainedHistory(index, index + 1);
   }
 
   /** The index of the oldest checkpoint; 0 if there is none. */
@@ -197,12 +197,12 @@ final class SimNode {
     long believed = facts().appliedIndex();
     process.end();
     if (losesUnforced) {
-      store.crash(dice.below(store.unflushedCommits() + 1));
+      store.crash(random.below(store.unflushedCommits() + 1));
     } else {
       store.crash(store.unflushedCommits());
     }
     world.journal().note(() -> id + " crashed");
-    startLater(believed, dice.between(5 * MILLISECOND, 1_500 * MILLISECOND));
+    startLater(believed, random.between(5 * MILLISECOND, 1_500 * MILLISECOND));
   }
 
   /** The process stops taking requests, and ends a little later. */
@@ -211,7 +211,7 @@ final class SimNode {
     stopping.stop();
     world
         .loop()
-        .after(dice.between(MILLISECOND, 20 * MILLISECOND), stopping.life(), () -> crash(false));
+        .after(random.between(MILLISECOND, 20 * MILLISECOND), stopping.life(), () -> crash(false));
   }
 
   private void startLater(long believedIndex, long delayNanos) {
@@ -221,11 +221,11 @@ final class SimNode {
             delayNanos,
             outside,
             () -> {
-              Bugs.beforeStart(world.bug(), store);
-              process = new SimProcess(this, world, dice.split());
-              Bugs.afterRestart(world.bug(), process);
+              BugInjector.beforeStart(world.bug(), store);
+              process = new SimProcess(this, world, random.split());
+              BugInjector.afterRestart(world.bug(), process);
               process.startFrom(
-                  Bugs.firstEntry(world.bug(), world.log(), facts().appliedIndex(), believedIndex));
+                  BugInjector.firstEntry(world.bug(), world.log(), facts().appliedIndex(), believedIndex));
               world.log().greet(this);
               pump();
             });

@@ -3,31 +3,31 @@ package io.quorumkeep.it.simulation;
 
 import com.google.protobuf.ByteString;
 import io.quorumkeep.it.simulation.EventLoop.Scope;
-import io.quorumkeep.node.FixedMember;
+import io.quorumkeep.node.StaticRaftNode;
 import io.quorumkeep.node.IdleScheduler;
 import io.quorumkeep.node.Replica;
-import io.quorumkeep.node.api.operations.Operations;
-import io.quorumkeep.node.cluster.formation.EarlierClusters;
-import io.quorumkeep.node.crypto.Entropy;
+import io.quorumkeep.node.api.operations.OperationRegistry;
+import io.quorumkeep.node.cluster.formation.PreviousClusterSources;
+import io.quorumkeep.node.crypto.EntropySource;
 import io.quorumkeep.node.crypto.EpochSecrets;
-import io.quorumkeep.node.crypto.MaterialWrapper;
+import io.quorumkeep.node.crypto.KeyMaterialWrapper;
 import io.quorumkeep.node.domain.Principal;
-import io.quorumkeep.node.keys.seal.EpochVault;
-import io.quorumkeep.node.keys.unseal.SealOrders;
-import io.quorumkeep.node.runtime.time.Job;
+import io.quorumkeep.node.keys.seal.EpochKeyring;
+import io.quorumkeep.node.keys.unseal.SealCoordinator;
+import io.quorumkeep.node.runtime.time.ThreadRole;
 import io.quorumkeep.node.runtime.time.Scheduler;
-import io.quorumkeep.node.runtime.time.Threads;
-import io.quorumkeep.node.runtime.time.Time;
+import io.quorumkeep.node.runtime.time.ReplicaThreads;
+import io.quorumkeep.node.runtime.time.TimeSource;
 import io.quorumkeep.node.server.setup.ReplicaPorts;
 import io.quorumkeep.node.server.setup.ReplicaSettings;
 import io.quorumkeep.node.state.codec.ClusterFacts;
 import io.quorumkeep.node.state.commit.BatchObserver;
-import io.quorumkeep.node.state.commit.OutboxBound;
+import io.quorumkeep.node.state.commit.AuditBacklogLimit;
 import io.quorumkeep.node.state.machine.AuditRetention;
 import io.quorumkeep.node.state.machine.ClusterStateMachine;
 import io.quorumkeep.node.state.query.history.ScanLimits;
 import io.quorumkeep.node.state.store.StoreException;
-import io.quorumkeep.raft.LogHistory;
+import io.quorumkeep.raft.RetainedHistory;
 import io.quorumkeep.raft.LogPosition;
 import io.quorumkeep.raft.Peer;
 import io.quorumkeep.raft.PeerChannel;
@@ -61,17 +61,17 @@ final class SimProcess {
   private static final long ROW_CACHE_BYTES = 64 << 10;
 
   private final SimNode node;
-  private final World world;
-  private final Dice dice;
+  private final SimEnvironment world;
+  private final SeededRandom random;
   private final Scope life = new Scope();
-  private final Map<Job, Scheduler> threads = new EnumMap<>(Job.class);
+  private final Map<ThreadRole, Scheduler> threads = new EnumMap<>(ThreadRole.class);
   private final Scope dueLife = new Scope();
-  private final EpochVault vault;
+  private final EpochKeyring keyring;
   private final Replica replica;
   private final NodeMember member;
-  private final SimEdge edge;
+  private final SimApiEndpoint edge;
   private final SimPublisher publisher;
-  private final InOrder roleThread;
+  private final SimSerialExecutor roleThread;
   private final NavigableMap<Long, Runnable> whenApplied = new TreeMap<>();
   private @Nullable PeerId leader;
   private long term;
@@ -79,55 +79,55 @@ final class SimProcess {
   private int nextEntry;
   private boolean pumping;
 
-  SimProcess(SimNode node, World world, Dice dice) {
+  SimProcess(SimNode node, SimEnvironment world, SeededRandom random) {
     this.node = node;
     this.world = world;
-    this.dice = dice;
+    this.random = random;
     this.roleThread = newThread(life);
-    this.vault = new EpochVault(node.epochStore(), dice.split()::fill);
+    this.keyring = new EpochKeyring(node.epochStore(), random.split()::fill);
     this.replica =
         Replica.start(
             ports(),
             settings(),
             new Replica.Listeners(BatchObserver.NONE, this::roleChanged, () -> {}, () -> {}));
     this.member = (NodeMember) replica.raft();
-    this.publisher = new SimPublisher(node, world, dice.split(), life, replica.commands());
+    this.publisher = new SimPublisher(node, world, random.split(), life, replica.commands());
     this.edge =
-        new SimEdge(node, world, replica, new MaterialWrapper(vault.secrets(), dice.split()::fill));
+        new SimApiEndpoint(node, world, replica, new KeyMaterialWrapper(keyring.secrets(), random.split()::fill));
     this.nextEntry = world.log().countUpTo(facts().appliedIndex());
   }
 
   private ReplicaPorts ports() {
-    Dice secrets = node.newEntropy();
-    Dice ids = dice.split();
+    SeededRandom secrets = node.newEntropy();
+    SeededRandom ids = random.split();
     // Ids have dice of their own, so that only material repeats when a seeded bug repeats the
     // others.
-    Entropy entropy =
+    EntropySource entropy =
         bytes -> (bytes.length < EpochSecrets.SECRET_BYTES ? ids : secrets).fill(bytes);
     return new ReplicaPorts(
         NodeMember::new,
-        Bugs.store(world.bug(), node.id().value(), node.store()),
-        vault,
+        BugInjector.store(world.bug(), node.id().value(), node.store()),
+        keyring,
         null,
         label -> true,
         world.safe(),
         List.of(),
-        EarlierClusters.NONE,
+        PreviousClusterSources.NONE,
         new NodeThreads(),
         new NodeTime(),
         entropy);
   }
 
   private ReplicaSettings settings() {
-    Plan plan = world.plan();
+    SimulationPlan plan = world.plan();
     AuditRetention retention =
         new AuditRetention(AuditRetention.FOREVER.age(), plan.retainedRecords(), this::readUpTo);
     return new ReplicaSettings(
-        FixedMember.place(node.id(), new Principal(Simulation.NODES + node.id())),
-        Simulation.rules(Operations.all()),
+        StaticRaftNode.place(node.id(), new Principal(Simulation.NODES + node.id())),
+        Simulation.rules(OperationRegistry.all()),
         new ClusterStateMachine.Capacity(plan.cacheCapacity(), ROW_CACHE_BYTES, retention),
         plan.batches(),
-        facts -> new OutboxBound(facts, plan.outboxMaxRecords()),
+        facts -> new AuditBacklogLimit(facts, plan.outboxMaxRecords()),
         ScanLimits.DEFAULT,
         plan.erasesDaily(),
         /* signsRegularly= */ false,
@@ -135,8 +135,8 @@ final class SimProcess {
         world.bug() == SeededBug.TIME_NOT_AGREED ? Duration.ofDays(36_500) : MAX_CLOCK_OFFSET);
   }
 
-  private InOrder newThread(Scope scope) {
-    return new InOrder(world.loop(), scope, dice.split(), MOST_NANOS_FOR_A_TASK);
+  private SimSerialExecutor newThread(Scope scope) {
+    return new SimSerialExecutor(world.loop(), scope, random.split(), MOST_NANOS_FOR_A_TASK);
   }
 
   private long readUpTo() {
@@ -148,24 +148,24 @@ final class SimProcess {
   }
 
   List<Integer> epochs() {
-    return vault.secrets().epochs();
+    return keyring.secrets().epochs();
   }
 
   /** Answers another node. */
   CompletableFuture<ByteString> answer(PeerId caller, String method, ByteString request) {
-    if (world.bug() == SeededBug.SEAL_CONFIRMED_EARLY && method.equals(SealOrders.CONFIRM_METHOD)) {
+    if (world.bug() == SeededBug.SEAL_CONFIRMED_EARLY && method.equals(SealCoordinator.CONFIRM_METHOD)) {
       return CompletableFuture.completedFuture(ByteString.EMPTY);
     }
     return Objects.requireNonNull(member.handlers.get(method)).handle(caller, request);
   }
 
-  private CompletableFuture<LogHistory> dropHistoryLater() {
-    CompletableFuture<LogHistory> dropped = new CompletableFuture<>();
+  private CompletableFuture<RetainedHistory> dropHistoryLater() {
+    CompletableFuture<RetainedHistory> dropped = new CompletableFuture<>();
     boolean fails = world.journal().strikes(Fault.HISTORY_STAYS, 100);
     world
         .loop()
         .after(
-            dice.between(MILLISECOND, 200 * MILLISECOND),
+            random.between(MILLISECOND, 200 * MILLISECOND),
             life,
             () -> {
               if (fails) {
@@ -191,7 +191,7 @@ final class SimProcess {
   }
 
   void close() {
-    vault.close();
+    keyring.close();
   }
 
   void stopDueWork() {
@@ -202,7 +202,7 @@ final class SimProcess {
     return replica.materials().isSealed();
   }
 
-  SimEdge edge() {
+  SimApiEndpoint edge() {
     return edge;
   }
 
@@ -234,7 +234,7 @@ final class SimProcess {
       role = next;
       long delay =
           world.journal().strikes(Fault.ROLE_DELAYED, 400)
-              ? dice.between(MILLISECOND, 800 * MILLISECOND)
+              ? random.between(MILLISECOND, 800 * MILLISECOND)
               : 0;
       roleThread.after(delay, () -> member.machine.role(next, inTerm));
     }
@@ -263,16 +263,16 @@ final class SimProcess {
       return;
     }
     pumping = true;
-    long delay = dice.between(20_000L, world.plan().networkNanos());
+    long delay = random.between(20_000L, world.plan().networkNanos());
     if (world.journal().strikes(Fault.APPLY_LAG, 10)) {
-      delay += dice.between(50 * MILLISECOND, 1_500 * MILLISECOND);
+      delay += random.between(50 * MILLISECOND, 1_500 * MILLISECOND);
     }
     world.loop().after(delay, life, this::applySome);
   }
 
   private void applySome() {
     pumping = false;
-    int last = Math.min(world.log().size(), nextEntry + dice.between(1, MOST_ENTRIES_AT_ONCE));
+    int last = Math.min(world.log().size(), nextEntry + random.between(1, MOST_ENTRIES_AT_ONCE));
     while (life.isAlive() && nextEntry < last) {
       SimLog.Committed entry = world.log().at(nextEntry++);
       apply(entry.position(), entry.bytes());
@@ -285,7 +285,7 @@ final class SimProcess {
   private void apply(LogPosition position, ByteString bytes) {
     try {
       member.machine.apply(
-          position, Bugs.entryAsApplied(world.bug(), bytes, node, vault.secrets()));
+          position, BugInjector.entryAsApplied(world.bug(), bytes, node, keyring.secrets()));
     } catch (StoreException e) {
       node.crash(false);
       return;
@@ -318,13 +318,13 @@ final class SimProcess {
 
   void restore(Path directory) {
     member.machine.restore(directory);
-    nextEntry = Bugs.entryAfterSnapshot(world.bug(), world.log(), facts().appliedIndex());
+    nextEntry = BugInjector.entryAfterSnapshot(world.bug(), world.log(), facts().appliedIndex());
     applied();
   }
 
-  private final class NodeThreads implements Threads {
+  private final class NodeThreads implements ReplicaThreads {
     @Override
-    public Scheduler of(Job job) {
+    public Scheduler of(ThreadRole job) {
       return threads.computeIfAbsent(
           job,
           first ->
@@ -337,7 +337,7 @@ final class SimProcess {
     }
 
     @Override
-    public void end(Job job) {
+    public void end(ThreadRole job) {
       throw new UnsupportedOperationException("a simulated process ends with a crash");
     }
   }
@@ -346,7 +346,7 @@ final class SimProcess {
    * Forming a cluster blocks its thread. So the log begins with a bootstrap, and this waits for it.
    */
   private final class AfterBootstrap implements Scheduler {
-    private final InOrder thread = newThread(life);
+    private final SimSerialExecutor thread = newThread(life);
 
     @Override
     public void execute(Runnable task) {
@@ -359,7 +359,7 @@ final class SimProcess {
     }
   }
 
-  private final class NodeMember extends FixedMember {
+  private final class NodeMember extends StaticRaftNode {
     private final ReplicatedStateMachine machine;
     private final Map<String, PeerChannel.Handler> handlers;
 
@@ -378,7 +378,7 @@ final class SimProcess {
     }
 
     @Override
-    public CompletableFuture<LogHistory> dropHistory(Duration timeout) {
+    public CompletableFuture<RetainedHistory> dropHistory(Duration timeout) {
       return dropHistoryLater();
     }
   }
@@ -406,7 +406,7 @@ final class SimProcess {
     }
   }
 
-  private final class NodeTime implements Time {
+  private final class NodeTime implements TimeSource {
     @Override
     public Instant now() {
       return node.now();

@@ -2,15 +2,15 @@
 package io.quorumkeep.it.simulation;
 
 import io.quorumkeep.it.simulation.EventLoop.Scope;
-import io.quorumkeep.node.audit.export.ChainName;
-import io.quorumkeep.node.audit.export.Publisher;
+import io.quorumkeep.node.audit.export.AuditChainId;
+import io.quorumkeep.node.audit.export.AuditPublisher;
 import io.quorumkeep.node.audit.export.PublisherListener;
 import io.quorumkeep.node.audit.export.PublisherSettings;
-import io.quorumkeep.node.audit.export.RecordJson;
+import io.quorumkeep.node.audit.export.AuditJsonEncoder;
 import io.quorumkeep.node.audit.export.SinkException;
 import io.quorumkeep.node.domain.batch.CommandBody;
 import io.quorumkeep.node.state.codec.JcaSha256;
-import io.quorumkeep.node.state.commit.NodeCommands;
+import io.quorumkeep.node.state.commit.InternalCommands;
 import java.time.Duration;
 
 /** The publisher of one process. */
@@ -28,26 +28,26 @@ final class SimPublisher {
           Duration.ofMinutes(10));
 
   private final SimNode node;
-  private final World world;
-  private final NodeCommands commands;
-  private final Publisher publisher;
+  private final SimEnvironment world;
+  private final InternalCommands commands;
+  private final AuditPublisher publisher;
 
-  SimPublisher(SimNode node, World world, Dice dice, Scope life, NodeCommands commands) {
+  SimPublisher(SimNode node, SimEnvironment world, SeededRandom random, Scope life, InternalCommands commands) {
     this.node = node;
     this.world = world;
     this.commands = commands;
-    InOrder thread = new InOrder(world.loop(), life, dice.split(), 50_000);
+    SimSerialExecutor thread = new SimSerialExecutor(world.loop(), life, random.split(), 50_000);
     this.publisher =
-        new Publisher(
-            new Publisher.Source(
+        new AuditPublisher(
+            new AuditPublisher.Source(
                 node.store(),
                 new JcaSha256(),
-                new RecordJson(new ChainName(Simulation.CLUSTER, 0))),
-            Bugs.sink(world.bug(), world.topic().sink(node)),
-            new Publisher.Drive(
+                new AuditJsonEncoder(new AuditChainId(Simulation.CLUSTER, 0))),
+            BugInjector.sink(world.bug(), world.topic().sink(node)),
+            new AuditPublisher.Drive(
                 thread,
                 (delay, task) -> world.loop().after(delay.toNanos(), life, task),
-                dice.generator(),
+                random.generator(),
                 SETTINGS),
             this::advance,
             new Listener());

@@ -15,20 +15,20 @@ import java.util.List;
  */
 final class SimTopic {
   private final EventLoop loop;
-  private final Journal journal;
-  private final Dice dice;
-  private final Truth truth;
+  private final SimulationTrace journal;
+  private final SeededRandom random;
+  private final ReferenceReplica referenceReplica;
   private final boolean fenced;
   private ChainHead tail = ChainHead.start();
   private long writer;
   private long refusesUntilNanos;
   private long worksUntilNanos;
 
-  SimTopic(EventLoop loop, Journal journal, Dice dice, Truth truth, boolean fenced) {
+  SimTopic(EventLoop loop, SimulationTrace journal, SeededRandom random, ReferenceReplica referenceReplica, boolean fenced) {
     this.loop = loop;
     this.journal = journal;
-    this.dice = dice;
-    this.truth = truth;
+    this.random = random;
+    this.referenceReplica = referenceReplica;
     this.fenced = fenced;
   }
 
@@ -58,7 +58,7 @@ final class SimTopic {
 
   private void add(List<ExportedRecord> records) {
     for (ExportedRecord record : records) {
-      truth.published(tail.sequence(), record);
+      referenceReplica.published(tail.sequence(), record);
       tail = record.head();
     }
   }
@@ -102,7 +102,7 @@ final class SimTopic {
         long then = mine;
         mine = 0;
         loop.after(
-            dice.between(0, 200_000_000L),
+            random.between(0, 200_000_000L),
             node.world(),
             () -> {
               if (then == writer || !fenced) {

@@ -16,7 +16,7 @@ import io.quorumkeep.node.domain.governance.NamespacePolicy;
 import io.quorumkeep.node.domain.key.KeyCommand;
 import io.quorumkeep.node.domain.key.RevocationReason;
 import io.quorumkeep.node.domain.key.WrappedMaterial;
-import io.quorumkeep.node.domain.policy.Effect;
+import io.quorumkeep.node.domain.policy.GrantEffect;
 import io.quorumkeep.node.domain.policy.PolicyCommand;
 import io.quorumkeep.node.domain.policy.PrincipalPattern;
 import io.quorumkeep.node.domain.policy.ResourcePattern;
@@ -63,26 +63,26 @@ final class SimWorkload {
   private static final int WORN_OUT_PERMILLE = 200;
   private static final int MANY_VERSIONS = 18;
 
-  private final Plan plan;
-  private final Targets targets;
-  private final Wishes wishes;
-  private final ConditionWishes conditions;
-  private final Dice dice;
+  private final SimulationPlan plan;
+  private final TargetVersionPicker targets;
+  private final AttributeGenerator generator;
+  private final ConditionalGrantGenerator conditions;
+  private final SeededRandom random;
   private final List<SimOperation> bag = new ArrayList<>();
   private final List<Proposed> proposed = new ArrayList<>();
-  private final Deque<Supplier<Call>> soon = new ArrayDeque<>();
+  private final Deque<Supplier<SimRequest>> soon = new ArrayDeque<>();
   private int made;
   private int oldestKey;
 
   /** A proposal that somebody was told to make. */
   private record Proposed(String id, GuardedAction action, Principal proposer) {}
 
-  SimWorkload(Plan plan, Calendar calendar, Targets targets, Dice dice) {
+  SimWorkload(SimulationPlan plan, SimWallClock calendar, TargetVersionPicker targets, SeededRandom random) {
     this.plan = plan;
     this.targets = targets;
-    this.wishes = new Wishes(calendar, dice);
-    this.conditions = new ConditionWishes(calendar, dice);
-    this.dice = dice;
+    this.generator = new AttributeGenerator(calendar, random);
+    this.conditions = new ConditionalGrantGenerator(calendar, random);
+    this.random = random;
     for (Map.Entry<SimOperation, Integer> weight : plan.weights().entrySet()) {
       for (int i = 0; i < weight.getValue(); i++) {
         bag.add(weight.getKey());
@@ -104,13 +104,13 @@ final class SimWorkload {
     return Duration.ofMinutes(Long.parseLong(proposal.substring(proposal.lastIndexOf('-') + 1)));
   }
 
-  Call next() {
+  SimRequest next() {
     made++;
-    if (made > FIRST && !soon.isEmpty() && dice.chance(SOON_PERMILLE)) {
+    if (made > FIRST && !soon.isEmpty() && random.chance(SOON_PERMILLE)) {
       return soon.remove().get();
     }
-    SimOperation operation = made <= FIRST ? first(made) : dice.pick(bag);
-    if (operation == SimOperation.ROTATE && dice.chance(WORN_OUT_PERMILLE)) {
+    SimOperation operation = made <= FIRST ? first(made) : random.pick(bag);
+    if (operation == SimOperation.ROTATE && random.chance(WORN_OUT_PERMILLE)) {
       wearOut(key());
     }
     return switch (operation) {
@@ -122,10 +122,10 @@ final class SimWorkload {
               principal(operation),
               ApiRequests.message(new PolicyCommand.Revoke(grantId())));
       case PROPOSE -> propose();
-      case APPROVE, WITHDRAW -> judgeProposal(operation);
+      case APPROVE, WITHDRAW -> evaluateProposal(operation);
       case CARRY_OUT -> carryOut(anyProposed());
       case DELETE_IMAGE, EXPORT, RECOVER -> escrow(operation, recoverable(), "", anybody());
-      case SET_POLICY -> setPolicy("ns" + dice.below(2), wishes.policy(), "");
+      case SET_POLICY -> setPolicy("ns" + random.below(2), generator.policy(), "");
       case SEAL -> call(operation, principal(operation), SealRequest.getDefaultInstance());
       case LIFT_SEAL -> liftSeal();
       case CHANGE_CONDITIONS -> changeConditions();
@@ -134,14 +134,14 @@ final class SimWorkload {
   }
 
   /** Other clients encrypt meanwhile, at nodes that may not know of the change yet. */
-  private Call changeConditions() {
+  private SimRequest changeConditions() {
     soon.addAll(Collections.nCopies(2, () -> keyCall(SimOperation.ENCRYPT)));
-    String who = APPS + (dice.chance(700) ? "*" : "app-" + dice.below(3));
-    Message change = conditions.change(who, dice.chance(600) ? "*" : resource().text());
+    String who = APPS + (random.chance(700) ? "*" : "app-" + random.below(3));
+    Message change = conditions.change(who, random.chance(600) ? "*" : resource().text());
     return call(SimOperation.CHANGE_CONDITIONS, Simulation.ADMIN, change);
   }
 
-  Call liftSeal() {
+  SimRequest liftSeal() {
     return call(SimOperation.LIFT_SEAL, Simulation.ADMIN, LiftSealRequest.getDefaultInstance());
   }
 
@@ -164,12 +164,12 @@ final class SimWorkload {
     return number <= 2 ? SimOperation.GRANT : SimOperation.CREATE;
   }
 
-  private Call create(KeyName key) {
+  private SimRequest create(KeyName key) {
     return call(
         SimOperation.CREATE,
         principal(SimOperation.CREATE),
         new KeyVersionName(key, 0),
-        wishes.newKey(key));
+        generator.newKey(key));
   }
 
   /** The node makes the material. */
@@ -177,36 +177,36 @@ final class SimWorkload {
     return ApiRequests.message(new KeyCommand.Rotate(key, 1, NO_MATERIAL));
   }
 
-  private Call keyCall(SimOperation operation) {
+  private SimRequest keyCall(SimOperation operation) {
     int version =
         switch (operation) {
-          case RETRIEVE_VERSION -> dice.between(1, 4);
-          case ARCHIVE -> dice.between(1, 3);
-          case SUSPEND, REACTIVATE, REVOKE -> dice.chance(300) ? dice.between(1, 4) : 0;
+          case RETRIEVE_VERSION -> random.between(1, 4);
+          case ARCHIVE -> random.between(1, 3);
+          case SUSPEND, REACTIVATE, REVOKE -> random.chance(300) ? random.between(1, 4) : 0;
           case SCHEDULE_DESTRUCTION, CANCEL_DESTRUCTION ->
-              dice.chance(700) ? dice.between(1, 3) : 0;
+              random.chance(700) ? random.between(1, 3) : 0;
           default -> 0;
         };
     if (version == 0
         && (operation == SimOperation.REVOKE
-            || (operation == SimOperation.SCHEDULE_DESTRUCTION && dice.chance(500)))) {
+            || (operation == SimOperation.SCHEDULE_DESTRUCTION && random.chance(500)))) {
       // That key will not be of much use any more.
       oldestKey++;
     }
     boolean encrypts = operation == SimOperation.ENCRYPT;
-    KeyVersionName active = encrypts && dice.chance(850) ? targets.active(dice) : null;
+    KeyVersionName active = encrypts && random.chance(850) ? targets.active(random) : null;
     KeyVersionName name = active == null ? new KeyVersionName(key(), version) : active;
     if (!operation.isUse()) {
       return call(operation, principal(operation), name, request(operation, name));
     }
     boolean protects = operation != SimOperation.RETRIEVE_VERSION;
-    return new Call(
+    return new SimRequest(
         operation,
         principal(operation),
-        new RequestId(dice.any(), made),
+        new RequestId(random.any(), made),
         name,
-        protects ? (dice.chance(700) ? 1 : dice.between(2, 9)) : 0,
-        protects && !encrypts && dice.chance(300) ? dice.between(1, 2_000) : 0,
+        protects ? (random.chance(700) ? 1 : random.between(2, 9)) : 0,
+        protects && !encrypts && random.chance(300) ? random.between(1, 2_000) : 0,
         encrypts ? conditions.encryption(name.key()) : null);
   }
 
@@ -222,13 +222,13 @@ final class SimWorkload {
       case REVOKE ->
           ApiRequests.message(
               new KeyCommand.Revoke(
-                  key, version, dice.pick(List.of(RevocationReason.values())), null));
+                  key, version, random.pick(List.of(RevocationReason.values())), null));
       case ARCHIVE -> ApiRequests.message(new KeyCommand.Archive(key, version, null));
-      case UPDATE -> ApiRequests.message(new KeyCommand.Update(key, wishes.edit(), 0, ""));
+      case UPDATE -> ApiRequests.message(new KeyCommand.Update(key, generator.edit(), 0, ""));
       case SCHEDULE_DESTRUCTION ->
           ApiRequests.message(
               new KeyCommand.ScheduleDestruction(
-                  key, version, Duration.ofDays(dice.between(7, 12)), ""));
+                  key, version, Duration.ofDays(random.between(7, 12)), ""));
       case CANCEL_DESTRUCTION ->
           ApiRequests.message(new KeyCommand.CancelDestruction(key, version, ""));
       case FINALIZE -> FinalizeDestructionRequest.getDefaultInstance();
@@ -236,22 +236,22 @@ final class SimWorkload {
     };
   }
 
-  private Call call(SimOperation operation, Principal principal, Message request) {
+  private SimRequest call(SimOperation operation, Principal principal, Message request) {
     return call(operation, principal, new KeyVersionName(key(), 0), request);
   }
 
-  private Call call(
+  private SimRequest call(
       SimOperation operation, Principal principal, KeyVersionName name, Message request) {
-    return new Call(operation, principal, new RequestId(dice.any(), made), name, 0, 0, request);
+    return new SimRequest(operation, principal, new RequestId(random.any(), made), name, 0, 0, request);
   }
 
-  private Call propose() {
+  private SimRequest propose() {
     return propose(action());
   }
 
-  private Call propose(GuardedAction action) {
+  private SimRequest propose(GuardedAction action) {
     List<Integer> minutes = List.of(5, 600, 1_440, 1_440);
-    String id = "p" + made + "-" + dice.pick(minutes);
+    String id = "p" + made + "-" + random.pick(minutes);
     boolean ofAdministrator =
         action.operation() == GuardedOperation.SET_NAMESPACE_POLICY
             || action.operation() == GuardedOperation.REVOKE_GRANT;
@@ -261,7 +261,7 @@ final class SimWorkload {
       proposed.remove(0);
     }
     // A proposal is of use only if others see to it soon.
-    if (dice.chance(850)) {
+    if (random.chance(850)) {
       soon.add(() -> approve(next));
       soon.add(() -> carryOut(next));
     }
@@ -271,37 +271,37 @@ final class SimWorkload {
   }
 
   private GuardedAction action() {
-    if (dice.chance(100)) {
+    if (random.chance(100)) {
       return GuardedAction.ofGrant(grantId());
     }
-    if (dice.chance(60)) {
-      return GuardedAction.ofPolicy("ns" + dice.below(2), wishes.policy());
+    if (random.chance(60)) {
+      return GuardedAction.ofPolicy("ns" + random.below(2), generator.policy());
     }
-    if (dice.chance(350)) {
+    if (random.chance(350)) {
       KeyVersionName name = recoverable();
       return GuardedAction.ofKey(
-          dice.chance(750) ? GuardedOperation.RECOVER_KEY : GuardedOperation.EXPORT_ARCHIVE,
+          random.chance(750) ? GuardedOperation.RECOVER_KEY : GuardedOperation.EXPORT_ARCHIVE,
           name.key(),
           name.version());
     }
-    KeyVersionName archived = dice.chance(500) ? targets.archived(dice) : null;
-    int version = dice.chance(700) ? dice.between(1, 2) : 0;
+    KeyVersionName archived = random.chance(500) ? targets.archived(random) : null;
+    int version = random.chance(700) ? random.between(1, 2) : 0;
     return archived == null
         ? GuardedAction.ofKey(GuardedOperation.DESTROY_KEY, key(), version)
         : GuardedAction.ofKey(
             GuardedOperation.DESTROY_KEY,
             archived.key(),
-            dice.chance(700) ? archived.version() : 0);
+            random.chance(700) ? archived.version() : 0);
   }
 
   /** Mostly a version that can be brought back, if there is one. */
   private KeyVersionName recoverable() {
-    KeyVersionName known = dice.chance(850) ? targets.recoverable(dice) : null;
-    return known == null ? new KeyVersionName(key(), dice.between(1, 2)) : known;
+    KeyVersionName known = random.chance(850) ? targets.recoverable(random) : null;
+    return known == null ? new KeyVersionName(key(), random.between(1, 2)) : known;
   }
 
-  private Call escrow(SimOperation operation, KeyVersionName name, String proposal, Principal who) {
-    byte[] payload = operation == SimOperation.RECOVER ? targets.payload(name, dice) : new byte[0];
+  private SimRequest escrow(SimOperation operation, KeyVersionName name, String proposal, Principal who) {
+    byte[] payload = operation == SimOperation.RECOVER ? targets.payload(name, random) : new byte[0];
     if (operation == SimOperation.RECOVER && payload.length == 0) {
       // Without a payload nobody can ask for a recovery, but for an image.
       return call(SimOperation.ARCHIVE, who, name, request(SimOperation.ARCHIVE, name));
@@ -326,7 +326,7 @@ final class SimWorkload {
     return call(operation, who, name, request);
   }
 
-  private Call setPolicy(String namespace, NamespacePolicy policy, String proposal) {
+  private SimRequest setPolicy(String namespace, NamespacePolicy policy, String proposal) {
     return call(
         SimOperation.SET_POLICY,
         anybody(),
@@ -335,11 +335,11 @@ final class SimWorkload {
   }
 
   private Principal anybody() {
-    return dice.chance(100) ? officer() : Simulation.ADMIN;
+    return random.chance(100) ? officer() : Simulation.ADMIN;
   }
 
   /** By an officer who did not propose it. */
-  private Call approve(Proposed one) {
+  private SimRequest approve(Proposed one) {
     Principal who = officer();
     while (who.equals(one.proposer())) {
       who = officer();
@@ -348,11 +348,11 @@ final class SimWorkload {
     return call(SimOperation.APPROVE, who, ApiRequests.message(command));
   }
 
-  private Call judgeProposal(SimOperation operation) {
+  private SimRequest evaluateProposal(SimOperation operation) {
     Proposed one = anyProposed();
     String id = one == null ? "p0-5" : one.id();
     Principal who =
-        one != null && dice.chance(operation == SimOperation.APPROVE ? 100 : 500)
+        one != null && random.chance(operation == SimOperation.APPROVE ? 100 : 500)
             ? one.proposer()
             : officer();
     GovernanceCommand command =
@@ -366,14 +366,14 @@ final class SimWorkload {
     if (proposed.isEmpty()) {
       return null;
     }
-    return dice.chance(600) ? proposed.get(proposed.size() - 1) : dice.pick(proposed);
+    return random.chance(600) ? proposed.get(proposed.size() - 1) : random.pick(proposed);
   }
 
   /** Mostly as it was proposed; now and then by another, or something else, or without. */
-  private Call carryOut(@Nullable Proposed one) {
-    GuardedAction action = one == null || dice.chance(60) ? action() : one.action();
-    Principal who = one == null || dice.chance(80) ? officer() : one.proposer();
-    String id = one == null || dice.chance(60) ? "" : one.id();
+  private SimRequest carryOut(@Nullable Proposed one) {
+    GuardedAction action = one == null || random.chance(60) ? action() : one.action();
+    Principal who = one == null || random.chance(80) ? officer() : one.proposer();
+    String id = one == null || random.chance(60) ? "" : one.id();
     if (action.operation() == GuardedOperation.REVOKE_GRANT) {
       String grant = action.resource().substring("grants/".length());
       return call(
@@ -391,17 +391,17 @@ final class SimWorkload {
               : SimOperation.EXPORT;
       return escrow(operation, new KeyVersionName(key, action.version()), id, who);
     }
-    if (action.version() == 0 && dice.chance(300)) {
+    if (action.version() == 0 && random.chance(300)) {
       oldestKey++;
     }
     KeyVersionName lost = new KeyVersionName(key, Math.max(1, action.version()));
-    if (dice.chance(500) && !targets.safe().payloadsOf(lost).isEmpty()) {
+    if (random.chance(500) && !targets.safe().payloadsOf(lost).isEmpty()) {
       soon.add(
           () ->
               propose(
                   GuardedAction.ofKey(GuardedOperation.RECOVER_KEY, lost.key(), lost.version())));
     }
-    if (action.version() > 0 && dice.chance(50)) {
+    if (action.version() > 0 && random.chance(50)) {
       return escrow(SimOperation.DELETE_IMAGE, new KeyVersionName(key, action.version()), id, who);
     }
     return call(
@@ -411,31 +411,31 @@ final class SimWorkload {
   }
 
   private Principal officer() {
-    return dice.chance(150)
+    return random.chance(150)
         ? Simulation.ADMIN
-        : new Principal(OFFICERS + "officer-" + dice.below(3));
+        : new Principal(OFFICERS + "officer-" + random.below(3));
   }
 
   private KeyName key() {
-    int number = oldestKey + dice.below(plan.keys());
+    int number = oldestKey + random.below(plan.keys());
     return new KeyName("ns" + number % 2, "key-" + number);
   }
 
   private Principal principal(SimOperation operation) {
     boolean anybody =
         switch (operation) {
-          case RETRIEVE, RETRIEVE_VERSION -> dice.chance(750);
+          case RETRIEVE, RETRIEVE_VERSION -> random.chance(750);
           case ENCRYPT -> true;
-          case GET -> dice.chance(500);
-          default -> dice.chance(40);
+          case GET -> random.chance(500);
+          default -> random.chance(40);
         };
     return anybody && made > FIRST
-        ? new Principal(APPS + "app-" + dice.below(3))
+        ? new Principal(APPS + "app-" + random.below(3))
         : Simulation.ADMIN;
   }
 
   private String grantId() {
-    return made <= 2 ? (made == 1 ? "g0" : "officers") : "g" + dice.below(GRANTS);
+    return made <= 2 ? (made == 1 ? "g0" : "officers") : "g" + random.below(GRANTS);
   }
 
   private PolicyCommand.Create grant(String id) {
@@ -445,29 +445,29 @@ final class SimWorkload {
           new PrincipalPattern(OFFICERS + "*"),
           ResourcePattern.EVERYTHING,
           DUAL_CONTROL,
-          Effect.ALLOW);
+          GrantEffect.ALLOW);
     }
-    if (made > 1 && dice.chance(200)) {
+    if (made > 1 && random.chance(200)) {
       return new PolicyCommand.Create(
           id,
-          new PrincipalPattern(OFFICERS + "officer-" + dice.below(3)),
+          new PrincipalPattern(OFFICERS + "officer-" + random.below(3)),
           resource(),
           List.of(Permission.APPROVE_PROPOSAL),
-          dice.chance(800) ? Effect.DENY : Effect.ALLOW);
+          random.chance(800) ? GrantEffect.DENY : GrantEffect.ALLOW);
     }
-    if (made > 1 && dice.chance(60)) {
+    if (made > 1 && random.chance(60)) {
       // Until somebody agrees to its end, the administrator can revoke no deny of this alone.
       return new PolicyCommand.Create(
           id,
           new PrincipalPattern(Simulation.ADMIN.uri()),
           resource(),
           List.of(Permission.REVOKE_GRANT),
-          Effect.DENY);
+          GrantEffect.DENY);
     }
-    boolean everybody = made == 1 || dice.chance(400);
+    boolean everybody = made == 1 || random.chance(400);
     List<Permission> permissions = new ArrayList<>();
     for (Permission each : RELEASES) {
-      if (made == 1 || dice.chance(600)) {
+      if (made == 1 || random.chance(600)) {
         permissions.add(each);
       }
     }
@@ -476,16 +476,16 @@ final class SimWorkload {
     }
     return new PolicyCommand.Create(
         id,
-        new PrincipalPattern(everybody ? APPS + "*" : APPS + "app-" + dice.below(3)),
+        new PrincipalPattern(everybody ? APPS + "*" : APPS + "app-" + random.below(3)),
         made == 1 ? ResourcePattern.EVERYTHING : resource(),
         permissions,
-        made > 1 && dice.chance(150) ? Effect.DENY : Effect.ALLOW);
+        made > 1 && random.chance(150) ? GrantEffect.DENY : GrantEffect.ALLOW);
   }
 
   private ResourcePattern resource() {
-    return switch (dice.below(3)) {
+    return switch (random.below(3)) {
       case 0 -> ResourcePattern.EVERYTHING;
-      case 1 -> ResourcePattern.allKeysOf("ns" + dice.below(2));
+      case 1 -> ResourcePattern.allKeysOf("ns" + random.below(2));
       default -> new ResourcePattern(key().toString());
     };
   }

@@ -2,7 +2,7 @@
 package io.quorumkeep.it.simulation;
 
 import com.google.protobuf.ByteString;
-import io.quorumkeep.node.api.operations.Operations;
+import io.quorumkeep.node.api.operations.OperationRegistry;
 import io.quorumkeep.node.crypto.EpochSecrets;
 import io.quorumkeep.node.crypto.SecretBytes;
 import io.quorumkeep.node.domain.CorruptLogException;
@@ -43,21 +43,21 @@ public final class Simulation {
   /** So few that use counts get rows, and that crashes come before and after that. */
   private static final long RECENT_USES = 40;
 
-  private final Plan plan;
+  private final SimulationPlan plan;
   private final EventLoop loop;
-  private final Nemesis nemesis;
-  private final Journal journal;
-  private final Truth truth;
-  private final World world;
+  private final FaultInjector faultInjector;
+  private final SimulationTrace journal;
+  private final ReferenceReplica referenceReplica;
+  private final SimEnvironment world;
   private final SimWorkload workload;
-  private final SimHolder holder;
+  private final SimCredentialClient holder;
   private final RestoreDrill drill;
   private final List<SimNode> nodes = new ArrayList<>();
   private final List<SimClient> clients = new ArrayList<>();
   private int events;
 
   /** What all state machines judge by. */
-  static ClusterStateMachine.Rules rules(Operations operations) {
+  static ClusterStateMachine.Rules rules(OperationRegistry operations) {
     return new ClusterStateMachine.Rules(
         new JcaSha256(), operations, operations.highestLevel(), RECENT_USES);
   }
@@ -90,7 +90,7 @@ public final class Simulation {
   }
 
   static Result run(long seed, SeededBug bug, @Nullable Consumer<String> trace) {
-    Simulation simulation = new Simulation(new Dice(seed), bug, trace);
+    Simulation simulation = new Simulation(new SeededRandom(seed), bug, trace);
     try {
       return simulation.run(seed);
     } finally {
@@ -98,27 +98,27 @@ public final class Simulation {
     }
   }
 
-  private Simulation(Dice dice, SeededBug bug, @Nullable Consumer<String> trace) {
+  private Simulation(SeededRandom random, SeededBug bug, @Nullable Consumer<String> trace) {
     byte[] firstSecret = new byte[EpochSecrets.SECRET_BYTES];
-    dice.fill(firstSecret);
-    this.plan = Plan.draw(dice.split());
-    this.loop = new EventLoop(dice.split());
-    this.journal = new Journal(loop, plan.faults(), dice.split(), trace);
-    Calendar calendar = new Calendar(loop);
-    this.truth = new Truth(journal, calendar, bug);
-    Checker checker = new Checker(journal, truth);
-    SimSafe safe = new SimSafe();
-    SimLog log = new SimLog(loop, journal, dice.split(), truth, plan, bug);
-    SimPeers peers = new SimPeers(loop, journal, dice.split(), plan.networkNanos());
+    random.fill(firstSecret);
+    this.plan = SimulationPlan.draw(random.split());
+    this.loop = new EventLoop(random.split());
+    this.journal = new SimulationTrace(loop, plan.faults(), random.split(), trace);
+    SimWallClock calendar = new SimWallClock(loop);
+    this.referenceReplica = new ReferenceReplica(journal, calendar, bug);
+    InvariantChecker checker = new InvariantChecker(journal, referenceReplica);
+    SimRecoveryKeyHolder safe = new SimRecoveryKeyHolder();
+    SimLog log = new SimLog(loop, journal, random.split(), referenceReplica, plan, bug);
+    SimNetwork peers = new SimNetwork(loop, journal, random.split(), plan.networkNanos());
     SimTopic topic =
-        new SimTopic(loop, journal, dice.split(), truth, bug != SeededBug.TOPIC_WITHOUT_FENCE);
+        new SimTopic(loop, journal, random.split(), referenceReplica, bug != SeededBug.TOPIC_WITHOUT_FENCE);
     this.world =
-        new World(
+        new SimEnvironment(
             loop,
             calendar,
             journal,
             plan,
-            truth,
+            referenceReplica,
             log,
             peers,
             topic,
@@ -129,20 +129,20 @@ public final class Simulation {
     journal.note(plan::toString);
     log.begin(bootstrap(firstSecret));
     for (int i = 1; i <= plan.nodes(); i++) {
-      nodes.add(new SimNode(i, world, dice.split(), firstSecret));
+      nodes.add(new SimNode(i, world, random.split(), firstSecret));
     }
     log.join(nodes);
     peers.join(nodes);
     checker.join(nodes);
-    this.workload = new SimWorkload(plan, calendar, new Targets(checker, safe), dice.split());
+    this.workload = new SimWorkload(plan, calendar, new TargetVersionPicker(checker, safe), random.split());
     for (int i = 1; i <= plan.clients(); i++) {
-      clients.add(new SimClient("c" + i, world, workload, nodes, dice.split()));
+      clients.add(new SimClient("c" + i, world, workload, nodes, random.split()));
     }
-    clients.add(new SimClient("officer", world, workload, nodes, dice.split()).onWatch());
-    this.nemesis = new Nemesis(world, nodes, dice.split());
-    nemesis.start();
-    this.holder = new SimHolder(world, nodes, dice.split());
-    this.drill = new RestoreDrill(world, nodes, dice.split());
+    clients.add(new SimClient("officer", world, workload, nodes, random.split()).onWatch());
+    this.faultInjector = new FaultInjector(world, nodes, random.split());
+    faultInjector.start();
+    this.holder = new SimCredentialClient(world, nodes, random.split());
+    this.drill = new RestoreDrill(world, nodes, random.split());
   }
 
   private static ByteString bootstrap(byte[] firstSecret) {
@@ -170,7 +170,7 @@ public final class Simulation {
       holder.goOn();
     }
     runUntil(LONGEST_RUN_NANOS, "the work was not done", workload::isExhausted);
-    nemesis.end();
+    faultInjector.end();
     runUntil(loop.nowNanos() + TIME_TO_REST_NANOS, "the cluster did not come to rest", this::rests);
     if (journal.isClean()) {
       checkTheEnd();
@@ -220,7 +220,7 @@ public final class Simulation {
     if (!clients.stream().allMatch(SimClient::isFinished)) {
       return "clients wait for answers";
     }
-    if (world.topic().size() != truth.lastSequence()) {
+    if (world.topic().size() != referenceReplica.lastSequence()) {
       return "records wait for the topic";
     }
     for (SimNode node : nodes) {
@@ -231,16 +231,16 @@ public final class Simulation {
         return node + " lacks an epoch secret";
       }
     }
-    ErasureRun erasure = truth.state().erasure().run();
+    ErasureRun erasure = referenceReplica.state().erasure().run();
     if (erasure != null) {
       return "an erasure is " + erasure;
     }
-    return truth.state().dueAt(latest(), null, 1).isEmpty() ? "" : "something is due";
+    return referenceReplica.state().dueAt(latest(), null, 1).isEmpty() ? "" : "something is due";
   }
 
   /** By this time everything that is due must have been done. */
   private Instant latest() {
-    Instant logTime = truth.state().cluster().logTime();
+    Instant logTime = referenceReplica.state().cluster().logTime();
     Instant now = world.calendar().now();
     return now.isAfter(logTime) ? now : logTime;
   }
@@ -252,13 +252,13 @@ public final class Simulation {
   private void checkTheEnd() {
     world.checker().compareState();
     world.checker().checkMaterials(nodes);
-    String right = truth.digest();
+    String right = referenceReplica.digest();
     for (SimNode node : nodes) {
-      if (!Truth.digest(node.store()).equals(right)) {
+      if (!ReferenceReplica.digest(node.store()).equals(right)) {
         journal.violated("R8", node + " ends with another state");
       }
     }
-    checkEvents(truth.store());
+    checkEvents(referenceReplica.store());
     drill.restore(latest());
   }
 

@@ -7,7 +7,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A version as the {@link Ledger} sees it, with the periods that its key had when it was activated.
+ * A version as the {@link ReferenceModel} sees it, with the periods that its key had when it was activated.
  *
  * @param activatedMs null if it never was
  * @param stopMs end of the originator-usage period; null for never
@@ -36,7 +36,7 @@ record VersionModel(
     return new VersionModel("PRE_ACTIVE", null, null, null, null, 0, 0, 0, null, false);
   }
 
-  VersionModel activated(long timeMs, KeyTerms terms) {
+  VersionModel activated(long timeMs, KeyAttributesModel terms) {
     Long stop = terms.originatorMs();
     Long end = terms.recipientMs();
     return new VersionModel(

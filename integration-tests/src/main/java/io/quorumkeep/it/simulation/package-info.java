@@ -5,10 +5,10 @@
  *
  * <p>{@link io.quorumkeep.it.simulation.Simulation} is one run and {@link
  * io.quorumkeep.it.simulation.SimulationMain} the command line over many. {@link
- * io.quorumkeep.it.simulation.Plan} says what a seed draws, {@link
+ * io.quorumkeep.it.simulation.SimulationPlan} says what a seed draws, {@link
  * io.quorumkeep.it.simulation.SimLog} what consensus may do, {@link
  * io.quorumkeep.it.simulation.SimNode} how a node is put together, and {@link
- * io.quorumkeep.it.simulation.Checker} what must hold. {@link
+ * io.quorumkeep.it.simulation.InvariantChecker} what must hold. {@link
  * io.quorumkeep.it.simulation.SeededBug} proves that it can fail. docs/internals/simulation.md explains how
  * to read a failing seed.
  */

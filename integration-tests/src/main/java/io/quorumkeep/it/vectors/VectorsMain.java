@@ -73,12 +73,12 @@ public final class VectorsMain implements Callable<Integer> {
 
   private void run(Path file) throws IOException {
     String name = directory.relativize(file).toString();
-    Tally tally = new Tally();
+    VectorResults tally = new VectorResults();
     boolean known = true;
     if (name.endsWith(".json")) {
-      Wycheproof.run(file, tally);
+      WycheproofReader.run(file, tally);
     } else {
-      known = NistFiles.run(file, tally);
+      known = NistVectorFiles.run(file, tally);
     }
     report(name, known, tally);
     passed += tally.passed();
@@ -86,7 +86,7 @@ public final class VectorsMain implements Callable<Integer> {
     unsupported += tally.unsupportedCases();
   }
 
-  private void report(String name, boolean known, Tally tally) {
+  private void report(String name, boolean known, VectorResults tally) {
     if (!known || tally.passed() + tally.failures().size() + tally.unsupportedCases() == 0) {
       out.println(name + ": unsupported, no reader for this kind of file");
       return;

@@ -3,9 +3,9 @@
  * Runs published test vectors over the catalogue of algorithms, by the same methods that the node
  * calls.
  *
- * <p>Read {@link io.quorumkeep.it.vectors.Tally} first, which judges a case, and then a reader,
+ * <p>Read {@link io.quorumkeep.it.vectors.VectorResults} first, which judges a case, and then a reader,
  * such as {@link io.quorumkeep.it.vectors.SecretKeyVectors}. {@link
- * io.quorumkeep.it.vectors.Wycheproof} and {@link io.quorumkeep.it.vectors.NistFiles} know which
+ * io.quorumkeep.it.vectors.WycheproofReader} and {@link io.quorumkeep.it.vectors.NistVectorFiles} know which
  * reader a file needs. The project holds no vector files; {@code deploy/bin/verify vectors --dir
  * DIR} runs those of a folder.
  */

@@ -22,7 +22,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** The commands find the same records whether the cluster searches and waits, or they must. */
 class TrailAtEveryLevelTest {
-  private static final Duration PATIENCE = Duration.ofSeconds(25);
+  private static final Duration TIMEOUT = Duration.ofSeconds(25);
 
   @TempDir Path home;
 
@@ -74,12 +74,12 @@ class TrailAtEveryLevelTest {
       try {
         for (String key : List.of("first", "second")) {
           run(api, "shop", "key get pay/" + key);
-          await().atMost(PATIENCE).until(() -> shown.toString(UTF_8).contains(key));
+          await().atMost(TIMEOUT).until(() -> shown.toString(UTF_8).contains(key));
         }
         assertThat(shown.toString(UTF_8).lines()).hasSize(3);
       } finally {
         follower.interrupt();
-        follower.join(PATIENCE.toMillis());
+        follower.join(TIMEOUT.toMillis());
       }
     }
   }

@@ -140,7 +140,7 @@ class KmsProviderTest {
       try (QuorumkeepClient admin = connect(other.environment("admin"))) {
         Deadline end = Deadline.after(20, TimeUnit.SECONDS);
 
-        assertThat(new SeedCipher(admin, KEY).encrypt(SEED, end).getKeyId())
+        assertThat(new DekSeedCipher(admin, KEY).encrypt(SEED, end).getKeyId())
             .startsWith(KEY + "/versions/1@")
             .isNotEqualTo(status().getKeyId());
       }
@@ -177,7 +177,7 @@ class KmsProviderTest {
       assertThat(InProcessCli.run(old.environment("admin"), home, create).exitCode()).isZero();
       Deadline end = Deadline.after(20, TimeUnit.SECONDS);
 
-      assertThat(new SeedCipher(admin, KEY).encrypt(SEED, end).getKeyId())
+      assertThat(new DekSeedCipher(admin, KEY).encrypt(SEED, end).getKeyId())
           .isEqualTo(KEY + "/versions/1");
     }
   }
@@ -280,7 +280,7 @@ class KmsProviderTest {
     assertFails(Code.INVALID_ARGUMENT, () -> decrypt(newer.build()));
     newer.clearCiphertext();
     assertFails(Code.INVALID_ARGUMENT, () -> decrypt(newer.build()));
-    newer.setCiphertext(ByteString.copyFrom(new byte[SocketServer.MAX_MESSAGE_BYTES]));
+    newer.setCiphertext(ByteString.copyFrom(new byte[UnixSocketServer.MAX_MESSAGE_BYTES]));
     assertFails(Code.RESOURCE_EXHAUSTED, () -> decrypt(newer.build()));
     assertThat(page("/other").statusCode()).isEqualTo(404);
   }
@@ -312,7 +312,7 @@ class KmsProviderTest {
     start(KEY);
     List<Boolean> greeted = new ArrayList<>();
 
-    for (int i = 0; i <= SocketServer.MAX_CONNECTIONS; i++) {
+    for (int i = 0; i <= UnixSocketServer.MAX_CONNECTIONS; i++) {
       SocketChannel connection = SocketChannel.open(UnixDomainSocketAddress.of(socket));
       opened.push(connection);
       greeted.add(connection.read(ByteBuffer.allocate(1)) > 0);
@@ -360,7 +360,7 @@ class KmsProviderTest {
     KmsProvider provider =
         KmsProvider.start(client, new KmsProvider.Options(key, socket, anyPort), log::add);
     opened.push(provider);
-    channel = SocketServer.connect(socket, network);
+    channel = UnixSocketServer.connect(socket, network);
     opened.push(channel::shutdownNow);
     return provider;
   }

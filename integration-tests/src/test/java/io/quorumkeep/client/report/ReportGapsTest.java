@@ -20,11 +20,11 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** A report says what it lacks. What it shows is in docs/by-example/reports.txt. */
 class ReportGapsTest {
-  private ReportedCluster cluster;
+  private ReportFixture cluster;
 
   @BeforeEach
   void start(@TempDir Path home) {
-    cluster = new ReportedCluster(home);
+    cluster = new ReportFixture(home);
   }
 
   @AfterEach
@@ -106,7 +106,7 @@ class ReportGapsTest {
   }
 
   @Test
-  void givenAuditorWhoMayNotSign_whenHeAsksForFile_thenNoneIsLeft() {
+  void givenAuditorWhoMayNotSign_whenCallerAsksForFile_thenNoneIsLeft() {
     cluster.grant("auditor", "*", "read-audit");
     Path file = cluster.file("html");
 

@@ -53,13 +53,13 @@ class SignedReportTest {
   /** A word or a number, in any of the formats. In PDF, also a run of compressed bytes. */
   private static final Pattern FIELD = Pattern.compile("[^\\s,<>\"]+");
 
-  private static ReportedCluster cluster;
+  private static ReportFixture cluster;
   private static Path trust;
   private static TrustedKeys trusted;
 
   @BeforeAll
   static void makeReports(@TempDir Path home) throws IOException {
-    cluster = new ReportedCluster(home);
+    cluster = new ReportFixture(home);
     trust = cluster.trust();
     trusted = TrustedKeys.parse(Files.readString(trust));
     for (ReportFormat format : ReportFormat.values()) {
@@ -96,7 +96,7 @@ class SignedReportTest {
 
     assertThat(cited).hasSizeGreaterThan(8);
     assertThat(proven.records()).map(AuditRecord::getSequence).containsExactlyElementsOf(cited);
-    assertThat(json().getAsJsonArray("sections")).hasSize(Topic.values().length);
+    assertThat(json().getAsJsonArray("sections")).hasSize(EvidenceTopic.values().length);
   }
 
   @ParameterizedTest
@@ -170,7 +170,7 @@ class SignedReportTest {
 
   @Test
   void givenKeysOfAnotherCluster_whenChecked_thenTheCommandExitsWith7(@TempDir Path home) {
-    try (ReportedCluster other = new ReportedCluster(home)) {
+    try (ReportFixture other = new ReportFixture(home)) {
       InProcessCli check =
           other.attempt(
               "nobody",
@@ -187,7 +187,7 @@ class SignedReportTest {
       text = new PDFTextStripper().getText(pdf);
     }
 
-    assertThat(Stream.of(Topic.values())).allMatch(topic -> text.contains(topic.title()));
+    assertThat(Stream.of(EvidenceTopic.values())).allMatch(topic -> text.contains(topic.title()));
     assertThat(text).contains("pay/card/2", "Keep it safe", "Zoë", "[U+9375]", "[U+202E]gnp");
     assertThat(text).contains("passphrase", "Page 2 of");
   }

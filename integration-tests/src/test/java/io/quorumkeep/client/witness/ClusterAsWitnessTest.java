@@ -79,9 +79,9 @@ class ClusterAsWitnessTest {
 
     try (Witness witness = open("second")) {
       String key = admin("witness --print-key --sign-with witness/cosign --directory " + home);
-      SignedNote served = SignedNote.parse(witness.checkpoint(Witnessed.hashOf(ORIGIN)).body());
+      SignedNote served = SignedNote.parse(witness.checkpoint(CosignedCheckpoint.hashOf(ORIGIN)).body());
       assertThat(TrustedKeys.parse(watchedKey + "\n" + key).verify(served).size()).isEqualTo(2);
-      assertThat(witness.add(first())).isEqualTo(new WitnessReply(409, "2\n"));
+      assertThat(witness.add(first())).isEqualTo(new WitnessResponse(409, "2\n"));
     }
     String trail = admin("audit tail -o json");
     assertThat(trail.lines().filter(line -> line.contains("\"operation\":\"SIGN\""))).hasSize(2);
@@ -97,7 +97,7 @@ class ClusterAsWitnessTest {
         assertThat(one.add(second(SECOND)).status()).isEqualTo(200);
 
         assertThat(two.add(second(FIRST)).status()).isEqualTo(503);
-        assertThat(two.add(second(FIRST))).isEqualTo(new WitnessReply(409, "2\n"));
+        assertThat(two.add(second(FIRST))).isEqualTo(new WitnessResponse(409, "2\n"));
       }
     }
   }
@@ -107,9 +107,9 @@ class ClusterAsWitnessTest {
     SignedNote note = note(1, FIRST);
     SignedNote.Line large = new SignedNote.Line(ORIGIN, 1, new byte[3309]);
     SignedNote.Line own = new SignedNote.Line("w".repeat(255), 2, new byte[72]);
-    ClusterMemory memory = new ClusterMemory(client.admin(), NAMESPACE);
+    ClusterCheckpointStore memory = new ClusterCheckpointStore(client.admin(), NAMESPACE);
 
-    memory.keep(Witnessed.read("a test", note.and(List.of(large, own)).toString()));
+    memory.keep(CosignedCheckpoint.read("a test", note.and(List.of(large, own)).toString()));
 
     assertThat(memory.recall().get(0).note()).hasToString(note.and(List.of(own)).toString());
   }
@@ -128,12 +128,12 @@ class ClusterAsWitnessTest {
 
   private Witness open(String directory) throws IOException {
     return new Witness(
-        new Witness.Parts(
+        new Witness.Dependencies(
             home.resolve(directory),
             new ClusterCosigner(client, NAMESPACE + "/keys/cosign"),
             null,
             home.resolve("trust"),
-            List.of(new ClusterMemory(client.admin(), NAMESPACE))),
+            List.of(new ClusterCheckpointStore(client.admin(), NAMESPACE))),
         log::add);
   }
 

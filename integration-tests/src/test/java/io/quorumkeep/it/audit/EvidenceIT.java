@@ -22,9 +22,9 @@ import io.quorumkeep.client.witness.WitnessServer;
 import io.quorumkeep.common.Hashing;
 import io.quorumkeep.it.audit.BothVerifiers.Kind;
 import io.quorumkeep.node.SingleNode;
-import io.quorumkeep.node.audit.export.ChainName;
-import io.quorumkeep.node.audit.export.RecordJson;
-import io.quorumkeep.node.audit.witness.HttpWitness;
+import io.quorumkeep.node.audit.export.AuditChainId;
+import io.quorumkeep.node.audit.export.AuditJsonEncoder;
+import io.quorumkeep.node.audit.witness.HttpWitnessClient;
 import io.quorumkeep.node.state.codec.JcaSha256;
 import io.quorumkeep.node.state.store.AuditRows;
 import io.quorumkeep.node.transport.grpc.ApiFixture;
@@ -63,7 +63,7 @@ class EvidenceIT {
   /** What a field of a report is, by its format. A PDF has its text in compressed objects. */
   private static final Map<String, String> FIELDS =
       Map.of(
-          "json", Forgeries.JSON_FIELD,
+          "json", TamperedEvidence.JSON_FIELD,
           "csv", "[^,\\r\\n]+",
           "html", "(?<=>)[^<\\s][^<]*",
           "pdf", "(?s)\\d+ 0 obj.*?endobj|startxref\\s+\\d+");
@@ -88,16 +88,16 @@ class EvidenceIT {
   static void makeEvidence() throws IOException {
     Path memory = home.resolve("witness");
     Path known = Files.createFile(home.resolve("known.keys"));
-    Witness.Parts parts =
-        new Witness.Parts(memory, FileCosigner.in(memory), null, known, List.of());
-    witness = new Witness(parts, System.out::println);
+    Witness.Dependencies deps =
+        new Witness.Dependencies(memory, FileCosigner.in(memory), null, known, List.of());
+    witness = new Witness(deps, System.out::println);
     server =
         new WitnessServer(
             witness, new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), null);
     node =
         SingleNode.standingAt(
             Instant.parse("2030-01-01T00:00:00Z"),
-            new HttpWitness(server.address().toString(), witness.key(), null, "test"));
+            new HttpWitnessClient(server.address().toString(), witness.key(), null, "test"));
     api = ApiFixture.of(node);
     // The first checkpoint makes the keys, so the witness cannot know them yet.
     await().atMost(Duration.ofMinutes(1)).untilAsserted(() -> admin("audit checkpoint --fresh"));
@@ -138,7 +138,7 @@ class EvidenceIT {
     expect(GOOD, "alone", Kind.CHECKPOINT, checkpoint, trust);
     expect(GOOD, "after another", Kind.CHECKPOINT, earlyCheckpoint + checkpoint, trust);
 
-    Map<String, String> forgeries = Forgeries.ofLines(checkpoint);
+    Map<String, String> forgeries = TamperedEvidence.ofLines(checkpoint);
     refuse(Kind.CHECKPOINT, forgeries, trust);
     expect(
         REFUSED,
@@ -160,8 +160,8 @@ class EvidenceIT {
   void givenProof_whenAnyLineOrByteOfItsRecordIsChanged_thenBothRefuseIt() throws Exception {
     expect(GOOD, "as it is", Kind.PROOF, proof, trust);
 
-    refuse(Kind.PROOF, Forgeries.ofLines(proof), trust);
-    refuse(Kind.PROOF, Forgeries.ofRecordIn(proof), trust);
+    refuse(Kind.PROOF, TamperedEvidence.ofLines(proof), trust);
+    refuse(Kind.PROOF, TamperedEvidence.ofRecordIn(proof), trust);
 
     verifiers.assertVerdicts();
   }
@@ -174,11 +174,11 @@ class EvidenceIT {
     // One that has a version, and one that has details and was denied.
     for (String mark : List.of("\"RETRIEVE_KEY\"", "\"PERMISSION_DENIED\"")) {
       String record = trail.stream().filter(line -> line.contains(mark)).findFirst().orElseThrow();
-      Map<String, String> forgeries = Forgeries.ofFields(record, Forgeries.JSON_FIELD);
+      Map<String, String> forgeries = TamperedEvidence.ofFields(record, TamperedEvidence.JSON_FIELD);
       forgeries.put("a field more", "{\"note\":1," + record.substring(1));
       forgeries.put("a field twice", "{\"status\":\"Unknown\"," + record.substring(1));
       forgeries.put("true for 1", record.replace("\"encoding_id\":1", "\"encoding_id\":true"));
-      forgeries.replaceAll((name, line) -> Forgeries.replaced(trail, trail.indexOf(record), line));
+      forgeries.replaceAll((name, line) -> TamperedEvidence.replaced(trail, trail.indexOf(record), line));
       refuse(Kind.TRAIL, forgeries, flags);
     }
 
@@ -194,9 +194,9 @@ class EvidenceIT {
 
     for (int i = 1; i < trail.size(); i++) {
       String record = trail.get(i);
-      expect(REFUSED, "without " + i, Kind.TRAIL, Forgeries.replaced(trail, i), flags);
+      expect(REFUSED, "without " + i, Kind.TRAIL, TamperedEvidence.replaced(trail, i), flags);
       expect(
-          REFUSED, "twice " + i, Kind.TRAIL, Forgeries.replaced(trail, i, record, record), flags);
+          REFUSED, "twice " + i, Kind.TRAIL, TamperedEvidence.replaced(trail, i, record, record), flags);
     }
     String whole = text(trail);
     expect(REFUSED, "ends in a line", Kind.TRAIL, whole.substring(0, whole.length() - 9), flags);
@@ -207,7 +207,7 @@ class EvidenceIT {
         "wrong checkpoint",
         Kind.TRAIL,
         whole,
-        against(Forgeries.ofLines(checkpoint).get("line 7 changed"), keys));
+        against(TamperedEvidence.ofLines(checkpoint).get("line 7 changed"), keys));
 
     verifiers.assertVerdicts();
   }
@@ -215,13 +215,13 @@ class EvidenceIT {
   @Test
   void givenRecordThatIsForgedWithItsHash_whenOthersFollow_thenBothRefuseIt() throws Exception {
     byte[] head = RecordProof.parse(proof).head();
-    byte[] otherHead = RecordProof.parse(Forgeries.withOtherText(proof, "/app", "/bob")).head();
+    byte[] otherHead = RecordProof.parse(TamperedEvidence.withOtherText(proof, "/app", "/bob")).head();
     int use = (int) RecordProof.parse(proof).sequence() - 1;
     String forged = trail.get(use).replace("/app", "/bob").replace(hex(head), hex(otherHead));
 
-    String ending = Forgeries.replaced(trail.subList(0, use + 1), use, forged);
+    String ending = TamperedEvidence.replaced(trail.subList(0, use + 1), use, forged);
     expect(GOOD, "only a checkpoint would show it", Kind.TRAIL, ending, List.of());
-    expect(REFUSED, "others follow", Kind.TRAIL, Forgeries.replaced(trail, use, forged), List.of());
+    expect(REFUSED, "others follow", Kind.TRAIL, TamperedEvidence.replaced(trail, use, forged), List.of());
 
     verifiers.assertVerdicts();
   }
@@ -242,7 +242,7 @@ class EvidenceIT {
     expect(REFUSED, "only the witness is trusted", Kind.CHECKPOINT, checkpoint, others);
 
     for (String line : List.of("line 3 changed", "line 5 changed")) {
-      String lie = signed(Forgeries.ofLines(said).get(line), key, signer);
+      String lie = signed(TamperedEvidence.ofLines(said).get(line), key, signer);
       List<String> trusted = List.of("--trust", saved(key.toString()));
       expect(GOOD, line + ", alone", Kind.CHECKPOINT, lie, trusted);
       expect(REFUSED, line + ", beside the truth", Kind.CHECKPOINT, truth + lie, trusted);
@@ -258,8 +258,8 @@ class EvidenceIT {
     String report = report(format);
     verifiers.expect(GOOD, "as it is", Kind.REPORT, report.getBytes(ISO_8859_1), trust);
 
-    Map<String, String> forgeries = Forgeries.ofFields(report, FIELDS.get(format));
-    forgeries.putAll(Forgeries.ofFields(report, "(?<=" + ANCHOR + ")[\\w+/]+"));
+    Map<String, String> forgeries = TamperedEvidence.ofFields(report, FIELDS.get(format));
+    forgeries.putAll(TamperedEvidence.ofFields(report, "(?<=" + ANCHOR + ")[\\w+/]+"));
     forgeries.put("longer", report + "\n");
     forgeries.put("shorter", report.substring(0, report.length() - 1));
     forgeries.put("unsigned", PROOF_LINE.matcher(report).replaceAll(""));
@@ -280,15 +280,15 @@ class EvidenceIT {
     String signature = signature("admin", citations);
     expect(GOOD, "as it is", Kind.REPORT, reportWith(signature, citations), trust);
 
-    Map<String, String> forgeries = Forgeries.ofLines(signature);
+    Map<String, String> forgeries = TamperedEvidence.ofLines(signature);
     forgeries.put("the proof of something else", proof);
     forgeries.put("of somebody who may not sign", signature("app", citations));
     forgeries.replaceAll((name, forged) -> reportWith(forged, citations));
     forgeries.put("a citation less", reportWith(signature, note));
     for (String forged :
         List.of(
-            note + "\0" + Forgeries.ofRecordIn(cited).get("byte 45 of extra"),
-            Forgeries.ofLines(note).get("line 7 changed") + "\0" + cited)) {
+            note + "\0" + TamperedEvidence.ofRecordIn(cited).get("byte 45 of extra"),
+            TamperedEvidence.ofLines(note).get("line 7 changed") + "\0" + cited)) {
       forgeries.put("signed, but with " + forged, reportWith(signature("admin", forged), forged));
     }
     refuse(Kind.REPORT, forgeries, trust);
@@ -397,7 +397,7 @@ class EvidenceIT {
 
   /** The records as a node writes them to its file. */
   private static List<String> published() {
-    RecordJson json = new RecordJson(new ChainName(SingleNode.CLUSTER_ID, 0));
+    AuditJsonEncoder json = new AuditJsonEncoder(new AuditChainId(SingleNode.CLUSTER_ID, 0));
     List<String> lines = new ArrayList<>();
     AuditRows.read(
         node.store(),

@@ -7,7 +7,7 @@ import static org.awaitility.Awaitility.await;
 import io.quorumkeep.client.cli.InProcessCli;
 import io.quorumkeep.dev.cluster.CommandRun;
 import io.quorumkeep.dev.cluster.LocalCluster;
-import io.quorumkeep.it.chaos.Checks;
+import io.quorumkeep.it.chaos.ChaosInvariants;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -30,11 +30,11 @@ record ReleasedEvidence(Path samples) {
   /** The cluster goes on with the same trail and tree, and its witness with cosigning them. */
   void assertIsContinuedBy(LocalCluster cluster) {
     List<String> connection = new ArrayList<>(CommandRun.connection(cluster));
-    connection.add("--timeout=" + Checks.PATIENCE.toSeconds() + "s");
+    connection.add("--timeout=" + ChaosInvariants.TIMEOUT.toSeconds() + "s");
     run(connection, "audit", "verify", checkpoints(), trust());
     // A witness that answers late is left out of a checkpoint.
     await()
-        .atMost(Checks.PATIENCE)
+        .atMost(ChaosInvariants.TIMEOUT)
         .untilAsserted(
             () -> {
               String proof = samples.resolve("proof-" + System.nanoTime()).toString();

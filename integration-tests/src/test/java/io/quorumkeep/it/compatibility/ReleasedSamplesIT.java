@@ -12,9 +12,9 @@ import io.quorumkeep.dev.cluster.ClusterOptions;
 import io.quorumkeep.dev.cluster.CommandRun;
 import io.quorumkeep.dev.cluster.LocalCluster;
 import io.quorumkeep.dev.cluster.NodeProcess;
-import io.quorumkeep.it.chaos.Checks;
-import io.quorumkeep.it.scenario.WallClocks;
-import io.quorumkeep.node.api.operations.Operations;
+import io.quorumkeep.it.chaos.ChaosInvariants;
+import io.quorumkeep.it.scenario.FakeWallClocks;
+import io.quorumkeep.node.api.operations.OperationRegistry;
 import io.quorumkeep.node.crypto.bc.DevelopmentPki;
 import io.quorumkeep.node.crypto.bc.PkiWriter;
 import io.quorumkeep.node.runtime.config.ConfigReader;
@@ -64,7 +64,7 @@ class ReleasedSamplesIT {
     certify(samples.resolve("pki"), ahead);
     // Without the unseal key, the nodes would take its right to open the secrets away.
     ClusterOptions options =
-        WallClocks.under(ClusterOptions.threeNodes())
+        FakeWallClocks.under(ClusterOptions.threeNodes())
             .withEnvironment(
                 "QUORUMKEEP_SEAL_UNSEAL_KEY", samples.resolve("unseal-key.pem").toString());
     boolean hasEvidence = Files.exists(samples.resolve("evidence"));
@@ -74,13 +74,13 @@ class ReleasedSamplesIT {
       if (witness != null) {
         witness.assertRemembers();
       }
-      cluster.nodes().forEach(node -> WallClocks.set(node, ahead));
-      await().atMost(Checks.PATIENCE).until(() -> ports(cluster).allMatch(Ports::isFree));
+      cluster.nodes().forEach(node -> FakeWallClocks.set(node, ahead));
+      await().atMost(ChaosInvariants.TIMEOUT).until(() -> ports(cluster).allMatch(Ports::isFree));
       cluster.start();
-      try (QuorumkeepClient client = cluster.client(LocalCluster.ADMIN, Checks.PATIENCE)) {
+      try (QuorumkeepClient client = cluster.client(LocalCluster.ADMIN, ChaosInvariants.TIMEOUT)) {
         assertAllIsAsItWas(samples, client);
         assertFilesOpen(samples, client);
-        assertThat(Checks.verifiedTrail(client)).isNotEmpty();
+        assertThat(ChaosInvariants.verifiedTrail(client)).isNotEmpty();
         if (hasEvidence) {
           ReleasedEvidence evidence = new ReleasedEvidence(samples);
           evidence.assertIsVerifiedOffline();
@@ -109,7 +109,7 @@ class ReleasedSamplesIT {
     Clock earlier = Clock.offset(Clock.systemUTC(), ahead.isNegative() ? ahead : Duration.ZERO);
     Duration validity = VALIDITY.plus(ahead.abs());
     PkiWriter pki = new PkiWriter(directory, new DevelopmentPki(earlier, validity, validity));
-    pki.createAuthorities(LocalCluster.TRUST_DOMAIN);
+    pki.createCas(LocalCluster.TRUST_DOMAIN);
     pki.createRecoveryKey();
     pki.addClient(LocalCluster.ADMIN);
     List.of("node-1", "node-2", "node-3").forEach(pki::addNode);
@@ -135,8 +135,8 @@ class ReleasedSamplesIT {
   /** Credentials, tokens, aliases, and what was encrypted or signed over HTTP. */
   private static void assertHttpCallsAreAnswered(Path samples, LocalCluster cluster, Duration ahead)
       throws IOException {
-    HttpCaller caller =
-        new HttpCaller(
+    HttpApiClient caller =
+        new HttpApiClient(
             cluster.node("node-1").url(),
             cluster.clientCa(),
             Clock.offset(Clock.systemUTC(), ahead));
@@ -147,11 +147,11 @@ class ReleasedSamplesIT {
 
   /** Raises the feature level to that of this build; returns whether it was lower. */
   private static boolean finalizeUpgrade(QuorumkeepAdmin admin) {
-    int level = Operations.all().highestLevel();
+    int level = OperationRegistry.all().highestLevel();
     GetClusterStatusRequest request = GetClusterStatusRequest.getDefaultInstance();
     GetClusterStatusResponse status =
         await()
-            .atMost(Checks.PATIENCE)
+            .atMost(ChaosInvariants.TIMEOUT)
             .until(
                 () -> admin.getClusterStatus(request),
                 now ->
@@ -224,7 +224,7 @@ class ReleasedSamplesIT {
     restored.start();
     LocalCluster.awaitReady(restored);
     try (QuorumkeepClient client = cluster.client(LocalCluster.ADMIN, restored.clientAddress())) {
-      assertAllIsAsItWas(samples, client.withDeadline(Checks.PATIENCE));
+      assertAllIsAsItWas(samples, client.withDeadline(ChaosInvariants.TIMEOUT));
     }
     restored.stop();
   }

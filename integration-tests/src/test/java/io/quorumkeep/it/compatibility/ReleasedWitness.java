@@ -30,7 +30,7 @@ final class ReleasedWitness implements AutoCloseable {
     this.samples = samples;
     this.witness =
         new Witness(
-            new Witness.Parts(memory, FileCosigner.in(memory), null, trust, List.of()),
+            new Witness.Dependencies(memory, FileCosigner.in(memory), null, trust, List.of()),
             System.out::println);
     this.server =
         new WitnessServer(

@@ -10,7 +10,7 @@ import io.quorumkeep.node.SingleNode;
 import io.quorumkeep.node.server.observability.Metrics;
 import io.quorumkeep.node.server.observability.OperationsServer;
 import io.quorumkeep.node.transport.http.HttpFixture;
-import io.quorumkeep.node.transport.http.aws.AwsFront;
+import io.quorumkeep.node.transport.http.aws.AwsKmsAdapter;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.lang.reflect.Constructor;
@@ -110,7 +110,7 @@ final class RouteSurface {
   private void addAwsActions() {
     try {
       Constructor<?> actions =
-          Class.forName(AwsFront.class.getPackageName() + ".KmsActions").getDeclaredConstructor();
+          Class.forName(AwsKmsAdapter.class.getPackageName() + ".KmsActions").getDeclaredConstructor();
       actions.setAccessible(true);
       for (var action : ((Map<?, ?>) field(actions.newInstance(), "byTarget")).entrySet()) {
         lines.add("aws " + action.getKey());
@@ -157,9 +157,9 @@ final class RouteSurface {
   private void probeWitness(Path directory) throws IOException {
     Path memory = directory.resolve("witness");
     Path trust = Files.createFile(directory.resolve("trusted.keys"));
-    Witness.Parts parts =
-        new Witness.Parts(memory, FileCosigner.in(memory), null, trust, List.of());
-    try (Witness witness = new Witness(parts, line -> {});
+    Witness.Dependencies deps =
+        new Witness.Dependencies(memory, FileCosigner.in(memory), null, trust, List.of());
+    try (Witness witness = new Witness(deps, line -> {});
         WitnessServer server = new WitnessServer(witness, OperationsServer.loopback(0), null)) {
       probe("witness", WITNESS, plain(server.address().toString()));
     }

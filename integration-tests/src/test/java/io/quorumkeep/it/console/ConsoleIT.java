@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorumkeep.it.console;
 
-import static io.quorumkeep.it.console.Company.DOMAIN;
+import static io.quorumkeep.it.console.ConsoleFixture.DOMAIN;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -29,14 +29,14 @@ class ConsoleIT {
   private static final String REASON = "Reason, for the record";
 
   @TempDir static Path home;
-  private static Company company;
+  private static ConsoleFixture fixture;
   private static Browser browser;
   private static String admin;
 
   @BeforeAll
   static void start() throws IOException {
-    company = new Company(home);
-    admin = company.console("admin");
+    fixture = new ConsoleFixture(home);
+    admin = fixture.console("admin");
     browser = new Browser(home);
   }
 
@@ -45,7 +45,7 @@ class ConsoleIT {
     try {
       browser.close();
     } finally {
-      company.close();
+      fixture.close();
     }
   }
 
@@ -68,8 +68,8 @@ class ConsoleIT {
   void givenAMonthLongAgo_whenAskedWhoHadTheKey_thenPageAndCommandNameThem() throws IOException {
     browser.go("keys?namespace=pay");
     browser.press("pay/card");
-    browser.fill("From (UTC)", company.day(15).toString().substring(0, 16));
-    browser.fill("Until (UTC)", company.day(45).toString().substring(0, 16));
+    browser.fill("From (UTC)", fixture.day(15).toString().substring(0, 16));
+    browser.fill("Until (UTC)", fixture.day(45).toString().substring(0, 16));
     browser.press("Show");
 
     browser.sees(
@@ -78,7 +78,7 @@ class ConsoleIT {
         "app/books Retrieve key version Yes 1 3",
         "job/migration Retrieve key Yes 1 2");
     assertThat(browser.text("Who used it")).doesNotContain("app/payments");
-    assertThat(company.run(browser.command("Who used it")))
+    assertThat(fixture.run(browser.command("Who used it")))
         .contains("app/books 1 RETRIEVE_KEY_VERSION true false 3")
         .contains("job/migration 1 RETRIEVE_KEY true true 2")
         .doesNotContain("app/payments");
@@ -95,11 +95,11 @@ class ConsoleIT {
     browser.sees("dialog", "would have refused 2 principals", "app/books");
     screenshot("revoke");
     String uses = browser.find("//dialog//section//code").getText();
-    assertThat(company.run(uses)).contains("app/payments 2 RETRIEVE_KEY true true", "app/books");
+    assertThat(fixture.run(uses)).contains("app/payments 2 RETRIEVE_KEY true true", "app/books");
     browser.fill("Type pay/card to confirm", "pay/car");
     assertThat(browser.control("Revoke").isEnabled()).isFalse();
     browser.press("Cancel");
-    assertThat(company.run("quorumkeep key get pay/card")).contains("key state ACTIVE");
+    assertThat(fixture.run("quorumkeep key get pay/card")).contains("key state ACTIVE");
   }
 
   @Test
@@ -108,7 +108,7 @@ class ConsoleIT {
     browser.press("books", "Revoke");
 
     browser.sees("dialog", "10 would be refused and 0 more would be allowed", "app/books");
-    assertThat(company.run(browser.find("//dialog//section//code").getText()))
+    assertThat(fixture.run(browser.find("//dialog//section//code").getText()))
         .contains("would be denied 10");
     browser.press("Cancel");
   }
@@ -123,23 +123,23 @@ class ConsoleIT {
 
     browser.sees("Refusals", "--principal", "Retrieve key pay/iban The grant not-iban denies it.");
     assertThat(browser.text("Refusals")).doesNotContain("migration");
-    assertThat(company.run(browser.command("Refusals"))).contains("denied by grants/not-iban");
+    assertThat(fixture.run(browser.command("Refusals"))).contains("denied by grants/not-iban");
     browser.press("not-iban");
     browser.sees("Grants", "1 grant", "not-iban Denies");
   }
 
   @Test
   void givenTheTrail_whenItGrows_thenTheBrowserComesToTheSameHeads() throws IOException {
-    company.signCheckpoint();
+    fixture.signCheckpoint();
     browser.go("overview");
     browser.sees("Audit trail", "The trail is complete.", "Same head as computed here");
     String before = browser.text("Audit trail");
 
-    company.createKey("growth", "one");
+    fixture.createKey("growth", "one");
 
     Browser.soon().until(() -> !browser.text("Audit trail").equals(before));
     browser.sees("Audit trail", "The trail is complete.");
-    assertThat(company.run(browser.command("Audit trail"))).startsWith("ok: ");
+    assertThat(fixture.run(browser.command("Audit trail"))).startsWith("ok: ");
   }
 
   @ParameterizedTest
@@ -158,7 +158,7 @@ class ConsoleIT {
           """)
   void givenAChangedAnswer_whenTheBrowserVerifies_thenItSaysWhatIsWrong(
       String change, String said) {
-    company.signCheckpoint();
+    fixture.signCheckpoint();
     browser.script(
         String.format(
             Locale.ROOT,
@@ -232,8 +232,8 @@ class ConsoleIT {
   })
   void givenAKeyThatCannotBeUsed_whenShown_thenNothingOfItIsGreen(
       String id, String command, String ofKey, String ofVersion) throws IOException {
-    company.createKey("stop", id);
-    company.run("quorumkeep key " + command);
+    fixture.createKey("stop", id);
+    fixture.run("quorumkeep key " + command);
     String green = "return document.querySelectorAll('.badge.good').length";
 
     browser.go("keys/stop/" + id);
@@ -248,16 +248,16 @@ class ConsoleIT {
 
   @Test
   void givenATroubledKey_whenListedByCommand_thenItsDestructionIsShown() throws IOException {
-    company.createKey("listed", "one");
-    company.run("quorumkeep key destroy listed/one --yes");
+    fixture.createKey("listed", "one");
+    fixture.run("quorumkeep key destroy listed/one --yes");
 
-    assertThat(company.run("quorumkeep key list listed")).contains("SCHEDULED DESTRUCTION TIME");
+    assertThat(fixture.run("quorumkeep key list listed")).contains("SCHEDULED DESTRUCTION TIME");
   }
 
   @Test
   void givenAnAuditorsGrant_whenItIsToBeRevoked_thenTheDialogSaysWhatItDidNotCount()
       throws IOException {
-    company.run(
+    fixture.run(
         "quorumkeep grant create auditing --resource '*' --permission read-audit --principal "
             + (DOMAIN + "auditor"));
     browser.go("access?grant=auditing");
@@ -270,7 +270,7 @@ class ConsoleIT {
 
   @Test
   void givenRefusalsByStateAndCondition_whenAskedWhy_thenStateAndBypassAreNamed() {
-    assertThatThrownBy(() -> company.retrieve("app/payments", "legacy"))
+    assertThatThrownBy(() -> fixture.retrieve("app/payments", "legacy"))
         .hasMessageContaining("FAILED_PRECONDITION");
     browser.go("access/refusals");
 
@@ -291,10 +291,10 @@ class ConsoleIT {
     Path saved = home.resolve("report.json");
     Browser.soon().until(() -> Files.exists(saved));
     Path trust = home.resolve("keys.txt");
-    company.run("quorumkeep audit keys --out " + trust);
-    company.run("quorumkeep report check " + saved + " --trust " + trust);
+    fixture.run("quorumkeep audit keys --out " + trust);
+    fixture.run("quorumkeep report check " + saved + " --trust " + trust);
     Path pdf = home.resolve("by-command.pdf");
-    company.run(browser.command("Hand it to an auditor").replace("report.pdf", pdf.toString()));
+    fixture.run(browser.command("Hand it to an auditor").replace("report.pdf", pdf.toString()));
     assertThat(Files.readAllBytes(pdf)).startsWith('%', 'P', 'D', 'F');
   }
 
@@ -353,8 +353,8 @@ class ConsoleIT {
 
   /** Records have the names of labels, and not their values. */
   private static void assertTwinsAreAlike() throws IOException {
-    assertThat(company.run("quorumkeep key get twin/by-command").replace("by-command", "by-page"))
-        .isEqualTo(company.run("quorumkeep key get twin/by-page"));
+    assertThat(fixture.run("quorumkeep key get twin/by-command").replace("by-command", "by-page"))
+        .isEqualTo(fixture.run("quorumkeep key get twin/by-page"));
   }
 
   private static void twice(String button, String verb, String name, Map<String, String> fields)
@@ -370,14 +370,14 @@ class ConsoleIT {
     if (verb.equals("Create grant")) {
       browser.press("Try it on the past");
       browser.sees("dialog", "0 would be refused and 0 more would be allowed");
-      company.run(browser.find("//dialog//section//code").getText());
+      fixture.run(browser.find("//dialog//section//code").getText());
     }
     screenshot(verb.replace(" ", "-"));
     String command = browser.command("dialog").replace("by-page", "by-command");
     send(verb, name);
-    String byPage = company.lastChange();
-    company.run(name.isEmpty() || verb.equals("Suspend") ? command : command + " --yes");
-    assertThat(company.lastChange()).isEqualTo(byPage.replace("by-page", "by-command"));
+    String byPage = fixture.lastChange();
+    fixture.run(name.isEmpty() || verb.equals("Suspend") ? command : command + " --yes");
+    assertThat(fixture.lastChange()).isEqualTo(byPage.replace("by-page", "by-command"));
   }
 
   private static void send(String verb, String name) {
@@ -392,7 +392,7 @@ class ConsoleIT {
 
   @Test
   void givenAProposal_whenAnotherApproves_thenItsProposerCarriesItOut() throws IOException {
-    company.run(
+    fixture.run(
         """
         quorumkeep key create old/one
         quorumkeep proposal create destroy-key old/one --id end-one --reason 'Contract ended'
@@ -401,7 +401,7 @@ class ConsoleIT {
     browser.sees("Waits for others", "end-one");
     assertThat(browser.text("Waits for you")).doesNotContain("end-one");
 
-    browser.open(company.console("approver"));
+    browser.open(fixture.console("approver"));
     browser.sees("Members", "No grant allows you this");
     browser.press("Approvals");
     screenshot("approver");
@@ -412,16 +412,16 @@ class ConsoleIT {
     browser.open(admin);
     browser.press("Approvals");
     browser.press("end-one", "Destroy");
-    company.run(browser.command("dialog") + " --dry-run");
+    fixture.run(browser.command("dialog") + " --dry-run");
     send("Destroy", "old/one");
 
-    assertThat(company.run("quorumkeep key get old/one")).contains("key state DESTROYED");
+    assertThat(fixture.run("quorumkeep key get old/one")).contains("key state DESTROYED");
   }
 
   @Test
   void givenManyKeys_whenPagedAndFiltered_thenOnlyOnePageIsShown() throws IOException {
     for (int i = 100; i < 160; i++) {
-      company.createKey("many", "k" + i);
+      fixture.createKey("many", "k" + i);
     }
     browser.go("keys?namespace=many");
     browser.sees("Keys in many", "Page 1, 50 keys", "many/k149");
@@ -442,7 +442,7 @@ class ConsoleIT {
       String names =
           "return [...document.querySelectorAll('td a')].map(a => a.text.slice(4)).join(' ')";
       Browser.soon().untilAsserted(() -> assertThat(browser.script(names)).isEqualTo(each.get(2)));
-      String printed = company.run(browser.command("Keys in pay") + " --no-headers");
+      String printed = fixture.run(browser.command("Keys in pay") + " --no-headers");
       assertThat(printed.replaceAll("namespaces/pay/keys/(\\w+) .*?Z", "$1").strip())
           .isEqualTo(each.get(2));
     }
@@ -450,7 +450,7 @@ class ConsoleIT {
 
   @Test
   void givenOnlyAKeyboard_whenAKeyIsSuspended_thenItsPastCanBeWalked() throws IOException {
-    company.createKey("typed", "one");
+    fixture.createKey("typed", "one");
     browser.go("keys/typed/one");
     tabTo("Suspend");
     browser.type(Keys.ENTER);
@@ -466,7 +466,7 @@ class ConsoleIT {
     tabTo("Event");
     browser.type(Keys.HOME);
     browser.sees("Its past", "What Created", "State then Active");
-    assertThat(company.run(browser.command("Its past"))).contains("key state ACTIVE");
+    assertThat(fixture.run(browser.command("Its past"))).contains("key state ACTIVE");
   }
 
   private static void tabTo(String name) {
@@ -482,12 +482,12 @@ class ConsoleIT {
     browser.go("audit?resource=text");
     browser.sees("Records", "None of the newest records matches.");
 
-    company.run("quorumkeep key create text/one --owner '" + text + "' --reason '\"a\", b'");
+    fixture.run("quorumkeep key create text/one --owner '" + text + "' --reason '\"a\", b'");
 
     browser.sees("Records", "Create key text/one");
     browser.find("//summary[. = 'Create key']").click();
     browser.sees("Records", "owner=" + text);
-    assertThat(company.run(browser.command("Records").replace(" --follow", "")))
+    assertThat(fixture.run(browser.command("Records").replace(" --follow", "")))
         .contains("CREATE_KEY namespaces/text/keys/one");
     browser.press("Export CSV");
     Path file = home.resolve("quorumkeep-audit.csv");
@@ -551,7 +551,7 @@ class ConsoleIT {
             + ".filter(each => each.scrollWidth > each.clientWidth).length";
     assertThat(browser.script(tooWide)).isEqualTo("0");
     for (String command : browser.commands()) {
-      company.run(command.replace("report.pdf", home.resolve("page.pdf").toString()));
+      fixture.run(command.replace("report.pdf", home.resolve("page.pdf").toString()));
     }
   }
 

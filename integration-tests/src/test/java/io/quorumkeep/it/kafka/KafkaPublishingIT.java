@@ -8,7 +8,7 @@ import io.quorumkeep.node.audit.export.AuditSink;
 import io.quorumkeep.node.audit.export.AuditTrail;
 import io.quorumkeep.node.audit.export.ExportedRecord;
 import io.quorumkeep.node.audit.export.SinkException;
-import io.quorumkeep.node.audit.export.kafka.CheckpointTopic;
+import io.quorumkeep.node.audit.export.kafka.KafkaCheckpointSink;
 import io.quorumkeep.node.audit.export.kafka.KafkaAuditSink;
 import io.quorumkeep.node.domain.audit.ChainHead;
 import io.quorumkeep.node.state.store.InMemoryKeyValueStore;
@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 class KafkaPublishingIT {
-  private static final Duration PATIENCE = Duration.ofMinutes(3);
+  private static final Duration TIMEOUT = Duration.ofMinutes(3);
   private static final int ROW = 250;
 
   @RegisterExtension static final SharedBroker BROKER = new SharedBroker();
@@ -38,7 +38,7 @@ class KafkaPublishingIT {
       for (int kill = 0; kill < 3; kill++) {
         write(node, 20_000);
         long before = node.published();
-        await().atMost(PATIENCE).until(() -> node.published() > before);
+        await().atMost(TIMEOUT).until(() -> node.published() > before);
         BROKER.broker().kill();
         write(node, 5_000);
         BROKER.broker().start();
@@ -61,7 +61,7 @@ class KafkaPublishingIT {
       awaitAll(old);
       other.append(5_000);
       leader.publisher().start(2);
-      await().atMost(PATIENCE).until(() -> isOpen(leader, other));
+      await().atMost(TIMEOUT).until(() -> isOpen(leader, other));
 
       // The old leader has not heard of it yet, and writes on.
       for (int i = 0; i < 20; i++) {
@@ -70,9 +70,9 @@ class KafkaPublishingIT {
         old.publisher().wake();
         leader.publisher().wake();
       }
-      await().atMost(PATIENCE).until(() -> old.failures() + leader.failures() > 0);
+      await().atMost(TIMEOUT).until(() -> old.failures() + leader.failures() > 0);
       old.publisher().stop().join();
-      await().atMost(PATIENCE).until(() -> leader.published() == other.head().sequence());
+      await().atMost(TIMEOUT).until(() -> leader.published() == other.head().sequence());
 
       assertThat(leader.halted()).isNull();
       assertThat(old.halted()).isNull();
@@ -86,7 +86,7 @@ class KafkaPublishingIT {
     AuditSink lossy = new LosesAcknowledgements(sink());
     try (PublisherThread node = new PublisherThread(trail, lossy)) {
       node.publisher().start(1);
-      await().atMost(PATIENCE).until(() -> BROKER.reader(topic).exists() && node.failures() >= 1);
+      await().atMost(TIMEOUT).until(() -> BROKER.reader(topic).exists() && node.failures() >= 1);
       write(node, 3_000);
       awaitAll(node);
 
@@ -125,7 +125,7 @@ class KafkaPublishingIT {
 
     try (PublisherThread node = new PublisherThread(fork, sink())) {
       node.publisher().start(2);
-      await().atMost(PATIENCE).until(() -> node.halted() != null);
+      await().atMost(TIMEOUT).until(() -> node.halted() != null);
 
       assertThat(node.halted()).hasMessageContaining("disagree");
     }
@@ -135,7 +135,7 @@ class KafkaPublishingIT {
   @Test
   void givenTopicForCheckpoints_whenTwoAreWritten_thenItIsCreatedAndHasEachAsAMessage()
       throws Exception {
-    try (CheckpointTopic sink = new CheckpointTopic(BROKER.settings(topic), AuditTrail.CHAIN)) {
+    try (KafkaCheckpointSink sink = new KafkaCheckpointSink(BROKER.settings(topic), AuditTrail.CHAIN)) {
       sink.write("first\n\n— a AAAAAAA=\n");
       sink.write("second\n\n— a AAAAAAA=\n");
     }
@@ -157,7 +157,7 @@ class KafkaPublishingIT {
 
   private void awaitAll(PublisherThread node) {
     await()
-        .atMost(PATIENCE)
+        .atMost(TIMEOUT)
         .pollInterval(Duration.ofMillis(50))
         .until(() -> node.published() == trail.head().sequence() || node.halted() != null);
     assertThat(node.halted()).isNull();

@@ -8,10 +8,10 @@ import static org.awaitility.Awaitility.await;
 import io.quorumkeep.node.audit.export.AuditSink;
 import io.quorumkeep.node.audit.export.AuditTrail;
 import io.quorumkeep.node.audit.export.SinkException;
-import io.quorumkeep.node.audit.export.TrailOwner;
-import io.quorumkeep.node.audit.export.kafka.CheckpointTopic;
+import io.quorumkeep.node.audit.export.ClusterIdFinder;
+import io.quorumkeep.node.audit.export.kafka.KafkaCheckpointSink;
 import io.quorumkeep.node.audit.export.kafka.KafkaAuditSink;
-import io.quorumkeep.node.audit.export.kafka.TopicOwner;
+import io.quorumkeep.node.audit.export.kafka.TopicClusterIdFinder;
 import io.quorumkeep.node.state.store.AuditRows;
 import io.quorumkeep.node.state.store.InMemoryKeyValueStore;
 import java.io.IOException;
@@ -31,7 +31,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** What others do to the topic: how they made it, what they delete from it and write to it. */
 class KafkaTopicIT {
-  private static final Duration PATIENCE = Duration.ofMinutes(1);
+  private static final Duration TIMEOUT = Duration.ofMinutes(1);
   private static final int MARKER_BYTES = 78;
 
   @RegisterExtension static final SharedBroker BROKER = new SharedBroker();
@@ -53,7 +53,7 @@ class KafkaTopicIT {
 
   @Test
   void givenTopic_whenEmptyDisksAskWhoseItIs_thenOnlyRecordsOfAClusterNameOne() {
-    TopicOwner owner = new TopicOwner(BROKER.settings(topic.name()), TrailOwner::ofRecord);
+    TopicClusterIdFinder owner = new TopicClusterIdFinder(BROKER.settings(topic.name()), ClusterIdFinder::ofRecord);
     assertThat(owner.find()).as("no topic").isEmpty();
     topic.create(1, Map.of());
     assertThat(owner.find()).as("an empty topic").isEmpty();
@@ -75,13 +75,13 @@ class KafkaTopicIT {
   @Test
   void givenCheckpointTopic_whenEmptyDisksAskWhoseItIs_thenTheLastCheckpointCounts()
       throws IOException {
-    try (CheckpointTopic sink =
-        new CheckpointTopic(BROKER.settings(topic.name()), AuditTrail.CHAIN)) {
+    try (KafkaCheckpointSink sink =
+        new KafkaCheckpointSink(BROKER.settings(topic.name()), AuditTrail.CHAIN)) {
       sink.write("quorumkeep/first\n3\n");
       sink.write("quorumkeep/restored\n5\n");
     }
 
-    assertThat(new TopicOwner(BROKER.settings(topic.name()), TrailOwner::ofCheckpoint).find())
+    assertThat(new TopicClusterIdFinder(BROKER.settings(topic.name()), ClusterIdFinder::ofCheckpoint).find())
         .contains("restored");
   }
 
@@ -240,7 +240,7 @@ class KafkaTopicIT {
 
   private void awaitAll(PublisherThread node) {
     await()
-        .atMost(PATIENCE)
+        .atMost(TIMEOUT)
         .until(() -> trail.published() == trail.head().sequence() || node.halted() != null);
     assertThat(node.halted()).isNull();
   }

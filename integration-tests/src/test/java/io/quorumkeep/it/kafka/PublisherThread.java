@@ -3,7 +3,7 @@ package io.quorumkeep.it.kafka;
 
 import io.quorumkeep.node.audit.export.AuditSink;
 import io.quorumkeep.node.audit.export.AuditTrail;
-import io.quorumkeep.node.audit.export.Publisher;
+import io.quorumkeep.node.audit.export.AuditPublisher;
 import io.quorumkeep.node.audit.export.PublisherListener;
 import io.quorumkeep.node.audit.export.PublisherSettings;
 import io.quorumkeep.node.audit.export.SinkException;
@@ -22,14 +22,14 @@ final class PublisherThread implements PublisherListener, AutoCloseable {
   private final AtomicLong published = new AtomicLong();
   private final AtomicInteger failures = new AtomicInteger();
   private final AtomicReference<@Nullable RuntimeException> halted = new AtomicReference<>();
-  private final Publisher publisher;
+  private final AuditPublisher publisher;
 
   PublisherThread(AuditTrail trail, AuditSink sink) {
     publisher =
-        new Publisher(
+        new AuditPublisher(
             trail.source(),
             sink,
-            new Publisher.Drive(
+            new AuditPublisher.Drive(
                 thread,
                 (delay, task) -> {
                   var unused = thread.schedule(task, delay.toMillis(), TimeUnit.MILLISECONDS);
@@ -40,7 +40,7 @@ final class PublisherThread implements PublisherListener, AutoCloseable {
             this);
   }
 
-  Publisher publisher() {
+  AuditPublisher publisher() {
     return publisher;
   }
 

@@ -6,7 +6,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.quorumkeep.client.admin.QuorumkeepAdmin;
 import io.quorumkeep.dev.cluster.ShellJob;
-import io.quorumkeep.dev.cluster.Workstation;
+import io.quorumkeep.dev.cluster.ThirdPartyClients;
 import io.quorumkeep.raft.local.Ports;
 import io.quorumkeep.v1.AuditRecord;
 import io.quorumkeep.v1.CreateCredentialRequest;
@@ -26,7 +26,7 @@ import org.junit.jupiter.api.Test;
 /** Runs docs/guides/aws-kms.md, and the clients of AWS KMS. Each test has a namespace and a credential. */
 @RealClients
 class AwsKmsIT {
-  private static final Duration PATIENCE = Duration.ofSeconds(90);
+  private static final Duration TIMEOUT = Duration.ofSeconds(90);
   private static final String BOTO3 =
       """
       import os, boto3
@@ -39,13 +39,13 @@ class AwsKmsIT {
               return error.response["Error"]["Code"]
       """;
 
-  private final Page page = new Page("guides/aws-kms.md");
+  private final DocCodeBlocks page = new DocCodeBlocks("guides/aws-kms.md");
   private SharedCluster cluster;
-  private Workstation user;
+  private ThirdPartyClients user;
   private String namespace = "aws-demo";
 
   @BeforeEach
-  void meet(SharedCluster shared, Workstation own) {
+  void meet(SharedCluster shared, ThirdPartyClients own) {
     cluster = shared;
     user = own;
   }
@@ -217,7 +217,7 @@ class AwsKmsIT {
         () -> {
           long before = work.output().lines().count();
           await()
-              .atMost(PATIENCE)
+              .atMost(TIMEOUT)
               .until(() -> !work.isAlive() || work.output().lines().count() > before + 3);
         };
     goesOn.run();
@@ -228,7 +228,7 @@ class AwsKmsIT {
           user.write("stop", "");
         });
 
-    int rounds = (int) work.awaitSuccess(PATIENCE).lines().count();
+    int rounds = (int) work.awaitSuccess(TIMEOUT).lines().count();
     assertThat(uses()).containsOnly("ENCRYPT", "DECRYPT").hasSizeGreaterThanOrEqualTo(2 * rounds);
   }
 

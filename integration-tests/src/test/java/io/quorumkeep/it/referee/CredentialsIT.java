@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorumkeep.client.admin.QuorumkeepAdmin;
 import io.quorumkeep.dev.cluster.NodeProcess;
-import io.quorumkeep.dev.cluster.Workstation;
+import io.quorumkeep.dev.cluster.ThirdPartyClients;
 import io.quorumkeep.v1.CreateCredentialRequest;
 import io.quorumkeep.v1.FinalizeDestructionRequest;
 import io.quorumkeep.v1.ListErasuresRequest;
@@ -19,14 +19,14 @@ import org.junit.jupiter.api.Test;
 /** Credentials and tokens on three real nodes. */
 @RealClients
 class CredentialsIT {
-  private static final Duration PATIENCE = Duration.ofSeconds(60);
+  private static final Duration TIMEOUT = Duration.ofSeconds(60);
   private static final String CURL = "curl -sS --cacert \"$QUORUMKEEP_CA\" ";
   private static final String SETTINGS = "source ~/.config/quorumkeep/client.env\n";
 
   @Test
   void givenThePage_whenPasted_thenItsCredentialLogsInUntilItIsRevoked(
-      SharedCluster cluster, Workstation user) {
-    Page page = new Page("guides/credentials.md");
+      SharedCluster cluster, ThirdPartyClients user) {
+    DocCodeBlocks page = new DocCodeBlocks("guides/credentials.md");
     String logIn = logIn(cluster.url(), "$VAULT_ROLE_ID", "$VAULT_SECRET_ID");
 
     assertThat(user.sh(SETTINGS + page.sh("") + logIn)).endsWith("200");
@@ -37,7 +37,7 @@ class CredentialsIT {
 
   @Test
   void givenSecretAndToken_whenEpochTurnsAndLeaderDies_thenEveryNodeTakesThemUntilTheRevocation(
-      SharedCluster cluster, Workstation user) {
+      SharedCluster cluster, ThirdPartyClients user) {
     QuorumkeepAdmin admin = cluster.admin();
     String secret =
         admin
@@ -65,7 +65,7 @@ class CredentialsIT {
   }
 
   /** Looks into all that the nodes have written. Files may go away meanwhile. */
-  private static String filesWith(String text, SharedCluster cluster, Workstation user) {
+  private static String filesWith(String text, SharedCluster cluster, ThirdPartyClients user) {
     String places =
         cluster.local().nodes().stream()
             .map(node -> " '" + node.data() + "' '" + node.output() + "'")
@@ -78,12 +78,12 @@ class CredentialsIT {
     int before = admin.listErasures(all).getCertificatesCount();
     admin.finalizeDestruction(FinalizeDestructionRequest.getDefaultInstance());
     Awaitility.await()
-        .atMost(PATIENCE)
+        .atMost(TIMEOUT)
         .until(() -> admin.listErasures(all).getCertificatesCount() > before);
   }
 
   /** The codes of a login with the secret, and of a request with the token. */
-  private static List<String> answersOfAllNodes(SharedCluster cluster, Workstation user) {
+  private static List<String> answersOfAllNodes(SharedCluster cluster, ThirdPartyClients user) {
     String withToken = " -w ' %{http_code}' -o token.json -H \"Authorization: Bearer $TOKEN\" ";
     return cluster.local().nodes().stream()
         .map(NodeProcess::url)

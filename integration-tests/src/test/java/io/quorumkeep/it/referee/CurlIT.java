@@ -3,18 +3,18 @@ package io.quorumkeep.it.referee;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorumkeep.dev.cluster.Workstation;
+import io.quorumkeep.dev.cluster.ThirdPartyClients;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /** Runs docs/guides/json.md. */
 @RealClients
 class CurlIT {
-  private final Page page = new Page("guides/json.md");
+  private final DocCodeBlocks page = new DocCodeBlocks("guides/json.md");
 
   @Test
   void givenThePage_whenItsLinesRunAndTheLeaderDies_thenAllWorksAndIsRecorded(
-      SharedCluster cluster, Workstation user) {
+      SharedCluster cluster, ThirdPartyClients user) {
     assertThat(user.sh(page.sh("", "Bearer authentication")).lines())
         .containsExactly("namespaces/shop/keys/orders", "hello", "KEY_STATE_ACTIVE");
 
@@ -33,7 +33,7 @@ class CurlIT {
   }
 
   @Test
-  void givenTheDescriptionOfANode_whenValidated_thenItIsOpenApi(Workstation user) {
+  void givenTheDescriptionOfANode_whenValidated_thenItIsOpenApi(ThirdPartyClients user) {
     String verdict =
         user.sh(
             """

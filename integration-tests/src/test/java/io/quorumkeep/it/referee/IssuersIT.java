@@ -7,7 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.quorumkeep.dev.cluster.CommandRun;
 import io.quorumkeep.dev.cluster.LocalCluster;
 import io.quorumkeep.dev.cluster.NodeProcess;
-import io.quorumkeep.dev.cluster.Workstation;
+import io.quorumkeep.dev.cluster.ThirdPartyClients;
 import java.nio.file.Files;
 import java.nio.file.StandardOpenOption;
 import org.junit.jupiter.api.Test;
@@ -24,8 +24,8 @@ class IssuersIT {
 
   @Test
   void givenServiceAccount_whenThePageIsFollowed_thenItsTokenIsItsPrincipal(
-      SharedCluster cluster, Workstation user) throws Exception {
-    Page page = new Page("guides/issuers.md");
+      SharedCluster cluster, ThirdPartyClients user) throws Exception {
+    DocCodeBlocks page = new DocCodeBlocks("guides/issuers.md");
     KubeApiServer kubernetes = new KubeApiServer(user, "");
     kubernetes.awaitReady();
     kubernetes.openDiscovery();

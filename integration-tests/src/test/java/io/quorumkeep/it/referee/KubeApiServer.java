@@ -7,7 +7,7 @@ import static org.awaitility.Awaitility.await;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
 import io.quorumkeep.dev.cluster.ShellJob;
-import io.quorumkeep.dev.cluster.Workstation;
+import io.quorumkeep.dev.cluster.ThirdPartyClients;
 import io.quorumkeep.raft.local.Ports;
 import io.quorumkeep.tls.Pem;
 import java.io.IOException;
@@ -31,9 +31,9 @@ import javax.net.ssl.TrustManagerFactory;
 
 /** A real API server of Kubernetes and its etcd, on loopback. They end with their workstation. */
 final class KubeApiServer {
-  private static final Duration PATIENCE = Duration.ofMinutes(2);
+  private static final Duration TIMEOUT = Duration.ofMinutes(2);
 
-  private final Workstation user;
+  private final ThirdPartyClients user;
   private final Path directory;
   private final String token = UUID.randomUUID().toString();
   private final int port;
@@ -43,7 +43,7 @@ final class KubeApiServer {
   private ShellJob server;
 
   /** Starts both with these further flags of the API server, and waits until that answers. */
-  KubeApiServer(Workstation user, String flags) throws IOException, GeneralSecurityException {
+  KubeApiServer(ThirdPartyClients user, String flags) throws IOException, GeneralSecurityException {
     this.user = user;
     directory = Files.createDirectory(user.home().resolve("kube"));
     List<Integer> ports = Ports.free(3);
@@ -119,7 +119,7 @@ final class KubeApiServer {
 
   private void awaitPage(String path) {
     await(path)
-        .atMost(PATIENCE)
+        .atMost(TIMEOUT)
         .pollInterval(Duration.ofMillis(500))
         .failFast(() -> assertThat(server.isAlive()).as(server::output).isTrue())
         .ignoreException(CompletionException.class)

@@ -7,7 +7,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.quorumkeep.dev.cluster.LocalCluster;
 import io.quorumkeep.dev.cluster.ShellJob;
-import io.quorumkeep.dev.cluster.Workstation;
+import io.quorumkeep.dev.cluster.ThirdPartyClients;
 import io.quorumkeep.raft.local.Ports;
 import io.quorumkeep.v1.RotateKeyRequest;
 import java.nio.file.Files;
@@ -25,7 +25,7 @@ class KubernetesKmsIT {
   private static final String OBJECTS = "/api/v1/namespaces/default/";
   private static final String TEXT = "what-nobody-may-read";
   private static final String BASE64 = Base64.getEncoder().encodeToString(TEXT.getBytes(UTF_8));
-  private static final Duration PATIENCE = Duration.ofSeconds(90);
+  private static final Duration TIMEOUT = Duration.ofSeconds(90);
 
   /** With no other modules than the image has, and with the memory of the static pod. */
   private static final String AS_IN_THE_IMAGE =
@@ -38,7 +38,7 @@ class KubernetesKmsIT {
       """;
 
   private final int operationsPort = Ports.free(1).get(0);
-  private Workstation user;
+  private ThirdPartyClients user;
   private LocalCluster nodes;
   private Path socket;
   private ShellJob provider;
@@ -46,15 +46,15 @@ class KubernetesKmsIT {
   private int written;
 
   @BeforeEach
-  void start(SharedCluster cluster, Workstation workstation) throws Exception {
+  void start(SharedCluster cluster, ThirdPartyClients workstation) throws Exception {
     user = workstation;
     nodes = cluster.local();
     socket = user.home().resolve("kms.sock");
-    user.sh(new Page("guides/kubernetes-kms.md").sh(""));
+    user.sh(new DocCodeBlocks("guides/kubernetes-kms.md").sh(""));
     nodes.addClient(CLIENT);
     startProvider();
     Path example =
-        Workstation.PROJECT.resolve("deploy/helm/quorumkeep/files/kubernetes-kms/encryption.yaml");
+        ThirdPartyClients.PROJECT.resolve("deploy/helm/quorumkeep/files/kubernetes-kms/encryption.yaml");
     Path settings =
         user.write(
             "encryption.yaml",
@@ -100,7 +100,7 @@ class KubernetesKmsIT {
         .extracting(record -> record.getOperation() + " " + record.getReason())
         .contains("ENCRYPT ", "DECRYPT ", "ENCRYPT KEY_STATE_FORBIDS");
     user.sh("kill $(cat provider.pid)");
-    provider.awaitEnd(PATIENCE);
+    provider.awaitEnd(TIMEOUT);
     assertThat(socket).doesNotExist();
   }
 
@@ -116,14 +116,14 @@ class KubernetesKmsIT {
                 "--cert=" + nodes.clientCertificate(CLIENT),
                 "--key=" + nodes.clientKey(CLIENT)));
     await()
-        .atMost(PATIENCE)
+        .atMost(TIMEOUT)
         .untilAsserted(() -> assertThat(provider.output()).contains("listens on unix://"));
   }
 
   /** Asking whether it is ready, as a kubelet does, makes it ask the provider every 20 seconds. */
   private void awaitSecretUnder(String version) {
     await()
-        .atMost(PATIENCE)
+        .atMost(TIMEOUT)
         .pollInterval(Duration.ofSeconds(1))
         .untilAsserted(
             () -> {

@@ -3,7 +3,7 @@ package io.quorumkeep.it.referee;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorumkeep.dev.cluster.Workstation;
+import io.quorumkeep.dev.cluster.ThirdPartyClients;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -20,15 +20,15 @@ class OtherLanguagesIT {
   private static final String ONE_NODE_IS_DEAD =
       "QUORUMKEEP_NODES=${VAULT_ADDR#http://},$QUORUMKEEP_NODES ";
 
-  private final Page page = new Page("guides/other-languages.md");
+  private final DocCodeBlocks page = new DocCodeBlocks("guides/other-languages.md");
 
   @BeforeEach
-  void linkTheBuild(Workstation user) throws IOException {
-    Files.createSymbolicLink(user.home().resolve("proto"), Workstation.PROJECT.resolve("proto"));
+  void linkTheBuild(ThirdPartyClients user) throws IOException {
+    Files.createSymbolicLink(user.home().resolve("proto"), ThirdPartyClients.PROJECT.resolve("proto"));
   }
 
   @Test
-  void givenThePythonProgram_whenItRuns_thenItGetsItsDataBack(Workstation user) {
+  void givenThePythonProgram_whenItRuns_thenItGetsItsDataBack(ThirdPartyClients user) {
     user.write("shop.py", page.code("python", "Python"));
 
     String output =
@@ -44,7 +44,7 @@ class OtherLanguagesIT {
 
   @Test
   @Tag("go")
-  void givenTheGoProgram_whenItRuns_thenItGetsItsDataBack(Workstation user) {
+  void givenTheGoProgram_whenItRuns_thenItGetsItsDataBack(ThirdPartyClients user) {
     user.write("shop.go", page.code("go", "Go"));
     lendGo(user);
 
@@ -62,7 +62,7 @@ class OtherLanguagesIT {
   }
 
   /** Go fetches its modules as it does for the user of this machine, and into his caches. */
-  private static void lendGo(Workstation user) {
+  private static void lendGo(ThirdPartyClients user) {
     Path home = Path.of(System.getProperty("user.home"));
     user.set("OWN_PATH", System.getenv("PATH"))
         .set("GOPATH", home.resolve("go"))

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorumkeep.it.referee;
 
-import io.quorumkeep.dev.cluster.Workstation;
+import io.quorumkeep.dev.cluster.ThirdPartyClients;
 import io.quorumkeep.it.scenario.Alone;
 import java.lang.annotation.ElementType;
 import java.lang.annotation.Retention;
@@ -12,7 +12,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 
 /**
  * Marks tests with real clients. Their methods may take the {@link SharedCluster} and a {@link
- * Workstation} as parameters. Each test has a workstation of its own, which its {@code BeforeEach}
+ * ThirdPartyClients} as parameters. Each test has a workstation of its own, which its {@code BeforeEach}
  * methods get too.
  */
 @Alone

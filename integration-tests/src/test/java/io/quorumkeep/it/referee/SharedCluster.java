@@ -6,8 +6,8 @@ import io.quorumkeep.client.admin.QuorumkeepAdmin;
 import io.quorumkeep.dev.cluster.ClusterOptions;
 import io.quorumkeep.dev.cluster.LocalCluster;
 import io.quorumkeep.dev.cluster.NodeProcess;
-import io.quorumkeep.dev.cluster.VerifiedTrail;
-import io.quorumkeep.dev.cluster.Workstation;
+import io.quorumkeep.dev.cluster.VerifiedAuditTrail;
+import io.quorumkeep.dev.cluster.ThirdPartyClients;
 import io.quorumkeep.v1.AuditDetail;
 import io.quorumkeep.v1.AuditRecord;
 import java.io.IOException;
@@ -72,7 +72,7 @@ final class SharedCluster implements AutoCloseable {
   /** The records whose resource begins so, from a trail whose chain is verified. */
   List<AuditRecord> records(String resource) {
     List<AuditRecord> found = new ArrayList<>();
-    VerifiedTrail.read(
+    VerifiedAuditTrail.read(
         admin(),
         record -> {
           if (record.getResource().startsWith(resource)) {
@@ -117,12 +117,12 @@ final class SharedCluster implements AutoCloseable {
   }
 
   /** Another user. Whoever asks for one closes it. */
-  Workstation workstation() {
+  ThirdPartyClients workstation() {
     if (local.leader().equals(reached)) {
       reached = follower();
     }
     try {
-      return new Workstation(Files.createTempDirectory(directory, "home"), local, reached);
+      return new ThirdPartyClients(Files.createTempDirectory(directory, "home"), local, reached);
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }

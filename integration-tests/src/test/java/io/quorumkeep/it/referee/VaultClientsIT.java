@@ -6,7 +6,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.quorumkeep.dev.cluster.LocalCluster;
 import io.quorumkeep.dev.cluster.ShellJob;
-import io.quorumkeep.dev.cluster.Workstation;
+import io.quorumkeep.dev.cluster.ThirdPartyClients;
 import io.quorumkeep.raft.local.Ports;
 import io.quorumkeep.v1.AuditRecord;
 import io.quorumkeep.v1.CreateGrantRequest;
@@ -24,8 +24,8 @@ import org.junit.jupiter.api.Test;
 /** Unmodified programs that are made for Vault's transit engine, and the page about them. */
 @RealClients
 class VaultClientsIT {
-  private static final Page PAGE = new Page("guides/vault.md");
-  private static final Duration PATIENCE = Duration.ofSeconds(90);
+  private static final DocCodeBlocks PAGE = new DocCodeBlocks("guides/vault.md");
+  private static final Duration TIMEOUT = Duration.ofSeconds(90);
   private static final String HVAC =
       """
       import base64, hvac, os, time
@@ -39,7 +39,7 @@ class VaultClientsIT {
 
   @Test
   void givenThePage_whenPasted_thenVaultSopsAndOpenTofuWork(
-      SharedCluster cluster, Workstation user) {
+      SharedCluster cluster, ThirdPartyClients user) {
     user.write("main.tf", PAGE.code("hcl", "OpenTofu") + "output \"word\" { value = \"marlin\" }");
 
     String said =
@@ -72,7 +72,7 @@ class VaultClientsIT {
 
   @Test
   void givenHvac_whenItUsesEachOperation_thenItUnderstandsTheAnswers(
-      SharedCluster cluster, Workstation user) {
+      SharedCluster cluster, ThirdPartyClients user) {
     reach(cluster, user, LocalCluster.ADMIN);
 
     user.python(
@@ -122,7 +122,7 @@ class VaultClientsIT {
 
   @Test
   void givenAppRole_whenTheLeaderDies_thenItsTokenGoesOnWithinItsGrant(
-      SharedCluster cluster, Workstation user) {
+      SharedCluster cluster, ThirdPartyClients user) {
     String key = grantedKey(cluster, "transit-app", "card", "transit-app");
     reach(cluster, user, LocalCluster.ADMIN);
     user.set("PRINCIPAL", LocalCluster.principal("transit-app"));
@@ -162,7 +162,7 @@ class VaultClientsIT {
           user.write("enough", "");
         });
 
-    app.awaitSuccess(PATIENCE);
+    app.awaitSuccess(TIMEOUT);
     assertThat(cluster.records(key))
         .filteredOn(record -> record.getOperation().equals("DECRYPT"))
         .hasSizeGreaterThanOrEqualTo((int) roundTrips(app))
@@ -176,7 +176,7 @@ class VaultClientsIT {
 
   @Test
   void givenRealVault_whenItStarts_thenItUnsealsItselfUnlessTheKeyIsSuspended(
-      SharedCluster cluster, Workstation user) {
+      SharedCluster cluster, ThirdPartyClients user) {
     cluster.local().addClient("transit-vault");
     String key = grantedKey(cluster, "transit", "unseal", "transit-vault");
     reach(cluster, user, "transit-vault");
@@ -227,7 +227,7 @@ class VaultClientsIT {
         .containsOnly("", "KEY_STATE_FORBIDS");
   }
 
-  private static void reach(SharedCluster cluster, Workstation user, String client) {
+  private static void reach(SharedCluster cluster, ThirdPartyClients user, String client) {
     user.set("URL", cluster.url())
         .set("CA", cluster.local().clientCa())
         .set("CERT", cluster.local().clientCertificate(client))
@@ -265,12 +265,12 @@ class VaultClientsIT {
   /** One may have been under way, so it takes more to show that the cluster serves. */
   private static void awaitMoreRoundTrips(ShellJob app) {
     long enough = roundTrips(app) + 3;
-    await().atMost(PATIENCE).until(() -> !app.isAlive() || roundTrips(app) >= enough);
+    await().atMost(TIMEOUT).until(() -> !app.isAlive() || roundTrips(app) >= enough);
     assertThat(app.isAlive()).as(app.output()).isTrue();
   }
 
   private static void awaitOutput(ShellJob job, String text) {
-    await().atMost(PATIENCE).until(() -> !job.isAlive() || job.output().contains(text));
+    await().atMost(TIMEOUT).until(() -> !job.isAlive() || job.output().contains(text));
     assertThat(job.output()).contains(text);
   }
 }

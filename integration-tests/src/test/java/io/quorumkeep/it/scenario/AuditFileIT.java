@@ -11,8 +11,8 @@ import io.quorumkeep.client.audit.JsonAuditRecords;
 import io.quorumkeep.dev.cluster.ClusterOptions;
 import io.quorumkeep.dev.cluster.LocalCluster;
 import io.quorumkeep.dev.cluster.NodeProcess;
-import io.quorumkeep.dev.cluster.Requests;
-import io.quorumkeep.it.chaos.Checks;
+import io.quorumkeep.dev.cluster.CommonRequests;
+import io.quorumkeep.it.chaos.ChaosInvariants;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -35,7 +35,7 @@ class AuditFileIT {
         QuorumkeepClient admin = cluster.client(LocalCluster.ADMIN)) {
       NodeProcess node = cluster.leader();
       Path file = node.data().resolve("audit.ndjson");
-      admin.withDeadline(Checks.PATIENCE).admin().createKey(Requests.createKey(KEY));
+      admin.withDeadline(ChaosInvariants.TIMEOUT).admin().createKey(CommonRequests.createKey(KEY));
       awaitLast(file, retrieve(admin));
 
       Files.newOutputStream(file, StandardOpenOption.TRUNCATE_EXISTING).close();
@@ -45,10 +45,10 @@ class AuditFileIT {
       Files.createDirectory(file);
       long waiting = retrieve(admin);
       await()
-          .atMost(Checks.PATIENCE)
+          .atMost(ChaosInvariants.TIMEOUT)
           .until(() -> health(node).contains("[!]audit warning: audit records are waiting"));
       await()
-          .atMost(Checks.PATIENCE)
+          .atMost(ChaosInvariants.TIMEOUT)
           .untilAsserted(
               () ->
                   assertThat(node.get("/metrics"))
@@ -57,13 +57,13 @@ class AuditFileIT {
 
       Files.delete(file);
       awaitLast(file, waiting);
-      await().atMost(Checks.PATIENCE).until(() -> health(node).contains("[+]audit ok"));
+      await().atMost(ChaosInvariants.TIMEOUT).until(() -> health(node).contains("[+]audit ok"));
     }
   }
 
   /** Returns the sequence of its audit record. */
   private static long retrieve(QuorumkeepClient admin) {
-    try (var key = admin.withDeadline(Checks.PATIENCE).retrieve(KEY)) {
+    try (var key = admin.withDeadline(ChaosInvariants.TIMEOUT).retrieve(KEY)) {
       return key.auditSequence();
     }
   }
@@ -74,7 +74,7 @@ class AuditFileIT {
 
   /** The file ends with that record, and verifies from its first line. */
   private static void awaitLast(Path file, long sequence) {
-    await().atMost(Checks.PATIENCE).ignoreExceptions().until(() -> lastVerified(file) >= sequence);
+    await().atMost(ChaosInvariants.TIMEOUT).ignoreExceptions().until(() -> lastVerified(file) >= sequence);
   }
 
   private static long lastVerified(Path file) throws IOException {

@@ -13,8 +13,8 @@ import io.quorumkeep.dev.cluster.ClusterOptions;
 import io.quorumkeep.dev.cluster.CommandRun;
 import io.quorumkeep.dev.cluster.LocalCluster;
 import io.quorumkeep.dev.cluster.NodeProcess;
-import io.quorumkeep.dev.cluster.Requests;
-import io.quorumkeep.it.chaos.Checks;
+import io.quorumkeep.dev.cluster.CommonRequests;
+import io.quorumkeep.it.chaos.ChaosInvariants;
 import io.quorumkeep.v1.AcceptLossRequest;
 import io.quorumkeep.v1.AuditRecord;
 import io.quorumkeep.v1.CreateCredentialRequest;
@@ -60,8 +60,8 @@ class BackupIT {
       byte[] ciphertext;
       ByteString secret;
       NavigableMap<Long, AuditRecord> trail;
-      try (QuorumkeepClient client = cluster.client(LocalCluster.ADMIN, Checks.PATIENCE)) {
-        client.admin().createKey(Requests.createKey(CARD));
+      try (QuorumkeepClient client = cluster.client(LocalCluster.ADMIN, ChaosInvariants.TIMEOUT)) {
+        client.admin().createKey(CommonRequests.createKey(CARD));
         card = materialOf(client, CARD);
         ciphertext = client.encrypt(CARD, PLAINTEXT, NOTHING);
         secret = client.admin().createCredential(CREDENTIAL).getSecret();
@@ -79,9 +79,9 @@ class BackupIT {
             CommandRun.ofClient(cluster, "backup", "create", "--to", backup.toString());
         assertThat(created.exitCode()).as(created.output()).isZero();
 
-        client.admin().createKey(Requests.createKey(LATER));
+        client.admin().createKey(CommonRequests.createKey(LATER));
         later = materialOf(client, LATER);
-        trail = Checks.verifiedTrail(client);
+        trail = ChaosInvariants.verifiedTrail(client);
       }
       cluster.nodes().forEach(NodeProcess::kill);
       CommandRun verified =
@@ -129,12 +129,12 @@ class BackupIT {
       LocalCluster.awaitReady(restored);
       try (QuorumkeepClient client = cluster.client(LocalCluster.ADMIN, restored.clientAddress())) {
         assertThat(materialOf(client, CARD)).isEqualTo(card);
-        assertThat(client.withDeadline(Checks.PATIENCE).decrypt(ciphertext, NOTHING))
+        assertThat(client.withDeadline(ChaosInvariants.TIMEOUT).decrypt(ciphertext, NOTHING))
             .isEqualTo(PLAINTEXT);
         assertThatThrownBy(() -> materialOf(client, LATER))
             .isInstanceOf(QuorumkeepException.class)
             .hasMessageContaining("KEY_NOT_FOUND");
-        assertTrailGoesOn(trail, Checks.verifiedTrail(client), "RESTORE_BACKUP");
+        assertTrailGoesOn(trail, ChaosInvariants.verifiedTrail(client), "RESTORE_BACKUP");
         assertThat(
                 client
                     .admin()
@@ -183,11 +183,11 @@ class BackupIT {
         assertThatThrownBy(() -> materialOf(client, LATER))
             .hasMessageContaining("LOSS_NOT_ACCEPTED");
         client
-            .withDeadline(Checks.PATIENCE)
+            .withDeadline(ChaosInvariants.TIMEOUT)
             .admin()
             .acceptLoss(AcceptLossRequest.newBuilder().setReason("reviewed").build());
         assertThat(materialOf(client, LATER)).isEqualTo(later);
-        assertTrailGoesOn(trail, Checks.verifiedTrail(client), "RECOVER_CLUSTER");
+        assertTrailGoesOn(trail, ChaosInvariants.verifiedTrail(client), "RECOVER_CLUSTER");
       }
     }
   }
@@ -218,7 +218,7 @@ class BackupIT {
   /** Nothing that the lost cluster left can open what the new one creates. */
   private static void awaitSecretOfItsOwn(QuorumkeepClient client) {
     await()
-        .atMost(Checks.PATIENCE)
+        .atMost(ChaosInvariants.TIMEOUT)
         .until(
             () ->
                 client
@@ -229,7 +229,7 @@ class BackupIT {
   }
 
   private static String materialOf(QuorumkeepClient client, String name) {
-    try (RetrievedKey key = client.withDeadline(Checks.PATIENCE).retrieve(name)) {
+    try (RetrievedKey key = client.withDeadline(ChaosInvariants.TIMEOUT).retrieve(name)) {
       return key.mapMaterial(bytes -> HexFormat.of().formatHex(bytes));
     }
   }

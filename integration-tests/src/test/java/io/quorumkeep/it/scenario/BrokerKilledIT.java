@@ -13,9 +13,9 @@ import io.quorumkeep.dev.cluster.ClusterOptions;
 import io.quorumkeep.dev.cluster.KafkaBroker;
 import io.quorumkeep.dev.cluster.LocalCluster;
 import io.quorumkeep.dev.cluster.NodeProcess;
-import io.quorumkeep.dev.cluster.Requests;
-import io.quorumkeep.it.chaos.Checks;
-import io.quorumkeep.it.chaos.Traffic;
+import io.quorumkeep.dev.cluster.CommonRequests;
+import io.quorumkeep.it.chaos.ChaosInvariants;
+import io.quorumkeep.it.chaos.RetrievalLoad;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -35,11 +35,11 @@ class BrokerKilledIT {
       try (LocalCluster cluster =
               LocalCluster.create(directory.resolve("cluster"), options).start();
           QuorumkeepClient admin = cluster.client(LocalCluster.ADMIN)) {
-        QuorumkeepClient patient = admin.withDeadline(Checks.PATIENCE);
-        patient.admin().createKey(Requests.createKey(KEY));
-        List<Traffic.Release> releases;
-        try (Traffic traffic = Traffic.start(List.of(patient, patient, patient), List.of(KEY))) {
-          await().atMost(Checks.PATIENCE).until(() -> traffic.released() > 200);
+        QuorumkeepClient patient = admin.withDeadline(ChaosInvariants.TIMEOUT);
+        patient.admin().createKey(CommonRequests.createKey(KEY));
+        List<RetrievalLoad.Release> releases;
+        try (RetrievalLoad traffic = RetrievalLoad.start(List.of(patient, patient, patient), List.of(KEY))) {
+          await().atMost(ChaosInvariants.TIMEOUT).until(() -> traffic.released() > 200);
 
           broker.kill();
           traffic.awaitMore(200);
@@ -53,8 +53,8 @@ class BrokerKilledIT {
           releases = traffic.releases();
         }
 
-        Checks.everyReleaseIsRecorded(releases, Checks.verifiedTrail(patient));
-        long last = Checks.verifiedTrail(patient).lastKey();
+        ChaosInvariants.everyReleaseIsRecorded(releases, ChaosInvariants.verifiedTrail(patient));
+        long last = ChaosInvariants.verifiedTrail(patient).lastKey();
         await()
             .atMost(Duration.ofSeconds(90))
             .pollInterval(Duration.ofSeconds(2))
@@ -66,7 +66,7 @@ class BrokerKilledIT {
         ChainSummary topic = topic(broker);
         assertThat(topic.firstSequence()).isEqualTo(1);
         assertThat(topic.records()).isEqualTo(topic.lastSequence());
-        Checks.replicasAreEqual(cluster);
+        ChaosInvariants.replicasAreEqual(cluster);
       }
     }
   }

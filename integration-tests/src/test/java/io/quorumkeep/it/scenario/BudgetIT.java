@@ -8,8 +8,8 @@ import io.quorumkeep.client.QuorumkeepException;
 import io.quorumkeep.dev.cluster.Await;
 import io.quorumkeep.dev.cluster.LocalCluster;
 import io.quorumkeep.dev.cluster.NodeProcess;
-import io.quorumkeep.dev.cluster.Requests;
-import io.quorumkeep.it.chaos.Checks;
+import io.quorumkeep.dev.cluster.CommonRequests;
+import io.quorumkeep.it.chaos.ChaosInvariants;
 import io.quorumkeep.v1.AuditRecord;
 import io.quorumkeep.v1.UsageBudget;
 import java.time.Duration;
@@ -39,11 +39,11 @@ class BudgetIT {
   void givenSmallBudget_whenEachNodeIsKilledInTurn_thenNotOneUseIsTooManyOrMissing(
       LocalCluster cluster) throws Exception {
     ExecutorService threads = Executors.newFixedThreadPool(CALLERS);
-    try (QuorumkeepClient client = cluster.client(LocalCluster.ADMIN, Checks.PATIENCE)) {
+    try (QuorumkeepClient client = cluster.client(LocalCluster.ADMIN, ChaosInvariants.TIMEOUT)) {
       client
           .admin()
           .createKey(
-              Requests.newKey(KEY)
+              CommonRequests.newKey(KEY)
                   .setUsageBudget(UsageBudget.newBuilder().setMaxOperations(BUDGET))
                   .build());
       List<Future<Integer>> callers = new ArrayList<>();
@@ -63,7 +63,7 @@ class BudgetIT {
       }
 
       List<AuditRecord> recorded =
-          Checks.verifiedTrail(client).values().stream()
+          ChaosInvariants.verifiedTrail(client).values().stream()
               .filter(record -> record.getOperation().equals("ENCRYPT"))
               .filter(record -> record.getResource().equals(KEY) && record.getReason().isEmpty())
               .toList();
@@ -71,7 +71,7 @@ class BudgetIT {
       // A use whose answer was lost is made again under the same id, and counts twice.
       long requests = recorded.stream().map(AuditRecord::getRequestId).distinct().count();
       assertThat(requests).isBetween((long) answered, (long) answered + CALLERS);
-      Checks.replicasAreEqual(cluster);
+      ChaosInvariants.replicasAreEqual(cluster);
     } finally {
       threads.shutdownNow();
     }

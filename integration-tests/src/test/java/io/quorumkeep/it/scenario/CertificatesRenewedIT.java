@@ -11,9 +11,9 @@ import io.quorumkeep.client.RetrievedKey;
 import io.quorumkeep.dev.cluster.ClusterOptions;
 import io.quorumkeep.dev.cluster.LocalCluster;
 import io.quorumkeep.dev.cluster.NodeProcess;
-import io.quorumkeep.dev.cluster.Requests;
-import io.quorumkeep.it.chaos.Checks;
-import io.quorumkeep.it.chaos.Traffic;
+import io.quorumkeep.dev.cluster.CommonRequests;
+import io.quorumkeep.it.chaos.ChaosInvariants;
+import io.quorumkeep.it.chaos.RetrievalLoad;
 import io.quorumkeep.node.crypto.bc.DevelopmentPki;
 import io.quorumkeep.node.crypto.bc.PkiWriter;
 import io.quorumkeep.node.runtime.config.ConfigReader;
@@ -46,7 +46,7 @@ class CertificatesRenewedIT {
   @TempDir Path directory;
 
   @Test
-  void givenLoad_whenAuthoritiesAndCertificatesAreExchanged_thenNoCallFailsAndTheOldOnesAreRefused()
+  void givenLoad_whenCasAndCertificatesAreExchanged_thenNoCallFailsAndTheOldOnesAreRefused()
       throws Exception {
     ClusterOptions options =
         ClusterOptions.threeNodes().withEnvironment("QUORUMKEEP_LIMITS_MAX_CONNECTION_AGE", "10s");
@@ -56,10 +56,10 @@ class CertificatesRenewedIT {
       Path pki = Objects.requireNonNull(cluster.clientCa().getParent());
       Path old = copyOf(pki);
       Path next = newPki(cluster);
-      admin.withDeadline(Checks.PATIENCE).admin().createKey(Requests.createKey(KEY));
+      admin.withDeadline(ChaosInvariants.TIMEOUT).admin().createKey(CommonRequests.createKey(KEY));
       Map<String, Long> processes = processes(cluster);
 
-      try (Traffic traffic = Traffic.trickle(List.of(admin, other), List.of(KEY), REST)) {
+      try (RetrievalLoad traffic = RetrievalLoad.trickle(List.of(admin, other), List.of(KEY), REST)) {
         for (String authority : AUTHORITIES) {
           write(
               pki.resolve(authority),
@@ -85,10 +85,10 @@ class CertificatesRenewedIT {
         traffic.stop();
 
         assertThat(traffic.refusals()).isEmpty();
-        Checks.everyReleaseIsRecorded(traffic.releases(), Checks.verifiedTrail(admin));
+        ChaosInvariants.everyReleaseIsRecorded(traffic.releases(), ChaosInvariants.verifiedTrail(admin));
       }
       assertThat(processes(cluster)).isEqualTo(processes);
-      Checks.replicasAreEqual(cluster);
+      ChaosInvariants.replicasAreEqual(cluster);
       cluster.nodes().forEach(CertificatesRenewedIT::showsTheNewEnd);
       clientOfOldAuthorityIsRefused(cluster, old);
       for (NodeProcess node : cluster.nodes()) {
@@ -96,8 +96,8 @@ class CertificatesRenewedIT {
         int port = ConfigReader.read(config, Map.of()).self().peerAddress().port();
         String peer = "nodes/" + node.name() + "/peer.pem";
         Path authority = next.resolve("cluster-ca.pem");
-        assertThat(PeerKnock.isLetIn(port, next.resolve(peer), authority)).isTrue();
-        assertThat(PeerKnock.isLetIn(port, old.resolve(peer), authority)).isFalse();
+        assertThat(PeerTlsProbe.isLetIn(port, next.resolve(peer), authority)).isTrue();
+        assertThat(PeerTlsProbe.isLetIn(port, old.resolve(peer), authority)).isFalse();
       }
     }
   }
@@ -139,7 +139,7 @@ class CertificatesRenewedIT {
    * Clients look at their files within four seconds, and nodes ask them to connect again after ten
    * or eleven. So every connection is made with what stands in the files.
    */
-  private static void allConnectAgain(Traffic traffic) {
+  private static void allConnectAgain(RetrievalLoad traffic) {
     await()
         .during(Duration.ofSeconds(16))
         .atMost(Duration.ofSeconds(20))
@@ -151,7 +151,7 @@ class CertificatesRenewedIT {
   private static void awaitRenewals(NodeProcess node, int count) {
     for (String plane : List.of("client plane", "peer plane")) {
       await()
-          .atMost(Checks.PATIENCE)
+          .atMost(ChaosInvariants.TIMEOUT)
           .untilAsserted(
               () ->
                   assertThat(Files.readAllLines(node.output()))
@@ -169,7 +169,7 @@ class CertificatesRenewedIT {
     Path next = directory.resolve("next");
     PkiWriter writer =
         new PkiWriter(next, new DevelopmentPki(Clock.systemUTC(), NEW_VALIDITY, NEW_VALIDITY));
-    writer.createAuthorities(LocalCluster.TRUST_DOMAIN);
+    writer.createCas(LocalCluster.TRUST_DOMAIN);
     writer.addClient(LocalCluster.ADMIN);
     cluster.nodes().forEach(node -> writer.addNode(node.name()));
     return next;

@@ -10,7 +10,7 @@ import io.quorumkeep.dev.cluster.ClusterOptions;
 import io.quorumkeep.dev.cluster.CommandRun;
 import io.quorumkeep.dev.cluster.LocalCluster;
 import io.quorumkeep.dev.cluster.NodeProcess;
-import io.quorumkeep.it.chaos.Checks;
+import io.quorumkeep.it.chaos.ChaosInvariants;
 import io.quorumkeep.v1.GetNodeStatusRequest;
 import io.quorumkeep.v1.GetNodeStatusResponse;
 import io.quorumkeep.v1.MemberContact;
@@ -81,7 +81,7 @@ class DiagnosisIT {
       LocalCluster cluster, NodeProcess survivor) {
     try (QuorumkeepClient client = cluster.client(LocalCluster.ADMIN, survivor.clientAddress())) {
       await()
-          .atMost(Checks.PATIENCE)
+          .atMost(ChaosInvariants.TIMEOUT)
           .untilAsserted(
               () -> {
                 GetNodeStatusResponse seen =

@@ -7,9 +7,9 @@ import static org.awaitility.Awaitility.await;
 import io.quorumkeep.client.QuorumkeepClient;
 import io.quorumkeep.dev.cluster.LocalCluster;
 import io.quorumkeep.dev.cluster.NodeProcess;
-import io.quorumkeep.dev.cluster.Requests;
-import io.quorumkeep.it.chaos.Checks;
-import io.quorumkeep.it.chaos.Traffic;
+import io.quorumkeep.dev.cluster.CommonRequests;
+import io.quorumkeep.it.chaos.ChaosInvariants;
+import io.quorumkeep.it.chaos.RetrievalLoad;
 import io.quorumkeep.raft.HaltPolicy;
 import java.time.Duration;
 import java.util.List;
@@ -30,13 +30,13 @@ class DiskFullIT {
   void givenLoad_whenNodesCannotWrite_thenEachStopsAtOnceAndNothingAcknowledgedIsLost(
       LocalCluster cluster) {
     try (QuorumkeepClient admin = cluster.client(LocalCluster.ADMIN)) {
-      QuorumkeepClient patient = admin.withDeadline(Checks.PATIENCE);
-      patient.admin().createKey(Requests.createKey(KEY));
-      List<Traffic.Release> releases;
-      try (Traffic traffic =
-          Traffic.start(List.of(patient, patient, patient, patient), List.of(KEY))) {
+      QuorumkeepClient patient = admin.withDeadline(ChaosInvariants.TIMEOUT);
+      patient.admin().createKey(CommonRequests.createKey(KEY));
+      List<RetrievalLoad.Release> releases;
+      try (RetrievalLoad traffic =
+          RetrievalLoad.start(List.of(patient, patient, patient, patient), List.of(KEY))) {
         await()
-            .atMost(Checks.PATIENCE)
+            .atMost(ChaosInvariants.TIMEOUT)
             .until(() -> traffic.released() > 2 * ROOM_BYTES / RECORD_BYTES);
 
         stopsWithoutRoom(cluster, follower(cluster), traffic);
@@ -45,15 +45,15 @@ class DiskFullIT {
         traffic.stop();
         releases = traffic.releases();
       }
-      Checks.everyReleaseIsRecorded(releases, Checks.verifiedTrail(patient));
-      Checks.replicasAreEqual(cluster);
+      ChaosInvariants.everyReleaseIsRecorded(releases, ChaosInvariants.verifiedTrail(patient));
+      ChaosInvariants.replicasAreEqual(cluster);
     }
   }
 
-  private static void stopsWithoutRoom(LocalCluster cluster, NodeProcess node, Traffic traffic) {
+  private static void stopsWithoutRoom(LocalCluster cluster, NodeProcess node, RetrievalLoad traffic) {
     node.failWritesBeyond(ROOM_BYTES);
     long failing = System.nanoTime();
-    int status = node.awaitExit(Checks.PATIENCE);
+    int status = node.awaitExit(ChaosInvariants.TIMEOUT);
     long millis = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - failing);
 
     System.err.printf(

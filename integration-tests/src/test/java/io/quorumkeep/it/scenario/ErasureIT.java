@@ -13,8 +13,8 @@ import io.quorumkeep.client.recovery.RecoveryKey;
 import io.quorumkeep.dev.cluster.ClusterOptions;
 import io.quorumkeep.dev.cluster.LocalCluster;
 import io.quorumkeep.dev.cluster.NodeProcess;
-import io.quorumkeep.dev.cluster.Requests;
-import io.quorumkeep.it.chaos.Checks;
+import io.quorumkeep.dev.cluster.CommonRequests;
+import io.quorumkeep.it.chaos.ChaosInvariants;
 import io.quorumkeep.node.domain.checkpoint.CheckpointKey;
 import io.quorumkeep.raft.testing.TestCluster;
 import io.quorumkeep.v1.ArchiveKeyVersionRequest;
@@ -63,13 +63,13 @@ class ErasureIT {
         ClusterOptions.threeNodes().withEnvironment("QUORUMKEEP_RAFT_SNAPSHOT_THRESHOLD", "200");
     try (LocalCluster cluster = LocalCluster.create(directory.resolve("cluster"), options).start();
         QuorumkeepClient client = cluster.client(LocalCluster.ADMIN)) {
-      QuorumkeepClient patient = client.withDeadline(Checks.PATIENCE);
+      QuorumkeepClient patient = client.withDeadline(ChaosInvariants.TIMEOUT);
       QuorumkeepAdmin admin = patient.admin();
       cluster.addClient(APPROVER);
-      QuorumkeepClient second = cluster.client(APPROVER, Checks.PATIENCE);
+      QuorumkeepClient second = cluster.client(APPROVER, ChaosInvariants.TIMEOUT);
       QuorumkeepAdmin approver = second.admin();
-      admin.createGrant(Requests.allow(APPROVER, "*", Permission.PERMISSION_APPROVE_PROPOSAL));
-      forEach(KEYS, number -> admin.createKey(Requests.createKey(resource(number))));
+      admin.createGrant(CommonRequests.allow(APPROVER, "*", Permission.PERMISSION_APPROVE_PROPOSAL));
+      forEach(KEYS, number -> admin.createKey(CommonRequests.createKey(resource(number))));
       Map<Integer, String> doomed = new ConcurrentHashMap<>();
       forEach(
           DESTROYED,
@@ -83,9 +83,9 @@ class ErasureIT {
       Set<String> all = names(0, KEYS);
 
       cluster.stop();
-      try (Forensics before = new Forensics(clusterId, NAMESPACE)) {
+      try (KeyMaterialScanner before = new KeyMaterialScanner(clusterId, NAMESPACE)) {
         for (NodeProcess node : cluster.nodes()) {
-          Forensics.copy(node.data(), evidence.resolve(node.name()));
+          KeyMaterialScanner.copy(node.data(), evidence.resolve(node.name()));
           before.unseal(node);
         }
         assertThat(before.epochs()).containsExactly(1);
@@ -105,17 +105,17 @@ class ErasureIT {
                     approver,
                     GuardedOperation.GUARDED_OPERATION_DESTROY_KEY,
                     resource(number));
-            Key gone = admin.destroyKey(Requests.destroyKey(resource(number), proposal)).getKey();
+            Key gone = admin.destroyKey(CommonRequests.destroyKey(resource(number), proposal)).getKey();
             assertThat(gone.getState()).isEqualTo(KeyState.KEY_STATE_DESTROYED);
           });
       assertThat(erasure(admin).getDestroyedVersions()).isEqualTo(DESTROYED);
       admin.finalizeDestruction(FinalizeDestructionRequest.getDefaultInstance());
       await()
-          .atMost(Checks.PATIENCE)
+          .atMost(ChaosInvariants.TIMEOUT)
           .until(() -> erasure(admin).getPhase() == ErasurePhase.ERASURE_PHASE_IDLE);
       ErasureCertificate certificate =
           admin.listErasures(ListErasuresRequest.getDefaultInstance()).getCertificates(0);
-      Checks.replicasAreEqual(cluster);
+      ChaosInvariants.replicasAreEqual(cluster);
       cluster.stop();
 
       Set<String> alive = names(DESTROYED, KEYS);
@@ -128,11 +128,11 @@ class ErasureIT {
           .containsExactlyInAnyOrder("node-1", "node-2", "node-3");
       for (Attestation attestation : certificate.getAttestationsList()) {
         // The node's turn for another snapshot may have come since.
-        assertThat(Forensics.snapshots(cluster.node(attestation.getNode()).data()))
+        assertThat(KeyMaterialScanner.snapshots(cluster.node(attestation.getNode()).data()))
             .isNotEmpty()
             .allMatch(snapshot -> indexOf(snapshot) >= attestation.getSnapshotIndex());
       }
-      try (Forensics after = new Forensics(clusterId, NAMESPACE)) {
+      try (KeyMaterialScanner after = new KeyMaterialScanner(clusterId, NAMESPACE)) {
         cluster.nodes().forEach(node -> after.unseal(node));
         assertThat(after.epochs()).containsExactly(2);
         for (NodeProcess node : cluster.nodes()) {
@@ -187,8 +187,8 @@ class ErasureIT {
       String resource) {
     String id = operation.getNumber() + "-" + resource.replace('/', '.');
     String proposal =
-        admin.createProposal(Requests.propose(id, operation, resource)).getProposal().getName();
-    assertThat(approver.approveProposal(Requests.approve(proposal)).getProposal().getState())
+        admin.createProposal(CommonRequests.propose(id, operation, resource)).getProposal().getName();
+    assertThat(approver.approveProposal(CommonRequests.approve(proposal)).getProposal().getState())
         .isEqualTo(ProposalState.PROPOSAL_STATE_APPROVED);
     return proposal;
   }

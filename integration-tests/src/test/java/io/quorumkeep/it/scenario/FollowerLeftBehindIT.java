@@ -10,9 +10,9 @@ import io.quorumkeep.client.admin.QuorumkeepAdmin;
 import io.quorumkeep.dev.cluster.ClusterOptions;
 import io.quorumkeep.dev.cluster.LocalCluster;
 import io.quorumkeep.dev.cluster.NodeProcess;
-import io.quorumkeep.dev.cluster.Requests;
-import io.quorumkeep.it.chaos.Checks;
-import io.quorumkeep.it.chaos.Traffic;
+import io.quorumkeep.dev.cluster.CommonRequests;
+import io.quorumkeep.it.chaos.ChaosInvariants;
+import io.quorumkeep.it.chaos.RetrievalLoad;
 import io.quorumkeep.raft.testing.TestCluster;
 import io.quorumkeep.v1.CreateKeyRequest;
 import java.io.File;
@@ -52,8 +52,8 @@ class FollowerLeftBehindIT {
             .withEnvironment("QUORUMKEEP_RAFT_SNAPSHOT_THRESHOLD", Integer.toString(SNAPSHOT_EVERY))
             .withEnvironment("QUORUMKEEP_RAFT_SEGMENT_SIZE_BYTES", "1048576");
     cluster = LocalCluster.create(directory, options).start();
-    try (QuorumkeepClient admin = cluster.client(LocalCluster.ADMIN, Checks.PATIENCE)) {
-      admin.admin().createKey(Requests.createKey(KEY));
+    try (QuorumkeepClient admin = cluster.client(LocalCluster.ADMIN, ChaosInvariants.TIMEOUT)) {
+      admin.admin().createKey(CommonRequests.createKey(KEY));
     }
   }
 
@@ -64,7 +64,7 @@ class FollowerLeftBehindIT {
 
   @Test
   void givenFollowerWhoseEntriesArePurged_whenItReturns_thenASnapshotBringsItUpToDate() {
-    try (QuorumkeepClient admin = cluster.client(LocalCluster.ADMIN, Checks.PATIENCE)) {
+    try (QuorumkeepClient admin = cluster.client(LocalCluster.ADMIN, ChaosInvariants.TIMEOUT)) {
       NodeProcess leader = cluster.leader();
       NodeProcess follower = followerOf(leader);
       follower.kill();
@@ -75,24 +75,24 @@ class FollowerLeftBehindIT {
       awaitSnapshot(follower);
       LocalCluster.awaitReady(follower);
       try (QuorumkeepClient one = cluster.client(LocalCluster.ADMIN, follower.clientAddress());
-          RetrievedKey key = one.withDeadline(Checks.PATIENCE).retrieve(KEY)) {
+          RetrievedKey key = one.withDeadline(ChaosInvariants.TIMEOUT).retrieve(KEY)) {
         assertThat(key.version()).isEqualTo(1);
       }
-      Checks.replicasAreEqual(cluster);
-      assertThat(Checks.verifiedTrail(admin)).isNotEmpty();
+      ChaosInvariants.replicasAreEqual(cluster);
+      assertThat(ChaosInvariants.verifiedTrail(admin)).isNotEmpty();
     }
   }
 
   /** The log may have taken their requests, but the follower never applies those entries. */
   @Test
   void givenRequestsUnderWayAtAPausedFollower_whenASnapshotOvertakesThem_thenEachIsAnswered() {
-    try (QuorumkeepClient admin = cluster.client(LocalCluster.ADMIN, Checks.PATIENCE)) {
+    try (QuorumkeepClient admin = cluster.client(LocalCluster.ADMIN, ChaosInvariants.TIMEOUT)) {
       NodeProcess leader = cluster.leader();
       NodeProcess follower = followerOf(leader);
       try (QuorumkeepClient one = cluster.client(LocalCluster.ADMIN, follower.clientAddress());
-          Traffic traffic =
-              Traffic.start(
-                  Collections.nCopies(CALLERS_OF_FOLLOWER, one.withDeadline(Checks.PATIENCE)),
+          RetrievalLoad traffic =
+              RetrievalLoad.start(
+                  Collections.nCopies(CALLERS_OF_FOLLOWER, one.withDeadline(ChaosInvariants.TIMEOUT)),
                   List.of(KEY))) {
         traffic.awaitMore(SNAPSHOT_EVERY);
         follower.pause();
@@ -104,9 +104,9 @@ class FollowerLeftBehindIT {
         traffic.awaitMore(SNAPSHOT_EVERY);
         traffic.stop();
         assertThat(traffic.refusals()).isEmpty();
-        Checks.everyReleaseIsRecorded(traffic.releases(), Checks.verifiedTrail(admin));
+        ChaosInvariants.everyReleaseIsRecorded(traffic.releases(), ChaosInvariants.verifiedTrail(admin));
       }
-      Checks.replicasAreEqual(cluster);
+      ChaosInvariants.replicasAreEqual(cluster);
     }
   }
 
@@ -119,9 +119,9 @@ class FollowerLeftBehindIT {
     long open = logFiles(leader).getMax();
     // A client of all nodes would wait half of its deadline for the one that is paused.
     try (QuorumkeepClient client = cluster.client(LocalCluster.ADMIN, leader.clientAddress())) {
-      QuorumkeepAdmin admin = client.withDeadline(Checks.PATIENCE).admin();
+      QuorumkeepAdmin admin = client.withDeadline(ChaosInvariants.TIMEOUT).admin();
       await()
-          .atMost(Checks.PATIENCE.multipliedBy(2))
+          .atMost(ChaosInvariants.TIMEOUT.multipliedBy(2))
           .pollInterval(Duration.ofMillis(1))
           .until(
               () -> {
@@ -135,7 +135,7 @@ class FollowerLeftBehindIT {
   }
 
   private static void createLargeKey(QuorumkeepAdmin admin) {
-    CreateKeyRequest.Builder key = Requests.newKey(KEY + "-" + LARGE_KEYS.incrementAndGet());
+    CreateKeyRequest.Builder key = CommonRequests.newKey(KEY + "-" + LARGE_KEYS.incrementAndGet());
     IntStream.range(0, 32).forEach(label -> key.putLabels("l" + label, "\u20ac".repeat(128)));
     admin.createKey(key.build());
   }
@@ -152,7 +152,7 @@ class FollowerLeftBehindIT {
 
   private void awaitSnapshot(NodeProcess follower) {
     String sent = follower.name() + " was sent the snapshot";
-    await().atMost(Checks.PATIENCE).until(() -> said().contains(sent));
+    await().atMost(ChaosInvariants.TIMEOUT).until(() -> said().contains(sent));
   }
 
   private String said() throws IOException {

@@ -21,8 +21,8 @@ import io.quorumkeep.client.jca.RemotePrivateKey;
 import io.quorumkeep.client.tink.QuorumkeepKmsClient;
 import io.quorumkeep.dev.cluster.ClusterOptions;
 import io.quorumkeep.dev.cluster.LocalCluster;
-import io.quorumkeep.dev.cluster.Requests;
-import io.quorumkeep.it.chaos.Checks;
+import io.quorumkeep.dev.cluster.CommonRequests;
+import io.quorumkeep.it.chaos.ChaosInvariants;
 import io.quorumkeep.v1.KeyAlgorithm;
 import io.quorumkeep.v1.KeyUsage;
 import java.io.IOException;
@@ -79,7 +79,7 @@ class ForeignInterfacesIT {
     ClusterOptions oneNode = new ClusterOptions(1, null, ClusterOptions.FULL_SPEED, Map.of());
     cluster = LocalCluster.create(directory, oneNode);
     cluster.start();
-    client = cluster.client(LocalCluster.ADMIN, Checks.PATIENCE);
+    client = cluster.client(LocalCluster.ADMIN, ChaosInvariants.TIMEOUT);
     create("card", KeyAlgorithm.KEY_ALGORITHM_AES_256);
     create("other", KeyAlgorithm.KEY_ALGORITHM_AES_256);
     kms = new QuorumkeepKmsClient(client);
@@ -101,7 +101,7 @@ class ForeignInterfacesIT {
     return client
         .admin()
         .createKey(
-            Requests.newKey("namespaces/pay/keys/" + id)
+            CommonRequests.newKey("namespaces/pay/keys/" + id)
                 .setAlgorithm(algorithm)
                 .addAllUsages(List.of(usages))
                 .setExportable(false)
@@ -254,7 +254,7 @@ class ForeignInterfacesIT {
     verifying.update(TEXT);
     assertThat(verifying.verify(signature)).isTrue();
 
-    client.admin().rotateKey(Requests.rotateKey(key));
+    client.admin().rotateKey(CommonRequests.rotateKey(key));
     signing.update(TEXT);
     assertThatThrownBy(signing::sign)
         .isInstanceOf(SignatureException.class)

@@ -12,8 +12,8 @@ import io.quorumkeep.client.RetrievedKey;
 import io.quorumkeep.dev.cluster.ClusterOptions;
 import io.quorumkeep.dev.cluster.LocalCluster;
 import io.quorumkeep.dev.cluster.NodeProcess;
-import io.quorumkeep.dev.cluster.Requests;
-import io.quorumkeep.it.chaos.Checks;
+import io.quorumkeep.dev.cluster.CommonRequests;
+import io.quorumkeep.it.chaos.ChaosInvariants;
 import io.quorumkeep.v1.Key;
 import io.quorumkeep.v1.UpdateKeyRequest;
 import java.io.IOException;
@@ -50,14 +50,14 @@ class GreedyClientIT {
                 "QUORUMKEEP_AUDIT_OUTBOX_MAX_RECORDS", Integer.toString(OUTBOX_RECORDS));
     try (LocalCluster cluster = LocalCluster.create(directory, options).start();
         QuorumkeepClient admin = cluster.client(LocalCluster.ADMIN)) {
-      QuorumkeepClient patient = admin.withDeadline(Checks.PATIENCE);
-      patient.admin().createKey(Requests.createKey(KEY));
+      QuorumkeepClient patient = admin.withDeadline(ChaosInvariants.TIMEOUT);
+      patient.admin().createKey(CommonRequests.createKey(KEY));
       cluster.addClient("stranger");
       NodeProcess leader = cluster.leader();
       try (QuorumkeepClient stranger = cluster.client("stranger", leader.clientAddress());
           QuorumkeepClient modest = cluster.client(LocalCluster.ADMIN, leader.clientAddress())) {
         askForLargeChanges(stranger);
-        patient.admin().createKey(Requests.createKey(KEY + "-after-large-requests"));
+        patient.admin().createKey(CommonRequests.createKey(KEY + "-after-large-requests"));
 
         retrieveUntilTheOutboxIsFull(stranger, modest, leader);
       }
@@ -66,8 +66,8 @@ class GreedyClientIT {
         Files.createDirectories(Objects.requireNonNull(node.data().getParent()).resolve("later"));
       }
 
-      patient.admin().createKey(Requests.createKey(KEY + "-after-a-full-outbox"));
-      Checks.replicasAreEqual(cluster);
+      patient.admin().createKey(CommonRequests.createKey(KEY + "-after-a-full-outbox"));
+      ChaosInvariants.replicasAreEqual(cluster);
     }
   }
 
@@ -95,7 +95,7 @@ class GreedyClientIT {
 
   private static String update(QuorumkeepClient stranger, UpdateKeyRequest request) {
     try {
-      stranger.withDeadline(Checks.PATIENCE).admin().updateKey(request);
+      stranger.withDeadline(ChaosInvariants.TIMEOUT).admin().updateKey(request);
       return "";
     } catch (QuorumkeepException e) {
       return e.reason();
@@ -112,7 +112,7 @@ class GreedyClientIT {
         threads.execute(() -> retrieveMany(stranger, full));
       }
       await()
-          .atMost(Checks.PATIENCE)
+          .atMost(ChaosInvariants.TIMEOUT)
           .pollInterval(Duration.ofMillis(1))
           .until(() -> !retrieve(modest) && isOutboxFull(leader));
     } finally {

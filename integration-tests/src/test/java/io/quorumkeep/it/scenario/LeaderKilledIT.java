@@ -8,10 +8,10 @@ import io.quorumkeep.client.QuorumkeepClient;
 import io.quorumkeep.dev.cluster.ClusterOptions;
 import io.quorumkeep.dev.cluster.LocalCluster;
 import io.quorumkeep.dev.cluster.NodeProcess;
-import io.quorumkeep.dev.cluster.Requests;
-import io.quorumkeep.it.chaos.Checks;
-import io.quorumkeep.it.chaos.Creating;
-import io.quorumkeep.it.chaos.Traffic;
+import io.quorumkeep.dev.cluster.CommonRequests;
+import io.quorumkeep.it.chaos.ChaosInvariants;
+import io.quorumkeep.it.chaos.KeyCreationLoad;
+import io.quorumkeep.it.chaos.RetrievalLoad;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -27,13 +27,13 @@ class LeaderKilledIT {
     try (LocalCluster cluster =
             LocalCluster.create(directory, ClusterOptions.threeNodes()).start();
         QuorumkeepClient admin = cluster.client(LocalCluster.ADMIN)) {
-      admin.withDeadline(Checks.PATIENCE).admin().createKey(Requests.createKey(KEY));
+      admin.withDeadline(ChaosInvariants.TIMEOUT).admin().createKey(CommonRequests.createKey(KEY));
       List<QuorumkeepClient> callers = callers(cluster, 6);
       List<String> created;
-      List<Traffic.Release> releases;
-      try (Traffic traffic = Traffic.start(callers, List.of(KEY));
-          Creating creating = Creating.start(admin)) {
-        await().atMost(Checks.PATIENCE).until(() -> traffic.released() > 100);
+      List<RetrievalLoad.Release> releases;
+      try (RetrievalLoad traffic = RetrievalLoad.start(callers, List.of(KEY));
+          KeyCreationLoad creating = KeyCreationLoad.start(admin)) {
+        await().atMost(ChaosInvariants.TIMEOUT).until(() -> traffic.released() > 100);
         NodeProcess leader = cluster.leader();
 
         leader.kill();
@@ -51,10 +51,10 @@ class LeaderKilledIT {
       }
 
       assertThat(created).isNotEmpty();
-      Checks.everyKeyIsThere(admin, created);
-      assertThat(releases.stream().map(Traffic.Release::materialHash).distinct()).hasSize(1);
-      Checks.everyReleaseIsRecorded(releases, Checks.verifiedTrail(admin));
-      Checks.replicasAreEqual(cluster);
+      ChaosInvariants.everyKeyIsThere(admin, created);
+      assertThat(releases.stream().map(RetrievalLoad.Release::materialHash).distinct()).hasSize(1);
+      ChaosInvariants.everyReleaseIsRecorded(releases, ChaosInvariants.verifiedTrail(admin));
+      ChaosInvariants.replicasAreEqual(cluster);
     }
   }
 

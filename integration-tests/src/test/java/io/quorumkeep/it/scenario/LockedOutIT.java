@@ -9,8 +9,8 @@ import io.quorumkeep.client.QuorumkeepException;
 import io.quorumkeep.client.RetrievedKey;
 import io.quorumkeep.client.admin.QuorumkeepAdmin;
 import io.quorumkeep.dev.cluster.LocalCluster;
-import io.quorumkeep.dev.cluster.Requests;
-import io.quorumkeep.it.chaos.Checks;
+import io.quorumkeep.dev.cluster.CommonRequests;
+import io.quorumkeep.it.chaos.ChaosInvariants;
 import io.quorumkeep.v1.AuditRecord;
 import io.quorumkeep.v1.CreateGrantRequest;
 import io.quorumkeep.v1.Effect;
@@ -44,12 +44,12 @@ class LockedOutIT {
   void givenDelegateWhoDeniesTheAdministratorAKey_whenTwoAgree_thenTheyEndIt(LocalCluster cluster) {
     cluster.addClient(DELEGATE);
     cluster.addClient(APPROVER);
-    try (QuorumkeepClient administrator = cluster.client(LocalCluster.ADMIN, Checks.PATIENCE);
-        QuorumkeepClient delegate = cluster.client(DELEGATE, Checks.PATIENCE);
-        QuorumkeepClient approver = cluster.client(APPROVER, Checks.PATIENCE)) {
+    try (QuorumkeepClient administrator = cluster.client(LocalCluster.ADMIN, ChaosInvariants.TIMEOUT);
+        QuorumkeepClient delegate = cluster.client(DELEGATE, ChaosInvariants.TIMEOUT);
+        QuorumkeepClient approver = cluster.client(APPROVER, ChaosInvariants.TIMEOUT)) {
       QuorumkeepAdmin admin = administrator.admin();
-      admin.createKey(Requests.createKey(CARD));
-      admin.createGrant(Requests.allow(DELEGATE, CARD, Permission.PERMISSION_CREATE_GRANT));
+      admin.createKey(CommonRequests.createKey(CARD));
+      admin.createGrant(CommonRequests.allow(DELEGATE, CARD, Permission.PERMISSION_CREATE_GRANT));
 
       for (String victim : List.of(LocalCluster.ADMIN, APPROVER)) {
         delegate
@@ -70,7 +70,7 @@ class LockedOutIT {
       assertThat(
               admin.getClusterStatus(GetClusterStatusRequest.getDefaultInstance()).getClusterId())
           .isNotEmpty();
-      admin.createKey(Requests.createKey(OTHER));
+      admin.createKey(CommonRequests.createKey(OTHER));
       assertThat(
               admin
                   .listKeys(ListKeysRequest.newBuilder().setParent("namespaces/locked-out").build())
@@ -81,7 +81,7 @@ class LockedOutIT {
           .extracting(Grant::getName)
           .contains("grants/no-admin");
       admin.createGrant(
-          Requests.allow(
+          CommonRequests.allow(
               APPROVER,
               "*",
               Permission.PERMISSION_APPROVE_PROPOSAL,
@@ -92,7 +92,7 @@ class LockedOutIT {
       try (RetrievedKey key = administrator.retrieve(CARD)) {
         assertThat(key.version()).isEqualTo(1);
       }
-      Collection<AuditRecord> records = Checks.verifiedTrail(administrator).values();
+      Collection<AuditRecord> records = ChaosInvariants.verifiedTrail(administrator).values();
       assertThat(records)
           .filteredOn(record -> record.getResource().equals("grants/no-admin"))
           .extracting(record -> record.getOperation() + " " + record.getReason())
@@ -114,12 +114,12 @@ class LockedOutIT {
     String proposal =
         admin
             .createProposal(
-                Requests.propose("back", GuardedOperation.GUARDED_OPERATION_REVOKE_GRANT, deny))
+                CommonRequests.propose("back", GuardedOperation.GUARDED_OPERATION_REVOKE_GRANT, deny))
             .getProposal()
             .getName();
     GetProposalRequest read = GetProposalRequest.newBuilder().setName(proposal).build();
     assertThat(approver.getProposal(read).getProposal().getAction().getResource()).isEqualTo(deny);
-    approver.approveProposal(Requests.approve(proposal));
+    approver.approveProposal(CommonRequests.approve(proposal));
     assertThat(
             admin
                 .revokeGrant(revocation.toBuilder().setProposal(proposal).build())

@@ -7,11 +7,11 @@ import io.quorumkeep.client.QuorumkeepClient;
 import io.quorumkeep.dev.cluster.ClusterOptions;
 import io.quorumkeep.dev.cluster.LocalCluster;
 import io.quorumkeep.dev.cluster.NodeProcess;
-import io.quorumkeep.dev.cluster.Requests;
-import io.quorumkeep.it.chaos.Checks;
-import io.quorumkeep.it.chaos.Creating;
-import io.quorumkeep.it.chaos.MemberDrill;
-import io.quorumkeep.it.chaos.Traffic;
+import io.quorumkeep.dev.cluster.CommonRequests;
+import io.quorumkeep.it.chaos.ChaosInvariants;
+import io.quorumkeep.it.chaos.KeyCreationLoad;
+import io.quorumkeep.it.chaos.MembershipDriver;
+import io.quorumkeep.it.chaos.RetrievalLoad;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -32,10 +32,10 @@ class MembersIT {
     ClusterOptions one = new ClusterOptions(1, null, List.of(), Map.of());
     try (LocalCluster cluster = LocalCluster.create(directory, one).start();
         QuorumkeepClient admin = knowingAll(cluster, one)) {
-      MemberDrill drill = new MemberDrill(cluster, admin.admin());
-      admin.admin().createKey(Requests.createKey(KEY));
-      try (Traffic traffic = Traffic.trickle(List.of(admin, admin), List.of(KEY), REST);
-          Creating creating = Creating.start(admin, REST)) {
+      MembershipDriver drill = new MembershipDriver(cluster, admin.admin());
+      admin.admin().createKey(CommonRequests.createKey(KEY));
+      try (RetrievalLoad traffic = RetrievalLoad.trickle(List.of(admin, admin), List.of(KEY), REST);
+          KeyCreationLoad creating = KeyCreationLoad.start(admin, REST)) {
         drill.add(cluster.node("node-2"), cluster.node("node-3"));
         drill.awaitVotes();
         drill.add(cluster.node("node-4"), cluster.node("node-5"));
@@ -54,9 +54,9 @@ class MembersIT {
         creating.stop();
         traffic.stop();
         assertThat(traffic.refusals()).isEmpty();
-        Checks.everyKeyIsThere(admin, creating.acknowledged());
-        Checks.everyReleaseIsRecorded(traffic.releases(), Checks.verifiedTrail(admin));
-        Checks.replicasAreEqual(cluster);
+        ChaosInvariants.everyKeyIsThere(admin, creating.acknowledged());
+        ChaosInvariants.everyReleaseIsRecorded(traffic.releases(), ChaosInvariants.verifiedTrail(admin));
+        ChaosInvariants.replicasAreEqual(cluster);
       }
     }
   }
@@ -66,6 +66,6 @@ class MembersIT {
     for (int i = 0; i < MORE_NODES; i++) {
       var unused = cluster.addNode(options);
     }
-    return cluster.client(LocalCluster.ADMIN, Checks.PATIENCE);
+    return cluster.client(LocalCluster.ADMIN, ChaosInvariants.TIMEOUT);
   }
 }

@@ -12,8 +12,8 @@ import io.quorumkeep.client.admin.QuorumkeepAdmin;
 import io.quorumkeep.dev.cluster.ClusterOptions;
 import io.quorumkeep.dev.cluster.LocalCluster;
 import io.quorumkeep.dev.cluster.NodeProcess;
-import io.quorumkeep.dev.cluster.Requests;
-import io.quorumkeep.it.chaos.Checks;
+import io.quorumkeep.dev.cluster.CommonRequests;
+import io.quorumkeep.it.chaos.ChaosInvariants;
 import io.quorumkeep.v1.ClusterServiceGrpc;
 import io.quorumkeep.v1.LiftSealRequest;
 import io.quorumkeep.v1.SealRequest;
@@ -54,7 +54,7 @@ class MemoryIT {
       List<String> names = new ArrayList<>();
       for (int i = 0; i < KEYS; i++) {
         names.add("namespaces/pay/keys/k" + i);
-        client.withDeadline(Checks.PATIENCE).admin().createKey(Requests.createKey(names.get(i)));
+        client.withDeadline(ChaosInvariants.TIMEOUT).admin().createKey(CommonRequests.createKey(names.get(i)));
       }
       List<byte[]> secrets = new ArrayList<>();
       names.forEach(name -> retrieve(client, name, secrets));
@@ -85,7 +85,7 @@ class MemoryIT {
         assertThat(new ProcessMemory(node.pid()).find(secrets)).as(node.name()).isNotEmpty();
       }
 
-      QuorumkeepAdmin admin = client.withDeadline(Checks.PATIENCE).admin();
+      QuorumkeepAdmin admin = client.withDeadline(ChaosInvariants.TIMEOUT).admin();
       admin.call(ClusterServiceGrpc.getSealMethod(), SealRequest.getDefaultInstance());
 
       for (NodeProcess node : cluster.nodes()) {
@@ -98,14 +98,14 @@ class MemoryIT {
 
   /** As somebody reads them who has the disk of a node and its passphrase. */
   private static List<byte[]> epochSecrets(NodeProcess node) {
-    try (Forensics forensics = new Forensics("", "")) {
+    try (KeyMaterialScanner forensics = new KeyMaterialScanner("", "")) {
       forensics.unseal(node);
       return forensics.epochSecrets();
     }
   }
 
   private static void retrieve(QuorumkeepClient client, String name, List<byte[]> secrets) {
-    keep(client.withDeadline(Checks.PATIENCE).retrieve(name), secrets);
+    keep(client.withDeadline(ChaosInvariants.TIMEOUT).retrieve(name), secrets);
   }
 
   private static void keep(RetrievedKey key, List<byte[]> secrets) {

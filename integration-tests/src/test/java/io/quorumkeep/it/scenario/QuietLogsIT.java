@@ -8,8 +8,8 @@ import io.quorumkeep.client.QuorumkeepClient;
 import io.quorumkeep.client.RetrievedKey;
 import io.quorumkeep.dev.cluster.ClusterOptions;
 import io.quorumkeep.dev.cluster.LocalCluster;
-import io.quorumkeep.dev.cluster.Requests;
-import io.quorumkeep.it.chaos.Checks;
+import io.quorumkeep.dev.cluster.CommonRequests;
+import io.quorumkeep.it.chaos.ChaosInvariants;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -41,11 +41,11 @@ class QuietLogsIT {
     try (LocalCluster cluster = LocalCluster.create(directory.resolve("cluster"), twoNodes)) {
       cluster.start().nodes().forEach(node -> outputs.add(node.output()));
       try (QuorumkeepClient admin = cluster.client(LocalCluster.ADMIN)) {
-        admin.withDeadline(Checks.PATIENCE).admin().createKey(Requests.createKey(KEY));
+        admin.withDeadline(ChaosInvariants.TIMEOUT).admin().createKey(CommonRequests.createKey(KEY));
 
         runService(cluster, loud, outputs.get(0));
 
-        try (RetrievedKey key = admin.withDeadline(Checks.PATIENCE).retrieve(KEY)) {
+        try (RetrievedKey key = admin.withDeadline(ChaosInvariants.TIMEOUT).retrieve(KEY)) {
           key.useMaterial(material -> forms.addAll(formsOf(material)));
         }
       }
@@ -69,7 +69,7 @@ class QuietLogsIT {
     command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
     command.addAll(flags);
     command.addAll(List.of("-cp", System.getProperty("java.class.path")));
-    command.add(LoudService.class.getName());
+    command.add(VerboseLoggingService.class.getName());
     command.add(cluster.addresses());
     command.add(cluster.clientCertificate(LocalCluster.ADMIN).toString());
     command.add(cluster.clientKey(LocalCluster.ADMIN).toString());
@@ -80,7 +80,7 @@ class QuietLogsIT {
             .redirectErrorStream(true)
             .redirectOutput(output.toFile())
             .start();
-    assertThat(service.waitFor(Checks.PATIENCE.toSeconds(), TimeUnit.SECONDS)).isTrue();
+    assertThat(service.waitFor(ChaosInvariants.TIMEOUT.toSeconds(), TimeUnit.SECONDS)).isTrue();
     assertThat(output).content(ISO_8859_1).contains("retrieved " + KEY);
   }
 

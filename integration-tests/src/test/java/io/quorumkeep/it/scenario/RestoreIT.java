@@ -20,8 +20,8 @@ import io.quorumkeep.dev.cluster.CommandRun;
 import io.quorumkeep.dev.cluster.KafkaBroker;
 import io.quorumkeep.dev.cluster.LocalCluster;
 import io.quorumkeep.dev.cluster.NodeProcess;
-import io.quorumkeep.dev.cluster.Requests;
-import io.quorumkeep.it.chaos.Checks;
+import io.quorumkeep.dev.cluster.CommonRequests;
+import io.quorumkeep.it.chaos.ChaosInvariants;
 import io.quorumkeep.v1.AuditRecord;
 import io.quorumkeep.v1.CreateCredentialRequest;
 import io.quorumkeep.v1.GetClusterStatusResponse;
@@ -97,7 +97,7 @@ class RestoreIT {
       assertAllIsForbidden();
       witnessed = witness.cosign(admin).sequence();
     }
-    await().atMost(Checks.PATIENCE).until(() -> topic(OLD_TOPIC).lastSequence() >= witnessed);
+    await().atMost(ChaosInvariants.TIMEOUT).until(() -> topic(OLD_TOPIC).lastSequence() >= witnessed);
     node.kill();
     node.loseDisk();
     run("backup unlock ~/backup --out ~/unlocked --recovery-key " + cluster.recoveryKey());
@@ -177,8 +177,8 @@ class RestoreIT {
   private static void assertSecondRestoreHonorsBothTrails() throws IOException {
     run("key suspend pay/card");
     try (QuorumkeepClient admin = client(ADMIN)) {
-      long last = Collections.max(Checks.verifiedTrail(admin).keySet());
-      await().atMost(Checks.PATIENCE).until(() -> topic("audit.restored").lastSequence() >= last);
+      long last = Collections.max(ChaosInvariants.verifiedTrail(admin).keySet());
+      await().atMost(ChaosInvariants.TIMEOUT).until(() -> topic("audit.restored").lastSequence() >= last);
     }
     node.stop();
 
@@ -208,11 +208,11 @@ class RestoreIT {
       Restore accepted = shownByConsole(admin);
       assertThat(accepted.getHeld()).isFalse();
       assertThat(
-              requireNonNull(Checks.verifiedTrail(admin).get(accepted.getAcceptedIn()))
+              requireNonNull(ChaosInvariants.verifiedTrail(admin).get(accepted.getAcceptedIn()))
                   .getOperation())
           .isEqualTo("ACCEPT_LOSS");
       assertThat(admin.decrypt(ofFirstVersion, NO_CONTEXT)).isEqualTo(PLAINTEXT);
-      assertThat(admin.admin().rotateKey(Requests.rotateKey(KEYS + "card")).getKey())
+      assertThat(admin.admin().rotateKey(CommonRequests.rotateKey(KEYS + "card")).getKey())
           .satisfies(key -> assertThat(key.getCurrentVersion()).isGreaterThan(1_000));
     }
   }
@@ -240,7 +240,7 @@ class RestoreIT {
     long due =
         admin
             .admin()
-            .getKey(Requests.getKey(KEYS + "doomed"))
+            .getKey(CommonRequests.getKey(KEYS + "doomed"))
             .getKey()
             .getScheduledDestructionTime()
             .getSeconds();
@@ -254,7 +254,7 @@ class RestoreIT {
     assertThat(attemptAs(ADMIN, "key create pay/later --if-missing").exitCode()).isNotZero();
 
     int next =
-        admin.admin().rotateKey(Requests.rotateKey(KEYS + "card")).getKey().getCurrentVersion();
+        admin.admin().rotateKey(CommonRequests.rotateKey(KEYS + "card")).getKey().getCurrentVersion();
 
     assertThat(next).isGreaterThan(1_000);
     assertThatThrownBy(() -> admin.decrypt(ofLostVersion, NO_CONTEXT))
@@ -273,11 +273,11 @@ class RestoreIT {
     assertThat(shown.getReplayedRecords()).isEqualTo(lost);
     assertThat(shown.getHeld()).isFalse();
 
-    AuditRecord record = requireNonNull(Checks.verifiedTrail(admin).get(shown.getAuditSequence()));
+    AuditRecord record = requireNonNull(ChaosInvariants.verifiedTrail(admin).get(shown.getAuditSequence()));
     assertThat(record.getOperation()).isEqualTo("RESTORE_BACKUP");
     assertThat(record.getTime().getSeconds()).isGreaterThanOrEqualTo(restoredAt.getEpochSecond());
     await()
-        .atMost(Checks.PATIENCE)
+        .atMost(ChaosInvariants.TIMEOUT)
         .until(() -> topic("audit.restored").lastSequence() > shown.getAuditSequence());
 
     assertThat(run("report pci 3.7").replaceAll("\\s+", " "))
@@ -348,8 +348,8 @@ class RestoreIT {
         .nodes(node.clientAddress())
         .identity(cluster.clientCertificate(who), cluster.clientKey(who))
         .trust(cluster.clientCa())
-        .retrieveDeadline(Checks.PATIENCE)
-        .adminDeadline(Checks.PATIENCE)
+        .retrieveDeadline(ChaosInvariants.TIMEOUT)
+        .adminDeadline(ChaosInvariants.TIMEOUT)
         .build();
   }
 
@@ -409,7 +409,7 @@ class RestoreIT {
 
   private static HttpResponse<String> send(HttpRequest.Builder request) throws Exception {
     return https.send(
-        request.timeout(Checks.PATIENCE).build(), HttpResponse.BodyHandlers.ofString());
+        request.timeout(ChaosInvariants.TIMEOUT).build(), HttpResponse.BodyHandlers.ofString());
   }
 
   private static HttpClient httpsClient() throws IOException, GeneralSecurityException {

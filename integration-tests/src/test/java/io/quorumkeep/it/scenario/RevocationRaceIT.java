@@ -8,9 +8,9 @@ import io.quorumkeep.client.QuorumkeepClient;
 import io.quorumkeep.client.admin.QuorumkeepAdmin;
 import io.quorumkeep.dev.cluster.LocalCluster;
 import io.quorumkeep.dev.cluster.NodeProcess;
-import io.quorumkeep.dev.cluster.Requests;
-import io.quorumkeep.it.chaos.Checks;
-import io.quorumkeep.it.chaos.Traffic;
+import io.quorumkeep.dev.cluster.CommonRequests;
+import io.quorumkeep.it.chaos.ChaosInvariants;
+import io.quorumkeep.it.chaos.RetrievalLoad;
 import io.quorumkeep.v1.RevocationReason;
 import io.quorumkeep.v1.SuspendKeyRequest;
 import java.util.ArrayList;
@@ -26,7 +26,7 @@ class RevocationRaceIT {
   void givenCallersOnAllNodes_whenAKeyIsRevoked_thenNothingThatStartsAfterwardsIsReleased(
       LocalCluster cluster) {
     try (QuorumkeepClient admin = cluster.client(LocalCluster.ADMIN)) {
-      QuorumkeepClient patient = admin.withDeadline(Checks.PATIENCE);
+      QuorumkeepClient patient = admin.withDeadline(ChaosInvariants.TIMEOUT);
       List<QuorumkeepClient> callers = new ArrayList<>();
       for (NodeProcess node : cluster.nodes()) {
         for (int i = 0; i < CALLERS_FOR_EACH_NODE; i++) {
@@ -37,25 +37,25 @@ class RevocationRaceIT {
         race(patient.admin(), callers, "namespaces/revocation/keys/card-" + round, round);
       }
       callers.forEach(QuorumkeepClient::close);
-      Checks.replicasAreEqual(cluster);
+      ChaosInvariants.replicasAreEqual(cluster);
     }
   }
 
   private static void race(
       QuorumkeepAdmin admin, List<QuorumkeepClient> callers, String key, int round) {
-    admin.createKey(Requests.createKey(key));
-    try (Traffic traffic = Traffic.start(callers, List.of(key))) {
-      await().atMost(Checks.PATIENCE).until(() -> traffic.released() > 60);
+    admin.createKey(CommonRequests.createKey(key));
+    try (RetrievalLoad traffic = RetrievalLoad.start(callers, List.of(key))) {
+      await().atMost(ChaosInvariants.TIMEOUT).until(() -> traffic.released() > 60);
 
       if (round % 2 == 0) {
         admin.suspendKey(SuspendKeyRequest.newBuilder().setName(key).build());
       } else {
-        admin.revokeKey(Requests.revokeKey(key, RevocationReason.REVOCATION_REASON_KEY_COMPROMISE));
+        admin.revokeKey(CommonRequests.revokeKey(key, RevocationReason.REVOCATION_REASON_KEY_COMPROMISE));
       }
 
       long acknowledged = System.nanoTime();
       await()
-          .atMost(Checks.PATIENCE)
+          .atMost(ChaosInvariants.TIMEOUT)
           .until(
               () ->
                   traffic.refusals().stream().filter(r -> r.startNanos() > acknowledged).count()

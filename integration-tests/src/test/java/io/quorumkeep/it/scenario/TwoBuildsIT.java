@@ -11,10 +11,10 @@ import io.quorumkeep.client.QuorumkeepException;
 import io.quorumkeep.dev.cluster.ClusterOptions;
 import io.quorumkeep.dev.cluster.LocalCluster;
 import io.quorumkeep.dev.cluster.NodeProcess;
-import io.quorumkeep.dev.cluster.Requests;
-import io.quorumkeep.it.chaos.Checks;
-import io.quorumkeep.it.chaos.Creating;
-import io.quorumkeep.it.chaos.Traffic;
+import io.quorumkeep.dev.cluster.CommonRequests;
+import io.quorumkeep.it.chaos.ChaosInvariants;
+import io.quorumkeep.it.chaos.KeyCreationLoad;
+import io.quorumkeep.it.chaos.RetrievalLoad;
 import io.quorumkeep.v1.AddMemberRequest;
 import io.quorumkeep.v1.GetClusterStatusRequest;
 import io.quorumkeep.v1.RaiseFeatureLevelRequest;
@@ -59,11 +59,11 @@ class TwoBuildsIT {
       cluster.nodes().forEach(node -> node.install(older));
       cluster.start();
       try (QuorumkeepClient admin = cluster.client(LocalCluster.ADMIN)) {
-        admin.withDeadline(Checks.PATIENCE).admin().createKey(Requests.createKey(KEY));
-        List<Traffic.Release> releases;
+        admin.withDeadline(ChaosInvariants.TIMEOUT).admin().createKey(CommonRequests.createKey(KEY));
+        List<RetrievalLoad.Release> releases;
         List<String> created;
-        try (Traffic traffic = Traffic.trickle(List.of(admin), List.of(KEY), REST);
-            Creating creating = Creating.start(admin, REST)) {
+        try (RetrievalLoad traffic = RetrievalLoad.trickle(List.of(admin), List.of(KEY), REST);
+            KeyCreationLoad creating = KeyCreationLoad.start(admin, REST)) {
           upgrade(cluster, older, admin, traffic);
           raise(admin, traffic);
           refuseOlderBuild(cluster.nodes().get(random.nextInt(3)), older, traffic);
@@ -74,17 +74,17 @@ class TwoBuildsIT {
         }
 
         assertThat(created).isNotEmpty();
-        Checks.everyKeyIsThere(admin, created);
-        assertThat(releases.stream().map(Traffic.Release::materialHash).distinct()).hasSize(1);
-        Checks.everyReleaseIsRecorded(releases, Checks.verifiedTrail(admin));
-        Checks.replicasAreEqual(cluster);
+        ChaosInvariants.everyKeyIsThere(admin, created);
+        assertThat(releases.stream().map(RetrievalLoad.Release::materialHash).distinct()).hasSize(1);
+        ChaosInvariants.everyReleaseIsRecorded(releases, ChaosInvariants.verifiedTrail(admin));
+        ChaosInvariants.replicasAreEqual(cluster);
       }
     }
   }
 
   /** Each node gets the present build; one goes back to the older one for a while. */
   private void upgrade(
-      LocalCluster cluster, String older, QuorumkeepClient admin, Traffic traffic) {
+      LocalCluster cluster, String older, QuorumkeepClient admin, RetrievalLoad traffic) {
     List<NodeProcess> order = new ArrayList<>(cluster.nodes());
     Collections.shuffle(order, random);
     restart(order.get(0), present, traffic);
@@ -97,7 +97,7 @@ class TwoBuildsIT {
     assertThat(refusal(() -> something(admin))).isEqualTo("FEATURE_NOT_ENABLED");
   }
 
-  private static void restart(NodeProcess node, String classPath, Traffic traffic) {
+  private static void restart(NodeProcess node, String classPath, RetrievalLoad traffic) {
     node.stop();
     node.install(classPath);
     node.start();
@@ -105,9 +105,9 @@ class TwoBuildsIT {
     traffic.awaitMore(RELEASES_IN_EACH_STEP);
   }
 
-  private static void raise(QuorumkeepClient admin, Traffic traffic) {
+  private static void raise(QuorumkeepClient admin, RetrievalLoad traffic) {
     await()
-        .atMost(Checks.PATIENCE)
+        .atMost(ChaosInvariants.TIMEOUT)
         .ignoreExceptionsMatching(
             e ->
                 e instanceof QuorumkeepException refused
@@ -128,11 +128,11 @@ class TwoBuildsIT {
    * After the level was raised, there is no way back to the older build. What that build says at
    * its end was settled when it was made; the present one names the level, as a test of node shows.
    */
-  private void refuseOlderBuild(NodeProcess node, String older, Traffic traffic) {
+  private void refuseOlderBuild(NodeProcess node, String older, RetrievalLoad traffic) {
     node.stop();
     node.install(older);
     node.start();
-    assertThat(node.awaitExit(Checks.PATIENCE)).isNotZero();
+    assertThat(node.awaitExit(ChaosInvariants.TIMEOUT)).isNotZero();
     restart(node, present, traffic);
   }
 

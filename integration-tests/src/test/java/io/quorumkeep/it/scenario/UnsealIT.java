@@ -11,8 +11,8 @@ import io.quorumkeep.client.RetrievedKey;
 import io.quorumkeep.dev.cluster.ClusterOptions;
 import io.quorumkeep.dev.cluster.LocalCluster;
 import io.quorumkeep.dev.cluster.NodeProcess;
-import io.quorumkeep.dev.cluster.Requests;
-import io.quorumkeep.it.chaos.Checks;
+import io.quorumkeep.dev.cluster.CommonRequests;
+import io.quorumkeep.it.chaos.ChaosInvariants;
 import io.quorumkeep.node.crypto.SystemEntropy;
 import io.quorumkeep.node.crypto.bc.ShamirSharing;
 import io.quorumkeep.node.crypto.bc.XWingBox;
@@ -67,7 +67,7 @@ class UnsealIT {
       }
       cluster.start();
       try (QuorumkeepClient admin = cluster.client(LocalCluster.ADMIN)) {
-        admin.admin().createKey(Requests.createKey(CARD));
+        admin.admin().createKey(CommonRequests.createKey(CARD));
         String before = retrieve(admin);
 
         restartAll(cluster);
@@ -98,7 +98,7 @@ class UnsealIT {
       configure(cluster, "seal: {unsealKey: " + file + "}");
       cluster.start();
       try (QuorumkeepClient admin = cluster.client(LocalCluster.ADMIN)) {
-        admin.admin().createKey(Requests.createKey(CARD));
+        admin.admin().createKey(CommonRequests.createKey(CARD));
         String before = retrieve(admin);
 
         restartAll(cluster);
@@ -112,7 +112,7 @@ class UnsealIT {
 
         assertThat(retrieve(admin)).isEqualTo(before);
         await()
-            .atMost(Checks.PATIENCE)
+            .atMost(ChaosInvariants.TIMEOUT)
             .untilAsserted(() -> assertThat(whoUnsealed(admin)).hasSameElementsAs(PEOPLE));
 
         seal(admin);
@@ -200,14 +200,14 @@ class UnsealIT {
   }
 
   private static void awaitSealed(NodeProcess node, String why) {
-    await().atMost(Checks.PATIENCE).until(() -> node.readiness().contains(why));
+    await().atMost(ChaosInvariants.TIMEOUT).until(() -> node.readiness().contains(why));
   }
 
   /** All nodes say that they are sealed. */
   private static void seal(QuorumkeepClient admin) {
     SealResponse answer =
         admin
-            .withDeadline(Checks.PATIENCE)
+            .withDeadline(ChaosInvariants.TIMEOUT)
             .admin()
             .seal(SealRequest.newBuilder().setReason("break-in").build());
     assertThat(answer.getUnconfirmedNodesList()).isEmpty();
@@ -227,7 +227,7 @@ class UnsealIT {
   }
 
   private static List<String> whoUnsealed(QuorumkeepClient admin) {
-    return Checks.verifiedTrail(admin).values().stream()
+    return ChaosInvariants.verifiedTrail(admin).values().stream()
         .filter(record -> record.getOperation().equals("UNSEAL"))
         .map(AuditRecord::getPrincipal)
         .map(principal -> principal.substring(principal.lastIndexOf('/') + 1))
@@ -235,7 +235,7 @@ class UnsealIT {
   }
 
   private static String retrieve(QuorumkeepClient client) {
-    try (RetrievedKey key = client.withDeadline(Checks.PATIENCE).retrieve(CARD)) {
+    try (RetrievedKey key = client.withDeadline(ChaosInvariants.TIMEOUT).retrieve(CARD)) {
       StringBuilder material = new StringBuilder();
       key.useMaterial(bytes -> material.append(HexFormat.of().formatHex(bytes)));
       return material.toString();

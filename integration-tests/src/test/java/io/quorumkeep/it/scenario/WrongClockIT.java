@@ -11,8 +11,8 @@ import io.quorumkeep.client.admin.Times;
 import io.quorumkeep.dev.cluster.ClusterOptions;
 import io.quorumkeep.dev.cluster.LocalCluster;
 import io.quorumkeep.dev.cluster.NodeProcess;
-import io.quorumkeep.dev.cluster.Requests;
-import io.quorumkeep.it.chaos.Checks;
+import io.quorumkeep.dev.cluster.CommonRequests;
+import io.quorumkeep.it.chaos.ChaosInvariants;
 import io.quorumkeep.v1.Key;
 import io.quorumkeep.v1.KeyState;
 import io.quorumkeep.v1.ScheduleDestructionRequest;
@@ -33,27 +33,27 @@ class WrongClockIT {
   void givenLeaderWhoseClockGoesWrong_whenOthersLeadAndAMonthPasses_thenKeysEndOnTheirDay(
       @TempDir Path directory) {
     try (LocalCluster cluster =
-            LocalCluster.create(directory, WallClocks.under(ClusterOptions.threeNodes())).start();
+            LocalCluster.create(directory, FakeWallClocks.under(ClusterOptions.threeNodes())).start();
         QuorumkeepClient client = cluster.client(LocalCluster.ADMIN)) {
-      QuorumkeepClient patient = client.withDeadline(Checks.PATIENCE);
+      QuorumkeepClient patient = client.withDeadline(ChaosInvariants.TIMEOUT);
       QuorumkeepAdmin admin = patient.admin();
-      admin.createKey(Requests.createKey(DOOMED));
+      admin.createKey(CommonRequests.createKey(DOOMED));
       admin.scheduleDestruction(
           ScheduleDestructionRequest.newBuilder()
               .setName(DOOMED)
               .setAfter(Times.duration(MONTH))
               .build());
       admin.createKey(
-          Requests.newKey(MONTHLY)
+          CommonRequests.newKey(MONTHLY)
               .setOriginatorUsagePeriod(Times.duration(MONTH))
               .setRecipientUsagePeriod(Times.duration(MONTH))
               .build());
       NodeProcess wrong = cluster.leader();
 
-      WallClocks.set(wrong, Duration.ofDays(40));
+      FakeWallClocks.set(wrong, Duration.ofDays(40));
 
       await()
-          .atMost(Checks.PATIENCE)
+          .atMost(ChaosInvariants.TIMEOUT)
           .until(() -> wrong.readiness().contains("it is 40 days ahead of node-"));
       release(patient);
       NodeProcess next = cluster.leader();
@@ -68,27 +68,27 @@ class WrongClockIT {
       assertThat(logTime(patient))
           .isBetween(Instant.now().minus(A_MINUTE), Instant.now().plus(A_MINUTE));
 
-      WallClocks.set(wrong, Duration.ZERO);
+      FakeWallClocks.set(wrong, Duration.ZERO);
 
       LocalCluster.awaitReady(wrong);
       try (QuorumkeepClient only = cluster.client(LocalCluster.ADMIN, wrong.clientAddress())) {
-        release(only.withDeadline(Checks.PATIENCE));
+        release(only.withDeadline(ChaosInvariants.TIMEOUT));
       }
 
       cluster.nodes().forEach(NodeProcess::kill);
-      cluster.nodes().forEach(node -> WallClocks.set(node, MONTH.plusDays(1)));
+      cluster.nodes().forEach(node -> FakeWallClocks.set(node, MONTH.plusDays(1)));
       cluster.start();
 
       await()
-          .atMost(Checks.PATIENCE)
+          .atMost(ChaosInvariants.TIMEOUT)
           .until(() -> stateOfDoomed(admin) == KeyState.KEY_STATE_DESTROYED);
-      Key made = admin.createKey(Requests.createKey("namespaces/pay/keys/later")).getKey();
+      Key made = admin.createKey(CommonRequests.createKey("namespaces/pay/keys/later")).getKey();
       assertThat(Times.instant(made.getCreateTime())).isAfter(Instant.now().plus(MONTH));
     }
   }
 
   private static KeyState stateOfDoomed(QuorumkeepAdmin admin) {
-    return admin.getKey(Requests.getKey(DOOMED)).getKey().getState();
+    return admin.getKey(CommonRequests.getKey(DOOMED)).getKey().getState();
   }
 
   private static void release(QuorumkeepClient client) {
@@ -98,6 +98,6 @@ class WrongClockIT {
   }
 
   private static Instant logTime(QuorumkeepClient admin) {
-    return Times.instant(Checks.verifiedTrail(admin).lastEntry().getValue().getTime());
+    return Times.instant(ChaosInvariants.verifiedTrail(admin).lastEntry().getValue().getTime());
   }
 }

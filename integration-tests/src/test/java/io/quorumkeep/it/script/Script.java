@@ -21,7 +21,7 @@ final class Script {
   private final String name;
   private final Function<String, Answer> stage;
   private final Regeneration regeneration;
-  private final Masks masks = new Masks();
+  private final OutputMasks masks = new OutputMasks();
 
   /** Which outputs are taken as they come. A refusal is always written by a person. */
   enum Regeneration {
@@ -69,7 +69,7 @@ final class Script {
     assertThat(parts.matches()).as(place).isTrue();
     Answer answer = stage.apply(masks.unmask(parts.group("command")));
     assertThat(answer.refusal())
-        .as("%s: the refusal of %s%n%s", place, line, new Masks().mask(answer.printed()))
+        .as("%s: the refusal of %s%n%s", place, line, new OutputMasks().mask(answer.printed()))
         .isEqualTo(Objects.requireNonNullElse(parts.group("refusal"), ""));
     Pattern wanted = Pattern.compile(Objects.requireNonNullElse(parts.group("grep"), "."));
     List<String> kept =

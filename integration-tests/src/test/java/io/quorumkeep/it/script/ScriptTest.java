@@ -44,9 +44,9 @@ class ScriptTest {
         .isTrue();
     assertThat(Files.readString(SCRIPTS.resolve("README.md"))).contains("(" + name + ")");
     Path file = SCRIPTS.resolve(name);
-    try (Stage stage = new Stage(home)) {
+    try (ScriptEnvironment environment = new ScriptEnvironment(home)) {
       List<String> played =
-          new Script("docs/by-example/" + name, stage::run, regeneration)
+          new Script("docs/by-example/" + name, environment::run, regeneration)
               .play(Files.readAllLines(file));
       if (regeneration != Regeneration.NONE) {
         Files.write(file, played);

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorumkeep.node.api;
 
-import io.quorumkeep.node.crypto.RefusedInputException;
+import io.quorumkeep.node.crypto.InvalidCryptoInputException;
 import io.quorumkeep.node.domain.KeyName;
 import io.quorumkeep.node.domain.KeyVersionName;
 import java.nio.ByteBuffer;
@@ -60,7 +60,7 @@ record Ciphertext(KeyVersionName name, int scheme, byte[] header, byte[] body) {
   static Ciphertext read(byte[] bytes) {
     Ciphertext read = readOrNull(bytes);
     if (read == null) {
-      throw new RefusedInputException();
+      throw new InvalidCryptoInputException();
     }
     return read;
   }

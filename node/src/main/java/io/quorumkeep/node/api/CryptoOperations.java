@@ -5,21 +5,21 @@ import com.google.protobuf.ByteString;
 import com.google.protobuf.UnsafeByteOperations;
 import io.quorumkeep.node.api.operations.ErrorCatalog;
 import io.quorumkeep.node.api.operations.KeyUsageMessages;
-import io.quorumkeep.node.api.operations.RefusedException;
-import io.quorumkeep.node.api.operations.ReplicatedFields;
+import io.quorumkeep.node.api.operations.RequestRejectedException;
+import io.quorumkeep.node.api.operations.RequestFieldParser;
 import io.quorumkeep.node.api.operations.TimeMessages;
-import io.quorumkeep.node.crypto.RefusedInputException;
+import io.quorumkeep.node.crypto.InvalidCryptoInputException;
 import io.quorumkeep.node.crypto.SecretBytes;
-import io.quorumkeep.node.crypto.algorithm.Agreement;
-import io.quorumkeep.node.crypto.algorithm.Derivation;
-import io.quorumkeep.node.crypto.algorithm.Encapsulated;
-import io.quorumkeep.node.crypto.algorithm.Encapsulation;
-import io.quorumkeep.node.crypto.algorithm.MessageAuthentication;
-import io.quorumkeep.node.crypto.algorithm.Signing;
-import io.quorumkeep.node.crypto.algorithm.Wrapping;
+import io.quorumkeep.node.crypto.algorithm.KeyAgreementScheme;
+import io.quorumkeep.node.crypto.algorithm.KeyDerivationScheme;
+import io.quorumkeep.node.crypto.algorithm.EncapsulatedSecret;
+import io.quorumkeep.node.crypto.algorithm.KemScheme;
+import io.quorumkeep.node.crypto.algorithm.MacScheme;
+import io.quorumkeep.node.crypto.algorithm.SignatureScheme;
+import io.quorumkeep.node.crypto.algorithm.KeyWrapScheme;
 import io.quorumkeep.node.domain.KeyVersionName;
 import io.quorumkeep.node.domain.batch.CommandBody;
-import io.quorumkeep.node.domain.key.UseKind;
+import io.quorumkeep.node.domain.key.KeyUseKind;
 import io.quorumkeep.v1.AgreeKeyRequest;
 import io.quorumkeep.v1.AgreeKeyResponse;
 import io.quorumkeep.v1.DecapsulateRequest;
@@ -55,7 +55,7 @@ import java.util.List;
 import java.util.function.Function;
 
 /**
- * What the crypto service computes: a row for each operation. {@link Computations} adds to each
+ * What the crypto service computes: a row for each operation. {@link CryptoDispatcher} adds to each
  * answer what all of them have.
  */
 final class CryptoOperations {
@@ -68,17 +68,17 @@ final class CryptoOperations {
 
   private CryptoOperations() {}
 
-  static void declare(Computations all) {
+  static void declare(CryptoDispatcher all) {
     encryption(all);
     keys(all);
     signatures(all);
     establishment(all);
   }
 
-  private static void encryption(Computations all) {
+  private static void encryption(CryptoDispatcher all) {
     all.add(
         EncryptRequest.getDefaultInstance(),
-        request -> protect(UseKind.ENCRYPT, request.getName(), request.getPlaintext().size()),
+        request -> protect(KeyUseKind.ENCRYPT, request.getName(), request.getPlaintext().size()),
         (request, key) -> {
           byte[] plaintext = bytes(request.getPlaintext());
           byte[] associatedData = bytes(request.getAssociatedData());
@@ -89,7 +89,7 @@ final class CryptoOperations {
             }
             return response.setCiphertext(
                 wrap(
-                    Encrypting.encrypt(
+                    EncryptionOperations.encrypt(
                         key, request.getDeterministic(), associatedData, plaintext)));
           } finally {
             Arrays.fill(plaintext, (byte) 0);
@@ -98,14 +98,14 @@ final class CryptoOperations {
     all.add(
         DecryptRequest.getDefaultInstance(),
         request ->
-            Encrypting.use(
-                UseKind.DECRYPT, undated(request.getName()), request.getCiphertext().toByteArray()),
+            EncryptionOperations.use(
+                KeyUseKind.DECRYPT, undated(request.getName()), request.getCiphertext().toByteArray()),
         CryptoOperations::decrypt);
-    all.add(ReEncryptRequest.getDefaultInstance(), new ReEncrypting());
+    all.add(ReEncryptRequest.getDefaultInstance(), new ReEncryptOperation());
     all.add(
         GenerateDataKeyRequest.getDefaultInstance(),
         request ->
-            protect(UseKind.GENERATE_DATA_KEY, request.getName(), keyLength(request.getLength())),
+            protect(KeyUseKind.GENERATE_DATA_KEY, request.getName(), keyLength(request.getLength())),
         CryptoOperations::dataKey);
   }
 
@@ -115,25 +115,25 @@ final class CryptoOperations {
     return at > 0 && name.lastIndexOf("/versions/", at) > 0 ? name.substring(0, at) : name;
   }
 
-  private static DecryptResponse.Builder decrypt(DecryptRequest request, KeyInUse key) {
+  private static DecryptResponse.Builder decrypt(DecryptRequest request, KeyHandle key) {
     String name = request.getName();
     if (name.contains("@") && !name.equals(key.fullName() + "@" + key.createdAt())) {
-      throw new RefusedInputException();
+      throw new InvalidCryptoInputException();
     }
     return DecryptResponse.newBuilder()
         .setPlaintext(
             wrap(
-                Encrypting.decrypt(
+                EncryptionOperations.decrypt(
                     key, bytes(request.getAssociatedData()), bytes(request.getCiphertext()))));
   }
 
   private static GenerateDataKeyResponse.Builder dataKey(
-      GenerateDataKeyRequest request, KeyInUse key) {
+      GenerateDataKeyRequest request, KeyHandle key) {
     byte[] fresh = key.entropy().bytes(keyLength(request.getLength()));
     GenerateDataKeyResponse.Builder answer =
         GenerateDataKeyResponse.newBuilder()
             .setCiphertext(
-                wrap(Encrypting.encrypt(key, false, bytes(request.getAssociatedData()), fresh)));
+                wrap(EncryptionOperations.encrypt(key, false, bytes(request.getAssociatedData()), fresh)));
     if (request.getWithoutPlaintext()) {
       Arrays.fill(fresh, (byte) 0);
     } else {
@@ -142,33 +142,33 @@ final class CryptoOperations {
     return answer;
   }
 
-  private static void keys(Computations all) {
+  private static void keys(CryptoDispatcher all) {
     all.add(
         WrapKeyRequest.getDefaultInstance(),
-        request -> protect(UseKind.WRAP_KEY, request.getName(), request.getKey().size()),
+        request -> protect(KeyUseKind.WRAP_KEY, request.getName(), request.getKey().size()),
         (request, key) -> {
           try (SecretBytes target = SecretBytes.takeOwnership(bytes(request.getKey()))) {
             return WrapKeyResponse.newBuilder()
-                .setWrappedKey(wrap(key.scheme(Wrapping.class).wrap(key.material(), target)));
+                .setWrappedKey(wrap(key.scheme(KeyWrapScheme.class).wrap(key.material(), target)));
           }
         });
     all.add(
         UnwrapKeyRequest.getDefaultInstance(),
-        request -> process(UseKind.UNWRAP_KEY, request.getName()),
+        request -> process(KeyUseKind.UNWRAP_KEY, request.getName()),
         (request, key) ->
             UnwrapKeyResponse.newBuilder()
                 .setKey(
                     wrap(
-                        key.scheme(Wrapping.class)
+                        key.scheme(KeyWrapScheme.class)
                             .unwrap(key.material(), bytes(request.getWrappedKey())))));
     all.add(
         DeriveKeyRequest.getDefaultInstance(),
-        request -> protect(UseKind.DERIVE_KEY, request.getName(), keyLength(request.getLength())),
+        request -> protect(KeyUseKind.DERIVE_KEY, request.getName(), keyLength(request.getLength())),
         (request, key) ->
             DeriveKeyResponse.newBuilder()
                 .setDerivedKey(
                     wrap(
-                        key.scheme(Derivation.class)
+                        key.scheme(KeyDerivationScheme.class)
                             .derive(
                                 key.material(),
                                 bytes(request.getSalt()),
@@ -176,7 +176,7 @@ final class CryptoOperations {
                                 keyLength(request.getLength())))));
     all.add(
         GetPublicKeyRequest.getDefaultInstance(),
-        request -> process(UseKind.GET_PUBLIC_KEY, request.getName()),
+        request -> process(KeyUseKind.GET_PUBLIC_KEY, request.getName()),
         (request, key) ->
             GetPublicKeyResponse.newBuilder()
                 .setAlgorithmValue(key.algorithm().number())
@@ -184,12 +184,12 @@ final class CryptoOperations {
                 .setPublicKey(wrap(key.publicKey())));
   }
 
-  private static void signatures(Computations all) {
+  private static void signatures(CryptoDispatcher all) {
     all.add(
         SignRequest.getDefaultInstance(),
-        request -> protect(UseKind.SIGN, request.getName(), 0),
+        request -> protect(KeyUseKind.SIGN, request.getName(), 0),
         (request, key) -> {
-          Signing scheme = key.scheme(Signing.class);
+          SignatureScheme scheme = key.scheme(SignatureScheme.class);
           byte[] signature =
               request.hasDigest()
                   ? scheme.signDigest(
@@ -199,10 +199,10 @@ final class CryptoOperations {
         });
     all.add(
         VerifyRequest.getDefaultInstance(),
-        request -> process(UseKind.VERIFY, request.getName()),
+        request -> process(KeyUseKind.VERIFY, request.getName()),
         (request, key) -> {
-          Signing usual = key.scheme(Signing.class);
-          Signing scheme = request.getAnySaltLength() ? usual.withAnySalt() : usual;
+          SignatureScheme usual = key.scheme(SignatureScheme.class);
+          SignatureScheme scheme = request.getAnySaltLength() ? usual.withAnySalt() : usual;
           byte[] signature = bytes(request.getSignature());
           requireValid(
               request.hasDigest()
@@ -213,69 +213,69 @@ final class CryptoOperations {
         });
     all.add(
         GenerateMacRequest.getDefaultInstance(),
-        request -> protect(UseKind.GENERATE_MAC, request.getName(), request.getData().size()),
+        request -> protect(KeyUseKind.GENERATE_MAC, request.getName(), request.getData().size()),
         (request, key) ->
             GenerateMacResponse.newBuilder()
                 .setMac(
                     wrap(
-                        key.scheme(MessageAuthentication.class)
+                        key.scheme(MacScheme.class)
                             .mac(key.material(), bytes(request.getData())))));
     all.add(
         VerifyMacRequest.getDefaultInstance(),
-        request -> process(UseKind.VERIFY_MAC, request.getName()),
+        request -> process(KeyUseKind.VERIFY_MAC, request.getName()),
         (request, key) -> {
           requireValid(
-              key.scheme(MessageAuthentication.class)
+              key.scheme(MacScheme.class)
                   .verify(key.material(), bytes(request.getData()), bytes(request.getMac())));
           return VerifyMacResponse.newBuilder();
         });
   }
 
-  private static void establishment(Computations all) {
+  private static void establishment(CryptoDispatcher all) {
     all.add(
         AgreeKeyRequest.getDefaultInstance(),
-        request -> process(UseKind.AGREE_KEY, request.getName()),
+        request -> process(KeyUseKind.AGREE_KEY, request.getName()),
         (request, key) ->
             AgreeKeyResponse.newBuilder()
                 .setSharedSecret(
                     wrap(
-                        key.scheme(Agreement.class)
+                        key.scheme(KeyAgreementScheme.class)
                             .agree(key.material(), bytes(request.getPeerPublicKey())))));
     all.add(
         EncapsulateRequest.getDefaultInstance(),
-        request -> protect(UseKind.ENCAPSULATE, request.getName(), 0),
+        request -> protect(KeyUseKind.ENCAPSULATE, request.getName(), 0),
         (request, key) -> {
-          Encapsulated made =
-              key.scheme(Encapsulation.class).encapsulate(key.publicKey(), key.entropy());
+          EncapsulatedSecret made =
+              key.scheme(KemScheme.class).encapsulate(key.publicKey(), key.entropy());
           return EncapsulateResponse.newBuilder()
               .setSharedSecret(wrap(made.secret()))
               .setCiphertext(wrap(made.ciphertext()));
         });
     all.add(
         DecapsulateRequest.getDefaultInstance(),
-        request -> process(UseKind.DECAPSULATE, request.getName()),
+        request -> process(KeyUseKind.DECAPSULATE, request.getName()),
         (request, key) ->
             DecapsulateResponse.newBuilder()
                 .setSharedSecret(
                     wrap(
-                        key.scheme(Encapsulation.class)
+                        key.scheme(KemScheme.class)
                             .decapsulate(key.privateKey(), bytes(request.getCiphertext())))));
   }
 
   /** The current version of a key protects so many bytes. */
-  static CommandBody.Use protect(UseKind kind, String name, int bytes) {
-    return new CommandBody.Use(ReplicatedFields.keyName(name), 0, kind, 1, bytes);
+  static CommandBody.Use protect(KeyUseKind kind, String name, int bytes) {
+    return new CommandBody.Use(RequestFieldParser.keyName(name), 0, kind, 1, bytes);
   }
 
   /** A version processes what was made with it; without a number the current one. */
-  static CommandBody.Use process(UseKind kind, String text) {
-    KeyVersionName name = ReplicatedFields.keyVersionName(text);
+  static CommandBody.Use process(KeyUseKind kind, String text) {
+    KeyVersionName name = RequestFieldParser.keyVersionName(text);
     return new CommandBody.Use(name.key(), name.version(), kind, 0, 0);
   }
 
   private static int keyLength(int asked) {
     if (asked != 0 && (asked < MIN_KEY_BYTES || asked > MAX_KEY_BYTES)) {
-      throw RefusedException.ofField(
+      throw RequestRejectedException.ofField(
           ErrorCatalog.INVALID_ARGUMENT,
           "length",
           "length must be " + MIN_KEY_BYTES + " to " + MAX_KEY_BYTES + " bytes");
@@ -283,9 +283,9 @@ final class CryptoOperations {
     return asked == 0 ? DEFAULT_KEY_BYTES : asked;
   }
 
-  private static byte[] digest(Signing scheme, ByteString digest) {
+  private static byte[] digest(SignatureScheme scheme, ByteString digest) {
     if (scheme.digest() == null) {
-      throw RefusedException.ofField(
+      throw RequestRejectedException.ofField(
           ErrorCatalog.INVALID_ARGUMENT,
           "digest",
           scheme.name() + " signs the message itself: send the message, not its digest");
@@ -295,7 +295,7 @@ final class CryptoOperations {
 
   private static void requireValid(boolean valid) {
     if (!valid) {
-      throw new RefusedInputException();
+      throw new InvalidCryptoInputException();
     }
   }
 
@@ -313,28 +313,28 @@ final class CryptoOperations {
   }
 
   /** Encrypts what another key encrypted, in one step. */
-  private static final class ReEncrypting implements Computation<ReEncryptRequest> {
+  private static final class ReEncryptOperation implements CryptoOperation<ReEncryptRequest> {
     @Override
     public List<CommandBody.Use> uses(ReEncryptRequest request) {
       CommandBody.Use source =
-          Encrypting.use(
-              UseKind.RE_ENCRYPT, request.getSource(), request.getCiphertext().toByteArray());
+          EncryptionOperations.use(
+              KeyUseKind.RE_ENCRYPT, request.getSource(), request.getCiphertext().toByteArray());
       String target = request.getName().isEmpty() ? source.name().toString() : request.getName();
-      return List.of(source, protect(UseKind.ENCRYPT, target, request.getCiphertext().size()));
+      return List.of(source, protect(KeyUseKind.ENCRYPT, target, request.getCiphertext().size()));
     }
 
     @Override
-    public ReEncryptResponse.Builder compute(ReEncryptRequest request, List<KeyInUse> keys) {
-      KeyInUse target = keys.get(1);
+    public ReEncryptResponse.Builder compute(ReEncryptRequest request, List<KeyHandle> keys) {
+      KeyHandle target = keys.get(1);
       byte[] plaintext =
-          Encrypting.decrypt(
+          EncryptionOperations.decrypt(
               keys.get(0), bytes(request.getAssociatedData()), bytes(request.getCiphertext()));
       try {
         return ReEncryptResponse.newBuilder()
             .setSource(keys.get(0).name().toString())
             .setCiphertext(
                 wrap(
-                    Encrypting.encrypt(
+                    EncryptionOperations.encrypt(
                         target, false, bytes(request.getNewAssociatedData()), plaintext)));
       } finally {
         Arrays.fill(plaintext, (byte) 0);

@@ -5,8 +5,8 @@ import com.google.protobuf.Descriptors.Descriptor;
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Message;
 import io.quorumkeep.node.api.operations.ErrorCatalog;
-import io.quorumkeep.node.api.operations.RefusedException;
-import io.quorumkeep.node.crypto.Entropy;
+import io.quorumkeep.node.api.operations.RequestRejectedException;
+import io.quorumkeep.node.crypto.EntropySource;
 import io.quorumkeep.node.domain.RequestId;
 import java.nio.ByteBuffer;
 import java.util.Map;
@@ -33,7 +33,7 @@ final class RequestIdReader {
   private final long high;
   private final AtomicLong counter;
 
-  RequestIdReader(Entropy entropy) {
+  RequestIdReader(EntropySource entropy) {
     ByteBuffer random = ByteBuffer.wrap(entropy.bytes(2 * Long.BYTES));
     this.high = (random.getLong() & ~VERSION_MASK) | VERSION;
     this.counter = new AtomicLong(random.getLong());
@@ -42,7 +42,7 @@ final class RequestIdReader {
   /**
    * The id in {@code text}, or a new one if that is empty.
    *
-   * @throws RefusedException if it is anything but a UUID
+   * @throws RequestRejectedException if it is anything but a UUID
    */
   RequestId of(String text) {
     if (text.isEmpty()) {
@@ -51,7 +51,7 @@ final class RequestIdReader {
     try {
       return RequestId.parse(text);
     } catch (IllegalArgumentException e) {
-      throw RefusedException.ofField(ErrorCatalog.INVALID_REQUEST_ID, FIELD, e);
+      throw RequestRejectedException.ofField(ErrorCatalog.INVALID_REQUEST_ID, FIELD, e);
     }
   }
 

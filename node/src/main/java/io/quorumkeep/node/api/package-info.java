@@ -2,8 +2,8 @@
 /**
  * The door to the public API. All that is here runs only on the node that takes a request.
  *
- * <p>Fronts know only {@link io.quorumkeep.node.api.Door}. Behind it, {@code Computations} computes
- * with keys, and {@code CryptoOperations} has a row for each computation. {@code Api} serves the
+ * <p>Fronts know only {@link io.quorumkeep.node.api.ApiGateway}. Behind it, {@code CryptoDispatcher} computes
+ * with keys, and {@code CryptoOperations} has a row for each computation. {@code OperationDispatcher} serves the
  * operations of {@code api.operations}.
  *
  * <p>Knows no transport.
@@ -12,7 +12,7 @@
  * comes twice under any key, and nobody has to count or to trust a random generator with that. Four
  * bytes of the cluster's id keep a restored cluster apart.
  *
- * <p><b>Items of a call share a record</b> if they use a key in the same way ({@code SharedUses}).
+ * <p><b>Items of a call share a record</b> if they use a key in the same way ({@code CallKeyUses}).
  * The record says how many they are. To judge and record the same thing a hundred times would tell
  * nobody more, and cost more than the cryptography.
  *

@@ -30,7 +30,7 @@ public final class AesGcm {
 
   /** Returns ciphertext ‖ tag. */
   public static byte[] seal(byte[] key, byte[] nonce, byte[] associatedData, byte[] plaintext) {
-    TransientKey aes = new TransientKey("AES", key);
+    WipeableSecretKey aes = new WipeableSecretKey("AES", key);
     try {
       Cipher cipher = CIPHER.get();
       cipher.init(Cipher.ENCRYPT_MODE, aes, new GCMParameterSpec(TAG_BYTES * Byte.SIZE, nonce));
@@ -60,7 +60,7 @@ public final class AesGcm {
     if (length < TAG_BYTES) {
       throw new UnwrapException();
     }
-    TransientKey aes = new TransientKey("AES", key);
+    WipeableSecretKey aes = new WipeableSecretKey("AES", key);
     try {
       cipher.init(Cipher.DECRYPT_MODE, aes, new GCMParameterSpec(TAG_BYTES * Byte.SIZE, nonce));
       cipher.updateAAD(associatedData);
@@ -76,7 +76,7 @@ public final class AesGcm {
 
   /** Makes a cipher forget its key. */
   static void wipe(Cipher cipher) {
-    TransientKey blank = new TransientKey("AES", new byte[KEY_BYTES]);
+    WipeableSecretKey blank = new WipeableSecretKey("AES", new byte[KEY_BYTES]);
     try {
       GCMParameterSpec start = new GCMParameterSpec(TAG_BYTES * Byte.SIZE, new byte[NONCE_BYTES]);
       cipher.init(Cipher.DECRYPT_MODE, blank, start);

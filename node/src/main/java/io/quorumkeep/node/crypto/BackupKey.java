@@ -23,7 +23,7 @@ public final class BackupKey implements AutoCloseable {
     this.key = key;
   }
 
-  public static BackupKey generate(Entropy entropy) {
+  public static BackupKey generate(EntropySource entropy) {
     return new BackupKey(
         OffHeapSecret.take(SecretBytes.takeOwnership(entropy.bytes(AesGcm.KEY_BYTES))));
   }

@@ -40,7 +40,7 @@ public final class CounterKdf {
 
   /** The function over a fixed input that is already put together. */
   public static byte[] expand(byte[] key, byte[] fixedInput, int count) {
-    TransientKey hmac = new TransientKey(ALGORITHM, key);
+    WipeableSecretKey hmac = new WipeableSecretKey(ALGORITHM, key);
     Mac mac = MAC.get();
     byte[] result = new byte[count];
     byte[] block = new byte[BLOCK_BYTES];

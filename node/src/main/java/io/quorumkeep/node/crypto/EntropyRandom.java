@@ -5,22 +5,22 @@ import java.security.SecureRandom;
 import java.security.SecureRandomSpi;
 
 /**
- * An {@link Entropy} in the form that libraries ask for. All that they draw comes from it, so a
+ * An {@link EntropySource} in the form that libraries ask for. All that they draw comes from it, so a
  * test or a simulation decides what they draw.
  */
 public final class EntropyRandom extends SecureRandom {
   private static final long serialVersionUID = 1L;
 
-  public EntropyRandom(Entropy entropy) {
+  public EntropyRandom(EntropySource entropy) {
     super(new Source(entropy), /* provider= */ null);
   }
 
   private static final class Source extends SecureRandomSpi {
     private static final long serialVersionUID = 1L;
 
-    private final transient Entropy entropy;
+    private final transient EntropySource entropy;
 
-    Source(Entropy entropy) {
+    Source(EntropySource entropy) {
       this.entropy = entropy;
     }
 

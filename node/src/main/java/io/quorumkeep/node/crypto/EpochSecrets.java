@@ -40,7 +40,7 @@ public final class EpochSecrets implements AutoCloseable {
    */
   public static final int CANDIDATE = 0;
 
-  /** Of each epoch, in {@link MaterialMemory}: 2.5 MiB beside the heap. */
+  /** Of each epoch, in {@link KeyMaterialCache}: 2.5 MiB beside the heap. */
   private static final int REMEMBERED_MATERIALS = 1 << 15;
 
   private static final byte[] FINGERPRINT =
@@ -167,7 +167,7 @@ public final class EpochSecrets implements AutoCloseable {
   }
 
   /** What was opened lately with an epoch's secret; null if there is none. */
-  @Nullable MaterialMemory memory(int epoch, Entropy entropy) {
+  @Nullable KeyMaterialCache memory(int epoch, EntropySource entropy) {
     Held held = secrets.get(epoch);
     return held == null ? null : held.memory(entropy);
   }
@@ -197,7 +197,7 @@ public final class EpochSecrets implements AutoCloseable {
   /** A secret; and its fingerprint, and what it opened, once they were asked for. */
   private static final class Held implements AutoCloseable {
     private final OffHeapSecret secret;
-    private volatile @Nullable MaterialMemory memory;
+    private volatile @Nullable KeyMaterialCache cache;
     private boolean closed;
     private volatile @Nullable Name name;
 
@@ -208,24 +208,24 @@ public final class EpochSecrets implements AutoCloseable {
     }
 
     /** Null if the secret was just zeroized. */
-    @Nullable MaterialMemory memory(Entropy entropy) {
-      MaterialMemory known = memory;
+    @Nullable KeyMaterialCache memory(EntropySource entropy) {
+      KeyMaterialCache known = cache;
       return known == null ? newMemory(entropy) : known;
     }
 
-    private synchronized @Nullable MaterialMemory newMemory(Entropy entropy) {
-      if (memory == null && !closed) {
-        memory = new MaterialMemory(REMEMBERED_MATERIALS, entropy);
+    private synchronized @Nullable KeyMaterialCache newMemory(EntropySource entropy) {
+      if (cache == null && !closed) {
+        cache = new KeyMaterialCache(REMEMBERED_MATERIALS, entropy);
       }
-      return memory;
+      return cache;
     }
 
     @Override
     public synchronized void close() {
       closed = true;
       secret.close();
-      if (memory != null) {
-        memory.close();
+      if (cache != null) {
+        cache.close();
       }
     }
 

@@ -24,7 +24,7 @@ public final class SelfTest {
    *
    * @throws CryptoException naming the primitive that failed
    */
-  public static void run(Entropy entropy) {
+  public static void run(EntropySource entropy) {
     try {
       checkSha256();
       checkHmac();
@@ -100,7 +100,7 @@ public final class SelfTest {
   }
 
   /** A generator that is stuck repeats itself or leaves the array as it was. */
-  private static void checkEntropy(Entropy entropy) {
+  private static void checkEntropy(EntropySource entropy) {
     byte[] first = entropy.bytes(RANDOM_BYTES);
     byte[] second = entropy.bytes(RANDOM_BYTES);
     byte[] zeros = new byte[RANDOM_BYTES];

@@ -8,7 +8,7 @@ import java.security.SecureRandom;
  * Random bytes from the kernel's generator, by the JDK's {@code NativePRNGNonBlocking}: it reads
  * {@code /dev/urandom} and never waits.
  */
-public final class SystemEntropy implements Entropy {
+public final class SystemEntropy implements EntropySource {
   private static final String ALGORITHM = "NativePRNGNonBlocking";
 
   private final SecureRandom random;

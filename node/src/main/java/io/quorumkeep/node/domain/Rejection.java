@@ -7,4 +7,4 @@ package io.quorumkeep.node.domain;
  * @param reason for programs
  * @param detail for people; names no secret
  */
-public record Rejection(Reason reason, String detail) {}
+public record Rejection(RejectionReason reason, String detail) {}

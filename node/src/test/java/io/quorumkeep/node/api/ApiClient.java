@@ -4,22 +4,22 @@ package io.quorumkeep.node.api;
 import com.google.protobuf.Message;
 import io.quorumkeep.node.domain.KeyName;
 import io.quorumkeep.node.domain.KeyVersionName;
-import io.quorumkeep.node.domain.batch.Outcome;
+import io.quorumkeep.node.domain.batch.CommandOutcome;
 import io.quorumkeep.node.domain.key.KeyAlgorithm;
 import io.quorumkeep.node.domain.key.KeyAttributes;
 import io.quorumkeep.node.domain.key.KeyCommand;
 import io.quorumkeep.node.domain.key.KeyUsages;
 import io.quorumkeep.node.domain.key.WrappedMaterial;
-import io.quorumkeep.node.state.commit.Submissions;
+import io.quorumkeep.node.state.commit.RequestSubmitter;
 import java.time.Instant;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /** Asks for changes as a front of the API would, and hears what became of them in the log. */
 public final class ApiClient {
-  private final Api api;
+  private final OperationDispatcher api;
 
-  public ApiClient(Api api) {
+  public ApiClient(OperationDispatcher api) {
     this.api = api;
   }
 
@@ -45,24 +45,24 @@ public final class ApiClient {
     }
   }
 
-  public CompletableFuture<Outcome> create(Submissions.Request request, NewKey key) {
+  public CompletableFuture<CommandOutcome> create(RequestSubmitter.Request request, NewKey key) {
     return ask(request, key.message());
   }
 
-  public CompletableFuture<Outcome> rotate(Submissions.Request request, KeyName name) {
+  public CompletableFuture<CommandOutcome> rotate(RequestSubmitter.Request request, KeyName name) {
     return change(request, new KeyCommand.Rotate(name, 1, new WrappedMaterial(1, new byte[1]), ""));
   }
 
-  public CompletableFuture<Outcome> archive(Submissions.Request request, KeyVersionName name) {
+  public CompletableFuture<CommandOutcome> archive(RequestSubmitter.Request request, KeyVersionName name) {
     return change(request, new KeyCommand.Archive(name.key(), name.version(), null));
   }
 
-  public CompletableFuture<Outcome> change(Submissions.Request request, KeyCommand command) {
+  public CompletableFuture<CommandOutcome> change(RequestSubmitter.Request request, KeyCommand command) {
     return ask(request, ApiRequests.message(command));
   }
 
   /** Asks for anything. */
-  public CompletableFuture<Outcome> ask(Submissions.Request request, Message message) {
-    return api.submit(new Api.Caller(request.origin(), request.id(), request.timeout()), message);
+  public CompletableFuture<CommandOutcome> ask(RequestSubmitter.Request request, Message message) {
+    return api.submit(new OperationDispatcher.Caller(request.origin(), request.id(), request.timeout()), message);
   }
 }

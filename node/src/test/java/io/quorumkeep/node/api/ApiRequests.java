@@ -4,10 +4,10 @@ package io.quorumkeep.node.api;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.FieldMask;
 import com.google.protobuf.Message;
-import io.quorumkeep.node.api.operations.Canonical;
+import io.quorumkeep.node.api.operations.CanonicalMessages;
 import io.quorumkeep.node.api.operations.GovernanceMessages;
 import io.quorumkeep.node.api.operations.KeyUsageMessages;
-import io.quorumkeep.node.api.operations.Operations;
+import io.quorumkeep.node.api.operations.OperationRegistry;
 import io.quorumkeep.node.api.operations.TimeMessages;
 import io.quorumkeep.node.domain.KeyName;
 import io.quorumkeep.node.domain.KeyVersionName;
@@ -23,7 +23,7 @@ import io.quorumkeep.node.domain.key.KeyCommand;
 import io.quorumkeep.node.domain.key.KeyEdit;
 import io.quorumkeep.node.domain.key.RevocationReason;
 import io.quorumkeep.node.domain.key.UsagePeriods;
-import io.quorumkeep.node.domain.policy.Effect;
+import io.quorumkeep.node.domain.policy.GrantEffect;
 import io.quorumkeep.node.domain.policy.PolicyCommand;
 import io.quorumkeep.v1.ActivateKeyRequest;
 import io.quorumkeep.v1.ApproveProposalRequest;
@@ -55,7 +55,7 @@ import org.jspecify.annotations.Nullable;
  * carries them. The only place where tests and the simulation build them.
  */
 public final class ApiRequests {
-  private static final Operations OPERATIONS = Operations.all();
+  private static final OperationRegistry OPERATIONS = OperationRegistry.all();
 
   private ApiRequests() {}
 
@@ -78,9 +78,9 @@ public final class ApiRequests {
   }
 
   private static <Q extends Message> CommandBody.Request logged(
-      Operations.Entry<Q, ?> entry, Message request, Settled settled) {
+      OperationRegistry.Entry<Q, ?> entry, Message request, Settled settled) {
     return new CommandBody.Request(
-        entry.schema().number(), Canonical.bytesOf(entry.schema().logged(request)), settled);
+        entry.schema().number(), CanonicalMessages.bytesOf(entry.schema().logged(request)), settled);
   }
 
   private static Settled settled(KeyCommand command) {
@@ -119,7 +119,7 @@ public final class ApiRequests {
             .setGrantId(create.grantId())
             .setPrincipal(create.principal().text())
             .setResource(create.resource().text())
-            .setEffectValue(create.effect() == Effect.ALLOW ? 1 : 2);
+            .setEffectValue(create.effect() == GrantEffect.ALLOW ? 1 : 2);
     create.permissions().forEach(each -> request.addPermissionsValue(each.number()));
     return request.build();
   }

@@ -3,16 +3,16 @@ package io.quorumkeep.node.api;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorumkeep.node.crypto.algorithm.Agreement;
-import io.quorumkeep.node.crypto.algorithm.Encapsulation;
-import io.quorumkeep.node.crypto.algorithm.Encryption;
+import io.quorumkeep.node.crypto.algorithm.KeyAgreementScheme;
+import io.quorumkeep.node.crypto.algorithm.KemScheme;
+import io.quorumkeep.node.crypto.algorithm.EncryptionScheme;
 import io.quorumkeep.node.crypto.algorithm.KeyKind;
-import io.quorumkeep.node.crypto.algorithm.KeyKinds;
-import io.quorumkeep.node.crypto.algorithm.MessageAuthentication;
+import io.quorumkeep.node.crypto.algorithm.KeyKindRegistry;
+import io.quorumkeep.node.crypto.algorithm.MacScheme;
 import io.quorumkeep.node.crypto.algorithm.Scheme;
-import io.quorumkeep.node.crypto.algorithm.Schemes;
-import io.quorumkeep.node.crypto.algorithm.Signing;
-import io.quorumkeep.node.crypto.algorithm.Wrapping;
+import io.quorumkeep.node.crypto.algorithm.SchemeRegistry;
+import io.quorumkeep.node.crypto.algorithm.SignatureScheme;
+import io.quorumkeep.node.crypto.algorithm.KeyWrapScheme;
 import io.quorumkeep.node.domain.key.KeyAlgorithm;
 import io.quorumkeep.node.domain.key.KeyUsages.Purpose;
 import java.util.List;
@@ -26,7 +26,7 @@ class KeyAlgorithmsTest {
   @Test
   void givenCatalogue_whenComparedWithTheRules_thenBothHaveTheSameKinds() {
     assertThat(Stream.of(KeyAlgorithm.values()).map(KeyAlgorithm::label))
-        .containsExactlyInAnyOrderElementsOf(KeyKinds.all().stream().map(KeyKind::label).toList());
+        .containsExactlyInAnyOrderElementsOf(KeyKindRegistry.all().stream().map(KeyKind::label).toList());
     for (KeyAlgorithm algorithm : KeyAlgorithm.values()) {
       assertThat(io.quorumkeep.v1.KeyAlgorithm.forNumber(algorithm.number()))
           .hasToString("KEY_ALGORITHM_" + algorithm);
@@ -47,13 +47,13 @@ class KeyAlgorithmsTest {
     for (Purpose purpose : algorithm.purposes()) {
       List<Class<? extends Scheme>> uses =
           switch (purpose) {
-            case DATA_ENCRYPTION -> List.of(Encryption.class);
-            case KEY_WRAPPING -> List.of(Wrapping.class);
-            case AUTHENTICATION -> List.of(MessageAuthentication.class);
+            case DATA_ENCRYPTION -> List.of(EncryptionScheme.class);
+            case KEY_WRAPPING -> List.of(KeyWrapScheme.class);
+            case AUTHENTICATION -> List.of(MacScheme.class);
             // AES keys for derivation are for services that retrieve them.
             case KEY_DERIVATION -> List.of();
-            case SIGNATURE -> List.of(Signing.class);
-            case KEY_ESTABLISHMENT -> List.of(Agreement.class, Encapsulation.class);
+            case SIGNATURE -> List.of(SignatureScheme.class);
+            case KEY_ESTABLISHMENT -> List.of(KeyAgreementScheme.class, KemScheme.class);
           };
       assertThat(uses)
           .as("%s for %s", algorithm, purpose)
@@ -61,7 +61,7 @@ class KeyAlgorithmsTest {
               none -> assertThat(none).isEmpty(),
               some ->
                   assertThat(some)
-                      .anyMatch(use -> !Schemes.forKey(use, algorithm.label()).isEmpty()));
+                      .anyMatch(use -> !SchemeRegistry.forKey(use, algorithm.label()).isEmpty()));
     }
   }
 }

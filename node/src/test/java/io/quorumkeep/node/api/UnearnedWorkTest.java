@@ -8,18 +8,18 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Message;
 import io.quorumkeep.node.SingleNode;
-import io.quorumkeep.node.api.operations.Operations;
-import io.quorumkeep.node.api.operations.RefusedException;
+import io.quorumkeep.node.api.operations.OperationRegistry;
+import io.quorumkeep.node.api.operations.RequestRejectedException;
 import io.quorumkeep.node.domain.Login;
 import io.quorumkeep.node.domain.Origin;
 import io.quorumkeep.node.domain.Principal;
-import io.quorumkeep.node.domain.Reason;
+import io.quorumkeep.node.domain.RejectionReason;
 import io.quorumkeep.node.domain.RequestId;
-import io.quorumkeep.node.domain.batch.Outcome;
+import io.quorumkeep.node.domain.batch.CommandOutcome;
 import io.quorumkeep.node.domain.batch.Settled;
 import io.quorumkeep.node.state.commit.RequestFailedException;
 import io.quorumkeep.node.state.commit.RequestFailure;
-import io.quorumkeep.node.state.commit.Submissions;
+import io.quorumkeep.node.state.commit.RequestSubmitter;
 import io.quorumkeep.v1.CreateKeyRequest;
 import io.quorumkeep.v1.KeyAlgorithm;
 import io.quorumkeep.v1.RotateKeyRequest;
@@ -52,9 +52,9 @@ class UnearnedWorkTest {
 
       for (Message request : List.of(create("new"), imported, rotate("pair"), rotate("missing"))) {
         long before = node.auditSequence();
-        Outcome outcome = ask(node, GUEST, request);
+        CommandOutcome outcome = ask(node, GUEST, request);
 
-        assertThat(outcome.rejection()).extracting("reason").isEqualTo(Reason.PERMISSION_DENIED);
+        assertThat(outcome.rejection()).extracting("reason").isEqualTo(RejectionReason.PERMISSION_DENIED);
         assertThat(outcome.sequence()).isEqualTo(before + 1);
       }
     }
@@ -68,17 +68,17 @@ class UnearnedWorkTest {
       long before = node.auditSequence();
 
       for (Message request : List.of(create("new"), rotate("pair"))) {
-        Settled standIn = requireNonNull(Operations.all().of(request).operation().standIn());
-        Outcome outcome =
+        Settled standIn = requireNonNull(OperationRegistry.all().of(request).operation().standIn());
+        CommandOutcome outcome =
             node.submissions()
                 .submit(
-                    new Submissions.Request(ADMIN, nextId(), 1, TIMEOUT),
+                    new RequestSubmitter.Request(ADMIN, nextId(), 1, TIMEOUT),
                     ApiRequests.logged(request, standIn))
                 .join();
 
         assertThat(outcome.rejection())
             .extracting("reason")
-            .isIn(Reason.EPOCH_STALE, Reason.VERSION_TAKEN);
+            .isIn(RejectionReason.EPOCH_STALE, RejectionReason.VERSION_TAKEN);
       }
       assertThat(node.auditSequence()).isEqualTo(before);
     }
@@ -88,7 +88,7 @@ class UnearnedWorkTest {
   void givenDeadlineThatHasPassed_whenAKeyPairHasItsTurn_thenItIsDropped() {
     try (SingleNode node = SingleNode.start()) {
       node.seal();
-      Api.Caller gone = new Api.Caller(ADMIN, nextId(), Duration.ZERO);
+      OperationDispatcher.Caller gone = new OperationDispatcher.Caller(ADMIN, nextId(), Duration.ZERO);
 
       assertThatThrownBy(() -> node.api().submit(gone, create("pair")).join())
           .cause()
@@ -111,17 +111,17 @@ class UnearnedWorkTest {
         Message share = UnsealRequest.newBuilder().setShare(ByteString.copyFromUtf8("x")).build();
 
         assertThatThrownBy(
-                () -> node.api().answer(new Api.Caller(origin, nextId(), TIMEOUT), share).join())
+                () -> node.api().answer(new OperationDispatcher.Caller(origin, nextId(), TIMEOUT), share).join())
             .cause()
             .isInstanceOfSatisfying(
-                RefusedException.class,
+                RequestRejectedException.class,
                 e -> assertThat(e.description()).contains("needs a client certificate"));
       }
     }
   }
 
-  private Outcome ask(SingleNode node, Origin origin, Message request) {
-    return node.api().submit(new Api.Caller(origin, nextId(), TIMEOUT), request).join();
+  private CommandOutcome ask(SingleNode node, Origin origin, Message request) {
+    return node.api().submit(new OperationDispatcher.Caller(origin, nextId(), TIMEOUT), request).join();
   }
 
   private RequestId nextId() {

@@ -63,7 +63,7 @@ final class SourceRules {
             broken,
             OWN_POOL,
             line,
-            at + " makes a pool whose bound depends on timing: use Workers");
+            at + " makes a pool whose bound depends on timing: use WorkerPool");
       }
     }
     if (!isTest) {

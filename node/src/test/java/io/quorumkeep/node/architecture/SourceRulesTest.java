@@ -47,7 +47,7 @@ class SourceRulesTest {
     assertThat(java("client/cli/A.java", LICENCE, "new ThreadPool" + "Executor(1,"))
         .singleElement()
         .asString()
-        .endsWith("use Workers");
+        .endsWith("use WorkerPool");
     assertThat(SourceRules.checkJava(MAIN, Collections.nCopies(501, LICENCE)))
         .containsExactly(MAIN + " has more than 500 lines");
   }

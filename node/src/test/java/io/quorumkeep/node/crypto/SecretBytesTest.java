@@ -61,13 +61,13 @@ class SecretBytesTest {
   @Test
   void givenTransientKey_whenDestroyed_thenCopiesHandedOutAreWiped() {
     byte[] bytes = {5, 6, 7};
-    TransientKey key = new TransientKey("AES", bytes);
+    WipeableSecretKey key = new WipeableSecretKey("AES", bytes);
     byte[] handedOut = key.getEncoded();
 
     key.destroy();
 
     assertThat(handedOut).containsOnly(0);
     assertThat(bytes).containsExactly(5, 6, 7);
-    assertThat(key).hasToString("TransientKey(AES, redacted)");
+    assertThat(key).hasToString("WipeableSecretKey(AES, redacted)");
   }
 }

@@ -17,12 +17,12 @@ final class UnwrapThroughput {
 
   public static void main(String[] arguments) {
     SystemEntropy entropy = new SystemEntropy();
-    MaterialContext context =
-        new MaterialContext(
+    WrappingContext context =
+        new WrappingContext(
             "0b1f8c2e-5a3d-4e6f-9a7b-1c2d3e4f5a6b", "payments", "cards", 3, "AES_256", 5);
     try (EpochSecrets secrets = new EpochSecrets()) {
       secrets.add(1, SecretBytes.takeOwnership(entropy.bytes(EpochSecrets.SECRET_BYTES)));
-      MaterialWrapper wrapper = new MaterialWrapper(secrets, entropy);
+      KeyMaterialWrapper wrapper = new KeyMaterialWrapper(secrets, entropy);
       try (SecretBytes material = wrapper.generate(32)) {
         byte[] blob = wrapper.wrap(context, 1, material);
         for (int round = 1; round <= ROUNDS; round++) {

@@ -21,7 +21,7 @@ import org.slf4j.LoggerFactory;
  */
 public final class TlsRenewal implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(TlsRenewal.class);
-  private static final Duration LOOK_EVERY = Duration.ofSeconds(2);
+  private static final Duration POLL_INTERVAL = Duration.ofSeconds(2);
 
   private final String plane;
   private final TlsFiles files;
@@ -56,9 +56,9 @@ public final class TlsRenewal implements AutoCloseable {
   public void start(Consumer<TlsIdentity> user) {
     var unused =
         thread.scheduleWithFixedDelay(
-            () -> lookAgain(user),
-            LOOK_EVERY.toMillis(),
-            LOOK_EVERY.toMillis(),
+            () -> pollAgain(user),
+            POLL_INTERVAL.toMillis(),
+            POLL_INTERVAL.toMillis(),
             TimeUnit.MILLISECONDS);
   }
 
@@ -67,7 +67,7 @@ public final class TlsRenewal implements AutoCloseable {
     return current;
   }
 
-  private void lookAgain(Consumer<TlsIdentity> user) {
+  private void pollAgain(Consumer<TlsIdentity> user) {
     try {
       look(user);
     } catch (RuntimeException e) {
@@ -80,7 +80,7 @@ public final class TlsRenewal implements AutoCloseable {
   void look(Consumer<TlsIdentity> user) {
     try (FileContents contents = FileContents.of(files)) {
       if (isNews(contents.fingerprint())) {
-        judge(contents, user);
+        evaluate(contents, user);
       }
     } catch (IllegalArgumentException unreadable) {
       if (isNews(String.valueOf(unreadable.getMessage()))) {
@@ -89,7 +89,7 @@ public final class TlsRenewal implements AutoCloseable {
     }
   }
 
-  private void judge(FileContents contents, Consumer<TlsIdentity> user) {
+  private void evaluate(FileContents contents, Consumer<TlsIdentity> user) {
     try {
       TlsIdentity identity = contents.identity();
       if (identity.end().isBefore(Instant.now())) {
@@ -112,13 +112,13 @@ public final class TlsRenewal implements AutoCloseable {
   }
 
   /** Whether this is seen for the second time in a row, and was not yet judged. */
-  private boolean isNews(String sight) {
-    boolean settled = sight.equals(seen);
-    seen = sight;
-    if (!settled || sight.equals(judged)) {
+  private boolean isNews(String visibility) {
+    boolean settled = visibility.equals(seen);
+    seen = visibility;
+    if (!settled || visibility.equals(judged)) {
       return false;
     }
-    judged = sight;
+    judged = visibility;
     return true;
   }
 

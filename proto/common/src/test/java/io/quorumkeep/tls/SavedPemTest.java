@@ -78,7 +78,7 @@ class SavedPemTest {
   }
 
   @Test
-  void givenAuthorityFirstAndAllTwice_whenRead_thenTheChainIsInOrder() throws IOException {
+  void givenCaFirstAndAllTwice_whenRead_thenTheChainIsInOrder() throws IOException {
     String all = Files.readString(authority) + Files.readString(certificate);
 
     List<X509Certificate> chain = read(write(all + all), key).chain();

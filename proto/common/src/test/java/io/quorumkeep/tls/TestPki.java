@@ -32,20 +32,20 @@ import org.jspecify.annotations.Nullable;
 /** An authority made for one test, and the PEM files of those it vouches for. */
 public final class TestPki {
   private final Path directory;
-  private final KeyPair authorityKeys;
-  private final X500Name authorityName;
+  private final KeyPair caKeys;
+  private final X500Name caName;
   private Instant begin = Instant.now().minus(Duration.ofHours(1));
 
-  private TestPki(Path directory, String name, KeyPair authorityKeys) {
+  private TestPki(Path directory, String name, KeyPair caKeys) {
     this.directory = directory;
-    this.authorityKeys = authorityKeys;
-    this.authorityName = new X500Name("CN=" + name);
+    this.caKeys = caKeys;
+    this.caName = new X500Name("CN=" + name);
   }
 
   /** Makes an authority whose files are named after it. */
   public static TestPki create(Path directory, String name) {
     TestPki pki = new TestPki(directory, name, newKeys());
-    X509Certificate certificate = pki.sign(pki.authorityName, pki.authorityKeys, null);
+    X509Certificate certificate = pki.sign(pki.caName, pki.caKeys, null);
     writePem(directory.resolve("ca.crt"), certificate);
     return pki;
   }
@@ -111,7 +111,7 @@ public final class TestPki {
     try {
       var builder =
           new JcaX509v3CertificateBuilder(
-              authorityName,
+              caName,
               new BigInteger(64, new SecureRandom()).add(BigInteger.ONE),
               Date.from(begin),
               Date.from(begin.plus(Duration.ofHours(2))),
@@ -122,7 +122,7 @@ public final class TestPki {
       } else {
         builder.addExtension(Extension.subjectAlternativeName, false, alternatives);
       }
-      var signer = new JcaContentSignerBuilder("SHA256withECDSA").build(authorityKeys.getPrivate());
+      var signer = new JcaContentSignerBuilder("SHA256withECDSA").build(caKeys.getPrivate());
       return new JcaX509CertificateConverter().getCertificate(builder.build(signer));
     } catch (IOException | GeneralSecurityException | OperatorCreationException e) {
       throw new IllegalStateException(e);

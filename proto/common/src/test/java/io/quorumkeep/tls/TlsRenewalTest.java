@@ -103,7 +103,7 @@ class TlsRenewalTest {
   }
 
   @Test
-  void givenSecondAuthority_whenItIsAdded_thenBothAreTrusted() throws IOException {
+  void givenSecondCa_whenItIsAdded_thenBothAreTrusted() throws IOException {
     Path other = Files.createDirectory(directory.resolve("other"));
     String both =
         Files.readString(files.authorities())

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorumkeep.raft.ratis;
 
-import io.quorumkeep.raft.ProposalException;
+import io.quorumkeep.raft.AppendException;
 import java.io.IOException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -14,7 +14,7 @@ interface AdminRequest {
 
   /**
    * Ratis may throw, fail the future, or answer with an exception. Each of them becomes a future
-   * that fails with {@link ProposalException}.
+   * that fails with {@link AppendException}.
    */
   static CompletableFuture<Void> send(AdminRequest request) {
     CompletableFuture<RaftClientReply> reply;
@@ -28,8 +28,8 @@ interface AdminRequest {
           Throwable cause = failure == null ? answer.getException() : failure;
           if (cause != null) {
             throw new CompletionException(
-                new ProposalException(
-                    ProposalException.Outcome.UNKNOWN, "the request failed", cause));
+                new AppendException(
+                    AppendException.Outcome.UNKNOWN, "the request failed", cause));
           }
           return null;
         });

@@ -48,14 +48,14 @@ final class GrpcPeerChannel implements PeerChannel, AutoCloseable {
   private static final Duration KEEP_ALIVE_TIMEOUT = Duration.ofSeconds(2);
   private static final int FLOW_CONTROL_WINDOW_BYTES = 1 << 20;
 
-  private final Members members;
+  private final RaftMembership members;
   private final SslContext tls;
   private final Map<PeerId, Connection> connections = new ConcurrentHashMap<>();
   private final Map<String, MethodDescriptor<ByteString, ByteString>> methods =
       new ConcurrentHashMap<>();
   private volatile boolean closed;
 
-  GrpcPeerChannel(Members members, SslContext tls) {
+  GrpcPeerChannel(RaftMembership members, SslContext tls) {
     this.members = members;
     this.tls = tls;
   }
@@ -69,7 +69,7 @@ final class GrpcPeerChannel implements PeerChannel, AutoCloseable {
     if (member == null) {
       return notDelivered(peer + " is not a member");
     }
-    if (request.size() > PinnedProperties.MAX_MESSAGE_BYTES) {
+    if (request.size() > RatisProperties.MAX_MESSAGE_BYTES) {
       return notDelivered("the request has " + request.size() + " bytes");
     }
     if (closed) {
@@ -130,7 +130,7 @@ final class GrpcPeerChannel implements PeerChannel, AutoCloseable {
         .sslContext(tls)
         .disableRetry()
         .directExecutor()
-        .maxInboundMessageSize(PinnedProperties.MAX_MESSAGE_BYTES)
+        .maxInboundMessageSize(RatisProperties.MAX_MESSAGE_BYTES)
         .flowControlWindow(FLOW_CONTROL_WINDOW_BYTES)
         .keepAliveTime(KEEP_ALIVE.toMillis(), TimeUnit.MILLISECONDS)
         .keepAliveTimeout(KEEP_ALIVE_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)

@@ -35,16 +35,16 @@ final class PeerCredentials implements AutoCloseable {
   private final PeerId self;
   private final TlsRenewal renewal;
   private final AdvancedTlsX509KeyManager keys = new AdvancedTlsX509KeyManager();
-  private final PeerCertificates certificates;
+  private final PeerCertificateVerifier certificates;
   private final HandshakeCounts handshakes = new HandshakeCounts();
 
   /** Throws {@link IllegalArgumentException} that says which file cannot be used, and why. */
-  PeerCredentials(PeerTls tls, PeerId self, Members members) {
+  PeerCredentials(PeerTls tls, PeerId self, RaftMembership members) {
     this.self = self;
     this.renewal = new TlsRenewal("peer plane", tls.files());
     TlsIdentity first = renewal.current();
     this.certificates =
-        new PeerCertificates(trusting(first.authorities()), tls.trustDomain(), members);
+        new PeerCertificateVerifier(trusting(first.authorities()), tls.trustDomain(), members);
     show(first);
   }
 
@@ -92,7 +92,7 @@ final class PeerCredentials implements AutoCloseable {
     }
   }
 
-  PeerCertificates certificates() {
+  PeerCertificateVerifier certificates() {
     return certificates;
   }
 

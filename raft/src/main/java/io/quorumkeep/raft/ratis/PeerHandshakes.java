@@ -17,7 +17,7 @@ import org.apache.ratis.thirdparty.io.netty.util.AsciiString;
 
 /**
  * Secures the connections that other nodes make, and counts them by their key exchange. The Netty
- * inside of Ratis does not tell which one it chose, so this reads it from the {@link ServerHello}.
+ * inside of Ratis does not tell which one it chose, so this reads it from the {@link TlsServerHello}.
  */
 final class PeerHandshakes implements ProtocolNegotiator {
   private final ProtocolNegotiator tls;
@@ -59,7 +59,7 @@ final class PeerHandshakes implements ProtocolNegotiator {
     @Override
     public void write(ChannelHandlerContext context, Object message, ChannelPromise promise) {
       if (message instanceof ByteBuf bytes && bytes.isReadable()) {
-        countOnSuccess(context.pipeline().get(SslHandler.class), ServerHello.keyExchange(bytes));
+        countOnSuccess(context.pipeline().get(SslHandler.class), TlsServerHello.keyExchange(bytes));
         context.pipeline().remove(this);
       }
       var unused = context.write(message, promise);

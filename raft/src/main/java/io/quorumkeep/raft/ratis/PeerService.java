@@ -80,7 +80,7 @@ final class PeerService {
       // Without a handler, answering a call that the caller gave up would throw.
       call.setOnCancelHandler(() -> LOG.debug("the caller canceled {}", name));
     }
-    PeerId caller = PeerGate.CALLER.get();
+    PeerId caller = PeerAuthorizer.CALLER.get();
     CompletableFuture<ByteString> answer;
     try {
       answer = handler.handle(caller, request);
@@ -97,7 +97,7 @@ final class PeerService {
       StreamObserver<ByteString> observer,
       @Nullable ByteString response,
       @Nullable Throwable failure) {
-    if (response != null && response.size() <= PinnedProperties.MAX_MESSAGE_BYTES) {
+    if (response != null && response.size() <= RatisProperties.MAX_MESSAGE_BYTES) {
       observer.onNext(response);
       observer.onCompleted();
       return;

@@ -3,8 +3,8 @@ package io.quorumkeep.raft.ratis;
 
 import com.google.protobuf.ByteString;
 import io.quorumkeep.raft.LogPosition;
-import io.quorumkeep.raft.ProposalException;
-import io.quorumkeep.raft.ProposalException.Outcome;
+import io.quorumkeep.raft.AppendException;
+import io.quorumkeep.raft.AppendException.Outcome;
 import io.quorumkeep.raft.RaftStatus;
 import io.quorumkeep.raft.ReplicatedLog;
 import io.quorumkeep.raft.config.LogLimits;
@@ -33,14 +33,14 @@ final class RatisLog implements ReplicatedLog {
   private final AtomicLong callIds;
   private final Admission admission;
   private final Supplier<RaftStatus> status;
-  private final CommitNews news;
+  private final CommitNotifier notifier;
 
   RatisLog(
       RaftClientAsynchronousProtocol division,
       Requests requests,
       LogLimits limits,
       Supplier<RaftStatus> status,
-      CommitNews news) {
+      CommitNotifier notifier) {
     this.division = division;
     this.self = requests.self();
     this.groupId = requests.groupId();
@@ -48,7 +48,7 @@ final class RatisLog implements ReplicatedLog {
     this.callIds = requests.callIds();
     this.admission = new Admission(limits.maxOutstandingEntries());
     this.status = status;
-    this.news = news;
+    this.notifier = notifier;
   }
 
   @Override
@@ -64,7 +64,7 @@ final class RatisLog implements ReplicatedLog {
     if (!admission.tryAcquire(size)) {
       return refused("too many appends are queued");
     }
-    EntryProposal proposal = new EntryProposal(ByteStrings.toRatis(entry), admission);
+    PendingAppend proposal = new PendingAppend(ByteStrings.toRatis(entry), admission);
     RaftClientRequest request =
         RaftClientRequest.newBuilder()
             .setClientId(clientId)
@@ -87,7 +87,7 @@ final class RatisLog implements ReplicatedLog {
 
   @Override
   public void announceCommit() {
-    news.announce(status.get().commitIndex());
+    notifier.announce(status.get().commitIndex());
   }
 
   @Override
@@ -96,7 +96,7 @@ final class RatisLog implements ReplicatedLog {
   }
 
   private static CompletableFuture<LogPosition> refused(String why) {
-    return CompletableFuture.failedFuture(new ProposalException(Outcome.NOT_PROPOSED, why));
+    return CompletableFuture.failedFuture(new AppendException(Outcome.NOT_PROPOSED, why));
   }
 
   /** Who asks Ratis, and for which group. */

@@ -4,7 +4,7 @@ package io.quorumkeep.raft.ratis;
 import com.google.protobuf.ByteString;
 import io.quorumkeep.common.DaemonThreads;
 import io.quorumkeep.raft.HaltPolicy;
-import io.quorumkeep.raft.LogHistory;
+import io.quorumkeep.raft.RetainedHistory;
 import io.quorumkeep.raft.LogPosition;
 import io.quorumkeep.raft.Peer;
 import io.quorumkeep.raft.PeerChannel;
@@ -67,13 +67,13 @@ public final class RatisNode implements RaftNode {
   private final RaftServer server;
   private final RaftServer.Division division;
   private final RatisLog.Requests requests;
-  private final Resignation resignation;
-  private final LifeWatch life;
-  private final Members members;
-  private final Ballot ballot;
+  private final LeaderStepDown stepDown;
+  private final ServerShutdownWatchdog life;
+  private final RaftMembership members;
+  private final VoteGuard ballot;
   private final RatisStateMachine stateMachine;
   private final HighWaterMark mark;
-  private final CurrentDirectory current;
+  private final RatisStorageDirectory current;
   private final GrpcPeerChannel channel;
   private final PeerCredentials credentials;
   private final RatisLog log;
@@ -105,8 +105,8 @@ public final class RatisNode implements RaftNode {
     }
     this.log = new RatisLog(proposals, requests, settings.limits(), this::status, parts.news());
     this.background = newBackground(self);
-    this.resignation = new Resignation(division, requests, settings.electionTimeouts());
-    this.life = new LifeWatch(division, haltPolicy);
+    this.stepDown = new LeaderStepDown(division, requests, settings.electionTimeouts());
+    this.life = new ServerShutdownWatchdog(division, haltPolicy);
     List<Peer> otherFirst =
         settings.joins()
             ? List.of()
@@ -115,17 +115,17 @@ public final class RatisNode implements RaftNode {
       ballot.begin();
     }
     this.longestSilenceMillis = 2 * settings.electionTimeouts().max().toMillis();
-    long lookMillis = settings.electionTimeouts().min().toMillis() / 2;
+    long pollMillis = settings.electionTimeouts().min().toMillis() / 2;
     List<Runnable> watches =
         List.of(
             life,
-            new LeadershipWatch(division, resignation, settings.electionTimeouts()),
-            new FirstVote(ballot, division, requests, channel, otherFirst),
-            new NewAddresses(server, members),
-            new LinkWatch(division, channel, settings.electionTimeouts()));
+            new LeadershipWatchdog(division, stepDown, settings.electionTimeouts()),
+            new VoteEligibilityCheck(ballot, division, requests, channel, otherFirst),
+            new PeerAddressUpdater(server, members),
+            new PeerConnectionWatchdog(division, channel, settings.electionTimeouts()));
     for (Runnable watch : watches) {
       ScheduledFuture<?> unused =
-          background.scheduleWithFixedDelay(watch, 0, lookMillis, TimeUnit.MILLISECONDS);
+          background.scheduleWithFixedDelay(watch, 0, pollMillis, TimeUnit.MILLISECONDS);
     }
   }
 
@@ -157,7 +157,7 @@ public final class RatisNode implements RaftNode {
     RaftServer server = null;
     try {
       mark = openMark(settings);
-      CurrentDirectory current = new CurrentDirectory(groupDirectory(settings), force, haltPolicy);
+      RatisStorageDirectory current = new RatisStorageDirectory(groupDirectory(settings), force, haltPolicy);
       Assembly parts = Assembly.of(settings, stateMachine, mark, current, haltPolicy);
       server = parts.newServer(settings, handlers);
       server.start();
@@ -197,13 +197,13 @@ public final class RatisNode implements RaftNode {
 
   @Override
   public CompletableFuture<Void> transferLeadership(@Nullable PeerId to, Duration timeout) {
-    return resignation.handOver(to == null ? null : RaftPeerId.valueOf(to.value()), timeout);
+    return stepDown.handOver(to == null ? null : RaftPeerId.valueOf(to.value()), timeout);
   }
 
   @Override
   public CompletableFuture<Void> changeMembers(
       List<Peer> before, List<Peer> after, Duration timeout) {
-    MemberChange change = new MemberChange(before, after);
+    MembershipChange change = new MembershipChange(before, after);
     return AdminRequest.send(
             () ->
                 division
@@ -247,7 +247,7 @@ public final class RatisNode implements RaftNode {
   }
 
   @Override
-  public CompletableFuture<LogHistory> dropHistory(Duration timeout) {
+  public CompletableFuture<RetainedHistory> dropHistory(Duration timeout) {
     return stateMachine
         .snapshots()
         .dropHistory()
@@ -362,36 +362,36 @@ public final class RatisNode implements RaftNode {
 
   /** What a node is made of before it speaks to anybody. */
   private record Assembly(
-      Members members,
+      RaftMembership members,
       PeerCredentials credentials,
-      CommitNews news,
+      CommitNotifier news,
       RatisStateMachine stateMachine,
       HighWaterMark mark,
-      CurrentDirectory current,
-      Ballot ballot) {
+      RatisStorageDirectory current,
+      VoteGuard ballot) {
 
     /** Looks at the disk, and puts the parts together. */
     static Assembly of(
         RaftSettings settings,
         ReplicatedStateMachine stateMachine,
         HighWaterMark mark,
-        CurrentDirectory current,
+        RatisStorageDirectory current,
         HaltPolicy haltPolicy)
         throws IOException {
-      Members members = new Members(settings.initialPeers());
+      RaftMembership members = new RaftMembership(settings.initialPeers());
       Path group = groupDirectory(settings);
-      Checkpoints checkpoints = new Checkpoints(settings.clusterId(), group);
-      new Recovery(group, stateMachine, checkpoints).run(mark);
+      SnapshotStore snapshotStore = new SnapshotStore(settings.clusterId(), group);
+      new StartupRecovery(group, stateMachine, snapshotStore).run(mark);
       // Last, because a member that is refused must not lose its vote.
-      Ballot ballot = Ballot.open(settings.directory(), Files.exists(group.resolve("current")));
+      VoteGuard ballot = VoteGuard.open(settings.directory(), Files.exists(group.resolve("current")));
       return new Assembly(
           members,
           new PeerCredentials(settings.tls(), settings.self().id(), members),
-          new CommitNews(),
+          new CommitNotifier(),
           new RatisStateMachine(
               settings.self().id().value(),
               stateMachine,
-              checkpoints,
+              snapshotStore,
               mark,
               current,
               haltPolicy,
@@ -412,16 +412,16 @@ public final class RatisNode implements RaftNode {
     RaftServer newServer(RaftSettings settings, Map<String, PeerChannel.Handler> others)
         throws IOException {
       Map<String, PeerChannel.Handler> handlers = new TreeMap<>(others);
-      handlers.put(FirstVote.METHOD, (caller, nothing) -> history());
+      handlers.put(VoteEligibilityCheck.METHOD, (caller, nothing) -> history());
       // Where Ratis would end the process, such as for a port in use, it throws instead.
       ExitUtils.disableSystemExit();
-      RaftProperties properties = PinnedProperties.of(settings, logDirectory(settings));
+      RaftProperties properties = RatisProperties.of(settings, logDirectory(settings));
       Parameters parameters = new Parameters();
-      PromptRpc.set(parameters, new PromptRpc.Parts(news, credentials, members));
+      EagerCommitRpc.set(parameters, new EagerCommitRpc.Dependencies(news, credentials, members));
       GrpcConfigKeys.Server.setServicesCustomizer(
           parameters,
-          new PeerPlane(
-              new PeerGate(
+          new PeerServerCustomizer(
+              new PeerAuthorizer(
                   credentials.certificates(), ballot, current, PeerService.openMethods(handlers)),
               handlers));
       RaftServer server =
@@ -432,13 +432,13 @@ public final class RatisNode implements RaftNode {
                       groupId(settings),
                       settings.joins()
                           ? List.of()
-                          : settings.initialPeers().stream().map(Members::toRatis).toList()))
+                          : settings.initialPeers().stream().map(RaftMembership::toRatis).toList()))
               .setOption(RaftStorage.StartupOption.RECOVER)
               .setProperties(properties)
               .setParameters(parameters)
               .setStateMachine(stateMachine)
               .build();
-      PinnedProperties.require(server.getProperties(), logDirectory(settings));
+      RatisProperties.require(server.getProperties(), logDirectory(settings));
       return server;
     }
   }

@@ -6,7 +6,7 @@ import io.quorumkeep.raft.HaltPolicy;
 import io.quorumkeep.raft.LogPosition;
 import io.quorumkeep.raft.ReplicatedStateMachine;
 import io.quorumkeep.raft.config.LogLimits;
-import io.quorumkeep.raft.ratis.Checkpoints.Checkpoint;
+import io.quorumkeep.raft.ratis.SnapshotStore.Checkpoint;
 import io.quorumkeep.raft.storage.HighWaterMark;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -45,41 +45,41 @@ final class RatisStateMachine extends BaseStateMachine {
   private static final CompletableFuture<Void> WRITTEN = CompletableFuture.completedFuture(null);
 
   private final ReplicatedStateMachine stateMachine;
-  private final Checkpoints checkpoints;
+  private final SnapshotStore snapshotStore;
   private final HighWaterMark mark;
-  private final CurrentDirectory current;
+  private final RatisStorageDirectory current;
   private final HaltPolicy haltPolicy;
-  private final Roles roles;
-  private final SnapshotWork snapshots;
-  private final SnapshotTurns turns;
+  private final RoleChangeNotifier roles;
+  private final Snapshotter snapshots;
+  private final SnapshotSchedule turns;
   private volatile TermIndex seen;
   private volatile long appliedIndex;
   private volatile boolean halted;
   private volatile RaftServer.@Nullable Division division;
 
   /**
-   * Goes on from where {@link Recovery} left the disk.
+   * Goes on from where {@link StartupRecovery} left the disk.
    *
    * @param limits say when to take snapshots
    */
   RatisStateMachine(
       String self,
       ReplicatedStateMachine stateMachine,
-      Checkpoints checkpoints,
+      SnapshotStore snapshotStore,
       HighWaterMark mark,
-      CurrentDirectory current,
+      RatisStorageDirectory current,
       HaltPolicy haltPolicy,
       LogLimits limits) {
     this.stateMachine = stateMachine;
-    this.checkpoints = checkpoints;
+    this.snapshotStore = snapshotStore;
     this.mark = mark;
     this.current = current;
     this.haltPolicy = haltPolicy;
-    this.turns = new SnapshotTurns(self, this::members, limits);
-    this.roles = new Roles(stateMachine);
+    this.turns = new SnapshotSchedule(self, this::members, limits);
+    this.roles = new RoleChangeNotifier(stateMachine);
     this.snapshots =
-        new SnapshotWork(stateMachine, checkpoints, () -> division().getRaftLog(), this::halt);
-    SnapshotInfo latest = checkpoints.getLatestSnapshot();
+        new Snapshotter(stateMachine, snapshotStore, () -> division().getRaftLog(), this::halt);
+    SnapshotInfo latest = snapshotStore.getLatestSnapshot();
     this.seen = latest == null ? TermIndex.INITIAL_VALUE : latest.getTermIndex();
     this.appliedIndex = stateMachine.applied().index();
   }
@@ -87,7 +87,7 @@ final class RatisStateMachine extends BaseStateMachine {
   /** Tells the state machine what this node is, if nothing has happened yet. */
   void started() {
     snapshots.start();
-    roles.look(division().getInfo());
+    roles.poll(division().getInfo());
   }
 
   /** What the state holds, or where Ratis is, whichever is later. */
@@ -108,7 +108,7 @@ final class RatisStateMachine extends BaseStateMachine {
   @Override
   public TransactionContext preAppendTransaction(TransactionContext transaction) {
     RaftClientRequest request = transaction.getClientRequest();
-    if (request != null && request.getMessage() instanceof EntryProposal proposal) {
+    if (request != null && request.getMessage() instanceof PendingAppend proposal) {
       proposal.appending();
     }
     return transaction;
@@ -126,7 +126,7 @@ final class RatisStateMachine extends BaseStateMachine {
         appliedIndex = position.index();
       }
       see(position);
-      boolean isDue = turns.isDue(checkpoints.latestIndex(), position.index(), data.size());
+      boolean isDue = turns.isDue(snapshotStore.latestIndex(), position.index(), data.size());
       if (isDue && position.index() == appliedIndex) {
         snapshots.begin();
       }
@@ -134,7 +134,7 @@ final class RatisStateMachine extends BaseStateMachine {
       throw halt("applying the entry at " + position, t);
     }
     RaftClientRequest request = transaction.getClientRequest();
-    if (request != null && request.getMessage() instanceof EntryProposal proposal) {
+    if (request != null && request.getMessage() instanceof PendingAppend proposal) {
       proposal.applied(position);
     }
     return DONE;
@@ -150,7 +150,7 @@ final class RatisStateMachine extends BaseStateMachine {
     return seen;
   }
 
-  /** {@link SnapshotWork} takes them, and this thread must not wait. */
+  /** {@link Snapshotter} takes them, and this thread must not wait. */
   @Override
   public long takeSnapshot() {
     return RaftLog.INVALID_LOG_INDEX;
@@ -164,7 +164,7 @@ final class RatisStateMachine extends BaseStateMachine {
   }
 
   /** What takes and removes snapshots. */
-  SnapshotWork snapshots() {
+  Snapshotter snapshots() {
     return snapshots;
   }
 
@@ -176,7 +176,7 @@ final class RatisStateMachine extends BaseStateMachine {
 
   @Override
   public StateMachineStorage getStateMachineStorage() {
-    return checkpoints;
+    return snapshotStore;
   }
 
   /**
@@ -186,7 +186,7 @@ final class RatisStateMachine extends BaseStateMachine {
   @Override
   public void pause() {
     try {
-      checkpoints.verifyReceived();
+      snapshotStore.verifyReceived();
     } catch (IOException e) {
       throw new UncheckedIOException("cannot verify the snapshot from the leader", e);
     }
@@ -201,12 +201,12 @@ final class RatisStateMachine extends BaseStateMachine {
   public void reinitialize() {
     try {
       requireRunning();
-      checkpoints.find();
-      Checkpoint latest = checkpoints.latest();
+      snapshotStore.find();
+      Checkpoint latest = snapshotStore.latest();
       if (latest == null) {
         throw new IllegalStateException("no valid snapshot after one was installed");
       }
-      checkpoints.restore(latest, stateMachine);
+      snapshotStore.restore(latest, stateMachine);
       appliedIndex = stateMachine.applied().index();
       LogPosition position = latest.manifest().position();
       seen = TermIndex.valueOf(position.term(), position.index());
@@ -247,12 +247,12 @@ final class RatisStateMachine extends BaseStateMachine {
 
   @Override
   public void notifyLeaderReady() {
-    roles.look(division().getInfo());
+    roles.poll(division().getInfo());
   }
 
   @Override
   public void notifyLeaderChanged(RaftGroupMemberId member, RaftPeerId newLeader) {
-    roles.look(division().getInfo());
+    roles.poll(division().getInfo());
   }
 
   @Override

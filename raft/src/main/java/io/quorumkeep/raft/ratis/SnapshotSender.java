@@ -29,10 +29,10 @@ import org.slf4j.LoggerFactory;
 final class SnapshotSender {
   private static final Logger LOG = LoggerFactory.getLogger(SnapshotSender.class);
 
-  /** With {@link PinnedProperties#CHUNK_BYTES} each, this is all that is in memory. */
+  /** With {@link RatisProperties#CHUNK_BYTES} each, this is all that is in memory. */
   private static final int MAX_UNANSWERED_CHUNKS = 8;
 
-  private static final long LOOK_MILLIS = 200;
+  private static final long POLL_MILLIS = 200;
   private static final long PAUSE_AFTER_FAILURE_MILLIS = 1000;
 
   private final LogAppender appender;
@@ -120,7 +120,7 @@ final class SnapshotSender {
         if (failure != null || !appender.isRunning()) {
           throw new IllegalStateException("the call has ended", failure);
         }
-      } while (!hasAll && !room.tryAcquire(chunks, LOOK_MILLIS, TimeUnit.MILLISECONDS));
+      } while (!hasAll && !room.tryAcquire(chunks, POLL_MILLIS, TimeUnit.MILLISECONDS));
       return !hasAll;
     }
 

@@ -216,7 +216,7 @@ class DurableVoteTest {
 
   private static void await(CountDownLatch latch) {
     try {
-      assertThat(latch.await(TestCluster.PATIENCE.toSeconds(), TimeUnit.SECONDS)).isTrue();
+      assertThat(latch.await(TestCluster.TIMEOUT.toSeconds(), TimeUnit.SECONDS)).isTrue();
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       throw new IllegalStateException(e);

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.protobuf.ByteString;
 import io.quorumkeep.raft.LogPosition;
 import io.quorumkeep.raft.PeerId;
-import io.quorumkeep.raft.ProposalException;
+import io.quorumkeep.raft.AppendException;
 import io.quorumkeep.raft.ReplicatedStateMachine.Role;
 import io.quorumkeep.raft.config.LogLimits;
 import io.quorumkeep.raft.testing.TestCluster;
@@ -97,15 +97,15 @@ class FailureTest {
         .untilAsserted(
             () ->
                 assertThat(failures)
-                    .extracting(failure -> ((ProposalException) failure).outcome())
-                    .contains(ProposalException.Outcome.UNKNOWN));
+                    .extracting(failure -> ((AppendException) failure).outcome())
+                    .contains(AppendException.Outcome.UNKNOWN));
     assertThat(tooLate)
         .failsWithin(Duration.ofSeconds(1))
         .withThrowableThat()
         .havingCause()
         .isInstanceOfSatisfying(
-            ProposalException.class,
-            e -> assertThat(e.outcome()).isEqualTo(ProposalException.Outcome.NOT_PROPOSED));
+            AppendException.class,
+            e -> assertThat(e.outcome()).isEqualTo(AppendException.Outcome.NOT_PROPOSED));
   }
 
   @Test
@@ -178,7 +178,7 @@ class FailureTest {
     var unused =
         cluster
             .node(cluster.awaitLeader())
-            .transferLeadership(new PeerId(down), TestCluster.PATIENCE.multipliedBy(2));
+            .transferLeadership(new PeerId(down), TestCluster.TIMEOUT.multipliedBy(2));
 
     LogPosition position = cluster.propose("meanwhile");
 

@@ -28,7 +28,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 
 @Execution(ExecutionMode.CONCURRENT)
 class MembershipTest {
-  private static final Duration PATIENCE = TestCluster.PATIENCE;
+  private static final Duration TIMEOUT = TestCluster.TIMEOUT;
 
   private static final int STATE_BYTES = 32 << 20;
 
@@ -67,11 +67,11 @@ class MembershipTest {
       comeIn(cluster, "n2");
       cluster.awaitApplied("n2", cluster.propose("before"));
       Awaitility.await()
-          .atMost(PATIENCE)
+          .atMost(TIMEOUT)
           .until(() -> !Files.exists(cluster.directory("n2").resolve("new-disk")));
 
-      first.changeMembers(known(cluster), cluster.peers(), PATIENCE).join();
-      first.transferLeadership(cluster.peer("n2").id(), PATIENCE).join();
+      first.changeMembers(known(cluster), cluster.peers(), TIMEOUT).join();
+      first.transferLeadership(cluster.peer("n2").id(), TIMEOUT).join();
 
       assertThat(first.log().status().leader()).isEqualTo(cluster.peer("n2").id());
     }
@@ -112,7 +112,7 @@ class MembershipTest {
       List<Peer> wrong = List.of(cluster.peer("n2"));
 
       assertThatThrownBy(
-              () -> cluster.node("n1").changeMembers(wrong, cluster.peers(), PATIENCE).join())
+              () -> cluster.node("n1").changeMembers(wrong, cluster.peers(), TIMEOUT).join())
           .isInstanceOf(CompletionException.class);
       assertThat(members(cluster)).containsExactly("n1 votes");
     }
@@ -135,7 +135,7 @@ class MembershipTest {
 
       Awaitility.await()
           .during(Duration.ofSeconds(3))
-          .atMost(PATIENCE)
+          .atMost(TIMEOUT)
           .until(
               () ->
                   cluster.peers().stream()
@@ -156,7 +156,7 @@ class MembershipTest {
       cluster.awaitApplied("n1", cluster.propose("after"));
       assertThat(texts(cluster, "n1")).containsExactly("before", "after");
       Awaitility.await()
-          .atMost(PATIENCE)
+          .atMost(TIMEOUT)
           .until(() -> !Files.exists(cluster.directory("n1").resolve("new-disk")));
 
       cluster.stop("n2");
@@ -245,7 +245,7 @@ class MembershipTest {
       cluster.start("n1");
       cluster.propose("before");
       cluster.stateMachine("n1").ballast(STATE_BYTES);
-      cluster.node("n1").snapshot(PATIENCE).join();
+      cluster.node("n1").snapshot(TIMEOUT).join();
       comeIn(cluster, "n2");
       change(cluster, without(cluster, "n2"));
       long before = cluster.passedBytes("n2");
@@ -285,7 +285,7 @@ class MembershipTest {
       cluster.stop("n1");
 
       Awaitility.await()
-          .atMost(PATIENCE)
+          .atMost(TIMEOUT)
           .until(() -> cluster.node("n2").log().status().leader() == null);
     }
   }
@@ -305,7 +305,7 @@ class MembershipTest {
       cluster.stop("n1");
       Awaitility.await()
           .during(Duration.ofSeconds(3))
-          .atMost(PATIENCE)
+          .atMost(TIMEOUT)
           .until(() -> !cluster.node("n2").log().status().isLeader());
       cluster.start("n1");
 

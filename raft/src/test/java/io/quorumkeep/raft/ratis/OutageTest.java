@@ -76,7 +76,7 @@ class OutageTest {
     String leader = cluster.awaitLeader();
     List<String> followers = ALL.stream().filter(node -> !node.equals(leader)).toList();
     Awaitility.await()
-        .atMost(TestCluster.PATIENCE)
+        .atMost(TestCluster.TIMEOUT)
         .until(() -> reaches(followers.get(0), followers.get(1)));
 
     cluster.cut(followers.get(1));

@@ -55,7 +55,7 @@ class RatisWorkaroundsTest {
     }
   }
 
-  /** {@link Resignation} matches two of these in exception messages. Review it if they change. */
+  /** {@link LeaderStepDown} matches two of these in exception messages. Review it if they change. */
   @Test
   void givenRatis_whenItsTransferResultsAreListed_thenAllAreKnown() throws ClassNotFoundException {
     Class<?> type = Class.forName("org.apache.ratis.server.impl.TransferLeadership$Result$Type");

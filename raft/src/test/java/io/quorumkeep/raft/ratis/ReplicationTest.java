@@ -7,7 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.google.protobuf.ByteString;
 import io.quorumkeep.raft.LogPosition;
 import io.quorumkeep.raft.PeerId;
-import io.quorumkeep.raft.ProposalException;
+import io.quorumkeep.raft.AppendException;
 import io.quorumkeep.raft.RaftStatus;
 import io.quorumkeep.raft.ReplicatedStateMachine.Role;
 import io.quorumkeep.raft.config.LogLimits;
@@ -80,8 +80,8 @@ class ReplicationTest {
         .withThrowableThat()
         .havingCause()
         .isInstanceOfSatisfying(
-            ProposalException.class,
-            e -> assertThat(e.outcome()).isEqualTo(ProposalException.Outcome.NOT_PROPOSED));
+            AppendException.class,
+            e -> assertThat(e.outcome()).isEqualTo(AppendException.Outcome.NOT_PROPOSED));
   }
 
   @Test

@@ -80,7 +80,7 @@ class SnapshotTest {
 
     cluster.start(follower);
     Path received = cluster.directory(follower).resolve("log/" + cluster.clusterId() + "/tmp");
-    Awaitility.await().atMost(TestCluster.PATIENCE).until(() -> Files.isDirectory(received));
+    Awaitility.await().atMost(TestCluster.TIMEOUT).until(() -> Files.isDirectory(received));
     LogPosition last = proposeUntilPurged();
 
     cluster.awaitApplied(follower, last);
@@ -194,7 +194,7 @@ class SnapshotTest {
   /** A member that runs may remove a file during the walk, which then begins again. */
   private static List<Path> files(Path directory, String prefix) {
     return Awaitility.await()
-        .atMost(TestCluster.PATIENCE)
+        .atMost(TestCluster.TIMEOUT)
         .pollInSameThread()
         .pollDelay(Duration.ZERO)
         .ignoreExceptionsInstanceOf(UncheckedIOException.class)

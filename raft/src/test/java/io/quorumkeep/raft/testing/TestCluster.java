@@ -7,7 +7,7 @@ import io.quorumkeep.raft.LogPosition;
 import io.quorumkeep.raft.Peer;
 import io.quorumkeep.raft.PeerChannel;
 import io.quorumkeep.raft.PeerId;
-import io.quorumkeep.raft.ProposalException;
+import io.quorumkeep.raft.AppendException;
 import io.quorumkeep.raft.RaftNode;
 import io.quorumkeep.raft.config.ElectionTimeouts;
 import io.quorumkeep.raft.config.LogLimits;
@@ -41,7 +41,7 @@ public final class TestCluster implements AutoCloseable {
   /** How long one request may take that is asked again if it fails. */
   public static final Duration ATTEMPT = Duration.ofSeconds(5);
 
-  public static final Duration PATIENCE = Duration.ofSeconds(60);
+  public static final Duration TIMEOUT = Duration.ofSeconds(60);
   private static final String TRUST_DOMAIN = "test.quorumkeep";
 
   private final UUID clusterId = UUID.randomUUID();
@@ -55,7 +55,7 @@ public final class TestCluster implements AutoCloseable {
   private final Map<String, RecordingStateMachine> stateMachines = new ConcurrentHashMap<>();
   private final Map<String, PeerChannel.Handler> handlers = new ConcurrentHashMap<>();
   private final List<String> halts = new CopyOnWriteArrayList<>();
-  private final Map<String, Link> links = new ConcurrentHashMap<>();
+  private final Map<String, PeerProxy> links = new ConcurrentHashMap<>();
   private Duration electionTimeout = Duration.ofMillis(400);
 
   /** Makes a cluster of {@code size} members; none is started. */
@@ -93,7 +93,7 @@ public final class TestCluster implements AutoCloseable {
 
   /** Lets the others reach a member, which is started after this, by a link that can be cut. */
   public void link(String node) {
-    links.put(node, new Link(settings(node).port()));
+    links.put(node, new PeerProxy(settings(node).port()));
   }
 
   /** Another cluster, with the same addresses. */
@@ -209,7 +209,7 @@ public final class TestCluster implements AutoCloseable {
   public RaftSettings settings(String node) {
     return RaftSettings.builder(clusterId, peer(node), directory(node), pki.node(node))
         .initialPeers(peers.subList(0, initial))
-        .bindHost(links.containsKey(node) ? Link.MEMBER_HOST : "127.0.0.1")
+        .bindHost(links.containsKey(node) ? PeerProxy.MEMBER_HOST : "127.0.0.1")
         .electionTimeouts(new ElectionTimeouts(electionTimeout, electionTimeout.multipliedBy(2)))
         .limits(limits)
         .allowNonDurableDirectories(true)
@@ -224,7 +224,7 @@ public final class TestCluster implements AutoCloseable {
   /** Waits until one of the running members leads and can propose. */
   public String awaitLeader() {
     return Awaitility.await()
-        .atMost(PATIENCE)
+        .atMost(TIMEOUT)
         .pollInterval(Duration.ofMillis(10))
         .until(this::leader, Optional::isPresent)
         .orElseThrow();
@@ -253,7 +253,7 @@ public final class TestCluster implements AutoCloseable {
   /** Asks the leader until it is done, as every caller must: an election may come between. */
   public void persist(BooleanSupplier done, Function<RaftNode, CompletableFuture<Void>> request) {
     Awaitility.await()
-        .atMost(PATIENCE)
+        .atMost(TIMEOUT)
         .ignoreExceptionsInstanceOf(CompletionException.class)
         .until(
             () -> {
@@ -268,7 +268,7 @@ public final class TestCluster implements AutoCloseable {
   /** Proposes on the leader, and waits. If it no longer leads, the next leader is asked. */
   public LogPosition propose(String entry) {
     return Awaitility.await()
-        .atMost(PATIENCE)
+        .atMost(TIMEOUT)
         .pollDelay(Duration.ZERO)
         .until(() -> proposeOnce(ByteString.copyFromUtf8(entry)), Optional::isPresent)
         .orElseThrow();
@@ -280,11 +280,11 @@ public final class TestCluster implements AutoCloseable {
           node(awaitLeader())
               .log()
               .propose(entry)
-              .orTimeout(PATIENCE.toSeconds(), TimeUnit.SECONDS)
+              .orTimeout(TIMEOUT.toSeconds(), TimeUnit.SECONDS)
               .join());
     } catch (CompletionException e) {
-      if (e.getCause() instanceof ProposalException refused
-          && refused.outcome() == ProposalException.Outcome.NOT_PROPOSED) {
+      if (e.getCause() instanceof AppendException refused
+          && refused.outcome() == AppendException.Outcome.NOT_PROPOSED) {
         return Optional.empty();
       }
       throw e;
@@ -294,7 +294,7 @@ public final class TestCluster implements AutoCloseable {
   /** Waits until a member holds the entry at a position. */
   public void awaitApplied(String node, LogPosition position) {
     Awaitility.await()
-        .atMost(PATIENCE)
+        .atMost(TIMEOUT)
         .pollInterval(Duration.ofMillis(5))
         .until(() -> stateMachine(node).applied().index() >= position.index());
   }
@@ -302,7 +302,7 @@ public final class TestCluster implements AutoCloseable {
   @Override
   public void close() {
     stop(List.copyOf(running.keySet()));
-    links.values().forEach(Link::close);
+    links.values().forEach(PeerProxy::close);
   }
 
   private HaltPolicy recordingHaltPolicy(String node) {

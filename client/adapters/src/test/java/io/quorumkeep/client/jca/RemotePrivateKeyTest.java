@@ -27,11 +27,11 @@ import org.junit.jupiter.api.io.TempDir;
 class RemotePrivateKeyTest {
   @TempDir Path directory;
 
-  private KeyInTheCluster key;
+  private RemoteKeyFixture key;
 
   @BeforeEach
   void start() throws GeneralSecurityException {
-    key = new KeyInTheCluster(directory, "EC_P256");
+    key = new RemoteKeyFixture(directory, "EC_P256");
   }
 
   @AfterEach

@@ -84,7 +84,7 @@ class UsersOfPrivateKeysTest {
   })
   void givenRemoteKeys_whenServerAndClientUseThem_thenTheyTrustEachOther(
       String kind, String protocol) throws Exception {
-    try (KeyInTheCluster key = new KeyInTheCluster(directory, kind)) {
+    try (RemoteKeyFixture key = new RemoteKeyFixture(directory, kind)) {
       X509Certificate certificate = key.certificate();
       SSLContext context = context(key.keyStore(certificate), certificate);
       InetAddress loopback = InetAddress.getLoopbackAddress();
@@ -138,7 +138,7 @@ class UsersOfPrivateKeysTest {
       jar.write(CONTENT);
     }
     Path signed = directory.resolve("signed.jar");
-    try (KeyInTheCluster key = new KeyInTheCluster(directory, kind);
+    try (RemoteKeyFixture key = new RemoteKeyFixture(directory, kind);
         ZipFile from = new ZipFile(plain.toFile());
         OutputStream to = Files.newOutputStream(signed)) {
       X509Certificate certificate = key.certificate();
@@ -170,7 +170,7 @@ class UsersOfPrivateKeysTest {
   })
   void givenRemoteKey_whenAJsonWebTokenIsSigned_thenItVerifies(String kind, String name)
       throws Exception {
-    try (KeyInTheCluster key = new KeyInTheCluster(directory, kind)) {
+    try (RemoteKeyFixture key = new RemoteKeyFixture(directory, kind)) {
       JWSAlgorithm algorithm = JWSAlgorithm.parse(name);
       PrivateKey remote = key.remote().getPrivate();
       boolean rsa = kind.startsWith("RSA");
@@ -194,7 +194,7 @@ class UsersOfPrivateKeysTest {
   @ParameterizedTest
   @ValueSource(strings = {"RSA_2048", "RSA_3072", "EC_P256", "EC_P521", "ED25519"})
   void givenRemoteKey_whenAMessageIsSigned_thenItsReceiverVerifiesIt(String kind) throws Exception {
-    try (KeyInTheCluster key = new KeyInTheCluster(directory, kind)) {
+    try (RemoteKeyFixture key = new RemoteKeyFixture(directory, kind)) {
       X509Certificate certificate = key.certificate();
       CMSSignedDataGenerator generator = new CMSSignedDataGenerator();
       generator.addSignerInfoGenerator(
@@ -220,7 +220,7 @@ class UsersOfPrivateKeysTest {
 
   @Test
   void givenSchemeThatTheClusterDoesNotHave_whenSigning_thenTheRightOneIsNamed() throws Exception {
-    try (KeyInTheCluster key = new KeyInTheCluster(directory, "RSA_2048")) {
+    try (RemoteKeyFixture key = new RemoteKeyFixture(directory, "RSA_2048")) {
       PrivateKey remote = key.remote().getPrivate();
 
       for (String name : List.of("SHA256withRSA", "SHA1withRSA", "SHA256withECDSA")) {

@@ -9,7 +9,7 @@ import io.grpc.Status.Code;
 import io.quorumkeep.client.QuorumkeepClient;
 import io.quorumkeep.client.QuorumkeepException;
 import io.quorumkeep.client.fake.FakeCluster;
-import io.quorumkeep.client.fake.Refusals;
+import io.quorumkeep.client.fake.FakeErrors;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import org.junit.jupiter.api.AfterEach;
@@ -70,7 +70,7 @@ class QuorumkeepKmsClientTest {
 
   @Test
   void givenRefusal_whenEncrypting_thenTinksExceptionHasTheReason() throws Exception {
-    cluster.node(0).refuse("Encrypt", Refusals.of(Code.PERMISSION_DENIED, "DENIED", "no grant"));
+    cluster.node(0).refuse("Encrypt", FakeErrors.of(Code.PERMISSION_DENIED, "DENIED", "no grant"));
     Aead aead = kms.getAead(CARD);
 
     assertThatThrownBy(() -> aead.encrypt(new byte[1], new byte[0]))

@@ -23,7 +23,7 @@ public final class AuditTopic {
   public static final String DEFAULT_NAME = "quorumkeep.audit.v1";
 
   private static final Duration POLL = Duration.ofSeconds(1);
-  private static final Duration PATIENCE = Duration.ofSeconds(30);
+  private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
   private final String name;
   private final Map<String, Object> properties;
@@ -63,7 +63,7 @@ public final class AuditTopic {
       TopicPartition partition = onlyPartition(consumer);
       consumer.assign(List.of(partition));
       consumer.seekToBeginning(List.of(partition));
-      long end = consumer.endOffsets(List.of(partition), PATIENCE).getOrDefault(partition, 0L);
+      long end = consumer.endOffsets(List.of(partition), TIMEOUT).getOrDefault(partition, 0L);
       readTo(end, partition, consumer, reader);
     } catch (KafkaException e) {
       throw unreadable(e);
@@ -80,17 +80,17 @@ public final class AuditTopic {
       Consumer<byte[], byte[]> consumer,
       Predicate<byte[]> reader) {
     long heardNanos = System.nanoTime();
-    long position = consumer.position(partition, PATIENCE);
+    long position = consumer.position(partition, TIMEOUT);
     while (position < end) {
       for (ConsumerRecord<byte[], byte[]> record : consumer.poll(POLL)) {
         if (record.offset() < end && !reader.test(valueOf(record))) {
           return;
         }
       }
-      long reached = consumer.position(partition, PATIENCE);
+      long reached = consumer.position(partition, TIMEOUT);
       if (reached > position) {
         heardNanos = System.nanoTime();
-      } else if (System.nanoTime() - heardNanos > PATIENCE.toNanos()) {
+      } else if (System.nanoTime() - heardNanos > TIMEOUT.toNanos()) {
         throw new IllegalStateException(
             "the topic " + name + " stopped at offset " + reached + " of " + end);
       }
@@ -105,7 +105,7 @@ public final class AuditTopic {
 
   /** A chain is in one partition; more of them would have no order. */
   private TopicPartition onlyPartition(Consumer<byte[], byte[]> consumer) {
-    var partitions = consumer.partitionsFor(name, PATIENCE);
+    var partitions = consumer.partitionsFor(name, TIMEOUT);
     if (partitions.isEmpty()) {
       throw new IllegalStateException("there is no topic " + name);
     }

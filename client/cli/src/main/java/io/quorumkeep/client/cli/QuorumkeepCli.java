@@ -17,14 +17,14 @@ import io.quorumkeep.client.cli.backup.BackupCommands;
 import io.quorumkeep.client.cli.cluster.ClusterCommands;
 import io.quorumkeep.client.cli.cluster.ErasureCommands;
 import io.quorumkeep.client.cli.command.CliCommand;
-import io.quorumkeep.client.cli.command.ErrorReport;
-import io.quorumkeep.client.cli.command.Invocation;
-import io.quorumkeep.client.cli.command.Settings;
+import io.quorumkeep.client.cli.command.ErrorPrinter;
+import io.quorumkeep.client.cli.command.CommandContext;
+import io.quorumkeep.client.cli.command.GlobalOptions;
 import io.quorumkeep.client.cli.crypto.CryptoCommands;
 import io.quorumkeep.client.cli.crypto.FileCommands;
-import io.quorumkeep.client.cli.io.Destination;
+import io.quorumkeep.client.cli.io.OutputTarget;
 import io.quorumkeep.client.cli.io.ExitCode;
-import io.quorumkeep.client.cli.io.Output;
+import io.quorumkeep.client.cli.io.OutputPrinter;
 import io.quorumkeep.client.cli.io.Terminal;
 import io.quorumkeep.client.cli.io.TerminalDetection;
 import io.quorumkeep.client.cli.key.KeyCommands;
@@ -184,7 +184,7 @@ public final class QuorumkeepCli {
   /** Runs one command; returns the number of its {@link ExitCode}. */
   static int run(Terminal terminal, String... args) {
     List<String> words = List.of(args);
-    ErrorReport errors = new ErrorReport(terminal.err());
+    ErrorPrinter errors = new ErrorPrinter(terminal.err());
     CommandLine line = line(name -> name.equals(ROOT.name()) || words.contains(name));
     PrintWriter help = new PrintWriter(terminal.out(), true, StandardCharsets.UTF_8);
     line.setOut(help);
@@ -199,7 +199,7 @@ public final class QuorumkeepCli {
     } catch (UsageException e) {
       code = errors.local(e);
     }
-    if (terminal.out().checkError() && code == ExitCode.OK && !Destination.isPipe()) {
+    if (terminal.out().checkError() && code == ExitCode.OK && !OutputTarget.isPipe()) {
       code =
           errors.local(new UsageException("standard output cannot be written; is the disk full?"));
     }
@@ -246,12 +246,12 @@ public final class QuorumkeepCli {
     return new CommandLine(spec).setExpandAtFiles(false);
   }
 
-  private static ExitCode run(Terminal terminal, ParseResult all, ErrorReport errors) {
+  private static ExitCode run(Terminal terminal, ParseResult all, ErrorPrinter errors) {
     CliCommand command = (CliCommand) last(all).commandSpec().userObject();
     try {
-      Settings settings = Settings.load(terminal, flag -> common(all, flag));
-      Output output = new Output(terminal.out(), settings.isJson(), !isCommon(all, "--no-headers"));
-      try (Invocation invocation = new Invocation(command, last(all), settings, output)) {
+      GlobalOptions settings = GlobalOptions.load(terminal, flag -> common(all, flag));
+      OutputPrinter output = new OutputPrinter(terminal.out(), settings.isJson(), !isCommon(all, "--no-headers"));
+      try (CommandContext invocation = new CommandContext(command, last(all), settings, output)) {
         return errors.watch(invocation, isCommon(all, "--debug"));
       }
     } catch (UsageException e) {
@@ -274,7 +274,7 @@ public final class QuorumkeepCli {
         || (given.hasSubcommand() && isCommon(given.subcommand(), flag));
   }
 
-  private static ExitCode complete(Invocation invocation) {
+  private static ExitCode complete(CommandContext invocation) {
     String shell = invocation.argument(0);
     if (!shell.equals("bash") && !shell.equals("zsh")) {
       throw new UsageException("no completion for \"" + shell + "\"; bash or zsh");

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.Message;
 import com.google.protobuf.Timestamp;
-import io.quorumkeep.client.fake.Answers;
+import io.quorumkeep.client.fake.FakeResponses;
 import io.quorumkeep.client.fake.FakeCluster;
 import io.quorumkeep.v1.AuditDetail;
 import io.quorumkeep.v1.Decision;
@@ -68,7 +68,7 @@ class HistoryCommandTest {
         request ->
             request.getPageToken().isEmpty()
                 ? ListKeysResponse.newBuilder().setNextPageToken("t").build()
-                : ListKeysResponse.newBuilder().addKeys(Answers.key(CARD)).build());
+                : ListKeysResponse.newBuilder().addKeys(FakeResponses.key(CARD)).build());
 
     assertThat(cli.run("key", "list", "pay", "--filter", "state = ACTIVE", "--reverse")).isZero();
 
@@ -98,7 +98,7 @@ class HistoryCommandTest {
                 .addEvents(
                     KeyEvent.newBuilder()
                         .setType(request.getPageToken().isEmpty() ? "CREATED" : "UPDATED")
-                        .setTime(Answers.NOON)
+                        .setTime(FakeResponses.NOON)
                         .setSequence(request.getPageToken().isEmpty() ? 2 : 5)
                         .setVersion(request.getPageToken().isEmpty() ? 1 : 0)
                         .setPrincipal("spiffe://example.org/admin")
@@ -183,7 +183,7 @@ class HistoryCommandTest {
                 .addExamples(
                     DryRunExample.newBuilder()
                         .setSequence(7)
-                        .setTime(Answers.NOON)
+                        .setTime(FakeResponses.NOON)
                         .setPrincipal(APP)
                         .setOperation("RETRIEVE_KEY")
                         .setResource(CARD)

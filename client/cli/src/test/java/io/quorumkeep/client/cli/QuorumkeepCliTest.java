@@ -6,9 +6,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.protobuf.Message;
 import io.grpc.Status.Code;
 import io.quorumkeep.client.cli.io.ExitCode;
-import io.quorumkeep.client.fake.Answers;
+import io.quorumkeep.client.fake.FakeResponses;
 import io.quorumkeep.client.fake.FakeCluster;
-import io.quorumkeep.client.fake.Refusals;
+import io.quorumkeep.client.fake.FakeErrors;
 import io.quorumkeep.v1.CreateGrantRequest;
 import io.quorumkeep.v1.CreateGrantResponse;
 import io.quorumkeep.v1.CreateKeyRequest;
@@ -75,7 +75,7 @@ class QuorumkeepCliTest {
 
   @Test
   void givenKey_whenCreated_thenTheRequestSaysAllOfIt() {
-    answer("CreateKey", CreateKeyResponse.newBuilder().setKey(Answers.key(CARD)).build());
+    answer("CreateKey", CreateKeyResponse.newBuilder().setKey(FakeResponses.key(CARD)).build());
 
     int exit =
         cli.run(
@@ -113,7 +113,7 @@ class QuorumkeepCliTest {
   @Test
   void givenExistingKey_whenCreatedIfMissing_thenItIsShown() {
     refuse("CreateKey", Code.ALREADY_EXISTS, "KEY_ALREADY_EXISTS");
-    answer("GetKey", GetKeyResponse.newBuilder().setKey(Answers.key(CARD)).build());
+    answer("GetKey", GetKeyResponse.newBuilder().setKey(FakeResponses.key(CARD)).build());
 
     assertThat(cli.run("key", "create", "pay/card")).isEqualTo(5);
     assertThat(cli.run("key", "create", "pay/card", "--if-missing")).isZero();
@@ -127,14 +127,14 @@ class QuorumkeepCliTest {
     answer(
         "GetKey",
         GetKeyResponse.newBuilder()
-            .setKey(Answers.key(CARD))
+            .setKey(FakeResponses.key(CARD))
             .setVersion(
                 KeyVersion.newBuilder()
                     .setName(CARD + "/versions/2")
                     .setState(KeyState.KEY_STATE_DEACTIVATED)
-                    .setCreateTime(Answers.NOON)
-                    .setActivationTime(Answers.NOON)
-                    .setDeactivationTime(Answers.NOON)
+                    .setCreateTime(FakeResponses.NOON)
+                    .setActivationTime(FakeResponses.NOON)
+                    .setDeactivationTime(FakeResponses.NOON)
                     .setRevocationReason(RevocationReason.REVOCATION_REASON_SUPERSEDED)
                     .setUseCount(7))
             .build());
@@ -179,11 +179,11 @@ class QuorumkeepCliTest {
             Optional.of(
                 ((ListKeysRequest) request).getPageToken().isEmpty()
                     ? ListKeysResponse.newBuilder()
-                        .addKeys(Answers.key(CARD))
+                        .addKeys(FakeResponses.key(CARD))
                         .setNextPageToken("more")
                         .build()
                     : ListKeysResponse.newBuilder()
-                        .addKeys(Answers.key("namespaces/pay/keys/z\u001b[31m"))
+                        .addKeys(FakeResponses.key("namespaces/pay/keys/z\u001b[31m"))
                         .build()));
 
     assertThat(cli.run("key", "list", "pay")).isZero();
@@ -201,7 +201,7 @@ class QuorumkeepCliTest {
 
   @Test
   void givenRotatedKey_whenShown_thenHeadersCanBeLeftOut() {
-    answer("RotateKey", RotateKeyResponse.newBuilder().setKey(Answers.key(CARD)).build());
+    answer("RotateKey", RotateKeyResponse.newBuilder().setKey(FakeResponses.key(CARD)).build());
 
     assertThat(cli.run("key", "rotate", CARD, "--no-headers")).isZero();
 
@@ -226,7 +226,7 @@ class QuorumkeepCliTest {
 
     assertThat(cli.run("key", "retrieve", "pay/card")).isZero();
 
-    assertThat(cli.rawOut()).isEqualTo(Answers.MATERIAL);
+    assertThat(cli.rawOut()).isEqualTo(FakeResponses.MATERIAL);
     assertThat(cli.err()).isEmpty();
   }
 
@@ -264,7 +264,7 @@ class QuorumkeepCliTest {
     assertThat(cli.atTerminal("").run("key", "retrieve", "pay/card", "--out", file.toString()))
         .isZero();
 
-    assertThat(file).hasBinaryContent(Answers.MATERIAL);
+    assertThat(file).hasBinaryContent(FakeResponses.MATERIAL);
     assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(file)))
         .isEqualTo("rw-------");
     assertThat(cli.out()).isEmpty();
@@ -336,7 +336,7 @@ class QuorumkeepCliTest {
 
   @Test
   void givenTerminal_whenRevoked_thenItAsksAndTakesNoOtherAnswer() {
-    answer("RevokeKey", RevokeKeyResponse.newBuilder().setKey(Answers.key(CARD)).build());
+    answer("RevokeKey", RevokeKeyResponse.newBuilder().setKey(FakeResponses.key(CARD)).build());
     String[] revoke = {"key", "revoke", "pay/card", "--reason", "key-compromise"};
 
     assertThat(cli.atTerminal("yes\n").run(revoke)).isEqualTo(1);
@@ -350,7 +350,7 @@ class QuorumkeepCliTest {
 
   @Test
   void givenScript_whenRevoked_thenItNeedsYes() {
-    answer("RevokeKey", RevokeKeyResponse.newBuilder().setKey(Answers.key(CARD)).build());
+    answer("RevokeKey", RevokeKeyResponse.newBuilder().setKey(FakeResponses.key(CARD)).build());
 
     assertThat(cli.run("key", "revoke", "pay/card", "--reason", "superseded")).isEqualTo(1);
     assertThat(cli.err()).contains("--yes");
@@ -368,7 +368,7 @@ class QuorumkeepCliTest {
         .isZero();
     RevokeKeyRequest request = cluster.requests(RevokeKeyRequest.class).get(0);
     assertThat(request.getName()).isEqualTo(CARD + "/versions/2");
-    assertThat(request.getCompromiseTime()).isEqualTo(Answers.NOON);
+    assertThat(request.getCompromiseTime()).isEqualTo(FakeResponses.NOON);
   }
 
   @Test
@@ -384,7 +384,7 @@ class QuorumkeepCliTest {
                     .addPermissions(Permission.PERMISSION_RETRIEVE_KEY)
                     .addPermissionsValue(99)
                     .setEffect(Effect.EFFECT_DENY)
-                    .setCreateTime(Answers.NOON)
+                    .setCreateTime(FakeResponses.NOON)
                     .setCreator("spiffe://example.org/admin"))
             .build());
 
@@ -474,7 +474,7 @@ class QuorumkeepCliTest {
 
   @Test
   void givenFlagEnvironmentAndFile_whenLookedUp_thenTheNearestWins() throws IOException {
-    answer("RotateKey", RotateKeyResponse.newBuilder().setKey(Answers.key(CARD)).build());
+    answer("RotateKey", RotateKeyResponse.newBuilder().setKey(FakeResponses.key(CARD)).build());
     Path settings = home.resolve(".config/quorumkeep/client.env");
     Files.createDirectories(settings.getParent());
     Files.copy(cluster.authority(), settings.resolveSibling("ca.crt"));
@@ -563,7 +563,7 @@ class QuorumkeepCliTest {
   }
 
   private void released() {
-    cluster.onAll("RetrieveKey", request -> Optional.of(Answers.released(request)));
+    cluster.onAll("RetrieveKey", request -> Optional.of(FakeResponses.released(request)));
   }
 
   private void answer(String method, Message answer) {
@@ -571,6 +571,6 @@ class QuorumkeepCliTest {
   }
 
   private void refuse(String method, Code code, String reason) {
-    cluster.node(0).refuse(method, Refusals.of(code, reason, "refused by the test"));
+    cluster.node(0).refuse(method, FakeErrors.of(code, reason, "refused by the test"));
   }
 }

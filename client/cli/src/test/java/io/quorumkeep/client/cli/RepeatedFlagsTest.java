@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Message;
-import io.quorumkeep.client.fake.Answers;
+import io.quorumkeep.client.fake.FakeResponses;
 import io.quorumkeep.client.fake.FakeCluster;
 import io.quorumkeep.v1.CreateGrantRequest;
 import io.quorumkeep.v1.CreateGrantResponse;
@@ -50,7 +50,7 @@ class RepeatedFlagsTest {
   void start() throws GeneralSecurityException {
     cluster = FakeCluster.start(directory, 1);
     cli = CliRun.of(cluster, home);
-    answer("CreateKey", CreateKeyResponse.newBuilder().setKey(Answers.key(TLS)).build());
+    answer("CreateKey", CreateKeyResponse.newBuilder().setKey(FakeResponses.key(TLS)).build());
     answer("CreateGrant", CreateGrantResponse.getDefaultInstance());
     byte[] publicKey =
         KeyPairGenerator.getInstance("Ed25519").generateKeyPair().getPublic().getEncoded();

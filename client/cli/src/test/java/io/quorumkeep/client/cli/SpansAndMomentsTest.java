@@ -5,10 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.protobuf.Message;
-import io.quorumkeep.client.cli.args.Durations;
-import io.quorumkeep.client.cli.args.Moments;
+import io.quorumkeep.client.cli.args.DurationFormat;
+import io.quorumkeep.client.cli.args.PointInTimeParser;
 import io.quorumkeep.client.cli.args.UsageException;
-import io.quorumkeep.client.fake.Answers;
+import io.quorumkeep.client.fake.FakeResponses;
 import io.quorumkeep.client.fake.FakeCluster;
 import io.quorumkeep.v1.CreateKeyRequest;
 import io.quorumkeep.v1.CreateKeyResponse;
@@ -46,8 +46,8 @@ class SpansAndMomentsTest {
     "0s, PT0S",
   })
   void givenSpanWithUnits_whenRead_thenItHasThatLength(String text, Duration span) {
-    assertThat(Durations.parse(text)).isEqualTo(span);
-    assertThat(Durations.parse(Durations.text(span))).isEqualTo(span);
+    assertThat(DurationFormat.parse(text)).isEqualTo(span);
+    assertThat(DurationFormat.parse(DurationFormat.text(span))).isEqualTo(span);
   }
 
   @ParameterizedTest
@@ -72,7 +72,7 @@ class SpansAndMomentsTest {
         "d"
       })
   void givenSpanWithoutOneMeaning_whenRead_thenTheUnitsAreNamed(String text) {
-    assertThatThrownBy(() -> Durations.parse(text))
+    assertThatThrownBy(() -> DurationFormat.parse(text))
         .isInstanceOf(UsageException.class)
         .hasMessageContaining("m (minutes)")
         .hasMessageContaining("months and years in days");
@@ -82,7 +82,7 @@ class SpansAndMomentsTest {
   @ValueSource(
       strings = {"PT-5M", "-PT5M", "999999999d", "99999999999999999w", "PT9999999999999999999S"})
   void givenSpanThatIsNoneOrTooLong_whenRead_thenItIsRefused(String text) {
-    assertThatThrownBy(() -> Durations.parse(text))
+    assertThatThrownBy(() -> DurationFormat.parse(text))
         .isInstanceOf(UsageException.class)
         .hasMessageContaining("not a duration");
   }
@@ -99,7 +99,7 @@ class SpansAndMomentsTest {
         "2026-03-01T13:00:00.000+01",
       })
   void givenTimeWithZone_whenRead_thenItIsThatMoment(String text) {
-    assertThat(Moments.parse(text).getTime()).isEqualTo(Answers.NOON);
+    assertThat(PointInTimeParser.parse(text).getTime()).isEqualTo(FakeResponses.NOON);
   }
 
   @ParameterizedTest
@@ -117,7 +117,7 @@ class SpansAndMomentsTest {
         "",
       })
   void givenNoExactTime_whenRead_thenTheFormIsNamed(String text) {
-    assertThatThrownBy(() -> Moments.parse(text))
+    assertThatThrownBy(() -> PointInTimeParser.parse(text))
         .isInstanceOf(UsageException.class)
         .hasMessageContaining("2026-03-01T12:00:00Z")
         .hasMessageContaining("record:4711");
@@ -127,17 +127,17 @@ class SpansAndMomentsTest {
   @ValueSource(
       strings = {"20261224", "202612241200", "20261224120000", "1798070400", "1798070400000"})
   void givenDigitsThatMayBeTimeOrRecord_whenRead_thenBothFormsAreNamed(String text) {
-    assertThatThrownBy(() -> Moments.parse(text))
+    assertThatThrownBy(() -> PointInTimeParser.parse(text))
         .isInstanceOf(UsageException.class)
         .hasMessageContaining("record:" + text)
         .hasMessageContaining("2026-03-01T12:00:00Z");
-    assertThat(Moments.parse("record:" + text).getSequence()).isEqualTo(Long.parseLong(text));
+    assertThat(PointInTimeParser.parse("record:" + text).getSequence()).isEqualTo(Long.parseLong(text));
   }
 
   @ParameterizedTest
   @ValueSource(longs = {1, 4711, 2026, 20_261_324, 99_999_999, 123_456_789})
   void givenDigitsThatAreNoTime_whenRead_thenTheyAreRecord(long sequence) {
-    assertThat(Moments.parse(Long.toString(sequence)).getSequence()).isEqualTo(sequence);
+    assertThat(PointInTimeParser.parse(Long.toString(sequence)).getSequence()).isEqualTo(sequence);
   }
 
   @ParameterizedTest
@@ -178,7 +178,7 @@ class SpansAndMomentsTest {
           request ->
               Optional.of(
                   CreateKeyResponse.newBuilder()
-                      .setKey(Answers.key("namespaces/p/keys/k"))
+                      .setKey(FakeResponses.key("namespaces/p/keys/k"))
                       .build()));
       CliRun cli = CliRun.of(cluster, home);
 

@@ -30,7 +30,7 @@ class RecoveryKeyTest {
       throws IOException {
     NewRecoveryKey made = newKey(type);
     List<Path> shares = write(made.shares(5, 3));
-    byte[] image = ImageFixture.seal(ImageFixture.payload(3), made.certificatePem());
+    byte[] image = EscrowCopyFixture.seal(EscrowCopyFixture.payload(3), made.certificatePem());
 
     RecoveryKey key = RecoveryKey.ofShares(List.of(shares.get(4), shares.get(0), shares.get(2)));
 
@@ -39,8 +39,8 @@ class RecoveryKeyTest {
       assertThat(opened.clusterId()).isEqualTo("6f1f6a3e-9f5e-4f0e-8d6b-0a3c1c5a7e11");
       assertThat(opened.algorithm()).isEqualTo("AES_128");
       assertThat(opened.materialBytes()).isEqualTo(16);
-      assertThat(opened.commitment()).isEqualTo(OpenedImage.digestOf(ImageFixture.payload(3)));
-      assertThat(opened.mapPayload(byte[]::clone)).isEqualTo(ImageFixture.payload(3));
+      assertThat(opened.commitment()).isEqualTo(OpenedImage.digestOf(EscrowCopyFixture.payload(3)));
+      assertThat(opened.mapPayload(byte[]::clone)).isEqualTo(EscrowCopyFixture.payload(3));
       assertThat(opened.toString()).doesNotContain("0123456789abcdef");
     }
   }
@@ -107,7 +107,7 @@ class RecoveryKeyTest {
     NewRecoveryKey made = newKey(RecoveryKeyType.EC_P384);
     Path file = directory.resolve("recovery.key");
     Files.writeString(file, made.encryptedPem("correct horse battery".toCharArray()));
-    byte[] image = ImageFixture.seal(ImageFixture.payload(3), made.certificatePem());
+    byte[] image = EscrowCopyFixture.seal(EscrowCopyFixture.payload(3), made.certificatePem());
 
     RecoveryKey key = RecoveryKey.read(file, Optional.of("correct horse battery".toCharArray()));
 
@@ -131,7 +131,7 @@ class RecoveryKeyTest {
     NewRecoveryKey other = newKey(RecoveryKeyType.EC_P384);
     NewRecoveryKey rsa = newKey(RecoveryKeyType.RSA_3072);
     byte[] image =
-        ImageFixture.seal(ImageFixture.payload(3), other.certificatePem(), rsa.certificatePem());
+        EscrowCopyFixture.seal(EscrowCopyFixture.payload(3), other.certificatePem(), rsa.certificatePem());
 
     assertThatThrownBy(() -> key.open(image))
         .isInstanceOf(RecoveryException.class)
@@ -148,17 +148,17 @@ class RecoveryKeyTest {
   void givenImageOfSomethingElse_whenOpened_thenRefused() {
     NewRecoveryKey made = newKey(RecoveryKeyType.EC_P384);
     RecoveryKey key = key(made);
-    byte[] payload = ImageFixture.payload(3);
+    byte[] payload = EscrowCopyFixture.payload(3);
 
     for (int length : new int[] {1, 4, 30, 60, payload.length - 1}) {
-      byte[] image = ImageFixture.seal(Arrays.copyOf(payload, length), made.certificatePem());
+      byte[] image = EscrowCopyFixture.seal(Arrays.copyOf(payload, length), made.certificatePem());
       assertThatThrownBy(() -> key.open(image)).isInstanceOf(RecoveryException.class);
     }
   }
 
   @Test
   void givenOpenedImage_whenClosed_thenThePayloadIsGone() {
-    byte[] payload = ImageFixture.payload(3);
+    byte[] payload = EscrowCopyFixture.payload(3);
     OpenedImage opened = OpenedImage.of(payload);
 
     opened.close();

@@ -57,9 +57,9 @@ final class BrowserConnection extends SimpleChannelInboundHandler<HttpObject> {
           "Cache-Control", "no-store");
 
   private final SessionGuard guard;
-  private final ConsoleSite site;
+  private final ConsoleRouter site;
   private final ExecutorService workers;
-  private final Duration patience;
+  private final Duration timeout;
   private final ByteArrayOutputStream body = new ByteArrayOutputStream();
 
   /** The request that is being read. */
@@ -77,14 +77,14 @@ final class BrowserConnection extends SimpleChannelInboundHandler<HttpObject> {
   /**
    * Makes the handler of a new connection.
    *
-   * @param patience how long the browser has to take an answer and to send its next request
+   * @param timeout how long the browser has to take an answer and to send its next request
    */
   BrowserConnection(
-      SessionGuard guard, ConsoleSite site, ExecutorService workers, Duration patience) {
+      SessionGuard guard, ConsoleRouter site, ExecutorService workers, Duration timeout) {
     this.guard = guard;
     this.site = site;
     this.workers = workers;
-    this.patience = patience;
+    this.timeout = timeout;
   }
 
   @Override
@@ -140,7 +140,7 @@ final class BrowserConnection extends SimpleChannelInboundHandler<HttpObject> {
     body.reset();
     try {
       guard.requireOwnSite(request.headers(), port);
-      if (ConsoleSite.needsSecret(request.uri())) {
+      if (ConsoleRouter.needsSecret(request.uri())) {
         guard.requireSecret(request.headers());
       }
     } catch (HttpRefusal e) {
@@ -216,7 +216,7 @@ final class BrowserConnection extends SimpleChannelInboundHandler<HttpObject> {
         () -> {
           var unused = context.close();
         };
-    replacePending(context.executor().schedule(close, patience.toNanos(), TimeUnit.NANOSECONDS));
+    replacePending(context.executor().schedule(close, timeout.toNanos(), TimeUnit.NANOSECONDS));
   }
 
   private void replacePending(@Nullable Future<?> next) {
@@ -232,12 +232,12 @@ final class BrowserConnection extends SimpleChannelInboundHandler<HttpObject> {
 
   private static FullHttpResponse response(HttpRefusal refused) {
     FullHttpResponse response =
-        response(refused.httpCode(), Content.json(JsonMessages.write(refused.status())));
+        response(refused.httpCode(), ResponseBody.json(JsonMessages.write(refused.status())));
     refused.headers().forEach(response.headers()::set);
     return response;
   }
 
-  private static FullHttpResponse response(int httpCode, Content content) {
+  private static FullHttpResponse response(int httpCode, ResponseBody content) {
     FullHttpResponse response =
         new DefaultFullHttpResponse(
             HttpVersion.HTTP_1_1,

@@ -5,9 +5,9 @@ import io.grpc.netty.shaded.io.netty.channel.socket.SocketChannel;
 import io.grpc.netty.shaded.io.netty.handler.codec.http.HttpDecoderConfig;
 import io.grpc.netty.shaded.io.netty.handler.codec.http.HttpServerCodec;
 import io.quorumkeep.client.admin.QuorumkeepAdmin;
-import io.quorumkeep.client.server.ConnectionLimit;
+import io.quorumkeep.client.server.ConnectionLimiter;
 import io.quorumkeep.client.server.HttpListener;
-import io.quorumkeep.client.server.Workers;
+import io.quorumkeep.client.server.WorkerPool;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -23,19 +23,19 @@ public final class ConsoleServer implements AutoCloseable {
   static final int MAX_CONNECTIONS = 64;
 
   private static final int MAX_HEAD_BYTES = 16 << 10;
-  private static final Duration PATIENCE = Duration.ofSeconds(30);
+  private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
   private final SessionGuard guard = new SessionGuard();
-  private final ExecutorService workers = new Workers("console-worker", MAX_CONNECTIONS, 0);
+  private final ExecutorService workers = new WorkerPool("console-worker", MAX_CONNECTIONS, 0);
   private final HttpListener listener;
 
-  ConsoleServer(ConsoleSite site, int port, Duration patience) throws IOException {
+  ConsoleServer(ConsoleRouter site, int port, Duration timeout) throws IOException {
     listener =
         new HttpListener(
             "console",
             new InetSocketAddress(InetAddress.getByAddress(new byte[] {127, 0, 0, 1}), port),
-            new ConnectionLimit(MAX_CONNECTIONS, MAX_CONNECTIONS),
-            channel -> accept(channel, new BrowserConnection(guard, site, workers, patience)));
+            new ConnectionLimiter(MAX_CONNECTIONS, MAX_CONNECTIONS),
+            channel -> accept(channel, new BrowserConnection(guard, site, workers, timeout)));
   }
 
   /**
@@ -48,7 +48,7 @@ public final class ConsoleServer implements AutoCloseable {
    */
   public static ConsoleServer start(QuorumkeepAdmin admin, String principal, int port)
       throws IOException {
-    return new ConsoleServer(new ConsoleSite(admin, principal), port, PATIENCE);
+    return new ConsoleServer(new ConsoleRouter(admin, principal), port, TIMEOUT);
   }
 
   /** What to open. The secret is in the fragment, which a browser sends to nobody. */

@@ -7,8 +7,8 @@ import io.quorumkeep.client.report.ReportException;
 import io.quorumkeep.client.report.ReportFormat;
 import io.quorumkeep.client.report.ReportPeriod;
 import io.quorumkeep.client.report.ReportScope;
-import io.quorumkeep.client.report.Reporter;
-import io.quorumkeep.client.report.Standard;
+import io.quorumkeep.client.report.ReportGenerator;
+import io.quorumkeep.client.report.ComplianceStandard;
 import io.quorumkeep.http.HttpRefusal;
 import java.util.List;
 import java.util.Map;
@@ -17,7 +17,7 @@ import java.util.concurrent.Semaphore;
 import java.util.function.Function;
 
 /** Answers {@code GET /console/report} with a signed report, as {@code quorumkeep report} makes. */
-final class ReportRoute implements Function<BrowserRequest, Content> {
+final class ReportRoute implements Function<BrowserRequest, ResponseBody> {
   private static final Set<String> PARAMETERS =
       Set.of("standard", "requirement", "from", "to", "namespace", "format");
 
@@ -25,14 +25,14 @@ final class ReportRoute implements Function<BrowserRequest, Content> {
   private static final int REPORTS_AT_ONCE = 2;
 
   private final Semaphore places = new Semaphore(REPORTS_AT_ONCE);
-  private final Reporter reporter;
+  private final ReportGenerator reporter;
 
   ReportRoute(QuorumkeepAdmin admin, String principal) {
-    this.reporter = new Reporter(admin, principal, progress -> {});
+    this.reporter = new ReportGenerator(admin, principal, progress -> {});
   }
 
   @Override
-  public Content apply(BrowserRequest request) {
+  public ResponseBody apply(BrowserRequest request) {
     request
         .query()
         .forEach(
@@ -46,7 +46,7 @@ final class ReportRoute implements Function<BrowserRequest, Content> {
     }
     try {
       ReportFormat format = ReportFormat.of(parameter(request, "format", "json"));
-      return new Content(format.mediaType(), reporter.signed(scope(request), format).file());
+      return new ResponseBody(format.mediaType(), reporter.signed(scope(request), format).file());
     } catch (IllegalArgumentException e) {
       throw HttpRefusal.invalid("", String.valueOf(e.getMessage()));
     } catch (ReportException e) {
@@ -59,7 +59,7 @@ final class ReportRoute implements Function<BrowserRequest, Content> {
   private static ReportScope scope(BrowserRequest request) {
     String namespace = parameter(request, "namespace", "");
     return new ReportScope(
-        Standard.of(parameter(request, "standard", Standard.ALL.id())),
+        ComplianceStandard.of(parameter(request, "standard", ComplianceStandard.ALL.id())),
         parameter(request, "requirement", ""),
         ReportPeriod.between(parameter(request, "from", ""), parameter(request, "to", "")),
         namespace.isEmpty() ? "" : "namespaces/" + namespace,

@@ -9,9 +9,9 @@ import com.google.gson.JsonParser;
 import com.google.protobuf.Message;
 import io.grpc.Status.Code;
 import io.quorumkeep.client.QuorumkeepClient;
-import io.quorumkeep.client.fake.Answers;
+import io.quorumkeep.client.fake.FakeResponses;
 import io.quorumkeep.client.fake.FakeCluster;
-import io.quorumkeep.client.fake.Refusals;
+import io.quorumkeep.client.fake.FakeErrors;
 import io.quorumkeep.http.HttpRefusal;
 import io.quorumkeep.http.Route;
 import io.quorumkeep.http.Routes;
@@ -70,7 +70,7 @@ class ConsoleServerTest {
 
   @Test
   void givenTheSecret_whenAPageAsks_thenItGetsJsonUnderAStrictPolicy() throws IOException {
-    cluster.node(0).answer("GetKey", GetKeyResponse.newBuilder().setKey(Answers.key(KEY)).build());
+    cluster.node(0).answer("GetKey", GetKeyResponse.newBuilder().setKey(FakeResponses.key(KEY)).build());
 
     assertThat(ask("GET /v1/" + KEY, ""))
         .startsWith("HTTP/1.1 200")
@@ -103,7 +103,7 @@ class ConsoleServerTest {
   })
   void givenARefusal_whenPassedOn_thenItIsAStatusWithItsCode(Code code, int http)
       throws IOException {
-    cluster.node(0).refuse("GetKey", Refusals.of(code, "SOME_REASON", "some words"));
+    cluster.node(0).refuse("GetKey", FakeErrors.of(code, "SOME_REASON", "some words"));
 
     String answer = ask("GET /v1/" + KEY, "");
 
@@ -228,11 +228,11 @@ class ConsoleServerTest {
   }
 
   @Test
-  void givenARequestThatNeverEnds_whenPatienceIsOver_thenItsConnectionIsClosed()
+  void givenARequestThatNeverEnds_whenTimeoutIsOver_thenItsConnectionIsClosed()
       throws IOException {
     server.close();
     server =
-        new ConsoleServer(new ConsoleSite(client.admin(), PRINCIPAL), 0, Duration.ofMillis(300));
+        new ConsoleServer(new ConsoleRouter(client.admin(), PRINCIPAL), 0, Duration.ofMillis(300));
 
     try (Socket socket = connect()) {
       write(socket, "POST /v1/grants HTTP/1.1\r\n" + host() + "Content-Length: 9\r\n\r\n{");
@@ -266,7 +266,7 @@ class ConsoleServerTest {
 
   private static boolean isRefused(Route route) {
     try {
-      MaterialBarrier.check(route.schema());
+      KeyMaterialFilter.check(route.schema());
       return false;
     } catch (HttpRefusal e) {
       return true;

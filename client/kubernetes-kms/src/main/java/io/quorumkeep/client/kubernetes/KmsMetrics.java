@@ -22,7 +22,7 @@ final class KmsMetrics {
   private final PrometheusMeterRegistry registry =
       new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
 
-  KmsMetrics(KeyCheck check) {
+  KmsMetrics(KeyHealthCheck check) {
     Gauge.builder("quorumkeep.kms.healthy", () -> check.isHealthy() ? 1 : 0)
         .description("1 if the key was usable at the last check.")
         .register(registry);

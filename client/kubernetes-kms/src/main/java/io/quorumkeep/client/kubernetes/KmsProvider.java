@@ -5,7 +5,7 @@ import io.grpc.Deadline;
 import io.grpc.ManagedChannel;
 import io.grpc.StatusRuntimeException;
 import io.quorumkeep.client.QuorumkeepClient;
-import io.quorumkeep.client.server.ConnectionLimit;
+import io.quorumkeep.client.server.ConnectionLimiter;
 import io.quorumkeep.client.server.HttpListener;
 import io.quorumkeep.kubernetes.v2.KeyManagementServiceGrpc;
 import io.quorumkeep.kubernetes.v2.ProviderStatusRequest;
@@ -26,14 +26,14 @@ public final class KmsProvider implements AutoCloseable {
   private static final long CHECK_SECONDS = 5;
   private static final int MAX_PROBES = 64;
   private static final int MAX_PROBES_OF_ADDRESS = 16;
-  private static final Duration PROBE_PATIENCE = Duration.ofSeconds(10);
+  private static final Duration PROBE_TIMEOUT = Duration.ofSeconds(10);
 
   private final Consumer<String> log;
-  private final SocketFile socket;
-  private final KeyCheck check;
+  private final UnixSocketFile socket;
+  private final KeyHealthCheck check;
   private final KmsMetrics metrics;
   private final KmsService service;
-  private final SocketServer server;
+  private final UnixSocketServer server;
   private final CountDownLatch closed = new CountDownLatch(1);
   private @Nullable HttpListener operations;
 
@@ -47,13 +47,13 @@ public final class KmsProvider implements AutoCloseable {
 
   private KmsProvider(QuorumkeepClient client, Options options, Consumer<String> log)
       throws IOException {
-    SeedCipher cipher = new SeedCipher(client, options.key());
+    DekSeedCipher cipher = new DekSeedCipher(client, options.key());
     this.log = log;
-    this.check = new KeyCheck(cipher, log);
+    this.check = new KeyHealthCheck(cipher, log);
     this.metrics = new KmsMetrics(check);
     this.service = new KmsService(cipher, check, metrics, log);
-    this.socket = new SocketFile(options.socket());
-    this.server = new SocketServer(socket.hidden(), service);
+    this.socket = new UnixSocketFile(options.socket());
+    this.server = new UnixSocketServer(socket.hidden(), service);
   }
 
   /**
@@ -87,8 +87,8 @@ public final class KmsProvider implements AutoCloseable {
           new HttpListener(
               "kms-operations",
               address,
-              new ConnectionLimit(MAX_PROBES, MAX_PROBES_OF_ADDRESS),
-              channel -> new ProbeConnection(check, metrics).serve(channel, 0, PROBE_PATIENCE));
+              new ConnectionLimiter(MAX_PROBES, MAX_PROBES_OF_ADDRESS),
+              channel -> new ProbeConnection(check, metrics).serve(channel, 0, PROBE_TIMEOUT));
     } catch (IOException e) {
       String place = address.getHostString() + ":" + address.getPort();
       throw new IOException("cannot listen on " + place + ": " + e.getMessage(), e);

@@ -7,7 +7,7 @@ import io.grpc.Status;
 import io.grpc.stub.ServerCallStreamObserver;
 import io.grpc.stub.StreamObserver;
 import io.quorumkeep.client.QuorumkeepException;
-import io.quorumkeep.client.server.Workers;
+import io.quorumkeep.client.server.WorkerPool;
 import io.quorumkeep.common.CompletionExceptions;
 import io.quorumkeep.kubernetes.v2.DecryptSeedRequest;
 import io.quorumkeep.kubernetes.v2.DecryptedSeed;
@@ -34,13 +34,13 @@ final class KmsService extends KeyManagementServiceGrpc.KeyManagementServiceImpl
   /** For a caller that would wait longer, or for ever. */
   private static final Duration LONGEST = Duration.ofSeconds(30);
 
-  private final SeedCipher cipher;
-  private final KeyCheck check;
+  private final DekSeedCipher cipher;
+  private final KeyHealthCheck check;
   private final KmsMetrics metrics;
   private final Consumer<String> log;
-  private final ExecutorService workers = new Workers("kms-worker", THREADS, MAX_WAITING);
+  private final ExecutorService workers = new WorkerPool("kms-worker", THREADS, MAX_WAITING);
 
-  KmsService(SeedCipher cipher, KeyCheck check, KmsMetrics metrics, Consumer<String> log) {
+  KmsService(DekSeedCipher cipher, KeyHealthCheck check, KmsMetrics metrics, Consumer<String> log) {
     this.cipher = cipher;
     this.check = check;
     this.metrics = metrics;

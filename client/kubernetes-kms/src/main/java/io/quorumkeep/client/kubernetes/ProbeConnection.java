@@ -8,10 +8,10 @@ import io.quorumkeep.client.server.SingleRequestConnection;
 
 /** One probe or scrape. Its caller is not authenticated, so it never causes a use of the key. */
 final class ProbeConnection extends SingleRequestConnection {
-  private final KeyCheck check;
+  private final KeyHealthCheck check;
   private final KmsMetrics metrics;
 
-  ProbeConnection(KeyCheck check, KmsMetrics metrics) {
+  ProbeConnection(KeyHealthCheck check, KmsMetrics metrics) {
     this.check = check;
     this.metrics = metrics;
   }
@@ -23,7 +23,7 @@ final class ProbeConnection extends SingleRequestConnection {
       case "GET /livez" -> reply(channel, 200, PLAIN_TEXT, "ok\n");
       case "GET /readyz" -> {
         String health = check.last().getHealthz();
-        reply(channel, health.equals(KeyCheck.HEALTHY) ? 200 : 503, PLAIN_TEXT, health + "\n");
+        reply(channel, health.equals(KeyHealthCheck.HEALTHY) ? 200 : 503, PLAIN_TEXT, health + "\n");
       }
       case "GET /metrics" -> reply(channel, 200, KmsMetrics.CONTENT_TYPE, metrics.scrape());
       default ->

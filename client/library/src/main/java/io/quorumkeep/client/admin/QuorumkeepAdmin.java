@@ -6,9 +6,9 @@ import io.grpc.MethodDescriptor;
 import io.quorumkeep.client.QuorumkeepClient;
 import io.quorumkeep.client.QuorumkeepException;
 import io.quorumkeep.client.internal.CallContext;
-import io.quorumkeep.client.internal.Connection;
-import io.quorumkeep.client.internal.Handover;
-import io.quorumkeep.client.internal.MessageCalls;
+import io.quorumkeep.client.internal.ClusterConnection;
+import io.quorumkeep.client.internal.ResultHandoff;
+import io.quorumkeep.client.internal.UnaryCalls;
 import io.quorumkeep.v1.AcceptCustodyRequest;
 import io.quorumkeep.v1.AcceptCustodyResponse;
 import io.quorumkeep.v1.AcceptLossRequest;
@@ -172,11 +172,11 @@ import java.util.concurrent.CompletableFuture;
  * that field empty, it is filled in. All methods throw {@link QuorumkeepException}.
  */
 public final class QuorumkeepAdmin implements CredentialAdmin {
-  private final Connection connection;
+  private final ClusterConnection connection;
   private final CallContext context;
 
   /** For {@link QuorumkeepClient#admin()}, which is how to get one. */
-  public QuorumkeepAdmin(Connection connection, CallContext context) {
+  public QuorumkeepAdmin(ClusterConnection connection, CallContext context) {
     this.connection = connection;
     this.context = context;
   }
@@ -201,14 +201,14 @@ public final class QuorumkeepAdmin implements CredentialAdmin {
    */
   @Override
   public <Q extends Message, A extends Message> A call(MethodDescriptor<Q, A> method, Q request) {
-    return Handover.await(MessageCalls.start(connection, context, method, request));
+    return ResultHandoff.await(UnaryCalls.start(connection, context, method, request));
   }
 
   /** As {@link #call}, without waiting. The future completes on the client's callback executor. */
   public <Q extends Message, A extends Message> CompletableFuture<A> callAsync(
       MethodDescriptor<Q, A> method, Q request) {
-    return Handover.to(
-        connection.callbacks(), MessageCalls.start(connection, context, method, request));
+    return ResultHandoff.to(
+        connection.callbacks(), UnaryCalls.start(connection, context, method, request));
   }
 
   public CreateKeyResponse createKey(CreateKeyRequest request) {

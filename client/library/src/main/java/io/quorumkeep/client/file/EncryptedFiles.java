@@ -39,7 +39,7 @@ public final class EncryptedFiles {
     try (DataKey made = client.generateDataKey(key)) {
       FileHeader header = new FileHeader(made.keyVersion(), made.ciphertext());
       header.write(out);
-      Segments.encrypting(made.plaintext(), header.hash()).convert(in, out, progress);
+      SegmentCipher.encrypting(made.plaintext(), header.hash()).convert(in, out, progress);
     }
   }
 
@@ -54,7 +54,7 @@ public final class EncryptedFiles {
     FileHeader header = FileHeader.read(in);
     byte[] material = client.decrypt(header.keyVersion(), header.fileKey(), NO_CONTEXT);
     try {
-      Segments.decrypting(material, header.hash()).convert(in, out, progress);
+      SegmentCipher.decrypting(material, header.hash()).convert(in, out, progress);
     } finally {
       Arrays.fill(material, (byte) 0);
     }

@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
  * smaller batch, with the request ids they have, until the deadline.
  */
 final class BatchedRetrieval {
-  private final Connection connection;
+  private final ClusterConnection connection;
   private final List<RetrieveKeyRequest> requests;
   private final long deadlineNanos;
   private final CompletableFuture<List<RetrievalResult>> result = new CompletableFuture<>();
@@ -35,7 +35,7 @@ final class BatchedRetrieval {
   private int rounds;
 
   private BatchedRetrieval(
-      Connection connection, CallContext context, List<RetrieveKeyRequest> requests) {
+      ClusterConnection connection, CallContext context, List<RetrieveKeyRequest> requests) {
     this.connection = connection;
     this.requests = requests;
     this.deadlineNanos = System.nanoTime() + context.retrieveDeadline().toNanos();
@@ -43,7 +43,7 @@ final class BatchedRetrieval {
 
   /** Completes with an outcome for each request, in their order. */
   static CompletableFuture<List<RetrievalResult>> start(
-      Connection connection, CallContext context, List<RetrieveKeyRequest> requests) {
+      ClusterConnection connection, CallContext context, List<RetrieveKeyRequest> requests) {
     BatchedRetrieval batch = new BatchedRetrieval(connection, context, requests);
     batch.round(IntStream.range(0, requests.size()).boxed().toList());
     return batch.result;
@@ -101,7 +101,7 @@ final class BatchedRetrieval {
                 requests.get(item).getName(), RetrievalCalls.retrieved(answer.getKey())));
         continue;
       }
-      Failure refusal = Failures.decode(answer.getError(), "");
+      Failure refusal = ExceptionTranslator.decode(answer.getError(), "");
       refuse(item, refusal, null);
       if (refusal.retryable()) {
         again.add(item);
@@ -131,7 +131,7 @@ final class BatchedRetrieval {
   private void finish() {
     List<RetrievalResult> results = List.copyOf(outcomes.values());
     if (!result.complete(results)) {
-      Handover.discard(results);
+      ResultHandoff.discard(results);
     }
   }
 }

@@ -47,6 +47,6 @@ public record CallContext(
   }
 
   String newRequestId() {
-    return requestId.orElseGet(RequestIds::next).toString();
+    return requestId.orElseGet(RequestIdGenerator::next).toString();
   }
 }

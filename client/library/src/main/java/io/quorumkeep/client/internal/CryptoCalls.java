@@ -30,18 +30,18 @@ import java.util.function.Consumer;
 
 /** Has the cluster compute, for services that know no messages. */
 public final class CryptoCalls {
-  private final Connection connection;
+  private final ClusterConnection connection;
   private final CallContext context;
   private final Consumer<UseReceipt> receipts;
 
-  public CryptoCalls(Connection connection, CallContext context, Consumer<UseReceipt> receipts) {
+  public CryptoCalls(ClusterConnection connection, CallContext context, Consumer<UseReceipt> receipts) {
     this.connection = connection;
     this.context = context;
     this.receipts = receipts;
   }
 
   private <Q extends Message, A extends Message> A call(MethodDescriptor<Q, A> method, Q request) {
-    A answer = Handover.await(MessageCalls.start(connection, context, method, request));
+    A answer = ResultHandoff.await(UnaryCalls.start(connection, context, method, request));
     Descriptor type = answer.getDescriptorForType();
     receipts.accept(
         new UseReceipt(
@@ -125,8 +125,8 @@ public final class CryptoCalls {
             .setName(receipt.keyVersion().replaceFirst("/versions/\\d+$", ""))
             .setSequence(receipt.auditSequence())
             .build();
-    return Handover.await(
-            MessageCalls.start(
+    return ResultHandoff.await(
+            UnaryCalls.start(
                 connection, context, CheckpointServiceGrpc.getProveUseMethod(), request))
         .getProof();
   }

@@ -90,7 +90,7 @@ final class NodeListResolverProvider extends NameResolverProvider {
 
     @Override
     public void refresh() {
-      SilentFrames.install(); // The application may have replaced it since the last connection.
+      FrameLogSuppressor.install(); // The application may have replaced it since the last connection.
       Listener2 told = listener;
       if (told != null) {
         lookups.execute(() -> told.onResult(lookUpAll()));

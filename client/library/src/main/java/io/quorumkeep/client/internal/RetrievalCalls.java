@@ -18,11 +18,11 @@ public final class RetrievalCalls {
   /** How many keys one batch may name. */
   static final int MAX_BATCH = 256;
 
-  private final Connection connection;
+  private final ClusterConnection connection;
   private final CallContext context;
 
   /** Calls over {@code connection} as {@code context} says. */
-  public RetrievalCalls(Connection connection, CallContext context) {
+  public RetrievalCalls(ClusterConnection connection, CallContext context) {
     this.connection = connection;
     this.context = context;
   }
@@ -42,7 +42,7 @@ public final class RetrievalCalls {
   }
 
   private CompletableFuture<RetrievedKey> retrieve(RetrieveKeyRequest request) {
-    return Handover.to(
+    return ResultHandoff.to(
         Runnable::run,
         connection.call(
             RetrievalServiceGrpc.getRetrieveKeyMethod(),

@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
 final class StreamedRetrieval implements RetrievalStream {
   private static final int MAX_BATCHES = MAX_UNANSWERED / RetrievalCalls.MAX_BATCH;
 
-  private final Connection connection;
+  private final ClusterConnection connection;
   private final CallContext context;
   private final Semaphore room = new Semaphore(MAX_UNANSWERED);
   private final Semaphore batches = new Semaphore(MAX_BATCHES);
@@ -36,7 +36,7 @@ final class StreamedRetrieval implements RetrievalStream {
   private final Set<CompletableFuture<?>> underWay = ConcurrentHashMap.newKeySet();
   private volatile boolean closed;
 
-  StreamedRetrieval(Connection connection, CallContext context) {
+  StreamedRetrieval(ClusterConnection connection, CallContext context) {
     this.connection = connection;
     this.context = context;
   }
@@ -115,7 +115,7 @@ final class StreamedRetrieval implements RetrievalStream {
       if (outcome instanceof RetrievalResult.Refused refused) {
         result.completeExceptionally(refused.failure());
       } else if (!result.complete(outcome.orElseThrow())) {
-        Handover.discard(outcome);
+        ResultHandoff.discard(outcome);
       }
     }
 

@@ -11,10 +11,10 @@ import io.grpc.ServiceDescriptor;
 import io.grpc.Status.Code;
 import io.quorumkeep.client.QuorumkeepClient;
 import io.quorumkeep.client.QuorumkeepException;
-import io.quorumkeep.client.fake.Answers;
+import io.quorumkeep.client.fake.FakeResponses;
 import io.quorumkeep.client.fake.FakeCluster;
 import io.quorumkeep.client.fake.FakeNode;
-import io.quorumkeep.client.fake.Refusals;
+import io.quorumkeep.client.fake.FakeErrors;
 import io.quorumkeep.v1.CryptoServiceGrpc;
 import io.quorumkeep.v1.GetKeyRequest;
 import io.quorumkeep.v1.Key;
@@ -44,7 +44,7 @@ class QuorumkeepAdminTest {
   private static final RotateKeyRequest ROTATION =
       RotateKeyRequest.newBuilder().setName(CARD).build();
   private static final RotateKeyResponse ROTATED =
-      RotateKeyResponse.newBuilder().setKey(Answers.key(CARD)).build();
+      RotateKeyResponse.newBuilder().setKey(FakeResponses.key(CARD)).build();
 
   @TempDir Path directory;
 
@@ -107,7 +107,7 @@ class QuorumkeepAdminTest {
         "RotateKey",
         request -> {
           if (asked.getAndIncrement() == 0) {
-            throw Refusals.noLeader();
+            throw FakeErrors.noLeader();
           }
           return Optional.of(ROTATED);
         });
@@ -131,7 +131,7 @@ class QuorumkeepAdminTest {
 
   @Test
   void givenRefusal_whenCalled_thenTheExceptionHasItsReasonAndTheRequestId() {
-    var refusal = Refusals.of(Code.FAILED_PRECONDITION, "KEY_STATE_FORBIDS", "suspended");
+    var refusal = FakeErrors.of(Code.FAILED_PRECONDITION, "KEY_STATE_FORBIDS", "suspended");
     cluster.nodes().forEach(node -> node.refuse("RotateKey", refusal));
 
     var failure =
@@ -184,7 +184,7 @@ class QuorumkeepAdminTest {
           int page = ("0" + ((ListKeysRequest) request).getPageToken()).length() - 1;
           return Optional.of(
               ListKeysResponse.newBuilder()
-                  .addKeys(Answers.key("key-" + page))
+                  .addKeys(FakeResponses.key("key-" + page))
                   .setNextPageToken(page == 2 ? "" : "x".repeat(page + 1))
                   .build());
         });

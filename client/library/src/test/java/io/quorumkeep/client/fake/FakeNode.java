@@ -68,7 +68,7 @@ public final class FakeNode implements AutoCloseable {
           CryptoServiceGrpc.getServiceDescriptor(),
           BackupServiceGrpc.getServiceDescriptor());
 
-  private static final long PATIENCE_SECONDS = 5;
+  private static final long TIMEOUT_SECONDS = 5;
 
   private final Map<String, Function<Message, Optional<Message>>> handlers =
       new ConcurrentHashMap<>();
@@ -146,7 +146,7 @@ public final class FakeNode implements AutoCloseable {
 
   /** Waits until a caller has cancelled a call; false if none does. */
   public boolean awaitCancellation() throws InterruptedException {
-    return cancelled.await(PATIENCE_SECONDS, TimeUnit.SECONDS);
+    return cancelled.await(TIMEOUT_SECONDS, TimeUnit.SECONDS);
   }
 
   /** Where it listens. */
@@ -164,7 +164,7 @@ public final class FakeNode implements AutoCloseable {
   public void close() {
     server.shutdownNow();
     try {
-      var unused = server.awaitTermination(PATIENCE_SECONDS, TimeUnit.SECONDS);
+      var unused = server.awaitTermination(TIMEOUT_SECONDS, TimeUnit.SECONDS);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }

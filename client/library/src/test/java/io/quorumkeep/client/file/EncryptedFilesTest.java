@@ -31,7 +31,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Timeout(30)
 class EncryptedFilesTest {
   private static final String CARD = "namespaces/pay/keys/card";
-  private static final int SEGMENT = Segments.SEGMENT_BYTES;
+  private static final int SEGMENT = SegmentCipher.SEGMENT_BYTES;
   private static final int TAG = 16;
 
   @TempDir Path directory;

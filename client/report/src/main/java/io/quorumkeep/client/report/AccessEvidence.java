@@ -43,28 +43,28 @@ final class AccessEvidence {
   private AccessEvidence() {}
 
   /** Whether key material left the cluster. */
-  static boolean isRelease(Fact fact) {
+  static boolean isRelease(AuditRecordView fact) {
     return fact.did("RETRIEVE_KEY", "RETRIEVE_KEY_VERSION", "EXPORT_KEY");
   }
 
-  static void distribution(Draft draft) {
-    draft.note("A line names its first and its last record.");
-    draft.tally("Who received which version", AccessEvidence::isRelease);
-    draft.tally(
+  static void distribution(SectionBuilder section) {
+    section.note("A line names its first and its last record.");
+    section.tally("Who received which version", AccessEvidence::isRelease);
+    section.tally(
         "Who had the cluster use which version",
         fact -> fact.isAllowed() && USES.contains(fact.operation()));
   }
 
-  static void access(Draft draft, Holdings holdings) {
-    Sample<Grant> grants = draft.sample();
-    holdings.grants().forEach(grant -> grants.add(() -> grant));
+  static void access(SectionBuilder section, ClusterInventory inventory) {
+    TruncatedList<Grant> grants = section.sample();
+    inventory.grants().forEach(grant -> grants.add(() -> grant));
     ToLongFunction<String> created =
-        draft.last(
+        section.last(
             grants.kept().stream().map(Grant::getName).toList(), fact -> fact.did("CREATE_GRANT"));
-    Map<String, Count> uses = new HashMap<>();
+    Map<String, RecordCount> uses = new HashMap<>();
     Map<String, List<Grant>> byPrincipal = new HashMap<>();
-    draft.watchPeriod(
-        Fact::isAllowed,
+    section.watchPeriod(
+        AuditRecordView::isAllowed,
         fact -> {
           if (byPrincipal.size() == MOST_PRINCIPALS) {
             byPrincipal.clear();
@@ -72,62 +72,62 @@ final class AccessEvidence {
           for (Grant grant :
               byPrincipal.computeIfAbsent(fact.principal(), p -> allows(grants, p))) {
             if (isAbout(grant, fact)) {
-              uses.computeIfAbsent(grant.getName(), unused -> new Count()).add(fact);
+              uses.computeIfAbsent(grant.getName(), unused -> new RecordCount()).add(fact);
             }
           }
         });
-    draft.note(
+    section.note(
         "A use is an allowed request of the period, since the grant was made, with its principal,"
             + " its resource and one of its permissions. Conditions are not looked at. A permission"
             + " that is only needed beside another one, such as RETRIEVE_COMPROMISED_KEY, has no"
             + " uses of its own.");
-    draft.table(
+    section.table(
         "Grants when the report was made",
         "Grant, Effect, Principal, On, Permissions, Conditions, Since, Last use",
         grants,
         grant -> line(grant, created.applyAsLong(grant.getName()), uses.get(grant.getName())));
-    draft.incompleteIf(holdings.lacksGrants());
-    draft.events("Changes of grants", fact -> fact.did("CREATE_GRANT", "REVOKE_GRANT"));
-    draft.events(
+    section.incompleteIf(inventory.lacksGrants());
+    section.events("Changes of grants", fact -> fact.did("CREATE_GRANT", "REVOKE_GRANT"));
+    section.events(
         "Changes of credentials", fact -> fact.did("ISSUE_CREDENTIAL", "REVOKE_CREDENTIAL"));
-    draft.tally(
+    section.tally(
         "How principals authenticated",
         "Principal, Via",
         fact -> !fact.via().isEmpty(),
         fact -> List.of(fact.principal(), fact.via()));
-    draft.tally("Requests that were denied", Fact::isDenied);
+    section.tally("Requests that were denied", AuditRecordView::isDenied);
   }
 
-  private static List<Grant> allows(Sample<Grant> grants, String principal) {
+  private static List<Grant> allows(TruncatedList<Grant> grants, String principal) {
     return grants.kept().stream()
         .filter(grant -> grant.getEffect() == Effect.EFFECT_ALLOW)
-        .filter(grant -> Holdings.covers(grant.getPrincipal(), principal))
+        .filter(grant -> ClusterInventory.covers(grant.getPrincipal(), principal))
         .toList();
   }
 
-  private static boolean isAbout(Grant grant, Fact fact) {
+  private static boolean isAbout(Grant grant, AuditRecordView fact) {
     String resource = fact.resource();
     String permission = "PERMISSION_" + fact.operation();
     // A namespace stands for all of its keys.
-    return (Holdings.covers(grant.getResource(), resource)
+    return (ClusterInventory.covers(grant.getResource(), resource)
             || grant.getResource().equals(resource + "/keys/*"))
         && !fact.time().isBefore(Times.instant(grant.getCreateTime()))
         && grant.getPermissionsList().stream().anyMatch(each -> each.name().equals(permission));
   }
 
-  private static Report.Line line(Grant grant, long created, @Nullable Count uses) {
-    Optional<Fact> last = uses == null ? Optional.empty() : uses.last();
+  private static Report.Line line(Grant grant, long created, @Nullable RecordCount uses) {
+    Optional<AuditRecordView> last = uses == null ? Optional.empty() : uses.last();
     boolean allows = grant.getEffect() == Effect.EFFECT_ALLOW;
     return Report.Line.of(
-        List.of(created, last.map(Fact::sequence).orElse(0L)),
+        List.of(created, last.map(AuditRecordView::sequence).orElse(0L)),
         grant.getName().substring("grants/".length()),
-        Wording.constant(grant.getEffect(), "EFFECT_"),
+        ReportTextFormatter.constant(grant.getEffect(), "EFFECT_"),
         grant.getPrincipal(),
-        Wording.name(grant.getResource()),
+        ReportTextFormatter.name(grant.getResource()),
         permissions(grant),
         conditions(grant),
-        Wording.time(grant.getCreateTime(), ""),
-        last.map(Fact::when).orElse(allows ? "UNUSED in the records of the period" : ""));
+        ReportTextFormatter.time(grant.getCreateTime(), ""),
+        last.map(AuditRecordView::when).orElse(allows ? "UNUSED in the records of the period" : ""));
   }
 
   private static String permissions(Grant grant) {
@@ -136,7 +136,7 @@ final class AccessEvidence {
             .filter(each -> each != Permission.UNRECOGNIZED)
             .filter(each -> each != Permission.PERMISSION_UNSPECIFIED)
             .allMatch(grant.getPermissionsList()::contains);
-    return all ? "ALL" : Wording.constants(grant.getPermissionsList(), "PERMISSION_");
+    return all ? "ALL" : ReportTextFormatter.constants(grant.getPermissionsList(), "PERMISSION_");
   }
 
   /** By the schema, so that a new kind of condition is not left out. */
@@ -147,35 +147,35 @@ final class AccessEvidence {
                 field.getKey().getName()
                     + ": "
                     + (field.getValue() instanceof Timestamp time
-                        ? Wording.time(time, "")
+                        ? ReportTextFormatter.time(time, "")
                         : field.getValue()))
         .collect(Collectors.joining("; "));
   }
 
-  static void dualControl(Draft draft) {
-    Map<String, List<Fact>> proposals = new LinkedHashMap<>();
-    draft.note("A line names the proposal, each approval, and the act.");
-    draft.each(
+  static void dualControl(SectionBuilder section) {
+    Map<String, List<AuditRecordView>> proposals = new LinkedHashMap<>();
+    section.note("A line names the proposal, each approval, and the act.");
+    section.each(
         "Dangerous acts",
         "Time, What, On, Proposed and done by, Approved by, Reason",
         AccessEvidence::isDangerous,
         fact -> act(fact, proposals.getOrDefault(fact.detail("proposal"), List.of())));
-    draft.watch(Fact::isAllowed, fact -> follow(fact, proposals));
+    section.watch(AuditRecordView::isAllowed, fact -> follow(fact, proposals));
     Set<String> unapproved =
         Set.of("APPROVAL_REQUIRED", "APPROVALS_MISSING", "PROPOSAL_MISMATCH", "SELF_APPROVAL");
-    draft.tally(
+    section.tally(
         "Refused for want of approval", fact -> unapproved.contains(fact.record().getReason()));
-    draft.events("Shares of the unseal key that were entered", fact -> fact.did("UNSEAL"));
+    section.events("Shares of the unseal key that were entered", fact -> fact.did("UNSEAL"));
   }
 
-  private static boolean isDangerous(Fact fact) {
+  private static boolean isDangerous(AuditRecordView fact) {
     return (fact.isAllowed() && !fact.detail("approved_by").isEmpty())
         || (fact.did("DESTROY_KEY", "EXPORT_ARCHIVE", "RECOVER_KEY")
             && fact.detail("scheduled").isEmpty());
   }
 
   /** Keeps the records of proposals until they are closed. The oldest have expired long ago. */
-  private static void follow(Fact fact, Map<String, List<Fact>> proposals) {
+  private static void follow(AuditRecordView fact, Map<String, List<AuditRecordView>> proposals) {
     if (!fact.asked("CREATE_PROPOSAL", "APPROVE_PROPOSAL")) {
       proposals.remove(fact.detail("proposal"));
     } else if (fact.detail("method").equals("WithdrawProposal")) {
@@ -188,15 +188,15 @@ final class AccessEvidence {
     }
   }
 
-  private static Report.Line act(Fact fact, List<Fact> before) {
-    List<Fact> all = Stream.concat(before.stream(), Stream.of(fact)).toList();
+  private static Report.Line act(AuditRecordView fact, List<AuditRecordView> before) {
+    List<AuditRecordView> all = Stream.concat(before.stream(), Stream.of(fact)).toList();
     List<String> lapsed = List.of(fact.detail("lapsed_approvals").split(",", -1));
     String approvers =
         Stream.of(fact.detail("approved_by").split(",", -1))
             .filter(approver -> !lapsed.contains(approver))
             .collect(Collectors.joining(", "));
     return Report.Line.of(
-        all.stream().map(Fact::sequence).toList(),
+        all.stream().map(AuditRecordView::sequence).toList(),
         fact.when(),
         fact.act(),
         fact.subject(),

@@ -11,7 +11,7 @@ final class AlgorithmFacts {
 
   /** In bits, as the policies of namespaces count it. */
   static String strength(KeyAlgorithm algorithm) {
-    return switch (Wording.constant(algorithm, "KEY_ALGORITHM_")) {
+    return switch (ReportTextFormatter.constant(algorithm, "KEY_ALGORITHM_")) {
       case "RSA_2048", "RSA_2048_PKCS1" -> "112";
       case "AES_128", "RSA_3072", "RSA_4096", "RSA_3072_PKCS1", "RSA_4096_PKCS1" -> "128";
       case "EC_P256", "ED25519", "X25519", "X_WING", "X_WING_AES_256" -> "128";
@@ -24,7 +24,7 @@ final class AlgorithmFacts {
   }
 
   static String againstQuantumComputers(KeyAlgorithm algorithm) {
-    return switch (Wording.constant(algorithm, "KEY_ALGORITHM_").split("_", -1)[0]) {
+    return switch (ReportTextFormatter.constant(algorithm, "KEY_ALGORITHM_").split("_", -1)[0]) {
       case "AES", "CHACHA20", "XCHACHA20", "HMAC" -> "symmetric: weakened, but not broken";
       case "RSA", "EC", "ED25519", "X25519" -> "BROKEN by one";
       case "ML", "SLH" -> "designed to resist one";

@@ -25,7 +25,7 @@ final class CsvReport {
     csv.row("about", "Statement", Report.STATEMENT);
     csv.row("about", "Check", Report.HOW_TO_CHECK);
     report.gaps().forEach(gap -> csv.row("gap", gap));
-    for (Requirement each : report.requirements()) {
+    for (ComplianceRequirement each : report.requirements()) {
       String sections = String.join(" ", each.sections());
       csv.row("requirement", each.standard(), each.markedNumber(), each.subject(), sections);
     }

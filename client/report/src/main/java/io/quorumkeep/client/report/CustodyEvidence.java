@@ -18,28 +18,28 @@ import java.util.stream.Collectors;
 final class CustodyEvidence {
   private CustodyEvidence() {}
 
-  static void storage(Draft draft, Holdings holdings) {
+  static void storage(SectionBuilder section, ClusterInventory inventory) {
     Set<String> members =
-        holdings.status().getMembersList().stream()
+        inventory.status().getMembersList().stream()
             .map(Member::getNode)
             .collect(Collectors.toCollection(TreeSet::new));
-    Map<String, Fact> latest = new TreeMap<>();
-    Sample<Fact> ofPeriod = draft.sample();
+    Map<String, AuditRecordView> latest = new TreeMap<>();
+    TruncatedList<AuditRecordView> ofPeriod = section.sample();
     boolean read =
-        holdings.keptRecords(
+        inventory.keptRecords(
             fact -> {
               if (fact.did("RECORD_ROOT_KEY")) {
                 latest.put(fact.record().getNode(), fact);
-                if (draft.period().contains(fact.time())) {
+                if (section.period().contains(fact.time())) {
                   ofPeriod.add(() -> fact);
                 }
               }
             });
-    Sample<String> nodes = draft.sample();
+    TruncatedList<String> nodes = section.sample();
     (members.isEmpty() ? latest.keySet() : members).forEach(node -> nodes.add(() -> node));
-    draft.note("A line shows what a node said when 'quorumkeep evidence root-key' was run.");
+    section.note("A line shows what a node said when 'quorumkeep evidence root-key' was run.");
     String columns = "Node, Said at, Providers, Shares";
-    draft.table(
+    section.table(
         "What each member said last",
         columns,
         nodes,
@@ -47,14 +47,14 @@ final class CustodyEvidence {
             Optional.ofNullable(latest.get(node))
                 .map(CustodyEvidence::protection)
                 .orElse(Report.Line.of(List.of(), node, read ? "NEVER" : "not known", "", "")));
-    draft.incompleteIf(!read || members.isEmpty());
-    draft.table("What nodes said in the period", columns, ofPeriod, CustodyEvidence::protection);
-    draft.incompleteIf(!read);
-    draft.events(
+    section.incompleteIf(!read || members.isEmpty());
+    section.table("What nodes said in the period", columns, ofPeriod, CustodyEvidence::protection);
+    section.incompleteIf(!read);
+    section.events(
         "Seals and new root keys", fact -> fact.did("SEAL", "LIFT_SEAL", "ROTATE_ROOT_KEYS"));
   }
 
-  private static Report.Line protection(Fact said) {
+  private static Report.Line protection(AuditRecordView said) {
     String providers = said.detail("providers");
     String shares = said.detail("shares");
     return Report.Line.of(
@@ -65,36 +65,36 @@ final class CustodyEvidence {
         shares.isEmpty() ? "" : said.detail("threshold") + " of " + shares + " open it");
   }
 
-  static void custodians(Draft draft, Holdings holdings) {
-    Map<String, Fact> accepted = new LinkedHashMap<>();
-    Map<String, Fact> ended = new HashMap<>();
+  static void custodians(SectionBuilder section, ClusterInventory inventory) {
+    Map<String, AuditRecordView> accepted = new LinkedHashMap<>();
+    Map<String, AuditRecordView> ended = new HashMap<>();
     boolean read =
-        holdings.keptRecords(
+        inventory.keptRecords(
             fact -> {
               String acceptance = fact.detail("acceptance");
-              if (fact.did("ACCEPT_CUSTODY") && fact.time().isBefore(draft.period().to())) {
+              if (fact.did("ACCEPT_CUSTODY") && fact.time().isBefore(section.period().to())) {
                 accepted.put(Long.toString(fact.sequence()), fact);
-              } else if (fact.did("END_CUSTODY") && fact.time().isBefore(draft.period().from())) {
+              } else if (fact.did("END_CUSTODY") && fact.time().isBefore(section.period().from())) {
                 accepted.remove(acceptance);
               } else if (fact.did("END_CUSTODY") && accepted.containsKey(acceptance)) {
                 ended.putIfAbsent(acceptance, fact);
               }
             });
-    Sample<Fact> custodians = draft.sample();
+    TruncatedList<AuditRecordView> custodians = section.sample();
     accepted.values().forEach(fact -> custodians.add(() -> fact));
-    draft.note("A line shows what the principal entered. This report does not verify it.");
-    draft.table(
+    section.note("A line shows what the principal entered. This report does not verify it.");
+    section.table(
         "Who was a custodian in the period",
         "Person, Principal, Keeps, Accepted, Duties, Ended",
         custodians,
         fact -> custodian(fact, Optional.ofNullable(ended.get(Long.toString(fact.sequence())))));
-    draft.incompleteIf(!read);
+    section.incompleteIf(!read);
   }
 
-  private static Report.Line custodian(Fact accepted, Optional<Fact> end) {
+  private static Report.Line custodian(AuditRecordView accepted, Optional<AuditRecordView> end) {
     String document = accepted.detail("document_sha256");
     return Report.Line.of(
-        List.of(accepted.sequence(), end.map(Fact::sequence).orElse(0L)),
+        List.of(accepted.sequence(), end.map(AuditRecordView::sequence).orElse(0L)),
         accepted.detail("person"),
         accepted.principal(),
         accepted.detail("custody"),
@@ -103,37 +103,37 @@ final class CustodyEvidence {
         end.map(fact -> (fact.when() + " " + fact.detail("reason")).strip()).orElse(""));
   }
 
-  static void recovery(Draft draft, Holdings holdings) {
-    Sample<Fact> drills = draft.sample();
+  static void recovery(SectionBuilder section, ClusterInventory inventory) {
+    TruncatedList<AuditRecordView> drills = section.sample();
     boolean read =
-        holdings.keptRecords(
+        inventory.keptRecords(
             fact -> {
-              if (fact.did("RECORD_DRILL") && draft.period().contains(began(fact))) {
+              if (fact.did("RECORD_DRILL") && section.period().contains(began(fact))) {
                 drills.add(() -> fact);
               }
             });
-    draft.note("This report does not verify drills, or that a backup was finished.");
-    draft.table(
+    section.note("This report does not verify drills, or that a backup was finished.");
+    section.table(
         "Drills",
         "Began, Exercise, Outcome, Took, Participants, Findings, Recorded",
         drills,
         fact ->
             Report.Line.of(
                 List.of(fact.sequence()),
-                Wording.time(began(fact)),
+                ReportTextFormatter.time(began(fact)),
                 fact.detail("exercise"),
                 fact.detail("outcome"),
                 fact.detail("duration").replace("PT", "").toLowerCase(Locale.ROOT),
                 fact.detail("participants"),
                 fact.detail("findings"),
                 fact.when() + " by " + fact.principal()));
-    draft.incompleteIf(!read);
-    draft.events("Backups", fact -> fact.did("CREATE_BACKUP"));
-    draft.events("Images in the archive", fact -> fact.did("ARCHIVE_KEY", "EXPORT_ARCHIVE"));
-    draft.events("Recoveries", fact -> fact.did("RECOVER_KEY") || fact.isRestore());
+    section.incompleteIf(!read);
+    section.events("Backups", fact -> fact.did("CREATE_BACKUP"));
+    section.events("Images in the archive", fact -> fact.did("ARCHIVE_KEY", "EXPORT_ARCHIVE"));
+    section.events("Recoveries", fact -> fact.did("RECOVER_KEY") || fact.isRestore());
   }
 
-  private static Instant began(Fact drill) {
+  private static Instant began(AuditRecordView drill) {
     String said = drill.detail("start_time");
     return said.isEmpty() ? drill.time() : Instant.parse(said);
   }

@@ -18,23 +18,23 @@ final class ExceptionEvidence {
 
   private final ReportScope scope;
   private final ReportPeriod period;
-  private final Holdings holdings;
-  private final Sample<Fact> compromises = new Sample<>(MOST_OF_A_KIND);
-  private final Sample<Fact> passphrases = new Sample<>(MOST_OF_A_KIND);
-  private final Map<String, Fact> rootKeys = new HashMap<>();
+  private final ClusterInventory inventory;
+  private final TruncatedList<AuditRecordView> compromises = new TruncatedList<>(MOST_OF_A_KIND);
+  private final TruncatedList<AuditRecordView> passphrases = new TruncatedList<>(MOST_OF_A_KIND);
+  private final Map<String, AuditRecordView> rootKeys = new HashMap<>();
   private final Set<String> nodes = new TreeSet<>();
-  private final Sample<Holdings.Overdue> overdue;
+  private final TruncatedList<ClusterInventory.OverdueKey> overdue;
 
-  ExceptionEvidence(ReportScope scope, ReportPeriod period, Holdings holdings) {
+  ExceptionEvidence(ReportScope scope, ReportPeriod period, ClusterInventory inventory) {
     this.scope = scope;
     this.period = period;
-    this.holdings = holdings;
-    this.overdue = holdings.overdue(MOST_OF_A_KIND);
-    holdings.status().getMembersList().stream().map(Member::getNode).forEach(nodes::add);
-    holdings.keptRecords(
+    this.inventory = inventory;
+    this.overdue = inventory.overdue(MOST_OF_A_KIND);
+    inventory.status().getMembersList().stream().map(Member::getNode).forEach(nodes::add);
+    inventory.keptRecords(
         fact -> {
           if (fact.did("RECORD_ROOT_KEY") && !fact.detail("providers").isEmpty()) {
-            Fact before = rootKeys.put(fact.record().getNode(), fact);
+            AuditRecordView before = rootKeys.put(fact.record().getNode(), fact);
             if (before != null && !fact.time().isBefore(period.from()) && !hasPassphrase(fact)) {
               notePassphrase(before);
             }
@@ -43,18 +43,18 @@ final class ExceptionEvidence {
     new TreeSet<>(rootKeys.keySet()).stream().map(rootKeys::get).forEach(this::notePassphrase);
   }
 
-  private static boolean hasPassphrase(Fact said) {
+  private static boolean hasPassphrase(AuditRecordView said) {
     return List.of(said.detail("providers").split(",", -1)).contains("passphrase");
   }
 
-  private void notePassphrase(Fact said) {
+  private void notePassphrase(AuditRecordView said) {
     if (hasPassphrase(said)) {
       passphrases.add(() -> said);
     }
   }
 
   /** A compromise counts from when it happened until it was revoked. */
-  void read(Fact fact) {
+  void read(AuditRecordView fact) {
     if (RetirementEvidence.isCompromise(fact) && scope.includes(fact.resource())) {
       String since = fact.detail("compromise_time");
       if (!fact.time().isBefore(period.from())
@@ -64,11 +64,11 @@ final class ExceptionEvidence {
     }
   }
 
-  List<Report.Line> finish(TrailWalk trail) {
+  List<Report.Line> finish(AuditTrailScanner trail) {
     List<Report.Line> lines = new ArrayList<>();
-    for (RestoreHistory.Cut cut : trail.restores().cuts()) {
+    for (RestoreHistory.Cut cutoff : trail.restores().cuts()) {
       lines.add(
-          Report.Line.of(cut.records(), "Restore", cut.text() + " " + cut.relationTo(period)));
+          Report.Line.of(cutoff.records(), "Restore", cutoff.text() + " " + cutoff.relationTo(period)));
     }
     addLeftOut(lines, "Restore", trail.restores().leftOut());
     trail
@@ -102,13 +102,13 @@ final class ExceptionEvidence {
             Report.Line.of(
                 List.of(),
                 "For "
-                    + Wording.name(key.name())
+                    + ReportTextFormatter.name(key.name())
                     + ", "
                     + key.dates().getDue()
                     + " was due at "
-                    + Wording.time(Times.instant(key.dates().getDueTime()))
+                    + ReportTextFormatter.time(Times.instant(key.dates().getDueTime()))
                     + ", and nothing followed by "
-                    + Wording.time(holdings.now())
+                    + ReportTextFormatter.time(inventory.now())
                     + "."));
     add(
         lines,
@@ -123,7 +123,7 @@ final class ExceptionEvidence {
                     + said.record().getNode()
                     + "."));
     for (String node : nodes) {
-      Fact said = rootKeys.get(node);
+      AuditRecordView said = rootKeys.get(node);
       if (said == null || said.sequence() < trail.restores().lastSequence()) {
         lines.add(
             Report.Line.of(
@@ -140,7 +140,7 @@ final class ExceptionEvidence {
   }
 
   private static <T> void add(
-      List<Report.Line> lines, String kind, Sample<T> items, Function<T, Report.Line> sentence) {
+      List<Report.Line> lines, String kind, TruncatedList<T> items, Function<T, Report.Line> sentence) {
     items.kept().stream()
         .map(sentence)
         .forEach(line -> lines.add(Report.Line.of(line.records(), kind, line.cells().get(0))));

@@ -4,7 +4,7 @@ package io.quorumkeep.client.report;
 import java.util.List;
 
 /** A report as one page that prints well. It loads nothing, and runs nothing. */
-final class HtmlReport implements Layout {
+final class HtmlReport implements ReportLayout {
   private static final String HEAD =
       """
       <!DOCTYPE html>

@@ -10,22 +10,22 @@ import java.util.List;
 final class IntegrityEvidence {
   private IntegrityEvidence() {}
 
-  static void substitution(Draft draft, TrailWalk trail) {
-    draft.note("This report does not compare the nodes with each other.");
-    draft.summary("The chain of audit records", "What, Value", () -> chain(trail));
-    draft.events(
+  static void substitution(SectionBuilder section, AuditTrailScanner trail) {
+    section.note("This report does not compare the nodes with each other.");
+    section.summary("The chain of audit records", "What, Value", () -> chain(trail));
+    section.events(
         "Material that was brought in", fact -> fact.did("IMPORT_MATERIAL", "RECOVER_KEY"));
-    draft.tally(
+    section.tally(
         "Refused attempts to bring material in, or to take the name of a key",
         fact ->
             (!fact.isAllowed() && fact.asked("IMPORT_MATERIAL", "RECOVER_KEY"))
                 || fact.record().getReason().equals("KEY_ALREADY_EXISTS"));
   }
 
-  static void completeness(Draft draft, Holdings holdings, TrailWalk trail) {
-    GetClusterStatusResponse status = holdings.status();
-    draft.note("The table is about all namespaces.");
-    draft.summary(
+  static void completeness(SectionBuilder section, ClusterInventory inventory, AuditTrailScanner trail) {
+    GetClusterStatusResponse status = inventory.status();
+    section.note("The table is about all namespaces.");
+    section.summary(
         "The audit trail",
         "What, Value",
         () -> {
@@ -44,16 +44,16 @@ final class IntegrityEvidence {
         });
   }
 
-  private static Report.Line span(String what, Count count) {
+  private static Report.Line span(String what, RecordCount count) {
     return Report.Line.of(
         count.records(),
         what,
         count.total()
-            + count.first().map(first -> ", from " + Wording.time(first.time())).orElse("")
+            + count.first().map(first -> ", from " + ReportTextFormatter.time(first.time())).orElse("")
             + count.last().map(last -> " to " + last.when()).orElse(""));
   }
 
-  private static List<Report.Line> chain(TrailWalk trail) {
+  private static List<Report.Line> chain(AuditTrailScanner trail) {
     ChainSummary chain = trail.chain();
     List<Long> last = List.of(chain.lastSequence());
     return List.of(
@@ -77,20 +77,20 @@ final class IntegrityEvidence {
             "Signed checkpoint",
             trail
                 .checkpoint()
-                .map(signed -> "that of " + Wording.time(signed.time()) + " has the same hash")
+                .map(signed -> "that of " + ReportTextFormatter.time(signed.time()) + " has the same hash")
                 .orElse("not compared, because this report is not signed")));
   }
 
-  static void separation(Draft draft) {
-    draft.note("This report does not compare key material with that of other clusters.");
-    draft.events("Imports", fact -> fact.did("IMPORT_MATERIAL"));
-    draft.events(
+  static void separation(SectionBuilder section) {
+    section.note("This report does not compare key material with that of other clusters.");
+    section.events("Imports", fact -> fact.did("IMPORT_MATERIAL"));
+    section.events(
         "Exports and backups", fact -> fact.did("EXPORT_KEY", "EXPORT_ARCHIVE", "CREATE_BACKUP"));
-    Sample<Fact> beginnings = draft.sample();
-    draft.watch(
+    TruncatedList<AuditRecordView> beginnings = section.sample();
+    section.watch(
         fact -> fact.did("BOOTSTRAP", "RESTORE_BACKUP", "RECOVER_CLUSTER"),
         fact -> beginnings.add(() -> fact));
-    draft.table(
+    section.table(
         "How the cluster began, as far as it still holds the records",
         "Time, Cluster, Began",
         beginnings,

@@ -18,7 +18,7 @@ import org.apache.pdfbox.pdmodel.common.PDRectangle;
 import org.apache.pdfbox.pdmodel.graphics.state.RenderingMode;
 
 /** A report as PDF, on A4 in landscape. A table repeats its headings on each page. */
-final class PdfReport implements Layout {
+final class PdfReport implements ReportLayout {
   private static final PDRectangle PAPER =
       new PDRectangle(
           /* width= */ PDRectangle.A4.getHeight(), /* height= */ PDRectangle.A4.getWidth());
@@ -34,13 +34,13 @@ final class PdfReport implements Layout {
   private static final int LINES_KEPT_TOGETHER = 12;
 
   private final PDDocument document;
-  private final PdfType type;
+  private final PdfTypesetter type;
   private PDPageContentStream page;
   private float y = TOP;
 
   private PdfReport(PDDocument document) throws IOException {
     this.document = document;
-    this.type = new PdfType(document);
+    this.type = new PdfTypesetter(document);
     this.page = addPage();
   }
 

@@ -29,7 +29,7 @@ public record Report(
     String madeBy,
     List<Line> exceptions,
     List<String> gaps,
-    List<Requirement> requirements,
+    List<ComplianceRequirement> requirements,
     List<Section> sections) {
   /** What every report says of itself. */
   public static final String STATEMENT =
@@ -87,7 +87,7 @@ public record Report(
     /** Records that are 0 are not known, and are left out. */
     static Line of(List<Long> records, String... cells) {
       return new Line(
-          Stream.of(cells).map(Wording::visible).toList(),
+          Stream.of(cells).map(ReportTextFormatter::visible).toList(),
           records.stream().filter(sequence -> sequence > 0).distinct().sorted().toList(),
           List.of());
     }
@@ -112,9 +112,9 @@ public record Report(
   /** What stands at the top, by its label. */
   public Map<String, String> about() {
     Map<String, String> about = new LinkedHashMap<>();
-    about.put("Period", "from " + Wording.time(from) + " until " + Wording.time(to));
+    about.put("Period", "from " + ReportTextFormatter.time(from) + " until " + ReportTextFormatter.time(to));
     about.put("Cluster", cluster);
-    about.put("Made", Wording.time(made) + " by " + madeBy);
+    about.put("Made", ReportTextFormatter.time(made) + " by " + madeBy);
     return about;
   }
 
@@ -124,9 +124,9 @@ public record Report(
         .filter(requirement -> requirement.sections().contains(section.id()))
         .collect(
             Collectors.groupingBy(
-                Requirement::standard,
+                ComplianceRequirement::standard,
                 LinkedHashMap::new,
-                Collectors.mapping(Requirement::markedNumber, Collectors.joining(", "))))
+                Collectors.mapping(ComplianceRequirement::markedNumber, Collectors.joining(", "))))
         .entrySet()
         .stream()
         .map(numbers -> numbers.getKey() + ": " + numbers.getValue())

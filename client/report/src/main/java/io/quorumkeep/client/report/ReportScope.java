@@ -15,7 +15,7 @@ import java.util.stream.Collectors;
  * @param maxLines of one table
  */
 public record ReportScope(
-    Standard standard,
+    ComplianceStandard standard,
     String requirement,
     Function<Instant, ReportPeriod> period,
     String namespace,
@@ -33,12 +33,12 @@ public record ReportScope(
               + requirement
               + "\"; choose from "
               + standard.requirements().stream()
-                  .map(Requirement::number)
+                  .map(ComplianceRequirement::number)
                   .collect(Collectors.joining(", ")));
     }
   }
 
-  List<Requirement> requirements() {
+  List<ComplianceRequirement> requirements() {
     return standard.requirements().stream().filter(each -> each.isMeantBy(requirement)).toList();
   }
 

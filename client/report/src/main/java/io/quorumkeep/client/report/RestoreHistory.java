@@ -15,13 +15,13 @@ public final class RestoreHistory {
   private static final int MOST_NAMED = 1_000;
   private static final long UNKNOWN = -1;
 
-  private final Sample<Cut> cuts = new Sample<>(MOST_NAMED);
+  private final TruncatedList<Cut> cuts = new TruncatedList<>(MOST_NAMED);
   private @Nullable Cut latest;
   private long lastSequence;
 
   /** Takes the next record. Records may be missing in between, or come twice. */
   public void accept(AuditRecord record) {
-    Fact fact = new Fact(record);
+    AuditRecordView fact = new AuditRecordView(record);
     if (latest != null && fact.sequence() <= latest.sequence) {
       return;
     }
@@ -83,7 +83,7 @@ public final class RestoreHistory {
     private String acceptedBy = "An administrator";
     private boolean held;
 
-    private Cut(Fact restore) {
+    private Cut(AuditRecordView restore) {
       kind = restore.did("RESTORE_BACKUP") ? "A restore" : "A recovery";
       sequence = restore.sequence();
       formerCluster = restore.detail("former_cluster_id");
@@ -106,7 +106,7 @@ public final class RestoreHistory {
           : !formerCluster.isEmpty() && formerCluster.equals(restore.getFormerClusterId());
     }
 
-    private void follow(Fact fact) {
+    private void follow(AuditRecordView fact) {
       if (resumed == null && fact.sequence() == sequence + 1) {
         resumed = fact.time();
       }
@@ -133,7 +133,7 @@ public final class RestoreHistory {
       held = restore.getHeld() && acceptedIn <= restore.getAcceptedIn();
     }
 
-    private static long count(Fact fact, String detail) {
+    private static long count(AuditRecordView fact, String detail) {
       String count = fact.detail(detail);
       return count.matches("[0-9]{1,18}") ? Long.parseLong(count) : UNKNOWN;
     }
@@ -158,9 +158,9 @@ public final class RestoreHistory {
           + " cut the trail"
           + (sequence == 0 ? "" : " before record " + sequence)
           + ": the cluster went back to "
-          + (stateTime == null ? "an earlier state" : "its state of " + Wording.time(stateTime))
+          + (stateTime == null ? "an earlier state" : "its state of " + ReportTextFormatter.time(stateTime))
           + Optional.ofNullable(resumed)
-              .map(at -> ", and went on at " + Wording.time(at))
+              .map(at -> ", and went on at " + ReportTextFormatter.time(at))
               .orElse("")
           + ". "
           + loss()

@@ -16,29 +16,29 @@ import java.util.stream.Collectors;
 final class RetirementEvidence {
   private RetirementEvidence() {}
 
-  static void retirement(Draft draft, Holdings holdings) {
-    Sample<ErasureCertificate> certificates = draft.sample();
+  static void retirement(SectionBuilder section, ClusterInventory inventory) {
+    TruncatedList<ErasureCertificate> certificates = section.sample();
     boolean read =
-        holdings.certificates(
+        inventory.certificates(
             certificate -> {
-              if (draft.period().contains(Times.instant(certificate.getCompleteTime()))) {
+              if (section.period().contains(Times.instant(certificate.getCompleteTime()))) {
                 certificates.add(() -> certificate);
               }
             });
     Map<String, List<Long>> attested = new HashMap<>();
     certificates.kept().forEach(each -> attested.put(epoch(each), new ArrayList<>()));
-    draft.watch(
+    section.watch(
         fact -> fact.did("ATTEST_ERASURE"),
         fact ->
             attested.getOrDefault(fact.detail("epoch"), new ArrayList<>()).add(fact.sequence()));
-    draft.note("This report does not cover copies in backups or in the archive.");
-    draft.events(
+    section.note("This report does not cover copies in backups or in the archive.");
+    section.events(
         "Suspensions and revocations",
         fact -> fact.did("SUSPEND_KEY", "REACTIVATE_KEY", "REVOKE_KEY"));
-    draft.events(
+    section.events(
         "Destructions",
         fact -> fact.did("SCHEDULE_DESTRUCTION", "CANCEL_DESTRUCTION", "DESTROY_KEY"));
-    draft.table(
+    section.table(
         "Certificates of erasure",
         "Number, Completed, Covers what was destroyed before, Versions, Attested by, Reason",
         certificates,
@@ -46,14 +46,14 @@ final class RetirementEvidence {
             Report.Line.of(
                 attested.getOrDefault(epoch(certificate), List.of()),
                 Long.toString(certificate.getNumber()),
-                Wording.time(certificate.getCompleteTime(), ""),
-                Wording.time(certificate.getTurnTime(), ""),
+                ReportTextFormatter.time(certificate.getCompleteTime(), ""),
+                ReportTextFormatter.time(certificate.getTurnTime(), ""),
                 Long.toString(certificate.getDestroyedVersions()),
                 certificate.getAttestationsList().stream()
                     .map(Attestation::getNode)
                     .collect(Collectors.joining(", ")),
                 certificate.getReason()));
-    draft.incompleteIf(!read);
+    section.incompleteIf(!read);
   }
 
   /** Attestations name the epoch after the one whose secret is gone. */
@@ -61,32 +61,32 @@ final class RetirementEvidence {
     return Integer.toString(certificate.getEpoch() + 1);
   }
 
-  static boolean isCompromise(Fact fact) {
+  static boolean isCompromise(AuditRecordView fact) {
     return fact.did("REVOKE_KEY") && fact.detail("reason").endsWith("_COMPROMISE");
   }
 
-  static void compromise(Draft draft) {
-    KeyPasts pasts = new KeyPasts();
-    Sample<Fact> compromises = draft.sample();
-    draft.watch(AccessEvidence::isRelease, pasts::released);
-    draft.watch(fact -> fact.did("ROTATE_KEY"), pasts::rotated);
-    draft.watchPeriod(RetirementEvidence::isCompromise, fact -> compromises.add(() -> fact));
-    draft.note("A line also names recipients and successors from outside the period.");
-    draft.noteIf(
+  static void compromise(SectionBuilder section) {
+    KeyHistoryIndex pasts = new KeyHistoryIndex();
+    TruncatedList<AuditRecordView> compromises = section.sample();
+    section.watch(AccessEvidence::isRelease, pasts::released);
+    section.watch(fact -> fact.did("ROTATE_KEY"), pasts::rotated);
+    section.watchPeriod(RetirementEvidence::isCompromise, fact -> compromises.add(() -> fact));
+    section.note("A line also names recipients and successors from outside the period.");
+    section.noteIf(
         pasts::isFull,
         "There were too many keys and recipients to remember, so some may be missing here. Ask for"
             + " one namespace, or run 'quorumkeep key recipients'.");
-    draft.table(
+    section.table(
         "Keys and versions that were revoked as compromised",
         "Time, On, Compromised since, Revoked by, Received by, Followed by",
         compromises,
         fact -> line(fact, pasts));
   }
 
-  private static Report.Line line(Fact revoked, KeyPasts pasts) {
+  private static Report.Line line(AuditRecordView revoked, KeyHistoryIndex pasts) {
     int version = revoked.record().getVersion();
-    Sample<KeyPasts.Release> recipients = pasts.recipients(revoked.resource(), version);
-    Optional<KeyPasts.Rotation> successor =
+    TruncatedList<KeyHistoryIndex.Release> recipients = pasts.recipients(revoked.resource(), version);
+    Optional<KeyHistoryIndex.Rotation> successor =
         pasts.lastRotation(revoked.resource()).filter(to -> version > 0 && to.version() > version);
     List<Long> records = new ArrayList<>(List.of(revoked.sequence()));
     recipients.kept().forEach(release -> records.add(release.sequence()));
@@ -94,13 +94,13 @@ final class RetirementEvidence {
     String since = revoked.detail("compromise_time");
     String names =
         recipients.kept().stream()
-            .map(KeyPasts.Release::principal)
+            .map(KeyHistoryIndex.Release::principal)
             .collect(Collectors.joining(", "));
     return Report.Line.of(
         records,
         revoked.when(),
         revoked.subject(),
-        since.isEmpty() ? "not stated" : Wording.time(Instant.parse(since)),
+        since.isEmpty() ? "not stated" : ReportTextFormatter.time(Instant.parse(since)),
         revoked.actor(),
         (names.isEmpty() ? "nobody in the records" : names)
             + (recipients.leftOut() == 0 ? "" : " and " + recipients.leftOut() + " more"),

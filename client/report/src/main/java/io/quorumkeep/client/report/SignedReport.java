@@ -51,7 +51,7 @@ public final class SignedReport {
   public record Proven(AuditRecord signature, Checkpoint checkpoint, List<AuditRecord> records) {
     /** As it was signed. */
     public String title() {
-      return new Fact(signature).detail("title");
+      return new AuditRecordView(signature).detail("title");
     }
   }
 
@@ -171,7 +171,7 @@ public final class SignedReport {
   }
 
   private Proven verify(TrustedKeys trusted) {
-    Fact signed = new Fact(CanonicalEncoding.decode(signature.canonical()));
+    AuditRecordView signed = new AuditRecordView(CanonicalEncoding.decode(signature.canonical()));
     if (!signed.did("SIGN_REPORT")) {
       throw new IllegalArgumentException(
           "record " + signed.sequence() + " is not a report signature");

@@ -3,8 +3,8 @@
  * Reports for auditors: what the cluster has on record for a period, by the requirements of a
  * standard.
  *
- * <p>Start at {@link io.quorumkeep.client.report.Reporter}. It reads the state ({@code Holdings}),
- * then shows each audit record once ({@code TrailWalk}) to the tables of each {@code Topic}. A
+ * <p>Start at {@link io.quorumkeep.client.report.ReportGenerator}. It reads the state ({@code ClusterInventory}),
+ * then shows each audit record once ({@code AuditTrailScanner}) to the tables of each {@code EvidenceTopic}. A
  * {@link io.quorumkeep.client.report.ReportFormat} writes the result, and {@link
  * io.quorumkeep.client.report.SignedReport} checks it.
  *

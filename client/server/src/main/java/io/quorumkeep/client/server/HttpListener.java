@@ -32,7 +32,7 @@ public final class HttpListener implements AutoCloseable {
   public HttpListener(
       String name,
       InetSocketAddress address,
-      ConnectionLimit limit,
+      ConnectionLimiter limit,
       Consumer<SocketChannel> connections)
       throws IOException {
     network =

@@ -37,15 +37,15 @@ public abstract class SingleRequestConnection extends SimpleChannelInboundHandle
   /**
    * Takes a new connection over.
    *
-   * @param patience from the first byte of the connection to its last
+   * @param timeout from the first byte of the connection to its last
    */
-  public final void serve(Channel channel, int maxBodyBytes, Duration patience) {
+  public final void serve(Channel channel, int maxBodyBytes, Duration timeout) {
     Runnable end =
         () -> {
           var unusedClosing = channel.close();
         };
     Future<?> deadline =
-        channel.eventLoop().schedule(end, patience.toMillis(), TimeUnit.MILLISECONDS);
+        channel.eventLoop().schedule(end, timeout.toMillis(), TimeUnit.MILLISECONDS);
     var unused = channel.closeFuture().addListener(closed -> deadline.cancel(false));
     channel
         .pipeline()

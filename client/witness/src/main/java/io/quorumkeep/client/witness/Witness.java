@@ -34,13 +34,13 @@ public final class Witness implements Closeable {
 
   private final Cosigner cosigner;
   private final VerifierKey key;
-  private final TrustFile trust;
+  private final TrustedKeysFile trust;
   private final WitnessDirectory directory;
-  private final List<CheckpointMemory> memories = new ArrayList<>();
+  private final List<CheckpointStore> memories = new ArrayList<>();
   private final Consumer<String> log;
 
   /** By the hash of the origin. It is read without the lock, so that readers wait for no writer. */
-  private final Map<String, Witnessed> last = new ConcurrentHashMap<>();
+  private final Map<String, CosignedCheckpoint> last = new ConcurrentHashMap<>();
 
   /** The hash of the name that a cluster has told, by the hash of its origin. */
   private final Map<String, String> names = new ConcurrentHashMap<>();
@@ -58,12 +58,12 @@ public final class Witness implements Closeable {
    * @param trust a file with the keys of the clusters
    * @param memories where it keeps checkpoints beside its directory
    */
-  public record Parts(
+  public record Dependencies(
       Path directory,
       Cosigner cosigner,
       @Nullable String name,
       Path trust,
-      List<CheckpointMemory> memories) {}
+      List<CheckpointStore> memories) {}
 
   private record Offer(long oldSize, List<byte[]> proof, SignedNote note) {
     static Offer parse(String body) {
@@ -90,14 +90,14 @@ public final class Witness implements Closeable {
    * @param log takes lines for the operator
    * @throws IOException if one cannot be read, is damaged, or belongs to another witness
    */
-  public Witness(Parts parts, Consumer<String> log) throws IOException {
-    this.cosigner = parts.cosigner();
-    this.key = cosigner.verifierKey(parts.name());
+  public Witness(Dependencies deps, Consumer<String> log) throws IOException {
+    this.cosigner = deps.cosigner();
+    this.key = cosigner.verifierKey(deps.name());
     this.log = log;
-    this.trust = new TrustFile(parts.trust(), log);
-    this.directory = new WitnessDirectory(parts.directory());
+    this.trust = new TrustedKeysFile(deps.trust(), log);
+    this.directory = new WitnessDirectory(deps.directory());
     memories.add(directory);
-    memories.addAll(parts.memories());
+    memories.addAll(deps.memories());
     try {
       recall();
     } catch (IOException | RuntimeException e) {
@@ -111,84 +111,84 @@ public final class Witness implements Closeable {
     return key;
   }
 
-  WitnessReply checkpoint(String originHash) {
-    Witnessed known = last.get(originHash);
+  WitnessResponse checkpoint(String originHash) {
+    CosignedCheckpoint known = last.get(originHash);
     return known == null
-        ? new WitnessReply(WitnessReply.UNKNOWN, "no checkpoint of this cluster was signed\n")
-        : new WitnessReply(WitnessReply.OK, known.note().toString());
+        ? new WitnessResponse(WitnessResponse.UNKNOWN, "no checkpoint of this cluster was signed\n")
+        : new WitnessResponse(WitnessResponse.OK, known.note().toString());
   }
 
   /** The newest checkpoint of the clusters with a name. Nodes with empty disks ask for it. */
-  WitnessReply named(String nameHash) {
+  WitnessResponse named(String nameHash) {
     return last.values().stream()
         .filter(known -> nameHash.equals(names.get(known.originHash())))
         .max(Comparator.comparing(known -> known.checkpoint().time()))
-        .map(known -> new WitnessReply(WitnessReply.OK, known.note().toString()))
-        .orElse(new WitnessReply(WitnessReply.UNKNOWN, "no cluster has registered this name\n"));
+        .map(known -> new WitnessResponse(WitnessResponse.OK, known.note().toString()))
+        .orElse(new WitnessResponse(WitnessResponse.UNKNOWN, "no cluster has registered this name\n"));
   }
 
   /** Answers a request of a cluster that does not tell its name. */
-  WitnessReply add(String body) {
+  WitnessResponse add(String body) {
     return add(body, "");
   }
 
   /** Answers the body of a request to {@code add-checkpoint}. */
-  synchronized WitnessReply add(String body, String nameHash) {
+  synchronized WitnessResponse add(String body, String nameHash) {
     TrustedKeys trusted = trust.current();
     Offer offer;
     try {
       offer = Offer.parse(body);
     } catch (IllegalArgumentException e) {
-      return refuse(WitnessReply.MALFORMED, String.valueOf(e.getMessage()));
+      return refuse(WitnessResponse.MALFORMED, String.valueOf(e.getMessage()));
     }
     if (!trusted.knows(offer.origin())) {
       return refuse(
-          WitnessReply.UNKNOWN,
+          WitnessResponse.UNKNOWN,
           "the witness has no key of this cluster; add what 'audit keys' prints to its --trust");
     }
     Checkpoint checkpoint;
     try {
       checkpoint = trusted.verify(offer.note());
     } catch (IllegalArgumentException e) {
-      return refuse(WitnessReply.UNSIGNED, String.valueOf(e.getMessage()));
+      return refuse(WitnessResponse.UNSIGNED, String.valueOf(e.getMessage()));
     }
     if (offer.oldSize() > checkpoint.size()) {
-      return refuse(WitnessReply.MALFORMED, "the old size is larger than that of the checkpoint");
+      return refuse(WitnessResponse.MALFORMED, "the old size is larger than that of the checkpoint");
     }
     try {
       if (isInDoubt) {
         recall();
       }
-      return judge(offer, checkpoint, trusted, nameHash);
+      return evaluate(offer, checkpoint, trusted, nameHash);
     } catch (IOException e) {
       isInDoubt = true;
-      warn(WitnessReply.UNAVAILABLE, "nothing is signed: " + e.getMessage());
-      return new WitnessReply(
-          WitnessReply.UNAVAILABLE, "the witness cannot sign now; see its log\n");
+      warn(WitnessResponse.UNAVAILABLE, "nothing is signed: " + e.getMessage());
+      return new WitnessResponse(
+          WitnessResponse.UNAVAILABLE, "the witness cannot sign now; see its log\n");
     }
   }
 
-  private WitnessReply judge(
+  private WitnessResponse evaluate(
       Offer offer, Checkpoint checkpoint, TrustedKeys trusted, String nameHash) throws IOException {
-    Witnessed known = last.get(Witnessed.hashOf(checkpoint.origin()));
+    CosignedCheckpoint known = last.get(CosignedCheckpoint.hashOf(checkpoint.origin()));
     long size = known == null ? 0 : known.checkpoint().size();
     if (offer.oldSize() != size) {
       if (checkpoint.size() < size) {
-        warn(WitnessReply.OTHER_SIZE, describe(checkpoint) + " is older than one that was signed");
+        warn(WitnessResponse.OTHER_SIZE, describe(checkpoint) + " is older than one that was signed");
       }
-      return new WitnessReply(WitnessReply.OTHER_SIZE, size + "\n");
+      return new WitnessResponse(WitnessResponse.OTHER_SIZE, size + "\n");
     }
     byte[] root = known == null ? new byte[0] : known.checkpoint().root();
     if (!MerkleProofs.isExtension(
         size, root, checkpoint.size(), checkpoint.root(), offer.proof())) {
       return refuse(
-          WitnessReply.INCONSISTENT,
+          WitnessResponse.INCONSISTENT,
           describe(checkpoint) + " has no valid consistency proof from size " + size);
     }
     if (known != null && known.checkpoint().equals(checkpoint)) {
-      return new WitnessReply(WitnessReply.OK, known.cosignature().toString());
+      return new WitnessResponse(WitnessResponse.OK, known.cosignature().toString());
     }
-    Witnessed signed = sign(checkpoint, offer.note(), trusted);
+    CosignedCheckpoint signed = sign(checkpoint, offer.note(), trusted);
     if (checkpoint.size() > size) {
       // The name is not signed. It counts only with a new checkpoint, which cannot be a replay.
       if (!nameHash.isEmpty() && !nameHash.equals(names.get(signed.originHash()))) {
@@ -201,11 +201,11 @@ public final class Witness implements Closeable {
       }
       last.put(signed.originHash(), signed);
     }
-    return new WitnessReply(WitnessReply.OK, signed.cosignature().toString());
+    return new WitnessResponse(WitnessResponse.OK, signed.cosignature().toString());
   }
 
   /** Of the other signatures, only those stay that were verified, and each only once. */
-  private Witnessed sign(Checkpoint checkpoint, SignedNote note, TrustedKeys trusted)
+  private CosignedCheckpoint sign(Checkpoint checkpoint, SignedNote note, TrustedKeys trusted)
       throws IOException {
     List<SignedNote.Line> lines = new ArrayList<>();
     for (VerifierKey signer : trusted.signersOf(note)) {
@@ -216,32 +216,32 @@ public final class Witness implements Closeable {
     ByteBuffer timed = ByteBuffer.allocate(Long.BYTES + signature.length);
     lines.add(
         new SignedNote.Line(key.name(), key.id(), timed.putLong(seconds).put(signature).array()));
-    return new Witnessed(checkpoint, new SignedNote(note.text(), lines));
+    return new CosignedCheckpoint(checkpoint, new SignedNote(note.text(), lines));
   }
 
   /** Takes the largest checkpoint of each cluster, and gives it to the memories that lack it. */
   private void recall() throws IOException {
-    Map<String, Witnessed> largest = new HashMap<>(last);
+    Map<String, CosignedCheckpoint> largest = new HashMap<>(last);
     List<List<Checkpoint>> held = new ArrayList<>();
-    for (CheckpointMemory memory : memories) {
-      List<Witnessed> all = memory.recall();
-      held.add(all.stream().map(Witnessed::checkpoint).toList());
-      for (Witnessed found : all) {
-        requireOwn(found, memory);
-        Witnessed other = largest.get(found.originHash());
+    for (CheckpointStore store : memories) {
+      List<CosignedCheckpoint> all = store.recall();
+      held.add(all.stream().map(CosignedCheckpoint::checkpoint).toList());
+      for (CosignedCheckpoint found : all) {
+        requireOwn(found, store);
+        CosignedCheckpoint other = largest.get(found.originHash());
         if (other == null || other.checkpoint().size() < found.checkpoint().size()) {
           largest.put(found.originHash(), found);
         } else if (other.checkpoint().size() == found.checkpoint().size()
             && !other.checkpoint().hasTrailOf(found.checkpoint())) {
           throw new IOException(
               "this key has signed two different trails, and "
-                  + memory
+                  + store
                   + " holds one of them; was a second witness run with it?");
         }
       }
     }
     for (int i = 0; i < memories.size(); i++) {
-      for (Witnessed newest : largest.values()) {
+      for (CosignedCheckpoint newest : largest.values()) {
         if (held.get(i).stream().noneMatch(newest.checkpoint()::hasTrailOf)) {
           memories.get(i).keep(newest);
           log.accept(
@@ -253,18 +253,18 @@ public final class Witness implements Closeable {
         }
       }
     }
-    for (Witnessed newest : largest.values()) {
+    for (CosignedCheckpoint newest : largest.values()) {
       names.put(newest.originHash(), directory.nameOf(newest));
     }
     last.putAll(largest);
     isInDoubt = false;
   }
 
-  private void requireOwn(Witnessed found, CheckpointMemory memory) throws IOException {
+  private void requireOwn(CosignedCheckpoint found, CheckpointStore store) throws IOException {
     SignedNote.Line line = found.cosignature();
     if (!key.isNamedBy(line) || !key.verifiesEd25519(found.note().text(), line.signature())) {
       throw new IOException(
-          memory
+          store
               + " holds a checkpoint that was changed, or signed with another key or name ("
               + line.name()
               + "); start the witness with that key and name, or give it a new place");
@@ -275,9 +275,9 @@ public final class Witness implements Closeable {
     return "the checkpoint of size " + checkpoint.size() + " of " + checkpoint.origin();
   }
 
-  private WitnessReply refuse(int status, String problem) {
+  private WitnessResponse refuse(int status, String problem) {
     warn(status, "refused: " + problem);
-    return new WitnessReply(status, problem + "\n");
+    return new WitnessResponse(status, problem + "\n");
   }
 
   private void warn(int status, String problem) {

@@ -37,7 +37,7 @@ final class WitnessConnection extends SingleRequestConnection {
     String nameHash = request.headers().get(NAME_HEADER, "");
     if (!NO_NAME_OR_HASH.matcher(nameHash).matches()) {
       String problem = NAME_HEADER + " must be a SHA-256 hash in lowercase hex\n";
-      reply(channel, new WitnessReply(WitnessReply.MALFORMED, problem));
+      reply(channel, new WitnessResponse(WitnessResponse.MALFORMED, problem));
     } else if (request.method().equals(HttpMethod.GET) && named.matches()) {
       reply(channel, witness.named(named.group(1)));
     } else if (request.method().equals(HttpMethod.GET) && last.matches()) {
@@ -48,7 +48,7 @@ final class WitnessConnection extends SingleRequestConnection {
     } else {
       // Not 404, which a node with a wrong URL would take for "nothing was signed yet".
       String paths = "a witness serves POST /add-checkpoint and GET /ORIGIN-HASH/checkpoint\n";
-      reply(channel, new WitnessReply(WitnessReply.MALFORMED, paths));
+      reply(channel, new WitnessResponse(WitnessResponse.MALFORMED, paths));
     }
   }
 
@@ -72,11 +72,11 @@ final class WitnessConnection extends SingleRequestConnection {
                   });
     } catch (RejectedExecutionException e) {
       reply(
-          channel, new WitnessReply(WitnessReply.UNAVAILABLE, "the witness is busy; try again\n"));
+          channel, new WitnessResponse(WitnessResponse.UNAVAILABLE, "the witness is busy; try again\n"));
     }
   }
 
-  private static void reply(Channel channel, WitnessReply reply) {
+  private static void reply(Channel channel, WitnessResponse reply) {
     reply(channel, reply.status(), reply.contentType(), reply.body());
   }
 }

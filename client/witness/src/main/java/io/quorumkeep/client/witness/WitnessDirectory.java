@@ -24,7 +24,7 @@ import java.util.List;
 import java.util.Set;
 
 /** The directory of a witness: two files for each cluster. One process at a time can open it. */
-final class WitnessDirectory implements CheckpointMemory, Closeable {
+final class WitnessDirectory implements CheckpointStore, Closeable {
   private static final String SUFFIX = ".checkpoint";
   private static final String NAME_SUFFIX = ".name";
   private static final int HASH_DIGITS = 64;
@@ -62,13 +62,13 @@ final class WitnessDirectory implements CheckpointMemory, Closeable {
   }
 
   @Override
-  public List<Witnessed> recall() throws IOException {
-    List<Witnessed> all = new ArrayList<>();
+  public List<CosignedCheckpoint> recall() throws IOException {
+    List<CosignedCheckpoint> all = new ArrayList<>();
     try (DirectoryStream<Path> files = Files.newDirectoryStream(path, "*" + SUFFIX)) {
       for (Path file : files) {
         try (InputStream in = Files.newInputStream(file)) {
           String text = new String(in.readNBytes(SignedNote.MAX_LENGTH), UTF_8);
-          all.add(Witnessed.read(file.toString(), text));
+          all.add(CosignedCheckpoint.read(file.toString(), text));
         }
       }
     }
@@ -76,12 +76,12 @@ final class WitnessDirectory implements CheckpointMemory, Closeable {
   }
 
   @Override
-  public void keep(Witnessed checkpoint) throws IOException {
+  public void keep(CosignedCheckpoint checkpoint) throws IOException {
     write(checkpoint.originHash() + SUFFIX, checkpoint.note().toString().getBytes(UTF_8));
   }
 
   /** The hash of the name of the cluster of a checkpoint; empty if it has told none. */
-  String nameOf(Witnessed checkpoint) throws IOException {
+  String nameOf(CosignedCheckpoint checkpoint) throws IOException {
     Path file = path.resolve(checkpoint.originHash() + NAME_SUFFIX);
     if (Files.notExists(file)) {
       return "";
@@ -91,7 +91,7 @@ final class WitnessDirectory implements CheckpointMemory, Closeable {
     }
   }
 
-  void keepName(Witnessed checkpoint, String nameHash) throws IOException {
+  void keepName(CosignedCheckpoint checkpoint, String nameHash) throws IOException {
     write(checkpoint.originHash() + NAME_SUFFIX, nameHash.getBytes(UTF_8));
   }
 

@@ -6,9 +6,9 @@ import io.grpc.netty.shaded.io.netty.handler.ssl.SslContext;
 import io.grpc.netty.shaded.io.netty.handler.ssl.SslContextBuilder;
 import io.grpc.netty.shaded.io.netty.handler.ssl.SslProvider;
 import io.quorumkeep.audit.SignedNote;
-import io.quorumkeep.client.server.ConnectionLimit;
+import io.quorumkeep.client.server.ConnectionLimiter;
 import io.quorumkeep.client.server.HttpListener;
-import io.quorumkeep.client.server.Workers;
+import io.quorumkeep.client.server.WorkerPool;
 import io.quorumkeep.tls.TlsFiles;
 import io.quorumkeep.tls.TlsIdentity;
 import io.quorumkeep.tls.TlsRenewal;
@@ -30,12 +30,12 @@ public final class WitnessServer implements AutoCloseable {
   private static final int MAX_CONNECTIONS = 256;
 
   /** From the first byte of a connection to its last. */
-  private static final Duration PATIENCE = Duration.ofSeconds(30);
+  private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
   private final Witness witness;
-  private final Duration patience;
+  private final Duration timeout;
   private final @Nullable TlsRenewal renewal;
-  private final ExecutorService signing = new Workers("witness-signing", 1, MAX_CONNECTIONS);
+  private final ExecutorService signing = new WorkerPool("witness-signing", 1, MAX_CONNECTIONS);
 
   private final HttpListener listener;
   private volatile @Nullable SslContext tls;
@@ -48,20 +48,20 @@ public final class WitnessServer implements AutoCloseable {
    */
   public WitnessServer(Witness witness, InetSocketAddress address, @Nullable TlsFiles certificate)
       throws IOException {
-    this(witness, address, certificate, PATIENCE);
+    this(witness, address, certificate, TIMEOUT);
   }
 
   WitnessServer(
-      Witness witness, InetSocketAddress address, @Nullable TlsFiles certificate, Duration patience)
+      Witness witness, InetSocketAddress address, @Nullable TlsFiles certificate, Duration timeout)
       throws IOException {
     this.witness = witness;
-    this.patience = patience;
+    this.timeout = timeout;
     this.renewal = certificate == null ? null : new TlsRenewal("witness", certificate);
     if (renewal != null) {
       tls = context(renewal.current());
       renewal.start(identity -> tls = context(identity));
     }
-    ConnectionLimit limit = new ConnectionLimit(MAX_CONNECTIONS, MAX_CONNECTIONS_OF_ADDRESS);
+    ConnectionLimiter limit = new ConnectionLimiter(MAX_CONNECTIONS, MAX_CONNECTIONS_OF_ADDRESS);
     try {
       this.listener = new HttpListener("witness", address, limit, this::accept);
     } catch (IOException e) {
@@ -87,7 +87,7 @@ public final class WitnessServer implements AutoCloseable {
     if (context != null) {
       channel.pipeline().addLast(context.newHandler(channel.alloc()));
     }
-    new WitnessConnection(witness, signing).serve(channel, MAX_BODY_BYTES, patience);
+    new WitnessConnection(witness, signing).serve(channel, MAX_BODY_BYTES, timeout);
   }
 
   /** Where it listens, without a slash at the end. */

@@ -5,7 +5,7 @@
  *
  * <p>{@link io.quorumkeep.client.witness.Witness} has the rules. A {@link
  * io.quorumkeep.client.witness.Cosigner} holds its key, and each {@link
- * io.quorumkeep.client.witness.CheckpointMemory} what it has signed. No code of the node and
+ * io.quorumkeep.client.witness.CheckpointStore} what it has signed. No code of the node and
  * nothing of the command line may enter here.
  */
 @NullMarked

@@ -36,7 +36,7 @@ class WitnessServerTest {
   private static final InetSocketAddress ANY_PORT = new InetSocketAddress(LOOPBACK, 0);
 
   private final SignedTrail cluster = SignedTrail.honest();
-  private final String last = "/" + Witnessed.hashOf(cluster.origin()) + "/checkpoint";
+  private final String last = "/" + CosignedCheckpoint.hashOf(cluster.origin()) + "/checkpoint";
 
   @TempDir Path home;
   private HttpClient http = HttpClient.newHttpClient();
@@ -47,7 +47,7 @@ class WitnessServerTest {
     Path trust = Files.writeString(home.resolve("trust"), cluster.keys());
     witness =
         new Witness(
-            new Witness.Parts(home, FileCosigner.in(home), "example.org/w", trust, List.of()),
+            new Witness.Dependencies(home, FileCosigner.in(home), "example.org/w", trust, List.of()),
             line -> {});
   }
 
@@ -76,8 +76,8 @@ class WitnessServerTest {
   @Test
   void givenClusterThatToldItsName_whenAskedAfterARestart_thenOnlyThatNameHasItsCheckpoint()
       throws Exception {
-    String name = Witnessed.hashOf("example.org/production");
-    String other = Witnessed.hashOf("example.org/staging");
+    String name = CosignedCheckpoint.hashOf("example.org/production");
+    String other = CosignedCheckpoint.hashOf("example.org/staging");
     witness.add(cluster.offer(0, 3), name);
     assertThat(witness.add(cluster.offer(3, 3), other).status()).as("a replay").isEqualTo(200);
     stop();

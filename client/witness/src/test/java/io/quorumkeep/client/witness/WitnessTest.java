@@ -24,7 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 class WitnessTest {
   private final SignedTrail cluster = SignedTrail.honest();
-  private final String hash = Witnessed.hashOf(cluster.origin());
+  private final String hash = CosignedCheckpoint.hashOf(cluster.origin());
   private final List<String> log = new ArrayList<>();
   private final FarMemory far = new FarMemory();
 
@@ -34,17 +34,17 @@ class WitnessTest {
   private Witness witness;
 
   /** Its answers can get lost. */
-  private static final class FarMemory implements CheckpointMemory {
-    final Map<String, Witnessed> kept = new HashMap<>();
+  private static final class FarMemory implements CheckpointStore {
+    final Map<String, CosignedCheckpoint> kept = new HashMap<>();
     boolean losesAnswers;
 
     @Override
-    public List<Witnessed> recall() {
+    public List<CosignedCheckpoint> recall() {
       return List.copyOf(kept.values());
     }
 
     @Override
-    public void keep(Witnessed checkpoint) throws IOException {
+    public void keep(CosignedCheckpoint checkpoint) throws IOException {
       kept.put(checkpoint.originHash(), checkpoint);
       if (losesAnswers) {
         throw new IOException("no answer");
@@ -74,7 +74,7 @@ class WitnessTest {
     assertThat(witness.checkpoint(hash).status()).isEqualTo(404);
     assertThat(add(cluster.offer(0, 3))).isEqualTo(200);
 
-    WitnessReply reply = witness.add(cluster.offer(3, 11));
+    WitnessResponse reply = witness.add(cluster.offer(3, 11));
 
     String served = witness.checkpoint(hash).body();
     assertThat(served).isEqualTo(cluster.note(11) + reply.body());
@@ -101,9 +101,9 @@ class WitnessTest {
   @Test
   void givenSignedCheckpoint_whenAnOlderOrAnotherPastIsOffered_thenItIsRefused() {
     assertThat(add(cluster.offer(0, 11))).isEqualTo(200);
-    WitnessReply before = witness.checkpoint(hash);
+    WitnessResponse before = witness.checkpoint(hash);
 
-    assertThat(witness.add(cluster.offer(3, 5))).isEqualTo(new WitnessReply(409, "11\n"));
+    assertThat(witness.add(cluster.offer(3, 5))).isEqualTo(new WitnessResponse(409, "11\n"));
     assertThat(add(cluster.forked().offer(0, 20))).isEqualTo(409);
     assertThat(add(cluster.forked().offer(11, 20))).isEqualTo(422);
     assertThat(add(cluster.forked().offer(11, 11))).isEqualTo(422);
@@ -165,7 +165,7 @@ class WitnessTest {
   }
 
   @Test
-  void givenOneMemoryThatWasSetBack_whenStarted_thenTheOtherCountsAndItSaysSo() throws IOException {
+  void givenOneMemoryThatWasRolledBack_whenStarted_thenTheOtherCountsAndItSaysSo() throws IOException {
     assertThat(add(cluster.offer(0, 3))).isEqualTo(200);
     String old = Files.readString(checkpointFile());
     assertThat(add(cluster.offer(3, 11))).isEqualTo(200);
@@ -177,7 +177,7 @@ class WitnessTest {
     restart();
     assertThat(log).last().asString().contains("the far memory lacked the checkpoint of size 11");
 
-    assertThat(witness.add(cluster.offer(3, 5))).isEqualTo(new WitnessReply(409, "11\n"));
+    assertThat(witness.add(cluster.offer(3, 5))).isEqualTo(new WitnessResponse(409, "11\n"));
   }
 
   @Test
@@ -202,7 +202,7 @@ class WitnessTest {
     assertThat(add(cluster.offer(0, 11))).isEqualTo(503);
     far.losesAnswers = false;
 
-    assertThat(witness.add(cluster.forked().offer(0, 5))).isEqualTo(new WitnessReply(409, "11\n"));
+    assertThat(witness.add(cluster.forked().offer(0, 5))).isEqualTo(new WitnessResponse(409, "11\n"));
     assertThat(add(cluster.offer(11, 12))).isEqualTo(200);
   }
 
@@ -221,7 +221,7 @@ class WitnessTest {
 
   private Witness open() throws IOException {
     return new Witness(
-        new Witness.Parts(directory, FileCosigner.in(directory), null, trust, List.of(far)),
+        new Witness.Dependencies(directory, FileCosigner.in(directory), null, trust, List.of(far)),
         log::add);
   }
 }

@@ -15,11 +15,11 @@ public final class Await {
    *
    * @param what it says, for the error if it does not hold in time
    */
-  public static void until(String what, Duration patience, BooleanSupplier condition) {
-    long deadline = System.nanoTime() + patience.toNanos();
+  public static void until(String what, Duration timeout, BooleanSupplier condition) {
+    long deadline = System.nanoTime() + timeout.toNanos();
     while (!condition.getAsBoolean()) {
       if (System.nanoTime() > deadline) {
-        throw new IllegalStateException("not within " + patience.toSeconds() + " s: " + what);
+        throw new IllegalStateException("not within " + timeout.toSeconds() + " s: " + what);
       }
       pause(POLL);
     }

@@ -24,7 +24,7 @@ public record CommandRun(int exitCode, String output) {
    *
    * @param jvmFlags after the usual ones
    */
-  public record Room(List<String> jvmFlags, Duration patience) {
+  public record Room(List<String> jvmFlags, Duration timeout) {
     public Room {
       jvmFlags = List.copyOf(jvmFlags);
     }
@@ -36,11 +36,11 @@ public record CommandRun(int exitCode, String output) {
   }
 
   /** As above, for a command with much to do. */
-  public static CommandRun ofClient(LocalCluster cluster, Room room, String... arguments)
+  public static CommandRun ofClient(LocalCluster cluster, Room quota, String... arguments)
       throws IOException {
     List<String> all = new ArrayList<>(List.of(arguments));
     all.addAll(connection(cluster));
-    return run(CLIENT, room, all);
+    return run(CLIENT, quota, all);
   }
 
   /** A command that finds its cluster by a settings file. */
@@ -65,17 +65,17 @@ public record CommandRun(int exitCode, String output) {
   }
 
   /** As above, for a command with much to do. */
-  public static CommandRun ofServer(Room room, String... arguments) throws IOException {
-    return run(SERVER, room, List.of(arguments));
+  public static CommandRun ofServer(Room quota, String... arguments) throws IOException {
+    return run(SERVER, quota, List.of(arguments));
   }
 
-  private static CommandRun run(String main, Room room, List<String> arguments) throws IOException {
+  private static CommandRun run(String main, Room quota, List<String> arguments) throws IOException {
     List<String> command = new ArrayList<>();
     command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
     command.addAll(List.of("-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC"));
-    command.addAll(room.jvmFlags());
-    command.addAll(ClassArchive.flags(ClassArchive.classPath()));
-    command.addAll(List.of("-cp", ClassArchive.classPath(), main));
+    command.addAll(quota.jvmFlags());
+    command.addAll(CdsArchive.flags(CdsArchive.classPath()));
+    command.addAll(List.of("-cp", CdsArchive.classPath(), main));
     command.addAll(arguments);
     Path output = Files.createTempFile("command", ".log");
     try {
@@ -84,7 +84,7 @@ public record CommandRun(int exitCode, String output) {
       // As the launchers set it.
       builder.environment().put("LC_ALL", "C.UTF-8");
       Process process = builder.start();
-      if (!process.waitFor(room.patience().toSeconds(), TimeUnit.SECONDS)) {
+      if (!process.waitFor(quota.timeout().toSeconds(), TimeUnit.SECONDS)) {
         process.destroyForcibly();
         throw new IllegalStateException(main + " does not end:\n" + Files.readString(output));
       }

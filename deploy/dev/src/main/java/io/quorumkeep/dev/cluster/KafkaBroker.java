@@ -34,8 +34,8 @@ import org.jspecify.annotations.Nullable;
  * killed.
  */
 public final class KafkaBroker implements AutoCloseable {
-  private static final Duration START_PATIENCE = Duration.ofMinutes(3);
-  private static final Duration STOP_PATIENCE = Duration.ofSeconds(90);
+  private static final Duration START_TIMEOUT = Duration.ofMinutes(3);
+  private static final Duration STOP_TIMEOUT = Duration.ofSeconds(90);
   private static final int PROBE_MS = 10_000;
   private static final String PROPERTIES = "server.properties";
   private static final Pattern LISTENER =
@@ -253,7 +253,7 @@ public final class KafkaBroker implements AutoCloseable {
 
   private void awaitWhileAlive(String what, BooleanSupplier condition) {
     try {
-      Await.until(what, START_PATIENCE, () -> !running().isAlive() || condition.getAsBoolean());
+      Await.until(what, START_TIMEOUT, () -> !running().isAlive() || condition.getAsBoolean());
     } catch (IllegalStateException e) {
       throw new IllegalStateException(e.getMessage() + "\n" + lastOutput(), e);
     }
@@ -313,7 +313,7 @@ public final class KafkaBroker implements AutoCloseable {
 
   private static void await(Process process) {
     try {
-      if (!process.waitFor(STOP_PATIENCE.toMillis(), TimeUnit.MILLISECONDS)) {
+      if (!process.waitFor(STOP_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)) {
         process.destroyForcibly();
         throw new IllegalStateException("process " + process.pid() + " did not end in time");
       }

@@ -33,8 +33,8 @@ public final class LocalCluster implements AutoCloseable {
   /** The client that may do everything. */
   public static final String ADMIN = "admin";
 
-  private static final Duration START_PATIENCE = Duration.ofMinutes(5);
-  private static final Duration ELECTION_PATIENCE = Duration.ofSeconds(30);
+  private static final Duration START_TIMEOUT = Duration.ofMinutes(5);
+  private static final Duration ELECTION_TIMEOUT = Duration.ofSeconds(30);
 
   /** Long enough for a node whose clock is wrong by months to find them valid. */
   private static final Duration VALIDITY = Duration.ofDays(365);
@@ -214,7 +214,7 @@ public final class LocalCluster implements AutoCloseable {
 
   public static void awaitReady(NodeProcess node) {
     try {
-      Await.until(node.name() + " serves", START_PATIENCE, () -> node.isReady() || !node.isAlive());
+      Await.until(node.name() + " serves", START_TIMEOUT, () -> node.isReady() || !node.isAlive());
     } catch (IllegalStateException e) {
       throw new IllegalStateException(e.getMessage() + "\n" + complaint(node), e);
     }
@@ -287,7 +287,7 @@ public final class LocalCluster implements AutoCloseable {
     List<NodeProcess> found = new ArrayList<>();
     Await.until(
         "a node leads",
-        ELECTION_PATIENCE,
+        ELECTION_TIMEOUT,
         () -> {
           nodes.stream()
               .filter(node -> node.isAlive() && isLeader(node))
@@ -329,7 +329,7 @@ public final class LocalCluster implements AutoCloseable {
 
   private void layOut(ClusterOptions options) throws IOException {
     Files.createDirectories(directory);
-    pki.createAuthorities(TRUST_DOMAIN);
+    pki.createCas(TRUST_DOMAIN);
     addClient(ADMIN);
     pki.createRecoveryKey();
     Path passphrase = directory.resolve("passphrase");

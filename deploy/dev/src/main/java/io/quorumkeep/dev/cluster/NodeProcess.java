@@ -58,7 +58,7 @@ public final class NodeProcess {
   private static final String MEMBERS = "members:\n";
   private static final Pattern HTTP_PLANE = Pattern.compile("(?m)^http: \\{listen: \"(.+?)\"");
   private static final Duration PROBE_TIMEOUT = Duration.ofSeconds(2);
-  private static final Duration STOP_PATIENCE = Duration.ofSeconds(30);
+  private static final Duration STOP_TIMEOUT = Duration.ofSeconds(30);
   private static final HttpClient HTTP =
       HttpClient.newBuilder().connectTimeout(PROBE_TIMEOUT).build();
 
@@ -78,7 +78,7 @@ public final class NodeProcess {
 
   private final Plan plan;
   private final Map<String, String> environment;
-  private String classPath = ClassArchive.classPath();
+  private String classPath = CdsArchive.classPath();
   private @Nullable Process process;
 
   /**
@@ -169,7 +169,7 @@ public final class NodeProcess {
   /** Gives it another build, which runs from the next start on. */
   public void install(String otherClassPath) {
     boolean isThisBuild = otherClassPath.equals(System.getProperty("java.class.path"));
-    classPath = isThisBuild ? ClassArchive.classPath() : otherClassPath;
+    classPath = isThisBuild ? CdsArchive.classPath() : otherClassPath;
   }
 
   /** Names the others in its configuration. Without data, it asks one of them who belongs to it. */
@@ -217,7 +217,7 @@ public final class NodeProcess {
 
   /** Starts it, and does not wait. */
   public void start() {
-    start(classPath, ClassArchive.flags(classPath));
+    start(classPath, CdsArchive.flags(classPath));
   }
 
   void start(String jars, List<String> moreFlags) {
@@ -295,9 +295,9 @@ public final class NodeProcess {
   }
 
   /** Waits until it has ended by itself, and returns its exit status. */
-  public int awaitExit(Duration patience) {
+  public int awaitExit(Duration timeout) {
     Process current = running();
-    end(current, patience);
+    end(current, timeout);
     return current.exitValue();
   }
 
@@ -318,15 +318,15 @@ public final class NodeProcess {
   }
 
   /** As above, for a page that takes long to make. */
-  public @Nullable String get(String page, Duration patience) {
-    HttpResponse<String> answer = ask(page, patience);
+  public @Nullable String get(String page, Duration timeout) {
+    HttpResponse<String> answer = ask(page, timeout);
     return answer != null && answer.statusCode() == 200 ? answer.body() : null;
   }
 
-  private @Nullable HttpResponse<String> ask(String page, Duration patience) {
+  private @Nullable HttpResponse<String> ask(String page, Duration timeout) {
     HttpRequest request =
         HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + plan.operationsPort() + page))
-            .timeout(patience)
+            .timeout(timeout)
             .build();
     try {
       return HTTP.send(request, HttpResponse.BodyHandlers.ofString());
@@ -405,12 +405,12 @@ public final class NodeProcess {
   }
 
   private static void end(Process process) {
-    end(process, STOP_PATIENCE);
+    end(process, STOP_TIMEOUT);
   }
 
-  private static void end(Process process, Duration patience) {
+  private static void end(Process process, Duration timeout) {
     try {
-      if (!process.waitFor(patience.toMillis(), TimeUnit.MILLISECONDS)) {
+      if (!process.waitFor(timeout.toMillis(), TimeUnit.MILLISECONDS)) {
         process.destroyForcibly();
         throw new IllegalStateException("process " + process.pid() + " did not end in time");
       }

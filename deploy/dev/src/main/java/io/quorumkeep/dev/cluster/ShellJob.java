@@ -48,12 +48,12 @@ public final class ShellJob implements AutoCloseable {
   }
 
   /** Waits for its end. If that does not come in time, it is killed, and this fails. */
-  public CommandRun awaitEnd(Duration patience) {
+  public CommandRun awaitEnd(Duration timeout) {
     try {
-      if (!process.waitFor(patience.toMillis(), TimeUnit.MILLISECONDS)) {
+      if (!process.waitFor(timeout.toMillis(), TimeUnit.MILLISECONDS)) {
         close();
         throw new IllegalStateException(
-            "a script did not end within " + patience.toSeconds() + " s:\n" + output());
+            "a script did not end within " + timeout.toSeconds() + " s:\n" + output());
       }
       return new CommandRun(process.exitValue(), output());
     } catch (InterruptedException e) {
@@ -64,8 +64,8 @@ public final class ShellJob implements AutoCloseable {
   }
 
   /** Waits for its end, which must be a good one. Returns its standard output, stripped. */
-  public String awaitSuccess(Duration patience) {
-    int status = awaitEnd(patience).exitCode();
+  public String awaitSuccess(Duration timeout) {
+    int status = awaitEnd(timeout).exitCode();
     if (status != 0) {
       // Not the standard output, which may hold a secret that was asked for.
       throw new IllegalStateException("a script ended with " + status + ":\n" + read(errors));

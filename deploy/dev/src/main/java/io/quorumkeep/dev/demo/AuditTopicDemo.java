@@ -11,7 +11,7 @@ import io.quorumkeep.client.audit.JsonAuditRecords;
 import io.quorumkeep.dev.cluster.Await;
 import io.quorumkeep.dev.cluster.KafkaBroker;
 import io.quorumkeep.dev.cluster.LocalCluster;
-import io.quorumkeep.dev.cluster.VerifiedTrail;
+import io.quorumkeep.dev.cluster.VerifiedAuditTrail;
 import io.quorumkeep.v1.AuditRecord;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -36,7 +36,7 @@ final class AuditTopicDemo {
 
   void run(QuorumkeepAdmin admin) {
     steps.step("a Kafka consumer reads the audit trail from " + AuditTopic.DEFAULT_NAME);
-    ChainSummary expected = VerifiedTrail.read(admin, unused -> {});
+    ChainSummary expected = VerifiedAuditTrail.read(admin, unused -> {});
     long count = expected.records();
     Await.until("all records are published", TIMEOUT, () -> consume(count).size() == count);
     AuditChainVerifier verifier = new AuditChainVerifier();

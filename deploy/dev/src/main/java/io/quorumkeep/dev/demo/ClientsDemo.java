@@ -4,9 +4,9 @@ package io.quorumkeep.dev.demo;
 import io.quorumkeep.client.admin.QuorumkeepAdmin;
 import io.quorumkeep.dev.cluster.LocalCluster;
 import io.quorumkeep.dev.cluster.NodeProcess;
-import io.quorumkeep.dev.cluster.Requests;
-import io.quorumkeep.dev.cluster.VerifiedTrail;
-import io.quorumkeep.dev.cluster.Workstation;
+import io.quorumkeep.dev.cluster.CommonRequests;
+import io.quorumkeep.dev.cluster.VerifiedAuditTrail;
+import io.quorumkeep.dev.cluster.ThirdPartyClients;
 import io.quorumkeep.v1.AuditDetail;
 import io.quorumkeep.v1.AuditRecord;
 import io.quorumkeep.v1.CreateCredentialRequest;
@@ -78,7 +78,7 @@ final class ClientsDemo {
     NodeProcess leader = cluster.leader();
     NodeProcess other =
         cluster.nodes().stream().filter(node -> !node.equals(leader)).findFirst().orElseThrow();
-    try (Workstation user = new Workstation(home, cluster, other)) {
+    try (ThirdPartyClients user = new ThirdPartyClients(home, cluster, other)) {
       prepare(user, service, other.url());
       steps.step("curl calls the JSON API with a client certificate");
       expectCard(CURL, user.sh(CURL));
@@ -102,11 +102,11 @@ final class ClientsDemo {
     showTrail();
   }
 
-  private void prepare(Workstation user, String service, String url) {
+  private void prepare(ThirdPartyClients user, String service, String url) {
     steps.step("the administrator creates a key, a grant, and a credential for the same service");
-    admin.createKey(Requests.createKey(KEY));
+    admin.createKey(CommonRequests.createKey(KEY));
     admin.createGrant(
-        Requests.allow(
+        CommonRequests.allow(
             service,
             KEY,
             Permission.PERMISSION_ENCRYPT,
@@ -138,13 +138,13 @@ final class ClientsDemo {
 
   private void showTrail() {
     steps.step("one audit trail records every call, with its API and credential");
-    Set<String> fronts = new TreeSet<>();
-    VerifiedTrail.read(
+    Set<String> adapters = new TreeSet<>();
+    VerifiedAuditTrail.read(
         admin,
         record -> {
           String front = detail(record, "front");
           if (!front.isEmpty()) {
-            fronts.add(front);
+            adapters.add(front);
             steps.show(
                 String.format(
                         Locale.ROOT,
@@ -157,7 +157,7 @@ final class ClientsDemo {
                     .stripTrailing());
           }
         });
-    steps.expect(fronts.equals(Set.of("aws", "json", "vault")), "its chain is verified");
+    steps.expect(adapters.equals(Set.of("aws", "json", "vault")), "its chain is verified");
   }
 
   private static String detail(AuditRecord record, String name) {

@@ -5,7 +5,7 @@ import io.quorumkeep.client.QuorumkeepClient;
 import io.quorumkeep.client.Signature;
 import io.quorumkeep.client.admin.QuorumkeepAdmin;
 import io.quorumkeep.client.file.EncryptedFiles;
-import io.quorumkeep.dev.cluster.Requests;
+import io.quorumkeep.dev.cluster.CommonRequests;
 import io.quorumkeep.v1.ClusterServiceGrpc;
 import io.quorumkeep.v1.CryptoServiceGrpc;
 import io.quorumkeep.v1.DecapsulateRequest;
@@ -99,14 +99,14 @@ final class CryptoDemo {
   }
 
   private void create(String name, KeyAlgorithm algorithm) {
-    admin.createKey(Requests.newKey(name).setAlgorithm(algorithm).setExportable(false).build());
+    admin.createKey(CommonRequests.newKey(name).setAlgorithm(algorithm).setExportable(false).build());
   }
 
   private void encrypt() {
     steps.step("encryption as a service: the key never leaves the cluster");
     create(CARD, KeyAlgorithm.KEY_ALGORITHM_AES_256);
     admin.createGrant(
-        Requests.allow(
+        CommonRequests.allow(
             SERVICE,
             "namespaces/orders/keys/*",
             Permission.PERMISSION_ENCRYPT,
@@ -115,7 +115,7 @@ final class CryptoDemo {
             Permission.PERMISSION_VERIFY));
     byte[] ciphertext = service.encrypt(CARD, TEXT, CUSTOMER);
     steps.show("ciphertext of " + ciphertext.length + " bytes");
-    admin.rotateKey(Requests.rotateKey(CARD));
+    admin.rotateKey(CommonRequests.rotateKey(CARD));
     steps.expect(
         Arrays.equals(service.decrypt(ciphertext, CUSTOMER), TEXT),
         "it still decrypts after a rotation, because it names its version");
@@ -175,7 +175,7 @@ final class CryptoDemo {
       throws IOException {
     String inbox = "namespaces/" + to + "/keys/inbox";
     admin.createKey(
-        Requests.newKey(inbox)
+        CommonRequests.newKey(inbox)
             .setAlgorithm(KeyAlgorithm.KEY_ALGORITHM_X25519)
             .addUsages(KeyUsage.KEY_USAGE_ENCRYPT)
             .addUsages(KeyUsage.KEY_USAGE_DECRYPT)
@@ -201,7 +201,7 @@ final class CryptoDemo {
   }
 
   private void grant(String id, String client, String key, Permission permission) {
-    admin.createGrant(Requests.allow(client, key, permission).toBuilder().setGrantId(id).build());
+    admin.createGrant(CommonRequests.allow(client, key, permission).toBuilder().setGrantId(id).build());
   }
 
   private static void open(QuorumkeepClient client, Path sent, Path received) {

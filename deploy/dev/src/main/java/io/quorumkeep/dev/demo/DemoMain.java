@@ -29,11 +29,11 @@ import picocli.CommandLine.Parameters;
     mixinStandardHelpOptions = true,
     description = "Starts three nodes and Kafka on loopback, and walks through the features.")
 public final class DemoMain implements Callable<Integer> {
-  private static final Duration PATIENCE = Duration.ofSeconds(20);
+  private static final Duration TIMEOUT = Duration.ofSeconds(20);
 
   /** These share a cluster. So each has a namespace and clients of its own, and leaves it whole. */
-  private static final Set<Which> TOGETHER =
-      Set.of(Which.TOUR, Which.LIFECYCLE, Which.CRYPTO, Which.SIEM);
+  private static final Set<DemoName> TOGETHER =
+      Set.of(DemoName.TOUR, DemoName.LIFECYCLE, DemoName.CRYPTO, DemoName.SIEM);
 
   private final DemoSteps steps =
       new DemoSteps(new PrintWriter(System.out, true, StandardCharsets.UTF_8));
@@ -45,10 +45,10 @@ public final class DemoMain implements Callable<Integer> {
           "One or more of: tour (the default); lifecycle: a key from creation to crypto-shredding;"
               + " crypto: encryption and signing; siem: a key compromise raises an alert;"
               + " operate: scale-out, disk loss and restore; clients: curl, Vault and AWS clients.")
-  private Set<Which> wanted = EnumSet.noneOf(Which.class);
+  private Set<DemoName> wanted = EnumSet.noneOf(DemoName.class);
 
   /** The demonstrations. */
-  enum Which {
+  enum DemoName {
     TOUR,
     LIFECYCLE,
     CRYPTO,
@@ -71,10 +71,10 @@ public final class DemoMain implements Callable<Integer> {
       if (!Collections.disjoint(wanted, TOGETHER)) {
         together(directory.resolve("together"));
       }
-      if (wanted.contains(Which.OPERATE)) {
+      if (wanted.contains(DemoName.OPERATE)) {
         operate(directory.resolve("operate"));
       }
-      if (wanted.contains(Which.CLIENTS)) {
+      if (wanted.contains(DemoName.CLIENTS)) {
         clients(directory.resolve("clients"));
       }
     } finally {
@@ -91,19 +91,19 @@ public final class DemoMain implements Callable<Integer> {
     try (KafkaBroker broker = KafkaBroker.openOrCreate(directory.resolve("kafka"));
         LocalCluster cluster =
             LocalCluster.create(directory, options.publishingTo(broker)).startWith(broker);
-        QuorumkeepClient admin = cluster.client(LocalCluster.ADMIN, PATIENCE)) {
+        QuorumkeepClient admin = cluster.client(LocalCluster.ADMIN, TIMEOUT)) {
       steps.show("gRPC endpoints: " + cluster.addresses());
       steps.show("Kafka broker: " + broker.bootstrapServers());
-      if (wanted.contains(Which.TOUR)) {
+      if (wanted.contains(DemoName.TOUR)) {
         try (QuorumkeepClient payments = newClient(cluster, TourDemo.PAYMENTS);
             QuorumkeepClient approver = newClient(cluster, TourDemo.APPROVER)) {
           new TourDemo(steps, cluster, admin, payments, approver.admin()).run();
         }
       }
-      if (wanted.contains(Which.LIFECYCLE)) {
+      if (wanted.contains(DemoName.LIFECYCLE)) {
         lifecycle(cluster, admin.admin());
       }
-      if (wanted.contains(Which.CRYPTO)) {
+      if (wanted.contains(DemoName.CRYPTO)) {
         try (QuorumkeepClient service = newClient(cluster, CryptoDemo.SERVICE);
             QuorumkeepClient books = newClient(cluster, CryptoDemo.BOOKS)) {
           CryptoDemo demo = new CryptoDemo(steps, admin.admin(), service, books, directory);
@@ -112,13 +112,13 @@ public final class DemoMain implements Callable<Integer> {
         }
       }
       SiemDemo siem = new SiemDemo(steps);
-      if (wanted.contains(Which.SIEM)) {
+      if (wanted.contains(DemoName.SIEM)) {
         try (QuorumkeepClient service = newClient(cluster, SiemDemo.SERVICE)) {
           siem.compromiseKey(admin.admin(), service);
         }
       }
       new AuditTopicDemo(steps, broker).run(admin.admin());
-      if (wanted.contains(Which.SIEM)) {
+      if (wanted.contains(DemoName.SIEM)) {
         siem.scan(broker, directory.resolve("alerts"));
       }
     }
@@ -137,14 +137,14 @@ public final class DemoMain implements Callable<Integer> {
 
   private static QuorumkeepClient newClient(LocalCluster cluster, String name) {
     cluster.addClient(name);
-    return cluster.client(name, PATIENCE);
+    return cluster.client(name, TIMEOUT);
   }
 
   private void operate(Path directory) throws IOException {
     steps.step("start a single-node cluster");
     ClusterOptions one = new ClusterOptions(1, null, List.of(), Map.of());
     try (LocalCluster cluster = LocalCluster.create(directory.resolve("cluster"), one).start()) {
-      new OperateDemo(steps, cluster, directory).run(one);
+      new OperationsDemo(steps, cluster, directory).run(one);
     }
   }
 
@@ -152,7 +152,7 @@ public final class DemoMain implements Callable<Integer> {
     steps.step("start three nodes with HTTPS endpoints");
     try (LocalCluster cluster =
             LocalCluster.create(directory, ClusterOptions.threeNodes()).openHttp().start();
-        QuorumkeepClient admin = cluster.client(LocalCluster.ADMIN, PATIENCE)) {
+        QuorumkeepClient admin = cluster.client(LocalCluster.ADMIN, TIMEOUT)) {
       cluster.addClient(TourDemo.PAYMENTS);
       new ClientsDemo(steps, cluster, admin.admin())
           .run(directory.resolve("user"), TourDemo.PAYMENTS);

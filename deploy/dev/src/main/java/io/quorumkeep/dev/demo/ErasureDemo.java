@@ -10,7 +10,7 @@ import io.quorumkeep.client.recovery.OpenedImage;
 import io.quorumkeep.client.recovery.RecoveryKey;
 import io.quorumkeep.common.Hashing;
 import io.quorumkeep.dev.cluster.LocalCluster;
-import io.quorumkeep.dev.cluster.Requests;
+import io.quorumkeep.dev.cluster.CommonRequests;
 import io.quorumkeep.v1.ArchiveImage;
 import io.quorumkeep.v1.Attestation;
 import io.quorumkeep.v1.Erasure;
@@ -46,8 +46,8 @@ final class ErasureDemo {
   private static final String SHORT_VERSION = SHORT + "/versions/1";
   private static final Duration SHORT_PERIOD = Duration.ofSeconds(5);
   private static final List<String> MEMBERS = List.of("node-1", "node-2", "node-3");
-  private static final Duration PATIENCE = Duration.ofSeconds(40);
-  private static final long LOOK_NANOS = Duration.ofMillis(100).toNanos();
+  private static final Duration TIMEOUT = Duration.ofSeconds(40);
+  private static final long POLL_NANOS = Duration.ofMillis(100).toNanos();
 
   private final DemoSteps steps;
   private final Path recoveryKey;
@@ -76,10 +76,10 @@ final class ErasureDemo {
   /** What takes its time by itself is begun before all else. */
   void prepare() {
     steps.step("two mirrored keys: each version is escrowed before it goes out of use");
-    admin.createKey(Requests.newKey(VAULT).setMirrored(true).build());
+    admin.createKey(CommonRequests.newKey(VAULT).setMirrored(true).build());
     var period = Times.duration(SHORT_PERIOD);
     admin.createKey(
-        Requests.newKey(SHORT)
+        CommonRequests.newKey(SHORT)
             .setMirrored(true)
             .setOriginatorUsagePeriod(period)
             .setRecipientUsagePeriod(period)
@@ -99,9 +99,9 @@ final class ErasureDemo {
 
   private void deactivatedByDate() {
     steps.step("the first key expires: the leader escrows and deactivates it");
-    long deadline = System.nanoTime() + PATIENCE.toNanos();
+    long deadline = System.nanoTime() + TIMEOUT.toNanos();
     while (stateOf(SHORT_VERSION) == KeyState.KEY_STATE_ACTIVE && System.nanoTime() < deadline) {
-      LockSupport.parkNanos(LOOK_NANOS);
+      LockSupport.parkNanos(POLL_NANOS);
     }
     expectState(SHORT_VERSION, KeyState.KEY_STATE_DEACTIVATED);
     steps.expect(
@@ -118,9 +118,9 @@ final class ErasureDemo {
     try (RetrievedKey key = service.retrieve(VAULT)) {
       fingerprint = fingerprintOf(key);
     }
-    admin.rotateKey(Requests.rotateKey(VAULT));
+    admin.rotateKey(CommonRequests.rotateKey(VAULT));
     steps.expect(imagesOf(VAULT).isEmpty(), "no escrow copy while it is in use");
-    admin.revokeKey(Requests.revokeKey(FIRST, RevocationReason.REVOCATION_REASON_SUPERSEDED));
+    admin.revokeKey(CommonRequests.revokeKey(FIRST, RevocationReason.REVOCATION_REASON_SUPERSEDED));
     List<ArchiveImage> images = imagesOf(VAULT);
     expectState(FIRST, KeyState.KEY_STATE_DEACTIVATED);
     steps.expect(
@@ -136,7 +136,7 @@ final class ErasureDemo {
   private void destroyed() {
     steps.step("destroy that version under dual control");
     String proposal = approved("destroy", GuardedOperation.GUARDED_OPERATION_DESTROY_KEY);
-    admin.destroyKey(Requests.destroyKey(FIRST, proposal));
+    admin.destroyKey(CommonRequests.destroyKey(FIRST, proposal));
     expectState(FIRST, KeyState.KEY_STATE_DESTROYED);
     steps.expect(stateOf(SECOND) == KeyState.KEY_STATE_ACTIVE, "version 2 is still active");
   }
@@ -183,7 +183,7 @@ final class ErasureDemo {
 
   /** Shows how it goes on, each change once. */
   private Erasure awaitErased() {
-    long deadline = System.nanoTime() + PATIENCE.toNanos();
+    long deadline = System.nanoTime() + TIMEOUT.toNanos();
     String shown = "";
     Erasure erasure = erasure();
     while (erasure.getPhase() != ErasurePhase.ERASURE_PHASE_IDLE && System.nanoTime() < deadline) {
@@ -192,7 +192,7 @@ final class ErasureDemo {
         steps.show(line);
         shown = line;
       }
-      LockSupport.parkNanos(LOOK_NANOS);
+      LockSupport.parkNanos(POLL_NANOS);
       erasure = erasure();
     }
     return erasure;
@@ -256,11 +256,11 @@ final class ErasureDemo {
   private String approved(String what, GuardedOperation operation) {
     String proposal =
         admin
-            .createProposal(Requests.propose(what + "-vault-1", operation, FIRST))
+            .createProposal(CommonRequests.propose(what + "-vault-1", operation, FIRST))
             .getProposal()
             .getName();
     ProposalState state =
-        approver.approveProposal(Requests.approve(proposal)).getProposal().getState();
+        approver.approveProposal(CommonRequests.approve(proposal)).getProposal().getState();
     steps.expect(
         state == ProposalState.PROPOSAL_STATE_APPROVED,
         LocalCluster.principal(LifecycleDemo.APPROVER) + " approves: " + what);
@@ -273,7 +273,7 @@ final class ErasureDemo {
   }
 
   private KeyState stateOf(String version) {
-    return admin.getKey(Requests.getKey(version)).getVersion().getState();
+    return admin.getKey(CommonRequests.getKey(version)).getVersion().getState();
   }
 
   private static byte[] fingerprintOf(RetrievedKey key) {

@@ -11,7 +11,7 @@ import io.quorumkeep.client.admin.ScanProgress;
 import io.quorumkeep.client.admin.Scans;
 import io.quorumkeep.client.admin.Times;
 import io.quorumkeep.dev.cluster.LocalCluster;
-import io.quorumkeep.dev.cluster.Requests;
+import io.quorumkeep.dev.cluster.CommonRequests;
 import io.quorumkeep.v1.CancelDestructionRequest;
 import io.quorumkeep.v1.CheckAccessRequest;
 import io.quorumkeep.v1.CheckAccessResponse;
@@ -52,8 +52,8 @@ final class LifecycleDemo {
   private static final String CARD = NAMESPACE + "/keys/card";
   private static final String BATCH = NAMESPACE + "/keys/batch";
   private static final com.google.protobuf.Duration EVERY = Times.duration(Duration.ofSeconds(3));
-  private static final Duration PATIENCE = Duration.ofSeconds(30);
-  private static final long LOOK_NANOS = Duration.ofMillis(200).toNanos();
+  private static final Duration TIMEOUT = Duration.ofSeconds(30);
+  private static final long POLL_NANOS = Duration.ofMillis(200).toNanos();
   private static final int BUDGET = 5;
 
   private final DemoSteps steps;
@@ -87,7 +87,7 @@ final class LifecycleDemo {
     Key key =
         admin
             .createKey(
-                Requests.newKey(CARD)
+                CommonRequests.newKey(CARD)
                     .putLabels("team", "shop")
                     .setOwner("team-shop")
                     .setDescription("card numbers")
@@ -103,7 +103,7 @@ final class LifecycleDemo {
             + Times.duration(key.getRecipientUsagePeriod()).toDays()
             + " days, as NIST SP 800-57 suggests");
     admin.createGrant(
-        Requests.allow(
+        CommonRequests.allow(
             SERVICE,
             "*",
             Permission.PERMISSION_RETRIEVE_KEY,
@@ -112,11 +112,11 @@ final class LifecycleDemo {
 
   private void rotatesByItself() {
     steps.step("the cluster rotates it on schedule");
-    long deadline = System.nanoTime() + PATIENCE.toNanos();
-    Key key = admin.getKey(Requests.getKey(CARD)).getKey();
+    long deadline = System.nanoTime() + TIMEOUT.toNanos();
+    Key key = admin.getKey(CommonRequests.getKey(CARD)).getKey();
     while (key.getCurrentVersion() < 2 && System.nanoTime() < deadline) {
-      LockSupport.parkNanos(LOOK_NANOS);
-      key = admin.getKey(Requests.getKey(CARD)).getKey();
+      LockSupport.parkNanos(POLL_NANOS);
+      key = admin.getKey(CommonRequests.getKey(CARD)).getKey();
     }
     steps.expect(
         key.getCurrentVersion() >= 2, "version " + key.getCurrentVersion() + " is current");
@@ -133,7 +133,7 @@ final class LifecycleDemo {
   private void budget() {
     steps.step("a key with a usage budget of five operations");
     admin.createKey(
-        Requests.newKey(BATCH)
+        CommonRequests.newKey(BATCH)
             .putLabels("team", "batch")
             .setUsageBudget(UsageBudget.newBuilder().setMaxOperations(BUDGET))
             .build());
@@ -141,7 +141,7 @@ final class LifecycleDemo {
     steps.show("the service retrieved it for " + BUDGET + " operations");
     String refusal = DemoSteps.reasonOf(() -> service.retrieve(BATCH).close());
     steps.expect(refusal.equals("USAGE_BUDGET_EXHAUSTED"), "one more is refused: " + refusal);
-    admin.rotateKey(Requests.rotateKey(BATCH));
+    admin.rotateKey(CommonRequests.rotateKey(BATCH));
     service.retrieve(BATCH).close();
     steps.show("after a rotation it is available again: the new version has a full budget");
   }
@@ -181,7 +181,7 @@ final class LifecycleDemo {
 
   private void deactivate() {
     steps.step("a deactivated key decrypts old data, but protects nothing new");
-    admin.revokeKey(Requests.revokeKey(CARD, RevocationReason.REVOCATION_REASON_SUPERSEDED));
+    admin.revokeKey(CommonRequests.revokeKey(CARD, RevocationReason.REVOCATION_REASON_SUPERSEDED));
     String refusal = DemoSteps.reasonOf(() -> service.retrieve(CARD).close());
     steps.expect(refusal.equals("KEY_STATE_FORBIDS"), "the current version: " + refusal);
     try (RetrievedKey old = service.retrieve(CARD, 1)) {
@@ -263,30 +263,30 @@ final class LifecycleDemo {
 
   private void destroyAtOnce() {
     steps.step("immediate destruction requires dual control");
-    admin.createGrant(Requests.allowToApprove(APPROVER));
-    String alone = DemoSteps.reasonOf(() -> admin.destroyKey(Requests.destroyKey(CARD, "")));
+    admin.createGrant(CommonRequests.allowToApprove(APPROVER));
+    String alone = DemoSteps.reasonOf(() -> admin.destroyKey(CommonRequests.destroyKey(CARD, "")));
     steps.expect(alone.equals("APPROVAL_REQUIRED"), "without approval: " + alone);
     String proposal =
         admin
             .createProposal(
-                Requests.propose(
+                CommonRequests.propose(
                     "destroy-card", GuardedOperation.GUARDED_OPERATION_DESTROY_KEY, CARD))
             .getProposal()
             .getName();
-    String self = DemoSteps.reasonOf(() -> admin.approveProposal(Requests.approve(proposal)));
+    String self = DemoSteps.reasonOf(() -> admin.approveProposal(CommonRequests.approve(proposal)));
     steps.expect(self.equals("SELF_APPROVAL"), "approving one's own proposal: " + self);
     ProposalState state =
-        approver.approveProposal(Requests.approve(proposal)).getProposal().getState();
+        approver.approveProposal(CommonRequests.approve(proposal)).getProposal().getState();
     steps.expect(
         state == ProposalState.PROPOSAL_STATE_APPROVED,
         LocalCluster.principal(APPROVER) + " approves");
-    Key gone = admin.destroyKey(Requests.destroyKey(CARD, proposal)).getKey();
+    Key gone = admin.destroyKey(CommonRequests.destroyKey(CARD, proposal)).getKey();
     steps.expect(
         gone.getState() == KeyState.KEY_STATE_DESTROYED,
         gone.getName() + " is " + DemoSteps.name(gone.getState()));
     String retrieval = DemoSteps.reasonOf(() -> service.retrieve(CARD, 1).close());
     steps.expect(retrieval.equals("KEY_STATE_FORBIDS"), "retrieval now fails: " + retrieval);
-    String again = DemoSteps.reasonOf(() -> admin.createKey(Requests.createKey(CARD)));
+    String again = DemoSteps.reasonOf(() -> admin.createKey(CommonRequests.createKey(CARD)));
     steps.expect(again.equals("KEY_ALREADY_EXISTS"), "its name cannot be reused: " + again);
   }
 }

@@ -5,7 +5,7 @@ import io.quorumkeep.client.QuorumkeepClient;
 import io.quorumkeep.client.admin.QuorumkeepAdmin;
 import io.quorumkeep.dev.cluster.Checkout;
 import io.quorumkeep.dev.cluster.KafkaBroker;
-import io.quorumkeep.dev.cluster.Requests;
+import io.quorumkeep.dev.cluster.CommonRequests;
 import io.quorumkeep.v1.Permission;
 import io.quorumkeep.v1.RevocationReason;
 import java.io.IOException;
@@ -33,11 +33,11 @@ final class SiemDemo {
 
   void compromiseKey(QuorumkeepAdmin admin, QuorumkeepClient service) {
     steps.step("a service leaks a key, and the administrator revokes it as compromised");
-    admin.createKey(Requests.createKey(KEY));
-    admin.createGrant(Requests.allow(SERVICE, KEY, Permission.PERMISSION_RETRIEVE_KEY));
+    admin.createKey(CommonRequests.createKey(KEY));
+    admin.createGrant(CommonRequests.allow(SERVICE, KEY, Permission.PERMISSION_RETRIEVE_KEY));
     service.retrieve(KEY).close();
     steps.show(SERVICE + " retrieved " + KEY);
-    admin.revokeKey(Requests.revokeKey(KEY, RevocationReason.REVOCATION_REASON_KEY_COMPROMISE));
+    admin.revokeKey(CommonRequests.revokeKey(KEY, RevocationReason.REVOCATION_REASON_KEY_COMPROMISE));
     String reason = DemoSteps.reasonOf(() -> service.retrieve(KEY));
     steps.expect(reason.equals("KEY_STATE_FORBIDS"), "after the revocation: " + reason);
   }

@@ -6,7 +6,7 @@ import io.quorumkeep.client.RetrievedKey;
 import io.quorumkeep.client.admin.QuorumkeepAdmin;
 import io.quorumkeep.dev.cluster.LocalCluster;
 import io.quorumkeep.dev.cluster.NodeProcess;
-import io.quorumkeep.dev.cluster.Requests;
+import io.quorumkeep.dev.cluster.CommonRequests;
 import io.quorumkeep.v1.CreateProposalRequest;
 import io.quorumkeep.v1.GuardedOperation;
 import io.quorumkeep.v1.Key;
@@ -36,7 +36,7 @@ final class TourDemo {
   private static final String TEXT = "4111 1111 1111 1111";
   private static final int NONCE_BYTES = 12;
   private static final int TAG_BITS = 128;
-  private static final Duration PATIENCE = Duration.ofSeconds(20);
+  private static final Duration TIMEOUT = Duration.ofSeconds(20);
 
   private final DemoSteps steps;
   private final LocalCluster cluster;
@@ -69,14 +69,14 @@ final class TourDemo {
 
   private void createAndGrant() {
     steps.step("the administrator creates a key and grants one service access");
-    Key key = admin.createKey(Requests.createKey(KEY)).getKey();
+    Key key = admin.createKey(CommonRequests.createKey(KEY)).getKey();
     steps.show(
         key.getName()
             + " is "
             + DemoSteps.name(key.getState())
             + ", "
             + DemoSteps.name(key.getAlgorithm()));
-    admin.createGrant(Requests.allow(PAYMENTS, KEY, Permission.PERMISSION_RETRIEVE_KEY));
+    admin.createGrant(CommonRequests.allow(PAYMENTS, KEY, Permission.PERMISSION_RETRIEVE_KEY));
     steps.show(LocalCluster.principal(PAYMENTS) + " may retrieve its current version");
   }
 
@@ -97,7 +97,7 @@ final class TourDemo {
 
   private void rotate(Sealed sealed) throws GeneralSecurityException {
     steps.step("rotate the key");
-    admin.rotateKey(Requests.rotateKey(KEY));
+    admin.rotateKey(CommonRequests.rotateKey(KEY));
     try (RetrievedKey current = payments.retrieve(KEY);
         RetrievedKey first = administrator.retrieve(KEY, 1)) {
       steps.expect(current.version() == 2, "the service now gets version 2");
@@ -114,7 +114,7 @@ final class TourDemo {
     NodeProcess leader = cluster.leader();
     long start = System.nanoTime();
     leader.kill();
-    QuorumkeepClient patient = payments.withDeadline(PATIENCE);
+    QuorumkeepClient patient = payments.withDeadline(TIMEOUT);
     try (RetrievedKey key = patient.retrieve(KEY)) {
       long milliseconds = (System.nanoTime() - start) / 1_000_000;
       steps.show(
@@ -128,10 +128,10 @@ final class TourDemo {
 
   private void revoke() {
     steps.step("revoke the key: once that is acknowledged, no node releases it");
-    admin.revokeKey(Requests.revokeKey(KEY, RevocationReason.REVOCATION_REASON_KEY_COMPROMISE));
+    admin.revokeKey(CommonRequests.revokeKey(KEY, RevocationReason.REVOCATION_REASON_KEY_COMPROMISE));
     for (NodeProcess node : cluster.nodes()) {
       try (QuorumkeepClient one = cluster.client(PAYMENTS, node.clientAddress())) {
-        String reason = DemoSteps.reasonOf(() -> one.withDeadline(PATIENCE).retrieve(KEY));
+        String reason = DemoSteps.reasonOf(() -> one.withDeadline(TIMEOUT).retrieve(KEY));
         steps.expect(reason.equals("KEY_STATE_FORBIDS"), node.name() + " refuses: " + reason);
       }
     }
@@ -139,7 +139,7 @@ final class TourDemo {
 
   private void dualControl() {
     steps.step("dual control: weakening a namespace policy takes two people");
-    admin.createGrant(Requests.allowToApprove(APPROVER));
+    admin.createGrant(CommonRequests.allowToApprove(APPROVER));
     NamespacePolicy lax = NamespacePolicy.getDefaultInstance();
     admin.setNamespacePolicy(policy(lax.toBuilder().setMinimumStrengthBits(256).build(), ""));
     steps.show(NAMESPACE + " now requires 256-bit keys");
@@ -147,14 +147,14 @@ final class TourDemo {
     steps.expect(
         alone.equals("APPROVAL_REQUIRED"), "the administrator cannot undo that alone: " + alone);
     CreateProposalRequest.Builder weaker =
-        Requests.propose(
+        CommonRequests.propose(
             "weaker-keys", GuardedOperation.GUARDED_OPERATION_SET_NAMESPACE_POLICY, NAMESPACE)
             .toBuilder();
     weaker.getActionBuilder().setPolicy(lax);
     String proposal = admin.createProposal(weaker.build()).getProposal().getName();
-    String self = DemoSteps.reasonOf(() -> admin.approveProposal(Requests.approve(proposal)));
+    String self = DemoSteps.reasonOf(() -> admin.approveProposal(CommonRequests.approve(proposal)));
     steps.expect(self.equals("SELF_APPROVAL"), "or approve their own proposal: " + self);
-    Proposal approved = approver.approveProposal(Requests.approve(proposal)).getProposal();
+    Proposal approved = approver.approveProposal(CommonRequests.approve(proposal)).getProposal();
     steps.expect(
         approved.getState() == ProposalState.PROPOSAL_STATE_APPROVED,
         LocalCluster.principal(APPROVER) + " approves");

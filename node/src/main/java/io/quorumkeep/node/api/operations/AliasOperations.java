@@ -5,11 +5,11 @@ import com.google.protobuf.Message;
 import io.quorumkeep.node.domain.AliasName;
 import io.quorumkeep.node.domain.KeyName;
 import io.quorumkeep.node.domain.Permission;
-import io.quorumkeep.node.domain.batch.Intent;
-import io.quorumkeep.node.domain.batch.Outcome;
+import io.quorumkeep.node.domain.batch.ParsedRequest;
+import io.quorumkeep.node.domain.batch.CommandOutcome;
 import io.quorumkeep.node.domain.batch.Settled;
 import io.quorumkeep.node.domain.key.AliasChange;
-import io.quorumkeep.node.state.query.Queries;
+import io.quorumkeep.node.state.query.StateQueries;
 import io.quorumkeep.v1.Alias;
 import io.quorumkeep.v1.DeleteAliasRequest;
 import io.quorumkeep.v1.DeleteAliasResponse;
@@ -31,8 +31,8 @@ public final class AliasOperations {
 
   private AliasOperations() {}
 
-  public static OperationGroup<Queries> group() {
-    OperationGroup<Queries> to = new OperationGroup<>();
+  public static OperationGroup<StateQueries> group() {
+    OperationGroup<StateQueries> to = new OperationGroup<>();
     change(
         to,
         SetAliasRequest.getDefaultInstance(),
@@ -61,44 +61,44 @@ public final class AliasOperations {
   }
 
   private static <Q extends Message, A extends Message> void change(
-      OperationGroup<Queries> to, Q request, A answer, Function<Q, AliasChange> read) {
+      OperationGroup<StateQueries> to, Q request, A answer, Function<Q, AliasChange> read) {
     to.add(
         request,
         answer,
         new Operation<>() {
           @Override
-          public Intent.Change read(Q asked, Settled settled) {
-            return new Intent.ChangeAlias(read.apply(asked));
+          public ParsedRequest.Change read(Q asked, Settled settled) {
+            return new ParsedRequest.ChangeAlias(read.apply(asked));
           }
 
           @Override
-          public CompletableFuture<A> answer(Q asked, Outcome outcome, Queries queries) {
+          public CompletableFuture<A> answer(Q asked, CommandOutcome outcome, StateQueries queries) {
             return CompletableFuture.completedFuture(answer);
           }
         });
   }
 
-  private static OperationGroup.Reply<GetAliasResponse, Queries> get(GetAliasRequest request) {
+  private static OperationGroup.Reply<GetAliasResponse, StateQueries> get(GetAliasRequest request) {
     AliasName name = name(request.getParent(), request.getAliasId());
-    return (sight, queries) -> {
-      KeyName key = RefusedException.valueOf(queries.alias(name));
-      if (!sight.sees(Permission.READ_ALIASES, key)) {
-        throw RefusedException.of(AliasChange.NOT_FOUND);
+    return (visibility, queries) -> {
+      KeyName key = RequestRejectedException.valueOf(queries.alias(name));
+      if (!visibility.sees(Permission.READ_ALIASES, key)) {
+        throw RequestRejectedException.of(AliasChange.NOT_FOUND);
       }
       return GetAliasResponse.newBuilder().setAlias(alias(name.id(), key.key())).build();
     };
   }
 
-  private static OperationGroup.Reply<ListAliasesResponse, Queries> list(
+  private static OperationGroup.Reply<ListAliasesResponse, StateQueries> list(
       ListAliasesRequest request) {
-    String namespace = ReplicatedFields.namespace(request.getParent());
+    String namespace = RequestFieldParser.namespace(request.getParent());
     String wanted = request.getKeyId().isEmpty() ? "" : keyId(request.getKeyId());
     PageRequest asked = PageRequest.of(request, request.getPageSize(), request.getPageToken());
     String after = asked.afterText();
     if (!after.isEmpty() && !AliasName.isId(after)) {
       throw PageRequest.invalid();
     }
-    return (sight, queries) -> {
+    return (visibility, queries) -> {
       SortedMap<String, String> seen = queries.aliases(namespace, after, MAX_LOOKED_AT);
       List<Alias> found =
           seen.entrySet().stream()
@@ -106,7 +106,7 @@ public final class AliasOperations {
               .filter(each -> wanted.isEmpty() || each.getKeyId().equals(wanted))
               .filter(
                   each ->
-                      sight.sees(Permission.READ_ALIASES, new KeyName(namespace, each.getKeyId())))
+                      visibility.sees(Permission.READ_ALIASES, new KeyName(namespace, each.getKeyId())))
               .limit(asked.size() + 1L)
               .toList();
       Page<Alias, Alias> page = asked.of(found, each -> each);
@@ -124,11 +124,11 @@ public final class AliasOperations {
   }
 
   private static AliasName name(String parent, String id) {
-    String namespace = ReplicatedFields.namespace(parent);
-    return ReplicatedFields.value("alias_id", () -> new AliasName(namespace, id));
+    String namespace = RequestFieldParser.namespace(parent);
+    return RequestFieldParser.value("alias_id", () -> new AliasName(namespace, id));
   }
 
   private static String keyId(String id) {
-    return ReplicatedFields.resourceId("key_id", id, "a key");
+    return RequestFieldParser.resourceId("key_id", id, "a key");
   }
 }

@@ -5,16 +5,16 @@ import com.google.protobuf.UnsafeByteOperations;
 import io.quorumkeep.node.domain.KeyName;
 import io.quorumkeep.node.domain.KeyVersionName;
 import io.quorumkeep.node.domain.Permission;
-import io.quorumkeep.node.domain.Reason;
-import io.quorumkeep.node.domain.batch.Intent;
-import io.quorumkeep.node.domain.batch.Outcome;
+import io.quorumkeep.node.domain.RejectionReason;
+import io.quorumkeep.node.domain.batch.ParsedRequest;
+import io.quorumkeep.node.domain.batch.CommandOutcome;
 import io.quorumkeep.node.domain.batch.Settled;
 import io.quorumkeep.node.domain.key.KeyCommand;
 import io.quorumkeep.node.domain.key.StoredImage;
-import io.quorumkeep.node.keys.material.Images;
-import io.quorumkeep.node.keys.material.Materials;
+import io.quorumkeep.node.keys.material.EscrowCopyFactory;
+import io.quorumkeep.node.keys.material.KeyMaterialService;
 import io.quorumkeep.node.state.query.ArchiveQueries;
-import io.quorumkeep.node.state.query.Queries;
+import io.quorumkeep.node.state.query.StateQueries;
 import io.quorumkeep.v1.ArchiveImage;
 import io.quorumkeep.v1.ArchiveKeyVersionRequest;
 import io.quorumkeep.v1.ArchiveKeyVersionResponse;
@@ -40,7 +40,7 @@ public final class ArchiveOperations {
 
   /** What these operations use on the node that takes the request. */
   public record Dependencies(
-      Materials materials, Images images, Queries queries, ArchiveQueries archive) {}
+      KeyMaterialService materials, EscrowCopyFactory images, StateQueries queries, ArchiveQueries archive) {}
 
   public static OperationGroup<Dependencies> group() {
     OperationGroup<Dependencies> to = new OperationGroup<>();
@@ -58,19 +58,19 @@ public final class ArchiveOperations {
         DeleteImageRequest.getDefaultInstance(),
         DeleteImageResponse.getDefaultInstance(),
         request -> {
-          KeyVersionName name = ReplicatedFields.version(request.getName());
-          String proposal = ReplicatedFields.optionalProposal(request.getProposal());
-          String reason = ReplicatedFields.reason(request.getReason());
-          return new Intent.ChangeKey(
+          KeyVersionName name = RequestFieldParser.version(request.getName());
+          String proposal = RequestFieldParser.optionalProposal(request.getProposal());
+          String reason = RequestFieldParser.reason(request.getReason());
+          return new ParsedRequest.ChangeKey(
               new KeyCommand.DeleteImage(name.key(), name.version(), proposal, reason));
         });
     to.question(
         VerifyImageRequest.getDefaultInstance(),
         VerifyImageResponse.getDefaultInstance(),
         request -> {
-          KeyVersionName name = ReplicatedFields.version(request.getName());
-          return (sight, deps) ->
-              ArchiveMessages.verified(RefusedException.valueOf(deps.archive().verify(name)));
+          KeyVersionName name = RequestFieldParser.version(request.getName());
+          return (visibility, deps) ->
+              ArchiveMessages.verified(RequestRejectedException.valueOf(deps.archive().verify(name)));
         });
     to.question(
         ListImagesRequest.getDefaultInstance(),
@@ -84,12 +84,12 @@ public final class ArchiveOperations {
     PageRequest page = PageRequest.of(request, request.getPageSize(), request.getPageToken());
     KeyName key = parentKey(request.getParent());
     String namespace =
-        key == null ? ReplicatedFields.namespace(request.getParent()) : key.namespace();
+        key == null ? RequestFieldParser.namespace(request.getParent()) : key.namespace();
     KeyVersionName after = after(namespace, page.afterText());
-    return (sight, deps) -> {
+    return (visibility, deps) -> {
       Page<StoredImage, ArchiveImage> found =
           page.of(
-              deps.archive().list(namespace, key, after, page.size() + 1, sight),
+              deps.archive().list(namespace, key, after, page.size() + 1, visibility),
               ArchiveMessages::image);
       return ListImagesResponse.newBuilder()
           .addAllImages(found.messages())
@@ -103,9 +103,9 @@ public final class ArchiveOperations {
     if (!parent.contains("/keys/")) {
       return null;
     }
-    KeyVersionName key = ReplicatedFields.keyVersionName("parent", parent);
+    KeyVersionName key = RequestFieldParser.keyVersionName("parent", parent);
     if (key.version() != 0) {
-      throw RefusedException.ofField(
+      throw RequestRejectedException.ofField(
           ErrorCatalog.INVALID_NAME,
           "parent",
           "the parent must be a namespace or a key, not a version");
@@ -131,17 +131,17 @@ public final class ArchiveOperations {
       implements Operation<ArchiveKeyVersionRequest, ArchiveKeyVersionResponse, Dependencies> {
     @Override
     public Settled settle(
-        ArchiveKeyVersionRequest request, Dependencies deps, @Nullable Reason refused) {
-      return refused == Reason.ARCHIVE_IMAGE_REQUIRED
-          ? Settled.ofImage(deps.images().make(ReplicatedFields.version(request.getName())), null)
+        ArchiveKeyVersionRequest request, Dependencies deps, @Nullable RejectionReason refused) {
+      return refused == RejectionReason.ARCHIVE_IMAGE_REQUIRED
+          ? Settled.ofImage(deps.images().make(RequestFieldParser.version(request.getName())), null)
           : Settled.NOTHING;
     }
 
     @Override
-    public Intent.Change read(ArchiveKeyVersionRequest request, Settled settled) {
-      KeyVersionName name = ReplicatedFields.version(request.getName());
+    public ParsedRequest.Change read(ArchiveKeyVersionRequest request, Settled settled) {
+      KeyVersionName name = RequestFieldParser.version(request.getName());
       Permission permission = settled.imageFor();
-      return new Intent.ChangeKey(
+      return new ParsedRequest.ChangeKey(
           new KeyCommand.Archive(
               name.key(),
               name.version(),
@@ -151,7 +151,7 @@ public final class ArchiveOperations {
 
     @Override
     public CompletableFuture<ArchiveKeyVersionResponse> answer(
-        ArchiveKeyVersionRequest request, Outcome outcome, Dependencies deps) {
+        ArchiveKeyVersionRequest request, CommandOutcome outcome, Dependencies deps) {
       return deps.queries()
           .read(
               () ->
@@ -162,7 +162,7 @@ public final class ArchiveOperations {
   }
 
   private static StoredImage image(String name, Dependencies deps) {
-    return RefusedException.valueOf(deps.archive().image(ReplicatedFields.version(name)));
+    return RequestRejectedException.valueOf(deps.archive().image(RequestFieldParser.version(name)));
   }
 
   /** Wraps the material in the payload for its version again. The payload never enters the log. */
@@ -170,33 +170,33 @@ public final class ArchiveOperations {
       implements Operation<RecoverKeyVersionRequest, RecoverKeyVersionResponse, Dependencies> {
     @Override
     public Settled settle(
-        RecoverKeyVersionRequest request, Dependencies deps, @Nullable Reason refused) {
-      KeyVersionName name = ReplicatedFields.version(request.getName());
+        RecoverKeyVersionRequest request, Dependencies deps, @Nullable RejectionReason refused) {
+      KeyVersionName name = RequestFieldParser.version(request.getName());
       if (request.getPayload().isEmpty()) {
-        throw ReplicatedFields.unset("payload");
+        throw RequestFieldParser.unset("payload");
       }
-      return ReplicatedFields.value(
+      return RequestFieldParser.value(
           "payload", () -> deps.materials().recover(name, request.getPayload().toByteArray()));
     }
 
     @Override
-    public Intent.Change read(RecoverKeyVersionRequest request, Settled settled) {
-      KeyVersionName name = ReplicatedFields.version(request.getName());
-      return new Intent.ChangeKey(
+    public ParsedRequest.Change read(RecoverKeyVersionRequest request, Settled settled) {
+      KeyVersionName name = RequestFieldParser.version(request.getName());
+      return new ParsedRequest.ChangeKey(
           new KeyCommand.Recover(
               name.key(),
               name.version(),
-              ReplicatedFields.settled(settled.commitment()),
+              RequestFieldParser.settled(settled.commitment()),
               settled.material(),
-              ReplicatedFields.optionalProposal(request.getProposal()),
-              ReplicatedFields.reason(request.getReason())));
+              RequestFieldParser.optionalProposal(request.getProposal()),
+              RequestFieldParser.reason(request.getReason())));
     }
 
     @Override
     public CompletableFuture<RecoverKeyVersionResponse> answer(
-        RecoverKeyVersionRequest request, Outcome outcome, Dependencies deps) {
+        RecoverKeyVersionRequest request, CommandOutcome outcome, Dependencies deps) {
       return CompletableFuture.completedFuture(
-          Operations.showing(RecoverKeyVersionResponse.getDefaultInstance(), outcome));
+          OperationRegistry.showing(RecoverKeyVersionResponse.getDefaultInstance(), outcome));
     }
   }
 
@@ -204,14 +204,14 @@ public final class ArchiveOperations {
   private static final class Export
       implements Operation<GetImageRequest, GetImageResponse, Dependencies> {
     @Override
-    public Intent.Change read(GetImageRequest request, Settled settled) {
-      var unused = ReplicatedFields.version(request.getName());
-      return new Intent.Read(ReplicatedFields.optionalProposal(request.getProposal()));
+    public ParsedRequest.Change read(GetImageRequest request, Settled settled) {
+      var unused = RequestFieldParser.version(request.getName());
+      return new ParsedRequest.Read(RequestFieldParser.optionalProposal(request.getProposal()));
     }
 
     @Override
     public CompletableFuture<GetImageResponse> answer(
-        GetImageRequest request, Outcome outcome, Dependencies deps) {
+        GetImageRequest request, CommandOutcome outcome, Dependencies deps) {
       return deps.queries()
           .read(
               () -> {

@@ -14,7 +14,7 @@ public final class AuditOperations {
     to.add(
         ListAuditRecordsRequest.getDefaultInstance(),
         ListAuditRecordsResponse.getDefaultInstance(),
-        new ListAuditRecords());
+        new ListAuditRecordsOperation());
     return to;
   }
 }

@@ -2,7 +2,7 @@
 package io.quorumkeep.node.api.operations;
 
 import com.google.protobuf.UnsafeByteOperations;
-import io.quorumkeep.node.cluster.backup.Backups;
+import io.quorumkeep.node.cluster.backup.BackupSessions;
 import io.quorumkeep.v1.CreateBackupRequest;
 import io.quorumkeep.v1.CreateBackupResponse;
 import io.quorumkeep.v1.ReadBackupRequest;
@@ -16,14 +16,14 @@ public final class BackupOperations {
 
   private BackupOperations() {}
 
-  public static OperationGroup<Backups> group() {
-    OperationGroup<Backups> to = new OperationGroup<>();
+  public static OperationGroup<BackupSessions> group() {
+    OperationGroup<BackupSessions> to = new OperationGroup<>();
     to.longQuestion(
         CreateBackupRequest.getDefaultInstance(),
         CreateBackupResponse.getDefaultInstance(),
         request -> {
-          var unused = ReplicatedFields.reason(request.getReason());
-          return (sight, backups) -> backups.begin().thenApply(BackupOperations::message);
+          var unused = RequestFieldParser.reason(request.getReason());
+          return (visibility, backups) -> backups.begin().thenApply(BackupOperations::message);
         });
     to.add(
         ReadBackupRequest.getDefaultInstance(),
@@ -32,7 +32,7 @@ public final class BackupOperations {
     return to;
   }
 
-  private static CreateBackupResponse message(Backups.Begun begun) {
+  private static CreateBackupResponse message(BackupSessions.Started begun) {
     return CreateBackupResponse.newBuilder()
         .setBackup(begun.name())
         .setDescription(begun.description().text())
@@ -42,13 +42,13 @@ public final class BackupOperations {
 
   /** Goes past the log: there is a part for each megabyte, and all of them are encrypted. */
   private static final class Read
-      implements LocalOperation<ReadBackupRequest, ReadBackupResponse, Backups> {
+      implements LocalOperation<ReadBackupRequest, ReadBackupResponse, BackupSessions> {
     @Override
     public CompletableFuture<Done<ReadBackupRequest, ReadBackupResponse>> answerHere(
-        ReadBackupRequest request, Backups backups) {
+        ReadBackupRequest request, BackupSessions backups) {
       if (!NAME.matcher(request.getBackup()).matches() || request.getPart() < 0) {
         return CompletableFuture.failedFuture(
-            RefusedException.ofField(
+            RequestRejectedException.ofField(
                 ErrorCatalog.INVALID_ARGUMENT,
                 "backup",
                 "specify the backup name that CreateBackup returned, and a part number of at"
@@ -59,7 +59,7 @@ public final class BackupOperations {
           .thenApply(
               piece -> {
                 if (piece == null) {
-                  throw RefusedException.of(
+                  throw RequestRejectedException.of(
                       ErrorCatalog.BACKUP_NOT_FOUND, "no node has this part of this backup");
                 }
                 return new Done<>(

@@ -6,7 +6,7 @@ import io.quorumkeep.audit.Checkpoint;
 import io.quorumkeep.audit.RecordProof;
 import io.quorumkeep.audit.SignedNote;
 import io.quorumkeep.audit.VerifierKey;
-import io.quorumkeep.node.audit.checkpoint.Notary;
+import io.quorumkeep.node.audit.checkpoint.AuditCheckpointer;
 import io.quorumkeep.node.audit.checkpoint.ProofQueries;
 import io.quorumkeep.node.domain.KeyName;
 import io.quorumkeep.node.domain.Principal;
@@ -34,7 +34,7 @@ public final class CheckpointOperations {
   private CheckpointOperations() {}
 
   /** What these operations use on the node that takes the request. */
-  public record Dependencies(ProofQueries proofs, Notary notary) {}
+  public record Dependencies(ProofQueries proofs, AuditCheckpointer checkpointer) {}
 
   public static OperationGroup<Dependencies> group() {
     OperationGroup<Dependencies> to = new OperationGroup<>();
@@ -42,17 +42,17 @@ public final class CheckpointOperations {
         GetCheckpointRequest.getDefaultInstance(),
         GetCheckpointResponse.getDefaultInstance(),
         request ->
-            (sight, deps) ->
+            (visibility, deps) ->
                 deps.proofs()
                     .admit(
-                        sight.principal(),
+                        visibility.principal(),
                         () -> covering(request.getFresh() ? Long.MAX_VALUE : 0, deps))
                     .thenApply(
                         note -> GetCheckpointResponse.newBuilder().setCheckpoint(note).build()));
     to.longQuestion(
         ListCheckpointKeysRequest.getDefaultInstance(),
         ListCheckpointKeysResponse.getDefaultInstance(),
-        request -> (sight, deps) -> deps.proofs().admit(sight.principal(), () -> keys(deps)));
+        request -> (visibility, deps) -> deps.proofs().admit(visibility.principal(), () -> keys(deps)));
     to.longQuestion(
         ProveAuditRecordsRequest.getDefaultInstance(),
         ProveAuditRecordsResponse.getDefaultInstance(),
@@ -65,21 +65,21 @@ public final class CheckpointOperations {
               "sequences",
               "specify 1 to " + MAX_RECORDS + " records, numbered from 1");
           require(request.getTreeSize() >= 0, "tree_size", "a size must not be negative");
-          return (sight, deps) ->
+          return (visibility, deps) ->
               deps.proofs()
-                  .admit(sight.principal(), () -> prove(sequences, request.getTreeSize(), deps));
+                  .admit(visibility.principal(), () -> prove(sequences, request.getTreeSize(), deps));
         });
     to.longQuestion(
         ProveUseRequest.getDefaultInstance(),
         ProveUseResponse.getDefaultInstance(),
         request -> {
-          KeyName key = ReplicatedFields.keyName(request.getName());
+          KeyName key = RequestFieldParser.keyName(request.getName());
           require(request.getSequence() > 0, "sequence", "records are numbered from 1");
-          return (sight, deps) ->
+          return (visibility, deps) ->
               deps.proofs()
                   .admit(
-                      sight.principal(),
-                      () -> proveUse(request.getSequence(), key, sight.principal(), deps));
+                      visibility.principal(),
+                      () -> proveUse(request.getSequence(), key, visibility.principal(), deps));
         });
     return to;
   }
@@ -87,7 +87,7 @@ public final class CheckpointOperations {
   /** The first checkpoint makes the keys. */
   private static CompletableFuture<ListCheckpointKeysResponse> keys(Dependencies deps) {
     return covering(1, deps)
-        .thenCompose(note -> deps.notary().keys())
+        .thenCompose(note -> deps.checkpointer().keys())
         .thenApply(
             keys ->
                 ListCheckpointKeysResponse.newBuilder()
@@ -120,7 +120,7 @@ public final class CheckpointOperations {
         .thenCompose(
             record -> {
               if (record == null || !isOwnUse(record, key, caller)) {
-                throw RefusedException.of(ErrorCatalog.RECORD_NOT_FOUND);
+                throw RequestRejectedException.of(ErrorCatalog.RECORD_NOT_FOUND);
               }
               return covering(sequence, deps);
             })
@@ -130,7 +130,7 @@ public final class CheckpointOperations {
                   proofs
                       .paths(List.of(sequence), size(note))
                       .get(0)
-                      .orElseThrow(() -> RefusedException.of(ErrorCatalog.RECORD_NOT_FOUND));
+                      .orElseThrow(() -> RequestRejectedException.of(ErrorCatalog.RECORD_NOT_FOUND));
               RecordProof proof = RecordProof.of(message(path).build(), SignedNote.parse(note));
               return ProveUseResponse.newBuilder().setProof(proof.toString()).build();
             });
@@ -145,13 +145,13 @@ public final class CheckpointOperations {
 
   /** The last checkpoint once it covers a record. What follows runs where proofs are made. */
   private static CompletableFuture<String> covering(long sequence, Dependencies deps) {
-    return deps.notary()
+    return deps.checkpointer()
         .cover(sequence)
         .thenApplyAsync(
             outcome -> {
               Rejection rejection = outcome.rejection();
               if (rejection != null) {
-                throw RefusedException.of(rejection);
+                throw RequestRejectedException.of(rejection);
               }
               return deps.proofs().checkpoint();
             },
@@ -172,7 +172,7 @@ public final class CheckpointOperations {
 
   private static void require(boolean good, String field, String description) {
     if (!good) {
-      throw RefusedException.ofField(ErrorCatalog.INVALID_ARGUMENT, field, description);
+      throw RequestRejectedException.ofField(ErrorCatalog.INVALID_ARGUMENT, field, description);
     }
   }
 }

@@ -2,16 +2,16 @@
 package io.quorumkeep.node.api.operations;
 
 import com.google.protobuf.UnsafeByteOperations;
-import io.quorumkeep.node.cluster.membership.MemberChanges;
-import io.quorumkeep.node.domain.Reason;
+import io.quorumkeep.node.cluster.membership.MembershipAdmin;
+import io.quorumkeep.node.domain.RejectionReason;
 import io.quorumkeep.node.domain.audit.AuditDecision;
 import io.quorumkeep.node.domain.audit.AuditRecord;
-import io.quorumkeep.node.domain.batch.Intent;
-import io.quorumkeep.node.domain.batch.Outcome;
+import io.quorumkeep.node.domain.batch.ParsedRequest;
+import io.quorumkeep.node.domain.batch.CommandOutcome;
 import io.quorumkeep.node.domain.batch.Settled;
 import io.quorumkeep.node.state.query.ClusterSummary;
 import io.quorumkeep.node.state.query.ClusterView;
-import io.quorumkeep.node.state.query.Queries;
+import io.quorumkeep.node.state.query.StateQueries;
 import io.quorumkeep.v1.AcceptLossRequest;
 import io.quorumkeep.v1.AcceptLossResponse;
 import io.quorumkeep.v1.AuditDetail;
@@ -33,7 +33,7 @@ public final class ClusterOperations {
   private ClusterOperations() {}
 
   /** What these operations use on the node that takes the request. */
-  public record Dependencies(Queries queries, ClusterView cluster, MemberChanges members) {}
+  public record Dependencies(StateQueries queries, ClusterView cluster, MembershipAdmin members) {}
 
   public static OperationGroup<Dependencies> group() {
     OperationGroup<Dependencies> to = new OperationGroup<>();
@@ -48,11 +48,11 @@ public final class ClusterOperations {
     to.add(
         GetNodeStatusRequest.getDefaultInstance(),
         GetNodeStatusResponse.getDefaultInstance(),
-        new GetNodeStatus());
+        new GetNodeStatusOperation());
     to.question(
         GetClusterStatusRequest.getDefaultInstance(),
         GetClusterStatusResponse.getDefaultInstance(),
-        request -> (sight, deps) -> status(request.getStateDigest(), deps));
+        request -> (visibility, deps) -> status(request.getStateDigest(), deps));
     return to;
   }
 
@@ -120,23 +120,23 @@ public final class ClusterOperations {
       implements Operation<RaiseFeatureLevelRequest, RaiseFeatureLevelResponse, Dependencies> {
     @Override
     public Settled settle(
-        RaiseFeatureLevelRequest request, Dependencies deps, @Nullable Reason refused) {
+        RaiseFeatureLevelRequest request, Dependencies deps, @Nullable RejectionReason refused) {
       return Settled.ofMembers(deps.cluster().memberNames());
     }
 
     @Override
-    public Intent.Change read(RaiseFeatureLevelRequest request, Settled settled) {
-      var unused = ReplicatedFields.reason(request.getReason());
+    public ParsedRequest.Change read(RaiseFeatureLevelRequest request, Settled settled) {
+      var unused = RequestFieldParser.reason(request.getReason());
       if (request.getLevel() < 0) {
-        throw RefusedException.ofField(
+        throw RequestRejectedException.ofField(
             ErrorCatalog.INVALID_ARGUMENT, "level", "feature levels are numbered from 1");
       }
-      return new Intent.RaiseFeatureLevel(request.getLevel(), settled.members());
+      return new ParsedRequest.RaiseFeatureLevel(request.getLevel(), settled.members());
     }
 
     @Override
     public CompletableFuture<RaiseFeatureLevelResponse> answer(
-        RaiseFeatureLevelRequest request, Outcome outcome, Dependencies deps) {
+        RaiseFeatureLevelRequest request, CommandOutcome outcome, Dependencies deps) {
       return deps.queries()
           .read(
               () ->

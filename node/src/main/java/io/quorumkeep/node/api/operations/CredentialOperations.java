@@ -7,15 +7,15 @@ import com.google.protobuf.ByteString;
 import com.google.protobuf.Message;
 import io.quorumkeep.node.domain.Digest;
 import io.quorumkeep.node.domain.Login;
-import io.quorumkeep.node.domain.Reason;
-import io.quorumkeep.node.domain.batch.Intent;
-import io.quorumkeep.node.domain.batch.Outcome;
+import io.quorumkeep.node.domain.RejectionReason;
+import io.quorumkeep.node.domain.batch.ParsedRequest;
+import io.quorumkeep.node.domain.batch.CommandOutcome;
 import io.quorumkeep.node.domain.batch.Settled;
 import io.quorumkeep.node.domain.credential.Credential;
 import io.quorumkeep.node.domain.credential.CredentialCommand;
 import io.quorumkeep.node.domain.credential.CredentialSecret;
-import io.quorumkeep.node.keys.material.CredentialSecrets;
-import io.quorumkeep.node.state.query.Queries;
+import io.quorumkeep.node.keys.material.CredentialSecretDeriver;
+import io.quorumkeep.node.state.query.StateQueries;
 import io.quorumkeep.v1.CreateCredentialRequest;
 import io.quorumkeep.v1.CreateCredentialResponse;
 import io.quorumkeep.v1.ListCredentialsRequest;
@@ -41,7 +41,7 @@ public final class CredentialOperations {
   private CredentialOperations() {}
 
   /** What these operations use on the node that takes the request. */
-  public record Dependencies(CredentialSecrets secrets, Queries queries) {}
+  public record Dependencies(CredentialSecretDeriver secrets, StateQueries queries) {}
 
   public static OperationGroup<Dependencies> group() {
     OperationGroup<Dependencies> to = new OperationGroup<>();
@@ -69,7 +69,7 @@ public final class CredentialOperations {
         ProlongCredentialRequest.getDefaultInstance(),
         ProlongCredentialResponse.getDefaultInstance(),
         request ->
-            new Intent.ChangeCredential(
+            new ParsedRequest.ChangeCredential(
                 new CredentialCommand.Prolong(
                     id(request.getName(), request.getReason()),
                     request.hasLifetime() ? lifetime(request.getLifetime()) : USUAL_LIFETIME)));
@@ -77,7 +77,7 @@ public final class CredentialOperations {
         RevokeCredentialRequest.getDefaultInstance(),
         RevokeCredentialResponse.getDefaultInstance(),
         request ->
-            new Intent.ChangeCredential(
+            new ParsedRequest.ChangeCredential(
                 new CredentialCommand.Revoke(
                     id(request.getName(), request.getReason()), request.getPreviousOnly())));
     to.question(
@@ -89,10 +89,10 @@ public final class CredentialOperations {
 
   private static CredentialCommand create(
       CreateCredentialRequest request, CredentialCommand.Seed seed) {
-    var unused = ReplicatedFields.reason(request.getReason());
+    var unused = RequestFieldParser.reason(request.getReason());
     return new CredentialCommand.Create(
-        ReplicatedFields.resourceId("credential_id", request.getCredentialId(), "a credential"),
-        ReplicatedFields.principal("principal", request.getPrincipal()),
+        RequestFieldParser.resourceId("credential_id", request.getCredentialId(), "a credential"),
+        RequestFieldParser.principal("principal", request.getPrincipal()),
         request.hasLifetime() ? lifetime(request.getLifetime()) : USUAL_LIFETIME,
         seed);
   }
@@ -109,7 +109,7 @@ public final class CredentialOperations {
       ListCredentialsRequest request) {
     PageRequest asked = PageRequest.of(request, request.getPageSize(), request.getPageToken());
     String after = asked.afterId();
-    return (sight, deps) -> {
+    return (visibility, deps) -> {
       Page<Credential, io.quorumkeep.v1.Credential> page =
           asked.of(
               deps.queries().credentials(after, asked.size() + 1), CredentialOperations::message);
@@ -122,14 +122,14 @@ public final class CredentialOperations {
 
   /** The id in the name of a credential. The reason is only checked. */
   private static String id(String name, String reason) {
-    var unused = ReplicatedFields.reason(reason);
+    var unused = RequestFieldParser.reason(reason);
     if (!name.startsWith(Login.CREDENTIALS)) {
-      throw RefusedException.ofField(
+      throw RequestRejectedException.ofField(
           ErrorCatalog.INVALID_NAME,
           "name",
           "a credential name must have the form credentials/{credential}");
     }
-    return ReplicatedFields.resourceId(
+    return RequestFieldParser.resourceId(
         "name", name.substring(Login.CREDENTIALS.length()), "a credential");
   }
 
@@ -138,9 +138,9 @@ public final class CredentialOperations {
   }
 
   private static Duration span(String field, com.google.protobuf.Duration asked, Duration least) {
-    Duration span = ReplicatedFields.duration(field, asked);
+    Duration span = RequestFieldParser.duration(field, asked);
     if (span.compareTo(least) < 0 || span.compareTo(LONGEST) > 0) {
-      throw RefusedException.ofField(
+      throw RequestRejectedException.ofField(
           ErrorCatalog.INVALID_ARGUMENT,
           field,
           field + " must be from " + least.toSeconds() + " s to " + LONGEST.toDays() + " days");
@@ -170,19 +170,19 @@ public final class CredentialOperations {
       BiFunction<io.quorumkeep.v1.Credential, ByteString, A> response)
       implements Operation<Q, A, Dependencies> {
     @Override
-    public Settled settle(Q request, Dependencies deps, @Nullable Reason refused) {
+    public Settled settle(Q request, Dependencies deps, @Nullable RejectionReason refused) {
       return deps.secrets().settle();
     }
 
     @Override
-    public Intent.Change read(Q request, Settled settled) {
-      Digest salt = ReplicatedFields.settled(settled.nonce());
-      return new Intent.ChangeCredential(
+    public ParsedRequest.Change read(Q request, Settled settled) {
+      Digest salt = RequestFieldParser.settled(settled.nonce());
+      return new ParsedRequest.ChangeCredential(
           command.apply(request, new CredentialCommand.Seed(salt, settled.material())));
     }
 
     @Override
-    public CompletableFuture<A> answer(Q request, Outcome outcome, Dependencies deps) {
+    public CompletableFuture<A> answer(Q request, CommandOutcome outcome, Dependencies deps) {
       Credential credential = (Credential) Objects.requireNonNull(outcome.resource());
       ByteString secret = deps.secrets().lend(credential.current(), ByteString::copyFrom);
       return CompletableFuture.completedFuture(

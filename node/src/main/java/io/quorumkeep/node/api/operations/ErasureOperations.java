@@ -1,14 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorumkeep.node.api.operations;
 
-import io.quorumkeep.node.domain.Reason;
-import io.quorumkeep.node.domain.batch.Intent;
-import io.quorumkeep.node.domain.batch.Outcome;
+import io.quorumkeep.node.domain.RejectionReason;
+import io.quorumkeep.node.domain.batch.ParsedRequest;
+import io.quorumkeep.node.domain.batch.CommandOutcome;
 import io.quorumkeep.node.domain.batch.Settled;
 import io.quorumkeep.node.domain.erasure.ErasureCertificate;
 import io.quorumkeep.node.domain.erasure.ErasureCommand;
 import io.quorumkeep.node.state.query.ClusterView;
-import io.quorumkeep.node.state.query.Queries;
+import io.quorumkeep.node.state.query.StateQueries;
 import io.quorumkeep.v1.FinalizeDestructionRequest;
 import io.quorumkeep.v1.FinalizeDestructionResponse;
 import io.quorumkeep.v1.GetErasureRequest;
@@ -23,7 +23,7 @@ public final class ErasureOperations {
   private ErasureOperations() {}
 
   /** What these operations use on the node that takes the request. */
-  public record Dependencies(Queries queries, ClusterView cluster) {}
+  public record Dependencies(StateQueries queries, ClusterView cluster) {}
 
   public static OperationGroup<Dependencies> group() {
     OperationGroup<Dependencies> to = new OperationGroup<>();
@@ -35,7 +35,7 @@ public final class ErasureOperations {
         GetErasureRequest.getDefaultInstance(),
         GetErasureResponse.getDefaultInstance(),
         request ->
-            (sight, deps) ->
+            (visibility, deps) ->
                 GetErasureResponse.newBuilder()
                     .setErasure(ErasureMessages.erasure(deps.queries().erasure()))
                     .build());
@@ -45,7 +45,7 @@ public final class ErasureOperations {
         request -> {
           PageRequest page = PageRequest.of(request, request.getPageSize(), request.getPageToken());
           long before = page.afterNumbers()[0];
-          return (sight, deps) -> {
+          return (visibility, deps) -> {
             Page<ErasureCertificate, io.quorumkeep.v1.ErasureCertificate> found =
                 page.of(
                     deps.queries().certificates(before, page.size() + 1),
@@ -64,21 +64,21 @@ public final class ErasureOperations {
       implements Operation<FinalizeDestructionRequest, FinalizeDestructionResponse, Dependencies> {
     @Override
     public Settled settle(
-        FinalizeDestructionRequest request, Dependencies deps, @Nullable Reason refused) {
+        FinalizeDestructionRequest request, Dependencies deps, @Nullable RejectionReason refused) {
       return Settled.ofMembers(deps.cluster().memberNames());
     }
 
     @Override
-    public Intent.Change read(FinalizeDestructionRequest request, Settled settled) {
-      String reason = ReplicatedFields.reason(request.getReason());
-      return new Intent.StartErasure(
-          ReplicatedFields.value(
+    public ParsedRequest.Change read(FinalizeDestructionRequest request, Settled settled) {
+      String reason = RequestFieldParser.reason(request.getReason());
+      return new ParsedRequest.StartErasure(
+          RequestFieldParser.value(
               "reason", () -> new ErasureCommand.Start(settled.members(), reason, false)));
     }
 
     @Override
     public CompletableFuture<FinalizeDestructionResponse> answer(
-        FinalizeDestructionRequest request, Outcome outcome, Dependencies deps) {
+        FinalizeDestructionRequest request, CommandOutcome outcome, Dependencies deps) {
       return deps.queries()
           .read(
               () ->

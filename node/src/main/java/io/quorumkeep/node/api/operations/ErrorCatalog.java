@@ -2,7 +2,7 @@
 package io.quorumkeep.node.api.operations;
 
 import com.google.rpc.Code;
-import io.quorumkeep.node.domain.Reason;
+import io.quorumkeep.node.domain.RejectionReason;
 import io.quorumkeep.node.state.commit.RequestFailure;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
@@ -458,7 +458,7 @@ public enum ErrorCatalog {
   }
 
   /** The entry of a rejection; there is one of the same name for each. */
-  public static ErrorCatalog of(Reason reason) {
+  public static ErrorCatalog of(RejectionReason reason) {
     return valueOf(reason.name());
   }
 

@@ -3,11 +3,11 @@ package io.quorumkeep.node.api.operations;
 
 import com.google.protobuf.Message;
 import io.quorumkeep.node.domain.audit.AuditRecord;
-import io.quorumkeep.node.domain.batch.Intent;
-import io.quorumkeep.node.domain.batch.Outcome;
+import io.quorumkeep.node.domain.batch.ParsedRequest;
+import io.quorumkeep.node.domain.batch.CommandOutcome;
 import io.quorumkeep.node.domain.batch.Settled;
-import io.quorumkeep.node.keys.unseal.ShareEntry;
-import io.quorumkeep.node.state.query.Queries;
+import io.quorumkeep.node.keys.unseal.UnsealShareCollector;
+import io.quorumkeep.node.state.query.StateQueries;
 import io.quorumkeep.v1.AcceptCustodyRequest;
 import io.quorumkeep.v1.AcceptCustodyResponse;
 import io.quorumkeep.v1.DrillOutcome;
@@ -34,7 +34,7 @@ public final class EvidenceOperations {
   private EvidenceOperations() {}
 
   /** What these operations use on the node that takes the request. */
-  public record Dependencies(Queries queries, ShareEntry shares) {}
+  public record Dependencies(StateQueries queries, UnsealShareCollector shares) {}
 
   public static OperationGroup<Dependencies> group() {
     OperationGroup<Dependencies> to = new OperationGroup<>();
@@ -71,51 +71,51 @@ public final class EvidenceOperations {
     return to;
   }
 
-  private static Intent.Change acceptance(AcceptCustodyRequest request) {
+  private static ParsedRequest.Change acceptance(AcceptCustodyRequest request) {
     requireText("person", request.getPerson(), LINE);
     requireText("custody", request.getCustody(), LINE);
     requireText("duties", request.getDuties(), PARAGRAPH);
     if (!request.getDocumentSha256().isEmpty()) {
       requireDigest("document_sha256", request.getDocumentSha256());
     }
-    return Intent.Testify.KEPT;
+    return ParsedRequest.Testify.KEPT;
   }
 
-  private static Intent.Change end(EndCustodyRequest request) {
-    var unused = ReplicatedFields.reason(request.getReason());
+  private static ParsedRequest.Change end(EndCustodyRequest request) {
+    var unused = RequestFieldParser.reason(request.getReason());
     if (request.getAcceptance() < 1) {
-      throw ReplicatedFields.unset("acceptance");
+      throw RequestFieldParser.unset("acceptance");
     }
-    return new Intent.Testify(/* kept= */ true, request.getAcceptance());
+    return new ParsedRequest.Testify(/* kept= */ true, request.getAcceptance());
   }
 
-  private static Intent.Change drill(RecordDrillRequest request) {
+  private static ParsedRequest.Change drill(RecordDrillRequest request) {
     requireText("exercise", request.getExercise(), LINE);
     if (request.getOutcome() == DrillOutcome.UNRECOGNIZED) {
-      throw ReplicatedFields.unknownEnum("outcome", request.getOutcomeValue());
+      throw RequestFieldParser.unknownEnum("outcome", request.getOutcomeValue());
     }
     if (request.getOutcome() == DrillOutcome.DRILL_OUTCOME_UNSPECIFIED) {
-      throw ReplicatedFields.unset("outcome");
+      throw RequestFieldParser.unset("outcome");
     }
     if (request.hasStartTime()) {
-      var unused = ReplicatedFields.timestamp("start_time", request.getStartTime());
+      var unused = RequestFieldParser.timestamp("start_time", request.getStartTime());
     }
-    if (ReplicatedFields.duration("duration", request.getDuration()).isNegative()) {
-      throw RefusedException.ofField(
+    if (RequestFieldParser.duration("duration", request.getDuration()).isNegative()) {
+      throw RequestRejectedException.ofField(
           ErrorCatalog.INVALID_ARGUMENT, "duration", "a duration must not be negative");
     }
-    var unusedParticipants = ReplicatedFields.text("participants", request.getParticipants(), LINE);
-    var unusedFindings = ReplicatedFields.text("findings", request.getFindings(), PARAGRAPH);
-    return Intent.Testify.KEPT;
+    var unusedParticipants = RequestFieldParser.text("participants", request.getParticipants(), LINE);
+    var unusedFindings = RequestFieldParser.text("findings", request.getFindings(), PARAGRAPH);
+    return ParsedRequest.Testify.KEPT;
   }
 
   private static OperationGroup.Reply<ListKeptRecordsResponse, Dependencies> list(
       ListKeptRecordsRequest request) {
     PageRequest page = PageRequest.of(request, request.getPageSize(), request.getPageToken());
     long after = page.afterNumbers()[0];
-    return (sight, deps) -> {
+    return (visibility, deps) -> {
       Page<AuditRecord, io.quorumkeep.v1.AuditRecord> found =
-          page.of(deps.queries().keptRecords(after, page.size() + 1), ListAuditRecords::unchained);
+          page.of(deps.queries().keptRecords(after, page.size() + 1), ListAuditRecordsOperation::unchained);
       return ListKeptRecordsResponse.newBuilder()
           .addAllRecords(found.messages())
           .setNextPageToken(found.next(last -> last.sequence() + "-0"))
@@ -124,38 +124,38 @@ public final class EvidenceOperations {
   }
 
   private static void requireText(String field, String text, int maxLength) {
-    if (ReplicatedFields.text(field, text, maxLength).isBlank()) {
-      throw ReplicatedFields.unset(field);
+    if (RequestFieldParser.text(field, text, maxLength).isBlank()) {
+      throw RequestFieldParser.unset(field);
     }
   }
 
   private static void requireDigest(String field, String text) {
     if (!SHA256.matcher(text).matches()) {
-      throw RefusedException.ofField(
+      throw RequestRejectedException.ofField(
           ErrorCatalog.INVALID_ARGUMENT, field, field + " must be 64 lowercase hexadecimal digits");
     }
   }
 
   private static CompletableFuture<io.quorumkeep.v1.AuditRecord> kept(
-      Outcome outcome, Dependencies deps) {
+      CommandOutcome outcome, Dependencies deps) {
     return deps.queries()
         .read(
             () ->
-                ListAuditRecords.unchained(
+                ListAuditRecordsOperation.unchained(
                     deps.queries().keptRecords(outcome.sequence() - 1, 1).get(0)));
   }
 
   /** Something that the caller says. The answer is the record of it, which is kept. */
   private record Statement<Q extends Message, A extends Message>(
-      Function<Q, Intent.Change> check, Function<io.quorumkeep.v1.AuditRecord, A> showing)
+      Function<Q, ParsedRequest.Change> check, Function<io.quorumkeep.v1.AuditRecord, A> showing)
       implements Operation<Q, A, Dependencies> {
     @Override
-    public Intent.Change read(Q request, Settled settled) {
+    public ParsedRequest.Change read(Q request, Settled settled) {
       return check.apply(request);
     }
 
     @Override
-    public CompletableFuture<A> answer(Q request, Outcome outcome, Dependencies deps) {
+    public CompletableFuture<A> answer(Q request, CommandOutcome outcome, Dependencies deps) {
       return kept(outcome, deps).thenApply(showing);
     }
   }
@@ -164,16 +164,16 @@ public final class EvidenceOperations {
   private static final class SignReport
       implements Operation<SignReportRequest, SignReportResponse, Dependencies> {
     @Override
-    public Intent.Change read(SignReportRequest request, Settled settled) {
+    public ParsedRequest.Change read(SignReportRequest request, Settled settled) {
       requireDigest("content_sha256", request.getContentSha256());
       requireDigest("citations_sha256", request.getCitationsSha256());
-      var unused = ReplicatedFields.text("title", request.getTitle(), LINE);
-      return new Intent.Testify(/* kept= */ false, 0);
+      var unused = RequestFieldParser.text("title", request.getTitle(), LINE);
+      return new ParsedRequest.Testify(/* kept= */ false, 0);
     }
 
     @Override
     public CompletableFuture<SignReportResponse> answer(
-        SignReportRequest request, Outcome outcome, Dependencies deps) {
+        SignReportRequest request, CommandOutcome outcome, Dependencies deps) {
       return CompletableFuture.completedFuture(
           SignReportResponse.newBuilder().setSequence(outcome.sequence()).build());
     }
@@ -184,7 +184,7 @@ public final class EvidenceOperations {
       implements Operation<RecordRootKeyRequest, RecordRootKeyResponse, Dependencies> {
     @Override
     public RecordRootKeyRequest complete(RecordRootKeyRequest request, Dependencies deps) {
-      ShareEntry.Protection protection = deps.shares().protection();
+      UnsealShareCollector.Protection protection = deps.shares().protection();
       return request.toBuilder()
           .clearProviders()
           .addAllProviders(protection.providers())
@@ -194,13 +194,13 @@ public final class EvidenceOperations {
     }
 
     @Override
-    public Intent.Change read(RecordRootKeyRequest request, Settled settled) {
-      return Intent.Testify.KEPT;
+    public ParsedRequest.Change read(RecordRootKeyRequest request, Settled settled) {
+      return ParsedRequest.Testify.KEPT;
     }
 
     @Override
     public CompletableFuture<RecordRootKeyResponse> answer(
-        RecordRootKeyRequest request, Outcome outcome, Dependencies deps) {
+        RecordRootKeyRequest request, CommandOutcome outcome, Dependencies deps) {
       return kept(outcome, deps)
           .thenApply(record -> RecordRootKeyResponse.newBuilder().setRecord(record).build());
     }

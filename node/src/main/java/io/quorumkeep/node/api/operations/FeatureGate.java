@@ -68,7 +68,7 @@ public final class FeatureGate {
   /**
    * Checks a request against a level.
    *
-   * @throws RefusedException if it uses something later
+   * @throws RequestRejectedException if it uses something later
    */
   public void check(Message message, int level) {
     if (since > level) {
@@ -79,7 +79,7 @@ public final class FeatureGate {
 
   private static void check(Type type, Message message, int level) {
     if (!message.getUnknownFields().asMap().isEmpty()) {
-      throw RefusedException.ofField(
+      throw RequestRejectedException.ofField(
           ErrorCatalog.FEATURE_NOT_ENABLED,
           message.getDescriptorForType().getName(),
           "this node does not know field "
@@ -116,8 +116,8 @@ public final class FeatureGate {
     }
   }
 
-  private static RefusedException refused(String what, int since, int level) {
-    return RefusedException.of(
+  private static RequestRejectedException refused(String what, int since, int level) {
+    return RequestRejectedException.of(
         ErrorCatalog.FEATURE_NOT_ENABLED,
         what
             + " needs feature level "

@@ -7,7 +7,7 @@ import io.quorumkeep.node.domain.governance.NamespacePolicy;
 import io.quorumkeep.node.domain.governance.Proposal;
 import io.quorumkeep.node.domain.governance.SecurityStrength;
 import io.quorumkeep.node.domain.key.KeyAlgorithm;
-import io.quorumkeep.node.state.query.Queries;
+import io.quorumkeep.node.state.query.StateQueries;
 import io.quorumkeep.v1.Approval;
 import io.quorumkeep.v1.ProposalState;
 import io.quorumkeep.v1.RequiredApprovals;
@@ -43,7 +43,7 @@ public final class GovernanceMessages {
    * The policy in a request.
    *
    * @param field where it stands
-   * @throws RefusedException if a field is not as it must be
+   * @throws RequestRejectedException if a field is not as it must be
    */
   public static NamespacePolicy policy(String field, io.quorumkeep.v1.NamespacePolicy policy) {
     List<KeyAlgorithm> algorithms = new ArrayList<>();
@@ -53,7 +53,7 @@ public final class GovernanceMessages {
     int strength = policy.getMinimumStrengthBits();
     Duration lifetime =
         policy.hasProposalLifetime()
-            ? ReplicatedFields.duration(field + ".proposal_lifetime", policy.getProposalLifetime())
+            ? RequestFieldParser.duration(field + ".proposal_lifetime", policy.getProposalLifetime())
             : NamespacePolicy.DEFAULT_LIFETIME;
     try {
       return new NamespacePolicy(
@@ -62,7 +62,7 @@ public final class GovernanceMessages {
           approvals(field + ".required_approvals", policy.getRequiredApprovalsList()),
           lifetime);
     } catch (IllegalArgumentException e) {
-      throw RefusedException.ofField(ErrorCatalog.INVALID_ARGUMENT, field, e);
+      throw RequestRejectedException.ofField(ErrorCatalog.INVALID_ARGUMENT, field, e);
     }
   }
 
@@ -72,7 +72,7 @@ public final class GovernanceMessages {
     for (RequiredApprovals one : required) {
       GuardedOperation operation = operation(field, one.getOperationValue());
       if (approvals.put(operation, one.getCount()) != null) {
-        throw RefusedException.ofField(
+        throw RequestRejectedException.ofField(
             ErrorCatalog.INVALID_ARGUMENT, field, operation + " is listed twice");
       }
     }
@@ -83,11 +83,11 @@ public final class GovernanceMessages {
 
   private static GuardedOperation operation(String field, int number) {
     if (number == io.quorumkeep.v1.GuardedOperation.GUARDED_OPERATION_UNSPECIFIED_VALUE) {
-      throw ReplicatedFields.unset(field);
+      throw RequestFieldParser.unset(field);
     }
     GuardedOperation operation = GuardedOperation.ofNumber(number);
     if (operation == null) {
-      throw ReplicatedFields.unknownEnum(field, number);
+      throw RequestFieldParser.unknownEnum(field, number);
     }
     return operation;
   }
@@ -95,13 +95,13 @@ public final class GovernanceMessages {
   /**
    * What a request proposes.
    *
-   * @throws RefusedException if a field is not as it must be
+   * @throws RequestRejectedException if a field is not as it must be
    */
   static GuardedAction action(io.quorumkeep.v1.GuardedAction action) {
     GuardedOperation operation = operation("action.operation", action.getOperationValue());
     boolean needsPolicy = operation == GuardedOperation.SET_NAMESPACE_POLICY;
     if (action.hasPolicy() != needsPolicy) {
-      throw RefusedException.ofField(
+      throw RequestRejectedException.ofField(
           ErrorCatalog.INVALID_ARGUMENT,
           "action.policy",
           "a policy is required for SET_NAMESPACE_POLICY, and not allowed otherwise");
@@ -110,7 +110,7 @@ public final class GovernanceMessages {
     try {
       return GuardedAction.parse(operation, action.getResource(), policy, action.getDigest());
     } catch (IllegalArgumentException e) {
-      throw RefusedException.ofField(ErrorCatalog.INVALID_NAME, "action", e);
+      throw RequestRejectedException.ofField(ErrorCatalog.INVALID_NAME, "action", e);
     }
   }
 
@@ -129,10 +129,10 @@ public final class GovernanceMessages {
 
   /** A proposal as it was right after it was changed, whenever that is asked. */
   static io.quorumkeep.v1.Proposal changed(Proposal proposal) {
-    return proposal(new Queries.ProposalAnswer(proposal, proposal.changedAt(), 0));
+    return proposal(new StateQueries.ProposalAnswer(proposal, proposal.changedAt(), 0));
   }
 
-  static io.quorumkeep.v1.Proposal proposal(Queries.ProposalAnswer answer) {
+  static io.quorumkeep.v1.Proposal proposal(StateQueries.ProposalAnswer answer) {
     Proposal proposal = answer.proposal();
     var out =
         io.quorumkeep.v1.Proposal.newBuilder()
@@ -179,7 +179,7 @@ public final class GovernanceMessages {
     if (number == ProposalState.PROPOSAL_STATE_UNSPECIFIED_VALUE) {
       return null;
     }
-    throw ReplicatedFields.unknownEnum("state", number);
+    throw RequestFieldParser.unknownEnum("state", number);
   }
 
   /** How long a proposal is to live, or null for as long as it may. */
@@ -187,10 +187,10 @@ public final class GovernanceMessages {
     if (!request.hasLifetime()) {
       return null;
     }
-    Duration lifetime = ReplicatedFields.duration("lifetime", request.getLifetime());
+    Duration lifetime = RequestFieldParser.duration("lifetime", request.getLifetime());
     if (lifetime.compareTo(NamespacePolicy.MIN_LIFETIME) < 0
         || lifetime.compareTo(NamespacePolicy.MAX_LIFETIME) > 0) {
-      throw RefusedException.ofField(
+      throw RequestRejectedException.ofField(
           ErrorCatalog.INVALID_ARGUMENT,
           "lifetime",
           "a proposal's lifetime must be 5 minutes to 30 days");

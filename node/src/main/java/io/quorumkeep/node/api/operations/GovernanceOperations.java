@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorumkeep.node.api.operations;
 
-import io.quorumkeep.node.domain.batch.Intent;
+import io.quorumkeep.node.domain.batch.ParsedRequest;
 import io.quorumkeep.node.domain.governance.GovernanceCommand;
 import io.quorumkeep.node.domain.governance.NamespacePolicy;
 import io.quorumkeep.node.domain.governance.Proposal;
-import io.quorumkeep.node.state.query.Queries;
-import io.quorumkeep.node.state.query.Queries.ProposalAnswer;
+import io.quorumkeep.node.state.query.StateQueries;
+import io.quorumkeep.node.state.query.StateQueries.ProposalAnswer;
 import io.quorumkeep.v1.ApproveProposalRequest;
 import io.quorumkeep.v1.ApproveProposalResponse;
 import io.quorumkeep.v1.CreateProposalRequest;
@@ -27,55 +27,55 @@ import java.util.function.Predicate;
 public final class GovernanceOperations {
   private GovernanceOperations() {}
 
-  public static OperationGroup<Queries> group() {
-    OperationGroup<Queries> to = new OperationGroup<>();
+  public static OperationGroup<StateQueries> group() {
+    OperationGroup<StateQueries> to = new OperationGroup<>();
     to.change(
         SetNamespacePolicyRequest.getDefaultInstance(),
         SetNamespacePolicyResponse.getDefaultInstance(),
         request -> {
           if (!request.hasPolicy()) {
-            throw ReplicatedFields.unset("policy");
+            throw RequestFieldParser.unset("policy");
           }
-          return new Intent.Govern(
+          return new ParsedRequest.Govern(
               new GovernanceCommand.SetNamespacePolicy(
-                  ReplicatedFields.namespaceName(request.getName()),
+                  RequestFieldParser.namespaceName(request.getName()),
                   GovernanceMessages.policy("policy", request.getPolicy()),
-                  ReplicatedFields.optionalProposal(request.getProposal()),
-                  ReplicatedFields.reason(request.getReason())));
+                  RequestFieldParser.optionalProposal(request.getProposal()),
+                  RequestFieldParser.reason(request.getReason())));
         });
     to.change(
         CreateProposalRequest.getDefaultInstance(),
         CreateProposalResponse.getDefaultInstance(),
         request ->
-            new Intent.Govern(
+            new ParsedRequest.Govern(
                 new GovernanceCommand.CreateProposal(
-                    ReplicatedFields.resourceId(
+                    RequestFieldParser.resourceId(
                         "proposal_id", request.getProposalId(), "a proposal"),
                     GovernanceMessages.action(request.getAction()),
-                    ReplicatedFields.reason(request.getReason()),
+                    RequestFieldParser.reason(request.getReason()),
                     GovernanceMessages.lifetime(request))));
     to.change(
         ApproveProposalRequest.getDefaultInstance(),
         ApproveProposalResponse.getDefaultInstance(),
         request ->
-            new Intent.Govern(
+            new ParsedRequest.Govern(
                 new GovernanceCommand.ApproveProposal(
-                    ReplicatedFields.proposalName("name", request.getName()),
-                    ReplicatedFields.reason(request.getReason()))));
+                    RequestFieldParser.proposalName("name", request.getName()),
+                    RequestFieldParser.reason(request.getReason()))));
     to.change(
         WithdrawProposalRequest.getDefaultInstance(),
         WithdrawProposalResponse.getDefaultInstance(),
         request ->
-            new Intent.Govern(
+            new ParsedRequest.Govern(
                 new GovernanceCommand.WithdrawProposal(
-                    ReplicatedFields.proposalName("name", request.getName()),
-                    ReplicatedFields.reason(request.getReason()))));
+                    RequestFieldParser.proposalName("name", request.getName()),
+                    RequestFieldParser.reason(request.getReason()))));
     to.question(
         GetNamespacePolicyRequest.getDefaultInstance(),
         GetNamespacePolicyResponse.getDefaultInstance(),
         request -> {
-          String namespace = ReplicatedFields.namespaceName(request.getName());
-          return (sight, queries) -> {
+          String namespace = RequestFieldParser.namespaceName(request.getName());
+          return (visibility, queries) -> {
             NamespacePolicy policy = queries.namespacePolicy(namespace);
             return GetNamespacePolicyResponse.newBuilder()
                 .setPolicy(
@@ -88,12 +88,12 @@ public final class GovernanceOperations {
         GetProposalRequest.getDefaultInstance(),
         GetProposalResponse.getDefaultInstance(),
         request -> {
-          String id = ReplicatedFields.proposalName("name", request.getName());
-          return (sight, queries) ->
+          String id = RequestFieldParser.proposalName("name", request.getName());
+          return (visibility, queries) ->
               GetProposalResponse.newBuilder()
                   .setProposal(
                       GovernanceMessages.proposal(
-                          RefusedException.valueOf(queries.proposal(id, sight))))
+                          RequestRejectedException.valueOf(queries.proposal(id, visibility))))
                   .build();
         });
     to.question(
@@ -103,14 +103,14 @@ public final class GovernanceOperations {
     return to;
   }
 
-  private static OperationGroup.Reply<ListProposalsResponse, Queries> list(
+  private static OperationGroup.Reply<ListProposalsResponse, StateQueries> list(
       ListProposalsRequest request) {
     PageRequest page = PageRequest.of(request, request.getPageSize(), request.getPageToken());
     String after = page.afterId();
     Proposal.Status wanted = GovernanceMessages.status(request.getStateValue());
-    return (sight, queries) -> {
+    return (visibility, queries) -> {
       Predicate<ProposalAnswer> isShown =
-          answer -> sight.sees(answer.proposal()) && (wanted == null || answer.status() == wanted);
+          answer -> visibility.sees(answer.proposal()) && (wanted == null || answer.status() == wanted);
       Page<ProposalAnswer, io.quorumkeep.v1.Proposal> found =
           page.of(queries.proposals(isShown, after, page.size() + 1), GovernanceMessages::proposal);
       return ListProposalsResponse.newBuilder()

@@ -4,7 +4,7 @@ package io.quorumkeep.node.api.operations;
 import io.quorumkeep.node.domain.Permission;
 import io.quorumkeep.node.domain.policy.AssociatedField;
 import io.quorumkeep.node.domain.policy.Conditions;
-import io.quorumkeep.node.domain.policy.Effect;
+import io.quorumkeep.node.domain.policy.GrantEffect;
 import io.quorumkeep.node.domain.policy.Grant;
 import io.quorumkeep.node.domain.policy.Network;
 import io.quorumkeep.node.domain.policy.PolicyCommand;
@@ -55,11 +55,11 @@ final class GrantMessages {
   /**
    * What a request asks for.
    *
-   * @throws RefusedException if a field is not as it must be
+   * @throws RequestRejectedException if a field is not as it must be
    */
   static PolicyCommand.Create create(CreateGrantRequest request) {
     return new PolicyCommand.Create(
-        ReplicatedFields.resourceId("grant_id", request.getGrantId(), "a grant"),
+        RequestFieldParser.resourceId("grant_id", request.getGrantId(), "a grant"),
         principal(request.getPrincipal()),
         resource(request.getResource()),
         permissions(request.getPermissionsValueList()),
@@ -71,10 +71,10 @@ final class GrantMessages {
     GrantConditions asked = request.getConditions();
     Instant expiresAt =
         asked.hasExpireTime()
-            ? ReplicatedFields.timestamp("conditions.expire_time", asked.getExpireTime())
+            ? RequestFieldParser.timestamp("conditions.expire_time", asked.getExpireTime())
             : null;
     if (asked.hasUsesPerDay() && asked.getUsesPerDay() < 1) {
-      throw RefusedException.ofField(
+      throw RequestRejectedException.ofField(
           ErrorCatalog.INVALID_ARGUMENT,
           "conditions",
           "uses_per_day must be at least 1; omit it for no limit");
@@ -91,7 +91,7 @@ final class GrantMessages {
           permissions(request.getPermissionsValueList()), effect(request.getEffectValue()));
       return conditions;
     } catch (IllegalArgumentException e) {
-      throw RefusedException.ofField(ErrorCatalog.INVALID_ARGUMENT, "conditions", e);
+      throw RequestRejectedException.ofField(ErrorCatalog.INVALID_ARGUMENT, "conditions", e);
     }
   }
 
@@ -99,7 +99,7 @@ final class GrantMessages {
     try {
       return new PrincipalPattern(text);
     } catch (IllegalArgumentException e) {
-      throw RefusedException.ofField(ErrorCatalog.INVALID_NAME, "principal", e);
+      throw RequestRejectedException.ofField(ErrorCatalog.INVALID_NAME, "principal", e);
     }
   }
 
@@ -107,39 +107,39 @@ final class GrantMessages {
     try {
       return new ResourcePattern(text);
     } catch (IllegalArgumentException e) {
-      throw RefusedException.ofField(ErrorCatalog.INVALID_NAME, "resource", e);
+      throw RequestRejectedException.ofField(ErrorCatalog.INVALID_NAME, "resource", e);
     }
   }
 
   static List<Permission> permissions(List<Integer> numbers) {
     if (numbers.isEmpty()) {
-      throw ReplicatedFields.unset("permissions");
+      throw RequestFieldParser.unset("permissions");
     }
     EnumSet<Permission> permissions = EnumSet.noneOf(Permission.class);
     for (int number : numbers) {
       if (number == io.quorumkeep.v1.Permission.PERMISSION_UNSPECIFIED_VALUE) {
-        throw ReplicatedFields.unset("permissions");
+        throw RequestFieldParser.unset("permissions");
       }
       Permission permission = Permission.ofNumber(number);
       if (permission == null) {
-        throw ReplicatedFields.unknownEnum("permissions", number);
+        throw RequestFieldParser.unknownEnum("permissions", number);
       }
       permissions.add(permission);
     }
     return List.copyOf(permissions);
   }
 
-  private static Effect effect(int number) {
+  private static GrantEffect effect(int number) {
     return switch (number) {
-      case io.quorumkeep.v1.Effect.EFFECT_ALLOW_VALUE -> Effect.ALLOW;
-      case io.quorumkeep.v1.Effect.EFFECT_DENY_VALUE -> Effect.DENY;
+      case io.quorumkeep.v1.Effect.EFFECT_ALLOW_VALUE -> GrantEffect.ALLOW;
+      case io.quorumkeep.v1.Effect.EFFECT_DENY_VALUE -> GrantEffect.DENY;
       case io.quorumkeep.v1.Effect.EFFECT_UNSPECIFIED_VALUE ->
-          throw ReplicatedFields.unset("effect");
-      default -> throw ReplicatedFields.unknownEnum("effect", number);
+          throw RequestFieldParser.unset("effect");
+      default -> throw RequestFieldParser.unknownEnum("effect", number);
     };
   }
 
-  private static io.quorumkeep.v1.Effect effect(Effect effect) {
+  private static io.quorumkeep.v1.Effect effect(GrantEffect effect) {
     return switch (effect) {
       case ALLOW -> io.quorumkeep.v1.Effect.EFFECT_ALLOW;
       case DENY -> io.quorumkeep.v1.Effect.EFFECT_DENY;

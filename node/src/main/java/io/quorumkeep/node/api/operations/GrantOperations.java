@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorumkeep.node.api.operations;
 
-import io.quorumkeep.node.domain.batch.Intent;
+import io.quorumkeep.node.domain.batch.ParsedRequest;
 import io.quorumkeep.node.domain.policy.Grant;
 import io.quorumkeep.node.domain.policy.PolicyCommand;
 import io.quorumkeep.v1.CreateGrantRequest;
@@ -20,25 +20,25 @@ public final class GrantOperations {
     to.change(
         CreateGrantRequest.getDefaultInstance(),
         CreateGrantResponse.getDefaultInstance(),
-        request -> new Intent.ChangeGrants(GrantMessages.create(request)));
+        request -> new ParsedRequest.ChangeGrants(GrantMessages.create(request)));
     to.change(
         RevokeGrantRequest.getDefaultInstance(),
         RevokeGrantResponse.getDefaultInstance(),
         request ->
-            new Intent.ChangeGrants(
+            new ParsedRequest.ChangeGrants(
                 new PolicyCommand.Revoke(
-                    ReplicatedFields.grantName(request.getName()),
-                    ReplicatedFields.optionalProposal(request.getProposal()))));
+                    RequestFieldParser.grantName(request.getName()),
+                    RequestFieldParser.optionalProposal(request.getProposal()))));
     to.question(
         ListGrantsRequest.getDefaultInstance(),
         ListGrantsResponse.getDefaultInstance(),
         request -> {
           PageRequest page = PageRequest.of(request, request.getPageSize(), request.getPageToken());
           String after = page.afterId();
-          return (sight, unused) -> {
+          return (visibility, unused) -> {
             Page<Grant, io.quorumkeep.v1.Grant> found =
                 page.of(
-                    sight.grants().list(after, page.size() + 1, sight::sees), GrantMessages::grant);
+                    visibility.grants().list(after, page.size() + 1, visibility::sees), GrantMessages::grant);
             return ListGrantsResponse.newBuilder()
                 .addAllGrants(found.messages())
                 .setNextPageToken(found.next(Grant::id))

@@ -7,13 +7,13 @@ import io.quorumkeep.node.domain.audit.AuditRecord;
 import io.quorumkeep.node.domain.key.Usage;
 import io.quorumkeep.node.domain.policy.Denial;
 import io.quorumkeep.node.domain.policy.Grant;
-import io.quorumkeep.node.state.query.Queries;
-import io.quorumkeep.node.state.query.history.DryRun;
-import io.quorumkeep.node.state.query.history.HistoryQueries.AccessThen;
-import io.quorumkeep.node.state.query.history.HistoryQueries.KeyThen;
-import io.quorumkeep.node.state.query.history.KeyEvents;
-import io.quorumkeep.node.state.query.history.Recipients;
-import io.quorumkeep.node.state.query.history.TrailPage;
+import io.quorumkeep.node.state.query.StateQueries;
+import io.quorumkeep.node.state.query.history.GrantDryRun;
+import io.quorumkeep.node.state.query.history.HistoryQueries.AccessAsOf;
+import io.quorumkeep.node.state.query.history.HistoryQueries.KeyAsOf;
+import io.quorumkeep.node.state.query.history.KeyEventHistory;
+import io.quorumkeep.node.state.query.history.KeyRecipients;
+import io.quorumkeep.node.state.query.history.AuditScanPage;
 import io.quorumkeep.tls.KeyExchange;
 import io.quorumkeep.v1.AuditDetail;
 import io.quorumkeep.v1.CheckAccessResponse;
@@ -34,13 +34,13 @@ final class HistoryMessages {
 
   private HistoryMessages() {}
 
-  static GetKeyAtResponse key(KeyThen then) {
+  static GetKeyAtResponse key(KeyAsOf then) {
     List<Grant> grants = then.grants();
     return GetKeyAtResponse.newBuilder()
         .setKey(KeyMessages.key(then.key()))
         .setVersion(
             KeyMessages.version(
-                new Queries.KeyAnswer(then.key(), then.version(), Usage.NONE, null)))
+                new StateQueries.KeyAnswer(then.key(), then.version(), Usage.NONE, null)))
         .addAllGrants(grants.stream().limit(MAX_GRANTS).map(GrantMessages::grant).toList())
         .setGrantsTruncated(grants.size() > MAX_GRANTS)
         .setTime(TimeMessages.of(then.time()))
@@ -48,8 +48,8 @@ final class HistoryMessages {
         .build();
   }
 
-  static ListKeyEventsResponse events(PageRequest request, List<KeyEvents.Recorded> found) {
-    Page<KeyEvents.Recorded, KeyEvent> page = request.of(found, HistoryMessages::event);
+  static ListKeyEventsResponse events(PageRequest request, List<KeyEventHistory.Recorded> found) {
+    Page<KeyEventHistory.Recorded, KeyEvent> page = request.of(found, HistoryMessages::event);
     return ListKeyEventsResponse.newBuilder()
         .addAllEvents(page.messages())
         .setNextPageToken(
@@ -57,7 +57,7 @@ final class HistoryMessages {
         .build();
   }
 
-  private static KeyEvent event(KeyEvents.Recorded recorded) {
+  private static KeyEvent event(KeyEventHistory.Recorded recorded) {
     KeyEvent.Builder out =
         KeyEvent.newBuilder()
             .setType(recorded.event().type())
@@ -78,7 +78,7 @@ final class HistoryMessages {
     return out.build();
   }
 
-  static CheckAccessResponse access(AccessThen then) {
+  static CheckAccessResponse access(AccessAsOf then) {
     CheckAccessResponse.Builder out =
         CheckAccessResponse.newBuilder().setTime(TimeMessages.of(then.time()));
     then.grants().stream()
@@ -99,8 +99,8 @@ final class HistoryMessages {
     return RefusalCause.text(denial.details(), AuditRecord.Detail::name, AuditRecord.Detail::value);
   }
 
-  static ListRecipientsResponse recipients(PageRequest request, Recipients found) {
-    TrailPage page = found.page();
+  static ListRecipientsResponse recipients(PageRequest request, KeyRecipients found) {
+    AuditScanPage page = found.page();
     ListRecipientsResponse.Builder out =
         ListRecipientsResponse.newBuilder()
             .setFromSequence(page.from())
@@ -111,7 +111,7 @@ final class HistoryMessages {
     return out.build();
   }
 
-  private static Recipient recipient(Recipients.Recipient recipient) {
+  private static Recipient recipient(KeyRecipients.Recipient recipient) {
     return Recipient.newBuilder()
         .setPrincipal(recipient.principal())
         .setCount(recipient.count())
@@ -122,8 +122,8 @@ final class HistoryMessages {
         .build();
   }
 
-  static DryRunGrantResponse dryRun(PageRequest request, DryRun run) {
-    TrailPage page = run.page();
+  static DryRunGrantResponse dryRun(PageRequest request, GrantDryRun run) {
+    AuditScanPage page = run.page();
     DryRunGrantResponse.Builder out =
         DryRunGrantResponse.newBuilder()
             .setUses(run.uses())
@@ -140,7 +140,7 @@ final class HistoryMessages {
     return out.build();
   }
 
-  private static DryRunExample example(DryRun.Example example) {
+  private static DryRunExample example(GrantDryRun.Example example) {
     AuditRecord record = example.record();
     return DryRunExample.newBuilder()
         .setSequence(record.sequence())

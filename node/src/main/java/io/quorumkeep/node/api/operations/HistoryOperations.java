@@ -3,15 +3,15 @@ package io.quorumkeep.node.api.operations;
 
 import io.quorumkeep.node.domain.KeyName;
 import io.quorumkeep.node.domain.KeyVersionName;
-import io.quorumkeep.node.domain.history.Access;
+import io.quorumkeep.node.domain.history.AccessQuery;
 import io.quorumkeep.node.domain.policy.PolicyCommand;
-import io.quorumkeep.node.state.query.Queries;
+import io.quorumkeep.node.state.query.StateQueries;
 import io.quorumkeep.node.state.query.history.HistoryQueries;
 import io.quorumkeep.node.state.query.history.HistoryQueries.Past;
 import io.quorumkeep.node.state.query.history.HistoryQueries.Range;
-import io.quorumkeep.node.state.query.history.KeyEvents;
-import io.quorumkeep.node.state.query.history.Moment;
-import io.quorumkeep.node.state.query.history.TrailPage;
+import io.quorumkeep.node.state.query.history.KeyEventHistory;
+import io.quorumkeep.node.state.query.history.PointInTime;
+import io.quorumkeep.node.state.query.history.AuditScanPage;
 import io.quorumkeep.v1.CheckAccessRequest;
 import io.quorumkeep.v1.CheckAccessResponse;
 import io.quorumkeep.v1.DryRunGrantRequest;
@@ -38,32 +38,32 @@ public final class HistoryOperations {
         GetKeyAtRequest.getDefaultInstance(),
         GetKeyAtResponse.getDefaultInstance(),
         request -> {
-          KeyVersionName name = ReplicatedFields.keyVersionName(request.getName());
-          Moment moment = HistoryRequests.moment(request.getAt());
-          return (sight, history) ->
+          KeyVersionName name = RequestFieldParser.keyVersionName(request.getName());
+          PointInTime moment = HistoryRequestParser.moment(request.getAt());
+          return (visibility, history) ->
               history.key(name, moment).thenApply(found -> HistoryMessages.key(value("at", found)));
         });
     to.longQuestion(
         ListKeyEventsRequest.getDefaultInstance(),
         ListKeyEventsResponse.getDefaultInstance(),
         request -> {
-          KeyName name = ReplicatedFields.keyName(request.getName());
+          KeyName name = RequestFieldParser.keyName(request.getName());
           PageRequest page = PageRequest.of(request, request.getPageSize(), request.getPageToken());
-          KeyEvents.Position after = position(page);
-          return (sight, history) ->
+          KeyEventHistory.Position after = position(page);
+          return (visibility, history) ->
               history
                   .events(name, after, page.size() + 1)
                   .thenApply(
-                      found -> HistoryMessages.events(page, RefusedException.valueOf(found)));
+                      found -> HistoryMessages.events(page, RequestRejectedException.valueOf(found)));
         });
     to.longQuestion(
         CheckAccessRequest.getDefaultInstance(),
         CheckAccessResponse.getDefaultInstance(),
         request -> {
-          KeyVersionName name = ReplicatedFields.keyVersionName(request.getName());
-          Access access = HistoryRequests.access(request, name);
-          Moment moment = HistoryRequests.moment(request.getAt());
-          return (sight, history) ->
+          KeyVersionName name = RequestFieldParser.keyVersionName(request.getName());
+          AccessQuery access = HistoryRequestParser.access(request, name);
+          PointInTime moment = HistoryRequestParser.moment(request.getAt());
+          return (visibility, history) ->
               history
                   .access(access, name, moment)
                   .thenApply(found -> HistoryMessages.access(value("at", found)));
@@ -72,10 +72,10 @@ public final class HistoryOperations {
         ListRecipientsRequest.getDefaultInstance(),
         ListRecipientsResponse.getDefaultInstance(),
         request -> {
-          KeyVersionName version = ReplicatedFields.version(request.getName());
+          KeyVersionName version = RequestFieldParser.version(request.getName());
           PageRequest page = PageRequest.of(request, 0, request.getPageToken());
           Range range = range(page, new Range(0, 0));
-          return (sight, history) ->
+          return (visibility, history) ->
               history
                   .recipients(version, range)
                   .thenApply(found -> HistoryMessages.recipients(page, value("page_token", found)));
@@ -84,9 +84,9 @@ public final class HistoryOperations {
         ListKeyUsesRequest.getDefaultInstance(),
         ListKeyUsesResponse.getDefaultInstance(),
         request -> {
-          KeyUseLists list = KeyUseLists.of(request);
+          KeyUsePager list = KeyUsePager.of(request);
           Range range = range(list.page(), new Range(0, 0));
-          return (sight, history) ->
+          return (visibility, history) ->
               history
                   .uses(list.key(), list.since(), list.until(), range)
                   .thenApply(found -> list.response(value("page_token", found)));
@@ -95,25 +95,25 @@ public final class HistoryOperations {
         DryRunGrantRequest.getDefaultInstance(),
         DryRunGrantResponse.getDefaultInstance(),
         request -> {
-          PolicyCommand change = HistoryRequests.change(request);
-          int examples = HistoryRequests.examples(request.getMaxExamples());
+          PolicyCommand change = HistoryRequestParser.change(request);
+          int examples = HistoryRequestParser.examples(request.getMaxExamples());
           PageRequest page = PageRequest.of(request, 0, request.getPageToken());
-          Range range = range(page, HistoryRequests.range(request));
+          Range range = range(page, HistoryRequestParser.range(request));
           List<Long> counts = page.carried();
-          return (sight, history) ->
+          return (visibility, history) ->
               history
-                  .dryRun(sight, change, range, counts, examples)
+                  .dryRun(visibility, change, range, counts, examples)
                   .thenApply(found -> HistoryMessages.dryRun(page, value("to_sequence", found)));
         });
     return to;
   }
 
-  private static KeyEvents.Position position(PageRequest page) {
+  private static KeyEventHistory.Position position(PageRequest page) {
     long[] numbers = page.afterNumbers();
     if (numbers[1] > MAX_ORDINAL) {
       throw PageRequest.invalid();
     }
-    return new KeyEvents.Position(numbers[0], (int) numbers[1]);
+    return new KeyEventHistory.Position(numbers[0], (int) numbers[1]);
   }
 
   /** Where a walk over the trail goes on, or {@code first} if it begins. */
@@ -126,7 +126,7 @@ public final class HistoryOperations {
   }
 
   /** The token of the page after this one; empty if there is none. */
-  static String next(PageRequest request, TrailPage page, List<Long> carried) {
+  static String next(PageRequest request, AuditScanPage page, List<Long> carried) {
     return page.more() ? request.token(page.to() + 1 + "-" + page.end(), carried) : "";
   }
 
@@ -135,11 +135,11 @@ public final class HistoryOperations {
    *
    * @param field which field is to blame if the question makes no sense
    */
-  private static <T> T value(String field, Queries.Answer<Past<T>> answer) {
-    Past<T> past = RefusedException.valueOf(answer);
+  private static <T> T value(String field, StateQueries.Answer<Past<T>> answer) {
+    Past<T> past = RequestRejectedException.valueOf(answer);
     T value = past.value();
     if (value == null) {
-      throw RefusedException.ofField(ErrorCatalog.INVALID_ARGUMENT, field, past.complaint());
+      throw RequestRejectedException.ofField(ErrorCatalog.INVALID_ARGUMENT, field, past.complaint());
     }
     return value;
   }

@@ -15,7 +15,7 @@ import io.quorumkeep.node.domain.key.RotationPolicy;
 import io.quorumkeep.node.domain.key.Usage;
 import io.quorumkeep.node.domain.key.UsageBudget;
 import io.quorumkeep.node.domain.key.UsagePeriods;
-import io.quorumkeep.node.state.query.Queries;
+import io.quorumkeep.node.state.query.StateQueries;
 import java.time.Duration;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -82,7 +82,7 @@ public final class KeyMessages {
     }
   }
 
-  static io.quorumkeep.v1.KeyVersion version(Queries.KeyAnswer found) {
+  static io.quorumkeep.v1.KeyVersion version(StateQueries.KeyAnswer found) {
     KeyVersion version = found.version();
     Usage usage = found.usage();
     io.quorumkeep.v1.KeyVersion.Builder out =
@@ -93,7 +93,7 @@ public final class KeyMessages {
             .setUseCount(usage.count())
             .setProtectOperations(usage.operations())
             .setProtectBytes(usage.bytes());
-    Queries.LastUse lastUse = found.lastUse();
+    StateQueries.LastUse lastUse = found.lastUse();
     if (lastUse != null) {
       out.setLastUseTime(TimeMessages.of(usage.lastUsedAt()))
           .setLastUseSequence(usage.lastSequence())
@@ -114,24 +114,24 @@ public final class KeyMessages {
   /**
    * The algorithm that a request names.
    *
-   * @throws RefusedException if it names none, or one that is not known
+   * @throws RequestRejectedException if it names none, or one that is not known
    */
   public static KeyAlgorithm algorithm(String field, int number) {
     if (number == io.quorumkeep.v1.KeyAlgorithm.KEY_ALGORITHM_UNSPECIFIED_VALUE) {
-      throw ReplicatedFields.unset(field);
+      throw RequestFieldParser.unset(field);
     }
     for (KeyAlgorithm algorithm : KeyAlgorithm.values()) {
       if (algorithm.number() == number) {
         return algorithm;
       }
     }
-    throw ReplicatedFields.unknownEnum(field, number);
+    throw RequestFieldParser.unknownEnum(field, number);
   }
 
   /**
    * The reason that a request gives. To give none is one of KMIP's reasons too.
    *
-   * @throws RefusedException if it is not known
+   * @throws RequestRejectedException if it is not known
    */
   static RevocationReason reason(String field, int number) {
     if (number == io.quorumkeep.v1.RevocationReason.REVOCATION_REASON_UNSPECIFIED_VALUE) {
@@ -142,7 +142,7 @@ public final class KeyMessages {
         return reason;
       }
     }
-    throw ReplicatedFields.unknownEnum(field, number);
+    throw RequestFieldParser.unknownEnum(field, number);
   }
 
   private static io.quorumkeep.v1.RevocationReason reason(RevocationReason reason) {

@@ -4,9 +4,9 @@ package io.quorumkeep.node.api.operations;
 import com.google.protobuf.ByteString;
 import io.quorumkeep.node.domain.KeyName;
 import io.quorumkeep.node.domain.KeyVersionName;
-import io.quorumkeep.node.domain.Reason;
-import io.quorumkeep.node.domain.batch.Intent;
-import io.quorumkeep.node.domain.batch.Outcome;
+import io.quorumkeep.node.domain.RejectionReason;
+import io.quorumkeep.node.domain.batch.ParsedRequest;
+import io.quorumkeep.node.domain.batch.CommandOutcome;
 import io.quorumkeep.node.domain.batch.Settled;
 import io.quorumkeep.node.domain.key.Key;
 import io.quorumkeep.node.domain.key.KeyAlgorithm;
@@ -14,8 +14,8 @@ import io.quorumkeep.node.domain.key.KeyCommand;
 import io.quorumkeep.node.domain.key.KeyUsages;
 import io.quorumkeep.node.domain.key.RevocationReason;
 import io.quorumkeep.node.domain.key.WrappedMaterial;
-import io.quorumkeep.node.keys.material.Materials;
-import io.quorumkeep.node.state.query.Queries;
+import io.quorumkeep.node.keys.material.KeyMaterialService;
+import io.quorumkeep.node.state.query.StateQueries;
 import io.quorumkeep.v1.ActivateKeyRequest;
 import io.quorumkeep.v1.ActivateKeyResponse;
 import io.quorumkeep.v1.CancelDestructionRequest;
@@ -62,7 +62,7 @@ public final class KeyOperations {
   private KeyOperations() {}
 
   /** What these operations use on the node that takes the request. */
-  public record Dependencies(Materials materials, Queries queries) {}
+  public record Dependencies(KeyMaterialService materials, StateQueries queries) {}
 
   public static OperationGroup<Dependencies> group() {
     OperationGroup<Dependencies> to = new OperationGroup<>();
@@ -79,8 +79,8 @@ public final class KeyOperations {
         ActivateKeyResponse.getDefaultInstance(),
         key(
             request -> {
-              var unused = ReplicatedFields.reason(request.getReason());
-              return new KeyCommand.Activate(ReplicatedFields.keyName(request.getName()));
+              var unused = RequestFieldParser.reason(request.getReason());
+              return new KeyCommand.Activate(RequestFieldParser.keyName(request.getName()));
             }));
     to.change(
         SuspendKeyRequest.getDefaultInstance(),
@@ -97,7 +97,7 @@ public final class KeyOperations {
     to.change(
         UpdateKeyRequest.getDefaultInstance(),
         UpdateKeyResponse.getDefaultInstance(),
-        key(KeyUpdates::of));
+        key(UpdateKeyParser::of));
     to.add(
         ScheduleDestructionRequest.getDefaultInstance(),
         ScheduleDestructionResponse.getDefaultInstance(),
@@ -113,9 +113,9 @@ public final class KeyOperations {
         DestroyKeyResponse.getDefaultInstance(),
         key(
             request -> {
-              KeyVersionName name = ReplicatedFields.keyVersionName(request.getName());
-              String proposal = ReplicatedFields.optionalProposal(request.getProposal());
-              String reason = ReplicatedFields.reason(request.getReason());
+              KeyVersionName name = RequestFieldParser.keyVersionName(request.getName());
+              String proposal = RequestFieldParser.optionalProposal(request.getProposal());
+              String reason = RequestFieldParser.reason(request.getReason());
               return new KeyCommand.Destroy(name.key(), name.version(), proposal, reason);
             }));
     // An answer that may lag is allowed to be up to date.
@@ -123,9 +123,9 @@ public final class KeyOperations {
         GetKeyRequest.getDefaultInstance(),
         GetKeyResponse.getDefaultInstance(),
         request -> {
-          KeyVersionName name = ReplicatedFields.keyVersionName(request.getName());
-          return (sight, deps) -> {
-            Queries.KeyAnswer found = RefusedException.valueOf(deps.queries().key(name));
+          KeyVersionName name = RequestFieldParser.keyVersionName(request.getName());
+          return (visibility, deps) -> {
+            StateQueries.KeyAnswer found = RequestRejectedException.valueOf(deps.queries().key(name));
             return GetKeyResponse.newBuilder()
                 .setKey(KeyMessages.key(found.key()))
                 .setVersion(KeyMessages.version(found))
@@ -140,9 +140,9 @@ public final class KeyOperations {
         ListKeysRequest.getDefaultInstance(),
         ListKeysResponse.getDefaultInstance(),
         request -> {
-          KeyLists list = KeyLists.of(request);
-          return (sight, deps) ->
-              list.response(deps.queries().keys(list.search(), list.page().size() + 1, sight));
+          KeyListPager list = KeyListPager.of(request);
+          return (visibility, deps) ->
+              list.response(deps.queries().keys(list.search(), list.page().size() + 1, visibility));
         });
     to.question(
         ListNamespacesRequest.getDefaultInstance(),
@@ -155,10 +155,10 @@ public final class KeyOperations {
       ListNamespacesRequest request) {
     PageRequest asked = PageRequest.of(request, request.getPageSize(), request.getPageToken());
     String after = asked.afterId();
-    return (sight, deps) -> {
+    return (visibility, deps) -> {
       Page<String, Namespace> page =
           asked.of(
-              deps.queries().namespaces(after, asked.size() + 1, sight),
+              deps.queries().namespaces(after, asked.size() + 1, visibility),
               name -> Namespace.newBuilder().setName("namespaces/" + name).build());
       return ListNamespacesResponse.newBuilder()
           .addAllNamespaces(page.messages())
@@ -171,23 +171,23 @@ public final class KeyOperations {
       GenerateRandomBytesRequest request) {
     int length = request.getLength();
     if (length < 1 || length > MAX_RANDOM_BYTES) {
-      throw RefusedException.ofField(
+      throw RequestRejectedException.ofField(
           ErrorCatalog.INVALID_ARGUMENT, "length", "length must be 1 to " + MAX_RANDOM_BYTES);
     }
-    return (sight, deps) ->
+    return (visibility, deps) ->
         GenerateRandomBytesResponse.newBuilder()
             .setData(deps.materials().randomBytes(length, ByteString::copyFrom))
             .build();
   }
 
-  private static <Q> Function<Q, Intent.Change> key(Function<Q, KeyCommand> read) {
-    return request -> new Intent.ChangeKey(read.apply(request));
+  private static <Q> Function<Q, ParsedRequest.Change> key(Function<Q, KeyCommand> read) {
+    return request -> new ParsedRequest.ChangeKey(read.apply(request));
   }
 
   /** Makes a command that says no more than which key or version is meant, and why. */
   private static KeyCommand named(String text, String reason, Named command) {
-    KeyVersionName name = ReplicatedFields.keyVersionName(text);
-    return command.of(name.key(), name.version(), ReplicatedFields.reason(reason));
+    KeyVersionName name = RequestFieldParser.keyVersionName(text);
+    return command.of(name.key(), name.version(), RequestFieldParser.reason(reason));
   }
 
   @FunctionalInterface
@@ -196,14 +196,14 @@ public final class KeyOperations {
   }
 
   private static KeyCommand revoke(RevokeKeyRequest request) {
-    KeyVersionName name = ReplicatedFields.keyVersionName(request.getName());
+    KeyVersionName name = RequestFieldParser.keyVersionName(request.getName());
     RevocationReason reason = KeyMessages.reason("reason", request.getReasonValue());
     Instant compromisedAt =
         request.hasCompromiseTime()
-            ? ReplicatedFields.timestamp("compromise_time", request.getCompromiseTime())
+            ? RequestFieldParser.timestamp("compromise_time", request.getCompromiseTime())
             : null;
     if (compromisedAt != null && !reason.isCompromise()) {
-      throw RefusedException.ofField(
+      throw RequestRejectedException.ofField(
           ErrorCatalog.INVALID_ARGUMENT,
           "compromise_time",
           "compromise_time is allowed only if the reason is a compromise");
@@ -216,7 +216,7 @@ public final class KeyOperations {
       implements Operation<CreateKeyRequest, CreateKeyResponse, Dependencies> {
     @Override
     public CreateKeyRequest complete(CreateKeyRequest request, Dependencies deps) {
-      return NewKeys.complete(request);
+      return CreateKeyParser.complete(request);
     }
 
     @Override
@@ -231,31 +231,31 @@ public final class KeyOperations {
     }
 
     @Override
-    public Settled settle(CreateKeyRequest request, Dependencies deps, @Nullable Reason refused) {
-      KeyName name = NewKeys.name(request);
+    public Settled settle(CreateKeyRequest request, Dependencies deps, @Nullable RejectionReason refused) {
+      KeyName name = CreateKeyParser.name(request);
       KeyAlgorithm algorithm = KeyMessages.algorithm("algorithm", request.getAlgorithmValue());
       KeyUsages usages = KeyUsageMessages.usages(request);
-      Materials materials = deps.materials();
+      KeyMaterialService materials = deps.materials();
       byte[] sealed = request.getSealedMaterial().toByteArray();
       WrappedMaterial material =
           sealed.length == 0
               ? materials.generate(name, 1, algorithm, usages)
-              : ReplicatedFields.value(
+              : RequestFieldParser.value(
                   "sealed_material", () -> materials.adopt(name, algorithm, usages, sealed));
       return Settled.ofMaterial(material, 0);
     }
 
     @Override
-    public Intent.Change read(CreateKeyRequest request, Settled settled) {
-      return new Intent.ChangeKey(
-          NewKeys.of(request, ReplicatedFields.settled(settled.material())));
+    public ParsedRequest.Change read(CreateKeyRequest request, Settled settled) {
+      return new ParsedRequest.ChangeKey(
+          CreateKeyParser.of(request, RequestFieldParser.settled(settled.material())));
     }
 
     @Override
     public CompletableFuture<CreateKeyResponse> answer(
-        CreateKeyRequest request, Outcome outcome, Dependencies deps) {
+        CreateKeyRequest request, CommandOutcome outcome, Dependencies deps) {
       return CompletableFuture.completedFuture(
-          Operations.showing(CreateKeyResponse.getDefaultInstance(), outcome));
+          OperationRegistry.showing(CreateKeyResponse.getDefaultInstance(), outcome));
     }
   }
 
@@ -272,13 +272,13 @@ public final class KeyOperations {
 
     @Override
     public boolean settlesSlowly(RotateKeyRequest request, Dependencies deps) {
-      Key key = deps.queries().stored(ReplicatedFields.keyName(request.getName()));
+      Key key = deps.queries().stored(RequestFieldParser.keyName(request.getName()));
       return key != null && !key.algorithm().isSecretKey();
     }
 
     @Override
-    public Settled settle(RotateKeyRequest request, Dependencies deps, @Nullable Reason refused) {
-      KeyName name = ReplicatedFields.keyName(request.getName());
+    public Settled settle(RotateKeyRequest request, Dependencies deps, @Nullable RejectionReason refused) {
+      KeyName name = RequestFieldParser.keyName(request.getName());
       Key key = deps.queries().stored(name);
       int next = key == null ? 1 : deps.queries().nextVersion(key);
       // If there is no such key, the log says so, after it has judged the permission.
@@ -290,20 +290,20 @@ public final class KeyOperations {
     }
 
     @Override
-    public Intent.Change read(RotateKeyRequest request, Settled settled) {
-      return new Intent.ChangeKey(
+    public ParsedRequest.Change read(RotateKeyRequest request, Settled settled) {
+      return new ParsedRequest.ChangeKey(
           new KeyCommand.Rotate(
-              ReplicatedFields.keyName(request.getName()),
+              RequestFieldParser.keyName(request.getName()),
               settled.newVersion(),
-              ReplicatedFields.settled(settled.material()),
-              ReplicatedFields.reason(request.getReason())));
+              RequestFieldParser.settled(settled.material()),
+              RequestFieldParser.reason(request.getReason())));
     }
 
     @Override
     public CompletableFuture<RotateKeyResponse> answer(
-        RotateKeyRequest request, Outcome outcome, Dependencies deps) {
+        RotateKeyRequest request, CommandOutcome outcome, Dependencies deps) {
       return CompletableFuture.completedFuture(
-          Operations.showing(RotateKeyResponse.getDefaultInstance(), outcome));
+          OperationRegistry.showing(RotateKeyResponse.getDefaultInstance(), outcome));
     }
   }
 
@@ -321,23 +321,23 @@ public final class KeyOperations {
     }
 
     @Override
-    public Intent.Change read(ScheduleDestructionRequest request, Settled settled) {
-      KeyVersionName name = ReplicatedFields.keyVersionName(request.getName());
-      String reason = ReplicatedFields.reason(request.getReason());
-      return new Intent.ChangeKey(
-          ReplicatedFields.value(
+    public ParsedRequest.Change read(ScheduleDestructionRequest request, Settled settled) {
+      KeyVersionName name = RequestFieldParser.keyVersionName(request.getName());
+      String reason = RequestFieldParser.reason(request.getReason());
+      return new ParsedRequest.ChangeKey(
+          RequestFieldParser.value(
               "after",
               () ->
                   new KeyCommand.ScheduleDestruction(
                       name.key(),
                       name.version(),
-                      ReplicatedFields.duration("after", request.getAfter()),
+                      RequestFieldParser.duration("after", request.getAfter()),
                       reason)));
     }
 
     @Override
     public CompletableFuture<ScheduleDestructionResponse> answer(
-        ScheduleDestructionRequest request, Outcome outcome, Dependencies deps) {
+        ScheduleDestructionRequest request, CommandOutcome outcome, Dependencies deps) {
       Key key = (Key) Objects.requireNonNull(outcome.resource());
       return deps.queries()
           .read(
@@ -346,9 +346,9 @@ public final class KeyOperations {
                       .setKey(KeyMessages.key(key))
                       .setVersion(
                           KeyMessages.version(
-                              RefusedException.valueOf(
+                              RequestRejectedException.valueOf(
                                   deps.queries()
-                                      .key(ReplicatedFields.keyVersionName(request.getName())))))
+                                      .key(RequestFieldParser.keyVersionName(request.getName())))))
                       .build());
     }
   }

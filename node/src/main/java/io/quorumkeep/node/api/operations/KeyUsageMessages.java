@@ -19,7 +19,7 @@ public final class KeyUsageMessages {
    * The usages that a request to create a key names; those of the first purpose of the algorithm if
    * it names none.
    *
-   * @throws RefusedException if one is not known, or they do not go together or with the algorithm
+   * @throws RequestRejectedException if one is not known, or they do not go together or with the algorithm
    */
   public static KeyUsages usages(CreateKeyRequest request) {
     return usages(
@@ -35,7 +35,7 @@ public final class KeyUsageMessages {
     }
     KeyUsages usages = usages(named);
     if (!purposes.contains(usages.purpose())) {
-      throw RefusedException.ofField(
+      throw RequestRejectedException.ofField(
           ErrorCatalog.INVALID_ARGUMENT,
           "usages",
           "this algorithm supports one of " + purposes + ", but not " + usages.purpose());
@@ -50,15 +50,15 @@ public final class KeyUsageMessages {
       int bit = usage == null ? 0 : bitOf(usage);
       if (bit == 0) {
         throw number == 0
-            ? ReplicatedFields.unset("usages")
-            : ReplicatedFields.unknownEnum("usages", number);
+            ? RequestFieldParser.unset("usages")
+            : RequestFieldParser.unknownEnum("usages", number);
       }
       mask |= bit;
     }
     try {
       return new KeyUsages(mask);
     } catch (IllegalArgumentException e) {
-      throw RefusedException.ofField(ErrorCatalog.INVALID_ARGUMENT, "usages", e);
+      throw RequestRejectedException.ofField(ErrorCatalog.INVALID_ARGUMENT, "usages", e);
     }
   }
 
@@ -76,12 +76,12 @@ public final class KeyUsageMessages {
   public static RotationPolicy rotation(io.quorumkeep.v1.RotationPolicy policy) {
     java.time.Duration period =
         policy.hasPeriod()
-            ? ReplicatedFields.duration("rotation_policy.period", policy.getPeriod())
+            ? RequestFieldParser.duration("rotation_policy.period", policy.getPeriod())
             : null;
     try {
       return new RotationPolicy(period, policy.getMaxOperations(), policy.getMaxBytes());
     } catch (IllegalArgumentException e) {
-      throw RefusedException.ofField(ErrorCatalog.INVALID_ARGUMENT, "rotation_policy", e);
+      throw RequestRejectedException.ofField(ErrorCatalog.INVALID_ARGUMENT, "rotation_policy", e);
     }
   }
 
@@ -102,7 +102,7 @@ public final class KeyUsageMessages {
     try {
       return new UsageBudget(budget.getMaxOperations(), budget.getMaxBytes());
     } catch (IllegalArgumentException e) {
-      throw RefusedException.ofField(ErrorCatalog.INVALID_ARGUMENT, "usage_budget", e);
+      throw RequestRejectedException.ofField(ErrorCatalog.INVALID_ARGUMENT, "usage_budget", e);
     }
   }
 

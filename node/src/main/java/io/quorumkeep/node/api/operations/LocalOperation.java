@@ -2,8 +2,8 @@
 package io.quorumkeep.node.api.operations;
 
 import com.google.protobuf.Message;
-import io.quorumkeep.node.domain.batch.Intent;
-import io.quorumkeep.node.domain.batch.Outcome;
+import io.quorumkeep.node.domain.batch.ParsedRequest;
+import io.quorumkeep.node.domain.batch.CommandOutcome;
 import io.quorumkeep.node.domain.batch.Settled;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
@@ -26,16 +26,16 @@ public interface LocalOperation<Q extends Message, A extends Message, D>
     return false;
   }
 
-  /** Carries a request out. The future fails with {@link RefusedException} if it is refused. */
+  /** Carries a request out. The future fails with {@link RequestRejectedException} if it is refused. */
   CompletableFuture<Done<Q, A>> answerHere(Q request, D dependencies);
 
   @Override
-  default Intent.Change read(Q request, Settled settled) {
-    return new Intent.Happened();
+  default ParsedRequest.Change read(Q request, Settled settled) {
+    return new ParsedRequest.Happened();
   }
 
   @Override
-  default CompletableFuture<A> answer(Q request, Outcome outcome, D dependencies) {
+  default CompletableFuture<A> answer(Q request, CommandOutcome outcome, D dependencies) {
     throw new IllegalStateException("the log only records this operation");
   }
 }

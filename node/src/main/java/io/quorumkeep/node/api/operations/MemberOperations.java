@@ -2,10 +2,10 @@
 package io.quorumkeep.node.api.operations;
 
 import com.google.protobuf.Message;
-import io.quorumkeep.node.cluster.membership.MemberChanges;
-import io.quorumkeep.node.domain.Reason;
-import io.quorumkeep.node.domain.batch.Intent;
-import io.quorumkeep.node.domain.batch.Outcome;
+import io.quorumkeep.node.cluster.membership.MembershipAdmin;
+import io.quorumkeep.node.domain.RejectionReason;
+import io.quorumkeep.node.domain.batch.ParsedRequest;
+import io.quorumkeep.node.domain.batch.CommandOutcome;
 import io.quorumkeep.node.domain.batch.Settled;
 import io.quorumkeep.node.domain.member.Member;
 import io.quorumkeep.node.state.query.ClusterView;
@@ -26,7 +26,7 @@ public final class MemberOperations {
   private MemberOperations() {}
 
   /** What these operations use on the node that takes the request. */
-  public record Dependencies(ClusterView cluster, MemberChanges members) {}
+  public record Dependencies(ClusterView cluster, MembershipAdmin members) {}
 
   public static OperationGroup<Dependencies> group() {
     OperationGroup<Dependencies> to = new OperationGroup<>();
@@ -42,9 +42,9 @@ public final class MemberOperations {
         TransferLeadershipRequest.getDefaultInstance(),
         TransferLeadershipResponse.getDefaultInstance(),
         request -> {
-          var unused = ReplicatedFields.reason(request.getReason());
+          var unused = RequestFieldParser.reason(request.getReason());
           String next = request.getNode().isEmpty() ? "" : name("node", request.getNode());
-          return (sight, deps) ->
+          return (visibility, deps) ->
               deps.members().transferLeadership(next).thenApply(done -> leader(deps));
         });
     return to;
@@ -57,22 +57,22 @@ public final class MemberOperations {
         : MemberState.forNumber(member.state().number());
   }
 
-  private static Intent.Change add(AddMemberRequest request, List<String> members) {
-    var unused = ReplicatedFields.reason(request.getReason());
-    return new Intent.AddMember(
+  private static ParsedRequest.Change add(AddMemberRequest request, List<String> members) {
+    var unused = RequestFieldParser.reason(request.getReason());
+    return new ParsedRequest.AddMember(
         name("name", request.getName()),
         request.getListener(),
         request.getReplaces().isEmpty() ? "" : name("replaces", request.getReplaces()),
         members);
   }
 
-  private static Intent.Change remove(RemoveMemberRequest request, List<String> members) {
-    var unused = ReplicatedFields.reason(request.getReason());
-    return new Intent.RemoveMember(name("name", request.getName()), members);
+  private static ParsedRequest.Change remove(RemoveMemberRequest request, List<String> members) {
+    var unused = RequestFieldParser.reason(request.getReason());
+    return new ParsedRequest.RemoveMember(name("name", request.getName()), members);
   }
 
   private static String name(String field, String name) {
-    return ReplicatedFields.value(field, () -> ClusterView.nodeName(name));
+    return RequestFieldParser.value(field, () -> ClusterView.nodeName(name));
   }
 
   private static TransferLeadershipResponse leader(Dependencies deps) {
@@ -83,20 +83,20 @@ public final class MemberOperations {
 
   /** A change of the members, which is judged by who they are when it is asked for. */
   private record Change<Q extends Message, A extends Message>(
-      A answer, BiFunction<Q, List<String>, Intent.Change> read)
+      A answer, BiFunction<Q, List<String>, ParsedRequest.Change> read)
       implements Operation<Q, A, Dependencies> {
     @Override
-    public Settled settle(Q request, Dependencies deps, @Nullable Reason refused) {
+    public Settled settle(Q request, Dependencies deps, @Nullable RejectionReason refused) {
       return Settled.ofMembers(deps.cluster().memberNames());
     }
 
     @Override
-    public Intent.Change read(Q request, Settled settled) {
+    public ParsedRequest.Change read(Q request, Settled settled) {
       return read.apply(request, settled.members());
     }
 
     @Override
-    public CompletableFuture<A> answer(Q request, Outcome outcome, Dependencies deps) {
+    public CompletableFuture<A> answer(Q request, CommandOutcome outcome, Dependencies deps) {
       return CompletableFuture.completedFuture(answer);
     }
   }

@@ -2,9 +2,9 @@
 package io.quorumkeep.node.api.operations;
 
 import com.google.protobuf.Message;
-import io.quorumkeep.node.domain.Reason;
-import io.quorumkeep.node.domain.batch.Intent;
-import io.quorumkeep.node.domain.batch.Outcome;
+import io.quorumkeep.node.domain.RejectionReason;
+import io.quorumkeep.node.domain.batch.ParsedRequest;
+import io.quorumkeep.node.domain.batch.CommandOutcome;
 import io.quorumkeep.node.domain.batch.Settled;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * What is special about one operation of the public API. All the rest is the same for every
  * operation and written once: {@code Api} on the node that takes the request, and {@code
- * RequestJudge} where the log is applied.
+ * RequestHandler} where the log is applied.
  *
  * @param <Q> the request message
  * @param <A> the answer
@@ -50,7 +50,7 @@ public interface Operation<Q extends Message, A extends Message, D> {
    *
    * @param refused why the log sent the request back to be repaired; null at first
    */
-  default Settled settle(Q request, D dependencies, @Nullable Reason refused) {
+  default Settled settle(Q request, D dependencies, @Nullable RejectionReason refused) {
     return Settled.NOTHING;
   }
 
@@ -58,9 +58,9 @@ public interface Operation<Q extends Message, A extends Message, D> {
    * Reads a request and checks each of its fields. The node that takes the request does this, and
    * every node that applies it, so it must come to the same everywhere.
    *
-   * @throws RefusedException if a field is not as it must be
+   * @throws RequestRejectedException if a field is not as it must be
    */
-  Intent.Change read(Q request, Settled settled);
+  ParsedRequest.Change read(Q request, Settled settled);
 
   /** Whether {@link #answer} reads the store, and so must run on a reader thread. */
   default boolean answersFromStore() {
@@ -68,5 +68,5 @@ public interface Operation<Q extends Message, A extends Message, D> {
   }
 
   /** Makes the answer to a request that was accepted. */
-  CompletableFuture<A> answer(Q request, Outcome outcome, D dependencies);
+  CompletableFuture<A> answer(Q request, CommandOutcome outcome, D dependencies);
 }

@@ -2,10 +2,10 @@
 package io.quorumkeep.node.api.operations;
 
 import com.google.protobuf.Message;
-import io.quorumkeep.node.domain.batch.Intent;
-import io.quorumkeep.node.domain.batch.Outcome;
+import io.quorumkeep.node.domain.batch.ParsedRequest;
+import io.quorumkeep.node.domain.batch.CommandOutcome;
 import io.quorumkeep.node.domain.batch.Settled;
-import io.quorumkeep.node.domain.governance.Sight;
+import io.quorumkeep.node.domain.governance.Visibility;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -48,7 +48,7 @@ public final class OperationGroup<D> {
 
   /** Declares a change whose answer shows what was changed. */
   <Q extends Message, A extends Message> void change(
-      Q request, A answer, Function<Q, Intent.Change> read) {
+      Q request, A answer, Function<Q, ParsedRequest.Change> read) {
     add(request, answer, new Change<>(answer, read));
   }
 
@@ -63,8 +63,8 @@ public final class OperationGroup<D> {
     Function<Q, Reply<CompletableFuture<A>, D>> completed =
         asked -> {
           Reply<A, D> reply = read.apply(asked);
-          return (sight, dependencies) ->
-              CompletableFuture.completedFuture(reply.to(sight, dependencies));
+          return (visibility, dependencies) ->
+              CompletableFuture.completedFuture(reply.to(visibility, dependencies));
         };
     add(request, answer, new Question<>(completed, true));
   }
@@ -78,20 +78,20 @@ public final class OperationGroup<D> {
   /** Answers a question of somebody who was authorised. */
   @FunctionalInterface
   interface Reply<A, D> {
-    A to(Sight sight, D dependencies);
+    A to(Visibility visibility, D dependencies);
   }
 
   /** A change that needs nothing but its request. */
   private record Change<Q extends Message, A extends Message, D>(
-      A answer, Function<Q, Intent.Change> read) implements Operation<Q, A, D> {
+      A answer, Function<Q, ParsedRequest.Change> read) implements Operation<Q, A, D> {
     @Override
-    public Intent.Change read(Q request, Settled settled) {
+    public ParsedRequest.Change read(Q request, Settled settled) {
       return read.apply(request);
     }
 
     @Override
-    public CompletableFuture<A> answer(Q request, Outcome outcome, D dependencies) {
-      return CompletableFuture.completedFuture(Operations.showing(answer, outcome));
+    public CompletableFuture<A> answer(Q request, CommandOutcome outcome, D dependencies) {
+      return CompletableFuture.completedFuture(OperationRegistry.showing(answer, outcome));
     }
   }
 
@@ -99,14 +99,14 @@ public final class OperationGroup<D> {
       Function<Q, Reply<CompletableFuture<A>, D>> read, boolean answersFromStore)
       implements Operation<Q, A, D> {
     @Override
-    public Intent.Change read(Q request, Settled settled) {
+    public ParsedRequest.Change read(Q request, Settled settled) {
       var unused = read.apply(request);
-      return Intent.Read.FREE;
+      return ParsedRequest.Read.FREE;
     }
 
     @Override
-    public CompletableFuture<A> answer(Q request, Outcome outcome, D dependencies) {
-      return read.apply(request).to(Objects.requireNonNull(outcome.sight()), dependencies);
+    public CompletableFuture<A> answer(Q request, CommandOutcome outcome, D dependencies) {
+      return read.apply(request).to(Objects.requireNonNull(outcome.visibility()), dependencies);
     }
   }
 }

@@ -3,8 +3,8 @@ package io.quorumkeep.node.api.operations;
 
 import com.google.protobuf.Descriptors.Descriptor;
 import com.google.protobuf.Message;
-import io.quorumkeep.node.domain.Reason;
-import io.quorumkeep.node.domain.batch.Outcome;
+import io.quorumkeep.node.domain.RejectionReason;
+import io.quorumkeep.node.domain.batch.CommandOutcome;
 import io.quorumkeep.node.domain.batch.Settled;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -19,7 +19,7 @@ public final class OperationRouter {
 
   /** An operation that is ready to be served. */
   public record Route<Q extends Message, A extends Message, D>(
-      Schema schema, Operation<Q, A, D> operation, D dependencies, Executor reader) {
+      MethodSchema schema, Operation<Q, A, D> operation, D dependencies, Executor reader) {
     public Q complete(Q request) {
       return operation.complete(request, dependencies);
     }
@@ -28,11 +28,11 @@ public final class OperationRouter {
       return operation.settlesSlowly(request, dependencies);
     }
 
-    public Settled settle(Q request, @Nullable Reason refused) {
+    public Settled settle(Q request, @Nullable RejectionReason refused) {
       return operation.settle(request, dependencies, refused);
     }
 
-    public CompletableFuture<A> answer(Q request, Outcome outcome) {
+    public CompletableFuture<A> answer(Q request, CommandOutcome outcome) {
       return operation.answersFromStore()
           ? CompletableFuture.completedFuture(outcome)
               .thenComposeAsync(
@@ -48,7 +48,7 @@ public final class OperationRouter {
 
   public <D> OperationRouter bind(OperationGroup<D> group, D dependencies) {
     for (OperationGroup.Declaration<?, ?, D> declared : group.declarations()) {
-      Schema schema = Operations.all().of(declared.request()).schema();
+      MethodSchema schema = OperationRegistry.all().of(declared.request()).schema();
       routes.put(
           declared.request().getDescriptorForType(),
           new Route<>(schema, declared.operation(), dependencies, reader));
@@ -58,7 +58,7 @@ public final class OperationRouter {
 
   /** Fails at startup, and not at the first request, if a group was not bound. */
   public OperationRouter requireComplete() {
-    Operations.all().requests().forEach(this::route);
+    OperationRegistry.all().requests().forEach(this::route);
     return this;
   }
 

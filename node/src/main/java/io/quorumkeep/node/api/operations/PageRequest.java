@@ -34,12 +34,12 @@ record PageRequest(String list, String afterText, int size) {
   /**
    * Reads the fields that all requests for lists have.
    *
-   * @throws RefusedException if a field is not as it must be
+   * @throws RequestRejectedException if a field is not as it must be
    */
   static PageRequest of(Message request, int size, String token) {
     String type = FORMAT + request.getDescriptorForType().getName() + "~";
-    String list = type + Long.toHexString(Canonical.hashOf(request)) + "/";
-    int asked = ReplicatedFields.pageSize(size);
+    String list = type + Long.toHexString(CanonicalMessages.hashOf(request)) + "/";
+    int asked = RequestFieldParser.pageSize(size);
     return new PageRequest(
         list, after(type, list, token), asked == 0 ? DEFAULT_SIZE : Math.min(asked, MAX_SIZE));
   }
@@ -70,12 +70,12 @@ record PageRequest(String list, String afterText, int size) {
     }
   }
 
-  static RefusedException invalid() {
+  static RequestRejectedException invalid() {
     return invalid("the page_token does not belong to this list");
   }
 
-  private static RefusedException invalid(String why) {
-    return RefusedException.ofField(ErrorCatalog.INVALID_PAGE_TOKEN, "page_token", why);
+  private static RequestRejectedException invalid(String why) {
+    return RequestRejectedException.ofField(ErrorCatalog.INVALID_PAGE_TOKEN, "page_token", why);
   }
 
   /** The id after which to go on; empty for the first page. */

@@ -2,8 +2,8 @@
 package io.quorumkeep.node.api.operations;
 
 import io.quorumkeep.node.domain.Ancestors;
-import io.quorumkeep.node.domain.batch.Intent;
-import io.quorumkeep.node.domain.batch.Outcome;
+import io.quorumkeep.node.domain.batch.ParsedRequest;
+import io.quorumkeep.node.domain.batch.CommandOutcome;
 import io.quorumkeep.node.domain.batch.Settled;
 import io.quorumkeep.v1.AcceptLossRequest;
 import io.quorumkeep.v1.AcceptLossResponse;
@@ -17,14 +17,14 @@ import java.util.concurrent.CompletableFuture;
 final class RestoreOperations
     implements Operation<AcceptLossRequest, AcceptLossResponse, ClusterOperations.Dependencies> {
   @Override
-  public Intent.Change read(AcceptLossRequest request, Settled settled) {
-    var unused = ReplicatedFields.reason(request.getReason());
-    return new Intent.AcceptLoss();
+  public ParsedRequest.Change read(AcceptLossRequest request, Settled settled) {
+    var unused = RequestFieldParser.reason(request.getReason());
+    return new ParsedRequest.AcceptLoss();
   }
 
   @Override
   public CompletableFuture<AcceptLossResponse> answer(
-      AcceptLossRequest request, Outcome outcome, ClusterOperations.Dependencies deps) {
+      AcceptLossRequest request, CommandOutcome outcome, ClusterOperations.Dependencies deps) {
     return CompletableFuture.completedFuture(AcceptLossResponse.getDefaultInstance());
   }
 

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorumkeep.node.api.operations;
 
-import io.quorumkeep.node.keys.unseal.SealOrders;
-import io.quorumkeep.node.keys.unseal.ShareEntry;
+import io.quorumkeep.node.keys.unseal.SealCoordinator;
+import io.quorumkeep.node.keys.unseal.UnsealShareCollector;
 import io.quorumkeep.v1.GetSealStatusRequest;
 import io.quorumkeep.v1.GetSealStatusResponse;
 import io.quorumkeep.v1.LiftSealRequest;
@@ -20,27 +20,27 @@ public final class SealOperations {
   private SealOperations() {}
 
   /** What these operations use on the node that takes the request. */
-  public record Dependencies(ShareEntry shares, SealOrders seals) {}
+  public record Dependencies(UnsealShareCollector shares, SealCoordinator seals) {}
 
   public static OperationGroup<Dependencies> group() {
     OperationGroup<Dependencies> to = new OperationGroup<>();
-    to.add(SealRequest.getDefaultInstance(), SealResponse.getDefaultInstance(), new SealCluster());
+    to.add(SealRequest.getDefaultInstance(), SealResponse.getDefaultInstance(), new SealClusterOperation());
     to.add(
         LiftSealRequest.getDefaultInstance(),
         LiftSealResponse.getDefaultInstance(),
-        new LiftSeal());
+        new LiftSealOperation());
     to.longQuestion(
         RotateRootKeysRequest.getDefaultInstance(),
         RotateRootKeysResponse.getDefaultInstance(),
         request -> {
-          var unused = ReplicatedFields.reason(request.getReason());
-          return (sight, deps) -> rotateRootKeys(deps);
+          var unused = RequestFieldParser.reason(request.getReason());
+          return (visibility, deps) -> rotateRootKeys(deps);
         });
-    to.add(UnsealRequest.getDefaultInstance(), UnsealResponse.getDefaultInstance(), new Unseal());
+    to.add(UnsealRequest.getDefaultInstance(), UnsealResponse.getDefaultInstance(), new UnsealOperation());
     to.add(
         GetSealStatusRequest.getDefaultInstance(),
         GetSealStatusResponse.getDefaultInstance(),
-        new GetSealStatus());
+        new GetSealStatusOperation());
     return to;
   }
 

@@ -5,16 +5,16 @@ import com.google.protobuf.ByteString;
 import io.quorumkeep.node.crypto.LoginSecrets;
 import io.quorumkeep.node.crypto.SecretBytes;
 import io.quorumkeep.node.domain.Digest;
-import io.quorumkeep.node.domain.Reason;
-import io.quorumkeep.node.domain.batch.Intent;
-import io.quorumkeep.node.domain.batch.Outcome;
+import io.quorumkeep.node.domain.RejectionReason;
+import io.quorumkeep.node.domain.batch.ParsedRequest;
+import io.quorumkeep.node.domain.batch.CommandOutcome;
 import io.quorumkeep.node.domain.batch.Settled;
 import io.quorumkeep.node.domain.credential.LoginToken;
 import io.quorumkeep.node.domain.credential.RevokedTokens;
 import io.quorumkeep.node.domain.credential.TokenCommand;
 import io.quorumkeep.node.domain.credential.TokenFilter;
-import io.quorumkeep.node.keys.material.Materials;
-import io.quorumkeep.node.state.query.Queries;
+import io.quorumkeep.node.keys.material.KeyMaterialService;
+import io.quorumkeep.node.state.query.StateQueries;
 import io.quorumkeep.v1.CreateTokenRequest;
 import io.quorumkeep.v1.CreateTokenResponse;
 import io.quorumkeep.v1.GetTokenRequest;
@@ -45,7 +45,7 @@ public final class TokenOperations {
   private TokenOperations() {}
 
   /** What these operations use on the node that takes the request. */
-  public record Dependencies(Materials materials, Queries queries) {}
+  public record Dependencies(KeyMaterialService materials, StateQueries queries) {}
 
   public static OperationGroup<Dependencies> group() {
     OperationGroup<Dependencies> to = new OperationGroup<>();
@@ -56,18 +56,18 @@ public final class TokenOperations {
     to.change(
         GetTokenRequest.getDefaultInstance(),
         GetTokenResponse.getDefaultInstance(),
-        request -> new Intent.ChangeToken(new TokenCommand.Get()));
+        request -> new ParsedRequest.ChangeToken(new TokenCommand.Get()));
     to.change(
         RenewTokenRequest.getDefaultInstance(),
         RenewTokenResponse.getDefaultInstance(),
         request ->
-            new Intent.ChangeToken(
+            new ParsedRequest.ChangeToken(
                 new TokenCommand.Renew(
                     request.hasLifetime() ? lifetime(request.getLifetime()) : null)));
     to.change(
         RevokeTokenRequest.getDefaultInstance(),
         RevokeTokenResponse.getDefaultInstance(),
-        request -> new Intent.ChangeToken(new TokenCommand.Revoke(id(request.getTokenId()))));
+        request -> new ParsedRequest.ChangeToken(new TokenCommand.Revoke(id(request.getTokenId()))));
     to.question(
         ListTokensRequest.getDefaultInstance(),
         ListTokensResponse.getDefaultInstance(),
@@ -84,7 +84,7 @@ public final class TokenOperations {
     TokenFilter filter = filter(request.getIssuer(), request.getPrincipal());
     PageRequest asked = PageRequest.of(request, request.getPageSize(), request.getPageToken());
     String after = asked.afterId();
-    return (sight, deps) -> {
+    return (visibility, deps) -> {
       Page<LoginToken, io.quorumkeep.v1.Token> page =
           asked.of(
               deps.queries().tokens(filter, after, asked.size() + 1), TokenOperations::message);
@@ -97,7 +97,7 @@ public final class TokenOperations {
 
   private static TokenFilter filter(String issuer, String principal) {
     if (!ISSUER.matcher(issuer).matches()) {
-      throw RefusedException.ofField(
+      throw RequestRejectedException.ofField(
           ErrorCatalog.INVALID_NAME,
           "issuer",
           "expected issuers/{issuer}, with the issuer's configured name");
@@ -105,13 +105,13 @@ public final class TokenOperations {
     try {
       return TokenFilter.of(issuer, principal);
     } catch (IllegalArgumentException e) {
-      throw RefusedException.ofField(ErrorCatalog.INVALID_NAME, "principal", e);
+      throw RequestRejectedException.ofField(ErrorCatalog.INVALID_NAME, "principal", e);
     }
   }
 
   private static String id(String text) {
     if (!ID.matcher(text).matches()) {
-      throw RefusedException.ofField(
+      throw RequestRejectedException.ofField(
           ErrorCatalog.INVALID_NAME,
           "token_id",
           "a token ID must be 32 hexadecimal digits, as shown in audit records");
@@ -120,9 +120,9 @@ public final class TokenOperations {
   }
 
   private static Duration lifetime(com.google.protobuf.Duration asked) {
-    Duration lifetime = ReplicatedFields.duration("lifetime", asked);
+    Duration lifetime = RequestFieldParser.duration("lifetime", asked);
     if (lifetime.toSeconds() < 1) {
-      throw RefusedException.ofField(
+      throw RequestRejectedException.ofField(
           ErrorCatalog.INVALID_ARGUMENT,
           "lifetime",
           "a token's lifetime must be at least one second");
@@ -155,25 +155,25 @@ public final class TokenOperations {
     }
 
     @Override
-    public Settled settle(CreateTokenRequest request, Dependencies deps, @Nullable Reason refused) {
+    public Settled settle(CreateTokenRequest request, Dependencies deps, @Nullable RejectionReason refused) {
       try (SecretBytes token = SecretBytes.takeOwnership(request.getSecret().toByteArray())) {
         return Settled.ofNonce(new Digest(token.lend(LoginSecrets::digest)), null);
       }
     }
 
     @Override
-    public Intent.Change read(CreateTokenRequest request, Settled settled) {
-      return new Intent.ChangeToken(
+    public ParsedRequest.Change read(CreateTokenRequest request, Settled settled) {
+      return new ParsedRequest.ChangeToken(
           new TokenCommand.Create(
-              LoginSecrets.tokenId(ReplicatedFields.settled(settled.nonce()).bytes()),
+              LoginSecrets.tokenId(RequestFieldParser.settled(settled.nonce()).bytes()),
               request.hasLifetime() ? lifetime(request.getLifetime()) : USUAL_LIFETIME));
     }
 
     @Override
     public CompletableFuture<CreateTokenResponse> answer(
-        CreateTokenRequest request, Outcome outcome, Dependencies deps) {
+        CreateTokenRequest request, CommandOutcome outcome, Dependencies deps) {
       return CompletableFuture.completedFuture(
-          Operations.showing(CreateTokenResponse.getDefaultInstance(), outcome).toBuilder()
+          OperationRegistry.showing(CreateTokenResponse.getDefaultInstance(), outcome).toBuilder()
               .setSecret(request.getSecret())
               .build());
     }
@@ -182,19 +182,19 @@ public final class TokenOperations {
   private static final class RevokeAll
       implements Operation<RevokeTokensRequest, RevokeTokensResponse, Dependencies> {
     @Override
-    public Intent.Change read(RevokeTokensRequest request, Settled settled) {
-      var unused = ReplicatedFields.reason(request.getReason());
+    public ParsedRequest.Change read(RevokeTokensRequest request, Settled settled) {
+      var unused = RequestFieldParser.reason(request.getReason());
       if (request.getIssuer().isEmpty() && request.getPrincipal().isEmpty()) {
-        throw RefusedException.ofField(
+        throw RequestRejectedException.ofField(
             ErrorCatalog.INVALID_ARGUMENT, "principal", "specify an issuer, a principal or both");
       }
-      return new Intent.ChangeToken(
+      return new ParsedRequest.ChangeToken(
           new TokenCommand.RevokeAll(filter(request.getIssuer(), request.getPrincipal())));
     }
 
     @Override
     public CompletableFuture<RevokeTokensResponse> answer(
-        RevokeTokensRequest request, Outcome outcome, Dependencies deps) {
+        RevokeTokensRequest request, CommandOutcome outcome, Dependencies deps) {
       RevokedTokens revoked = (RevokedTokens) Objects.requireNonNull(outcome.resource());
       return CompletableFuture.completedFuture(
           RevokeTokensResponse.newBuilder().setRevokedTokens(revoked.count()).build());

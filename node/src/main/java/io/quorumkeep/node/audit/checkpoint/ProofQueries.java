@@ -4,14 +4,14 @@ package io.quorumkeep.node.audit.checkpoint;
 import io.quorumkeep.node.domain.Principal;
 import io.quorumkeep.node.domain.audit.AuditRecord;
 import io.quorumkeep.node.domain.audit.ChainHead;
-import io.quorumkeep.node.domain.audit.RecordEncoding;
+import io.quorumkeep.node.domain.audit.AuditRecordEncoding;
 import io.quorumkeep.node.domain.checkpoint.AuditTree;
 import io.quorumkeep.node.state.codec.JcaSha256;
-import io.quorumkeep.node.state.commit.Payloads;
+import io.quorumkeep.node.state.commit.PayloadBudget;
 import io.quorumkeep.node.state.store.AuditRows;
-import io.quorumkeep.node.state.store.Rows;
+import io.quorumkeep.node.state.store.RowReader;
 import io.quorumkeep.node.state.store.StateReader;
-import io.quorumkeep.node.state.store.TreeReader;
+import io.quorumkeep.node.state.store.MerkleProofReader;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -29,8 +29,8 @@ public final class ProofQueries {
   /** Calls that wait for a checkpoint or a proof at one time. One caller gets half of them. */
   private static final int MAX_CALLS = 128;
 
-  private final Payloads room = new Payloads(MAX_CALLS, Long.MAX_VALUE);
-  private final Rows rows;
+  private final PayloadBudget room = new PayloadBudget(MAX_CALLS, Long.MAX_VALUE);
+  private final RowReader rows;
   private final StateReader state;
   private final Executor reader;
 
@@ -47,7 +47,7 @@ public final class ProofQueries {
    *
    * @param reader where proofs are made, since each reads up to 2,048 records
    */
-  public ProofQueries(Rows rows, Executor reader) {
+  public ProofQueries(RowReader rows, Executor reader) {
     this.rows = rows;
     this.state = new StateReader(rows);
     this.reader = reader;
@@ -79,7 +79,7 @@ public final class ProofQueries {
    */
   public List<Optional<Path>> paths(List<Long> sequences, long size) {
     AuditTree tree = Objects.requireNonNull(state.tree(), "this request is in the tree");
-    TreeReader subtrees = new TreeReader(rows, new JcaSha256(), tree);
+    MerkleProofReader subtrees = new MerkleProofReader(rows, new JcaSha256(), tree);
     List<Optional<Path>> paths = new ArrayList<>();
     long bytes = 0;
     for (int i = 0; i < sequences.size() && bytes < MAX_BYTES; i++) {
@@ -103,7 +103,7 @@ public final class ProofQueries {
         new JcaSha256(),
         sequence,
         (record, before, after) -> {
-          found.add(new Path(record, RecordEncoding.encode(record), before, index, hashes));
+          found.add(new Path(record, AuditRecordEncoding.encode(record), before, index, hashes));
           return false;
         });
     return found.get(0);

@@ -27,7 +27,7 @@ public record CheckpointFileSink(Path path, long maxBytes) implements Checkpoint
     if (Files.exists(path) && Files.size(path) >= maxBytes) {
       Files.move(path, before(path), StandardCopyOption.REPLACE_EXISTING);
     }
-    try (AppendedFile file = AppendedFile.open(path)) {
+    try (AppendOnlyFile file = AppendOnlyFile.open(path)) {
       if (!dropTornEnd(file.content()).equals(note)) {
         ByteBuffer bytes = ByteBuffer.wrap(note.getBytes(UTF_8));
         while (bytes.hasRemaining()) {

@@ -9,7 +9,7 @@ import java.util.List;
  * A record on its way out. Whoever gets one may keep the arrays and not change them.
  *
  * @param head the chain head after the record
- * @param json what {@link RecordJson} makes of it, without a line end
+ * @param json what {@link AuditJsonEncoder} makes of it, without a line end
  */
 public record ExportedRecord(AuditRecord record, ChainHead head, byte[] json) {
   /**

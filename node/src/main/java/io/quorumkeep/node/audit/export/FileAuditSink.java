@@ -16,7 +16,7 @@ import org.slf4j.LoggerFactory;
 /**
  * Writes records to a file, one line each, forced to disk with every append.
  *
- * <p>The file ends when it is large, or with the day, as {@link FileLimits} says, and another one
+ * <p>The file ends when it is large, or with the day, as {@link FileRotationLimits} says, and another one
  * goes on. It belongs to others too, who may rotate it themselves. So before each append the sink
  * looks whether the file is as it left it. One that was moved away is whole, so a new one goes on
  * after it. One that was emptied goes on after a {@link ResumePoint}.
@@ -33,12 +33,12 @@ public final class FileAuditSink implements AuditSink {
   private static final byte[] NEW_LINE = {'\n'};
 
   private final Path file;
-  private final ChainName chain;
+  private final AuditChainId chain;
   private final ResumePoint resume;
-  private final EndedFiles ended;
+  private final RotatedFiles ended;
   private final Disk disk;
   private final ByteBuffer piece = ByteBuffer.allocateDirect(PIECE_BYTES);
-  private @Nullable AppendedFile current;
+  private @Nullable AppendOnlyFile current;
   private @Nullable Doubt doubt;
   private ChainHead tail = ChainHead.start();
   private long length;
@@ -49,13 +49,13 @@ public final class FileAuditSink implements AuditSink {
    *
    * @param resume a small file of the sink's own, where nobody rotates anything
    */
-  public FileAuditSink(Path file, Path resume, ChainName chain, FileLimits limits) {
+  public FileAuditSink(Path file, Path resume, AuditChainId chain, FileRotationLimits limits) {
     this(file, resume, chain, limits, new Disk() {});
   }
 
-  FileAuditSink(Path file, Path resume, ChainName chain, FileLimits limits, Disk disk) {
+  FileAuditSink(Path file, Path resume, AuditChainId chain, FileRotationLimits limits, Disk disk) {
     this.file = file.toAbsolutePath();
-    this.ended = new EndedFiles(this.file, limits);
+    this.ended = new RotatedFiles(this.file, limits);
     this.chain = chain;
     this.resume = new ResumePoint(resume, chain);
     this.disk = disk;
@@ -140,7 +140,7 @@ public final class FileAuditSink implements AuditSink {
 
   @Override
   public void close() {
-    AppendedFile open = current;
+    AppendOnlyFile open = current;
     current = null;
     if (open != null) {
       try {
@@ -153,7 +153,7 @@ public final class FileAuditSink implements AuditSink {
 
   /** Opens the file, and drops what no whole line ends. */
   private FileTail open() throws IOException {
-    AppendedFile opened = AppendedFile.open(file);
+    AppendOnlyFile opened = AppendOnlyFile.open(file);
     current = opened;
     FileChannel content = opened.content();
     Doubt doubtful = doubt;
@@ -187,14 +187,14 @@ public final class FileAuditSink implements AuditSink {
   private void endFile() throws IOException {
     if (current != null && current.hasItsName()) {
       Files.move(file, ended.nameFor(tail.sequence()));
-      AppendedFile.forceDirectory(file);
+      AppendOnlyFile.forceDirectory(file);
       ended.deleteOldest();
     }
   }
 
   /** The file that has the name now. If that is a new one, the old one is whole, up to the tail. */
-  private AppendedFile currentByName() throws IOException {
-    AppendedFile open = current;
+  private AppendOnlyFile currentByName() throws IOException {
+    AppendOnlyFile open = current;
     if (open != null && open.hasItsName()) {
       return open;
     }
@@ -206,7 +206,7 @@ public final class FileAuditSink implements AuditSink {
     return current;
   }
 
-  private void write(AppendedFile open, List<ExportedRecord> records) throws IOException {
+  private void write(AppendOnlyFile open, List<ExportedRecord> records) throws IOException {
     if (open.content().size() != length) {
       throw new IOException(changed(open.content().size()));
     }
@@ -252,7 +252,7 @@ public final class FileAuditSink implements AuditSink {
   private void move(Path to, String problem) {
     try {
       Files.move(file, to);
-      AppendedFile.forceDirectory(file);
+      AppendOnlyFile.forceDirectory(file);
     } catch (IOException e) {
       throw new SinkException(
           Kind.FATAL, problem + ". It cannot be moved to " + to + ": move it away", e);

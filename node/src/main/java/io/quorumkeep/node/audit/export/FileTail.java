@@ -22,7 +22,7 @@ record FileTail(ChainHead head, long length, @Nullable String damage) {
   private static final int SCAN_BYTES = 1 << 16;
 
   /** Reads the last lines and checks that they are records that follow each other. */
-  static FileTail read(FileChannel channel, ChainName chain) throws IOException {
+  static FileTail read(FileChannel channel, AuditChainId chain) throws IOException {
     long length = endOfLastLine(channel);
     long start = Math.max(0, length - WINDOW_BYTES);
     byte[] window = read(channel, start, (int) (length - start));
@@ -32,7 +32,7 @@ record FileTail(ChainHead head, long length, @Nullable String damage) {
     while (wrong == null && at < window.length) {
       int end = lineEnd(window, at);
       try {
-        RecordTail tail = RecordTail.parse(Arrays.copyOfRange(window, at, end - 1), chain);
+        ChainPosition tail = ChainPosition.parse(Arrays.copyOfRange(window, at, end - 1), chain);
         if (last != null && !last.equals(tail.before())) {
           wrong = "does not continue the line before it";
         } else {

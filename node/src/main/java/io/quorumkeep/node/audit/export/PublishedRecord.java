@@ -20,7 +20,7 @@ import java.util.stream.Stream;
  */
 public record PublishedRecord(String clusterId, AuditRecord record, ChainHead after) {
   /**
-   * Reads the form that {@link RecordJson} writes.
+   * Reads the form that {@link AuditJsonEncoder} writes.
    *
    * @throws IllegalArgumentException if it is no audit record
    */

@@ -4,7 +4,7 @@ package io.quorumkeep.node.audit.export;
 import java.time.Duration;
 
 /**
- * How a {@link Publisher} works.
+ * How a {@link AuditPublisher} works.
  *
  * @param batchRecords most records in one append
  * @param batchBytes bytes of JSON after which an append takes no more records
@@ -15,7 +15,7 @@ import java.time.Duration;
  * @param cursorRecords how many records may wait for their report
  * @param backOffMin wait after the first failure
  * @param backOffMax longest wait after a failure; every wait is half fixed, half random
- * @param aheadPatience how long the sink may be ahead of the store, as it is after a start until
+ * @param aheadTimeout how long the sink may be ahead of the store, as it is after a start until
  *     the log has been replayed, before that counts as a fork
  */
 public record PublisherSettings(
@@ -27,7 +27,7 @@ public record PublisherSettings(
     int cursorRecords,
     Duration backOffMin,
     Duration backOffMax,
-    Duration aheadPatience) {
+    Duration aheadTimeout) {
   public PublisherSettings {
     if (batchRecords < 1 || batchBytes < 1 || cursorRecords < 1) {
       throw new IllegalArgumentException(

@@ -31,11 +31,11 @@ final class ResumePoint {
   private static final long OVERLAP_MS = 10_000;
 
   private final Path file;
-  private final ChainName chain;
+  private final AuditChainId chain;
   private @Nullable ChainHead next;
   private long nextMs;
 
-  ResumePoint(Path file, ChainName chain) {
+  ResumePoint(Path file, AuditChainId chain) {
     this.file = file.toAbsolutePath();
     this.chain = chain;
   }
@@ -93,7 +93,7 @@ final class ResumePoint {
     }
     Files.move(
         unfinished, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
-    AppendedFile.forceDirectory(file);
+    AppendOnlyFile.forceDirectory(file);
   }
 
   private static String line(String chain, String sequence, String digest) {

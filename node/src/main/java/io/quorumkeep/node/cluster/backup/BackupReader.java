@@ -35,7 +35,7 @@ public final class BackupReader {
     byte[] digest = description.digest();
     try (BackupKey key = key(opened, secrets);
         InputStream rows = files.open((nonce, part) -> open(key, nonce, digest, part))) {
-      RowStream.restore(rows, store);
+      BackupRowStream.restore(rows, store);
     } catch (IOException e) {
       throw new UncheckedIOException("cannot read the backup " + files.folder(), e);
     }

@@ -3,8 +3,8 @@
  * Copies of all state: given out by a node that works, and taken as the beginning of another
  * cluster.
  *
- * <p>{@link io.quorumkeep.node.cluster.backup.Backups} gives out the rows of one moment, encrypted. {@link
- * io.quorumkeep.node.cluster.backup.Succession} turns the state of one cluster into that of the next,
+ * <p>{@link io.quorumkeep.node.cluster.backup.BackupSessions} gives out the rows of one moment, encrypted. {@link
+ * io.quorumkeep.node.cluster.backup.SuccessorClusterState} turns the state of one cluster into that of the next,
  * whether the rows came from a backup or from the disk of a member that is left.
  *
  * <p><b>A backup holds rows, not files of the store.</b> So it has nothing that was overwritten or
@@ -18,7 +18,7 @@
  *
  * <p><b>A restored cluster is another cluster.</b> Its id, its name and its Raft group are new, so
  * old members cannot take part in it. It begins with one member and a snapshot, whether the state
- * came from a backup or from the last disk ({@code Succession}). Material stays bound to the id of
+ * came from a backup or from the last disk ({@code SuccessorClusterState}). Material stays bound to the id of
  * the first cluster, so archive images stay valid, and an erasure brings a new epoch secret by
  * itself.
  *

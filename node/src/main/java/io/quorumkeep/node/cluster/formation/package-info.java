@@ -6,7 +6,7 @@
  * own. Members accept it only in their current term, and the bootstrap counts only in an entry of
  * that term. So no later leader can replace the secret.
  *
- * <p><b>A node opens its client port when it has caught up</b> ({@code Opening}). Until then
+ * <p><b>A node opens its client port when it has caught up</b> ({@code StartupGate}). Until then
  * clients cannot connect, and try another node instead of waiting.
  */
 @NullMarked

@@ -3,7 +3,7 @@
  * Detects clock skew and a leader that makes no progress.
  *
  * <p><b>A leader must be useful, not only alive.</b> Heartbeats also keep a leader that applies
- * nothing. {@code LeaderFitness} checks for reasons not to lead, on its own thread. While there is
+ * nothing. {@code LeaderMonitor} checks for reasons not to lead, on its own thread. While there is
  * one, the node reports it in its readiness and transfers leadership.
  */
 @NullMarked

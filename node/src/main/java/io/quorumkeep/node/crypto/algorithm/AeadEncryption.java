@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorumkeep.node.crypto.algorithm;
 
-import io.quorumkeep.node.crypto.Entropy;
-import io.quorumkeep.node.crypto.RefusedInputException;
+import io.quorumkeep.node.crypto.EntropySource;
+import io.quorumkeep.node.crypto.InvalidCryptoInputException;
 import io.quorumkeep.node.crypto.SecretBytes;
 import io.quorumkeep.node.crypto.UnwrapException;
 import java.util.Arrays;
@@ -17,7 +17,7 @@ import java.util.Arrays;
  */
 record AeadEncryption(
     SchemeId id, int nonceBytes, boolean deterministic, Sealer sealer, Opener opener)
-    implements Encryption {
+    implements EncryptionScheme {
 
   /** Returns ciphertext ‖ tag. */
   @FunctionalInterface
@@ -35,7 +35,7 @@ record AeadEncryption(
 
   @Override
   public byte[] encrypt(
-      SecretBytes key, byte[] nonce, Entropy entropy, byte[] associatedData, byte[] plaintext) {
+      SecretBytes key, byte[] nonce, EntropySource entropy, byte[] associatedData, byte[] plaintext) {
     if (nonce.length != NONCE_BYTES) {
       throw new IllegalArgumentException("a nonce of " + nonce.length + " bytes");
     }
@@ -54,13 +54,13 @@ record AeadEncryption(
   @Override
   public byte[] decrypt(SecretBytes key, byte[] associatedData, byte[] body) {
     if (body.length < nonceBytes) {
-      throw new RefusedInputException();
+      throw new InvalidCryptoInputException();
     }
     byte[] nonce = Arrays.copyOf(body, nonceBytes);
     try {
       return key.lend(bytes -> opener.open(bytes, nonce, associatedData, body, nonceBytes));
     } catch (UnwrapException e) {
-      throw new RefusedInputException();
+      throw new InvalidCryptoInputException();
     }
   }
 }

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorumkeep.node.crypto.algorithm;
 
-import io.quorumkeep.node.crypto.Entropy;
+import io.quorumkeep.node.crypto.EntropySource;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -25,7 +25,7 @@ public final class AlgorithmSelfTest {
   private static final Logger LOG = LoggerFactory.getLogger(AlgorithmSelfTest.class);
   private static final String SLOW = "SLH-DSA";
 
-  private final Entropy entropy;
+  private final EntropySource entropy;
   private final Consumer<String> broken;
   private final List<Trial> trials;
   private final Map<String, List<Trial>> byLabel = new LinkedHashMap<>();
@@ -34,14 +34,14 @@ public final class AlgorithmSelfTest {
   /**
    * Tries nothing yet.
    *
-   * @param schemes usually {@link Schemes#all()}
+   * @param schemes usually {@link SchemeRegistry#all()}
    * @param broken is told which scheme failed, on the thread that tried it
    */
-  public AlgorithmSelfTest(List<Scheme> schemes, Entropy entropy, Consumer<String> broken) {
+  public AlgorithmSelfTest(List<Scheme> schemes, EntropySource entropy, Consumer<String> broken) {
     this.entropy = entropy;
     this.broken = broken;
     this.trials = schemes.stream().map(Trial::new).toList();
-    for (KeyKind kind : KeyKinds.all()) {
+    for (KeyKind kind : KeyKindRegistry.all()) {
       byLabel.put(
           kind.label(),
           trials.stream()
@@ -108,7 +108,7 @@ public final class AlgorithmSelfTest {
 
     private boolean works() {
       try {
-        if (!KnownAnswers.check(scheme)) {
+        if (!KnownAnswerVectors.check(scheme)) {
           PairwiseTest.check(scheme, entropy);
         }
         return true;

@@ -7,14 +7,14 @@ import io.quorumkeep.node.crypto.bc.Ed25519Signatures;
 import io.quorumkeep.node.crypto.bc.Hpke;
 import io.quorumkeep.node.crypto.bc.Kem;
 import io.quorumkeep.node.crypto.bc.MlDsa;
-import io.quorumkeep.node.crypto.bc.PairFormat;
-import io.quorumkeep.node.crypto.bc.PairFormats;
+import io.quorumkeep.node.crypto.bc.KeyPairFormat;
+import io.quorumkeep.node.crypto.bc.KeyPairFormats;
 import io.quorumkeep.node.crypto.bc.PssEncoding;
 import io.quorumkeep.node.crypto.bc.SlhDsa;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** The rows of {@link Schemes} for key pairs. */
+/** The rows of {@link SchemeRegistry} for key pairs. */
 final class AsymmetricSchemes {
   private static final String[] RSA = {"RSA_2048", "RSA_3072", "RSA_4096"};
 
@@ -41,15 +41,15 @@ final class AsymmetricSchemes {
           mlDsa(60, "ML-DSA-44", "ML_DSA_44", MlDsa.ML_DSA_44),
           mlDsa(61, "ML-DSA-65", "ML_DSA_65", MlDsa.ML_DSA_65),
           mlDsa(62, "ML-DSA-87", "ML_DSA_87", MlDsa.ML_DSA_87),
-          slhDsa(63, "SLH-DSA-SHA2-128s", "SLH_DSA_SHA2_128S", PairFormats.SLH_DSA_SHA2_128S),
-          slhDsa(64, "SLH-DSA-SHA2-192s", "SLH_DSA_SHA2_192S", PairFormats.SLH_DSA_SHA2_192S),
-          slhDsa(65, "SLH-DSA-SHA2-256s", "SLH_DSA_SHA2_256S", PairFormats.SLH_DSA_SHA2_256S),
-          ecdh(80, "ECDH-P256", "EC_P256", DiffieHellman.ecdh(PairFormats.EC_P256)),
-          ecdh(81, "ECDH-P384", "EC_P384", DiffieHellman.ecdh(PairFormats.EC_P384)),
-          ecdh(82, "ECDH-P521", "EC_P521", DiffieHellman.ecdh(PairFormats.EC_P521)),
+          slhDsa(63, "SLH-DSA-SHA2-128s", "SLH_DSA_SHA2_128S", KeyPairFormats.SLH_DSA_SHA2_128S),
+          slhDsa(64, "SLH-DSA-SHA2-192s", "SLH_DSA_SHA2_192S", KeyPairFormats.SLH_DSA_SHA2_192S),
+          slhDsa(65, "SLH-DSA-SHA2-256s", "SLH_DSA_SHA2_256S", KeyPairFormats.SLH_DSA_SHA2_256S),
+          ecdh(80, "ECDH-P256", "EC_P256", DiffieHellman.ecdh(KeyPairFormats.EC_P256)),
+          ecdh(81, "ECDH-P384", "EC_P384", DiffieHellman.ecdh(KeyPairFormats.EC_P384)),
+          ecdh(82, "ECDH-P521", "EC_P521", DiffieHellman.ecdh(KeyPairFormats.EC_P521)),
           ecdh(83, "X25519", "X25519", DiffieHellman.x25519()),
-          kem(90, "ML-KEM-768", "ML_KEM_768", Kem.mlKem(PairFormats.ML_KEM_768)),
-          kem(91, "ML-KEM-1024", "ML_KEM_1024", Kem.mlKem(PairFormats.ML_KEM_1024)),
+          kem(90, "ML-KEM-768", "ML_KEM_768", Kem.mlKem(KeyPairFormats.ML_KEM_768)),
+          kem(91, "ML-KEM-1024", "ML_KEM_1024", Kem.mlKem(KeyPairFormats.ML_KEM_1024)),
           kem(92, "X-Wing", "X_WING", Kem.xWing()));
 
   private AsymmetricSchemes() {}
@@ -83,7 +83,7 @@ final class AsymmetricSchemes {
         SchemeId.of(number, name, label), signatures::sign, signatures::verify);
   }
 
-  private static Scheme slhDsa(int number, String name, String label, PairFormat format) {
+  private static Scheme slhDsa(int number, String name, String label, KeyPairFormat format) {
     SlhDsa signatures = new SlhDsa(format);
     return new MessageSigning(
         SchemeId.of(number, name, label), signatures::sign, signatures::verify);

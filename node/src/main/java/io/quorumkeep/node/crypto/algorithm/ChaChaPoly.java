@@ -2,7 +2,7 @@
 package io.quorumkeep.node.crypto.algorithm;
 
 import io.quorumkeep.node.crypto.CryptoException;
-import io.quorumkeep.node.crypto.TransientKey;
+import io.quorumkeep.node.crypto.WipeableSecretKey;
 import io.quorumkeep.node.crypto.UnwrapException;
 import java.security.GeneralSecurityException;
 import javax.crypto.AEADBadTagException;
@@ -18,7 +18,7 @@ final class ChaChaPoly {
 
   /** Returns ciphertext ‖ tag. */
   static byte[] seal(byte[] key, byte[] nonce, byte[] associatedData, byte[] plaintext) {
-    TransientKey chacha = new TransientKey("ChaCha20", key);
+    WipeableSecretKey chacha = new WipeableSecretKey("ChaCha20", key);
     try {
       Cipher cipher = JcaCiphers.get(CIPHER);
       cipher.init(Cipher.ENCRYPT_MODE, chacha, new IvParameterSpec(nonce));
@@ -36,7 +36,7 @@ final class ChaChaPoly {
     if (sealed.length - offset < TAG_BYTES) {
       throw new UnwrapException();
     }
-    TransientKey chacha = new TransientKey("ChaCha20", key);
+    WipeableSecretKey chacha = new WipeableSecretKey("ChaCha20", key);
     try {
       Cipher cipher = JcaCiphers.get(CIPHER);
       cipher.init(Cipher.DECRYPT_MODE, chacha, new IvParameterSpec(nonce));

@@ -5,7 +5,7 @@ import io.quorumkeep.node.crypto.SecretBytes;
 import io.quorumkeep.node.crypto.bc.DiffieHellman;
 
 /** Agreement on elliptic curves. */
-record DiffieHellmanAgreement(SchemeId id, DiffieHellman agreement) implements Agreement {
+record DiffieHellmanAgreement(SchemeId id, DiffieHellman agreement) implements KeyAgreementScheme {
   @Override
   public SecretBytes agree(SecretBytes key, byte[] peerPublicKeyDer) {
     return key.lend(pkcs8 -> agreement.agree(pkcs8, peerPublicKeyDer));

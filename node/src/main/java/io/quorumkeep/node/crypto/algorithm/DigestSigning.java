@@ -1,14 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorumkeep.node.crypto.algorithm;
 
-import io.quorumkeep.node.crypto.Entropy;
-import io.quorumkeep.node.crypto.RefusedInputException;
+import io.quorumkeep.node.crypto.EntropySource;
+import io.quorumkeep.node.crypto.InvalidCryptoInputException;
 import io.quorumkeep.node.crypto.SecretBytes;
 
 /** Signatures of digests: whoever has a long message need only send its digest. */
 record DigestSigning(
     SchemeId id, String digest, Signer signer, Verifier verifier, Verifier ofAnySalt)
-    implements Signing {
+    implements SignatureScheme {
 
   /** A scheme without a salt. */
   DigestSigning(SchemeId id, String digest, Signer signer, Verifier verifier) {
@@ -18,7 +18,7 @@ record DigestSigning(
   /** Signs with a private key in PKCS#8. */
   @FunctionalInterface
   interface Signer {
-    byte[] sign(byte[] pkcs8, Entropy entropy, byte[] input);
+    byte[] sign(byte[] pkcs8, EntropySource entropy, byte[] input);
   }
 
   /** Whether a signature is one of this input; false for everything malformed. */
@@ -28,19 +28,19 @@ record DigestSigning(
   }
 
   @Override
-  public Signing withAnySalt() {
+  public SignatureScheme withAnySalt() {
     return new DigestSigning(id, digest, signer, ofAnySalt);
   }
 
   @Override
-  public byte[] sign(SecretBytes key, Entropy entropy, byte[] message) {
+  public byte[] sign(SecretBytes key, EntropySource entropy, byte[] message) {
     return signDigest(key, entropy, Digests.hash(digest, message));
   }
 
   @Override
-  public byte[] signDigest(SecretBytes key, Entropy entropy, byte[] hash) {
+  public byte[] signDigest(SecretBytes key, EntropySource entropy, byte[] hash) {
     if (hash.length != Digests.bytes(digest)) {
-      throw new RefusedInputException();
+      throw new InvalidCryptoInputException();
     }
     return key.lend(pkcs8 -> signer.sign(pkcs8, entropy, hash));
   }

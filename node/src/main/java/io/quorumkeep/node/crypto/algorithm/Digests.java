@@ -5,7 +5,7 @@ import io.quorumkeep.node.crypto.CryptoException;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 
-/** The digests of the JDK, by the names that {@link Signing#digest} gives. */
+/** The digests of the JDK, by the names that {@link SignatureScheme#digest} gives. */
 final class Digests {
   private Digests() {}
 

@@ -3,7 +3,7 @@ package io.quorumkeep.node.crypto.algorithm;
 
 import io.quorumkeep.node.crypto.CryptoException;
 import io.quorumkeep.node.crypto.SecretBytes;
-import io.quorumkeep.node.crypto.TransientKey;
+import io.quorumkeep.node.crypto.WipeableSecretKey;
 import java.security.GeneralSecurityException;
 import java.util.HashMap;
 import java.util.Map;
@@ -16,7 +16,7 @@ import javax.crypto.spec.SecretKeySpec;
  *
  * @param algorithm such as {@code HmacSHA256}
  */
-record HmacAuthentication(SchemeId id, String algorithm) implements MessageAuthentication {
+record HmacAuthentication(SchemeId id, String algorithm) implements MacScheme {
   private static final String PROVIDER = "SunJCE";
   private static final SecretKeySpec BLANK = new SecretKeySpec(new byte[1], "HMAC");
   private static final ThreadLocal<Map<String, Mac>> MACS = ThreadLocal.withInitial(HashMap::new);
@@ -27,7 +27,7 @@ record HmacAuthentication(SchemeId id, String algorithm) implements MessageAuthe
   }
 
   private byte[] compute(byte[] key, byte[] data) {
-    TransientKey hmac = new TransientKey(algorithm, key);
+    WipeableSecretKey hmac = new WipeableSecretKey(algorithm, key);
     Mac mac = MACS.get().computeIfAbsent(algorithm, HmacAuthentication::create);
     try {
       mac.init(hmac);

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorumkeep.node.crypto.algorithm;
 
-import io.quorumkeep.node.crypto.Entropy;
+import io.quorumkeep.node.crypto.EntropySource;
 import io.quorumkeep.node.crypto.SecretBytes;
 import io.quorumkeep.node.crypto.bc.Hpke;
 
@@ -9,13 +9,13 @@ import io.quorumkeep.node.crypto.bc.Hpke;
 record HpkeEncryption(SchemeId id, Hpke hpke) implements PublicKeyEncryption {
   @Override
   public byte[] encrypt(
-      SecretBytes key, byte[] nonce, Entropy entropy, byte[] associatedData, byte[] plaintext) {
+      SecretBytes key, byte[] nonce, EntropySource entropy, byte[] associatedData, byte[] plaintext) {
     return encryptFor(key.lend(hpke::publicKey), entropy, associatedData, plaintext);
   }
 
   @Override
   public byte[] encryptFor(
-      byte[] publicKeyDer, Entropy entropy, byte[] associatedData, byte[] plaintext) {
+      byte[] publicKeyDer, EntropySource entropy, byte[] associatedData, byte[] plaintext) {
     return hpke.seal(publicKeyDer, entropy, associatedData, plaintext);
   }
 

@@ -1,15 +1,15 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorumkeep.node.crypto.algorithm;
 
-import io.quorumkeep.node.crypto.Entropy;
+import io.quorumkeep.node.crypto.EntropySource;
 import io.quorumkeep.node.crypto.SecretBytes;
 import io.quorumkeep.node.crypto.bc.Kem;
 
 /** Post-quantum key encapsulation. */
-record KemEncapsulation(SchemeId id, Kem kem) implements Encapsulation {
+record KemEncapsulation(SchemeId id, Kem kem) implements KemScheme {
   @Override
-  public Encapsulated encapsulate(byte[] publicKeyDer, Entropy entropy) {
-    return kem.encapsulate(publicKeyDer, entropy, Encapsulated::new);
+  public EncapsulatedSecret encapsulate(byte[] publicKeyDer, EntropySource entropy) {
+    return kem.encapsulate(publicKeyDer, entropy, EncapsulatedSecret::new);
   }
 
   @Override

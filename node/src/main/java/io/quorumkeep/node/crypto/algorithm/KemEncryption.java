@@ -2,8 +2,8 @@
 package io.quorumkeep.node.crypto.algorithm;
 
 import io.quorumkeep.node.crypto.AesGcm;
-import io.quorumkeep.node.crypto.Entropy;
-import io.quorumkeep.node.crypto.RefusedInputException;
+import io.quorumkeep.node.crypto.EntropySource;
+import io.quorumkeep.node.crypto.InvalidCryptoInputException;
 import io.quorumkeep.node.crypto.SecretBytes;
 import io.quorumkeep.node.crypto.UnwrapException;
 import io.quorumkeep.node.crypto.bc.Kem;
@@ -21,13 +21,13 @@ record KemEncryption(SchemeId id, Kem kem, int split) implements PublicKeyEncryp
 
   @Override
   public byte[] encrypt(
-      SecretBytes key, byte[] nonce, Entropy entropy, byte[] associatedData, byte[] plaintext) {
+      SecretBytes key, byte[] nonce, EntropySource entropy, byte[] associatedData, byte[] plaintext) {
     return encryptFor(key.lend(kem::publicKey), entropy, associatedData, plaintext);
   }
 
   @Override
   public byte[] encryptFor(
-      byte[] publicKeyDer, Entropy entropy, byte[] associatedData, byte[] plaintext) {
+      byte[] publicKeyDer, EntropySource entropy, byte[] associatedData, byte[] plaintext) {
     return kem.encapsulate(
         publicKeyDer,
         entropy,
@@ -43,14 +43,14 @@ record KemEncryption(SchemeId id, Kem kem, int split) implements PublicKeyEncryp
   @Override
   public byte[] decrypt(SecretBytes key, byte[] associatedData, byte[] body) {
     if (body.length < split) {
-      throw new RefusedInputException();
+      throw new InvalidCryptoInputException();
     }
     byte[] encapsulation = Arrays.copyOf(body, split);
     byte[] bound = concat(encapsulation, associatedData);
     try (SecretBytes secret = key.lend(pkcs8 -> kem.decapsulate(pkcs8, encapsulation))) {
       return secret.lend(aes -> AesGcm.open(aes, ONLY_NONCE, bound, body, split));
     } catch (UnwrapException e) {
-      throw new RefusedInputException();
+      throw new InvalidCryptoInputException();
     }
   }
 

@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorumkeep.node.crypto.algorithm;
 
-import io.quorumkeep.node.crypto.Entropy;
+import io.quorumkeep.node.crypto.EntropySource;
 import io.quorumkeep.node.crypto.SecretBytes;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How the material of a kind of key is made and checked: a row of {@link KeyKinds}.
+ * How the material of a kind of key is made and checked: a row of {@link KeyKindRegistry}.
  *
  * <p>The material of a secret key is its bytes. The material of a key pair is a PKCS#8 structure in
  * DER, which holds the public key too where the format has room for it.
@@ -16,7 +16,7 @@ public interface KeyKind {
   String label();
 
   /** New material. */
-  SecretBytes generate(Entropy entropy);
+  SecretBytes generate(EntropySource entropy);
 
   /**
    * Checks material that somebody brings along.
@@ -35,8 +35,8 @@ public interface KeyKind {
   }
 
   /**
-   * The same material in a longer form that takes less time to use, for {@link Signing} and {@link
-   * Encapsulation}. Null if there is no such form.
+   * The same material in a longer form that takes less time to use, for {@link SignatureScheme} and {@link
+   * KemScheme}. Null if there is no such form.
    */
   default @Nullable SecretBytes expand(SecretBytes material) {
     return null;

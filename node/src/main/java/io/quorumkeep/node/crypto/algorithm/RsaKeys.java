@@ -2,7 +2,7 @@
 package io.quorumkeep.node.crypto.algorithm;
 
 import io.quorumkeep.node.crypto.CryptoException;
-import io.quorumkeep.node.crypto.RefusedInputException;
+import io.quorumkeep.node.crypto.InvalidCryptoInputException;
 import java.security.GeneralSecurityException;
 import java.security.KeyFactory;
 import java.security.interfaces.RSAPrivateCrtKey;
@@ -42,7 +42,7 @@ final class RsaKeys {
   /**
    * Reads a public key of anybody.
    *
-   * @throws RefusedInputException if it is malformed, of another kind, too short or long, or even
+   * @throws InvalidCryptoInputException if it is malformed, of another kind, too short or long, or even
    */
   static RSAPublicKey readPublic(byte[] subjectPublicKeyInfo) {
     try {
@@ -51,11 +51,11 @@ final class RsaKeys {
       int bits = key.getModulus().bitLength();
       boolean odd = key.getModulus().testBit(0) && key.getPublicExponent().testBit(0);
       if (bits < MIN_BITS || bits > MAX_BITS || !odd) {
-        throw new RefusedInputException();
+        throw new InvalidCryptoInputException();
       }
       return key;
     } catch (InvalidKeySpecException e) {
-      throw new RefusedInputException();
+      throw new InvalidCryptoInputException();
     }
   }
 
@@ -82,19 +82,19 @@ final class RsaKeys {
   /**
    * The encoded digest in a signature.
    *
-   * @throws RefusedInputException if the signature is longer or shorter than the modulus, or
+   * @throws InvalidCryptoInputException if the signature is longer or shorter than the modulus, or
    *     greater
    */
   static byte[] recover(RSAPublicKey key, byte[] signature) {
     if (signature.length != bytes(key.getModulus().bitLength())) {
-      throw new RefusedInputException();
+      throw new InvalidCryptoInputException();
     }
     try {
       Cipher cipher = JcaCiphers.get("RSA/ECB/NoPadding");
       cipher.init(Cipher.DECRYPT_MODE, key);
       return cipher.doFinal(signature);
     } catch (BadPaddingException | IllegalBlockSizeException e) {
-      throw new RefusedInputException();
+      throw new InvalidCryptoInputException();
     } catch (GeneralSecurityException e) {
       throw new CryptoException("RSA cannot verify", e);
     }

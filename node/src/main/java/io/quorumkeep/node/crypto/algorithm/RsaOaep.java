@@ -2,9 +2,9 @@
 package io.quorumkeep.node.crypto.algorithm;
 
 import io.quorumkeep.node.crypto.CryptoException;
-import io.quorumkeep.node.crypto.Entropy;
+import io.quorumkeep.node.crypto.EntropySource;
 import io.quorumkeep.node.crypto.EntropyRandom;
-import io.quorumkeep.node.crypto.RefusedInputException;
+import io.quorumkeep.node.crypto.InvalidCryptoInputException;
 import io.quorumkeep.node.crypto.SecretBytes;
 import java.security.GeneralSecurityException;
 import java.security.interfaces.RSAPublicKey;
@@ -25,14 +25,14 @@ record RsaOaep(SchemeId id) implements PublicKeyEncryption {
 
   @Override
   public byte[] encrypt(
-      SecretBytes key, byte[] nonce, Entropy entropy, byte[] associatedData, byte[] plaintext) {
+      SecretBytes key, byte[] nonce, EntropySource entropy, byte[] associatedData, byte[] plaintext) {
     RSAPublicKey open = key.lend(pkcs8 -> RsaKeys.publicOf(RsaKeys.readPrivate(pkcs8)));
     return encrypt(open, entropy, associatedData, plaintext);
   }
 
   @Override
   public byte[] encryptFor(
-      byte[] publicKeyDer, Entropy entropy, byte[] associatedData, byte[] plaintext) {
+      byte[] publicKeyDer, EntropySource entropy, byte[] associatedData, byte[] plaintext) {
     return encrypt(RsaKeys.readPublic(publicKeyDer), entropy, associatedData, plaintext);
   }
 
@@ -43,7 +43,7 @@ record RsaOaep(SchemeId id) implements PublicKeyEncryption {
       cipher.init(Cipher.DECRYPT_MODE, key.lend(RsaKeys::readPrivate), parameters(associatedData));
       return cipher.doFinal(body);
     } catch (BadPaddingException | IllegalBlockSizeException e) {
-      throw new RefusedInputException();
+      throw new InvalidCryptoInputException();
     } catch (GeneralSecurityException e) {
       throw new CryptoException("RSA-OAEP cannot decrypt", e);
     }
@@ -55,9 +55,9 @@ record RsaOaep(SchemeId id) implements PublicKeyEncryption {
   }
 
   private static byte[] encrypt(
-      RSAPublicKey key, Entropy entropy, byte[] associatedData, byte[] plaintext) {
+      RSAPublicKey key, EntropySource entropy, byte[] associatedData, byte[] plaintext) {
     if (plaintext.length > maxPlaintextBytes(key.getModulus().bitLength())) {
-      throw new RefusedInputException();
+      throw new InvalidCryptoInputException();
     }
     try {
       Cipher cipher = JcaCiphers.get(CIPHER);

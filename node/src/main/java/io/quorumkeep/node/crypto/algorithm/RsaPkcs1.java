@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorumkeep.node.crypto.algorithm;
 
-import io.quorumkeep.node.crypto.Entropy;
-import io.quorumkeep.node.crypto.RefusedInputException;
+import io.quorumkeep.node.crypto.EntropySource;
+import io.quorumkeep.node.crypto.InvalidCryptoInputException;
 import java.security.MessageDigest;
 import java.security.interfaces.RSAPrivateCrtKey;
 import java.security.interfaces.RSAPublicKey;
@@ -24,7 +24,7 @@ record RsaPkcs1(byte[] prefix) {
     return new RsaPkcs1(HexFormat.of().parseHex(prefix));
   }
 
-  byte[] sign(byte[] pkcs8, Entropy unused, byte[] hash) {
+  byte[] sign(byte[] pkcs8, EntropySource unused, byte[] hash) {
     RSAPrivateCrtKey key = RsaKeys.readPrivate(pkcs8);
     return RsaKeys.sign(key, encode(RsaKeys.bytes(key.getModulus().bitLength()), hash));
   }
@@ -34,7 +34,7 @@ record RsaPkcs1(byte[] prefix) {
       RSAPublicKey key = RsaKeys.readPublic(publicKeyDer);
       byte[] block = RsaKeys.recover(key, signature);
       return MessageDigest.isEqual(encode(block.length, hash), block);
-    } catch (RefusedInputException e) {
+    } catch (InvalidCryptoInputException e) {
       return false;
     }
   }

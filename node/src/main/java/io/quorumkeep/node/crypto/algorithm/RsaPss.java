@@ -1,15 +1,15 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorumkeep.node.crypto.algorithm;
 
-import io.quorumkeep.node.crypto.Entropy;
-import io.quorumkeep.node.crypto.RefusedInputException;
+import io.quorumkeep.node.crypto.EntropySource;
+import io.quorumkeep.node.crypto.InvalidCryptoInputException;
 import io.quorumkeep.node.crypto.bc.PssEncoding;
 import java.security.interfaces.RSAPrivateCrtKey;
 import java.security.interfaces.RSAPublicKey;
 
 /** RSASSA-PSS (RFC 8017), with MGF1 by the same digest and a salt of its length. */
 record RsaPss(PssEncoding encoding) {
-  byte[] sign(byte[] pkcs8, Entropy entropy, byte[] hash) {
+  byte[] sign(byte[] pkcs8, EntropySource entropy, byte[] hash) {
     RSAPrivateCrtKey key = RsaKeys.readPrivate(pkcs8);
     return RsaKeys.sign(key, encoding.encode(key.getModulus(), entropy, hash));
   }
@@ -29,7 +29,7 @@ record RsaPss(PssEncoding encoding) {
       return anySalt
           ? encoding.matchesWithAnySalt(key.getModulus(), hash, block)
           : encoding.matches(key.getModulus(), hash, block);
-    } catch (RefusedInputException e) {
+    } catch (InvalidCryptoInputException e) {
       return false;
     }
   }

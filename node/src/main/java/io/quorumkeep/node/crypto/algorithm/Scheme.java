@@ -3,7 +3,7 @@ package io.quorumkeep.node.crypto.algorithm;
 
 import java.util.Set;
 
-/** One way to use keys of some kinds: a row of {@link Schemes}. */
+/** One way to use keys of some kinds: a row of {@link SchemeRegistry}. */
 public interface Scheme {
   /** What names this scheme. */
   SchemeId id();

@@ -6,7 +6,7 @@ import io.quorumkeep.node.crypto.bc.Aead;
 import io.quorumkeep.node.crypto.bc.Hkdf;
 import java.util.List;
 
-/** The rows of {@link Schemes} for secret keys. */
+/** The rows of {@link SchemeRegistry} for secret keys. */
 final class SymmetricSchemes {
   private static final int XCHACHA_NONCE_BYTES = 24;
   private static final String[] AES = {"AES_128", "AES_192", "AES_256"};
@@ -16,7 +16,7 @@ final class SymmetricSchemes {
           aead(SchemeId.of(1, "AES-GCM", AES), AesGcm::seal, AesGcm::open),
           new AeadEncryption(
               SchemeId.of(2, "AES-GCM-SIV", "AES_128", "AES_256"),
-              Encryption.NONCE_BYTES,
+              EncryptionScheme.NONCE_BYTES,
               /* deterministic= */ true,
               Aead.AES_GCM_SIV::seal,
               Aead.AES_GCM_SIV::open),
@@ -27,8 +27,8 @@ final class SymmetricSchemes {
               /* deterministic= */ false,
               Aead.XCHACHA20_POLY1305::seal,
               Aead.XCHACHA20_POLY1305::open),
-          new AesWrapping(SchemeId.of(20, "AES-KWP", AES), "AES/KWP/NoPadding", 1, 1),
-          new AesWrapping(SchemeId.of(21, "AES-KW", AES), "AES/KW/NoPadding", 8, 16),
+          new AesKeyWrap(SchemeId.of(20, "AES-KWP", AES), "AES/KWP/NoPadding", 1, 1),
+          new AesKeyWrap(SchemeId.of(21, "AES-KW", AES), "AES/KW/NoPadding", 8, 16),
           new HmacAuthentication(SchemeId.of(30, "HMAC-SHA-256", "HMAC_SHA256"), "HmacSHA256"),
           new HmacAuthentication(SchemeId.of(31, "HMAC-SHA-384", "HMAC_SHA384"), "HmacSHA384"),
           new HmacAuthentication(SchemeId.of(32, "HMAC-SHA-512", "HMAC_SHA512"), "HmacSHA512"),
@@ -43,6 +43,6 @@ final class SymmetricSchemes {
   private static Scheme aead(
       SchemeId id, AeadEncryption.Sealer sealer, AeadEncryption.Opener opener) {
     return new AeadEncryption(
-        id, Encryption.NONCE_BYTES, /* deterministic= */ false, sealer, opener);
+        id, EncryptionScheme.NONCE_BYTES, /* deterministic= */ false, sealer, opener);
   }
 }

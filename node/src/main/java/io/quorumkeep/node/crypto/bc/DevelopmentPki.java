@@ -48,19 +48,19 @@ public final class DevelopmentPki {
 
   private final Clock clock;
   private final SecureRandom random;
-  private final Duration authorityValidity;
+  private final Duration caValidity;
   private final Duration leafValidity;
 
   /**
    * Makes certificates that are valid from now, less five minutes for clocks that disagree.
    *
-   * @param authorityValidity how long an authority is valid
+   * @param caValidity how long an authority is valid
    * @param leafValidity how long a node's or client's certificate is valid
    */
-  public DevelopmentPki(Clock clock, Duration authorityValidity, Duration leafValidity) {
+  public DevelopmentPki(Clock clock, Duration caValidity, Duration leafValidity) {
     this.clock = clock;
     this.random = new SecureRandom();
-    this.authorityValidity = authorityValidity;
+    this.caValidity = caValidity;
     this.leafValidity = leafValidity;
   }
 
@@ -69,7 +69,7 @@ public final class DevelopmentPki {
     KeyPair keys = newKeys();
     X500Name name = name(trustDomain, commonName);
     try {
-      JcaX509v3CertificateBuilder builder = builder(name, name, keys, authorityValidity);
+      JcaX509v3CertificateBuilder builder = builder(name, name, keys, caValidity);
       JcaX509ExtensionUtils identifiers = new JcaX509ExtensionUtils();
       builder.addExtension(Extension.basicConstraints, true, new BasicConstraints(0));
       builder.addExtension(
@@ -89,7 +89,7 @@ public final class DevelopmentPki {
     KeyPair keys = newKeys();
     X500Name name = name(trustDomain, "Quorumkeep recovery");
     try {
-      JcaX509v3CertificateBuilder builder = builder(name, name, keys, authorityValidity);
+      JcaX509v3CertificateBuilder builder = builder(name, name, keys, caValidity);
       builder.addExtension(Extension.basicConstraints, true, new BasicConstraints(false));
       builder.addExtension(Extension.keyUsage, true, new KeyUsage(KeyUsage.keyAgreement));
       builder.addExtension(

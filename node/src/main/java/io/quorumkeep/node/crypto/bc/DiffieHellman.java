@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorumkeep.node.crypto.bc;
 
-import io.quorumkeep.node.crypto.RefusedInputException;
+import io.quorumkeep.node.crypto.InvalidCryptoInputException;
 import io.quorumkeep.node.crypto.SecretBytes;
 import java.util.function.Supplier;
 import org.bouncycastle.crypto.RawAgreement;
@@ -12,28 +12,28 @@ import org.bouncycastle.crypto.params.AsymmetricKeyParameter;
 
 /** Diffie and Hellman's agreement on elliptic curves (NIST SP 800-56A, RFC 7748). */
 public final class DiffieHellman {
-  private final PairFormat format;
+  private final KeyPairFormat format;
   private final Supplier<RawAgreement> agreement;
 
-  private DiffieHellman(PairFormat format, Supplier<RawAgreement> agreement) {
+  private DiffieHellman(KeyPairFormat format, Supplier<RawAgreement> agreement) {
     this.format = format;
     this.agreement = agreement;
   }
 
   /** On one of the curves of NIST: the x coordinate of the common point, in full length. */
-  public static DiffieHellman ecdh(PairFormat format) {
+  public static DiffieHellman ecdh(KeyPairFormat format) {
     return new DiffieHellman(format, () -> new BasicRawAgreement(new ECDHBasicAgreement()));
   }
 
   /** On Curve25519. */
   public static DiffieHellman x25519() {
-    return new DiffieHellman(PairFormats.X25519, X25519Agreement::new);
+    return new DiffieHellman(KeyPairFormats.X25519, X25519Agreement::new);
   }
 
   /**
    * The common secret.
    *
-   * @throws RefusedInputException if the public key is malformed, of another kind, or one with
+   * @throws InvalidCryptoInputException if the public key is malformed, of another kind, or one with
    *     which everybody comes to the same secret
    */
   public SecretBytes agree(byte[] pkcs8, byte[] peerPublicKeyDer) {
@@ -41,7 +41,7 @@ public final class DiffieHellman {
     RawAgreement both = agreement.get();
     both.init(format.readPrivate(pkcs8));
     byte[] secret = new byte[both.getAgreementSize()];
-    return Untrusted.read(
+    return UntrustedInputGuard.read(
         () -> {
           both.calculateAgreement(peer, secret, 0);
           return SecretBytes.takeOwnership(secret);

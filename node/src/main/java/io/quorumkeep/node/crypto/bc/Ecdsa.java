@@ -2,8 +2,8 @@
 package io.quorumkeep.node.crypto.bc;
 
 import io.quorumkeep.node.crypto.CryptoException;
-import io.quorumkeep.node.crypto.Entropy;
-import io.quorumkeep.node.crypto.RefusedInputException;
+import io.quorumkeep.node.crypto.EntropySource;
+import io.quorumkeep.node.crypto.InvalidCryptoInputException;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.util.function.Supplier;
@@ -23,20 +23,20 @@ import org.bouncycastle.crypto.signers.StandardDSAEncoding;
  * away.
  */
 public final class Ecdsa {
-  public static final Ecdsa P256 = new Ecdsa(PairFormats.EC_P256, SHA256Digest::new);
-  public static final Ecdsa P384 = new Ecdsa(PairFormats.EC_P384, SHA384Digest::new);
-  public static final Ecdsa P521 = new Ecdsa(PairFormats.EC_P521, SHA512Digest::new);
+  public static final Ecdsa P256 = new Ecdsa(KeyPairFormats.EC_P256, SHA256Digest::new);
+  public static final Ecdsa P384 = new Ecdsa(KeyPairFormats.EC_P384, SHA384Digest::new);
+  public static final Ecdsa P521 = new Ecdsa(KeyPairFormats.EC_P521, SHA512Digest::new);
 
-  private final PairFormat format;
+  private final KeyPairFormat format;
   private final Supplier<Digest> digest;
 
-  private Ecdsa(PairFormat format, Supplier<Digest> digest) {
+  private Ecdsa(KeyPairFormat format, Supplier<Digest> digest) {
     this.format = format;
     this.digest = digest;
   }
 
   /** Signs a digest. */
-  public byte[] sign(byte[] pkcs8, Entropy unused, byte[] hash) {
+  public byte[] sign(byte[] pkcs8, EntropySource unused, byte[] hash) {
     ECPrivateKeyParameters key = (ECPrivateKeyParameters) format.readPrivate(pkcs8);
     ECDSASigner signer = new ECDSASigner(new HMacDSAKCalculator(digest.get()));
     signer.init(/* forSigning= */ true, key);
@@ -54,12 +54,12 @@ public final class Ecdsa {
     try {
       ECPublicKeyParameters key = (ECPublicKeyParameters) format.readPublic(publicKeyDer);
       BigInteger[] numbers =
-          Untrusted.read(
+          UntrustedInputGuard.read(
               () -> StandardDSAEncoding.INSTANCE.decode(key.getParameters().getN(), signature));
       ECDSASigner signer = new ECDSASigner();
       signer.init(/* forSigning= */ false, key);
       return signer.verifySignature(hash, numbers[0], numbers[1]);
-    } catch (RefusedInputException e) {
+    } catch (InvalidCryptoInputException e) {
       return false;
     }
   }

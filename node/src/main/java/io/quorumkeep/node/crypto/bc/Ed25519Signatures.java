@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorumkeep.node.crypto.bc;
 
-import io.quorumkeep.node.crypto.Entropy;
-import io.quorumkeep.node.crypto.RefusedInputException;
+import io.quorumkeep.node.crypto.EntropySource;
+import io.quorumkeep.node.crypto.InvalidCryptoInputException;
 import java.util.Arrays;
 import org.bouncycastle.crypto.params.Ed25519PrivateKeyParameters;
 import org.bouncycastle.crypto.params.Ed25519PublicKeyParameters;
@@ -13,10 +13,10 @@ public final class Ed25519Signatures {
   private Ed25519Signatures() {}
 
   /** Signs a message. The public key is taken from the material: to compute it costs as much. */
-  public static byte[] sign(byte[] pkcs8, Entropy unused, byte[] message) {
+  public static byte[] sign(byte[] pkcs8, EntropySource unused, byte[] message) {
     byte[] secret =
-        ((Ed25519PrivateKeyParameters) PairFormats.ED25519.readPrivate(pkcs8)).getEncoded();
-    byte[] open = PairFormats.ED25519.rawPublicOf(pkcs8);
+        ((Ed25519PrivateKeyParameters) KeyPairFormats.ED25519.readPrivate(pkcs8)).getEncoded();
+    byte[] open = KeyPairFormats.ED25519.rawPublicOf(pkcs8);
     byte[] signature = new byte[Ed25519.SIGNATURE_SIZE];
     Ed25519.sign(secret, 0, open, 0, message, 0, message.length, signature, 0);
     Arrays.fill(secret, (byte) 0);
@@ -29,7 +29,7 @@ public final class Ed25519Signatures {
       return false;
     }
     try {
-      return ((Ed25519PublicKeyParameters) PairFormats.ED25519.readPublic(publicKeyDer))
+      return ((Ed25519PublicKeyParameters) KeyPairFormats.ED25519.readPublic(publicKeyDer))
           .verify(
               Ed25519.Algorithm.Ed25519,
               /* ctx= */ null,
@@ -38,7 +38,7 @@ public final class Ed25519Signatures {
               message.length,
               signature,
               /* sigOff= */ 0);
-    } catch (RefusedInputException e) {
+    } catch (InvalidCryptoInputException e) {
       return false;
     }
   }

@@ -2,8 +2,8 @@
 package io.quorumkeep.node.crypto.bc;
 
 import io.quorumkeep.node.crypto.CryptoException;
-import io.quorumkeep.node.crypto.Entropy;
-import io.quorumkeep.node.crypto.RefusedInputException;
+import io.quorumkeep.node.crypto.EntropySource;
+import io.quorumkeep.node.crypto.InvalidCryptoInputException;
 import java.util.Arrays;
 import org.bouncycastle.crypto.AsymmetricCipherKeyPair;
 import org.bouncycastle.crypto.InvalidCipherTextException;
@@ -16,15 +16,15 @@ import org.bouncycastle.crypto.params.AsymmetricKeyParameter;
  * empty info. A ciphertext is enc ‖ ct, and holds one message.
  */
 public final class Hpke {
-  public static final Hpke P256 = new Hpke(PairFormats.EC_P256, HPKE.kem_P256_SHA256);
-  public static final Hpke X25519 = new Hpke(PairFormats.X25519, HPKE.kem_X25519_SHA256);
+  public static final Hpke P256 = new Hpke(KeyPairFormats.EC_P256, HPKE.kem_P256_SHA256);
+  public static final Hpke X25519 = new Hpke(KeyPairFormats.X25519, HPKE.kem_X25519_SHA256);
 
   private static final byte[] NO_INFO = {};
 
-  private final PairFormat format;
+  private final KeyPairFormat format;
   private final short kem;
 
-  private Hpke(PairFormat format, short kem) {
+  private Hpke(KeyPairFormat format, short kem) {
     this.format = format;
     this.kem = kem;
   }
@@ -37,16 +37,16 @@ public final class Hpke {
   /**
    * Encrypts for the owner of a public key.
    *
-   * @throws RefusedInputException if the public key is malformed or of another kind
+   * @throws InvalidCryptoInputException if the public key is malformed or of another kind
    */
   public byte[] seal(
-      byte[] publicKeyDer, Entropy entropy, byte[] associatedData, byte[] plaintext) {
+      byte[] publicKeyDer, EntropySource entropy, byte[] associatedData, byte[] plaintext) {
     AsymmetricKeyParameter recipient = format.readPublic(publicKeyDer);
     byte[] once = format.generate(entropy);
     AsymmetricCipherKeyPair ephemeral = pair(once);
     Arrays.fill(once, (byte) 0);
     HPKEContextWithEncapsulation context =
-        Untrusted.read(() -> suite().setupBaseS(recipient, NO_INFO, ephemeral));
+        UntrustedInputGuard.read(() -> suite().setupBaseS(recipient, NO_INFO, ephemeral));
     try {
       byte[] sealed = context.seal(associatedData, plaintext);
       byte[] enc = context.getEncapsulation();
@@ -61,23 +61,23 @@ public final class Hpke {
   /**
    * Decrypts.
    *
-   * @throws RefusedInputException if this is no ciphertext for this key and associated data
+   * @throws InvalidCryptoInputException if this is no ciphertext for this key and associated data
    */
   public byte[] open(byte[] pkcs8, byte[] associatedData, byte[] ciphertext) {
     HPKE suite = suite();
     int split = suite.getEncSize();
     if (ciphertext.length < split) {
-      throw new RefusedInputException();
+      throw new InvalidCryptoInputException();
     }
     AsymmetricCipherKeyPair recipient = pair(pkcs8);
-    return Untrusted.read(
+    return UntrustedInputGuard.read(
         () -> {
           try {
             return suite
                 .setupBaseR(Arrays.copyOf(ciphertext, split), recipient, NO_INFO)
                 .open(associatedData, ciphertext, split, ciphertext.length - split);
           } catch (InvalidCipherTextException e) {
-            throw new RefusedInputException();
+            throw new InvalidCryptoInputException();
           }
         });
   }

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorumkeep.node.crypto.bc;
 
-import io.quorumkeep.node.crypto.Entropy;
+import io.quorumkeep.node.crypto.EntropySource;
 import io.quorumkeep.node.crypto.EntropyRandom;
-import io.quorumkeep.node.crypto.RefusedInputException;
+import io.quorumkeep.node.crypto.InvalidCryptoInputException;
 import io.quorumkeep.node.crypto.SecretBytes;
 import java.security.SecureRandom;
 import java.util.function.Function;
@@ -20,12 +20,12 @@ import org.bouncycastle.pqc.crypto.xwing.XWingPrivateKeyParameters;
 
 /** Key encapsulation: ML-KEM (FIPS 203), and X-Wing, which is ML-KEM-768 together with X25519. */
 public final class Kem {
-  private final PairFormat format;
+  private final KeyPairFormat format;
   private final Function<SecureRandom, EncapsulatedSecretGenerator> generator;
   private final Function<AsymmetricKeyParameter, EncapsulatedSecretExtractor> extractor;
 
   private Kem(
-      PairFormat format,
+      KeyPairFormat format,
       Function<SecureRandom, EncapsulatedSecretGenerator> generator,
       Function<AsymmetricKeyParameter, EncapsulatedSecretExtractor> extractor) {
     this.format = format;
@@ -34,7 +34,7 @@ public final class Kem {
   }
 
   /** ML-KEM with the parameters of {@code format}. */
-  public static Kem mlKem(PairFormat format) {
+  public static Kem mlKem(KeyPairFormat format) {
     return new Kem(
         format, MLKEMGenerator::new, key -> new MLKEMExtractor((MLKEMPrivateKeyParameters) key));
   }
@@ -42,7 +42,7 @@ public final class Kem {
   /** X-Wing (draft-connolly-cfrg-xwing-kem). */
   public static Kem xWing() {
     return new Kem(
-        PairFormats.X_WING,
+        KeyPairFormats.X_WING,
         XWingKEMGenerator::new,
         key -> new XWingKEMExtractor((XWingPrivateKeyParameters) key));
   }
@@ -61,25 +61,25 @@ public final class Kem {
   /**
    * Makes a secret for the owner of a public key.
    *
-   * @throws RefusedInputException if the public key is malformed or of another kind
+   * @throws InvalidCryptoInputException if the public key is malformed or of another kind
    */
-  public <R> R encapsulate(byte[] publicKeyDer, Entropy entropy, Receiver<R> receiver) {
+  public <R> R encapsulate(byte[] publicKeyDer, EntropySource entropy, Receiver<R> receiver) {
     AsymmetricKeyParameter key = format.readPublic(publicKeyDer);
     SecretWithEncapsulation made =
-        Untrusted.read(() -> generator.apply(new EntropyRandom(entropy)).generateEncapsulated(key));
+        UntrustedInputGuard.read(() -> generator.apply(new EntropyRandom(entropy)).generateEncapsulated(key));
     return receiver.receive(SecretBytes.takeOwnership(made.getSecret()), made.getEncapsulation());
   }
 
   /**
    * The secret in a ciphertext.
    *
-   * @throws RefusedInputException if the ciphertext has another length than all have
+   * @throws InvalidCryptoInputException if the ciphertext has another length than all have
    */
   public SecretBytes decapsulate(byte[] pkcs8, byte[] ciphertext) {
     EncapsulatedSecretExtractor opener = extractor.apply(format.readPrivate(pkcs8));
     if (ciphertext.length != opener.getEncapsulationLength()) {
-      throw new RefusedInputException();
+      throw new InvalidCryptoInputException();
     }
-    return SecretBytes.takeOwnership(Untrusted.read(() -> opener.extractSecret(ciphertext)));
+    return SecretBytes.takeOwnership(UntrustedInputGuard.read(() -> opener.extractSecret(ciphertext)));
   }
 }

@@ -2,9 +2,9 @@
 package io.quorumkeep.node.crypto.bc;
 
 import io.quorumkeep.node.crypto.CryptoException;
-import io.quorumkeep.node.crypto.Entropy;
+import io.quorumkeep.node.crypto.EntropySource;
 import io.quorumkeep.node.crypto.EntropyRandom;
-import io.quorumkeep.node.crypto.RefusedInputException;
+import io.quorumkeep.node.crypto.InvalidCryptoInputException;
 import java.util.Arrays;
 import org.bouncycastle.asn1.ASN1OctetString;
 import org.bouncycastle.crypto.params.MLDSAParameters;
@@ -14,16 +14,16 @@ import org.bouncycastle.crypto.signers.mldsa.MLDSAEngine;
 
 /** ML-DSA (FIPS 204), hedged, over messages and with an empty context. */
 public final class MlDsa {
-  public static final MlDsa ML_DSA_44 = new MlDsa(PairFormats.ML_DSA_44, MLDSAParameters.ml_dsa_44);
-  public static final MlDsa ML_DSA_65 = new MlDsa(PairFormats.ML_DSA_65, MLDSAParameters.ml_dsa_65);
-  public static final MlDsa ML_DSA_87 = new MlDsa(PairFormats.ML_DSA_87, MLDSAParameters.ml_dsa_87);
+  public static final MlDsa ML_DSA_44 = new MlDsa(KeyPairFormats.ML_DSA_44, MLDSAParameters.ml_dsa_44);
+  public static final MlDsa ML_DSA_65 = new MlDsa(KeyPairFormats.ML_DSA_65, MLDSAParameters.ml_dsa_65);
+  public static final MlDsa ML_DSA_87 = new MlDsa(KeyPairFormats.ML_DSA_87, MLDSAParameters.ml_dsa_87);
 
   private static final byte[] NO_CONTEXT = {};
 
-  private final PairFormat format;
+  private final KeyPairFormat format;
   private final MLDSAParameters parameters;
 
-  private MlDsa(PairFormat format, MLDSAParameters parameters) {
+  private MlDsa(KeyPairFormat format, MLDSAParameters parameters) {
     this.format = format;
     this.parameters = parameters;
   }
@@ -33,7 +33,7 @@ public final class MlDsa {
    * only as an object that computes its public half again, which takes a third as long as to sign,
    * and whose parts cannot be wiped.
    */
-  public byte[] sign(byte[] pkcs8, Entropy entropy, byte[] message) {
+  public byte[] sign(byte[] pkcs8, EntropySource entropy, byte[] message) {
     MLDSAEngine engine = MLDSAEngine.getInstance(parameters, new EntropyRandom(entropy));
     byte[] key = expanded(pkcs8);
     int s1 = engine.getDilithiumL() * engine.getDilithiumPolyEtaPackedBytes();
@@ -87,8 +87,8 @@ public final class MlDsa {
       MLDSASigner signer = new MLDSASigner();
       signer.init(/* forSigning= */ false, format.readPublic(publicKeyDer));
       signer.update(message, 0, message.length);
-      return Untrusted.read(() -> signer.verifySignature(signature));
-    } catch (RefusedInputException e) {
+      return UntrustedInputGuard.read(() -> signer.verifySignature(signature));
+    } catch (InvalidCryptoInputException e) {
       return false;
     }
   }

@@ -38,7 +38,7 @@ public final class PkiWriter {
    *
    * @throws PkiException if one exists, or a file cannot be written
    */
-  public void createAuthorities(String trustDomain) {
+  public void createCas(String trustDomain) {
     NodeIdentity.requireTrustDomain(trustDomain);
     prepare(clusterCa(), clientCa());
     PemFiles.write(clusterCa(), pki.authority(trustDomain, "Quorumkeep cluster CA"));
@@ -46,7 +46,7 @@ public final class PkiWriter {
   }
 
   /** Whether the authorities are here, with their keys. */
-  public boolean hasAuthorities() {
+  public boolean hasCas() {
     return Files.exists(PemFiles.keyFile(clusterCa()))
         && Files.exists(PemFiles.keyFile(clientCa()));
   }
@@ -61,7 +61,7 @@ public final class PkiWriter {
    *
    * @param name the node's name for life: 1 to 63 of a-z, 0-9 and "-"
    * @param hosts by which it is reached, beside localhost and 127.0.0.1
-   * @throws PkiException if the authorities are missing, or as {@link #createAuthorities}
+   * @throws PkiException if the authorities are missing, or as {@link #createCas}
    */
   public void addNode(String name, String... hosts) {
     NodeIdentity node = new NodeIdentity(trustDomain(), name, List.of(hosts));
@@ -77,7 +77,7 @@ public final class PkiWriter {
    *
    * @param name of its files, and the path of its SPIFFE id: 1 to 63 of a-z, 0-9 and "-"
    * @return the SPIFFE id, in the trust domain of the authorities
-   * @throws PkiException if the authorities are missing, or as {@link #createAuthorities}
+   * @throws PkiException if the authorities are missing, or as {@link #createCas}
    */
   public String addClient(String name) {
     NodeIdentity.requireName(name);

@@ -2,7 +2,7 @@
 package io.quorumkeep.node.crypto.bc;
 
 import io.quorumkeep.node.crypto.CryptoException;
-import io.quorumkeep.node.crypto.Entropy;
+import io.quorumkeep.node.crypto.EntropySource;
 import io.quorumkeep.node.crypto.EntropyRandom;
 import java.math.BigInteger;
 import java.util.Arrays;
@@ -35,7 +35,7 @@ public final class PssEncoding {
   }
 
   /** The block to be signed, for a digest. */
-  public byte[] encode(BigInteger modulus, Entropy entropy, byte[] hash) {
+  public byte[] encode(BigInteger modulus, EntropySource entropy, byte[] hash) {
     PSSSigner signer = signer(digest.get().getDigestSize());
     signer.init(
         /* forSigning= */ true, new ParametersWithRandom(key(modulus), new EntropyRandom(entropy)));

@@ -1,22 +1,22 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorumkeep.node.crypto.bc;
 
-import io.quorumkeep.node.crypto.Entropy;
+import io.quorumkeep.node.crypto.EntropySource;
 import io.quorumkeep.node.crypto.EntropyRandom;
-import io.quorumkeep.node.crypto.RefusedInputException;
+import io.quorumkeep.node.crypto.InvalidCryptoInputException;
 import org.bouncycastle.crypto.params.ParametersWithRandom;
 import org.bouncycastle.crypto.signers.SLHDSASigner;
 
 /** SLH-DSA (FIPS 205), hedged, over messages and with an empty context. Slow to sign. */
 public final class SlhDsa {
-  private final PairFormat format;
+  private final KeyPairFormat format;
 
-  public SlhDsa(PairFormat format) {
+  public SlhDsa(KeyPairFormat format) {
     this.format = format;
   }
 
   /** Signs a message. */
-  public byte[] sign(byte[] pkcs8, Entropy entropy, byte[] message) {
+  public byte[] sign(byte[] pkcs8, EntropySource entropy, byte[] message) {
     SLHDSASigner signer = new SLHDSASigner();
     signer.init(
         /* forSigning= */ true,
@@ -29,8 +29,8 @@ public final class SlhDsa {
     try {
       SLHDSASigner signer = new SLHDSASigner();
       signer.init(/* forSigning= */ false, format.readPublic(publicKeyDer));
-      return Untrusted.read(() -> signer.verifySignature(message, signature));
-    } catch (RefusedInputException e) {
+      return UntrustedInputGuard.read(() -> signer.verifySignature(message, signature));
+    } catch (InvalidCryptoInputException e) {
       return false;
     }
   }

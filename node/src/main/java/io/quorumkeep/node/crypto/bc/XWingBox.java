@@ -3,7 +3,7 @@ package io.quorumkeep.node.crypto.bc;
 
 import io.quorumkeep.node.crypto.AesGcm;
 import io.quorumkeep.node.crypto.SecretBytes;
-import io.quorumkeep.node.crypto.SeededBox;
+import io.quorumkeep.node.crypto.SealedBox;
 import io.quorumkeep.node.crypto.UnwrapException;
 import java.security.SecureRandom;
 import java.util.Arrays;
@@ -20,7 +20,7 @@ import org.bouncycastle.pqc.crypto.xwing.XWingPublicKeyParameters;
  * <p>The result is the encapsulation of {@value #ENCAPSULATION_BYTES} bytes, which is bound as
  * associated data, and ciphertext and tag. Each key encrypts once, so the nonce is zero.
  */
-public final class XWingBox implements SeededBox {
+public final class XWingBox implements SealedBox {
   private static final int ENCAPSULATION_BYTES = 1120;
   private static final byte[] ONLY_NONCE = new byte[AesGcm.NONCE_BYTES];
 

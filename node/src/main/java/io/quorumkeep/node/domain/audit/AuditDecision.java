@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorumkeep.node.domain.audit;
 
-import io.quorumkeep.node.domain.Reason;
+import io.quorumkeep.node.domain.RejectionReason;
 import io.quorumkeep.node.domain.Rejection;
 import org.jspecify.annotations.Nullable;
 
@@ -24,8 +24,8 @@ public enum AuditDecision {
     if (rejection == null) {
       return ALLOWED;
     }
-    Reason reason = rejection.reason();
-    return reason == Reason.PERMISSION_DENIED || reason == Reason.LOGIN_ENDED ? DENIED : REJECTED;
+    RejectionReason reason = rejection.reason();
+    return reason == RejectionReason.PERMISSION_DENIED || reason == RejectionReason.LOGIN_ENDED ? DENIED : REJECTED;
   }
 
   public int number() {

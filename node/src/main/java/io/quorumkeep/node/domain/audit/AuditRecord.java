@@ -17,7 +17,7 @@ import java.util.List;
  * @param operation the name of the permission, as {@code RETRIEVE_KEY}, or {@code BOOTSTRAP}
  * @param resource what the request named
  * @param version the version it concerned, or 0
- * @param reason a {@code Reason}, or empty if allowed
+ * @param reason a {@code RejectionReason}, or empty if allowed
  * @param details what else the request said; never a secret
  */
 public record AuditRecord(

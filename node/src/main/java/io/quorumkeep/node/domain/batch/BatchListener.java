@@ -13,7 +13,7 @@ public interface BatchListener {
    * @param number of the batch
    * @param outcomes one for each command, in their order
    */
-  void applied(long number, List<Outcome> outcomes);
+  void applied(long number, List<CommandOutcome> outcomes);
 
   /**
    * A batch came again after it had been applied, and had no second effect. If somebody still waits

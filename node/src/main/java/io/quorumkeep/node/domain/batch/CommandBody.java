@@ -6,8 +6,8 @@ import io.quorumkeep.node.domain.Principal;
 import io.quorumkeep.node.domain.checkpoint.KeptCheckpoint;
 import io.quorumkeep.node.domain.erasure.EpochOffer;
 import io.quorumkeep.node.domain.erasure.ErasureCommand;
-import io.quorumkeep.node.domain.key.DueDecider;
-import io.quorumkeep.node.domain.key.UseKind;
+import io.quorumkeep.node.domain.key.ScheduledActionDecider;
+import io.quorumkeep.node.domain.key.KeyUseKind;
 import io.quorumkeep.node.domain.key.WrappedMaterial;
 import io.quorumkeep.node.domain.member.Contact;
 import io.quorumkeep.node.domain.member.MemberState;
@@ -34,7 +34,7 @@ public sealed interface CommandBody {
   record Use(
       KeyName name,
       int version,
-      UseKind kind,
+      KeyUseKind kind,
       long operations,
       long bytes,
       @Nullable FieldsMet fieldsMet)
@@ -49,12 +49,12 @@ public sealed interface CommandBody {
               : version >= 0
                   && bytes == 0
                   && (operations == 0 || (operations > 1 && !kind.releases()));
-      if (!good || (kind == UseKind.RETRIEVE_VERSION && version == 0)) {
+      if (!good || (kind == KeyUseKind.RETRIEVE_VERSION && version == 0)) {
         throw new IllegalArgumentException("only the current version protects data");
       }
     }
 
-    public Use(KeyName name, int version, UseKind kind, long operations, long bytes) {
+    public Use(KeyName name, int version, KeyUseKind kind, long operations, long bytes) {
       this(name, version, kind, operations, bytes, null);
     }
 
@@ -90,7 +90,7 @@ public sealed interface CommandBody {
 
     /** The release of a version, or with 0 of the current one, for so many operations and bytes. */
     public Use(KeyName name, int version, long operations, long bytes) {
-      this(name, version, UseKind.retrievalOf(version), operations, bytes);
+      this(name, version, KeyUseKind.retrievalOf(version), operations, bytes);
     }
 
     @Override
@@ -108,7 +108,7 @@ public sealed interface CommandBody {
    *     use
    * @param sequence the audit record of the use, or 0
    */
-  record FailedUse(@Nullable KeyName name, int version, UseKind kind, long sequence)
+  record FailedUse(@Nullable KeyName name, int version, KeyUseKind kind, long sequence)
       implements CommandBody {
     @Override
     public <R> R match(Cases<R> cases) {
@@ -173,7 +173,7 @@ public sealed interface CommandBody {
   }
 
   /** What is to happen to a key by itself, because its time has come. Asked by nodes only. */
-  record Due(KeyName name, DueDecider.Due due) implements CommandBody {
+  record Due(KeyName name, ScheduledActionDecider.Due due) implements CommandBody {
     @Override
     public <R> R match(Cases<R> cases) {
       return cases.due(this);

@@ -9,9 +9,9 @@ package io.quorumkeep.node.domain.batch;
 public interface RequestReader {
   /**
    * Reads a request. Never throws for what is in it: a request that breaks a rule is {@link
-   * Intent.Unreadable}.
+   * ParsedRequest.Unreadable}.
    *
    * @param featureLevel at the place of the request in the log
    */
-  Intent read(CommandBody.Request request, int featureLevel);
+  ParsedRequest read(CommandBody.Request request, int featureLevel);
 }

@@ -2,7 +2,7 @@
 package io.quorumkeep.node.domain.checkpoint;
 
 import io.quorumkeep.node.domain.KeyName;
-import io.quorumkeep.node.domain.Reason;
+import io.quorumkeep.node.domain.RejectionReason;
 import io.quorumkeep.node.domain.Rejection;
 import io.quorumkeep.node.domain.key.Key;
 import io.quorumkeep.node.domain.key.KeyAlgorithm;
@@ -12,7 +12,7 @@ import io.quorumkeep.node.domain.key.KeyUsages;
 import io.quorumkeep.node.domain.key.RotationPolicy;
 import io.quorumkeep.node.domain.key.UsageBudget;
 import io.quorumkeep.node.domain.key.UsagePeriods;
-import io.quorumkeep.node.domain.key.UseKind;
+import io.quorumkeep.node.domain.key.KeyUseKind;
 import io.quorumkeep.node.domain.key.WrappedMaterial;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -28,7 +28,7 @@ public enum CheckpointKey {
   /** Why a caller is refused. */
   public static final Rejection RESERVED =
       new Rejection(
-          Reason.KEY_RESERVED,
+          RejectionReason.KEY_RESERVED,
           "this key signs checkpoints: callers can only read it, verify with it, rotate it, and"
               + " revoke its earlier versions");
 
@@ -43,8 +43,8 @@ public enum CheckpointKey {
   }
 
   /** Whether the use of a key is refused to every caller. */
-  public static boolean forbids(KeyName name, UseKind use, int featureLevel) {
-    return isOne(name, featureLevel) && use != UseKind.GET_PUBLIC_KEY && use != UseKind.VERIFY;
+  public static boolean forbids(KeyName name, KeyUseKind use, int featureLevel) {
+    return isOne(name, featureLevel) && use != KeyUseKind.GET_PUBLIC_KEY && use != KeyUseKind.VERIFY;
   }
 
   /**

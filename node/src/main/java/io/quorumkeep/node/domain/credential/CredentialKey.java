@@ -2,7 +2,7 @@
 package io.quorumkeep.node.domain.credential;
 
 import io.quorumkeep.node.domain.KeyName;
-import io.quorumkeep.node.domain.Reason;
+import io.quorumkeep.node.domain.RejectionReason;
 import io.quorumkeep.node.domain.Rejection;
 import io.quorumkeep.node.domain.key.Key;
 import io.quorumkeep.node.domain.key.KeyAlgorithm;
@@ -30,13 +30,13 @@ public final class CredentialKey {
   /** Why a caller is refused. */
   public static final Rejection RESERVED =
       new Rejection(
-          Reason.KEY_RESERVED,
+          RejectionReason.KEY_RESERVED,
           "credential secrets are derived from this key: callers can only read it and rotate it");
 
   /** Why no secret is issued if somebody took the name at a lower feature level. */
   public static final Rejection TAKEN =
       new Rejection(
-          Reason.KEY_RESERVED,
+          RejectionReason.KEY_RESERVED,
           "credentials need the key name "
               + NAME
               + ", but a caller has already created a key with that name");

@@ -3,7 +3,7 @@ package io.quorumkeep.node.domain.credential;
 
 import io.quorumkeep.node.domain.CorruptLogException;
 import io.quorumkeep.node.domain.Principal;
-import io.quorumkeep.node.domain.Reason;
+import io.quorumkeep.node.domain.RejectionReason;
 import io.quorumkeep.node.domain.Rejection;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
@@ -40,7 +40,7 @@ public final class CredentialRules {
       return create(at, create, asking);
     }
     if (at.credential() == null) {
-      return rejected(Reason.CREDENTIAL_NOT_FOUND, "no credential has this name");
+      return rejected(RejectionReason.CREDENTIAL_NOT_FOUND, "no credential has this name");
     }
     Instant now = at.now();
     if (command instanceof CredentialCommand.Rotate rotate) {
@@ -60,11 +60,11 @@ public final class CredentialRules {
   private static Decision create(Situation at, CredentialCommand.Create create, Principal asking) {
     if (at.credential() != null) {
       return rejected(
-          Reason.CREDENTIAL_ALREADY_EXISTS, "a credential with this name already exists");
+          RejectionReason.CREDENTIAL_ALREADY_EXISTS, "a credential with this name already exists");
     }
     if (at.count() >= MAX_CREDENTIALS) {
       return rejected(
-          Reason.TOO_MANY_CREDENTIALS,
+          RejectionReason.TOO_MANY_CREDENTIALS,
           "the cluster has reached its limit of " + MAX_CREDENTIALS + " credentials");
     }
     Instant end = at.now().plus(create.lifetime());
@@ -80,7 +80,7 @@ public final class CredentialRules {
         at.sequence(), issue.seed().salt(), at.keyVersion(), asking, at.now(), Instant.MAX);
   }
 
-  private static Decision rejected(Reason reason, String detail) {
+  private static Decision rejected(RejectionReason reason, String detail) {
     return new Decision.Rejected(new Rejection(reason, detail));
   }
 

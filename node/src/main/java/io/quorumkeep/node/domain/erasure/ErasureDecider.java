@@ -3,7 +3,7 @@ package io.quorumkeep.node.domain.erasure;
 
 import io.quorumkeep.node.domain.KeyName;
 import io.quorumkeep.node.domain.Principal;
-import io.quorumkeep.node.domain.Reason;
+import io.quorumkeep.node.domain.RejectionReason;
 import io.quorumkeep.node.domain.Rejection;
 import io.quorumkeep.node.domain.key.WrappedMaterial;
 import java.time.Duration;
@@ -25,7 +25,7 @@ public final class ErasureDecider {
   public static final Duration SCHEDULED_PAUSE = Duration.ofHours(24);
 
   private static final Rejection NOT_NOW =
-      new Rejection(Reason.ERASURE_STEP_REFUSED, "the erasure is not at this step");
+      new Rejection(RejectionReason.ERASURE_STEP_REFUSED, "the erasure is not at this step");
 
   private ErasureDecider() {}
 
@@ -40,7 +40,7 @@ public final class ErasureDecider {
 
   /** Decides a step that was authorised. */
   public static ErasureDecision decide(
-      ErasureState state, ErasureCommand command, Versions versions, Position position) {
+      ErasureState state, ErasureCommand command, VersionMaterialLookup versions, Position position) {
     return command.match(new Steps(state, state.run(), versions, position));
   }
 
@@ -71,14 +71,14 @@ public final class ErasureDecider {
   }
 
   private record Steps(
-      ErasureState state, @Nullable ErasureRun run, Versions versions, Position position)
+      ErasureState state, @Nullable ErasureRun run, VersionMaterialLookup versions, Position position)
       implements ErasureCommand.Cases<ErasureDecision> {
     @Override
     public ErasureDecision start(ErasureCommand.Start command) {
       if (run != null) {
         return rejected(
             new Rejection(
-                Reason.ERASURE_RUNNING,
+                RejectionReason.ERASURE_RUNNING,
                 "an erasure to epoch " + run.toEpoch() + " is in progress"));
       }
       if (command.scheduled() && !isDue(state, position.now())) {

@@ -18,11 +18,11 @@ public final class ErasureEvolution {
    * @param versions as they were before it
    * @throws CorruptLogException if the event cannot follow
    */
-  public static ErasureState evolve(ErasureState before, ErasureEvent event, Versions versions) {
+  public static ErasureState evolve(ErasureState before, ErasureEvent event, VersionMaterialLookup versions) {
     return event.match(new Fold(before, before.run(), versions));
   }
 
-  private record Fold(ErasureState before, @Nullable ErasureRun run, Versions versions)
+  private record Fold(ErasureState before, @Nullable ErasureRun run, VersionMaterialLookup versions)
       implements ErasureEvent.Cases<ErasureState> {
     @Override
     public ErasureState founded(ErasureEvent.Founded event) {

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorumkeep.node.domain.feature;
 
-import io.quorumkeep.node.domain.Reason;
+import io.quorumkeep.node.domain.RejectionReason;
 import io.quorumkeep.node.domain.Rejection;
 import io.quorumkeep.node.domain.Resource;
 import java.util.Collections;
@@ -60,13 +60,13 @@ public record Features(int level, SortedMap<String, Integer> supported) implemen
   public @Nullable Rejection refusal(int next, List<String> members) {
     if (next <= level) {
       return new Rejection(
-          Reason.FEATURE_LEVEL_NOT_HIGHER, "the cluster is already at feature level " + level + "");
+          RejectionReason.FEATURE_LEVEL_NOT_HIGHER, "the cluster is already at feature level " + level + "");
     }
     for (String name : members) {
       int highest = supported.getOrDefault(name, 0);
       if (highest < next) {
         return new Rejection(
-            Reason.FEATURE_LEVEL_NOT_SUPPORTED,
+            RejectionReason.FEATURE_LEVEL_NOT_SUPPORTED,
             "the build of " + name + " supports feature level " + highest + "; upgrade it first");
       }
     }

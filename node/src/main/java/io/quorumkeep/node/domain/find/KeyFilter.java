@@ -12,9 +12,9 @@ public final class KeyFilter {
   /** Matches every key. */
   public static final KeyFilter ALL = new KeyFilter(List.of());
 
-  private final List<KeyTerm> terms;
+  private final List<FilterTerm> terms;
 
-  private KeyFilter(List<KeyTerm> terms) {
+  private KeyFilter(List<FilterTerm> terms) {
     this.terms = List.copyOf(terms);
   }
 
@@ -32,13 +32,13 @@ public final class KeyFilter {
       throw new IllegalArgumentException(
           "a filter may have at most " + MAX_LENGTH + " characters, not " + text.length());
     }
-    List<KeyTerm> terms = Parser.terms(text, namespace);
+    List<FilterTerm> terms = FilterParser.terms(text, namespace);
     return terms.isEmpty() ? ALL : new KeyFilter(terms);
   }
 
   /** Whether {@code key}, of that namespace, is asked for. */
   public boolean matches(Key key) {
-    for (KeyTerm term : terms) {
+    for (FilterTerm term : terms) {
       if (!term.matches(key)) {
         return false;
       }
@@ -49,7 +49,7 @@ public final class KeyFilter {
   /** What the ids of all keys that match begin with; empty if that is not known. */
   public String prefix() {
     String longest = "";
-    for (KeyTerm term : terms) {
+    for (FilterTerm term : terms) {
       longest = term.prefix().length() > longest.length() ? term.prefix() : longest;
     }
     return longest;

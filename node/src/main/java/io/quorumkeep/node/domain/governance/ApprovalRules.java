@@ -2,7 +2,7 @@
 package io.quorumkeep.node.domain.governance;
 
 import io.quorumkeep.node.domain.Principal;
-import io.quorumkeep.node.domain.Reason;
+import io.quorumkeep.node.domain.RejectionReason;
 import io.quorumkeep.node.domain.Rejection;
 import java.time.Instant;
 import java.util.function.Predicate;
@@ -23,7 +23,7 @@ public final class ApprovalRules {
    * @param mayStillApprove whether somebody who approved may still do so: an approval of one whose
    *     grant was taken back does not count
    */
-  public static Clearance check(
+  public static ApprovalStatus check(
       GuardedAction action,
       int needed,
       String proposalId,
@@ -32,17 +32,17 @@ public final class ApprovalRules {
       Principal principal,
       Predicate<Principal> mayStillApprove) {
     if (proposalId.isEmpty()) {
-      return needed == 0 ? Clearance.Cleared.FREE : approvalRequired(action, needed);
+      return needed == 0 ? ApprovalStatus.Cleared.FREE : approvalRequired(action, needed);
     }
     if (proposal == null) {
-      return refused(Reason.PROPOSAL_NOT_FOUND, "no proposal has this name");
+      return refused(RejectionReason.PROPOSAL_NOT_FOUND, "no proposal has this name");
     }
     if (!proposal.proposer().equals(principal)) {
-      return refused(Reason.PROPOSAL_MISMATCH, "the proposal was made by another principal");
+      return refused(RejectionReason.PROPOSAL_MISMATCH, "the proposal was made by another principal");
     }
     if (!proposal.action().equals(action)) {
       return refused(
-          Reason.PROPOSAL_MISMATCH,
+          RejectionReason.PROPOSAL_MISMATCH,
           "the proposal is for "
               + proposal.action().operation()
               + " of "
@@ -51,16 +51,16 @@ public final class ApprovalRules {
     }
     Rejection useless = uselessness(proposal, now);
     if (useless != null) {
-      return new Clearance.Refused(useless);
+      return new ApprovalStatus.Refused(useless);
     }
     long given =
         proposal.approvals().stream().map(Approval::principal).filter(mayStillApprove).count();
     int required = Math.max(needed, proposal.required());
     return given < required
         ? refused(
-            Reason.APPROVALS_MISSING,
+            RejectionReason.APPROVALS_MISSING,
             "the proposal has " + given + " of " + required + " approvals")
-        : new Clearance.Cleared(
+        : new ApprovalStatus.Cleared(
             new GovernanceEvent.ProposalConsumed(proposal.id(), now, principal));
   }
 
@@ -73,17 +73,17 @@ public final class ApprovalRules {
     Proposal.Closing closing = proposal.closing();
     if (closing != null) {
       return new Rejection(
-          Reason.PROPOSAL_CLOSED,
+          RejectionReason.PROPOSAL_CLOSED,
           "the proposal was " + (closing.consumed() ? "executed" : "withdrawn"));
     }
     return proposal.isExpiredAt(now)
-        ? new Rejection(Reason.PROPOSAL_EXPIRED, "the proposal expired at " + proposal.expiresAt())
+        ? new Rejection(RejectionReason.PROPOSAL_EXPIRED, "the proposal expired at " + proposal.expiresAt())
         : null;
   }
 
-  private static Clearance approvalRequired(GuardedAction action, int needed) {
+  private static ApprovalStatus approvalRequired(GuardedAction action, int needed) {
     return refused(
-        Reason.APPROVAL_REQUIRED,
+        RejectionReason.APPROVAL_REQUIRED,
         action.operation()
             + " of "
             + action.target()
@@ -92,7 +92,7 @@ public final class ApprovalRules {
             + (needed == 1 ? " approval" : " approvals"));
   }
 
-  private static Clearance refused(Reason reason, String detail) {
-    return new Clearance.Refused(new Rejection(reason, detail));
+  private static ApprovalStatus refused(RejectionReason reason, String detail) {
+    return new ApprovalStatus.Refused(new Rejection(reason, detail));
   }
 }

@@ -3,7 +3,7 @@ package io.quorumkeep.node.domain.governance;
 
 import io.quorumkeep.node.domain.CorruptLogException;
 import io.quorumkeep.node.domain.Principal;
-import io.quorumkeep.node.domain.Reason;
+import io.quorumkeep.node.domain.RejectionReason;
 import io.quorumkeep.node.domain.Rejection;
 import java.time.Duration;
 import java.time.Instant;
@@ -57,15 +57,15 @@ public final class GovernanceRules {
     public Decision createProposal(GovernanceCommand.CreateProposal command) {
       if (situation.proposal() != null) {
         return rejected(
-            Reason.PROPOSAL_ALREADY_EXISTS, "a proposal with this name exists or once existed");
+            RejectionReason.PROPOSAL_ALREADY_EXISTS, "a proposal with this name exists or once existed");
       }
       if (situation.openProposals() >= MAX_OPEN_PROPOSALS) {
         return rejected(
-            Reason.TOO_MANY_PROPOSALS, MAX_OPEN_PROPOSALS + " proposals of the cluster are open");
+            RejectionReason.TOO_MANY_PROPOSALS, MAX_OPEN_PROPOSALS + " proposals of the cluster are open");
       }
       if (situation.openOfCaller() >= MAX_OPEN_OF_ONE) {
         return rejected(
-            Reason.TOO_MANY_PROPOSALS, MAX_OPEN_OF_ONE + " proposals of this principal are open");
+            RejectionReason.TOO_MANY_PROPOSALS, MAX_OPEN_OF_ONE + " proposals of this principal are open");
       }
       NamespacePolicy policy = situation.policy();
       Duration longest = policy.proposalLifetime();
@@ -96,14 +96,14 @@ public final class GovernanceRules {
         return new Decision.Rejected(useless);
       }
       if (proposal.proposer().equals(principal)) {
-        return rejected(Reason.SELF_APPROVAL, "you cannot approve your own proposal");
+        return rejected(RejectionReason.SELF_APPROVAL, "you cannot approve your own proposal");
       }
       if (proposal.isApprovedBy(principal)) {
-        return rejected(Reason.ALREADY_APPROVED, "this principal has already approved it");
+        return rejected(RejectionReason.ALREADY_APPROVED, "this principal has already approved it");
       }
       if (proposal.approvals().size() >= Proposal.MAX_APPROVALS) {
         return rejected(
-            Reason.PROPOSAL_CLOSED,
+            RejectionReason.PROPOSAL_CLOSED,
             "the proposal has reached its limit of " + Proposal.MAX_APPROVALS + " approvals");
       }
       return new Decision.Accepted(
@@ -126,10 +126,10 @@ public final class GovernanceRules {
   }
 
   private static Decision notFound() {
-    return rejected(Reason.PROPOSAL_NOT_FOUND, "no proposal has this name");
+    return rejected(RejectionReason.PROPOSAL_NOT_FOUND, "no proposal has this name");
   }
 
-  private static Decision rejected(Reason reason, String detail) {
+  private static Decision rejected(RejectionReason reason, String detail) {
     return new Decision.Rejected(new Rejection(reason, detail));
   }
 

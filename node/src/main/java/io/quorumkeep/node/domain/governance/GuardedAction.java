@@ -4,9 +4,9 @@ package io.quorumkeep.node.domain.governance;
 import io.quorumkeep.node.domain.KeyName;
 import io.quorumkeep.node.domain.KeyVersionName;
 import io.quorumkeep.node.domain.ResourceId;
-import io.quorumkeep.node.domain.policy.Effect;
+import io.quorumkeep.node.domain.policy.GrantEffect;
 import io.quorumkeep.node.domain.policy.Grant;
-import io.quorumkeep.node.domain.policy.Grants;
+import io.quorumkeep.node.domain.policy.GrantSet;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -104,12 +104,12 @@ public record GuardedAction(
    * Whether this takes back a deny. Denies do not count for those who propose that and approve of
    * it: who is denied everything must be able to undo that, though never alone.
    */
-  public boolean endsDeny(Grants grants) {
+  public boolean endsDeny(GrantSet grants) {
     Grant grant =
         operation == GuardedOperation.REVOKE_GRANT
             ? grants.find(resource.substring(GRANTS.length()))
             : null;
-    return grant != null && grant.effect() == Effect.DENY;
+    return grant != null && grant.effect() == GrantEffect.DENY;
   }
 
   /** The resource with its version. */

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorumkeep.node.domain.governance;
 
-import io.quorumkeep.node.domain.Reason;
+import io.quorumkeep.node.domain.RejectionReason;
 import io.quorumkeep.node.domain.Rejection;
 import io.quorumkeep.node.domain.Resource;
 import io.quorumkeep.node.domain.key.KeyAlgorithm;
@@ -113,13 +113,13 @@ public record NamespacePolicy(
   public @Nullable Rejection refusal(KeyAlgorithm algorithm) {
     if (!allows(algorithm)) {
       return new Rejection(
-          Reason.ALGORITHM_FORBIDDEN, "the namespace policy does not allow " + algorithm + " keys");
+          RejectionReason.ALGORITHM_FORBIDDEN, "the namespace policy does not allow " + algorithm + " keys");
     }
     int strength = algorithm.strengthBits();
     return strength >= minimumStrengthBits
         ? null
         : new Rejection(
-            Reason.STRENGTH_TOO_LOW,
+            RejectionReason.STRENGTH_TOO_LOW,
             algorithm
                 + " has a strength of "
                 + strength

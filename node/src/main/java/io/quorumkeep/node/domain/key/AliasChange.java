@@ -3,7 +3,7 @@ package io.quorumkeep.node.domain.key;
 
 import io.quorumkeep.node.domain.AliasName;
 import io.quorumkeep.node.domain.KeyName;
-import io.quorumkeep.node.domain.Reason;
+import io.quorumkeep.node.domain.RejectionReason;
 import io.quorumkeep.node.domain.Rejection;
 import org.jspecify.annotations.Nullable;
 
@@ -17,9 +17,9 @@ public record AliasChange(AliasName name, boolean exists, @Nullable KeyName key)
   public static final int MAX_IN_NAMESPACE = 10_000;
   public static final Rejection TOO_MANY =
       new Rejection(
-          Reason.TOO_MANY_ALIASES, "a namespace holds at most " + MAX_IN_NAMESPACE + " aliases");
+          RejectionReason.TOO_MANY_ALIASES, "a namespace holds at most " + MAX_IN_NAMESPACE + " aliases");
   public static final Rejection NOT_FOUND =
-      new Rejection(Reason.ALIAS_NOT_FOUND, "no alias has this name");
+      new Rejection(RejectionReason.ALIAS_NOT_FOUND, "no alias has this name");
 
   /**
    * Why this cannot be, or null if it can. Who may ask is judged before.
@@ -31,26 +31,26 @@ public record AliasChange(AliasName name, boolean exists, @Nullable KeyName key)
     if (exists != (before != null)) {
       return exists
           ? NOT_FOUND
-          : new Rejection(Reason.ALIAS_ALREADY_EXISTS, "an alias with this name already exists");
+          : new Rejection(RejectionReason.ALIAS_ALREADY_EXISTS, "an alias with this name already exists");
     }
     if (key == null) {
       return null;
     }
     if (after == null) {
-      return new Rejection(Reason.KEY_NOT_FOUND, "no key has this name");
+      return new Rejection(RejectionReason.KEY_NOT_FOUND, "no key has this name");
     }
     if (after.state() == KeyState.DESTROYED) {
-      return new Rejection(Reason.KEY_STATE_FORBIDS, "key is DESTROYED and cannot have an alias");
+      return new Rejection(RejectionReason.KEY_STATE_FORBIDS, "key is DESTROYED and cannot have an alias");
     }
     if (after.schedule().destruction() != null) {
       return new Rejection(
-          Reason.DESTRUCTION_SCHEDULED,
+          RejectionReason.DESTRUCTION_SCHEDULED,
           "it is scheduled for destruction; cancel that to give it an alias");
     }
     return before == null || isAlike(before, after)
         ? null
         : new Rejection(
-            Reason.INVALID_ARGUMENT,
+            RejectionReason.INVALID_ARGUMENT,
             "the old and the new key of an alias must be for the same purpose, and both be secret"
                 + " keys or both be key pairs");
   }

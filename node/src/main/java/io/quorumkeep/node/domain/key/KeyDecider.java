@@ -10,7 +10,7 @@ import static io.quorumkeep.node.domain.key.KeyState.SUSPENDED;
 
 import io.quorumkeep.node.domain.KeyName;
 import io.quorumkeep.node.domain.Principal;
-import io.quorumkeep.node.domain.Reason;
+import io.quorumkeep.node.domain.RejectionReason;
 import io.quorumkeep.node.domain.Rejection;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -70,7 +70,7 @@ public final class KeyDecider {
     @Override
     public KeyDecision create(KeyCommand.Create command) {
       if (key != null) {
-        return rejected(Reason.KEY_ALREADY_EXISTS, "a key with this name exists or once existed");
+        return rejected(RejectionReason.KEY_ALREADY_EXISTS, "a key with this name exists or once existed");
       }
       Instant activation = command.activation();
       boolean later = activation != null && activation.isAfter(now);
@@ -113,17 +113,17 @@ public final class KeyDecider {
       }
       if (key.state() != ACTIVE) {
         return rejected(
-            Reason.KEY_STATE_FORBIDS,
+            RejectionReason.KEY_STATE_FORBIDS,
             "key is " + key.state() + "; only an ACTIVE key can be rotated");
       }
       if (key.schedule().destruction() != null) {
         return destructionPlanned();
       }
       if (key.currentVersion() >= MAX_VERSIONS - lost) {
-        return rejected(Reason.TOO_MANY_VERSIONS, "key has " + MAX_VERSIONS + " versions");
+        return rejected(RejectionReason.TOO_MANY_VERSIONS, "key has " + MAX_VERSIONS + " versions");
       }
       if (command.newVersion() != key.currentVersion() + 1 + lost) {
-        return rejected(Reason.VERSION_TAKEN, "the next version is not the one submitted");
+        return rejected(RejectionReason.VERSION_TAKEN, "the next version is not the one submitted");
       }
       return accepted(rotation(key, now, command.material(), command.reason(), lost));
     }
@@ -141,13 +141,13 @@ public final class KeyDecider {
       KeyState state = stateOf(command);
       if (state == PRE_ACTIVE) {
         return rejected(
-            Reason.KEY_STATE_FORBIDS, "key is PRE_ACTIVE: activate it, there is nothing to undo");
+            RejectionReason.KEY_STATE_FORBIDS, "key is PRE_ACTIVE: activate it, there is nothing to undo");
       }
       Cryptoperiod period = version == null ? null : version.cryptoperiod();
       boolean revoked = state == DEACTIVATED || state == SUSPENDED;
       if (revoked && period != null && !now.isBefore(period.deactivation())) {
         return rejected(
-            Reason.OUTSIDE_CRYPTOPERIOD,
+            RejectionReason.OUTSIDE_CRYPTOPERIOD,
             "the recipient-usage period of the version ended " + period.deactivation());
       }
       return transition(
@@ -184,7 +184,7 @@ public final class KeyDecider {
 
     /** Of a mirrored key, what takes a version out of use leaves an image of it behind. */
     private KeyDecision unlessImageIsMissing(KeyEvent event) {
-      KeyDecision missing = key == null ? null : ArchiveDecider.missingImage(key, version);
+      KeyDecision missing = key == null ? null : EscrowDecider.missingImage(key, version);
       return missing == null ? accepted(event) : missing;
     }
 
@@ -195,17 +195,17 @@ public final class KeyDecider {
         return keyNotFound();
       }
       if (key.state() == DESTROYED) {
-        return rejected(Reason.KEY_STATE_FORBIDS, "key is DESTROYED; its attributes are read-only");
+        return rejected(RejectionReason.KEY_STATE_FORBIDS, "key is DESTROYED; its attributes are read-only");
       }
       long expected = command.expectedRevision();
       if (expected != 0 && expected != key.revision()) {
         return rejected(
-            Reason.ETAG_MISMATCH, "key is at etag " + key.revision() + ", not " + expected);
+            RejectionReason.ETAG_MISMATCH, "key is at etag " + key.revision() + ", not " + expected);
       }
       KeyEdit.Activation activation = command.edit().activation();
       if (activation != null && key.state() != PRE_ACTIVE) {
         return rejected(
-            Reason.KEY_STATE_FORBIDS,
+            RejectionReason.KEY_STATE_FORBIDS,
             "key is "
                 + key.state()
                 + ", and only a PRE_ACTIVE key can have an activation time; omit it from the"
@@ -264,7 +264,7 @@ public final class KeyDecider {
       }
       if (plannedDestruction(command.version()) == null) {
         return rejected(
-            Reason.DESTRUCTION_NOT_SCHEDULED,
+            RejectionReason.DESTRUCTION_NOT_SCHEDULED,
             "it is not scheduled for destruction; nothing to cancel");
       }
       return accepted(
@@ -283,17 +283,17 @@ public final class KeyDecider {
 
     @Override
     public KeyDecision archive(KeyCommand.Archive command) {
-      return ArchiveDecider.archive(key, version, command, now);
+      return EscrowDecider.archive(key, version, command, now);
     }
 
     @Override
     public KeyDecision recover(KeyCommand.Recover command) {
-      return ArchiveDecider.recover(key, version, command, now, principal);
+      return EscrowDecider.recover(key, version, command, now, principal);
     }
 
     @Override
     public KeyDecision deleteImage(KeyCommand.DeleteImage command) {
-      return ArchiveDecider.deleteImage(key, version, command, now);
+      return EscrowDecider.deleteImage(key, version, command, now);
     }
 
     private @Nullable KeyDecision refusalOfDestruction(KeyCommand command) {
@@ -309,11 +309,11 @@ public final class KeyDecider {
       }
       if (!key.attributes().deletable()) {
         return rejected(
-            Reason.KEY_NOT_DELETABLE, "the key is not deletable; set deletable to true first");
+            RejectionReason.KEY_NOT_DELETABLE, "the key is not deletable; set deletable to true first");
       }
       if (command.version() == key.currentVersion()) {
         return rejected(
-            Reason.CURRENT_VERSION,
+            RejectionReason.CURRENT_VERSION,
             "version " + command.version() + " is current; rotate first, or destroy the key");
       }
       return null;
@@ -337,7 +337,7 @@ public final class KeyDecider {
       // Activation needs its version PRE_ACTIVE: until then a version changes with its key only.
       if (command.version() != 0 && key.state() == PRE_ACTIVE) {
         return rejected(
-            Reason.KEY_STATE_FORBIDS, "key is PRE_ACTIVE; its version changes with the key");
+            RejectionReason.KEY_STATE_FORBIDS, "key is PRE_ACTIVE; its version changes with the key");
       }
       if (!state.mayBecome(next)) {
         return forbidden(command.version() == 0 ? "key" : "version", state, next);
@@ -402,28 +402,28 @@ public final class KeyDecider {
   }
 
   private static KeyDecision versionNotFound() {
-    return rejected(Reason.KEY_VERSION_NOT_FOUND, "the key has no such version");
+    return rejected(RejectionReason.KEY_VERSION_NOT_FOUND, "the key has no such version");
   }
 
   private static KeyDecision destructionPlanned() {
     return rejected(
-        Reason.DESTRUCTION_SCHEDULED,
+        RejectionReason.DESTRUCTION_SCHEDULED,
         "it is scheduled for destruction; cancel that first to use it");
   }
 
   private static KeyDecision keyNotFound() {
-    return rejected(Reason.KEY_NOT_FOUND, "no key has this name");
+    return rejected(RejectionReason.KEY_NOT_FOUND, "no key has this name");
   }
 
   private static KeyDecision forbidden(String what, KeyState state, KeyState next) {
-    return rejected(Reason.KEY_STATE_FORBIDS, what + " is " + state + " and cannot become " + next);
+    return rejected(RejectionReason.KEY_STATE_FORBIDS, what + " is " + state + " and cannot become " + next);
   }
 
   static KeyDecision accepted(KeyEvent event) {
     return new KeyDecision.Accepted(List.of(event));
   }
 
-  static KeyDecision rejected(Reason reason, String detail) {
+  static KeyDecision rejected(RejectionReason reason, String detail) {
     return new KeyDecision.Rejected(new Rejection(reason, detail));
   }
 }

@@ -330,7 +330,7 @@ public final class KeyEvolution {
     @Override
     public KeyVersion expiryWarned(KeyEvent.ExpiryWarned event) {
       KeyVersion version = existing(event);
-      if (!Deadline.isInUse(version.state()) || event.warnings() <= version.warnings()) {
+      if (!KeyDeadline.isInUse(version.state()) || event.warnings() <= version.warnings()) {
         throw impossible(event, version.state());
       }
       return version.withWarnings(event.warnings());

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorumkeep.node.domain.key;
 
-import io.quorumkeep.node.domain.Reason;
+import io.quorumkeep.node.domain.RejectionReason;
 import io.quorumkeep.node.domain.Rejection;
 import org.jspecify.annotations.Nullable;
 
@@ -48,7 +48,7 @@ public record UsageBudget(long operations, long bytes) {
 
   private static Rejection exhausted(String what, long used, long limit) {
     return new Rejection(
-        Reason.USAGE_BUDGET_EXHAUSTED,
+        RejectionReason.USAGE_BUDGET_EXHAUSTED,
         "the current version has used " + used + " of " + limit + " " + what + "; rotate the key");
   }
 }

@@ -5,15 +5,15 @@
  * <p>Read {@link io.quorumkeep.node.domain.key.KeyEvent} first, then {@link
  * io.quorumkeep.node.domain.key.KeyDecider}, which turns a command into events, {@link
  * io.quorumkeep.node.domain.key.KeyEvolution}, which turns events into a key, and {@link
- * io.quorumkeep.node.domain.key.UseRules}, which judges every use. States and transitions follow
+ * io.quorumkeep.node.domain.key.KeyUseRules}, which judges every use. States and transitions follow
  * NIST SP 800-57 Part 1 Rev. 5, section 7.
  *
  * <p><b>Keys and versions have states of their own, and the stricter one counts.</b> So it takes
  * one row to suspend a key of ten thousand versions.
  *
  * <p><b>What happens by itself is found by an index.</b> Each key and version says what its next
- * deadline is ({@code Deadline}), and every change updates the index in the same write. The leader
- * works off what is due ({@code DueWork}) and looks at nothing else. Nothing depends on its being
+ * deadline is ({@code KeyDeadline}), and every change updates the index in the same write. The leader
+ * works off what is due ({@code KeyLifecycleScheduler}) and looks at nothing else. Nothing depends on its being
  * in time, because dates are judged by log time when a key is used.
  *
  * <p><b>Counts of uses turn into dates.</b> When a version reaches its count of operations or

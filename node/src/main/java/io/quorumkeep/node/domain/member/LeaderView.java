@@ -16,7 +16,7 @@ import java.util.TreeSet;
  * @param ready who has had all that the leader has for a while; the leader too
  */
 public record LeaderView(
-    String self, List<Seat> seats, SortedSet<String> present, SortedSet<String> ready) {
+    String self, List<RaftPeerSlot> seats, SortedSet<String> present, SortedSet<String> ready) {
   public LeaderView {
     seats = List.copyOf(seats);
     present = Collections.unmodifiableSortedSet(new TreeSet<>(present));
@@ -35,12 +35,12 @@ public record LeaderView(
     return has(name) && member.canVote() && ready.contains(name);
   }
 
-  List<Seat> without(String name) {
+  List<RaftPeerSlot> without(String name) {
     return seats.stream().filter(seat -> !seat.name().equals(name)).toList();
   }
 
-  List<Seat> with(Seat changed) {
-    List<Seat> next = new ArrayList<>(without(changed.name()));
+  List<RaftPeerSlot> with(RaftPeerSlot changed) {
+    List<RaftPeerSlot> next = new ArrayList<>(without(changed.name()));
     next.add(changed);
     return next;
   }
@@ -49,11 +49,11 @@ public record LeaderView(
    * To another configuration, if more than half of those who would vote answer now. Otherwise the
    * log would stand still before the change is committed.
    */
-  NextStep change(List<Seat> next) {
-    List<Seat> voters = next.stream().filter(Seat::votes).toList();
+  ReconfigurationStep change(List<RaftPeerSlot> next) {
+    List<RaftPeerSlot> voters = next.stream().filter(RaftPeerSlot::votes).toList();
     long here = voters.stream().filter(voter -> present.contains(voter.name())).count();
     return here > voters.size() / 2
-        ? new NextStep.Reconfigure(next)
-        : new NextStep.Wait("too few of the resulting voters are responding");
+        ? new ReconfigurationStep.Reconfigure(next)
+        : new ReconfigurationStep.Wait("too few of the resulting voters are responding");
   }
 }

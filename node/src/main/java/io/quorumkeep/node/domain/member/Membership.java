@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorumkeep.node.domain.member;
 
-import io.quorumkeep.node.domain.Reason;
+import io.quorumkeep.node.domain.RejectionReason;
 import io.quorumkeep.node.domain.Rejection;
 import java.util.Collections;
 import java.util.List;
@@ -46,14 +46,14 @@ public record Membership(SortedMap<String, Member> members, SortedMap<Long, Stri
    */
   public Change invite(String name, boolean listener, String replaces, List<String> current) {
     if (current.contains(name) || members.containsKey(name)) {
-      return refused(Reason.MEMBER_EXISTS, name + " is already a member of the cluster");
+      return refused(RejectionReason.MEMBER_EXISTS, name + " is already a member of the cluster");
     }
     if (!replaces.isEmpty() && !current.contains(replaces)) {
-      return refused(Reason.MEMBER_NOT_FOUND, "no member is named " + replaces);
+      return refused(RejectionReason.MEMBER_NOT_FOUND, "no member is named " + replaces);
     }
     if (Math.max(members.size(), current.size()) >= MAX_MEMBERS) {
       return refused(
-          Reason.TOO_MANY_MEMBERS, "a cluster may have at most " + MAX_MEMBERS + " members");
+          RejectionReason.TOO_MANY_MEMBERS, "a cluster may have at most " + MAX_MEMBERS + " members");
     }
     Change invited =
         accepted(name, new Member(MemberState.INVITED, listener, replaces, Contact.NONE));
@@ -70,10 +70,10 @@ public record Membership(SortedMap<String, Member> members, SortedMap<Long, Stri
   public Change dismiss(String name, List<String> current) {
     Member known = members.get(name);
     if (known == null && !current.contains(name)) {
-      return refused(Reason.MEMBER_NOT_FOUND, "no member is named " + name);
+      return refused(RejectionReason.MEMBER_NOT_FOUND, "no member is named " + name);
     }
     if (current.stream().noneMatch(other -> !other.equals(name) && canVote(other))) {
-      return refused(Reason.LAST_MEMBER, "no other voter would be left");
+      return refused(RejectionReason.LAST_MEMBER, "no other voter would be left");
     }
     return accepted(name, (known == null ? NEVER_HEARD : known).in(MemberState.LEAVING));
   }
@@ -88,21 +88,21 @@ public record Membership(SortedMap<String, Member> members, SortedMap<Long, Stri
     Member known = members.get(name);
     if (retired.containsValue(contact.disk())) {
       return refused(
-          Reason.MEMBER_REMOVED, "the data directory belongs to a node that left the cluster");
+          RejectionReason.MEMBER_REMOVED, "the data directory belongs to a node that left the cluster");
     }
     if (known == null && isMember) {
       return accepted(name, NEVER_HEARD.at(contact));
     }
     if (known == null) {
       return refused(
-          Reason.MEMBER_NOT_INVITED,
+          RejectionReason.MEMBER_NOT_INVITED,
           "an administrator must allow it first: quorumkeep cluster member add " + name);
     }
     String before = known.contact().disk();
     boolean isSame = before.isEmpty() || before.equals(contact.disk());
     if (known.state() == MemberState.LEAVING && !isSame) {
       return refused(
-          Reason.MEMBER_NOT_INVITED, name + " is leaving the cluster, and can rejoin afterward");
+          RejectionReason.MEMBER_NOT_INVITED, name + " is leaving the cluster, and can rejoin afterward");
     }
     Member heard = known.at(contact);
     Change entered =
@@ -123,7 +123,7 @@ public record Membership(SortedMap<String, Member> members, SortedMap<Long, Stri
       return accepted(name, NEVER_HEARD.in(reached));
     }
     if (known == null || known.state().number() >= reached.number()) {
-      return refused(Reason.MEMBER_NOT_FOUND, name + " is not transitioning to that state");
+      return refused(RejectionReason.MEMBER_NOT_FOUND, name + " is not transitioning to that state");
     }
     if (reached != MemberState.REMOVED) {
       return accepted(name, known.in(reached));
@@ -157,7 +157,7 @@ public record Membership(SortedMap<String, Member> members, SortedMap<Long, Stri
     return new Change(null, new Membership(next, retired));
   }
 
-  private Change refused(Reason reason, String why) {
+  private Change refused(RejectionReason reason, String why) {
     return new Change(new Rejection(reason, why), this);
   }
 }

@@ -2,7 +2,7 @@
 package io.quorumkeep.node.domain.policy;
 
 import io.quorumkeep.node.domain.Permission;
-import io.quorumkeep.node.domain.key.UseKind;
+import io.quorumkeep.node.domain.key.KeyUseKind;
 import java.time.Instant;
 import java.util.EnumSet;
 import java.util.List;
@@ -87,8 +87,8 @@ public record Conditions(
    *
    * @throws IllegalArgumentException if it may not
    */
-  public void check(List<Permission> permissions, Effect effect) {
-    if (usesPerDay > 0 && effect == Effect.DENY) {
+  public void check(List<Permission> permissions, GrantEffect effect) {
+    if (usesPerDay > 0 && effect == GrantEffect.DENY) {
       throw new IllegalArgumentException(
           "a deny cannot have uses_per_day; set the limit on the grant that allows");
     }
@@ -99,7 +99,7 @@ public record Conditions(
       if (!associatedData.isEmpty() && !WITH_ASSOCIATED_DATA.contains(permission)) {
         throw misfit(permission, "takes no associated data");
       }
-      if (usesPerDay > 0 && UseKind.of(permission) == null) {
+      if (usesPerDay > 0 && KeyUseKind.of(permission) == null) {
         throw misfit(permission, "is not a key use, so uses_per_day cannot count it");
       }
     }
@@ -120,7 +120,7 @@ public record Conditions(
    * @param grant the one that has these conditions
    * @param use null if the request is no use of a key
    */
-  @Nullable String unmet(Grant grant, Circumstances request, @Nullable Demand use) {
+  @Nullable String unmet(Grant grant, RequestContext request, @Nullable KeyUseContext use) {
     if (haveExpiredAt(request.time())) {
       return "expire_time";
     }
@@ -132,7 +132,7 @@ public record Conditions(
     }
     for (AssociatedField field : associatedData) {
       if (use == null
-          ? grant.effect() == Effect.ALLOW
+          ? grant.effect() == GrantEffect.ALLOW
           : !use.hasField().test(field, grant.effect())) {
         return "associated_data";
       }
@@ -142,13 +142,13 @@ public record Conditions(
         : USES_PER_DAY;
   }
 
-  private boolean isInNetwork(@Nullable Network address, Effect effect) {
+  private boolean isInNetwork(@Nullable Network address, GrantEffect effect) {
     return address == null
-        ? effect == Effect.DENY
+        ? effect == GrantEffect.DENY
         : networks.stream().anyMatch(each -> each.contains(address));
   }
 
-  private boolean hasRoom(Grant grant, Demand use, Instant now) {
+  private boolean hasRoom(Grant grant, KeyUseContext use, Instant now) {
     return use.uses() <= usesPerDay - use.counts().apply(grant.id()).on(now);
   }
 }

@@ -31,7 +31,7 @@ public record FieldsMet(long newestGrant, boolean malformed, List<AssociatedFiel
   /**
    * Compares associated data with grants.
    *
-   * @param asking what {@link Grants#askingForFields} gives
+   * @param asking what {@link GrantSet#askingForFields} gives
    */
   public static FieldsMet compare(byte[] data, List<Grant> asking) {
     long newest = asking.stream().mapToLong(Grant::sequence).max().orElse(0);
@@ -68,8 +68,8 @@ public record FieldsMet(long newestGrant, boolean malformed, List<AssociatedFiel
   }
 
   /** Malformed data counts against the caller: it has the fields of every deny, and of no allow. */
-  public boolean has(AssociatedField field, Effect effect) {
-    return malformed ? effect == Effect.DENY : fields.contains(field);
+  public boolean has(AssociatedField field, GrantEffect effect) {
+    return malformed ? effect == GrantEffect.DENY : fields.contains(field);
   }
 
   /** What an audit record shows. This text is part of the replicated state. */

@@ -23,7 +23,7 @@ public record Grant(
     PrincipalPattern principal,
     ResourcePattern resource,
     List<Permission> permissions,
-    Effect effect,
+    GrantEffect effect,
     Instant createdAt,
     String creator,
     Conditions conditions,
@@ -44,7 +44,7 @@ public record Grant(
       PrincipalPattern principal,
       ResourcePattern resource,
       List<Permission> permissions,
-      Effect effect,
+      GrantEffect effect,
       Instant createdAt,
       String creator) {
     this(id, principal, resource, permissions, effect, createdAt, creator, Conditions.NONE, 0);

@@ -14,7 +14,7 @@ public sealed interface PolicyCommand {
       PrincipalPattern principal,
       ResourcePattern resource,
       List<Permission> permissions,
-      Effect effect,
+      GrantEffect effect,
       Conditions conditions)
       implements PolicyCommand {
     public Create {
@@ -31,7 +31,7 @@ public sealed interface PolicyCommand {
         PrincipalPattern principal,
         ResourcePattern resource,
         List<Permission> permissions,
-        Effect effect) {
+        GrantEffect effect) {
       this(grantId, principal, resource, permissions, effect, Conditions.NONE);
     }
   }

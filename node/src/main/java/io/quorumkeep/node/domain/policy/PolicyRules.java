@@ -3,7 +3,7 @@ package io.quorumkeep.node.domain.policy;
 
 import io.quorumkeep.node.domain.CorruptLogException;
 import io.quorumkeep.node.domain.Principal;
-import io.quorumkeep.node.domain.Reason;
+import io.quorumkeep.node.domain.RejectionReason;
 import io.quorumkeep.node.domain.Rejection;
 import java.time.Instant;
 import java.util.Comparator;
@@ -36,21 +36,21 @@ public final class PolicyRules {
    * @param sequence of its audit record
    */
   public static Decision decide(
-      Grants grants, PolicyCommand command, Instant now, long sequence, Principal principal) {
+      GrantSet grants, PolicyCommand command, Instant now, long sequence, Principal principal) {
     if (command instanceof PolicyCommand.Create create) {
       return create(grants, create, now, sequence, principal);
     }
     Grant grant = grants.find(command.grantId());
     if (grant == null) {
-      return rejected(Reason.GRANT_NOT_FOUND, "no grant has this name");
+      return rejected(RejectionReason.GRANT_NOT_FOUND, "no grant has this name");
     }
     return accepted(grants, new PolicyEvent.GrantRevoked(grant.id(), now), grant);
   }
 
   /** The grant that expired first, if the command needs its place in a full table; else null. */
-  public static @Nullable Grant givingWay(Grants grants, PolicyCommand command, Instant now) {
+  public static @Nullable Grant givingWay(GrantSet grants, PolicyCommand command, Instant now) {
     if (!(command instanceof PolicyCommand.Create)
-        || grants.size() < Grants.MAX_GRANTS
+        || grants.size() < GrantSet.MAX_GRANTS
         || grants.find(command.grantId()) != null) {
       return null;
     }
@@ -61,22 +61,22 @@ public final class PolicyRules {
   }
 
   private static Decision create(
-      Grants grants,
+      GrantSet grants,
       PolicyCommand.Create command,
       Instant now,
       long sequence,
       Principal principal) {
     if (grants.find(command.grantId()) != null) {
-      return rejected(Reason.GRANT_ALREADY_EXISTS, "a grant with this name already exists");
+      return rejected(RejectionReason.GRANT_ALREADY_EXISTS, "a grant with this name already exists");
     }
-    if (grants.size() >= Grants.MAX_GRANTS) {
+    if (grants.size() >= GrantSet.MAX_GRANTS) {
       return rejected(
-          Reason.TOO_MANY_GRANTS,
-          "the cluster has reached its limit of " + Grants.MAX_GRANTS + " grants");
+          RejectionReason.TOO_MANY_GRANTS,
+          "the cluster has reached its limit of " + GrantSet.MAX_GRANTS + " grants");
     }
     if (command.conditions().haveExpiredAt(now)) {
       return rejected(
-          Reason.INVALID_ARGUMENT, "the grant would already have expired: it is now " + now);
+          RejectionReason.INVALID_ARGUMENT, "the grant would already have expired: it is now " + now);
     }
     Grant grant =
         new Grant(
@@ -92,15 +92,15 @@ public final class PolicyRules {
     return accepted(grants, new PolicyEvent.GrantCreated(grant), grant);
   }
 
-  private static Decision accepted(Grants grants, PolicyEvent event, Grant grant) {
-    return WayBack.isClosed(grants, grant, event)
+  private static Decision accepted(GrantSet grants, PolicyEvent event, Grant grant) {
+    return LockoutCheck.isClosed(grants, grant, event)
         ? rejected(
-            Reason.LAST_ADMINISTRATOR,
+            RejectionReason.LAST_ADMINISTRATOR,
             "this would leave nobody able to change grants for all resources")
         : new Decision.Accepted(event, grant);
   }
 
-  private static Decision rejected(Reason reason, String detail) {
+  private static Decision rejected(RejectionReason reason, String detail) {
     return new Decision.Rejected(new Rejection(reason, detail));
   }
 
@@ -109,7 +109,7 @@ public final class PolicyRules {
    *
    * @throws CorruptLogException if the event cannot follow
    */
-  public static Grants evolve(Grants before, PolicyEvent event) {
+  public static GrantSet evolve(GrantSet before, PolicyEvent event) {
     if (event instanceof PolicyEvent.GrantCreated created) {
       if (before.find(created.grant().id()) != null) {
         throw new CorruptLogException("grant " + created.grant().id() + " was created twice");

@@ -3,7 +3,7 @@
  * Who may do what: grants, and how they are judged.
  *
  * <p>Without a grant nothing is allowed, and a deny wins over every allow. {@link
- * io.quorumkeep.node.domain.policy.Grants} is all of the policy at one log position.
+ * io.quorumkeep.node.domain.policy.GrantSet} is all of the policy at one log position.
  */
 @NullMarked
 package io.quorumkeep.node.domain.policy;

@@ -6,7 +6,7 @@ import com.google.protobuf.UnsafeByteOperations;
 import io.quorumkeep.node.crypto.EpochSecrets;
 import io.quorumkeep.node.domain.Rejection;
 import io.quorumkeep.node.domain.batch.CommandBody;
-import io.quorumkeep.node.domain.batch.Outcome;
+import io.quorumkeep.node.domain.batch.CommandOutcome;
 import io.quorumkeep.node.domain.erasure.EpochOffer;
 import io.quorumkeep.node.domain.erasure.ErasureCommand;
 import io.quorumkeep.node.domain.erasure.ErasureDecider;
@@ -15,9 +15,9 @@ import io.quorumkeep.node.domain.erasure.ErasureRun;
 import io.quorumkeep.node.domain.erasure.ErasureState;
 import io.quorumkeep.node.domain.erasure.RewrapItem;
 import io.quorumkeep.node.keys.seal.EpochFileException;
-import io.quorumkeep.node.keys.seal.HandoverException;
-import io.quorumkeep.node.runtime.time.Loop;
-import io.quorumkeep.raft.LogHistory;
+import io.quorumkeep.node.keys.seal.EpochTransferException;
+import io.quorumkeep.node.runtime.time.PollingLoop;
+import io.quorumkeep.raft.RetainedHistory;
 import io.quorumkeep.raft.PeerChannel;
 import io.quorumkeep.raft.PeerId;
 import io.quorumkeep.raft.ReplicatedLog;
@@ -69,10 +69,10 @@ public final class ErasureCoordinator {
   private static final int BUSY = 32;
 
   private final Identity identity;
-  private final ErasureParts parts;
-  private final Loop loop;
-  private final EpochFetch missing;
-  private final Rewrapping rewrapping;
+  private final ErasureDependencies deps;
+  private final PollingLoop loop;
+  private final EpochSecretFetcher missing;
+  private final KeyRewrapper rewrapping;
   private @Nullable ReplicatedLog log;
   private @Nullable PeerChannel channel;
   private boolean current;
@@ -94,12 +94,12 @@ public final class ErasureCoordinator {
    */
   public record Identity(PeerId name, Supplier<List<PeerId>> members, boolean scheduled) {}
 
-  public ErasureCoordinator(Identity identity, ErasureParts parts) {
+  public ErasureCoordinator(Identity identity, ErasureDependencies deps) {
     this.identity = identity;
-    this.parts = parts;
-    this.loop = new Loop(parts.scheduler(), TICK);
-    this.missing = new EpochFetch(parts);
-    this.rewrapping = new Rewrapping(parts.store(), parts.materials(), parts.commands().largest());
+    this.deps = deps;
+    this.loop = new PollingLoop(deps.scheduler(), TICK);
+    this.missing = new EpochSecretFetcher(deps);
+    this.rewrapping = new KeyRewrapper(deps.store(), deps.materials(), deps.commands().largest());
   }
 
   /** Begins to look. */
@@ -117,20 +117,20 @@ public final class ErasureCoordinator {
   /**
    * Answers {@link #REQUEST_METHOD}: those of the secrets asked for that this node has.
    *
-   * @throws HandoverException if this node has those of another cluster
+   * @throws EpochTransferException if this node has those of another cluster
    */
   public ByteString onRequest(ByteString request) {
-    return UnsafeByteOperations.unsafeWrap(parts.vault().answer(request.toByteArray()));
+    return UnsafeByteOperations.unsafeWrap(deps.vault().answer(request.toByteArray()));
   }
 
   private void tick() {
     pausing = false;
     countTicks();
-    look();
+    poll();
   }
 
   private void countTicks() {
-    ErasureRun run = parts.epochs().get().run();
+    ErasureRun run = deps.epochs().get().run();
     boolean waitsToTurn =
         run != null && run.phase() == ErasurePhase.DISTRIBUTING && run.isHeldByMajority();
     majorityTicks = waitsToTurn ? majorityTicks + 1 : 0;
@@ -141,21 +141,21 @@ public final class ErasureCoordinator {
   }
 
   /** Takes the step that is missing, if there is one. */
-  private void look() {
+  private void poll() {
     if (loop.isStopped() || busy || fileRestTicks > 0 || !mayHaveSecrets()) {
       return;
     }
     try {
-      String clusterId = parts.facts().get().clusterId();
-      parts.vault().begun(clusterId, parts.epochs().get().secrets().get(EpochSecrets.FIRST));
+      String clusterId = deps.facts().get().clusterId();
+      deps.vault().begun(clusterId, deps.epochs().get().secrets().get(EpochSecrets.FIRST));
       if (!current) {
         if (!pausing) {
           catchUp();
         }
         return;
       }
-      ErasureState state = parts.epochs().get();
-      if (parts.admission().check() != null) {
+      ErasureState state = deps.epochs().get();
+      if (deps.admission().check() != null) {
         // Getting secrets destroys nothing, and the node needs them to unseal.
         if (missing.lacksSecret(state)) {
           fetch();
@@ -178,11 +178,11 @@ public final class ErasureCoordinator {
 
   /** Whether there is a cluster that is not sealed, and no other one's secrets are in the way. */
   private boolean mayHaveSecrets() {
-    String clusterId = parts.facts().get().clusterId();
+    String clusterId = deps.facts().get().clusterId();
     if (clusterId.isEmpty() || isLocked()) {
       return false;
     }
-    String conflict = parts.vault().conflictWith(clusterId);
+    String conflict = deps.vault().conflictWith(clusterId);
     if (!conflict.isEmpty() && restTicks == 0) {
       LOG.error("this node is sealed: {}", conflict);
       restTicks = REST_TICKS;
@@ -191,7 +191,7 @@ public final class ErasureCoordinator {
   }
 
   private boolean isLocked() {
-    return parts.vault().lock().order() != 0;
+    return deps.vault().lock().order() != 0;
   }
 
   private boolean leads() {
@@ -201,7 +201,7 @@ public final class ErasureCoordinator {
 
   private void catchUp() {
     await(
-        parts.commands().barrier(),
+        deps.commands().barrier(),
         (outcome, failure) -> {
           current = failure == null;
           pausing = failure != null;
@@ -220,9 +220,9 @@ public final class ErasureCoordinator {
   }
 
   private void forgetBefore(int epoch) {
-    for (int old : parts.vault().secrets().epochs()) {
+    for (int old : deps.vault().secrets().epochs()) {
       if (old < epoch) {
-        parts.vault().forget(old);
+        deps.vault().forget(old);
         LOG.info("overwrote the secret of epoch {}", old);
       }
     }
@@ -254,7 +254,7 @@ public final class ErasureCoordinator {
   }
 
   private boolean mayReplaceOffer(ErasureRun run) {
-    return !parts.vault().isSealed()
+    return !deps.vault().isSealed()
         && run.phase() == ErasurePhase.DISTRIBUTING
         && fetchTicks >= FETCH_TICKS
         && !run.isHeldByMajority();
@@ -280,7 +280,7 @@ public final class ErasureCoordinator {
     }
     pausing = true;
     await(
-        parts.history().drop(),
+        deps.history().drop(),
         (history, failure) -> {
           if (history == null || history.snapshotIndex() < run.purgeIndex()) {
             LOG.warn("cannot purge history before index {} yet", run.purgeIndex(), failure);
@@ -290,12 +290,12 @@ public final class ErasureCoordinator {
         });
   }
 
-  private void attest(ErasureRun run, LogHistory history) {
-    if (parts.vault().isSealed()) {
+  private void attest(ErasureRun run, RetainedHistory history) {
+    if (deps.vault().isSealed()) {
       // Nothing is in memory, so nothing would be overwritten on disk.
       return;
     }
-    if (parts.admission().check() != null) {
+    if (deps.admission().check() != null) {
       return;
     }
     forgetBefore(run.toEpoch());
@@ -328,7 +328,7 @@ public final class ErasureCoordinator {
   private void beginIfDue(ErasureState state) {
     if (identity.scheduled()
         && scheduleTicks >= REST_TICKS
-        && ErasureDecider.isDue(state, parts.time().now())) {
+        && ErasureDecider.isDue(state, deps.time().now())) {
       scheduleTicks = 0;
       propose(
           new ErasureCommand.Start(
@@ -360,10 +360,10 @@ public final class ErasureCoordinator {
     if (!isMember(run) || pausing) {
       return;
     }
-    if (!replaces.isEmpty() || !parts.vault().secrets().has(run.toEpoch())) {
-      parts.vault().create(run.toEpoch());
+    if (!replaces.isEmpty() || !deps.vault().secrets().has(run.toEpoch())) {
+      deps.vault().create(run.toEpoch());
     }
-    String fingerprint = parts.vault().fingerprint(run.toEpoch());
+    String fingerprint = deps.vault().fingerprint(run.toEpoch());
     if (fingerprint == null) {
       throw new IllegalStateException("a newly generated secret is missing");
     }
@@ -376,7 +376,7 @@ public final class ErasureCoordinator {
     if (restTicks > 0) {
       return;
     }
-    int window = parts.load().getAsInt() > BUSY ? 1 : WINDOW;
+    int window = deps.load().getAsInt() > BUSY ? 1 : WINDOW;
     while (rewrapsInFlight < window && !pausing && !rewrapping.isAtEnd()) {
       List<RewrapItem> items = rewrapping.next(run.toEpoch());
       if (!items.isEmpty()) {
@@ -403,13 +403,13 @@ public final class ErasureCoordinator {
         submit(new ErasureCommand.RewrapMaterials(run.toEpoch(), items))
             .whenComplete(
                 (outcome, failure) ->
-                    parts
+                    deps
                         .scheduler()
                         .execute(
                             () -> {
                               rewrapsInFlight--;
                               pausing |= failure != null || outcome.rejection() != null;
-                              look();
+                              poll();
                             }));
   }
 
@@ -430,8 +430,8 @@ public final class ErasureCoordinator {
         });
   }
 
-  private CompletableFuture<Outcome> submit(ErasureCommand step) {
-    return parts.commands().submit(new CommandBody.Erase(step), PROPOSAL_TIMEOUT);
+  private CompletableFuture<CommandOutcome> submit(ErasureCommand step) {
+    return deps.commands().submit(new CommandBody.Erase(step), PROPOSAL_TIMEOUT);
   }
 
   /** Looks at nothing else until {@code future} is done and {@code then} was run, here. */
@@ -441,14 +441,14 @@ public final class ErasureCoordinator {
     var unused =
         future.whenComplete(
             (value, failure) ->
-                parts
+                deps
                     .scheduler()
                     .execute(
                         () -> {
                           busy = false;
                           if (!loop.isStopped()) {
                             accept(then, value, failure);
-                            look();
+                            poll();
                           }
                         }));
   }

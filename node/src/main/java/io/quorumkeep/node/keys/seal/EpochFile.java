@@ -34,17 +34,17 @@ public final class EpochFile implements EpochStore {
           + " an epoch secret no key can be unwrapped.";
 
   private final Path path;
-  private final SlotDisk disk;
+  private final EpochSlotStorage disk;
   private final Seal seal;
-  private final LockFile lock;
-  private @Nullable EpochSlot latest;
+  private final SealMarkerFile lock;
+  private @Nullable EpochFileSlot latest;
 
   /** Takes over what is on {@code disk}, and brings both slots up to date. */
-  EpochFile(Path path, SlotDisk disk, Seal seal) throws IOException {
+  EpochFile(Path path, EpochSlotStorage disk, Seal seal) throws IOException {
     this.path = path;
     this.disk = disk;
     this.seal = seal;
-    this.lock = LockFile.beside(path);
+    this.lock = SealMarkerFile.beside(path);
     this.latest = recover(disk.read());
   }
 
@@ -56,7 +56,7 @@ public final class EpochFile implements EpochStore {
    */
   public static EpochFile open(Path path, Seal seal) {
     try {
-      return new EpochFile(path, SlotFile.open(path), seal);
+      return new EpochFile(path, FileSlotStorage.open(path), seal);
     } catch (IOException e) {
       throw new EpochFileException("cannot open the epoch file " + path, e);
     }
@@ -131,9 +131,9 @@ public final class EpochFile implements EpochStore {
   }
 
   private void overwrite(String clusterId, EpochSecrets secrets, int without) {
-    EpochSlot before = latest;
+    EpochFileSlot before = latest;
     long generation = before == null ? 1 : before.generation() + 1;
-    EpochSlot next = new EpochSlot(generation, clusterId, sealAll(clusterId, secrets, without));
+    EpochFileSlot next = new EpochFileSlot(generation, clusterId, sealAll(clusterId, secrets, without));
     byte[] bytes = next.encode();
     int first = firstSlotOf(next);
     try {
@@ -146,7 +146,7 @@ public final class EpochFile implements EpochStore {
     }
   }
 
-  private static int firstSlotOf(EpochSlot slot) {
+  private static int firstSlotOf(EpochFileSlot slot) {
     return (int) (slot.generation() % 2);
   }
 
@@ -156,12 +156,12 @@ public final class EpochFile implements EpochStore {
    *
    * @return null if nothing was ever stored
    */
-  private @Nullable EpochSlot recover(byte[] content) throws IOException {
+  private @Nullable EpochFileSlot recover(byte[] content) throws IOException {
     byte[][] slots = {
-      Arrays.copyOf(content, EpochSlot.BYTES),
-      Arrays.copyOfRange(content, EpochSlot.BYTES, 2 * EpochSlot.BYTES)
+      Arrays.copyOf(content, EpochFileSlot.BYTES),
+      Arrays.copyOfRange(content, EpochFileSlot.BYTES, 2 * EpochFileSlot.BYTES)
     };
-    EpochSlot newest = newer(EpochSlot.decode(slots[0]), EpochSlot.decode(slots[1]));
+    EpochFileSlot newest = newer(EpochFileSlot.decode(slots[0]), EpochFileSlot.decode(slots[1]));
     if (newest == null) {
       // The first writing ends when neither slot is blank any more.
       if (isBlank(slots[0]) || isBlank(slots[1])) {
@@ -176,7 +176,7 @@ public final class EpochFile implements EpochStore {
       at = 1 - at;
     }
     byte[] other = slots[1 - at];
-    boolean untouched = isBlank(other) || EpochSlot.decode(other) != null;
+    boolean untouched = isBlank(other) || EpochFileSlot.decode(other) != null;
     if (untouched && !Arrays.equals(other, bytes)) {
       // The last writing went no further than this slot, and may not have reached the disk.
       disk.write(at, bytes);
@@ -186,10 +186,10 @@ public final class EpochFile implements EpochStore {
   }
 
   private static boolean isBlank(byte[] slot) {
-    return Arrays.equals(slot, new byte[EpochSlot.BYTES]);
+    return Arrays.equals(slot, new byte[EpochFileSlot.BYTES]);
   }
 
-  private static @Nullable EpochSlot newer(@Nullable EpochSlot one, @Nullable EpochSlot other) {
+  private static @Nullable EpochFileSlot newer(@Nullable EpochFileSlot one, @Nullable EpochFileSlot other) {
     if (one == null || other == null) {
       return one == null ? other : one;
     }
@@ -199,7 +199,7 @@ public final class EpochFile implements EpochStore {
   private byte[] sealAll(String clusterId, EpochSecrets secrets, int without) {
     try {
       seal.prepare();
-      try (SecretBytes secret = SecretBytes.takeOwnership(EpochRecord.encode(secrets, without))) {
+      try (SecretBytes secret = SecretBytes.takeOwnership(EpochSecretsCodec.encode(secrets, without))) {
         return seal.seal(secret, associatedData(clusterId));
       }
     } catch (UnsealException e) {
@@ -209,7 +209,7 @@ public final class EpochFile implements EpochStore {
   }
 
   private static boolean decode(byte[] plaintext, EpochSecrets into) {
-    if (!EpochRecord.decode(plaintext, into)) {
+    if (!EpochSecretsCodec.decode(plaintext, into)) {
       throw new UnsealException("the unsealed bytes are not epoch secrets");
     }
     return true;

@@ -5,7 +5,7 @@ import io.quorumkeep.node.crypto.EpochSecrets;
 import java.util.List;
 
 /**
- * Where a node keeps its epoch secrets while it is down: a port of {@link EpochVault}, which calls
+ * Where a node keeps its epoch secrets while it is down: a port of {@link EpochKeyring}, which calls
  * it from one thread at a time.
  *
  * <p>A change is durable when its method returns. If that throws {@link EpochFileException} the

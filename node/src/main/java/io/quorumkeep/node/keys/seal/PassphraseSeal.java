@@ -3,7 +3,7 @@ package io.quorumkeep.node.keys.seal;
 
 import io.quorumkeep.node.crypto.AesGcm;
 import io.quorumkeep.node.crypto.Argon2Cost;
-import io.quorumkeep.node.crypto.Entropy;
+import io.quorumkeep.node.crypto.EntropySource;
 import io.quorumkeep.node.crypto.OffHeapSecret;
 import io.quorumkeep.node.crypto.PassphraseKdf;
 import io.quorumkeep.node.crypto.SecretBytes;
@@ -32,12 +32,12 @@ public final class PassphraseSeal implements Seal {
 
   private final Path file;
   private final PassphraseKdf kdf;
-  private final Entropy entropy;
+  private final EntropySource entropy;
   private final Argon2Cost cost;
   private OffHeapSecret passphrase;
   private @Nullable Root root;
 
-  private PassphraseSeal(Path file, PassphraseKdf kdf, Entropy entropy, Argon2Cost cost) {
+  private PassphraseSeal(Path file, PassphraseKdf kdf, EntropySource entropy, Argon2Cost cost) {
     this.file = file;
     this.passphrase = OffHeapSecret.take(PassphraseFile.read(file));
     this.kdf = kdf;
@@ -52,7 +52,7 @@ public final class PassphraseSeal implements Seal {
    * @throws UnsealException if the file is missing, unfit or open to others
    */
   public static PassphraseSeal open(
-      Path passphraseFile, PassphraseKdf kdf, Entropy entropy, Argon2Cost cost) {
+      Path passphraseFile, PassphraseKdf kdf, EntropySource entropy, Argon2Cost cost) {
     return new PassphraseSeal(passphraseFile, kdf, entropy, cost);
   }
 

@@ -3,7 +3,7 @@ package io.quorumkeep.node.keys.seal;
 
 import io.quorumkeep.node.crypto.AesGcm;
 import io.quorumkeep.node.crypto.CounterKdf;
-import io.quorumkeep.node.crypto.Entropy;
+import io.quorumkeep.node.crypto.EntropySource;
 import io.quorumkeep.node.crypto.OffHeapSecret;
 import io.quorumkeep.node.crypto.SecretBytes;
 import java.nio.charset.StandardCharsets;
@@ -28,7 +28,7 @@ final class RootKey implements AutoCloseable {
     this.key = key;
   }
 
-  static RootKey random(Entropy entropy) {
+  static RootKey random(EntropySource entropy) {
     return take(SecretBytes.takeOwnership(entropy.bytes(AesGcm.KEY_BYTES)));
   }
 

@@ -2,7 +2,7 @@
 package io.quorumkeep.node.keys.seal;
 
 import io.quorumkeep.node.crypto.AesGcm;
-import io.quorumkeep.node.crypto.Entropy;
+import io.quorumkeep.node.crypto.EntropySource;
 import io.quorumkeep.node.crypto.SecretBytes;
 import io.quorumkeep.node.crypto.UnwrapException;
 import java.security.MessageDigest;
@@ -33,7 +33,7 @@ public final class RootSeal implements Seal {
   private static final Logger LOG = LoggerFactory.getLogger(RootSeal.class);
 
   private final List<Provider> providers;
-  private final Entropy entropy;
+  private final EntropySource entropy;
   private @Nullable Root root;
   private volatile List<String> openers = List.of();
 
@@ -56,14 +56,14 @@ public final class RootSeal implements Seal {
   }
 
   /** A root key that is open, and the envelopes that it is in. */
-  private record Root(RootKey key, Envelopes envelopes) {}
+  private record Root(RootKey key, RootKeyEnvelopes envelopes) {}
 
   /**
    * Asks no provider for anything yet.
    *
    * @param providers in the order in which they are asked; at least one
    */
-  public RootSeal(List<Provider> providers, Entropy entropy) {
+  public RootSeal(List<Provider> providers, EntropySource entropy) {
     if (providers.isEmpty()) {
       throw new IllegalArgumentException("a root key needs a provider");
     }
@@ -102,12 +102,12 @@ public final class RootSeal implements Seal {
    */
   @Override
   public synchronized SecretBytes unseal(byte[] sealed, byte[] associatedData) {
-    if (!Envelopes.isAtStartOf(sealed)) {
+    if (!RootKeyEnvelopes.isAtStartOf(sealed)) {
       SecretBytes opened = ask(provider -> sealed, associatedData, "data sealed by an older build");
       older = true;
       return opened;
     }
-    Envelopes envelopes = Envelopes.decode(sealed);
+    RootKeyEnvelopes envelopes = RootKeyEnvelopes.decode(sealed);
     Root known = root;
     if (known != null && Arrays.equals(known.envelopes().encoded(), envelopes.encoded())) {
       return open(known.key(), envelopes, sealed, associatedData);
@@ -198,10 +198,10 @@ public final class RootSeal implements Seal {
       for (Provider provider : providers) {
         provider.seal().prepare();
         try (SecretBytes copy = key.copy()) {
-          byProvider.put(provider.name(), provider.seal().seal(copy, Envelopes.ASSOCIATED_DATA));
+          byProvider.put(provider.name(), provider.seal().seal(copy, RootKeyEnvelopes.ASSOCIATED_DATA));
         }
       }
-      Root fresh = new Root(key, new Envelopes(key.fingerprint(), byProvider));
+      Root fresh = new Root(key, new RootKeyEnvelopes(key.fingerprint(), byProvider));
       become(fresh);
       LOG.info(
           "generated a new root key, {}, which {} can unwrap", name(fresh.envelopes()), names());
@@ -212,12 +212,12 @@ public final class RootSeal implements Seal {
     }
   }
 
-  private RootKey open(Envelopes envelopes) {
+  private RootKey open(RootKeyEnvelopes envelopes) {
     RootKey key =
         RootKey.take(
             ask(
                 provider -> envelopes.byProvider().get(provider.name()),
-                Envelopes.ASSOCIATED_DATA,
+                RootKeyEnvelopes.ASSOCIATED_DATA,
                 "the root key " + name(envelopes)));
     if (!MessageDigest.isEqual(key.fingerprint(), envelopes.fingerprint())) {
       key.close();
@@ -248,7 +248,7 @@ public final class RootSeal implements Seal {
   }
 
   private static SecretBytes open(
-      RootKey key, Envelopes envelopes, byte[] sealed, byte[] associatedData) {
+      RootKey key, RootKeyEnvelopes envelopes, byte[] sealed, byte[] associatedData) {
     int nonceAt = envelopes.encoded().length;
     int ciphertextAt = nonceAt + AesGcm.NONCE_BYTES;
     if (sealed.length < ciphertextAt + AesGcm.TAG_BYTES) {
@@ -270,7 +270,7 @@ public final class RootSeal implements Seal {
   }
 
   /** The first digits of the fingerprint, by which people compare keys. */
-  private static String name(Envelopes envelopes) {
+  private static String name(RootKeyEnvelopes envelopes) {
     return HexFormat.of().formatHex(envelopes.fingerprint(), 0, Long.BYTES);
   }
 

@@ -2,11 +2,11 @@
 package io.quorumkeep.node.keys.seal;
 
 import io.quorumkeep.common.Hashing;
-import io.quorumkeep.node.crypto.Entropy;
+import io.quorumkeep.node.crypto.EntropySource;
 import io.quorumkeep.node.crypto.OffHeapSecret;
 import io.quorumkeep.node.crypto.SecretBytes;
 import io.quorumkeep.node.crypto.SecretSharing;
-import io.quorumkeep.node.crypto.SeededBox;
+import io.quorumkeep.node.crypto.SealedBox;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -24,7 +24,7 @@ import java.util.function.Consumer;
  *
  * @param threshold how many shares open it
  * @param shares how many there are
- * @param publicKey as {@link SeededBox} made it
+ * @param publicKey as {@link SealedBox} made it
  */
 public record UnsealKey(int threshold, int shares, byte[] publicKey) {
   /** The length of {@link #id}, in bytes. */
@@ -44,7 +44,7 @@ public record UnsealKey(int threshold, int shares, byte[] publicKey) {
    */
   public static UnsealKey generate(
       int threshold, int shares, Tools tools, Consumer<byte[]> receiver) {
-    byte[] seed = tools.entropy().bytes(SeededBox.SEED_BYTES);
+    byte[] seed = tools.entropy().bytes(SealedBox.SEED_BYTES);
     try {
       UnsealKey key = new UnsealKey(threshold, shares, tools.box().publicKey(seed));
       key.divide(seed, tools.sharing(), receiver);
@@ -72,7 +72,7 @@ public record UnsealKey(int threshold, int shares, byte[] publicKey) {
   }
 
   /** What unseal keys are made and used with. */
-  public record Tools(SeededBox box, SecretSharing sharing, Entropy entropy) {}
+  public record Tools(SealedBox box, SecretSharing sharing, EntropySource entropy) {}
 
   /**
    * Reads a key.

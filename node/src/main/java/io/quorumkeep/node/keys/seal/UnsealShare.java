@@ -4,7 +4,7 @@ package io.quorumkeep.node.keys.seal;
 import io.quorumkeep.common.Hashing;
 import io.quorumkeep.node.crypto.OffHeapSecret;
 import io.quorumkeep.node.crypto.SecretBytes;
-import io.quorumkeep.node.crypto.SeededBox;
+import io.quorumkeep.node.crypto.SealedBox;
 import java.nio.ByteBuffer;
 import java.security.MessageDigest;
 import java.util.Arrays;
@@ -20,7 +20,7 @@ record UnsealShare(byte[] keyId, int threshold, int index, OffHeapSecret value)
     implements AutoCloseable {
   private static final byte FORMAT = 1;
   private static final int CHECK_BYTES = 4;
-  private static final int CHECKED_BYTES = 1 + UnsealKey.ID_BYTES + 2 + SeededBox.SEED_BYTES;
+  private static final int CHECKED_BYTES = 1 + UnsealKey.ID_BYTES + 2 + SealedBox.SEED_BYTES;
 
   /** The text, which the caller wipes. */
   byte[] encode() {
@@ -64,7 +64,7 @@ record UnsealShare(byte[] keyId, int threshold, int index, OffHeapSecret value)
     in.get(keyId);
     int threshold = Byte.toUnsignedInt(in.get());
     int index = Byte.toUnsignedInt(in.get());
-    byte[] value = new byte[SeededBox.SEED_BYTES];
+    byte[] value = new byte[SealedBox.SEED_BYTES];
     in.get(value);
     return new UnsealShare(
         keyId, threshold, index, OffHeapSecret.take(SecretBytes.takeOwnership(value)));

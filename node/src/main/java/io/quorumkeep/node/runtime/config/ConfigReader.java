@@ -48,14 +48,14 @@ public final class ConfigReader {
     return read(file, newSource(file, environment));
   }
 
-  static ConfigSource newSource(Path file, Map<String, String> environment) {
+  static ConfigParseContext newSource(Path file, Map<String, String> environment) {
     Path directory = Objects.requireNonNull(file.toAbsolutePath().normalize().getParent());
-    return new ConfigSource(directory, environment);
+    return new ConfigParseContext(directory, environment);
   }
 
-  static NodeConfig read(Path file, ConfigSource source) {
+  static NodeConfig read(Path file, ConfigParseContext source) {
     NodeConfig config;
-    try (Section root = new Section(source, "", tree(file, source), Section.Origin.FILE)) {
+    try (ConfigSection root = new ConfigSection(source, "", tree(file, source), ConfigSection.Origin.FILE)) {
       config = nodeConfig(root);
       Rules.check(config, source);
     }
@@ -66,7 +66,7 @@ public final class ConfigReader {
     return config;
   }
 
-  private static @Nullable MappingNode tree(Path file, ConfigSource source) {
+  private static @Nullable MappingNode tree(Path file, ConfigParseContext source) {
     try {
       if (Files.exists(file) && Files.size(file) > MAX_FILE_BYTES) {
         throw new ConfigException(
@@ -94,7 +94,7 @@ public final class ConfigReader {
     return null;
   }
 
-  private static NodeConfig nodeConfig(Section root) {
+  private static NodeConfig nodeConfig(ConfigSection root) {
     String node = root.text("node", TextPattern.NODE_NAME);
     NodeConfig.Cluster cluster = root.section("cluster", ConfigReader::cluster);
     Path data = root.path("dataDirectory", "data/<node>", "data/" + node);
@@ -113,7 +113,7 @@ public final class ConfigReader {
         root.section(
             "peer", section -> peerPlane(section, self.map(NodeConfig.Member::peerAddress))),
         root.section("operations", ConfigReader::operations),
-        root.section("seal", section -> SealReader.seal(section, node)),
+        root.section("seal", section -> SealConfigReader.seal(section, node)),
         root.section(
             "bootstrap",
             section ->
@@ -134,20 +134,20 @@ public final class ConfigReader {
                     section.optionalText("listeners", TextPattern.NODE_NAME))));
   }
 
-  private static NodeConfig.Cluster cluster(Section section) {
+  private static NodeConfig.Cluster cluster(ConfigSection section) {
     return new NodeConfig.Cluster(
         section.text("name", "quorumkeep", TextPattern.CLUSTER_NAME),
         section.text("trustDomain", TextPattern.TRUST_DOMAIN));
   }
 
-  private static NodeConfig.Member member(Section section) {
+  private static NodeConfig.Member member(ConfigSection section) {
     return new NodeConfig.Member(
         section.text("node", TextPattern.NODE_NAME),
         section.address("peerAddress"),
         section.address("clientAddress"));
   }
 
-  private static NodeConfig.ClientPlane clientPlane(Section section, Optional<HostAndPort> own) {
+  private static NodeConfig.ClientPlane clientPlane(ConfigSection section, Optional<HostAndPort> own) {
     HostAndPort address = address(section, "this member's clientAddress", own);
     return new NodeConfig.ClientPlane(
         address,
@@ -157,7 +157,7 @@ public final class ConfigReader {
         section.file("clientCa"));
   }
 
-  private static NodeConfig.PeerPlane peerPlane(Section section, Optional<HostAndPort> own) {
+  private static NodeConfig.PeerPlane peerPlane(ConfigSection section, Optional<HostAndPort> own) {
     HostAndPort address = address(section, "this member's peerAddress", own);
     return new NodeConfig.PeerPlane(
         address,
@@ -167,18 +167,18 @@ public final class ConfigReader {
         section.file("clusterCa"));
   }
 
-  private static NodeConfig.Http http(Section section) {
+  private static NodeConfig.Http http(ConfigSection section) {
     return new NodeConfig.Http(section.optionalAddress("listen", "none"));
   }
 
-  private static NodeConfig.Operations operations(Section section) {
+  private static NodeConfig.Operations operations(ConfigSection section) {
     return new NodeConfig.Operations(
         listen(section, OPERATIONS.toString(), Optional.of(OPERATIONS)));
   }
 
   /** How others reach this node. */
   private static HostAndPort address(
-      Section section, String defaultText, Optional<HostAndPort> fallback) {
+      ConfigSection section, String defaultText, Optional<HostAndPort> fallback) {
     HostAndPort address = section.optionalAddress("address", defaultText);
     if (address == null && fallback.isEmpty()) {
       section.problem(
@@ -189,12 +189,12 @@ public final class ConfigReader {
 
   /** Where to listen. */
   private static HostAndPort listen(
-      Section section, String defaultText, Optional<HostAndPort> fallback) {
+      ConfigSection section, String defaultText, Optional<HostAndPort> fallback) {
     HostAndPort address = section.optionalAddress("listen", defaultText);
     return address == null ? fallback.orElse(OPERATIONS) : address;
   }
 
-  private static NodeConfig.Audit audit(Section section, Path data) {
+  private static NodeConfig.Audit audit(ConfigSection section, Path data) {
     NodeConfig.@Nullable Kafka kafka = section.optionalSection("kafka", ConfigReader::kafka);
     String standard = data.resolve("audit.ndjson").toString();
     NodeConfig.AuditFile file =
@@ -215,15 +215,15 @@ public final class ConfigReader {
         section.duration(
             "retention", Duration.ofDays(30), Duration.ofHours(1), Duration.ofDays(36_500)),
         section.whole("retentionMaxRecords", 100_000_000L, 100_000L, 10_000_000_000L),
-        EvidenceReader.evidence(section, data, kafka));
+        CheckpointConfigReader.evidence(section, data, kafka));
   }
 
-  private static NodeConfig.Erasure erasure(Section section) {
+  private static NodeConfig.Erasure erasure(ConfigSection section) {
     return new NodeConfig.Erasure(
         section.text("schedule", "off", TextPattern.ERASURE_SCHEDULE).equals("daily"));
   }
 
-  private static NodeConfig.Kafka kafka(Section section) {
+  private static NodeConfig.Kafka kafka(ConfigSection section) {
     return new NodeConfig.Kafka(
         section.text("bootstrapServers", TextPattern.SERVERS),
         section.text("topic", TOPIC, TextPattern.TOPIC),
@@ -232,7 +232,7 @@ public final class ConfigReader {
   }
 
   /** Only what says how to reach the brokers: the promises of the audit stream rest on the rest. */
-  private static Map<String, String> clientProperties(Section section) {
+  private static Map<String, String> clientProperties(ConfigSection section) {
     Map<String, String> properties = section.texts("properties");
     for (String name : properties.keySet()) {
       if (CLIENT_PROPERTIES.stream().noneMatch(name::startsWith)) {
@@ -243,7 +243,7 @@ public final class ConfigReader {
     return properties;
   }
 
-  private static NodeConfig.NewTopic newTopic(Section section) {
+  private static NodeConfig.NewTopic newTopic(ConfigSection section) {
     NodeConfig.NewTopic topic =
         new NodeConfig.NewTopic(
             section.integer("replicas", 3, 1, 100),
@@ -254,7 +254,7 @@ public final class ConfigReader {
     return topic;
   }
 
-  private static NodeConfig.Limits limits(Section section) {
+  private static NodeConfig.Limits limits(ConfigSection section) {
     return new NodeConfig.Limits(
         section.integer("maxBatchCommands", 1_024, 1, 65_536),
         section.integer("maxBatchesInFlight", 1, 1, 64),
@@ -269,7 +269,7 @@ public final class ConfigReader {
         section.duration("handshakeTimeout", ofSeconds(5), ofMillis(500), ofMinutes(1)));
   }
 
-  private static NodeConfig.Raft raft(Section section) {
+  private static NodeConfig.Raft raft(ConfigSection section) {
     return new NodeConfig.Raft(
         section.duration("electionTimeoutMin", ofMillis(500), ofMillis(50), ofMinutes(1)),
         section.duration("electionTimeoutMax", ofMillis(700), ofMillis(100), ofMinutes(2)),
@@ -279,14 +279,14 @@ public final class ConfigReader {
         section.duration("maxClockOffset", ofSeconds(10), ofSeconds(1), ofMinutes(5)));
   }
 
-  private static NodeConfig.Store store(Section section) {
+  private static NodeConfig.Store store(ConfigSection section) {
     return new NodeConfig.Store(
         section.whole("blockCacheBytes", 128L << 20, 8L << 20, 1L << 40),
         section.whole("rowCacheBytes", 384L << 20, 1L << 20, 1L << 36),
         section.integer("cachedKeys", 20_000, 1_000, 10_000_000));
   }
 
-  private static NodeConfig.Archive archive(Section section) {
+  private static NodeConfig.Archive archive(ConfigSection section) {
     List<Path> recipients = section.files("recipients");
     if (recipients.size() > MAX_RECIPIENTS) {
       section.problem("recipients", "expected at most " + MAX_RECIPIENTS);
@@ -298,7 +298,7 @@ public final class ConfigReader {
   private static final class Rules {
     private Rules() {}
 
-    static void check(NodeConfig config, ConfigSource source) {
+    static void check(NodeConfig config, ConfigParseContext source) {
       checkMembers(config, source);
       if (config.raft().electionTimeoutMin().compareTo(config.raft().electionTimeoutMax()) >= 0) {
         source.problem("raft.electionTimeoutMin", "expected a value below raft.electionTimeoutMax");
@@ -313,7 +313,7 @@ public final class ConfigReader {
       }
     }
 
-    private static void checkMembers(NodeConfig config, ConfigSource source) {
+    private static void checkMembers(NodeConfig config, ConfigParseContext source) {
       List<NodeConfig.Member> members = config.members();
       if (members.size() > MAX_MEMBERS) {
         source.problem("members", "expected at most " + MAX_MEMBERS);

@@ -20,8 +20,8 @@ public record IssuerSettings(
     String name,
     String issuer,
     String audience,
-    KeyPlace keys,
-    List<ClaimRule> rules,
+    JwksLocation keys,
+    List<JwtClaimRule> rules,
     boolean people,
     Duration maxLifetime) {
   /** A login has to end at a time that the log can hold, whatever its JWT says. */
@@ -40,11 +40,11 @@ public record IssuerSettings(
    * @param ca PEM: the authority of its certificate; null for those that Java trusts
    * @param tokenFile a token that is shown at {@code url}
    */
-  public record KeyPlace(
+  public record JwksLocation(
       @Nullable Path file, @Nullable String url, @Nullable Path ca, @Nullable Path tokenFile) {}
 
   /** Reads the list {@code issuers}. */
-  static List<IssuerSettings> read(Section root, String trustDomain) {
+  static List<IssuerSettings> read(ConfigSection root, String trustDomain) {
     List<IssuerSettings> all = root.optionalSections("issuers", each -> one(each, trustDomain));
     if (all.size() > MAX_ISSUERS
         || isRepeated(all, IssuerSettings::name)
@@ -59,13 +59,13 @@ public record IssuerSettings(
     return all.stream().map(by).distinct().count() < all.size();
   }
 
-  private static IssuerSettings one(Section section, String trustDomain) {
+  private static IssuerSettings one(ConfigSection section, String trustDomain) {
     String name = section.text("name", TextPattern.NODE_NAME);
     String given = section.optionalText("issuer", TextPattern.CLAIM);
     String issuer = given == null ? "" : given;
     String audience = section.text("audience", TextPattern.CLAIM);
-    KeyPlace keys =
-        new KeyPlace(
+    JwksLocation keys =
+        new JwksLocation(
             section.optionalFile("keysFile"),
             section.optionalText("keysUrl", TextPattern.HTTPS_URL),
             section.optionalFile("ca"),
@@ -82,7 +82,7 @@ public record IssuerSettings(
       section.problem(
           "tokenFile", "requires keysUrl, the only URL that the bearer token is sent to");
     }
-    List<ClaimRule> rules = section.sections("rules", each -> rule(each, trustDomain));
+    List<JwtClaimRule> rules = section.sections("rules", each -> rule(each, trustDomain));
     if (rules.isEmpty() || rules.size() > MAX_RULES) {
       section.problem("rules", "expected 1 to " + MAX_RULES);
     }
@@ -96,9 +96,9 @@ public record IssuerSettings(
         section.duration("maxLifetime", LONGEST, Duration.ofSeconds(1), LONGEST));
   }
 
-  private static ClaimRule rule(Section section, String trustDomain) {
-    ClaimRule rule =
-        new ClaimRule(section.texts("claims"), section.text("principal", TextPattern.CLAIM));
+  private static JwtClaimRule rule(ConfigSection section, String trustDomain) {
+    JwtClaimRule rule =
+        new JwtClaimRule(section.texts("claims"), section.text("principal", TextPattern.CLAIM));
     rule.check(section, trustDomain);
     return rule;
   }

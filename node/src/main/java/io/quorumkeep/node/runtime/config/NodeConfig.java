@@ -91,7 +91,7 @@ public record NodeConfig(
    * @param unsealKey of which people have shares; null if there is none
    */
   public record SealSettings(
-      @Nullable Path passphraseFile, @Nullable Path unsealKey, List<Token> tokens) {
+      @Nullable Path passphraseFile, @Nullable Path unsealKey, List<Hsm> tokens) {
     public SealSettings {
       tokens = List.copyOf(tokens);
     }
@@ -102,7 +102,7 @@ public record NodeConfig(
    *
    * @param key its label
    */
-  public record Token(Path library, long slot, String key, Path pinFile) {}
+  public record Hsm(Path library, long slot, String key, Path pinFile) {}
 
   /**
    * What a new cluster starts with; ignored once it exists.

@@ -6,17 +6,17 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
 /** A thread of the machine for each job, named after it. A thread starts with its first task. */
-public final class SystemThreads implements Threads {
-  private final Map<Job, ThreadScheduler> threads = new ConcurrentHashMap<>();
+public final class SystemThreads implements ReplicaThreads {
+  private final Map<ThreadRole, ThreadScheduler> threads = new ConcurrentHashMap<>();
 
   @Override
-  public ThreadScheduler of(Job job) {
+  public ThreadScheduler of(ThreadRole role) {
     return threads.computeIfAbsent(
-        job, first -> new ThreadScheduler(job.name().toLowerCase(Locale.ROOT).replace('_', '-')));
+        role, first -> new ThreadScheduler(role.name().toLowerCase(Locale.ROOT).replace('_', '-')));
   }
 
   @Override
-  public void end(Job job) {
-    of(job).close();
+  public void end(ThreadRole role) {
+    of(role).close();
   }
 }

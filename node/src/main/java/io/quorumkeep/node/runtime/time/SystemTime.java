@@ -4,7 +4,7 @@ package io.quorumkeep.node.runtime.time;
 import java.time.Instant;
 
 /** The clocks of the machine. */
-public final class SystemTime implements Time {
+public final class SystemTime implements TimeSource {
   @Override
   public Instant now() {
     return Instant.now();

@@ -11,7 +11,7 @@ import org.slf4j.LoggerFactory;
 /** A scheduler on a thread of its own. */
 public final class ThreadScheduler implements Scheduler, AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(ThreadScheduler.class);
-  private static final long STOP_PATIENCE_SECONDS = 5;
+  private static final long STOP_TIMEOUT_SECONDS = 5;
 
   private final ScheduledThreadPoolExecutor executor;
 
@@ -50,7 +50,7 @@ public final class ThreadScheduler implements Scheduler, AutoCloseable {
   public void close() {
     executor.shutdown();
     try {
-      if (!executor.awaitTermination(STOP_PATIENCE_SECONDS, TimeUnit.SECONDS)) {
+      if (!executor.awaitTermination(STOP_TIMEOUT_SECONDS, TimeUnit.SECONDS)) {
         executor.shutdownNow();
       }
     } catch (InterruptedException e) {

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorumkeep.node.server.command;
 
-import io.quorumkeep.node.runtime.config.UserPath;
+import io.quorumkeep.node.runtime.config.HomePathExpander;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.AccessDeniedException;
@@ -19,7 +19,7 @@ final class FileOption implements ITypeConverter<Path> {
   @Override
   public Path convert(String text) {
     try {
-      return UserPath.of(text, System.getenv());
+      return HomePathExpander.of(text, System.getenv());
     } catch (IllegalArgumentException e) {
       throw new TypeConversionException(String.valueOf(e.getMessage()));
     }

@@ -37,7 +37,7 @@ public final class InitCommand implements Callable<Integer> {
   private static final int WRONG = 1;
   private static final int PORTS_FOR_EACH_NODE = 10;
   private static final int PASSPHRASE_BYTES = 24;
-  private static final Duration AUTHORITY_VALIDITY = Duration.ofDays(365);
+  private static final Duration CA_VALIDITY = Duration.ofDays(365);
   private static final Duration LEAF_VALIDITY = Duration.ofDays(90);
 
   @Option(
@@ -103,14 +103,14 @@ public final class InitCommand implements Callable<Integer> {
     PkiWriter pki =
         new PkiWriter(
             directory.resolve("pki"),
-            new DevelopmentPki(Clock.systemUTC(), AUTHORITY_VALIDITY, LEAF_VALIDITY));
+            new DevelopmentPki(Clock.systemUTC(), CA_VALIDITY, LEAF_VALIDITY));
     if (nodes < 1 || nodes > 9) {
       return refused("--nodes must be 1 to 9");
     }
-    if (shares != 0 && !NewUnsealKey.isPossible(threshold, shares)) {
-      return refused(NewUnsealKey.POSSIBLE);
+    if (shares != 0 && !UnsealKeyGenerator.isPossible(threshold, shares)) {
+      return refused(UnsealKeyGenerator.POSSIBLE);
     }
-    if (clients.isEmpty() && pki.hasAuthorities()) {
+    if (clients.isEmpty() && pki.hasCas()) {
       return refused(
           directory + " already contains a cluster; choose another --directory, or remove it");
     }
@@ -142,7 +142,7 @@ public final class InitCommand implements Callable<Integer> {
         throw new FileAlreadyExistsException(directory.resolve(file).toString());
       }
     }
-    pki.createAuthorities(trustDomain);
+    pki.createCas(trustDomain);
     pki.addClient("admin");
     // Some operations need the approval of a second person.
     pki.addClient("approver");
@@ -151,7 +151,7 @@ public final class InitCommand implements Callable<Integer> {
       writePassphrase();
     } else {
       Path file = directory.resolve(protection.file());
-      new NewUnsealKey(threshold, shares).write(file, spec.commandLine().getOut());
+      new UnsealKeyGenerator(threshold, shares).write(file, spec.commandLine().getOut());
     }
     ConfigWriter configurations =
         new ConfigWriter(

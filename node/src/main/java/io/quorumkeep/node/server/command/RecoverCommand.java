@@ -5,7 +5,7 @@ import io.quorumkeep.node.crypto.EpochSecrets;
 import io.quorumkeep.node.crypto.SystemEntropy;
 import io.quorumkeep.node.domain.audit.AuditRecord.Detail;
 import io.quorumkeep.node.keys.seal.EpochFile;
-import io.quorumkeep.node.keys.seal.SharesSeal;
+import io.quorumkeep.node.keys.seal.ShamirSeal;
 import io.quorumkeep.node.keys.seal.UnsealException;
 import io.quorumkeep.node.runtime.config.NodeConfig;
 import io.quorumkeep.node.server.setup.NodeSettings;
@@ -17,7 +17,7 @@ import io.quorumkeep.node.state.store.rocksdb.RocksKeyValueStore;
 import io.quorumkeep.node.state.store.rocksdb.RocksTuning;
 import io.quorumkeep.raft.StartRefusedException;
 import io.quorumkeep.raft.config.RaftSettings;
-import io.quorumkeep.raft.ratis.StoppedMember;
+import io.quorumkeep.raft.ratis.OfflineRaftStorage;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -42,7 +42,7 @@ public final class RecoverCommand implements Callable<Integer> {
   private static final String OPERATION = "RECOVER_CLUSTER";
   private static final int MAX_SHARE_BYTES = 1 << 16;
 
-  @Mixin private SuccessionOptions options = new SuccessionOptions();
+  @Mixin private RestoreOptions options = new RestoreOptions();
 
   @Option(
       names = "--from",
@@ -83,10 +83,10 @@ public final class RecoverCommand implements Callable<Integer> {
     SystemEntropy entropy = new SystemEntropy();
     // Stays open to the end, so that the old node cannot start meanwhile.
     try (KeyValueStore old = RocksKeyValueStore.open(from.resolve("store"), RocksTuning.DEFAULT);
-        NewCluster cluster = NewCluster.in(config, entropy)) {
+        SuccessorDataDirectory cluster = SuccessorDataDirectory.in(config, entropy)) {
       copy(old, cluster);
       ClusterStateMachine state = cluster.stateMachine();
-      StoppedMember.catchUp(from.resolve("raft"), state);
+      OfflineRaftStorage.catchUp(from.resolve("raft"), state);
       ClusterFacts facts = state.facts();
       tellWhereItEnds(facts);
       if (!confirmed) {
@@ -142,17 +142,17 @@ public final class RecoverCommand implements Callable<Integer> {
   }
 
   /** By way of a checkpoint, so that the files of the old member are only read. */
-  private static void copy(KeyValueStore old, NewCluster cluster) {
+  private static void copy(KeyValueStore old, SuccessorDataDirectory cluster) {
     Path checkpoint = cluster.data().resolve("checkpoint");
     old.checkpoint(checkpoint);
     cluster.store().restore(checkpoint);
-    NewCluster.delete(checkpoint);
+    SuccessorDataDirectory.delete(checkpoint);
   }
 
   private EpochSecrets secrets(NodeConfig config, SystemEntropy entropy) throws IOException {
     RootOfTrust root = RootOfTrust.open(config.seal(), entropy);
     try (var seal = root.seal()) {
-      SharesSeal people = root.shares();
+      ShamirSeal people = root.shares();
       for (Path share : shares) {
         if (people == null) {
           throw new UnsealException(

@@ -5,7 +5,7 @@ import io.quorumkeep.backup.BackupDescription;
 import io.quorumkeep.backup.BackupException;
 import io.quorumkeep.backup.BackupFiles;
 import io.quorumkeep.backup.DirectoryFolder;
-import io.quorumkeep.node.api.operations.Operations;
+import io.quorumkeep.node.api.operations.OperationRegistry;
 import io.quorumkeep.node.cluster.backup.BackupReader;
 import io.quorumkeep.node.crypto.EpochSecrets;
 import io.quorumkeep.node.crypto.SecretBytes;
@@ -31,7 +31,7 @@ import picocli.CommandLine.Option;
 public final class RestoreCommand implements Callable<Integer> {
   private static final int MAX_KEY_BYTES = 4096;
 
-  @Mixin private SuccessionOptions options = new SuccessionOptions();
+  @Mixin private RestoreOptions options = new RestoreOptions();
 
   @Option(
       names = "--from",
@@ -63,7 +63,7 @@ public final class RestoreCommand implements Callable<Integer> {
     SystemEntropy entropy = new SystemEntropy();
     try (SecretBytes opened = SecretBytes.takeOwnership(key());
         EpochSecrets secrets = new EpochSecrets();
-        NewCluster cluster = NewCluster.in(config, entropy)) {
+        SuccessorDataDirectory cluster = SuccessorDataDirectory.in(config, entropy)) {
       options.say("restoring the state of " + backup.takenAt());
       new BackupReader(files).restore(opened, cluster.store(), secrets);
       options.begin(
@@ -80,7 +80,7 @@ public final class RestoreCommand implements Callable<Integer> {
   }
 
   private static void requireFit(BackupDescription backup, NodeConfig config) {
-    int highest = Operations.all().highestLevel();
+    int highest = OperationRegistry.all().highestLevel();
     if (backup.featureLevel() > highest) {
       throw new BackupException(
           "the backup needs a build that supports feature level "

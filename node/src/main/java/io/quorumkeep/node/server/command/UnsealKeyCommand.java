@@ -3,7 +3,7 @@ package io.quorumkeep.node.server.command;
 
 import io.quorumkeep.node.crypto.SystemEntropy;
 import io.quorumkeep.node.crypto.bc.PkiException;
-import io.quorumkeep.node.keys.seal.SharesSeal;
+import io.quorumkeep.node.keys.seal.ShamirSeal;
 import io.quorumkeep.node.keys.seal.UnsealException;
 import io.quorumkeep.node.keys.seal.UnsealKey;
 import io.quorumkeep.node.server.setup.RootOfTrust;
@@ -91,12 +91,12 @@ public final class UnsealKeyCommand implements Callable<Integer> {
       return refused("--out must be a file, because the shares go to standard output");
     }
     int count = people.isEmpty() ? shares : people.size();
-    if (!NewUnsealKey.isPossible(threshold, count)) {
-      return refused(NewUnsealKey.POSSIBLE + "; each --for is one share");
+    if (!UnsealKeyGenerator.isPossible(threshold, count)) {
+      return refused(UnsealKeyGenerator.POSSIBLE + "; each --for is one share");
     }
     PrintWriter terminal = spec.commandLine().getOut();
-    try (SharesSeal opened = open()) {
-      NewUnsealKey key = new NewUnsealKey(threshold, count, opened);
+    try (ShamirSeal opened = open()) {
+      UnsealKeyGenerator key = new UnsealKeyGenerator(threshold, count, opened);
       if (people.isEmpty()) {
         key.write(out, terminal);
       } else {
@@ -111,13 +111,13 @@ public final class UnsealKeyCommand implements Callable<Integer> {
   }
 
   /** The old key with its shares; null if another one is to be made. */
-  private @Nullable SharesSeal open() throws IOException {
+  private @Nullable ShamirSeal open() throws IOException {
     Path file = old;
     if (file == null) {
       return null;
     }
-    SharesSeal seal =
-        new SharesSeal(() -> UnsealKey.read(file), RootOfTrust.tools(new SystemEntropy()));
+    ShamirSeal seal =
+        new ShamirSeal(() -> UnsealKey.read(file), RootOfTrust.tools(new SystemEntropy()));
     for (Path share : oldShares) {
       seal.enter(FileOption.read(share, MAX_SHARE_BYTES));
     }

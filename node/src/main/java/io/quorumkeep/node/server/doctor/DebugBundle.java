@@ -38,7 +38,7 @@ public final class DebugBundle {
   }
 
   private static Map<String, String> parts(NodeConfig config, String version) {
-    OperationsPage page = new OperationsPage(config.operations().listen());
+    OperationsEndpointClient page = new OperationsEndpointClient(config.operations().listen());
     StringBuilder findings = new StringBuilder();
     boolean well =
         Doctor.examine(config, version, finding -> findings.append(finding.line()).append('\n'));
@@ -46,7 +46,7 @@ public final class DebugBundle {
     Map<String, String> parts = new LinkedHashMap<>();
     parts.put("doctor.txt", findings.toString());
     parts.put("versions.txt", versions(version));
-    parts.put("configuration.txt", ConfigText.of(config));
+    parts.put("configuration.txt", EffectiveConfigPrinter.of(config));
     parts.put("readiness.txt", page.read("/readyz?verbose"));
     parts.put("state-digest.txt", page.read("/digest"));
     parts.put("metrics.txt", page.read("/metrics"));

@@ -19,19 +19,19 @@ public final class Doctor {
    * @return whether nothing must be repaired
    */
   public static boolean examine(NodeConfig config, String version, Consumer<Finding> report) {
-    RunningNode node = RunningNode.at(config.operations().listen());
-    List<Examination> all =
+    RunningNodeCheck node = RunningNodeCheck.at(config.operations().listen());
+    List<Check> all =
         List.of(
             () -> node.findings(version),
-            new CertificateExamination(config, Instant.now()),
-            new DiskExamination(config.dataDirectory(), config.raft().allowNonDurableDirectories()),
-            new MemoryExamination(config.store()),
-            new PortExamination(config, node.isRunning()),
-            new IssuerExamination(config.issuers()),
-            new MemberExamination(config, node.isRunning()));
+            new CertificateCheck(config, Instant.now()),
+            new DiskCheck(config.dataDirectory(), config.raft().allowNonDurableDirectories()),
+            new MemoryCheck(config.store()),
+            new PortCheck(config, node.isRunning()),
+            new JwtIssuerCheck(config.issuers()),
+            new PeerConnectivityCheck(config, node.isRunning()));
     List<Finding> findings = new ArrayList<>();
-    for (Examination examination : all) {
-      for (Finding finding : examination.findings()) {
+    for (Check check : all) {
+      for (Finding finding : check.findings()) {
         findings.add(finding);
         report.accept(finding);
       }
@@ -41,7 +41,7 @@ public final class Doctor {
 
   /** Looks at one part of a node. Whatever it meets is a finding, and not an exception. */
   @FunctionalInterface
-  interface Examination {
+  interface Check {
     List<Finding> findings();
   }
 }

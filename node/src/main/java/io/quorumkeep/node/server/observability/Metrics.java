@@ -5,7 +5,7 @@ import io.micrometer.core.instrument.FunctionCounter;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.prometheusmetrics.PrometheusConfig;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
-import io.quorumkeep.node.audit.checkpoint.WitnessWatch;
+import io.quorumkeep.node.audit.checkpoint.RollbackDetector;
 import io.quorumkeep.node.domain.checkpoint.KeptCheckpoint;
 import io.quorumkeep.node.domain.erasure.ErasureRun;
 import io.quorumkeep.node.domain.erasure.ErasureState;
@@ -149,7 +149,7 @@ public final class Metrics implements AutoCloseable {
   }
 
   /** Shows how far the audit trail is signed and witnessed. To be called once. */
-  public void watchCheckpoints(Supplier<KeptCheckpoint> last, WitnessWatch witnesses) {
+  public void watchCheckpoints(Supplier<KeptCheckpoint> last, RollbackDetector witnesses) {
     gauge(
         "quorumkeep.checkpoint.sequence",
         "The last audit record that a signed checkpoint covers",

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorumkeep.node.server.observability;
 
-import io.quorumkeep.node.server.observability.http.HttpPage;
+import io.quorumkeep.node.server.observability.http.PageResponse;
 import io.quorumkeep.node.server.observability.http.PageServer;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -34,7 +34,7 @@ import org.jspecify.annotations.Nullable;
 public final class OperationsServer implements AutoCloseable {
   public static final int DEFAULT_PORT = 7445;
 
-  private static final Duration PATIENCE = Duration.ofSeconds(10);
+  private static final Duration TIMEOUT = Duration.ofSeconds(10);
 
   private final PageServer server;
   private final Metrics metrics;
@@ -57,7 +57,7 @@ public final class OperationsServer implements AutoCloseable {
                 "/threads", OperationsServer::threads,
                 "/digest", this::digest),
             Set.of("/threads", "/digest"),
-            PATIENCE);
+            TIMEOUT);
   }
 
   /** Where it listens by default. */
@@ -95,23 +95,23 @@ public final class OperationsServer implements AutoCloseable {
     server.close();
   }
 
-  private static HttpPage health(String name, List<HealthCheck> checks, boolean verbose) {
+  private static PageResponse health(String name, List<HealthCheck> checks, boolean verbose) {
     HealthReport report = HealthReport.of(name, checks, verbose);
-    return HttpPage.text(report.healthy() ? HttpPage.OK : HttpPage.UNAVAILABLE, report.text());
+    return PageResponse.text(report.healthy() ? PageResponse.OK : PageResponse.UNAVAILABLE, report.text());
   }
 
-  private HttpPage scrape() {
+  private PageResponse scrape() {
     ByteArrayOutputStream body = new ByteArrayOutputStream();
     try {
       metrics.scrape(body);
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
-    return new HttpPage(HttpPage.OK, Metrics.CONTENT_TYPE, body.toByteArray());
+    return new PageResponse(PageResponse.OK, Metrics.CONTENT_TYPE, body.toByteArray());
   }
 
   /** What every thread does: the JVM of a node answers no tool that would ask from outside. */
-  private static HttpPage threads() {
+  private static PageResponse threads() {
     StringBuilder text = new StringBuilder();
     for (ThreadInfo thread : ManagementFactory.getThreadMXBean().dumpAllThreads(true, true)) {
       text.append('"').append(thread.getThreadName()).append("\" ").append(thread.getThreadState());
@@ -124,12 +124,12 @@ public final class OperationsServer implements AutoCloseable {
       }
       text.append("\n\n");
     }
-    return HttpPage.text(HttpPage.OK, text.toString());
+    return PageResponse.text(PageResponse.OK, text.toString());
   }
 
-  private HttpPage digest() {
+  private PageResponse digest() {
     Supplier<String> source = digest;
-    return source == null ? HttpPage.notFound() : HttpPage.text(HttpPage.OK, source.get());
+    return source == null ? PageResponse.notFound() : PageResponse.text(PageResponse.OK, source.get());
   }
 
   private static HealthCheck noDeadlock() {

@@ -2,9 +2,9 @@
 package io.quorumkeep.node.server.setup;
 
 import io.quorumkeep.audit.VerifierKey;
-import io.quorumkeep.node.audit.witness.HttpWitness;
-import io.quorumkeep.node.audit.witness.RemoteWitness;
-import io.quorumkeep.node.cluster.formation.ClusterFormation;
+import io.quorumkeep.node.audit.witness.HttpWitnessClient;
+import io.quorumkeep.node.audit.witness.WitnessClient;
+import io.quorumkeep.node.cluster.formation.ClusterBootstrap;
 import io.quorumkeep.node.domain.Principal;
 import io.quorumkeep.node.domain.member.Contact;
 import io.quorumkeep.node.runtime.config.NodeConfig;
@@ -67,9 +67,9 @@ public final class NodeSettings {
         true);
   }
 
-  public static ClusterFormation.Identity identity(NodeConfig config, Principal self) {
+  public static ClusterBootstrap.Identity identity(NodeConfig config, Principal self) {
     String admin = config.bootstrap().admin();
-    return new ClusterFormation.Identity(
+    return new ClusterBootstrap.Identity(
         self,
         admin == null ? null : new Principal(admin),
         config.members().stream()
@@ -79,7 +79,7 @@ public final class NodeSettings {
             .toList());
   }
 
-  public static Contact contact(NodeConfig.Member self, DiskName disk) {
+  public static Contact contact(NodeConfig.Member self, DataDirectoryId disk) {
     return new Contact(
         disk.toString(), self.peerAddress().toString(), self.clientAddress().toString());
   }
@@ -109,18 +109,18 @@ public final class NodeSettings {
   }
 
   /** For questions only: they tell no name of a cluster. */
-  public static List<RemoteWitness> witnesses(NodeConfig.Evidence evidence) {
-    return evidence.witnesses().stream().<RemoteWitness>map(each -> witness(each, "")).toList();
+  public static List<WitnessClient> witnesses(NodeConfig.Evidence evidence) {
+    return evidence.witnesses().stream().<WitnessClient>map(each -> witness(each, "")).toList();
   }
 
-  public static List<RemoteWitness> witnesses(NodeConfig config) {
+  public static List<WitnessClient> witnesses(NodeConfig config) {
     return config.audit().evidence().witnesses().stream()
-        .<RemoteWitness>map(each -> witness(each, config.cluster().fullName()))
+        .<WitnessClient>map(each -> witness(each, config.cluster().fullName()))
         .toList();
   }
 
-  static HttpWitness witness(NodeConfig.WitnessAddress address, String cluster) {
-    return new HttpWitness(address.url(), VerifierKey.parse(address.key()), address.ca(), cluster);
+  static HttpWitnessClient witness(NodeConfig.WitnessAddress address, String cluster) {
+    return new HttpWitnessClient(address.url(), VerifierKey.parse(address.key()), address.ca(), cluster);
   }
 
   public static Principal nodePrincipal(NodeConfig config) {

@@ -19,22 +19,22 @@ import io.quorumkeep.node.api.operations.OperationGroup;
 import io.quorumkeep.node.api.operations.OperationRouter;
 import io.quorumkeep.node.api.operations.SealOperations;
 import io.quorumkeep.node.api.operations.TokenOperations;
-import io.quorumkeep.node.audit.checkpoint.Notary;
+import io.quorumkeep.node.audit.checkpoint.AuditCheckpointer;
 import io.quorumkeep.node.audit.checkpoint.ProofQueries;
-import io.quorumkeep.node.cluster.backup.Backups;
-import io.quorumkeep.node.cluster.membership.Roster;
-import io.quorumkeep.node.keys.material.CredentialSecrets;
-import io.quorumkeep.node.keys.material.Images;
-import io.quorumkeep.node.keys.material.Materials;
-import io.quorumkeep.node.keys.unseal.SealOrders;
-import io.quorumkeep.node.keys.unseal.ShareEntry;
-import io.quorumkeep.node.runtime.time.Job;
+import io.quorumkeep.node.cluster.backup.BackupSessions;
+import io.quorumkeep.node.cluster.membership.MembershipServices;
+import io.quorumkeep.node.keys.material.CredentialSecretDeriver;
+import io.quorumkeep.node.keys.material.EscrowCopyFactory;
+import io.quorumkeep.node.keys.material.KeyMaterialService;
+import io.quorumkeep.node.keys.unseal.SealCoordinator;
+import io.quorumkeep.node.keys.unseal.UnsealShareCollector;
+import io.quorumkeep.node.runtime.time.ThreadRole;
 import io.quorumkeep.node.runtime.time.Scheduler;
 import io.quorumkeep.node.state.machine.ClusterStateMachine;
 import io.quorumkeep.node.state.query.ArchiveQueries;
 import io.quorumkeep.node.state.query.AuditQueries;
 import io.quorumkeep.node.state.query.ClusterView;
-import io.quorumkeep.node.state.query.Queries;
+import io.quorumkeep.node.state.query.StateQueries;
 import io.quorumkeep.node.state.query.history.HistoryQueries;
 import io.quorumkeep.node.state.store.KeyValueStore;
 import io.quorumkeep.node.state.store.StateReader;
@@ -44,25 +44,25 @@ public record OperationBindings(
     ReplicaPorts ports,
     ReplicaSettings settings,
     ClusterStateMachine stateMachine,
-    Materials materials,
-    Images images,
-    Notary notary,
+    KeyMaterialService materials,
+    EscrowCopyFactory images,
+    AuditCheckpointer checkpointer,
     AuditQueries audit,
     ClusterView cluster,
-    ShareEntry shares,
-    SealOrders seals,
-    Roster roster,
-    Backups backups) {
+    UnsealShareCollector shares,
+    SealCoordinator seals,
+    MembershipServices roster,
+    BackupSessions backups) {
 
   public OperationRouter router() {
     KeyValueStore store = ports.store();
-    Scheduler reader = ports.threads().of(Job.READER);
-    Scheduler scans = ports.threads().of(Job.HISTORIAN);
-    Queries queries = new Queries(store, stateMachine::usage, reader);
+    Scheduler reader = ports.threads().of(ThreadRole.READER);
+    Scheduler scans = ports.threads().of(ThreadRole.HISTORIAN);
+    StateQueries queries = new StateQueries(store, stateMachine::usage, reader);
     ArchiveQueries archive = new ArchiveQueries(store, ports.sealer());
     HistoryQueries history = new HistoryQueries(store, scans, settings.scans());
     ProofQueries proofs = new ProofQueries(store, scans);
-    CredentialSecrets secrets = new CredentialSecrets(materials, new StateReader(store));
+    CredentialSecretDeriver secrets = new CredentialSecretDeriver(materials, new StateReader(store));
     return new OperationRouter(reader)
         .bind(KeyOperations.group(), new KeyOperations.Dependencies(materials, queries))
         .bind(AliasOperations.group(), queries)
@@ -83,7 +83,7 @@ public record OperationBindings(
         .bind(
             MemberOperations.group(), new MemberOperations.Dependencies(cluster, roster.changes()))
         .bind(BackupOperations.group(), backups)
-        .bind(CheckpointOperations.group(), new CheckpointOperations.Dependencies(proofs, notary))
+        .bind(CheckpointOperations.group(), new CheckpointOperations.Dependencies(proofs, checkpointer))
         .bind(EvidenceOperations.group(), new EvidenceOperations.Dependencies(queries, shares))
         .requireComplete();
   }

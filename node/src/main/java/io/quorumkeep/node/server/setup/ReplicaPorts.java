@@ -1,14 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorumkeep.node.server.setup;
 
-import io.quorumkeep.node.audit.witness.RemoteWitness;
-import io.quorumkeep.node.cluster.formation.EarlierClusters;
-import io.quorumkeep.node.crypto.ArchiveSealer;
-import io.quorumkeep.node.crypto.Entropy;
-import io.quorumkeep.node.keys.seal.EpochVault;
-import io.quorumkeep.node.keys.seal.SharesSeal;
-import io.quorumkeep.node.runtime.time.Threads;
-import io.quorumkeep.node.runtime.time.Time;
+import io.quorumkeep.node.audit.witness.WitnessClient;
+import io.quorumkeep.node.cluster.formation.PreviousClusterSources;
+import io.quorumkeep.node.crypto.EscrowSealer;
+import io.quorumkeep.node.crypto.EntropySource;
+import io.quorumkeep.node.keys.seal.EpochKeyring;
+import io.quorumkeep.node.keys.seal.ShamirSeal;
+import io.quorumkeep.node.runtime.time.ReplicaThreads;
+import io.quorumkeep.node.runtime.time.TimeSource;
 import io.quorumkeep.node.state.store.KeyValueStore;
 import io.quorumkeep.raft.PeerChannel;
 import io.quorumkeep.raft.RaftNode;
@@ -28,15 +28,15 @@ import org.jspecify.annotations.Nullable;
 public record ReplicaPorts(
     Log log,
     KeyValueStore store,
-    EpochVault vault,
-    @Nullable SharesSeal shares,
+    EpochKeyring vault,
+    @Nullable ShamirSeal shares,
     Predicate<String> algorithms,
-    ArchiveSealer sealer,
-    List<RemoteWitness> witnesses,
-    EarlierClusters earlier,
-    Threads threads,
-    Time time,
-    Entropy entropy) {
+    EscrowSealer sealer,
+    List<WitnessClient> witnesses,
+    PreviousClusterSources earlier,
+    ReplicaThreads threads,
+    TimeSource time,
+    EntropySource entropy) {
 
   /** Starts this member of the log. */
   @FunctionalInterface

@@ -1,13 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorumkeep.node.server.setup;
 
-import io.quorumkeep.node.api.operations.Operations;
-import io.quorumkeep.node.cluster.formation.ClusterFormation;
+import io.quorumkeep.node.api.operations.OperationRegistry;
+import io.quorumkeep.node.cluster.formation.ClusterBootstrap;
 import io.quorumkeep.node.domain.member.Contact;
-import io.quorumkeep.node.domain.member.Scale;
+import io.quorumkeep.node.domain.member.ScaleTarget;
 import io.quorumkeep.node.state.codec.ClusterFacts;
 import io.quorumkeep.node.state.codec.JcaSha256;
-import io.quorumkeep.node.state.commit.Admission;
+import io.quorumkeep.node.state.commit.AdmissionControl;
 import io.quorumkeep.node.state.commit.BatchSettings;
 import io.quorumkeep.node.state.machine.ClusterStateMachine;
 import io.quorumkeep.node.state.query.history.ScanLimits;
@@ -32,7 +32,7 @@ public record ReplicaSettings(
     ClusterStateMachine.Rules rules,
     ClusterStateMachine.Capacity capacity,
     BatchSettings batches,
-    Function<Supplier<ClusterFacts>, Admission> admission,
+    Function<Supplier<ClusterFacts>, AdmissionControl> admission,
     ScanLimits scans,
     boolean erasesDaily,
     boolean signsRegularly,
@@ -50,14 +50,14 @@ public record ReplicaSettings(
   public record Place(
       String cluster,
       PeerId self,
-      ClusterFormation.Identity identity,
+      ClusterBootstrap.Identity identity,
       Contact contact,
       List<Peer> known,
-      Supplier<List<Scale>> scales) {}
+      Supplier<List<ScaleTarget>> scales) {}
 
   /** What this build judges by. */
   public static ClusterStateMachine.Rules rulesOfThisBuild() {
-    Operations operations = Operations.all();
+    OperationRegistry operations = OperationRegistry.all();
     return new ClusterStateMachine.Rules(new JcaSha256(), operations, operations.highestLevel());
   }
 

@@ -2,15 +2,15 @@
 package io.quorumkeep.node.server.setup;
 
 import io.quorumkeep.node.crypto.Argon2Cost;
-import io.quorumkeep.node.crypto.Entropy;
+import io.quorumkeep.node.crypto.EntropySource;
 import io.quorumkeep.node.crypto.bc.Argon2Kdf;
 import io.quorumkeep.node.crypto.bc.ShamirSharing;
 import io.quorumkeep.node.crypto.bc.XWingBox;
 import io.quorumkeep.node.keys.seal.PassphraseSeal;
 import io.quorumkeep.node.keys.seal.RootSeal;
-import io.quorumkeep.node.keys.seal.SharesSeal;
-import io.quorumkeep.node.keys.seal.TokenSeal;
-import io.quorumkeep.node.keys.seal.TokenSettings;
+import io.quorumkeep.node.keys.seal.ShamirSeal;
+import io.quorumkeep.node.keys.seal.HsmSeal;
+import io.quorumkeep.node.keys.seal.HsmSettings;
 import io.quorumkeep.node.keys.seal.UnsealKey;
 import io.quorumkeep.node.runtime.config.NodeConfig;
 import java.nio.file.Path;
@@ -23,16 +23,16 @@ import org.jspecify.annotations.Nullable;
  *
  * @param shares the one that people open; null if there is none
  */
-public record RootOfTrust(RootSeal seal, @Nullable SharesSeal shares) {
+public record RootOfTrust(RootSeal seal, @Nullable ShamirSeal shares) {
   /** Those that need no person come first. */
-  public static RootOfTrust open(NodeConfig.SealSettings settings, Entropy entropy) {
+  public static RootOfTrust open(NodeConfig.SealSettings settings, EntropySource entropy) {
     List<RootSeal.Provider> providers = new ArrayList<>();
-    for (NodeConfig.Token token : settings.tokens()) {
+    for (NodeConfig.Hsm hsm : settings.tokens()) {
       providers.add(
           new RootSeal.Provider(
-              "token " + token.key(),
-              new TokenSeal(
-                  new TokenSettings(token.library(), token.slot(), token.key(), token.pinFile()),
+              "token " + hsm.key(),
+              new HsmSeal(
+                  new HsmSettings(hsm.library(), hsm.slot(), hsm.key(), hsm.pinFile()),
                   entropy)));
     }
     Path passphrase = settings.passphraseFile();
@@ -43,15 +43,15 @@ public record RootOfTrust(RootSeal seal, @Nullable SharesSeal shares) {
               PassphraseSeal.open(passphrase, new Argon2Kdf(), entropy, Argon2Cost.RECOMMENDED)));
     }
     Path unsealKey = settings.unsealKey();
-    SharesSeal shares =
-        unsealKey == null ? null : new SharesSeal(() -> UnsealKey.read(unsealKey), tools(entropy));
+    ShamirSeal shares =
+        unsealKey == null ? null : new ShamirSeal(() -> UnsealKey.read(unsealKey), tools(entropy));
     if (shares != null) {
       providers.add(new RootSeal.Provider(() -> "unseal key " + shares.key().name(), shares));
     }
     return new RootOfTrust(new RootSeal(providers, entropy), shares);
   }
 
-  public static UnsealKey.Tools tools(Entropy entropy) {
+  public static UnsealKey.Tools tools(EntropySource entropy) {
     return new UnsealKey.Tools(new XWingBox(), new ShamirSharing(), entropy);
   }
 }

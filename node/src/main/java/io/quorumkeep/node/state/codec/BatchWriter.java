@@ -22,7 +22,7 @@ public final class BatchWriter {
 
   private final int maxBytes;
   private final Map<Origin, Integer> origins = new LinkedHashMap<>();
-  private final WireOutput out;
+  private final ProtobufWriter out;
 
   /**
    * Begins a batch.
@@ -35,7 +35,7 @@ public final class BatchWriter {
     this.maxBytes = maxBytes;
     this.out =
         LogCodec.BATCH.write(
-            new Logged.Batch(node, incarnation, number, settledBelow, List.of(), List.of()));
+            new LogMessages.Batch(node, incarnation, number, settledBelow, List.of(), List.of()));
   }
 
   /**

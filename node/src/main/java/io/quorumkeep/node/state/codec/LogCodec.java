@@ -20,10 +20,10 @@ import java.util.List;
  * after the other.
  */
 public final class LogCodec {
-  static final Stored<Logged.Batch> BATCH = new Stored<>(Logged.Batch.class);
-  static final Stored<Origin> ORIGIN = new Stored<>(Origin.class);
-  private static final Stored<Logged.Entry> ENTRY = new Stored<>(Logged.Entry.class);
-  private static final Stored<Logged.Command> COMMAND = new Stored<>(Logged.Command.class);
+  static final StorageCodec<LogMessages.Batch> BATCH = new StorageCodec<>(LogMessages.Batch.class);
+  static final StorageCodec<Origin> ORIGIN = new StorageCodec<>(Origin.class);
+  private static final StorageCodec<LogMessages.Entry> ENTRY = new StorageCodec<>(LogMessages.Entry.class);
+  private static final StorageCodec<LogMessages.Command> COMMAND = new StorageCodec<>(LogMessages.Command.class);
 
   /** The most bytes that an entry has besides its batches. */
   private static final int MAX_ENTRY_HEAD_BYTES = 11;
@@ -34,7 +34,7 @@ public final class LogCodec {
   public static ByteString encodeCommand(Command command) {
     RequestId id = command.requestId();
     return COMMAND
-        .write(new Logged.Command(0, id.high(), id.low(), command.requestHash(), command.body()))
+        .write(new LogMessages.Command(0, id.high(), id.low(), command.requestHash(), command.body()))
         .toByteString();
   }
 
@@ -66,7 +66,7 @@ public final class LogCodec {
    * @param proposedAt the leader's clock
    */
   public static ByteString encodeEntry(Instant proposedAt, List<ByteString> batches) {
-    WireOutput out = ENTRY.write(new Logged.Entry(proposedAt, List.of()));
+    ProtobufWriter out = ENTRY.write(new LogMessages.Entry(proposedAt, List.of()));
     batches.forEach(batch -> out.message(io.quorumkeep.log.v1.Entry.BATCHES_FIELD_NUMBER, batch));
     return out.toByteString();
   }

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorumkeep.node.state.codec;
 
-import io.quorumkeep.node.domain.Reason;
+import io.quorumkeep.node.domain.RejectionReason;
 import io.quorumkeep.node.domain.Resource;
 import org.jspecify.annotations.Nullable;
 
@@ -15,4 +15,4 @@ import org.jspecify.annotations.Nullable;
  * @param resource what it changed, as it was in the reply; null if the reply shows nothing
  */
 public record RequestResult(
-    long requestHash, long sequence, @Nullable Reason reason, @Nullable Resource resource) {}
+    long requestHash, long sequence, @Nullable RejectionReason reason, @Nullable Resource resource) {}

@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param facts as of the last entry applied
  */
-public record BootstrapAdmission(Supplier<ClusterFacts> facts) implements Admission {
+public record BootstrapAdmission(Supplier<ClusterFacts> facts) implements AdmissionControl {
   @Override
   public @Nullable RequestFailure check() {
     ClusterFacts now = facts.get();

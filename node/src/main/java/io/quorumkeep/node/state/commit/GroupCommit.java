@@ -3,9 +3,9 @@ package io.quorumkeep.node.state.commit;
 
 import com.google.protobuf.ByteString;
 import io.quorumkeep.node.domain.batch.BatchListener;
-import io.quorumkeep.node.domain.batch.Outcome;
+import io.quorumkeep.node.domain.batch.CommandOutcome;
 import io.quorumkeep.node.runtime.time.Scheduler;
-import io.quorumkeep.node.runtime.time.Time;
+import io.quorumkeep.node.runtime.time.TimeSource;
 import io.quorumkeep.raft.PeerChannel;
 import io.quorumkeep.raft.ReplicatedLog;
 import java.time.Duration;
@@ -24,7 +24,7 @@ import org.slf4j.LoggerFactory;
  * Takes requests of all kinds, puts them into batches, and tells their callers how they ended.
  *
  * <p>A batch stays open while as many as may be are under way, so it grows with the load and waits
- * for nothing when there is none. The {@link Proposer} gets it into the log. Each node answers from
+ * for nothing when there is none. The {@link BatchSubmitter} gets it into the log. Each node answers from
  * its own copy of the state, after it applied the entry.
  *
  * <p>A batch whose fate is unknown is proposed again: every command carries a request id, so a
@@ -48,19 +48,19 @@ public final class GroupCommit implements BatchListener {
   private final BatchSettings settings;
   private final Scheduler scheduler;
   private final Executor responder;
-  private final Time time;
-  private final Admission admission;
+  private final TimeSource time;
+  private final AdmissionControl admission;
 
-  private final Queue<Pending> inbox = new ConcurrentLinkedQueue<>();
+  private final Queue<PendingRequest> inbox = new ConcurrentLinkedQueue<>();
   private final Queue<Applied> appliedInbox = new ConcurrentLinkedQueue<>();
-  private final Room callers;
-  private final Room self;
+  private final FairQuota callers;
+  private final FairQuota self;
   private final AtomicBoolean woken = new AtomicBoolean();
   private final AtomicInteger answering = new AtomicInteger();
 
-  private final OwnBatches own;
-  private final PeerBatches others;
-  private final Proposer proposer;
+  private final LocalBatchQueue own;
+  private final ForwardedBatchQueue others;
+  private final BatchSubmitter submitter;
 
   /**
    * While this is set, a new request could only wait, so it need not wake the scheduler. That runs
@@ -71,7 +71,7 @@ public final class GroupCommit implements BatchListener {
   private boolean sweeping;
   private boolean stopped;
 
-  private record Applied(long number, List<Outcome> outcomes) {}
+  private record Applied(long number, List<CommandOutcome> outcomes) {}
 
   /**
    * Makes a group commit that waits for {@link #start}.
@@ -87,19 +87,19 @@ public final class GroupCommit implements BatchListener {
       BatchSettings settings,
       Scheduler scheduler,
       Executor responder,
-      Time time,
-      Admission admission,
+      TimeSource time,
+      AdmissionControl admission,
       BatchObserver observer) {
     this.settings = settings;
     this.scheduler = scheduler;
     this.responder = responder;
     this.time = time;
     this.admission = admission;
-    this.callers = new Room(settings.maxPending(), settings.maxPendingBytes());
-    this.self = new Room(MAX_OF_SELF, settings.maxPendingBytes());
-    this.own = new OwnBatches(node, incarnation, settings, observer, this::fail);
-    this.others = new PeerBatches(settings);
-    this.proposer = new Proposer(settings, scheduler, time, own, others, this::run);
+    this.callers = new FairQuota(settings.maxPending(), settings.maxPendingBytes());
+    this.self = new FairQuota(MAX_OF_SELF, settings.maxPendingBytes());
+    this.own = new LocalBatchQueue(node, incarnation, settings, observer, this::fail);
+    this.others = new ForwardedBatchQueue(settings);
+    this.submitter = new BatchSubmitter(settings, scheduler, time, own, others, this::run);
   }
 
   /**
@@ -110,7 +110,7 @@ public final class GroupCommit implements BatchListener {
   public void start(ReplicatedLog log, PeerChannel channel, LogClock clock) {
     scheduler.execute(
         () -> {
-          proposer.start(log, channel, clock);
+          submitter.start(log, channel, clock);
           run();
         });
   }
@@ -136,7 +136,7 @@ public final class GroupCommit implements BatchListener {
   }
 
   /** Takes a request of a caller. It is told how it ended, perhaps before this returns. */
-  void submit(Pending pending) {
+  void submit(PendingRequest pending) {
     RequestFailure refusal = admission.check();
     if (refusal == null) {
       submit(pending, callers);
@@ -149,7 +149,7 @@ public final class GroupCommit implements BatchListener {
    * Takes a request of this node. No bound on what callers do holds it up: it may be what makes
    * room for them, such as the news that audit records are published.
    */
-  void submitOfSelf(Pending pending) {
+  void submitOfSelf(PendingRequest pending) {
     submit(pending, self);
   }
 
@@ -158,10 +158,10 @@ public final class GroupCommit implements BatchListener {
     return settings.maxCommandBytes();
   }
 
-  private void submit(Pending pending, Room room) {
+  private void submit(PendingRequest pending, FairQuota quota) {
     if (pending.command().size() > maxCommandBytes()) {
       pending.failed(RequestFailure.MESSAGE_TOO_LARGE);
-    } else if (pending.enter(room)) {
+    } else if (pending.enter(quota)) {
       inbox.add(pending);
       if (!isFull) {
         wake();
@@ -171,7 +171,7 @@ public final class GroupCommit implements BatchListener {
     }
   }
 
-  /** Takes a batch of another node, as leader. Completes with what {@link Forwarding} reads. */
+  /** Takes a batch of another node, as leader. Completes with what {@link LeaderForwarding} reads. */
   public CompletableFuture<ByteString> accept(ByteString batch) {
     CompletableFuture<ByteString> answer = others.accept(batch);
     wake();
@@ -180,11 +180,11 @@ public final class GroupCommit implements BatchListener {
 
   /** The name under which {@link #accept} is offered to other nodes. */
   public static String forwardingMethod() {
-    return Forwarding.METHOD;
+    return LeaderForwarding.METHOD;
   }
 
   @Override
-  public void applied(long number, List<Outcome> outcomes) {
+  public void applied(long number, List<CommandOutcome> outcomes) {
     appliedInbox.add(new Applied(number, outcomes));
     wake();
   }
@@ -210,8 +210,8 @@ public final class GroupCommit implements BatchListener {
       takeIn();
       if (!stopped) {
         boolean isBehind = answering.get() >= MOST_ANSWERING;
-        proposer.propose(Math.max(heldBefore, callers.requests()), isBehind);
-        isFull = isBehind || proposer.isFull();
+        submitter.propose(Math.max(heldBefore, callers.requests()), isBehind);
+        isFull = isBehind || submitter.isFull();
       }
     } finally {
       // Also after an exception: then this is what goes on.
@@ -220,7 +220,7 @@ public final class GroupCommit implements BatchListener {
   }
 
   private void takeIn() {
-    for (Pending next = inbox.poll(); next != null; next = inbox.poll()) {
+    for (PendingRequest next = inbox.poll(); next != null; next = inbox.poll()) {
       if (stopped) {
         fail(next, RequestFailure.SHUTTING_DOWN);
       } else {
@@ -234,14 +234,14 @@ public final class GroupCommit implements BatchListener {
 
   private void answer() {
     for (Applied next = appliedInbox.poll(); next != null; next = appliedInbox.poll()) {
-      OwnBatch batch = own.applied(next.number());
+      LocalBatch batch = own.applied(next.number());
       if (batch == null) {
         continue;
       }
-      List<Pending> waiting = new ArrayList<>(batch.commands().size());
-      List<Outcome> outcomes = new ArrayList<>(batch.commands().size());
+      List<PendingRequest> waiting = new ArrayList<>(batch.commands().size());
+      List<CommandOutcome> outcomes = new ArrayList<>(batch.commands().size());
       for (int i = 0; i < batch.commands().size(); i++) {
-        Pending pending = batch.commands().get(i);
+        PendingRequest pending = batch.commands().get(i);
         if (pending.end()) {
           waiting.add(pending);
           outcomes.add(next.outcomes().get(i));
@@ -252,10 +252,10 @@ public final class GroupCommit implements BatchListener {
     }
   }
 
-  private void complete(List<Pending> waiting, List<Outcome> outcomes) {
+  private void complete(List<PendingRequest> waiting, List<CommandOutcome> outcomes) {
     for (int i = 0; i < waiting.size(); i++) {
-      Pending pending = waiting.get(i);
-      Outcome outcome = outcomes.get(i);
+      PendingRequest pending = waiting.get(i);
+      CommandOutcome outcome = outcomes.get(i);
       tell(pending, () -> pending.completed(outcome));
     }
     if (answering.getAndDecrement() == MOST_ANSWERING) {
@@ -264,7 +264,7 @@ public final class GroupCommit implements BatchListener {
   }
 
   /** An answer that fails must not keep the others of the batch from theirs. */
-  private static void tell(Pending pending, Runnable how) {
+  private static void tell(PendingRequest pending, Runnable how) {
     try {
       how.run();
     } catch (RuntimeException | Error e) {
@@ -276,7 +276,7 @@ public final class GroupCommit implements BatchListener {
   }
 
   private void sweepLater() {
-    if (!sweeping && !stopped && !(own.isEmpty() && proposer.isIdle())) {
+    if (!sweeping && !stopped && !(own.isEmpty() && submitter.isIdle())) {
       sweeping = true;
       scheduler.after(
           SWEEP_PAUSE,
@@ -285,7 +285,7 @@ public final class GroupCommit implements BatchListener {
             try {
               takeIn();
               own.sweep(time.nanos());
-              proposer.forgetDeposedLeaders();
+              submitter.forgetDeposedLeaders();
             } finally {
               run();
             }
@@ -293,7 +293,7 @@ public final class GroupCommit implements BatchListener {
     }
   }
 
-  private void fail(Pending pending, RequestFailure failure) {
+  private void fail(PendingRequest pending, RequestFailure failure) {
     if (pending.end()) {
       responder.execute(() -> tell(pending, () -> pending.failed(failure)));
     }

@@ -4,8 +4,8 @@
  *
  * <p>Read {@link io.quorumkeep.node.state.commit.GroupCommit} first. It puts requests into the open batch
  * and batches into entries. It gives each request its outcome after the entry was applied here.
- * Callers come in by {@link io.quorumkeep.node.state.commit.Submissions}, and the node itself by {@link
- * io.quorumkeep.node.state.commit.NodeCommands}.
+ * Callers come in by {@link io.quorumkeep.node.state.commit.RequestSubmitter}, and the node itself by {@link
+ * io.quorumkeep.node.state.commit.InternalCommands}.
  *
  * <p><b>A batch is forwarded in its encoded form.</b> The node that took the requests encodes them
  * once, and the leader joins the batches as bytes. The repeated fields of protobuf allow that.
@@ -15,11 +15,11 @@
  * is behind with its answers.
  *
  * <p><b>A batch of unknown fate is proposed again, and acts once.</b> The state knows which batches
- * of each process were applied ({@code SeenBatches}), and skips a second copy. A caller hears
+ * of each process were applied ({@code BatchDeduplicator}), and skips a second copy. A caller hears
  * {@code OUTCOME_UNKNOWN} only when its time is over.
  *
  * <p><b>Callers share the room of a node.</b> A principal gets at most half of the room that the
- * others leave. Principals take turns in batches ({@code Room}, {@code Turns}).
+ * others leave. Principals take turns in batches ({@code FairQuota}, {@code FairQueue}).
  */
 @NullMarked
 package io.quorumkeep.node.state.commit;

@@ -5,7 +5,7 @@ import io.quorumkeep.node.domain.Ancestors;
 import io.quorumkeep.node.domain.ClusterSeal;
 import io.quorumkeep.node.domain.feature.Features;
 import io.quorumkeep.node.domain.member.Membership;
-import io.quorumkeep.node.state.codec.Stored;
+import io.quorumkeep.node.state.codec.StorageCodec;
 import io.quorumkeep.node.state.store.KeyValueStore;
 import io.quorumkeep.node.state.store.RowKeys;
 import io.quorumkeep.node.state.store.Table;
@@ -13,13 +13,13 @@ import io.quorumkeep.node.state.store.Table;
 /** Writes the feature level, seal, membership and restore history if a log entry changed them. */
 final class ClusterRows {
 
-  private final LiveState state;
+  private final WorkingState state;
   private final Features featuresBefore;
   private final ClusterSeal sealBefore;
   private final Membership membershipBefore;
   private final Ancestors ancestorsBefore;
 
-  ClusterRows(LiveState state) {
+  ClusterRows(WorkingState state) {
     this.state = state;
     this.featuresBefore = state.features();
     this.sealBefore = state.seal();
@@ -41,16 +41,16 @@ final class ClusterRows {
 
   void write(KeyValueStore.Batch batch) {
     if (!state.features().equals(featuresBefore)) {
-      batch.put(Table.FEATURES, RowKeys.single(), Stored.FEATURES.encode(state.features()));
+      batch.put(Table.FEATURES, RowKeys.single(), StorageCodec.FEATURES.encode(state.features()));
     }
     if (!state.seal().equals(sealBefore)) {
-      batch.put(Table.CLUSTER, RowKeys.seal(), Stored.SEAL.encode(state.seal()));
+      batch.put(Table.CLUSTER, RowKeys.seal(), StorageCodec.SEAL.encode(state.seal()));
     }
     if (!state.membership().equals(membershipBefore)) {
-      batch.put(Table.CLUSTER, RowKeys.membership(), Stored.MEMBERSHIP.encode(state.membership()));
+      batch.put(Table.CLUSTER, RowKeys.membership(), StorageCodec.MEMBERSHIP.encode(state.membership()));
     }
     if (!state.ancestors().equals(ancestorsBefore)) {
-      batch.put(Table.CLUSTER, RowKeys.ancestors(), Stored.ANCESTORS.encode(state.ancestors()));
+      batch.put(Table.CLUSTER, RowKeys.ancestors(), StorageCodec.ANCESTORS.encode(state.ancestors()));
     }
   }
 }

@@ -9,14 +9,14 @@ import io.quorumkeep.node.domain.Sha256;
 import io.quorumkeep.node.domain.batch.Batch;
 import io.quorumkeep.node.domain.batch.Command;
 import io.quorumkeep.node.domain.batch.Entry;
-import io.quorumkeep.node.domain.batch.Outcome;
+import io.quorumkeep.node.domain.batch.CommandOutcome;
 import io.quorumkeep.node.domain.batch.RequestReader;
-import io.quorumkeep.node.domain.credential.KnownLogins;
+import io.quorumkeep.node.domain.credential.LoginLookup;
 import io.quorumkeep.node.domain.erasure.ErasureState;
 import io.quorumkeep.node.domain.feature.Features;
 import io.quorumkeep.node.domain.key.Usage;
 import io.quorumkeep.node.domain.member.Membership;
-import io.quorumkeep.node.domain.policy.Grants;
+import io.quorumkeep.node.domain.policy.GrantSet;
 import io.quorumkeep.node.state.codec.ClusterFacts;
 import io.quorumkeep.node.state.codec.LogCodec;
 import io.quorumkeep.node.state.store.CachedRows;
@@ -41,19 +41,19 @@ public final class ClusterStateMachine implements ReplicatedStateMachine {
   private final RoleListener roles;
   private final Capacity capacity;
   private final CachedRows rows;
-  private final PrincipalHashes hashes;
-  private LiveState state;
-  private RequestExpiry expiry;
-  private SeenBatches seen;
+  private final PrincipalHashCache hashes;
+  private WorkingState state;
+  private IdempotencyExpiry expiry;
+  private BatchDeduplicator seen;
   private volatile ClusterFacts facts;
   private volatile ErasureState erasure;
   private volatile Features features;
   private volatile ClusterSeal seal;
   private volatile Membership membership;
   private volatile Ancestors ancestors = Ancestors.NONE;
-  private volatile UseCounts uses;
-  private volatile Grants grants;
-  private volatile KnownLogins logins;
+  private volatile KeyUseCounters uses;
+  private volatile GrantSet grants;
+  private volatile LoginLookup logins;
 
   /**
    * How much a node keeps.
@@ -100,19 +100,19 @@ public final class ClusterStateMachine implements ReplicatedStateMachine {
     this.roles = roles;
     this.capacity = capacity;
     this.rows = new CachedRows(store, capacity.rowBytes());
-    this.hashes = new PrincipalHashes(rules.sha256());
+    this.hashes = new PrincipalHashCache(rules.sha256());
     this.state = load();
-    this.expiry = new RequestExpiry(store);
-    this.seen = new SeenBatches(store);
+    this.expiry = new IdempotencyExpiry(store);
+    this.seen = new BatchDeduplicator(store);
     publish();
   }
 
   /** Looks at the feature level first: other rows may hold what only a newer build can read. */
-  private LiveState load() {
+  private WorkingState load() {
     StateReader reader = new StateReader(rows);
     requireSupported(reader.features());
 
-    return new LiveState(store, rows, rules, capacity.objects());
+    return new WorkingState(store, rows, rules, capacity.objects());
   }
 
   /** Lets other threads see the facts as they are now. */
@@ -167,12 +167,12 @@ public final class ClusterStateMachine implements ReplicatedStateMachine {
   }
 
   /** The grants as of the last entry applied. From any thread. */
-  public Grants grants() {
+  public GrantSet grants() {
     return grants;
   }
 
   /** The credentials and tokens as of the last entry applied, or the next. From any thread. */
-  public KnownLogins logins() {
+  public LoginLookup logins() {
     return logins;
   }
 
@@ -209,17 +209,17 @@ public final class ClusterStateMachine implements ReplicatedStateMachine {
           "the entry at " + position + " is not later than the last one applied, at " + applied());
     }
     Entry entry = LogCodec.decodeEntry(bytes);
-    EntryWork work = new EntryWork(state, position, entry.proposedAt(), rules.sha256());
+    EntryWriteSet writes = new EntryWriteSet(state, position, entry.proposedAt(), rules.sha256());
     List<Applied> own = new ArrayList<>(1);
     List<Batch> again = new ArrayList<>(0);
     for (Batch batch : entry.batches()) {
       if (seen.take(batch, position.index())) {
-        judge(batch, work, own);
+        evaluate(batch, writes, own);
       } else if (owner.owns(batch)) {
         again.add(batch);
       }
     }
-    work.commit(store, expiry, seen, capacity.audit());
+    writes.commit(store, expiry, seen, capacity.audit());
     publish();
     for (Applied batch : own) {
       owner.listener().applied(batch.number(), batch.outcomes());
@@ -227,21 +227,21 @@ public final class ClusterStateMachine implements ReplicatedStateMachine {
     again.forEach(batch -> owner.listener().skipped(batch.number()));
   }
 
-  private void judge(Batch batch, EntryWork work, List<Applied> own) {
+  private void evaluate(Batch batch, EntryWriteSet writes, List<Applied> own) {
     List<Command> commands = batch.commands();
     if (commands.isEmpty()) {
       return;
     }
-    RecordWriter records = new RecordWriter(work, batch.node());
-    RequestJudge requests = new RequestJudge(state, work, rules.requests(), hashes, records);
-    CommandJudge judge = new CommandJudge(state, work, requests, records, commands.get(0));
+    AuditRecordWriter records = new AuditRecordWriter(writes, batch.node());
+    RequestHandler requests = new RequestHandler(state, writes, rules.requests(), hashes, records);
+    CommandDispatcher dispatcher = new CommandDispatcher(state, writes, requests, records, commands.get(0));
     if (!owner.owns(batch)) {
-      commands.forEach(judge::judge);
+      commands.forEach(dispatcher::evaluate);
       return;
     }
-    List<Outcome> outcomes = new ArrayList<>(commands.size());
+    List<CommandOutcome> outcomes = new ArrayList<>(commands.size());
     for (Command command : commands) {
-      outcomes.add(judge.judge(command));
+      outcomes.add(dispatcher.evaluate(command));
     }
     own.add(new Applied(batch.number(), outcomes));
   }
@@ -259,8 +259,8 @@ public final class ClusterStateMachine implements ReplicatedStateMachine {
     store.restore(directory);
     rows.clear();
     state = load();
-    expiry = new RequestExpiry(store);
-    seen = new SeenBatches(store);
+    expiry = new IdempotencyExpiry(store);
+    seen = new BatchDeduplicator(store);
     publish();
   }
 
@@ -269,5 +269,5 @@ public final class ClusterStateMachine implements ReplicatedStateMachine {
     roles.role(role, term);
   }
 
-  private record Applied(long number, List<Outcome> outcomes) {}
+  private record Applied(long number, List<CommandOutcome> outcomes) {}
 }

@@ -8,11 +8,11 @@ import java.time.Instant;
 /** Applies the credential events of one log entry, and writes credentials and tokens. */
 final class CredentialRows {
 
-  private final LiveState state;
+  private final WorkingState state;
   private final EventRows events;
   private final Instant now;
 
-  CredentialRows(LiveState state, EventRows events, Instant now) {
+  CredentialRows(WorkingState state, EventRows events, Instant now) {
     this.state = state;
     this.events = events;
     this.now = now;

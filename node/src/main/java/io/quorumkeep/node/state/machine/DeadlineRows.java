@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorumkeep.node.state.machine;
 
-import io.quorumkeep.node.domain.key.Deadline;
+import io.quorumkeep.node.domain.key.KeyDeadline;
 import io.quorumkeep.node.state.store.KeyValueStore;
 import io.quorumkeep.node.state.store.RowKeys;
 import io.quorumkeep.node.state.store.Table;
@@ -14,9 +14,9 @@ final class DeadlineRows {
   private static final byte[] NOTHING = new byte[0];
 
   // Whether each row is there after the entry.
-  private final Map<Deadline, Boolean> rows = new LinkedHashMap<>();
+  private final Map<KeyDeadline, Boolean> rows = new LinkedHashMap<>();
 
-  void changed(List<Deadline> before, List<Deadline> after) {
+  void changed(List<KeyDeadline> before, List<KeyDeadline> after) {
     if (before.equals(after)) {
       return;
     }

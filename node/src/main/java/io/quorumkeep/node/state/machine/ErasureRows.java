@@ -10,7 +10,7 @@ import io.quorumkeep.node.domain.erasure.ErasureEvent;
 import io.quorumkeep.node.domain.erasure.ErasureEvolution;
 import io.quorumkeep.node.domain.erasure.ErasureState;
 import io.quorumkeep.node.domain.key.KeyVersion;
-import io.quorumkeep.node.state.codec.Stored;
+import io.quorumkeep.node.state.codec.StorageCodec;
 import io.quorumkeep.node.state.store.KeyValueStore;
 import io.quorumkeep.node.state.store.RowKeys;
 import io.quorumkeep.node.state.store.Table;
@@ -23,7 +23,7 @@ import java.util.Objects;
 /** Applies the erasure steps of one log entry, and writes their state and certificates. */
 final class ErasureRows {
 
-  private final LiveState state;
+  private final WorkingState state;
   private final EventRows events;
   private final KeyRows keys;
   private final LogPosition position;
@@ -31,7 +31,7 @@ final class ErasureRows {
   private final List<ErasureCertificate> certificates = new ArrayList<>();
   private final ErasureState erasureBefore;
 
-  ErasureRows(LiveState state, EventRows events, KeyRows keys, LogPosition position, Instant now) {
+  ErasureRows(WorkingState state, EventRows events, KeyRows keys, LogPosition position, Instant now) {
     this.state = state;
     this.events = events;
     this.keys = keys;
@@ -41,20 +41,20 @@ final class ErasureRows {
   }
 
   /** The versions as they are now, for one step of an erasure. */
-  StepVersions versionsFor(ErasureCommand step) {
-    StepVersions seen = new StepVersions(state);
+  ErasureStepVersions versionsFor(ErasureCommand step) {
+    ErasureStepVersions seen = new ErasureStepVersions(state);
     seen.readAhead(step);
     return seen;
   }
 
   /** Decides a step of an erasure. */
-  ErasureDecision decide(ErasureCommand step, Principal principal, StepVersions seen) {
+  ErasureDecision decide(ErasureCommand step, Principal principal, ErasureStepVersions seen) {
     return ErasureDecider.decide(
         state.erasure(), step, seen, new ErasureDecider.Position(now, position.index(), principal));
   }
 
   /** Folds the events of one step of an erasure, whose audit record has {@code sequence}. */
-  void evolve(long sequence, List<ErasureEvent> happened, StepVersions seen) {
+  void evolve(long sequence, List<ErasureEvent> happened, ErasureStepVersions seen) {
     int ordinal = 0;
     for (ErasureEvent event : happened) {
       state.put(ErasureEvolution.evolve(state.erasure(), event, seen));
@@ -73,10 +73,10 @@ final class ErasureRows {
         sequence,
         ErasureDecider.left(
             state.erasure(), member, new ErasureDecider.Position(now, position.index(), principal)),
-        new StepVersions(state));
+        new ErasureStepVersions(state));
   }
 
-  private void move(ErasureEvent.Moved moved, StepVersions seen) {
+  private void move(ErasureEvent.Moved moved, ErasureStepVersions seen) {
     VersionId id = new VersionId(moved.name(), moved.version());
     KeyVersion version = Objects.requireNonNull(seen.version(id)).withMaterial(moved.material());
     seen.put(id, version);
@@ -96,13 +96,13 @@ final class ErasureRows {
 
   void write(KeyValueStore.Batch batch) {
     if (!state.erasure().equals(erasureBefore)) {
-      batch.put(Table.ERASURE, RowKeys.single(), Stored.ERASURE.encode(state.erasure()));
+      batch.put(Table.ERASURE, RowKeys.single(), StorageCodec.ERASURE.encode(state.erasure()));
     }
     for (ErasureCertificate certificate : certificates) {
       batch.put(
           Table.CERTIFICATES,
           RowKeys.sequence(certificate.number()),
-          Stored.CERTIFICATE.encode(certificate));
+          StorageCodec.CERTIFICATE.encode(certificate));
     }
   }
 }

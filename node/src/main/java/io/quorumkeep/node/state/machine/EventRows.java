@@ -2,7 +2,7 @@
 package io.quorumkeep.node.state.machine;
 
 import io.quorumkeep.node.domain.DomainEvent;
-import io.quorumkeep.node.state.codec.Stored;
+import io.quorumkeep.node.state.codec.StorageCodec;
 import io.quorumkeep.node.state.store.KeyValueStore;
 import io.quorumkeep.node.state.store.RowKeys;
 import io.quorumkeep.node.state.store.Table;
@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 final class EventRows {
   private static final byte[] NOTHING = new byte[0];
 
-  private final TreeWork tree;
+  private final MerkleTreeUpdate tree;
   private final List<EventRow> events = new ArrayList<>();
 
   /**
@@ -25,7 +25,7 @@ final class EventRows {
    */
   private record EventRow(byte[] key, byte @Nullable [] historyKey, byte[] value) {}
 
-  EventRows(TreeWork tree) {
+  EventRows(MerkleTreeUpdate tree) {
     this.tree = tree;
   }
 
@@ -35,7 +35,7 @@ final class EventRows {
   }
 
   void add(byte[] row, byte @Nullable [] historyKey, DomainEvent event) {
-    byte[] stored = Stored.EVENT.encode(event);
+    byte[] stored = StorageCodec.EVENT.encode(event);
     events.add(new EventRow(row, historyKey, stored));
     tree.event(stored);
   }

@@ -5,7 +5,7 @@ import io.quorumkeep.node.domain.governance.GovernanceEvent;
 import io.quorumkeep.node.domain.governance.GovernanceRules;
 import io.quorumkeep.node.domain.governance.NamespacePolicy;
 import io.quorumkeep.node.domain.governance.Proposal;
-import io.quorumkeep.node.state.codec.Stored;
+import io.quorumkeep.node.state.codec.StorageCodec;
 import io.quorumkeep.node.state.store.KeyValueStore;
 import io.quorumkeep.node.state.store.RowKeys;
 import io.quorumkeep.node.state.store.Table;
@@ -16,13 +16,13 @@ import java.util.Map;
 /** Applies and writes the changes of one log entry to namespace policies and proposals. */
 final class GovernanceRows {
 
-  private final LiveState state;
+  private final WorkingState state;
   private final EventRows events;
   private final Instant now;
   private final Map<String, NamespacePolicy> policies = new LinkedHashMap<>();
   private final Map<String, Proposal> proposals = new LinkedHashMap<>();
 
-  GovernanceRows(LiveState state, EventRows events, Instant now) {
+  GovernanceRows(WorkingState state, EventRows events, Instant now) {
     this.state = state;
     this.events = events;
     this.now = now;
@@ -53,9 +53,9 @@ final class GovernanceRows {
             batch.put(
                 Table.NAMESPACES,
                 RowKeys.namespacePolicy(namespace),
-                Stored.NAMESPACE_POLICY.encode(policy)));
+                StorageCodec.NAMESPACE_POLICY.encode(policy)));
     proposals.forEach(
         (id, proposal) ->
-            batch.put(Table.PROPOSALS, RowKeys.proposal(id), Stored.PROPOSAL.encode(proposal)));
+            batch.put(Table.PROPOSALS, RowKeys.proposal(id), StorageCodec.PROPOSAL.encode(proposal)));
   }
 }

@@ -2,10 +2,10 @@
 package io.quorumkeep.node.state.machine;
 
 import io.quorumkeep.node.domain.policy.Grant;
-import io.quorumkeep.node.domain.policy.Grants;
+import io.quorumkeep.node.domain.policy.GrantSet;
 import io.quorumkeep.node.domain.policy.PolicyEvent;
 import io.quorumkeep.node.domain.policy.PolicyRules;
-import io.quorumkeep.node.state.codec.Stored;
+import io.quorumkeep.node.state.codec.StorageCodec;
 import io.quorumkeep.node.state.store.KeyValueStore;
 import io.quorumkeep.node.state.store.RowKeys;
 import io.quorumkeep.node.state.store.Table;
@@ -17,12 +17,12 @@ import java.util.Map;
 /** Applies the grant events of one log entry, and writes the changed grants. */
 final class GrantRows {
 
-  private final LiveState state;
+  private final WorkingState state;
   private final EventRows events;
   private final Map<String, Grant> grantsMade = new LinkedHashMap<>();
   private final List<String> grantsRevoked = new ArrayList<>();
 
-  GrantRows(LiveState state, EventRows events) {
+  GrantRows(WorkingState state, EventRows events) {
     this.state = state;
     this.events = events;
   }
@@ -33,7 +33,7 @@ final class GrantRows {
    * @param ordinal events that the same command had before it
    */
   void evolve(long sequence, int ordinal, PolicyEvent event) {
-    Grants grants = PolicyRules.evolve(state.grants(), event);
+    GrantSet grants = PolicyRules.evolve(state.grants(), event);
     state.put(grants);
     if (event instanceof PolicyEvent.GrantCreated created) {
       grantsMade.put(created.grant().id(), created.grant());
@@ -52,6 +52,6 @@ final class GrantRows {
     state.grantCounts().write(batch);
     grantsRevoked.forEach(id -> batch.delete(Table.GRANTS, RowKeys.grant(id)));
     grantsMade.forEach(
-        (id, grant) -> batch.put(Table.GRANTS, RowKeys.grant(id), Stored.GRANT.encode(grant)));
+        (id, grant) -> batch.put(Table.GRANTS, RowKeys.grant(id), StorageCodec.GRANT.encode(grant)));
   }
 }

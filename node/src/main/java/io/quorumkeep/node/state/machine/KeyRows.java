@@ -2,7 +2,7 @@
 package io.quorumkeep.node.state.machine;
 
 import io.quorumkeep.node.domain.KeyName;
-import io.quorumkeep.node.domain.key.Deadline;
+import io.quorumkeep.node.domain.key.KeyDeadline;
 import io.quorumkeep.node.domain.key.Key;
 import io.quorumkeep.node.domain.key.KeyCommand;
 import io.quorumkeep.node.domain.key.KeyEvent;
@@ -11,7 +11,7 @@ import io.quorumkeep.node.domain.key.KeyImage;
 import io.quorumkeep.node.domain.key.KeyState;
 import io.quorumkeep.node.domain.key.KeyVersion;
 import io.quorumkeep.node.domain.key.WrappedMaterial;
-import io.quorumkeep.node.state.codec.Stored;
+import io.quorumkeep.node.state.codec.StorageCodec;
 import io.quorumkeep.node.state.store.CachedRows;
 import io.quorumkeep.node.state.store.RowKeys;
 import io.quorumkeep.node.state.store.Table;
@@ -27,16 +27,16 @@ import org.jspecify.annotations.Nullable;
 final class KeyRows {
   private static final int MANY_VERSIONS = 1_000;
 
-  private final LiveState state;
+  private final WorkingState state;
   private final EventRows events;
   private final Instant now;
   private final Map<KeyName, Key> keys = new LinkedHashMap<>();
   private final Map<VersionId, KeyVersion> versions = new LinkedHashMap<>();
   private final Set<VersionId> newVersions = new LinkedHashSet<>();
   private final DeadlineRows deadlines = new DeadlineRows();
-  private final ImageRows images = new ImageRows();
+  private final EscrowRows images = new EscrowRows();
 
-  KeyRows(LiveState state, EventRows events, Instant now) {
+  KeyRows(WorkingState state, EventRows events, Instant now) {
     this.state = state;
     this.events = events;
     this.now = now;
@@ -60,7 +60,7 @@ final class KeyRows {
     Key key = KeyEvolution.evolve(before, versionBefore, event);
     state.put(key);
     keys.put(key.name(), key);
-    deadlines.changed(Deadline.of(before), Deadline.of(key));
+    deadlines.changed(KeyDeadline.of(before), KeyDeadline.of(key));
     state.put(state.erasure().counting(before, key));
     if (event.version() > 0) {
       state.put(concerned, evolveVersion(concerned, versionBefore, event));
@@ -95,7 +95,7 @@ final class KeyRows {
     if (before == null) {
       newVersions.add(id);
     }
-    deadlines.changed(Deadline.of(id.key(), before), Deadline.of(id.key(), version));
+    deadlines.changed(KeyDeadline.of(id.key(), before), KeyDeadline.of(id.key(), version));
     return version;
   }
 
@@ -134,13 +134,13 @@ final class KeyRows {
     keys.forEach(
         (name, key) -> {
           boolean isNew = newVersions.contains(new VersionId(name, 1));
-          batch.put(Table.KEYS, RowKeys.key(name), Stored.KEY.encode(key), isNew);
+          batch.put(Table.KEYS, RowKeys.key(name), StorageCodec.KEY.encode(key), isNew);
         });
     versions.forEach(
         (id, version) -> {
           byte[] row = RowKeys.version(id.key(), id.version());
           boolean isNew = newVersions.contains(id);
-          batch.put(Table.VERSIONS, row, Stored.VERSION.encode(version), isNew);
+          batch.put(Table.VERSIONS, row, StorageCodec.VERSION.encode(version), isNew);
           if (isNew) {
             batch.expect(Table.USAGE, row);
           }

@@ -12,11 +12,11 @@ import io.quorumkeep.node.domain.audit.AuditRecord.Detail;
 import io.quorumkeep.node.domain.audit.LostChange;
 import io.quorumkeep.node.domain.batch.Command;
 import io.quorumkeep.node.domain.batch.CommandBody;
-import io.quorumkeep.node.domain.key.Deadline;
+import io.quorumkeep.node.domain.key.KeyDeadline;
 import io.quorumkeep.node.domain.key.KeyCommand;
 import io.quorumkeep.node.domain.key.Usage;
 import io.quorumkeep.node.state.codec.ClusterFacts;
-import io.quorumkeep.node.state.codec.Stored;
+import io.quorumkeep.node.state.codec.StorageCodec;
 import io.quorumkeep.node.state.store.CachedRows;
 import io.quorumkeep.node.state.store.KeyValueStore;
 import io.quorumkeep.node.state.store.RowKeys;
@@ -50,7 +50,7 @@ public final class RestoreEntry {
   private final KeyValueStore store;
   private final ClusterStateMachine.Rules rules;
   private final Cause cause;
-  private final LostRecords lost;
+  private final LostAuditRecords lost;
   private final RequestId requestId;
 
   /**
@@ -82,16 +82,16 @@ public final class RestoreEntry {
    */
   public record Result(
       Restore restore,
-      SortedMap<Repetition, List<LostChange>> changes,
-      List<Deadline> postponed,
+      SortedMap<LostChangeOutcome, List<LostChange>> changes,
+      List<KeyDeadline> postponed,
       boolean sealed) {
-    public List<LostChange> changes(Repetition kind) {
+    public List<LostChange> changes(LostChangeOutcome kind) {
       return changes.getOrDefault(kind, List.of());
     }
   }
 
   /** Writes the records of this entry. */
-  record Recorder(RecordWriter records, Command command) {
+  record Recorder(AuditRecordWriter records, Command command) {
     private static final List<String> OF_THE_CALLER =
         List.of("front", "credential", "issued_in", KeyExchange.DETAIL, "repeats");
 
@@ -124,7 +124,7 @@ public final class RestoreEntry {
       KeyValueStore store,
       ClusterStateMachine.Rules rules,
       Cause cause,
-      LostRecords lost,
+      LostAuditRecords lost,
       RequestId requestId) {
     this.store = store;
     this.rules = rules;
@@ -139,18 +139,18 @@ public final class RestoreEntry {
 
   /** Says what would happen, and writes nothing. */
   public Result plan() {
-    LiveState state = state();
+    WorkingState state = state();
     return run(state, work(state), "", null);
   }
 
   /** Writes the entry. Its first record says how it ends, so it is planned first. */
   public Result write(String clusterId) {
     Result planned = plan();
-    LiveState state = state();
-    EntryWork work = work(state);
-    Result result = run(state, work, clusterId, planned);
-    work.setClusterId(clusterId);
-    work.commit(store, new RequestExpiry(store), new SeenBatches(store), AuditRetention.FOREVER);
+    WorkingState state = state();
+    EntryWriteSet writes = work(state);
+    Result result = run(state, writes, clusterId, planned);
+    writes.setClusterId(clusterId);
+    writes.commit(store, new IdempotencyExpiry(store), new BatchDeduplicator(store), AuditRetention.FOREVER);
     try (KeyValueStore.Batch batch = store.begin()) {
       lost.keys().forEach(name -> batch.put(Table.CLUSTER, RowKeys.lostKey(name), new byte[] {1}));
       lost.protections().forEach((id, more) -> spend(batch, id, more));
@@ -171,30 +171,30 @@ public final class RestoreEntry {
               had.bytes() + more.bytes(),
               had.lastUsedAt(),
               had.lastSequence());
-      batch.put(Table.USAGE, RowKeys.version(id.key(), id.version()), Stored.USAGE.encode(sum));
+      batch.put(Table.USAGE, RowKeys.version(id.key(), id.version()), StorageCodec.USAGE.encode(sum));
     }
   }
 
-  private LiveState state() {
-    return new LiveState(store, new CachedRows(store, 1 << 16), rules, 1_000);
+  private WorkingState state() {
+    return new WorkingState(store, new CachedRows(store, 1 << 16), rules, 1_000);
   }
 
-  private EntryWork work(LiveState state) {
+  private EntryWriteSet work(WorkingState state) {
     ClusterFacts facts = state.facts();
     Instant earliest = facts.logTime().plusMillis(1);
     Instant now = Instant.ofEpochMilli(cause.now().toEpochMilli());
-    return new EntryWork(
+    return new EntryWriteSet(
         state,
         new LogPosition(facts.appliedTerm() + 1, facts.appliedIndex() + 1),
         now.isAfter(earliest) ? now : earliest,
         rules.sha256());
   }
 
-  private Result run(LiveState state, EntryWork work, String clusterId, @Nullable Result planned) {
+  private Result run(WorkingState state, EntryWriteSet writes, String clusterId, @Nullable Result planned) {
     Command command =
         new Command(
             new Origin(cause.principal(), ""), requestId, 0, new CommandBody.AdvanceCursor(0));
-    Recorder recorder = new Recorder(new RecordWriter(work, cause.node()), command);
+    Recorder recorder = new Recorder(new AuditRecordWriter(writes, cause.node()), command);
     long sequence =
         recorder.write(
             cause.operation(),
@@ -207,31 +207,31 @@ public final class RestoreEntry {
           List.of(
               new Detail("level", Integer.toString(Ancestors.LOSS_SINCE)),
               new Detail("from", Integer.toString(state.features().level())));
-      new FeatureLevels(state, work)
+      new FeatureLevelHandler(state, writes)
           .change(
               recorder.write(Permission.RAISE_FEATURE_LEVEL.name(), "*", 0, levels),
               state.features().at(Ancestors.LOSS_SINCE));
     }
-    RestoredKeys keys = new RestoredKeys(state, work, recorder, cause.principal());
-    RestoredAccess access = new RestoredAccess(state, work, recorder, cause.principal());
-    SortedMap<Repetition, List<LostChange>> changes = new TreeMap<>();
+    LostKeyChangeReplayer keys = new LostKeyChangeReplayer(state, writes, recorder, cause.principal());
+    LostAccessChangeReplayer access = new LostAccessChangeReplayer(state, writes, recorder, cause.principal());
+    SortedMap<LostChangeOutcome, List<LostChange>> changes = new TreeMap<>();
     for (LostChange change : lost.changes()) {
       changes.computeIfAbsent(repeat(change, keys, access), kind -> new ArrayList<>()).add(change);
     }
     lost.dailyUses().forEach(access::count);
-    List<Deadline> postponed = keys.postponeDestructions(new StateReader(store));
+    List<KeyDeadline> postponed = keys.postponeDestructions(new StateReader(store));
     ClusterFacts before = state.facts();
     Long count = lost.count();
     Restore restore =
         new Restore(
             sequence,
             before.clusterId(),
-            work.now(),
+            writes.now(),
             before.logTime(),
             count == null ? null : Long.valueOf(count + lost.forkRecords()),
             lost.replayed() + lost.forkRecords(),
-            versionsToSkip(Duration.between(before.logTime(), work.now())),
-            cause.hold() || lost.hasUnread() || changes.containsKey(Repetition.FAILED),
+            versionsToSkip(Duration.between(before.logTime(), writes.now())),
+            cause.hold() || lost.hasUnread() || changes.containsKey(LostChangeOutcome.FAILED),
             0);
     state.put(state.ancestors().and(restore));
     return new Result(restore, changes, postponed, state.seal().inForce());
@@ -248,7 +248,7 @@ public final class RestoreEntry {
     return Math.toIntExact(MARGIN + byAge + (known > MARGIN / 2 ? known : 0));
   }
 
-  private static Repetition repeat(LostChange change, RestoredKeys keys, RestoredAccess access) {
+  private static LostChangeOutcome repeat(LostChange change, LostKeyChangeReplayer keys, LostAccessChangeReplayer access) {
     Permission operation = Permission.valueOf(change.record().operation());
     String proposal = change.detail("proposal");
     if (!proposal.isEmpty()) {
@@ -265,12 +265,12 @@ public final class RestoreEntry {
     details.add(new Detail("former_cluster_id", before.clusterId()));
     details.add(new Detail("former_index", Long.toString(before.appliedIndex())));
     details.addAll(cause.details());
-    details.addAll(StateDetails.ofLoss(planned.restore()));
+    details.addAll(AuditDetails.ofLoss(planned.restore()));
     if (planned.restore().replayedRecords() > 0) {
       details.add(
           new Detail(
               "repeated_restrictions",
-              Integer.toString(planned.changes(Repetition.REPEATED).size())));
+              Integer.toString(planned.changes(LostChangeOutcome.REPEATED).size())));
       details.add(new Detail("lost_versions", Long.toString(lost.versions())));
     }
     details.add(new Detail("postponed_destructions", Integer.toString(planned.postponed().size())));

@@ -2,7 +2,7 @@
 package io.quorumkeep.node.state.machine;
 
 import io.quorumkeep.common.Hashing;
-import io.quorumkeep.node.state.store.Rows;
+import io.quorumkeep.node.state.store.RowReader;
 import io.quorumkeep.node.state.store.Table;
 import java.nio.ByteBuffer;
 import java.security.MessageDigest;
@@ -22,12 +22,12 @@ public final class StateDigest {
    * The digest of all state. The audit records themselves are left out, for the chain head in the
    * cluster's row covers them.
    */
-  public static byte[] ofReplica(Rows rows) {
+  public static byte[] ofReplica(RowReader rows) {
     return of(rows, EnumSet.complementOf(EnumSet.of(Table.AUDIT)));
   }
 
   /** A table without rows leaves no trace: an older build does not know the tables of a newer. */
-  static byte[] of(Rows rows, EnumSet<Table> tables) {
+  static byte[] of(RowReader rows, EnumSet<Table> tables) {
     MessageDigest digest = Hashing.newSha256();
     tables.stream()
         .sorted(Comparator.comparingInt(Table::number))

@@ -3,8 +3,8 @@
  * The shell around the domain: the state machine that every node runs.
  *
  * <p>{@link io.quorumkeep.node.state.machine.ClusterStateMachine} takes a committed entry, {@link
- * io.quorumkeep.node.state.machine.CommandJudge} judges its commands one by one against {@link
- * io.quorumkeep.node.state.machine.LiveState}, and {@link io.quorumkeep.node.state.machine.EntryWork}
+ * io.quorumkeep.node.state.machine.CommandDispatcher} judges its commands one by one against {@link
+ * io.quorumkeep.node.state.machine.WorkingState}, and {@link io.quorumkeep.node.state.machine.EntryWriteSet}
  * gathers what they did into one batch of the store. This is the only code that both reads and
  * writes the state, and it must do the same on every node: no clock, no randomness, no unordered
  * iteration.

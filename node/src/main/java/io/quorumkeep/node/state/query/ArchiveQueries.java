@@ -2,20 +2,20 @@
 package io.quorumkeep.node.state.query;
 
 import io.quorumkeep.common.Hashing;
-import io.quorumkeep.node.crypto.ArchiveSealer;
-import io.quorumkeep.node.crypto.MalformedImageException;
+import io.quorumkeep.node.crypto.EscrowSealer;
+import io.quorumkeep.node.crypto.MalformedEscrowException;
 import io.quorumkeep.node.domain.Digest;
 import io.quorumkeep.node.domain.KeyName;
 import io.quorumkeep.node.domain.KeyVersionName;
 import io.quorumkeep.node.domain.Permission;
-import io.quorumkeep.node.domain.Reason;
+import io.quorumkeep.node.domain.RejectionReason;
 import io.quorumkeep.node.domain.Rejection;
-import io.quorumkeep.node.domain.governance.Sight;
+import io.quorumkeep.node.domain.governance.Visibility;
 import io.quorumkeep.node.domain.key.Archive;
 import io.quorumkeep.node.domain.key.KeyVersion;
 import io.quorumkeep.node.domain.key.StoredImage;
-import io.quorumkeep.node.state.query.Queries.Answer;
-import io.quorumkeep.node.state.store.ImageReader;
+import io.quorumkeep.node.state.query.StateQueries.Answer;
+import io.quorumkeep.node.state.store.EscrowReader;
 import io.quorumkeep.node.state.store.KeyValueStore;
 import io.quorumkeep.node.state.store.StateReader;
 import java.util.List;
@@ -24,15 +24,15 @@ import org.jspecify.annotations.Nullable;
 /** Reads of the archive, of whoever was authorised before. */
 public final class ArchiveQueries {
   private static final Rejection NO_IMAGE =
-      new Rejection(Reason.IMAGE_NOT_FOUND, "the version has no escrow copy in the archive");
+      new Rejection(RejectionReason.IMAGE_NOT_FOUND, "the version has no escrow copy in the archive");
 
   private final StateReader state;
-  private final ImageReader images;
-  private final ArchiveSealer sealer;
+  private final EscrowReader images;
+  private final EscrowSealer sealer;
 
-  public ArchiveQueries(KeyValueStore store, ArchiveSealer sealer) {
+  public ArchiveQueries(KeyValueStore store, EscrowSealer sealer) {
     this.state = new StateReader(store);
-    this.images = new ImageReader(store);
+    this.images = new EscrowReader(store);
     this.sealer = sealer;
   }
 
@@ -48,7 +48,7 @@ public final class ArchiveQueries {
     }
   }
 
-  /** As {@link ArchiveSealer.Recipient}. */
+  /** As {@link EscrowSealer.Recipient}. */
   public record Recipient(
       String issuer, String serialNumber, boolean inImage, boolean configured) {}
 
@@ -73,11 +73,11 @@ public final class ArchiveQueries {
       @Nullable KeyName key,
       @Nullable KeyVersionName after,
       int limit,
-      Sight sight) {
+      Visibility visibility) {
     return images.images(
-        new ImageReader.Range(namespace, key == null ? "" : key.key(), after),
+        new EscrowReader.Range(namespace, key == null ? "" : key.key(), after),
         limit,
-        name -> sight.sees(Permission.READ_ARCHIVE, name));
+        name -> visibility.sees(Permission.READ_ARCHIVE, name));
   }
 
   /** The image of a version. */
@@ -87,11 +87,11 @@ public final class ArchiveQueries {
       return Answer.of(image);
     }
     if (state.key(name.key()) == null) {
-      return Answer.refused(new Rejection(Reason.KEY_NOT_FOUND, "no key has this name"));
+      return Answer.refused(new Rejection(RejectionReason.KEY_NOT_FOUND, "no key has this name"));
     }
     return Answer.refused(
         state.version(name.key(), name.version()) == null
-            ? new Rejection(Reason.KEY_VERSION_NOT_FOUND, "the key has no such version")
+            ? new Rejection(RejectionReason.KEY_VERSION_NOT_FOUND, "the key has no such version")
             : NO_IMAGE);
   }
 
@@ -103,7 +103,7 @@ public final class ArchiveQueries {
         archive != null && archive.image().equals(new Digest(Hashing.sha256(content)));
     try {
       return new Verification(stored, onRecord, recipients(content));
-    } catch (MalformedImageException e) {
+    } catch (MalformedEscrowException e) {
       // That is what was asked: no envelope, so nobody opens it.
       return new Verification(stored, false, List.of());
     }

@@ -5,14 +5,14 @@ import io.quorumkeep.node.domain.Permission;
 import io.quorumkeep.node.domain.Principal;
 import io.quorumkeep.node.domain.audit.AuditDecision;
 import io.quorumkeep.node.domain.audit.AuditRecord;
-import io.quorumkeep.node.domain.policy.Grants;
+import io.quorumkeep.node.domain.policy.GrantSet;
 import io.quorumkeep.node.runtime.time.Scheduler;
-import io.quorumkeep.node.runtime.time.Time;
+import io.quorumkeep.node.runtime.time.TimeSource;
 import io.quorumkeep.node.state.codec.JcaSha256;
-import io.quorumkeep.node.state.commit.Payloads;
+import io.quorumkeep.node.state.commit.PayloadBudget;
 import io.quorumkeep.node.state.store.AuditRows;
 import io.quorumkeep.node.state.store.KeyValueStore;
-import io.quorumkeep.node.state.store.Rows;
+import io.quorumkeep.node.state.store.RowReader;
 import io.quorumkeep.node.state.store.StateReader;
 import java.time.Duration;
 import java.util.List;
@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
  * cluster sends them few long answers instead of many short ones.
  */
 public final class AuditQueries {
-  private static final Duration LOOK_PERIOD = Duration.ofMillis(100);
+  private static final Duration POLL_INTERVAL = Duration.ofMillis(100);
 
   /** After so many records, one who waits lets the others have the thread. */
   private static final int RECORDS_IN_TURN = 10_000;
@@ -36,11 +36,11 @@ public final class AuditQueries {
   /** Calls that filter or wait at one time. One caller gets at most half of them. */
   private static final int MAX_CALLS = 128;
 
-  private final Payloads room = new Payloads(MAX_CALLS, Long.MAX_VALUE);
+  private final PayloadBudget room = new PayloadBudget(MAX_CALLS, Long.MAX_VALUE);
   private final KeyValueStore store;
   private final Executor reader;
   private final Scheduler historian;
-  private final Time time;
+  private final TimeSource time;
   private final int maxLooks;
   private volatile boolean isStopping;
 
@@ -52,7 +52,7 @@ public final class AuditQueries {
    * @param maxLooks how many records a filter looks at for one page
    */
   public AuditQueries(
-      KeyValueStore store, Executor reader, Scheduler historian, Time time, int maxLooks) {
+      KeyValueStore store, Executor reader, Scheduler historian, TimeSource time, int maxLooks) {
     this.store = store;
     this.reader = reader;
     this.historian = historian;
@@ -125,14 +125,14 @@ public final class AuditQueries {
         if (hasNews || isStopping || time.nanos() - endNanos >= 0) {
           answer.complete(page(view, last));
         } else {
-          historian.after(next <= last ? Duration.ZERO : LOOK_PERIOD, this::look);
+          historian.after(next <= last ? Duration.ZERO : POLL_INTERVAL, this::look);
         }
       } catch (RuntimeException e) {
         answer.completeExceptionally(e);
       }
     }
 
-    private void readOn(Rows rows, long last) {
+    private void readOn(RowReader rows, long last) {
       next = Math.max(Math.max(next, search.from()), search.first(rows, last));
       if (next > last) {
         return;
@@ -152,7 +152,7 @@ public final class AuditQueries {
           });
     }
 
-    private AuditPage page(Rows rows, long last) {
+    private AuditPage page(RowReader rows, long last) {
       long from = firstWanted == 0 ? next : firstWanted;
       // Without the right he gets nothing, and his next request is refused on record.
       return last == own || mayStillRead(rows, AuditRows.find(rows, own))
@@ -167,10 +167,10 @@ public final class AuditQueries {
   }
 
   /** A grant may have been revoked, or have ended, since the log judged the request. */
-  private static boolean mayStillRead(Rows rows, @Nullable AuditRecord request) {
+  private static boolean mayStillRead(RowReader rows, @Nullable AuditRecord request) {
     StateReader state = new StateReader(rows);
     return request != null
-        && Grants.of(state.grants("", Grants.MAX_GRANTS + 1))
+        && GrantSet.of(state.grants("", GrantSet.MAX_GRANTS + 1))
             .at(state.cluster().logTime(), request.source())
             .allow(new Principal(request.principal()), Permission.READ_AUDIT, "*");
   }

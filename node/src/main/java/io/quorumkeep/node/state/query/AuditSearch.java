@@ -4,7 +4,7 @@ package io.quorumkeep.node.state.query;
 import io.quorumkeep.node.domain.audit.AuditRecord;
 import io.quorumkeep.node.state.codec.JcaSha256;
 import io.quorumkeep.node.state.store.AuditRows;
-import io.quorumkeep.node.state.store.Rows;
+import io.quorumkeep.node.state.store.RowReader;
 import io.quorumkeep.node.state.store.StateReader;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -49,7 +49,7 @@ public record AuditSearch(
    * @param rows as they are at one moment
    * @param maxLooks how many records a filter may look at, whatever it finds
    */
-  AuditPage in(Rows rows, int maxLooks) {
+  AuditPage in(RowReader rows, int maxLooks) {
     long newest = new StateReader(rows).cluster().auditHead().sequence();
     long first = first(rows, newest);
     long last = end == null ? newest : firstAt(rows, end, first, newest + 1) - 1;
@@ -60,12 +60,12 @@ public record AuditSearch(
   }
 
   /** The oldest record of the period that is still held, or the one after {@code newest}. */
-  long first(Rows rows, long newest) {
+  long first(RowReader rows, long newest) {
     long oldest = Math.max(1, AuditRows.firstSequence(rows));
     return start == null ? oldest : firstAt(rows, start, oldest, newest + 1);
   }
 
-  private AuditPage forth(Rows rows, long first, long last, int looks) {
+  private AuditPage forth(RowReader rows, long first, long last, int looks) {
     if (first > last) {
       return new AuditPage(List.of(), first, last);
     }
@@ -74,7 +74,7 @@ public record AuditSearch(
     return new AuditPage(found, (found.size() == size ? sequenceOfLast(found) : to) + 1, last);
   }
 
-  private AuditPage back(Rows rows, long first, long last, int looks) {
+  private AuditPage back(RowReader rows, long first, long last, int looks) {
     long next = from == 0 ? last : Math.min(from, last);
     long floor = Math.max(first, next - looks + 1);
     List<AuditPage.Chained> found = new ArrayList<>();
@@ -88,7 +88,7 @@ public record AuditSearch(
     return new AuditPage(found, next < first ? 0 : next, last);
   }
 
-  private List<AuditPage.Chained> find(Rows rows, long first, long last, int most) {
+  private List<AuditPage.Chained> find(RowReader rows, long first, long last, int most) {
     List<AuditPage.Chained> found = new ArrayList<>();
     AuditRows.read(
         rows,
@@ -108,7 +108,7 @@ public record AuditSearch(
   }
 
   /** Log time never runs backwards, so records can be searched by halves. */
-  public static long firstAt(Rows rows, Instant time, long from, long end) {
+  public static long firstAt(RowReader rows, Instant time, long from, long end) {
     long low = from;
     long high = end;
     while (low < high) {

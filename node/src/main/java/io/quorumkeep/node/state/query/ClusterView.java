@@ -2,7 +2,7 @@
 package io.quorumkeep.node.state.query;
 
 import io.quorumkeep.node.state.store.KeyValueStore;
-import io.quorumkeep.node.state.store.Rows;
+import io.quorumkeep.node.state.store.RowReader;
 import io.quorumkeep.node.state.store.StateReader;
 import io.quorumkeep.raft.Peer;
 import io.quorumkeep.raft.PeerId;
@@ -19,7 +19,7 @@ import java.util.function.Supplier;
 public final class ClusterView {
   private final ReplicatedLog log;
   private final KeyValueStore store;
-  private final Function<Rows, byte[]> sha256;
+  private final Function<RowReader, byte[]> sha256;
   private final News news;
 
   /**
@@ -28,7 +28,7 @@ public final class ClusterView {
    * @param sha256 makes the digest of all rows that are the same on every node
    */
   public ClusterView(
-      ReplicatedLog log, KeyValueStore store, Function<Rows, byte[]> sha256, News news) {
+      ReplicatedLog log, KeyValueStore store, Function<RowReader, byte[]> sha256, News news) {
     this.log = log;
     this.store = store;
     this.sha256 = sha256;

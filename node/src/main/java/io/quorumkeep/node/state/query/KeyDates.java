@@ -42,7 +42,7 @@ public record KeyDates(@Nullable Instant lastUse, @Nullable Instant dueAt, Strin
     return Math.min(key.currentVersion(), MAX_VERSIONS);
   }
 
-  static KeyDates read(Key key, StateReader state, Queries.UseCounter uses) {
+  static KeyDates read(Key key, StateReader state, StateQueries.UseCounter uses) {
     KeyDates dates =
         NONE.orDue(key.schedule().destruction(), "DESTRUCTION")
             .orDue(key.schedule().activation(), "ACTIVATION")

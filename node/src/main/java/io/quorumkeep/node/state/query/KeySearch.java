@@ -5,9 +5,9 @@ import io.quorumkeep.node.domain.ResourceId;
 import io.quorumkeep.node.domain.find.KeyFilter;
 import io.quorumkeep.node.domain.key.Key;
 import io.quorumkeep.node.domain.policy.ResourcePattern;
-import io.quorumkeep.node.state.codec.Stored;
+import io.quorumkeep.node.state.codec.StorageCodec;
 import io.quorumkeep.node.state.store.RowKeys;
-import io.quorumkeep.node.state.store.Rows;
+import io.quorumkeep.node.state.store.RowReader;
 import io.quorumkeep.node.state.store.StateReader;
 import io.quorumkeep.node.state.store.Table;
 import java.util.ArrayList;
@@ -49,7 +49,7 @@ public record KeySearch(
    * @param limit how many, at most
    * @param visible which of them the caller may know of
    */
-  Found in(Rows rows, Queries.UseCounter uses, int limit, Predicate<ResourcePattern> visible) {
+  Found in(RowReader rows, StateQueries.UseCounter uses, int limit, Predicate<ResourcePattern> visible) {
     byte[] range = RowKeys.keysFrom(namespace, filter.prefix());
     StateReader state = new StateReader(rows);
     Walk walk = new Walk(range, limit, visible, key -> KeyDates.read(key, state, uses));
@@ -88,7 +88,7 @@ public record KeySearch(
       if (!startsWith(rowKey, range)) {
         return false;
       }
-      Key key = Stored.KEY.decode(value);
+      Key key = StorageCodec.KEY.decode(value);
       String id = key.name().key();
       if (!id.equals(after) && filter.matches(key) && isVisible(id)) {
         consider(key);

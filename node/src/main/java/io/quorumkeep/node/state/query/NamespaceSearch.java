@@ -2,10 +2,10 @@
 package io.quorumkeep.node.state.query;
 
 import io.quorumkeep.node.domain.Permission;
-import io.quorumkeep.node.domain.governance.Sight;
+import io.quorumkeep.node.domain.governance.Visibility;
 import io.quorumkeep.node.domain.policy.ResourcePattern;
 import io.quorumkeep.node.state.store.RowKeys;
-import io.quorumkeep.node.state.store.Rows;
+import io.quorumkeep.node.state.store.RowReader;
 import io.quorumkeep.node.state.store.Table;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  * number of namespaces that he may not see: he sees all but those that a deny names, or else only
  * those that his grants name.
  */
-record NamespaceSearch(Rows rows, Sight sight) {
+record NamespaceSearch(RowReader rows, Visibility visibility) {
   /** Sorts before every character of a name, and after the zero that ends one in a row. */
   private static final char FIRST = '\1';
 
@@ -32,7 +32,7 @@ record NamespaceSearch(Rows rows, Sight sight) {
    */
   List<String> list(String after, int limit) {
     List<ResourcePattern> allowed =
-        sight.grants().allowedPatterns(sight.principal(), Permission.LIST_KEYS);
+        visibility.grants().allowedPatterns(visibility.principal(), Permission.LIST_KEYS);
     Stream<String> candidates =
         allowed.contains(ResourcePattern.EVERYTHING)
             ? Stream.iterate(
@@ -44,7 +44,7 @@ record NamespaceSearch(Rows rows, Sight sight) {
                 .distinct()
                 .filter(name -> name.equals(firstFrom(name)));
     return candidates
-        .filter(name -> sight.mayRead(Permission.LIST_KEYS, ResourcePattern.allKeysOf(name).text()))
+        .filter(name -> visibility.mayRead(Permission.LIST_KEYS, ResourcePattern.allKeysOf(name).text()))
         .limit(limit)
         .toList();
   }

@@ -2,7 +2,7 @@
 /**
  * Reads of the state, for callers whom the log has authorised before. Nothing here writes.
  *
- * <p>Read {@link io.quorumkeep.node.state.query.Queries} first.
+ * <p>Read {@link io.quorumkeep.node.state.query.StateQueries} first.
  *
  * <p><b>Reads that must be current are commands too.</b> Ratis 3.3.0 answers "linearizable" reads
  * without checking its leadership again. A barrier in a batch costs next to nothing, and it is

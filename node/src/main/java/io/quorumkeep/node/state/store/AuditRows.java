@@ -5,8 +5,8 @@ import io.quorumkeep.node.domain.CorruptLogException;
 import io.quorumkeep.node.domain.Sha256;
 import io.quorumkeep.node.domain.audit.AuditRecord;
 import io.quorumkeep.node.domain.audit.ChainHead;
-import io.quorumkeep.node.domain.audit.RecordBlock;
-import io.quorumkeep.node.domain.audit.RecordEncoding;
+import io.quorumkeep.node.domain.audit.AuditRecordBlock;
+import io.quorumkeep.node.domain.audit.AuditRecordEncoding;
 import io.quorumkeep.node.state.store.KeyValueStore.Row;
 import java.io.ByteArrayOutputStream;
 import java.nio.ByteBuffer;
@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  * The rows of {@link Table#AUDIT}: one for each log entry that wrote records.
  *
  * <p>The key is the sequence of the first record, 8 bytes big-endian. The value is u8 format, the
- * 32-byte chain head before the first record, and the records: in format 2 a {@link RecordBlock},
+ * 32-byte chain head before the first record, and the records: in format 2 a {@link AuditRecordBlock},
  * and in format 1, which older builds read, a u32 length and the canonical bytes of each. The head
  * stands in every row so that reading may begin anywhere; reading checks that rows and records
  * follow each other without a gap and that each row continues the chain of the one before it.
@@ -46,7 +46,7 @@ public final class AuditRows {
       throw new IllegalArgumentException("a row has at least one record");
     }
     boolean dense = level >= DENSE_SINCE_LEVEL;
-    byte[] body = dense ? RecordBlock.encode(records) : canonical(records);
+    byte[] body = dense ? AuditRecordBlock.encode(records) : canonical(records);
     return ByteBuffer.allocate(HEADER_BYTES + body.length)
         .put((byte) (dense ? DENSE : CANONICAL))
         .put(before.digest())
@@ -57,7 +57,7 @@ public final class AuditRows {
   private static byte[] canonical(List<AuditRecord> records) {
     ByteArrayOutputStream out = new ByteArrayOutputStream();
     for (AuditRecord record : records) {
-      byte[] canonical = RecordEncoding.encode(record);
+      byte[] canonical = AuditRecordEncoding.encode(record);
       out.writeBytes(ByteBuffer.allocate(Integer.BYTES).putInt(canonical.length).array());
       out.writeBytes(canonical);
     }
@@ -69,7 +69,7 @@ public final class AuditRows {
    *
    * @throws CorruptLogException if records are missing, or are not what a row can hold
    */
-  public static void read(Rows rows, Sha256 sha256, long fromSequence, RecordVisitor visitor) {
+  public static void read(RowReader rows, Sha256 sha256, long fromSequence, RecordVisitor visitor) {
     Row first = rowAt(rows, fromSequence);
     byte[] start = first == null ? RowKeys.sequence(fromSequence) : first.key();
     Reader reader = new Reader(sha256, fromSequence, visitor);
@@ -77,7 +77,7 @@ public final class AuditRows {
   }
 
   /** One record, or null if it is not there. The chain is not followed. */
-  public static @Nullable AuditRecord find(Rows rows, long sequence) {
+  public static @Nullable AuditRecord find(RowReader rows, long sequence) {
     Row row = sequence < 1 ? null : rowAt(rows, sequence);
     if (row == null) {
       return null;
@@ -88,7 +88,7 @@ public final class AuditRows {
   }
 
   /** The row that holds the record if any does: the last that does not begin after it. */
-  private static @Nullable Row rowAt(Rows rows, long sequence) {
+  private static @Nullable Row rowAt(RowReader rows, long sequence) {
     @Nullable Row[] found = new Row[1];
     rows.scanBack(
         Table.AUDIT,
@@ -101,7 +101,7 @@ public final class AuditRows {
   }
 
   /** Deletes the rows before the one that holds a record. */
-  public static void deleteBefore(Rows rows, KeyValueStore.Batch batch, long sequence) {
+  public static void deleteBefore(RowReader rows, KeyValueStore.Batch batch, long sequence) {
     Row row = rowAt(rows, sequence);
     if (row != null) {
       batch.deleteBefore(Table.AUDIT, row.key());
@@ -109,7 +109,7 @@ public final class AuditRows {
   }
 
   /** The sequence of the oldest record there is, or 0. */
-  public static long firstSequence(Rows rows) {
+  public static long firstSequence(RowReader rows) {
     long[] first = {0};
     rows.scan(
         Table.AUDIT,
@@ -178,7 +178,7 @@ public final class AuditRows {
     long sequence = sequenceOf(row);
     requireHeader(row.value(), sequence);
     return row.value()[0] == DENSE
-        ? RecordBlock.decode(row.value(), HEADER_BYTES, sequence)
+        ? AuditRecordBlock.decode(row.value(), HEADER_BYTES, sequence)
         : canonicalRecords(row.value(), sequence);
   }
 
@@ -193,7 +193,7 @@ public final class AuditRows {
       }
       byte[] canonical = new byte[size];
       in.get(canonical);
-      AuditRecord record = RecordEncoding.decode(canonical);
+      AuditRecord record = AuditRecordEncoding.decode(canonical);
       if (record.sequence() != sequence) {
         throw new CorruptLogException("audit record " + sequence + " claims another sequence");
       }
@@ -240,7 +240,7 @@ public final class AuditRows {
       }
       ChainHead at = start;
       for (AuditRecord record : recordsOf(row)) {
-        ChainHead next = at.next(RecordEncoding.encode(record), sha256);
+        ChainHead next = at.next(AuditRecordEncoding.encode(record), sha256);
         if (next.sequence() >= from && !visitor.visit(record, at, next)) {
           return false;
         }

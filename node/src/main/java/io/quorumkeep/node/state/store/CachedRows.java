@@ -16,11 +16,11 @@ import org.jspecify.annotations.Nullable;
  * million keys in use, to apply a use took 1.6 to 2.4 times as much processor time with either of
  * them.
  */
-public final class CachedRows implements Rows {
+public final class CachedRows implements RowReader {
   /** Stands for a row that does not exist: none of these tables has empty rows. */
   private static final byte[] ABSENT = {};
 
-  private final Rows rows;
+  private final RowReader rows;
   private final RowCache cache;
 
   /**
@@ -28,7 +28,7 @@ public final class CachedRows implements Rows {
    *
    * @param bytes of memory beside the heap that rows may take, at least 64 KiB; taken as needed
    */
-  public CachedRows(Rows rows, long bytes) {
+  public CachedRows(RowReader rows, long bytes) {
     this.rows = rows;
     this.cache = new RowCache(bytes);
   }

@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Arrays returned belong to the caller.
  */
-public interface KeyValueStore extends Rows, AutoCloseable {
+public interface KeyValueStore extends RowReader, AutoCloseable {
   /** Returns the row with the greatest key at or before {@code key}, or null. */
   @Nullable Row floor(Table table, byte[] key);
 
@@ -65,7 +65,7 @@ public interface KeyValueStore extends Rows, AutoCloseable {
   record Row(byte[] key, byte[] value) {}
 
   /** All tables as they were at one moment. */
-  interface View extends Rows, AutoCloseable {
+  interface View extends RowReader, AutoCloseable {
     @Override
     void close();
   }

@@ -3,8 +3,8 @@ package io.quorumkeep.node.state.store;
 
 import io.quorumkeep.node.domain.CorruptLogException;
 import io.quorumkeep.node.domain.KeyName;
-import io.quorumkeep.node.domain.key.Deadline;
-import io.quorumkeep.node.domain.key.DueKind;
+import io.quorumkeep.node.domain.key.KeyDeadline;
+import io.quorumkeep.node.domain.key.ScheduledActionKind;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
@@ -212,7 +212,7 @@ public final class RowKeys {
   }
 
   /** {@code u64 milliseconds since 1970, u8 kind, namespace 0 key 0 u32 version}. */
-  public static byte[] due(Deadline deadline) {
+  public static byte[] due(KeyDeadline deadline) {
     byte[] version = version(deadline.key(), deadline.version());
     return ByteBuffer.allocate(Long.BYTES + 1 + version.length)
         .putLong(deadline.at().toEpochMilli())
@@ -226,7 +226,7 @@ public final class RowKeys {
    *
    * @throws CorruptLogException if it is none
    */
-  public static Deadline deadline(byte[] key) {
+  public static KeyDeadline deadline(byte[] key) {
     try {
       ByteBuffer in = ByteBuffer.wrap(key);
       Instant at = Instant.ofEpochMilli(in.getLong());
@@ -236,9 +236,9 @@ public final class RowKeys {
                   key, in.position(), in.remaining() - Integer.BYTES, StandardCharsets.ISO_8859_1)
               .split("\0", -1);
       int version = in.getInt(key.length - Integer.BYTES);
-      for (DueKind each : DueKind.values()) {
+      for (ScheduledActionKind each : ScheduledActionKind.values()) {
         if (each.number() == kind && names.length == 3) {
-          return new Deadline(each, at, new KeyName(names[0], names[1]), version);
+          return new KeyDeadline(each, at, new KeyName(names[0], names[1]), version);
         }
       }
     } catch (RuntimeException e) {

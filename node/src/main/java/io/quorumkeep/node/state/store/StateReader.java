@@ -8,25 +8,25 @@ import io.quorumkeep.node.domain.CorruptLogException;
 import io.quorumkeep.node.domain.KeyName;
 import io.quorumkeep.node.domain.Restore;
 import io.quorumkeep.node.domain.audit.AuditRecord;
-import io.quorumkeep.node.domain.audit.RecordEncoding;
+import io.quorumkeep.node.domain.audit.AuditRecordEncoding;
 import io.quorumkeep.node.domain.checkpoint.AuditTree;
 import io.quorumkeep.node.domain.checkpoint.KeptCheckpoint;
 import io.quorumkeep.node.domain.credential.Credential;
-import io.quorumkeep.node.domain.credential.KnownLogins;
+import io.quorumkeep.node.domain.credential.LoginLookup;
 import io.quorumkeep.node.domain.credential.LoginToken;
 import io.quorumkeep.node.domain.erasure.ErasureCertificate;
 import io.quorumkeep.node.domain.erasure.ErasureState;
 import io.quorumkeep.node.domain.feature.Features;
 import io.quorumkeep.node.domain.governance.NamespacePolicy;
 import io.quorumkeep.node.domain.governance.Proposal;
-import io.quorumkeep.node.domain.key.Deadline;
+import io.quorumkeep.node.domain.key.KeyDeadline;
 import io.quorumkeep.node.domain.key.Key;
 import io.quorumkeep.node.domain.key.KeyVersion;
 import io.quorumkeep.node.domain.key.Usage;
 import io.quorumkeep.node.domain.member.Membership;
 import io.quorumkeep.node.domain.policy.Grant;
 import io.quorumkeep.node.state.codec.ClusterFacts;
-import io.quorumkeep.node.state.codec.Stored;
+import io.quorumkeep.node.state.codec.StorageCodec;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -38,21 +38,21 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** Reads the state as values. As current, and as safe for threads, as the rows beneath. */
-public final class StateReader implements KnownLogins {
-  private final Rows rows;
+public final class StateReader implements LoginLookup {
+  private final RowReader rows;
 
-  public StateReader(Rows rows) {
+  public StateReader(RowReader rows) {
     this.rows = rows;
   }
 
   public @Nullable Key key(KeyName name) {
     byte[] row = rows.get(Table.KEYS, RowKeys.key(name));
-    return row == null ? null : Stored.KEY.decode(row);
+    return row == null ? null : StorageCodec.KEY.decode(row);
   }
 
   public @Nullable KeyVersion version(KeyName name, int version) {
     byte[] row = rows.get(Table.VERSIONS, RowKeys.version(name, version));
-    return row == null ? null : Stored.VERSION.decode(row);
+    return row == null ? null : StorageCodec.VERSION.decode(row);
   }
 
   /** The number of a key's next version: after all that an ancestor may have given out. */
@@ -101,7 +101,7 @@ public final class StateReader implements KnownLogins {
   public List<@Nullable KeyVersion> versions(List<byte[]> keys) {
     List<@Nullable KeyVersion> versions = new ArrayList<>(keys.size());
     for (byte[] row : rows.getAll(Table.VERSIONS, keys)) {
-      versions.add(row == null ? null : Stored.VERSION.decode(row));
+      versions.add(row == null ? null : StorageCodec.VERSION.decode(row));
     }
     return versions;
   }
@@ -109,48 +109,48 @@ public final class StateReader implements KnownLogins {
   /** How the version was used, as far as its row was told; never null. */
   public Usage usage(KeyName name, int version) {
     byte[] row = rows.get(Table.USAGE, RowKeys.version(name, version));
-    return row == null ? Usage.NONE : Stored.USAGE.decode(row);
+    return row == null ? Usage.NONE : StorageCodec.USAGE.decode(row);
   }
 
   public ClusterFacts cluster() {
     byte[] row = rows.get(Table.CLUSTER, RowKeys.single());
-    return row == null ? ClusterFacts.none() : Stored.CLUSTER.decode(row);
+    return row == null ? ClusterFacts.none() : StorageCodec.CLUSTER.decode(row);
   }
 
   public ErasureState erasure() {
     byte[] row = rows.get(Table.ERASURE, RowKeys.single());
-    return row == null ? ErasureState.start() : Stored.ERASURE.decode(row);
+    return row == null ? ErasureState.start() : StorageCodec.ERASURE.decode(row);
   }
 
   public Features features() {
     byte[] row = rows.get(Table.FEATURES, RowKeys.single());
-    return row == null ? Features.START : Stored.FEATURES.decode(row);
+    return row == null ? Features.START : StorageCodec.FEATURES.decode(row);
   }
 
   public Membership membership() {
     byte[] row = rows.get(Table.CLUSTER, RowKeys.membership());
-    return row == null ? Membership.EMPTY : Stored.MEMBERSHIP.decode(row);
+    return row == null ? Membership.EMPTY : StorageCodec.MEMBERSHIP.decode(row);
   }
 
   public ClusterSeal seal() {
     byte[] row = rows.get(Table.CLUSTER, RowKeys.seal());
-    return row == null ? ClusterSeal.NEVER : Stored.SEAL.decode(row);
+    return row == null ? ClusterSeal.NEVER : StorageCodec.SEAL.decode(row);
   }
 
   /** Null until the first record at the feature level of the tree. */
   public @Nullable AuditTree tree() {
     byte[] row = rows.get(Table.CLUSTER, RowKeys.tree());
-    return row == null ? null : Stored.TREE.decode(row);
+    return row == null ? null : StorageCodec.TREE.decode(row);
   }
 
   public KeptCheckpoint checkpoint() {
     byte[] row = rows.get(Table.CLUSTER, RowKeys.checkpoint());
-    return row == null ? KeptCheckpoint.NONE : Stored.CHECKPOINT.decode(row);
+    return row == null ? KeptCheckpoint.NONE : StorageCodec.CHECKPOINT.decode(row);
   }
 
   public Ancestors ancestors() {
     byte[] row = rows.get(Table.CLUSTER, RowKeys.ancestors());
-    return row == null ? Ancestors.NONE : Stored.ANCESTORS.decode(row);
+    return row == null ? Ancestors.NONE : StorageCodec.ANCESTORS.decode(row);
   }
 
   /**
@@ -167,7 +167,7 @@ public final class StateReader implements KnownLogins {
       if (row == null) {
         throw new CorruptLogException("certificate " + number + " is missing");
       }
-      certificates.add(Stored.CERTIFICATE.decode(row));
+      certificates.add(StorageCodec.CERTIFICATE.decode(row));
     }
     return certificates;
   }
@@ -178,13 +178,13 @@ public final class StateReader implements KnownLogins {
    * @param after the one after which to begin; null for the first
    * @param limit how many at most
    */
-  public List<Deadline> dueAt(Instant now, @Nullable Deadline after, int limit) {
-    List<Deadline> due = new ArrayList<>();
+  public List<KeyDeadline> dueAt(Instant now, @Nullable KeyDeadline after, int limit) {
+    List<KeyDeadline> due = new ArrayList<>();
     rows.scan(
         Table.DUE,
         after == null ? new byte[0] : RowKeys.due(after),
         (key, value) -> {
-          Deadline deadline = RowKeys.deadline(key);
+          KeyDeadline deadline = RowKeys.deadline(key);
           if (deadline.at().isAfter(now)) {
             return false;
           }
@@ -207,7 +207,7 @@ public final class StateReader implements KnownLogins {
         Table.GRANTS,
         RowKeys.grant(after),
         (key, value) -> {
-          Grant grant = Stored.GRANT.decode(value);
+          Grant grant = StorageCodec.GRANT.decode(value);
           if (!grant.id().equals(after)) {
             grants.add(grant);
           }
@@ -222,19 +222,19 @@ public final class StateReader implements KnownLogins {
    * @param after the id after which to begin; empty for the first
    */
   public List<Credential> credentials(String after, int limit) {
-    return following(RowKeys.credential(after), Stored.CREDENTIAL, each -> true, limit);
+    return following(RowKeys.credential(after), StorageCodec.CREDENTIAL, each -> true, limit);
   }
 
   @Override
   public @Nullable Credential credential(String id) {
     byte[] row = rows.get(Table.CLUSTER, RowKeys.credential(id));
-    return row == null ? null : Stored.CREDENTIAL.decode(row);
+    return row == null ? null : StorageCodec.CREDENTIAL.decode(row);
   }
 
   @Override
   public @Nullable LoginToken token(String id) {
     byte[] row = rows.get(Table.CLUSTER, RowKeys.token(id));
-    return row == null ? null : Stored.TOKEN.decode(row);
+    return row == null ? null : StorageCodec.TOKEN.decode(row);
   }
 
   public List<LoginToken> tokens() {
@@ -247,11 +247,11 @@ public final class StateReader implements KnownLogins {
    * @param after the id after which to begin; empty for the first
    */
   public List<LoginToken> tokens(Predicate<LoginToken> wanted, String after, int limit) {
-    return following(RowKeys.token(after), Stored.TOKEN, wanted, limit);
+    return following(RowKeys.token(after), StorageCodec.TOKEN, wanted, limit);
   }
 
   /** The rows of {@link Table#CLUSTER} after a key that begin with the same byte. */
-  private <T> List<T> following(byte[] after, Stored<T> form, Predicate<T> wanted, int limit) {
+  private <T> List<T> following(byte[] after, StorageCodec<T> form, Predicate<T> wanted, int limit) {
     List<T> found = new ArrayList<>();
     rows.scan(
         Table.CLUSTER,
@@ -272,7 +272,7 @@ public final class StateReader implements KnownLogins {
   /** An audit record that is kept for ever; null if this one is not. */
   public @Nullable AuditRecord keptRecord(long sequence) {
     byte[] row = rows.get(Table.CLUSTER, RowKeys.keptRecord(sequence));
-    return row == null ? null : RecordEncoding.decode(row);
+    return row == null ? null : AuditRecordEncoding.decode(row);
   }
 
   /**
@@ -289,7 +289,7 @@ public final class StateReader implements KnownLogins {
           if (!RowKeys.isKeptRecord(key)) {
             return false;
           }
-          records.add(RecordEncoding.decode(value));
+          records.add(AuditRecordEncoding.decode(value));
           return records.size() < limit;
         });
     return records;
@@ -329,12 +329,12 @@ public final class StateReader implements KnownLogins {
   /** The policy of a namespace, or null if it was given none. */
   public @Nullable NamespacePolicy namespacePolicy(String namespace) {
     byte[] row = rows.get(Table.NAMESPACES, RowKeys.namespacePolicy(namespace));
-    return row == null ? null : Stored.NAMESPACE_POLICY.decode(row);
+    return row == null ? null : StorageCodec.NAMESPACE_POLICY.decode(row);
   }
 
   public @Nullable Proposal proposal(String id) {
     byte[] row = rows.get(Table.PROPOSALS, RowKeys.proposal(id));
-    return row == null ? null : Stored.PROPOSAL.decode(row);
+    return row == null ? null : StorageCodec.PROPOSAL.decode(row);
   }
 
   /**
@@ -348,7 +348,7 @@ public final class StateReader implements KnownLogins {
         Table.PROPOSALS,
         RowKeys.proposal(after),
         (key, value) -> {
-          Proposal proposal = Stored.PROPOSAL.decode(value);
+          Proposal proposal = StorageCodec.PROPOSAL.decode(value);
           return proposal.id().equals(after) || visitor.test(proposal);
         });
   }

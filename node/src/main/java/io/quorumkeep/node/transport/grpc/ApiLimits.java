@@ -1,14 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorumkeep.node.transport.grpc;
 
-import io.quorumkeep.node.api.DataLimits;
+import io.quorumkeep.node.api.PayloadLimits;
 import java.time.Duration;
 
 /**
  * What the client plane takes from one client, and from all. Whatever is beyond is refused, or the
  * connection is closed.
  *
- * @param maxMessageBytes of one request; the crypto service has the {@link DataLimits} instead
+ * @param maxMessageBytes of one request; the crypto service has the {@link PayloadLimits} instead
  * @param maxMetadataBytes of the headers of one call
  * @param maxCallsPerConnection calls that a connection may have under way
  * @param maxConnectionsPerPrincipal connections of one principal
@@ -31,7 +31,7 @@ public record ApiLimits(
     Duration handshakeTimeout) {
   public static final ApiLimits DEFAULTS =
       new ApiLimits(
-          DataLimits.DEFAULTS.maxMessageBytes(),
+          PayloadLimits.DEFAULTS.maxMessageBytes(),
           8 * 1024,
           2_048,
           64,
@@ -54,7 +54,7 @@ public record ApiLimits(
   }
 
   int maxCryptoRequestBytes() {
-    return new DataLimits(maxMessageBytes).maxCryptoRequestBytes();
+    return new PayloadLimits(maxMessageBytes).maxCryptoRequestBytes();
   }
 
   private static void requirePositive(long value, String name) {

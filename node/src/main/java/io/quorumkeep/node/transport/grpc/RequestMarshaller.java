@@ -10,7 +10,7 @@ import com.google.protobuf.UnsafeByteOperations;
 import io.grpc.MethodDescriptor.Marshaller;
 import io.grpc.MethodDescriptor.PrototypeMarshaller;
 import io.quorumkeep.node.api.operations.ErrorCatalog;
-import io.quorumkeep.node.api.operations.RefusedException;
+import io.quorumkeep.node.api.operations.RequestRejectedException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -22,7 +22,7 @@ import java.util.Objects;
  * <p>The bytes of a request stay in one array, which the message shares. So when the secret fields
  * of the message are overwritten, no copy is left.
  */
-final class RequestMarshaller<T> implements Marshaller<Inbound<T>> {
+final class RequestMarshaller<T> implements Marshaller<InboundMessage<T>> {
   private final Parser<T> parser;
   private final int maxBytes;
 
@@ -34,26 +34,26 @@ final class RequestMarshaller<T> implements Marshaller<Inbound<T>> {
   }
 
   @Override
-  public Inbound<T> parse(InputStream stream) {
+  public InboundMessage<T> parse(InputStream stream) {
     try {
       int size = stream.available();
       if (size > maxBytes) {
-        return Inbound.refused(tooLarge(size));
+        return InboundMessage.refused(tooLarge(size));
       }
       byte[] bytes = new byte[size];
       stream.readNBytes(bytes, 0, size);
       CodedInputStream input = UnsafeByteOperations.unsafeWrap(bytes).newCodedInput();
       input.enableAliasing(true);
-      return Inbound.of(parser.parseFrom(input, ExtensionRegistryLite.getEmptyRegistry()));
+      return InboundMessage.of(parser.parseFrom(input, ExtensionRegistryLite.getEmptyRegistry()));
     } catch (InvalidProtocolBufferException e) {
-      return Inbound.refused(RefusedException.of(ErrorCatalog.MALFORMED_MESSAGE));
+      return InboundMessage.refused(RequestRejectedException.of(ErrorCatalog.MALFORMED_MESSAGE));
     } catch (IOException e) {
       throw new UncheckedIOException("a message in memory cannot be read", e);
     }
   }
 
-  private RefusedException tooLarge(int size) {
-    return RefusedException.of(
+  private RequestRejectedException tooLarge(int size) {
+    return RequestRejectedException.of(
             ErrorCatalog.MESSAGE_TOO_LARGE,
             "the request has "
                 + size
@@ -64,7 +64,7 @@ final class RequestMarshaller<T> implements Marshaller<Inbound<T>> {
   }
 
   @Override
-  public InputStream stream(Inbound<T> value) {
+  public InputStream stream(InboundMessage<T> value) {
     throw new UnsupportedOperationException("a server does not send requests");
   }
 }

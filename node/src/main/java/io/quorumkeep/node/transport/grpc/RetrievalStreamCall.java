@@ -5,9 +5,9 @@ import io.grpc.Context;
 import io.grpc.Deadline;
 import io.grpc.stub.ServerCallStreamObserver;
 import io.grpc.stub.StreamObserver;
-import io.quorumkeep.node.api.Door;
-import io.quorumkeep.node.api.ErrorStatus;
-import io.quorumkeep.node.api.operations.RefusedException;
+import io.quorumkeep.node.api.ApiGateway;
+import io.quorumkeep.node.api.ErrorStatusMapper;
+import io.quorumkeep.node.api.operations.RequestRejectedException;
 import io.quorumkeep.node.domain.Origin;
 import io.quorumkeep.v1.RetrieveKeyResponse;
 import io.quorumkeep.v1.RetrieveKeyResult;
@@ -32,8 +32,8 @@ final class RetrievalStreamCall implements StreamObserver<StreamRetrieveKeysRequ
   private static final int REFILL = 256;
 
   private final ServerCallStreamObserver<StreamRetrieveKeysResponse> answers;
-  private final Door door;
-  private final Deadlines deadlines;
+  private final ApiGateway gateway;
+  private final CallDeadlines deadlines;
   private final Origin origin = Caller.current();
   private final @Nullable Deadline deadline = Context.current().getDeadline();
 
@@ -45,18 +45,18 @@ final class RetrievalStreamCall implements StreamObserver<StreamRetrieveKeysRequ
 
   private RetrievalStreamCall(
       ServerCallStreamObserver<StreamRetrieveKeysResponse> answers,
-      Door door,
-      Deadlines deadlines) {
+      ApiGateway gateway,
+      CallDeadlines deadlines) {
     this.answers = answers;
-    this.door = door;
+    this.gateway = gateway;
     this.deadlines = deadlines;
   }
 
   /** Lets the requests of the call come that this thread is handling. */
   static RetrievalStreamCall begin(
-      StreamObserver<StreamRetrieveKeysResponse> observer, Door door, Deadlines deadlines) {
+      StreamObserver<StreamRetrieveKeysResponse> observer, ApiGateway gateway, CallDeadlines deadlines) {
     var answers = (ServerCallStreamObserver<StreamRetrieveKeysResponse>) observer;
-    RetrievalStreamCall call = new RetrievalStreamCall(answers, door, deadlines);
+    RetrievalStreamCall call = new RetrievalStreamCall(answers, gateway, deadlines);
     answers.disableAutoRequest();
     answers.setOnCancelHandler(call::abandon);
     answers.setOnReadyHandler(call::refill);
@@ -73,12 +73,12 @@ final class RetrievalStreamCall implements StreamObserver<StreamRetrieveKeysRequ
     Duration timeout;
     try {
       timeout = deadlines.remaining(deadline);
-    } catch (RefusedException e) {
+    } catch (RequestRejectedException e) {
       refuse(tag, e);
       return;
     }
     var unused =
-        door.answer(
+        gateway.answer(
                 origin,
                 timeout,
                 request.getRequest(),
@@ -95,7 +95,7 @@ final class RetrievalStreamCall implements StreamObserver<StreamRetrieveKeysRequ
   }
 
   private void refuse(long tag, Throwable failure) {
-    answer(tag, RetrieveKeyResult.newBuilder().setError(ErrorStatus.of(failure, null)).build());
+    answer(tag, RetrieveKeyResult.newBuilder().setError(ErrorStatusMapper.of(failure, null)).build());
   }
 
   private synchronized void answer(long tag, RetrieveKeyResult result) {
@@ -108,7 +108,7 @@ final class RetrievalStreamCall implements StreamObserver<StreamRetrieveKeysRequ
       answers.onNext(StreamRetrieveKeysResponse.newBuilder().setTag(tag).setResult(result).build());
     } catch (RuntimeException e) {
       ended = true;
-      answers.onError(Errors.exception(ErrorStatus.of(e, null)));
+      answers.onError(GrpcErrors.exception(ErrorStatusMapper.of(e, null)));
       return;
     }
     refill();

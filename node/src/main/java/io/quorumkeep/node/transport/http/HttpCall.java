@@ -6,10 +6,10 @@ import io.grpc.netty.shaded.io.netty.handler.codec.http.HttpRequest;
 import io.grpc.netty.shaded.io.netty.handler.codec.http.QueryStringDecoder;
 import io.quorumkeep.http.HttpRefusal;
 import io.quorumkeep.http.PercentEscapes;
-import io.quorumkeep.node.api.Door;
-import io.quorumkeep.node.api.auth.Authentication;
-import io.quorumkeep.node.api.auth.Identity;
-import io.quorumkeep.node.api.auth.IdentityException;
+import io.quorumkeep.node.api.ApiGateway;
+import io.quorumkeep.node.api.auth.Authenticator;
+import io.quorumkeep.node.api.auth.CallerIdentity;
+import io.quorumkeep.node.api.auth.AuthenticationException;
 import io.quorumkeep.node.domain.Origin;
 import java.util.List;
 import java.util.Map;
@@ -25,23 +25,23 @@ public final class HttpCall {
   private final HttpRequest head;
   private final QueryStringDecoder target;
   private final HttpPeer peer;
-  private final HttpPlane.Parts parts;
-  private final Front front;
+  private final HttpApiServer.Dependencies deps;
+  private final ProtocolAdapter adapter;
   private byte[] body = NO_BODY;
   private volatile String asked = "";
-  private volatile @Nullable IdentityException failedLogin;
+  private volatile @Nullable AuthenticationException failedLogin;
 
-  HttpCall(HttpRequest head, HttpPeer peer, HttpPlane.Parts parts) {
+  HttpCall(HttpRequest head, HttpPeer peer, HttpApiServer.Dependencies deps) {
     this.head = head;
     this.target = QueryStringDecoder.builder().semicolonIsNormalChar(true).build(head.uri());
     this.peer = peer;
-    this.parts = parts;
-    List<Front> fronts = parts.fronts();
+    this.deps = deps;
+    List<ProtocolAdapter> adapters = deps.adapters();
     int taker = 0;
-    while (taker < fronts.size() - 1 && !fronts.get(taker).takes(this)) {
+    while (taker < adapters.size() - 1 && !adapters.get(taker).takes(this)) {
       taker++;
     }
-    this.front = fronts.get(taker);
+    this.adapter = adapters.get(taker);
   }
 
   public String verb() {
@@ -88,10 +88,10 @@ public final class HttpCall {
   /**
    * Who the certificate of the connection names.
    *
-   * @throws IdentityException if there is none, or it names nobody
+   * @throws AuthenticationException if there is none, or it names nobody
    */
-  public Identity certificate() {
-    Identity certified = peer.certified();
+  public CallerIdentity certificate() {
+    CallerIdentity certified = peer.certified();
     if (certified == null) {
       throw Objects.requireNonNull(peer.complaint());
     }
@@ -99,16 +99,16 @@ public final class HttpCall {
   }
 
   /** Who holds a token of this cluster. */
-  public CompletableFuture<Identity> holderOf(String token, Authentication authentication) {
+  public CompletableFuture<CallerIdentity> holderOf(String token, Authenticator authentication) {
     return authentication.ofToken(token, caller()).thenApply(peer.cas()::confirm);
   }
 
   /** For the node's log, if a front refuses a login with an error of its own protocol. */
   public void loginFailed(String reason) {
-    failedLogin = new IdentityException(reason);
+    failedLogin = new AuthenticationException(reason);
   }
 
-  @Nullable IdentityException failedLogin() {
+  @Nullable AuthenticationException failedLogin() {
     return failedLogin;
   }
 
@@ -122,13 +122,13 @@ public final class HttpCall {
     return peer.caller();
   }
 
-  /** Hands a request to the door, as {@link Door#answer} says. */
+  /** Hands a request to the door, as {@link ApiGateway#answer} says. */
   public <A extends Message, T> CompletableFuture<T> ask(
-      Identity who, Message request, Function<A, T> reader) {
+      CallerIdentity who, Message request, Function<A, T> reader) {
     asked = request.getDescriptorForType().getName();
     Origin origin =
-        new Origin(who.principal(), peer.source(), front.name(), peer.keyExchange(), who.login());
-    return parts.door().answer(origin, parts.settings().requestTimeout(), request, reader);
+        new Origin(who.principal(), peer.source(), adapter.name(), peer.keyExchange(), who.login());
+    return deps.gateway().answer(origin, deps.settings().requestTimeout(), request, reader);
   }
 
   /**
@@ -141,8 +141,8 @@ public final class HttpCall {
   }
 
   /** The first front that takes it, or else the last one. */
-  Front front() {
-    return front;
+  ProtocolAdapter front() {
+    return adapter;
   }
 
   void arrived(byte[] whole) {

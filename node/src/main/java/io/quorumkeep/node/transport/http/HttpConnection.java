@@ -21,11 +21,11 @@ import io.grpc.netty.shaded.io.netty.handler.ssl.SslHandler;
 import io.grpc.netty.shaded.io.netty.handler.ssl.SslHandshakeCompletionEvent;
 import io.grpc.netty.shaded.io.netty.util.ReferenceCountUtil;
 import io.quorumkeep.http.HttpRefusal;
-import io.quorumkeep.node.api.auth.ClientCas;
-import io.quorumkeep.node.api.auth.PeerIdentity;
-import io.quorumkeep.node.state.commit.Payloads;
-import io.quorumkeep.node.transport.netty.RenewedSslContext;
-import io.quorumkeep.node.transport.netty.Sources;
+import io.quorumkeep.node.api.auth.ClientCaBinding;
+import io.quorumkeep.node.api.auth.SpiffeIdExtractor;
+import io.quorumkeep.node.state.commit.PayloadBudget;
+import io.quorumkeep.node.transport.netty.ReloadingSslContext;
+import io.quorumkeep.node.transport.netty.SourceAddresses;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -58,10 +58,10 @@ final class HttpConnection extends ChannelInboundHandlerAdapter {
   }
 
   private final SocketChannel channel;
-  private final HttpConnections connections;
-  private final PeerIdentity identity;
-  private final RenewedSslContext tls;
-  private final HttpPlane.Parts parts;
+  private final HttpConnectionRegistry connections;
+  private final SpiffeIdExtractor identity;
+  private final ReloadingSslContext tls;
+  private final HttpApiServer.Dependencies deps;
   private final String caller;
   private final long opened;
   private final Queue<HttpObject> waiting = new ArrayDeque<>(0);
@@ -75,17 +75,17 @@ final class HttpConnection extends ChannelInboundHandlerAdapter {
 
   HttpConnection(
       SocketChannel channel,
-      HttpConnections connections,
-      PeerIdentity identity,
-      RenewedSslContext tls,
-      HttpPlane.Parts parts) {
+      HttpConnectionRegistry connections,
+      SpiffeIdExtractor identity,
+      ReloadingSslContext tls,
+      HttpApiServer.Dependencies deps) {
     this.channel = channel;
     this.connections = connections;
     this.identity = identity;
     this.tls = tls;
-    this.parts = parts;
-    this.caller = HttpConnections.callerAt(channel.remoteAddress().getAddress());
-    this.opened = parts.time().nanos();
+    this.deps = deps;
+    this.caller = HttpConnectionRegistry.callerAt(channel.remoteAddress().getAddress());
+    this.opened = deps.time().nanos();
     this.stepBegan = opened;
   }
 
@@ -107,8 +107,8 @@ final class HttpConnection extends ChannelInboundHandlerAdapter {
 
   /** Whether it waits for its caller longer than he may take. The door bounds its own time. */
   boolean isOverdue() {
-    Duration patience = isIdle() ? IDLE : parts.settings().requestTimeout();
-    return !isAnswering() && parts.time().nanos() - stepBegan > patience.toNanos();
+    Duration timeout = isIdle() ? IDLE : deps.settings().requestTimeout();
+    return !isAnswering() && deps.time().nanos() - stepBegan > timeout.toNanos();
   }
 
   void close() {
@@ -123,14 +123,14 @@ final class HttpConnection extends ChannelInboundHandlerAdapter {
         String keyExchange = tls.established(session).label();
         peer =
             HttpPeer.of(
-                Sources.of(channel.remoteAddress()),
+                SourceAddresses.of(channel.remoteAddress()),
                 caller,
                 keyExchange,
                 session,
                 identity,
-                new ClientCas(() -> tls.identity().authorities()));
+                new ClientCaBinding(() -> tls.identity().authorities()));
       } else {
-        parts.observer().handshakeFailed();
+        deps.observer().handshakeFailed();
       }
     }
   }
@@ -164,13 +164,13 @@ final class HttpConnection extends ChannelInboundHandlerAdapter {
 
   private void begin(HttpRequest head) {
     go(Step.RECEIVING);
-    HttpCall call = new HttpCall(head, Objects.requireNonNull(peer), parts);
+    HttpCall call = new HttpCall(head, Objects.requireNonNull(peer), deps);
     if (head.decoderResult().isFailure()) {
       boolean isLong = head.decoderResult().cause() instanceof TooLongFrameException;
       refuseEarly(call, isLong ? HttpErrors.headTooLong() : HttpErrors.malformed());
       return;
     }
-    int most = parts.settings().maxBodyBytes();
+    int most = deps.settings().maxBodyBytes();
     long length =
         HttpUtil.isTransferEncodingChunked(head) ? most : HttpUtil.getContentLength(head, 0L);
     if (length > most) {
@@ -192,7 +192,7 @@ final class HttpConnection extends ChannelInboundHandlerAdapter {
     if (piece.decoderResult().isFailure()) {
       refuseEarly(current.call(), HttpErrors.malformed());
     } else if (!current.body().fits(piece.content())) {
-      refuseEarly(current.call(), HttpErrors.bodyTooLong(parts.settings().maxBodyBytes()));
+      refuseEarly(current.call(), HttpErrors.bodyTooLong(deps.settings().maxBodyBytes()));
     } else if (!current.body().add(piece.content())) {
       refuseEarly(current.call(), HttpErrors.overloaded());
     } else if (piece instanceof LastHttpContent) {
@@ -213,7 +213,7 @@ final class HttpConnection extends ChannelInboundHandlerAdapter {
     }
   }
 
-  private static CompletableFuture<HttpAnswer> answerOf(HttpCall call) {
+  private static CompletableFuture<HttpApiResponse> answerOf(HttpCall call) {
     if (call.isOfWebPage()) {
       return CompletableFuture.failedFuture(HttpErrors.webPage());
     }
@@ -224,14 +224,14 @@ final class HttpConnection extends ChannelInboundHandlerAdapter {
     }
   }
 
-  private void answered(Exchange current, HttpAnswer answer, @Nullable Throwable failure) {
+  private void answered(Exchange current, HttpApiResponse answer, @Nullable Throwable failure) {
     endExchange();
     go(Step.SENDING);
     boolean goesOn =
         current.keepsAlive()
             && !connections.isDraining()
-            && stepBegan - opened < parts.settings().maxConnectionAge().toNanos();
-    Payloads.Held room =
+            && stepBegan - opened < deps.settings().maxConnectionAge().toNanos();
+    PayloadBudget.Reservation room =
         failure == null
             ? connections.room(this, /* isTrusted= */ true, answer.body().length)
             : null;
@@ -244,7 +244,7 @@ final class HttpConnection extends ChannelInboundHandlerAdapter {
       refusal = HttpErrors.overloaded();
     }
     count(current.call(), refusal, current.began());
-    HttpAnswer sent = refusal == null ? answer : current.call().front().refusal(refusal);
+    HttpApiResponse sent = refusal == null ? answer : current.call().front().refusal(refusal);
     var unused =
         channel
             .writeAndFlush(response(sent, goesOn))
@@ -277,7 +277,7 @@ final class HttpConnection extends ChannelInboundHandlerAdapter {
     channel.config().setAutoRead(waiting.isEmpty());
   }
 
-  private FullHttpResponse response(HttpAnswer answer, boolean goesOn) {
+  private FullHttpResponse response(HttpApiResponse answer, boolean goesOn) {
     byte[] body = answer.body();
     FullHttpResponse response =
         new DefaultFullHttpResponse(
@@ -302,14 +302,14 @@ final class HttpConnection extends ChannelInboundHandlerAdapter {
   private void count(HttpCall call, @Nullable HttpRefusal refusal, long began) {
     Status.Code code =
         Status.fromCodeValue(refusal == null ? 0 : refusal.status().getCode()).getCode();
-    parts
+    deps
         .observer()
-        .finished(call.front().name(), call.method(), code, parts.time().nanos() - began);
+        .finished(call.front().name(), call.method(), code, deps.time().nanos() - began);
   }
 
   private void go(Step next) {
     step = next;
-    stepBegan = parts.time().nanos();
+    stepBegan = deps.time().nanos();
   }
 
   private void endExchange() {

@@ -6,11 +6,11 @@ import com.google.rpc.Code;
 import com.google.rpc.ErrorInfo;
 import io.quorumkeep.common.CompletionExceptions;
 import io.quorumkeep.http.HttpRefusal;
-import io.quorumkeep.node.api.DoorException;
-import io.quorumkeep.node.api.ErrorStatus;
-import io.quorumkeep.node.api.auth.IdentityException;
+import io.quorumkeep.node.api.ApiException;
+import io.quorumkeep.node.api.ErrorStatusMapper;
+import io.quorumkeep.node.api.auth.AuthenticationException;
 import io.quorumkeep.node.api.operations.ErrorCatalog;
-import io.quorumkeep.node.api.operations.RefusedException;
+import io.quorumkeep.node.api.operations.RequestRejectedException;
 import java.util.Map;
 
 /** Makes a status with a code of HTTP of everything but success. */
@@ -25,13 +25,13 @@ public final class HttpErrors {
     if (cause instanceof HttpRefusal refusal) {
       return refusal;
     }
-    if (cause instanceof IdentityException failed) {
-      RefusedException refused =
-          RefusedException.of(ErrorCatalog.INVALID_IDENTITY, String.valueOf(cause.getMessage()));
+    if (cause instanceof AuthenticationException failed) {
+      RequestRejectedException refused =
+          RequestRejectedException.of(ErrorCatalog.INVALID_IDENTITY, String.valueOf(cause.getMessage()));
       return new HttpRefusal(
-          401, ErrorStatus.of(failed.isProved() ? refused.with(PROOF, "VALID") : refused, null));
+          401, ErrorStatusMapper.of(failed.isProved() ? refused.with(PROOF, "VALID") : refused, null));
     }
-    DoorException error = new DoorException(ErrorStatus.of(cause, null));
+    ApiException error = new ApiException(ErrorStatusMapper.of(cause, null));
     return error.error() == ErrorCatalog.MESSAGE_TOO_LARGE
         ? new HttpRefusal(413, error.status())
         : new HttpRefusal(error.status());
@@ -56,7 +56,7 @@ public final class HttpErrors {
         431,
         ErrorCatalog.MESSAGE_TOO_LARGE,
         "the request line and the headers may each have at most "
-            + HttpPlane.MAX_HEAD_BYTES
+            + HttpApiServer.MAX_HEAD_BYTES
             + " bytes");
   }
 
@@ -71,10 +71,10 @@ public final class HttpErrors {
   }
 
   static HttpRefusal overloaded() {
-    return new HttpRefusal(ErrorStatus.of(ErrorCatalog.OVERLOADED, null));
+    return new HttpRefusal(ErrorStatusMapper.of(ErrorCatalog.OVERLOADED, null));
   }
 
   private static HttpRefusal of(int httpCode, ErrorCatalog error, String message) {
-    return new HttpRefusal(httpCode, ErrorStatus.of(RefusedException.of(error, message), null));
+    return new HttpRefusal(httpCode, ErrorStatusMapper.of(RequestRejectedException.of(error, message), null));
   }
 }

@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorumkeep.node.transport.http;
 
-import io.quorumkeep.node.api.auth.ClientCas;
-import io.quorumkeep.node.api.auth.Identity;
-import io.quorumkeep.node.api.auth.IdentityException;
-import io.quorumkeep.node.api.auth.PeerIdentity;
+import io.quorumkeep.node.api.auth.ClientCaBinding;
+import io.quorumkeep.node.api.auth.CallerIdentity;
+import io.quorumkeep.node.api.auth.AuthenticationException;
+import io.quorumkeep.node.api.auth.SpiffeIdExtractor;
 import javax.net.ssl.SSLSession;
 import org.jspecify.annotations.Nullable;
 
@@ -21,19 +21,19 @@ record HttpPeer(
     String source,
     String caller,
     String keyExchange,
-    @Nullable Identity certified,
-    @Nullable IdentityException complaint,
-    ClientCas cas) {
+    @Nullable CallerIdentity certified,
+    @Nullable AuthenticationException complaint,
+    ClientCaBinding cas) {
   static HttpPeer of(
       String source,
       String caller,
       String keyExchange,
       SSLSession session,
-      PeerIdentity identity,
-      ClientCas cas) {
+      SpiffeIdExtractor identity,
+      ClientCaBinding cas) {
     try {
       return new HttpPeer(source, caller, keyExchange, identity.of(session, cas), null, cas);
-    } catch (IdentityException e) {
+    } catch (AuthenticationException e) {
       return new HttpPeer(source, caller, keyExchange, null, e, cas);
     }
   }

@@ -2,7 +2,7 @@
 package io.quorumkeep.node.transport.http;
 
 import io.grpc.netty.shaded.io.netty.buffer.ByteBuf;
-import io.quorumkeep.node.state.commit.Payloads;
+import io.quorumkeep.node.state.commit.PayloadBudget;
 import java.util.Arrays;
 import java.util.function.IntFunction;
 import org.jspecify.annotations.Nullable;
@@ -10,8 +10,8 @@ import org.jspecify.annotations.Nullable;
 /** The body of a request while it arrives. Room is taken as bytes come. They are overwritten. */
 final class RequestBody {
   private final int maxBytes;
-  private final IntFunction<Payloads.@Nullable Held> room;
-  private Payloads.@Nullable Held held;
+  private final IntFunction<PayloadBudget.@Nullable Reservation> room;
+  private PayloadBudget.@Nullable Reservation held;
   private byte[] bytes;
   private int size;
 
@@ -21,10 +21,10 @@ final class RequestBody {
    * @param maxBytes as many as its caller announced, or else as many as a body may have
    * @param room takes room for so many bytes, or gives null
    */
-  RequestBody(int maxBytes, IntFunction<Payloads.@Nullable Held> room) {
+  RequestBody(int maxBytes, IntFunction<PayloadBudget.@Nullable Reservation> room) {
     this.maxBytes = maxBytes;
     this.room = room;
-    this.bytes = new byte[Math.min(maxBytes, HttpConnections.SMALL_BODY)];
+    this.bytes = new byte[Math.min(maxBytes, HttpConnectionRegistry.SMALL_BODY)];
   }
 
   /** Whether it would not be too long with this piece. */

@@ -6,11 +6,11 @@ import io.quorumkeep.node.domain.Sha256;
 import io.quorumkeep.node.domain.audit.AuditDecision;
 import io.quorumkeep.node.domain.audit.AuditRecord;
 import io.quorumkeep.node.domain.audit.ChainHead;
-import io.quorumkeep.node.domain.audit.RecordEncoding;
+import io.quorumkeep.node.domain.audit.AuditRecordEncoding;
 import io.quorumkeep.node.state.codec.ClusterFacts;
 import io.quorumkeep.node.state.codec.JcaSha256;
 import io.quorumkeep.node.state.codec.RequestClock;
-import io.quorumkeep.node.state.codec.Stored;
+import io.quorumkeep.node.state.codec.StorageCodec;
 import io.quorumkeep.node.state.store.AuditRows;
 import io.quorumkeep.node.state.store.InMemoryKeyValueStore;
 import io.quorumkeep.node.state.store.KeyValueStore;
@@ -26,7 +26,7 @@ import java.util.List;
  * sequence only, so two trails of the same cluster are equal as far as both go.
  */
 public final class AuditTrail {
-  public static final ChainName CHAIN = new ChainName("test-cluster", 0);
+  public static final AuditChainId CHAIN = new AuditChainId("test-cluster", 0);
   private static final long FIRST_TIME_MS = 1_795_500_000_000L;
 
   private final Sha256 sha256 = new JcaSha256();
@@ -73,7 +73,7 @@ public final class AuditTrail {
     for (int i = 0; i < count; i++) {
       AuditRecord record = record(at.sequence() + 1);
       records.add(record);
-      at = at.next(RecordEncoding.encode(record), sha256);
+      at = at.next(AuditRecordEncoding.encode(record), sha256);
     }
     try (KeyValueStore.Batch batch = store.begin()) {
       batch.put(
@@ -95,7 +95,7 @@ public final class AuditTrail {
     ClusterFacts facts =
         new ClusterFacts("", Instant.EPOCH, 1, 1, head, sequence, RequestClock.START);
     try (KeyValueStore.Batch batch = store.begin()) {
-      batch.put(Table.CLUSTER, RowKeys.single(), Stored.CLUSTER.encode(facts));
+      batch.put(Table.CLUSTER, RowKeys.single(), StorageCodec.CLUSTER.encode(facts));
       batch.commit();
     }
   }
@@ -108,13 +108,13 @@ public final class AuditTrail {
     }
   }
 
-  public Publisher.Source source() {
-    return new Publisher.Source(store, new JcaSha256(), new RecordJson(CHAIN));
+  public AuditPublisher.Source source() {
+    return new AuditPublisher.Source(store, new JcaSha256(), new AuditJsonEncoder(CHAIN));
   }
 
   /** All records from {@code sequence} on, as they go out. */
   public List<ExportedRecord> exported(long sequence) {
-    RecordJson json = new RecordJson(CHAIN);
+    AuditJsonEncoder json = new AuditJsonEncoder(CHAIN);
     List<ExportedRecord> all = new ArrayList<>();
     AuditRows.read(
         store,

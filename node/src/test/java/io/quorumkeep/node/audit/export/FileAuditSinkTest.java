@@ -235,8 +235,8 @@ class FileAuditSinkTest extends AuditSinkContract {
         new FileAuditSink(
             file(),
             directory.resolve("audit.position"),
-            new ChainName("other", 0),
-            FileLimits.NONE)) {
+            new AuditChainId("other", 0),
+            FileRotationLimits.NONE)) {
       assertThat(sink.openAndFindTail()).isEqualTo(ChainHead.start());
     }
 
@@ -322,7 +322,7 @@ class FileAuditSinkTest extends AuditSinkContract {
   void givenLargeFile_whenMoreIsAppended_thenItEndsAndTheOldestGoes() throws IOException {
     AuditTrail trail = trail(60);
     long tenLines = trail.lines().subList(0, 10).stream().mapToLong(String::length).sum();
-    try (AuditSink sink = newSink(new FileLimits(tenLines, 2))) {
+    try (AuditSink sink = newSink(new FileRotationLimits(tenLines, 2))) {
       sink.openAndFindTail();
       for (int i = 0; i < 60; i += 10) {
         sink.append(trail.exported(1).subList(i, i + 10));
@@ -342,7 +342,7 @@ class FileAuditSinkTest extends AuditSinkContract {
     trail.append(5);
     Files.setLastModifiedTime(file(), FileTime.fromMillis(0));
 
-    try (AuditSink sink = newSink(new FileLimits(1 << 30, 0))) {
+    try (AuditSink sink = newSink(new FileRotationLimits(1 << 30, 0))) {
       sink.openAndFindTail();
       sink.append(trail.exported(11));
     }
@@ -369,7 +369,7 @@ class FileAuditSinkTest extends AuditSinkContract {
             directory.resolve("no/audit.ndjson"),
             directory.resolve("audit.position"),
             AuditTrail.CHAIN,
-            FileLimits.NONE);
+            FileRotationLimits.NONE);
 
     assertThatThrownBy(sink::openAndFindTail)
         .isInstanceOfSatisfying(
@@ -378,10 +378,10 @@ class FileAuditSinkTest extends AuditSinkContract {
 
   private AuditSink newSink(FileAuditSink.Disk disk) {
     return new FileAuditSink(
-        file(), directory.resolve("audit.position"), AuditTrail.CHAIN, FileLimits.NONE, disk);
+        file(), directory.resolve("audit.position"), AuditTrail.CHAIN, FileRotationLimits.NONE, disk);
   }
 
-  private AuditSink newSink(FileLimits limits) {
+  private AuditSink newSink(FileRotationLimits limits) {
     return new FileAuditSink(file(), directory.resolve("audit.position"), AuditTrail.CHAIN, limits);
   }
 

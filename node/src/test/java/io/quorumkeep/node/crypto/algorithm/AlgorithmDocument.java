@@ -15,13 +15,13 @@ final class AlgorithmDocument {
   private static final Map<Class<? extends Scheme>, String> USES = new LinkedHashMap<>();
 
   static {
-    USES.put(Encryption.class, "encrypt");
-    USES.put(Wrapping.class, "wrap keys");
-    USES.put(MessageAuthentication.class, "authenticate");
-    USES.put(Derivation.class, "derive keys");
-    USES.put(Signing.class, "sign");
-    USES.put(Agreement.class, "agree on a secret");
-    USES.put(Encapsulation.class, "encapsulate");
+    USES.put(EncryptionScheme.class, "encrypt");
+    USES.put(KeyWrapScheme.class, "wrap keys");
+    USES.put(MacScheme.class, "authenticate");
+    USES.put(KeyDerivationScheme.class, "derive keys");
+    USES.put(SignatureScheme.class, "sign");
+    USES.put(KeyAgreementScheme.class, "agree on a secret");
+    USES.put(KemScheme.class, "encapsulate");
   }
 
   private AlgorithmDocument() {}
@@ -30,15 +30,15 @@ final class AlgorithmDocument {
   static String kinds() {
     StringBuilder table =
         new StringBuilder("| key type | strength | used to |\n| --- | ---: | --- |\n");
-    for (KeyKind kind : KeyKinds.all()) {
+    for (KeyKind kind : KeyKindRegistry.all()) {
       String uses =
           USES.entrySet().stream()
-              .filter(use -> !Schemes.forKey(use.getKey(), kind.label()).isEmpty())
+              .filter(use -> !SchemeRegistry.forKey(use.getKey(), kind.label()).isEmpty())
               .map(
                   use ->
                       use.getValue()
                           + " ("
-                          + Schemes.forKey(use.getKey(), kind.label()).get(0).name()
+                          + SchemeRegistry.forKey(use.getKey(), kind.label()).get(0).name()
                           + ")")
               .collect(Collectors.joining(", "));
       table.append(
@@ -56,7 +56,7 @@ final class AlgorithmDocument {
   static String schemes() {
     StringBuilder table =
         new StringBuilder("| number | scheme | use | key types |\n| ---: | --- | --- | --- |\n");
-    List<Scheme> schemes = new ArrayList<>(Schemes.all());
+    List<Scheme> schemes = new ArrayList<>(SchemeRegistry.all());
     schemes.sort(Comparator.comparingInt(Scheme::number));
     for (Scheme scheme : schemes) {
       String labels =

@@ -19,29 +19,29 @@ class AlgorithmSelfTestTest {
 
   @Test
   void givenAllSchemes_whenTriedOneAfterTheOther_thenTheyWork() {
-    AlgorithmSelfTest test = test(Schemes.all());
+    AlgorithmSelfTest test = test(SchemeRegistry.all());
 
     int tried = 0;
     while (test.tryNext()) {
       tried++;
     }
 
-    long slow = Schemes.all().stream().filter(one -> one.name().startsWith("SLH-DSA")).count();
-    assertThat(tried).isEqualTo(Schemes.all().size() - slow).isPositive();
+    long slow = SchemeRegistry.all().stream().filter(one -> one.name().startsWith("SLH-DSA")).count();
+    assertThat(tried).isEqualTo(SchemeRegistry.all().size() - slow).isPositive();
     assertThat(broken).isEmpty();
-    assertThat(KeyKinds.all()).allMatch(kind -> test.passes(kind.label()));
+    assertThat(KeyKindRegistry.all()).allMatch(kind -> test.passes(kind.label()));
   }
 
   @ParameterizedTest
   @ValueSource(strings = {"AES-GCM", "HPKE-X25519-AES-256-GCM"})
   void givenWrongAnswers_whenAKindIsUsedBeforeItsTurn_thenItFailsAndTheOthersWork(String name) {
     Scheme right =
-        Schemes.all().stream()
+        SchemeRegistry.all().stream()
             .filter(scheme -> scheme.name().equals(name))
             .findFirst()
             .orElseThrow();
     AlgorithmSelfTest test =
-        test(List.of(new WrongAnswers((Encryption) right), Schemes.encryption("CHACHA20", false)));
+        test(List.of(new FaultyCipher((EncryptionScheme) right), SchemeRegistry.encryption("CHACHA20", false)));
 
     assertThat(test.passes(right.keyLabels().iterator().next())).isFalse();
     assertThat(test.passes(right.keyLabels().iterator().next())).isFalse();

@@ -4,9 +4,9 @@ package io.quorumkeep.node.crypto.algorithm;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.fail;
 
-import io.quorumkeep.node.crypto.Entropy;
+import io.quorumkeep.node.crypto.EntropySource;
 import io.quorumkeep.node.crypto.InvalidMaterialException;
-import io.quorumkeep.node.crypto.RefusedInputException;
+import io.quorumkeep.node.crypto.InvalidCryptoInputException;
 import io.quorumkeep.node.crypto.SecretBytes;
 import io.quorumkeep.node.crypto.SystemEntropy;
 import java.util.Arrays;
@@ -23,47 +23,47 @@ import org.junit.jupiter.params.provider.MethodSource;
 class MalformedInputTest {
   private static final int ROUNDS = 200;
   private static final byte[] MESSAGE = {1, 2, 3};
-  private static final Entropy ENTROPY = new SystemEntropy();
+  private static final EntropySource ENTROPY = new SystemEntropy();
 
   private final long seed = System.nanoTime();
   private final Random random = new Random(seed);
 
   static Stream<Scheme> quickSchemes() {
-    return Schemes.all().stream().filter(scheme -> !scheme.name().startsWith("SLH"));
+    return SchemeRegistry.all().stream().filter(scheme -> !scheme.name().startsWith("SLH"));
   }
 
   static Stream<KeyKind> quickPairs() {
-    return KeyKinds.all().stream()
-        .filter(kind -> kind instanceof PairKind && !kind.label().startsWith("SLH"));
+    return KeyKindRegistry.all().stream()
+        .filter(kind -> kind instanceof KeyPairKind && !kind.label().startsWith("SLH"));
   }
 
   @ParameterizedTest
   @MethodSource("quickSchemes")
   void givenChangedInput_whenUsed_thenItIsRefusedInOneWay(Scheme scheme) {
-    KeyKind kind = KeyKinds.of(scheme.keyLabels().iterator().next());
-    SecretBytes key = kind instanceof RsaKind ? RsaTestKey.material() : kind.generate(ENTROPY);
+    KeyKind kind = KeyKindRegistry.of(scheme.keyLabels().iterator().next());
+    SecretBytes key = kind instanceof RsaKeyKind ? RsaSelfTestKey.material() : kind.generate(ENTROPY);
     byte[] publicKey = kind.publicKey(key);
-    if (scheme instanceof Encryption encryption) {
-      byte[] nonce = ENTROPY.bytes(Encryption.NONCE_BYTES);
+    if (scheme instanceof EncryptionScheme encryption) {
+      byte[] nonce = ENTROPY.bytes(EncryptionScheme.NONCE_BYTES);
       byte[] body = encryption.encrypt(key, nonce, ENTROPY, MESSAGE, MESSAGE);
       change(body, changed -> encryption.decrypt(key, MESSAGE, changed), /* mustRefuse= */ true);
     }
     if (scheme instanceof PublicKeyEncryption encryption && publicKey != null) {
       change(publicKey, der -> encryption.encryptFor(der, ENTROPY, MESSAGE, MESSAGE), false);
     }
-    if (scheme instanceof Wrapping wrapping) {
+    if (scheme instanceof KeyWrapScheme wrapping) {
       byte[] wrapped = wrapping.wrap(key, key);
       change(wrapped, changed -> wrapping.unwrap(key, changed), /* mustRefuse= */ true);
     }
-    if (scheme instanceof Agreement agreement && publicKey != null) {
+    if (scheme instanceof KeyAgreementScheme agreement && publicKey != null) {
       change(publicKey, der -> agreement.agree(key, der), false);
     }
-    if (scheme instanceof Encapsulation encapsulation && publicKey != null) {
+    if (scheme instanceof KemScheme encapsulation && publicKey != null) {
       byte[] ciphertext = encapsulation.encapsulate(publicKey, ENTROPY).ciphertext();
       change(publicKey, der -> encapsulation.encapsulate(der, ENTROPY), false);
       change(ciphertext, changed -> encapsulation.decapsulate(key, changed), false);
     }
-    if (scheme instanceof Signing signing && publicKey != null) {
+    if (scheme instanceof SignatureScheme signing && publicKey != null) {
       byte[] signature = signing.sign(key, ENTROPY, MESSAGE);
       change(signature, changed -> verified(signing, publicKey, changed), /* mustRefuse= */ true);
       change(publicKey, der -> signing.verify(der, MESSAGE, signature), false);
@@ -78,9 +78,9 @@ class MalformedInputTest {
     change(material, changed -> kind.check(SecretBytes.takeOwnership(changed)), false);
   }
 
-  private static void verified(Signing signing, byte[] publicKey, byte[] signature) {
+  private static void verified(SignatureScheme signing, byte[] publicKey, byte[] signature) {
     if (!signing.verify(publicKey, MESSAGE, signature)) {
-      throw new RefusedInputException();
+      throw new InvalidCryptoInputException();
     }
   }
 
@@ -90,7 +90,7 @@ class MalformedInputTest {
       try {
         use.accept(changed);
         assertThat(mustRefuse).as("accepted in round %d, seed %d", round, seed).isFalse();
-      } catch (RefusedInputException | InvalidMaterialException e) {
+      } catch (InvalidCryptoInputException | InvalidMaterialException e) {
         assertThat(e).hasNoCause();
       } catch (RuntimeException e) {
         fail("round " + round + " of seed " + seed, e);

@@ -25,10 +25,10 @@ class XWingTest {
   void givenSeedOfTheDraft_whenEncapsulated_thenTheSecretIsTheOneOfTheDraft() {
     SecretBytes key = SecretBytes.takeOwnership(HEX.parseHex(PKCS8 + SEED));
     ByteBuffer random = ByteBuffer.wrap(HEX.parseHex(RANDOM));
-    Encapsulation xWing = Schemes.encapsulation("X_WING");
-    byte[] publicKey = Objects.requireNonNull(KeyKinds.of("X_WING").publicKey(key));
+    KemScheme xWing = SchemeRegistry.encapsulation("X_WING");
+    byte[] publicKey = Objects.requireNonNull(KeyKindRegistry.of("X_WING").publicKey(key));
 
-    Encapsulated made = xWing.encapsulate(publicKey, random::get);
+    EncapsulatedSecret made = xWing.encapsulate(publicKey, random::get);
 
     assertThat(made.secret().<String>lend(HEX::formatHex)).isEqualTo(SECRET);
     assertThat(xWing.decapsulate(key, made.ciphertext()).<String>lend(HEX::formatHex))

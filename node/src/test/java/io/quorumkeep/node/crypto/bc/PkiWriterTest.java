@@ -39,9 +39,9 @@ class PkiWriterTest {
   private PkiWriter writer;
 
   @BeforeEach
-  void createAuthorities() {
+  void createCas() {
     writer = writer(Clock.systemUTC());
-    writer.createAuthorities(DOMAIN);
+    writer.createCas(DOMAIN);
     writer.addNode("node-1", "node-1.example", "10.1.2.3", "127.0.0.1");
     writer.addClient("payments");
   }
@@ -137,26 +137,26 @@ class PkiWriterTest {
         .isInstanceOf(PkiException.class)
         .hasMessageContaining("peer.pem")
         .hasMessageContaining("server.key");
-    assertThatThrownBy(() -> writer.createAuthorities(DOMAIN)).isInstanceOf(PkiException.class);
+    assertThatThrownBy(() -> writer.createCas(DOMAIN)).isInstanceOf(PkiException.class);
     assertThatThrownBy(() -> writer.addClient("payments")).isInstanceOf(PkiException.class);
     assertThat(certificate).hasContent(before);
     assertThat(authority).hasContent(authorityBefore);
   }
 
   @Test
-  void givenAuthoritiesOnDisk_whenANodeIsAddedLater_thenTheSameAuthorityCertifiesIt()
+  void givenCasOnDisk_whenANodeIsAddedLater_thenTheSameCaCertifiesIt()
       throws Exception {
     writer(Clock.systemUTC()).addNode("node-2");
 
     read("nodes/node-2/peer").certificate().verify(read("cluster-ca").certificate().getPublicKey());
-    assertThat(writer.hasAuthorities()).isTrue();
+    assertThat(writer.hasCas()).isTrue();
   }
 
   @Test
-  void givenNoAuthorities_whenANodeIsAdded_thenRefusedWithTheFile() throws IOException {
+  void givenNoCas_whenANodeIsAdded_thenRefusedWithTheFile() throws IOException {
     Files.delete(directory.resolve("cluster-ca.key"));
 
-    assertThat(writer.hasAuthorities()).isFalse();
+    assertThat(writer.hasCas()).isFalse();
     assertThatThrownBy(() -> writer.addNode("node-2"))
         .isInstanceOf(PkiException.class)
         .hasMessageContaining("cluster-ca");

@@ -38,7 +38,7 @@ class RecoveryCertificatesTest {
   void givenDevelopmentPki_whenItsRecoveryKeyIsMade_thenItIsFit() {
     PkiWriter pki =
         new PkiWriter(directory.resolve("pki"), new DevelopmentPki(Clock.systemUTC(), DAY, DAY));
-    pki.createAuthorities("quorumkeep.local");
+    pki.createCas("quorumkeep.local");
     pki.createRecoveryKey();
 
     assertThat(
@@ -54,7 +54,7 @@ class RecoveryCertificatesTest {
             RecoveryFixture.ecKeys("secp256r1"), KeyUsage.keyAgreement, DAY.negated());
     List<Path> files = List.of(file("expired", expired));
 
-    CmsArchiveSealer sealer = new CmsArchiveSealer(RecoveryCertificates.read(files, Instant.now()));
+    CmsEscrowSealer sealer = new CmsEscrowSealer(RecoveryCertificates.read(files, Instant.now()));
 
     try (SecretBytes payload = SecretBytes.takeOwnership(new byte[] {1, 2, 3})) {
       assertThat(expired.open(sealer.seal(payload))).hasValue(new byte[] {1, 2, 3});

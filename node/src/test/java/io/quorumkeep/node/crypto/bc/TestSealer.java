@@ -1,14 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorumkeep.node.crypto.bc;
 
-import io.quorumkeep.node.crypto.ArchiveSealer;
+import io.quorumkeep.node.crypto.EscrowSealer;
 import io.quorumkeep.node.crypto.SecretBytes;
 import java.util.List;
 import java.util.stream.Stream;
 
 /** The real sealer, to recipients that a test may change. */
-public final class TestSealer implements ArchiveSealer {
-  private volatile CmsArchiveSealer sealer;
+public final class TestSealer implements EscrowSealer {
+  private volatile CmsEscrowSealer sealer;
   private volatile Runnable beforeEach = () -> {};
 
   public TestSealer(RecoveryFixture... recipients) {
@@ -25,8 +25,8 @@ public final class TestSealer implements ArchiveSealer {
     beforeEach = action;
   }
 
-  private static CmsArchiveSealer sealer(RecoveryFixture... recipients) {
-    return new CmsArchiveSealer(Stream.of(recipients).map(RecoveryFixture::certificate).toList());
+  private static CmsEscrowSealer sealer(RecoveryFixture... recipients) {
+    return new CmsEscrowSealer(Stream.of(recipients).map(RecoveryFixture::certificate).toList());
   }
 
   @Override

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.quorumkeep.node.crypto.AesGcm;
 import io.quorumkeep.node.crypto.SecretBytes;
-import io.quorumkeep.node.crypto.SeededBox;
+import io.quorumkeep.node.crypto.SealedBox;
 import io.quorumkeep.node.crypto.SystemEntropy;
 import io.quorumkeep.node.crypto.UnwrapException;
 import java.security.MessageDigest;
@@ -30,7 +30,7 @@ class XWingBoxTest {
   private static final byte[] SHARED_SECRET =
       HEX.parseHex("d2df0522128f09dd8e2c92b1e905c793d8f57a54c3da25861f10bf4ca613e384");
 
-  private final SeededBox box = new XWingBox();
+  private final SealedBox box = new XWingBox();
 
   @Test
   void givenTheVectorOfTheDraft_whenSealed_thenKeyEncapsulationAndSecretAreItsOwn()
@@ -55,7 +55,7 @@ class XWingBoxTest {
 
   @Test
   void givenSealed_whenOpenedWithAnotherSeedOrForOtherDataOrChanged_thenRefused() {
-    byte[] seed = new SystemEntropy().bytes(SeededBox.SEED_BYTES);
+    byte[] seed = new SystemEntropy().bytes(SealedBox.SEED_BYTES);
     byte[] sealed;
     try (SecretBytes secret = SecretBytes.takeOwnership(new byte[] {7})) {
       sealed = box.seal(box.publicKey(seed), secret, DATA);

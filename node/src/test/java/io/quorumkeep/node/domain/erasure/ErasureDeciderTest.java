@@ -7,7 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.quorumkeep.node.domain.CorruptLogException;
 import io.quorumkeep.node.domain.KeyName;
 import io.quorumkeep.node.domain.Principal;
-import io.quorumkeep.node.domain.Reason;
+import io.quorumkeep.node.domain.RejectionReason;
 import io.quorumkeep.node.domain.key.WrappedMaterial;
 import java.time.Duration;
 import java.time.Instant;
@@ -61,8 +61,8 @@ class ErasureDeciderTest {
     "ALL_BUT_ONE_ATTESTED, 00010001",
     "ERASED, 10000000",
   })
-  void givenStage_whenEachStepIsAsked_thenOnlyThoseOfItAreTaken(Stage stage, String taken) {
-    reach(stage);
+  void givenStage_whenEachStepIsAsked_thenOnlyThoseOfItAreTaken(Stage environment, String taken) {
+    reach(environment);
     ErasureState before = state;
     List<ErasureCommand> steps =
         List.of(
@@ -89,20 +89,20 @@ class ErasureDeciderTest {
   void givenRunningErasure_whenStartedAgain_thenSaysSo() {
     reach(Stage.STARTED);
 
-    assertThat(rejection(start())).isEqualTo(Reason.ERASURE_RUNNING);
+    assertThat(rejection(start())).isEqualTo(RejectionReason.ERASURE_RUNNING);
   }
 
   @Test
   void givenStrangersAndOtherEpochs_whenTheyTakePart_thenRefused() {
     reach(Stage.OFFERED);
     assertThat(rejection(new ErasureCommand.HoldEpoch(2, "n4", MINE)))
-        .isEqualTo(Reason.ERASURE_STEP_REFUSED);
+        .isEqualTo(RejectionReason.ERASURE_STEP_REFUSED);
     assertThat(rejection(new ErasureCommand.HoldEpoch(3, "n1", MINE)))
-        .isEqualTo(Reason.ERASURE_STEP_REFUSED);
+        .isEqualTo(RejectionReason.ERASURE_STEP_REFUSED);
     assertThat(rejection(new ErasureCommand.HoldEpoch(2, "n1", OTHER)))
-        .isEqualTo(Reason.ERASURE_STEP_REFUSED);
+        .isEqualTo(RejectionReason.ERASURE_STEP_REFUSED);
     assertThat(rejection(new ErasureCommand.OfferEpoch(2, new EpochOffer(OTHER, "n4"), MINE)))
-        .isEqualTo(Reason.ERASURE_STEP_REFUSED);
+        .isEqualTo(RejectionReason.ERASURE_STEP_REFUSED);
   }
 
   @Test
@@ -114,7 +114,7 @@ class ErasureDeciderTest {
     assertThat(run().holders()).isEmpty();
     assertThat(run().offers(OTHER)).isTrue();
     assertThat(rejection(new ErasureCommand.HoldEpoch(2, "n1", MINE)))
-        .isEqualTo(Reason.ERASURE_STEP_REFUSED);
+        .isEqualTo(RejectionReason.ERASURE_STEP_REFUSED);
   }
 
   @Test
@@ -139,10 +139,10 @@ class ErasureDeciderTest {
     reach(Stage.PURGING);
 
     assertThat(rejection(new ErasureCommand.AttestErasure(2, "n3", run().purgeIndex() - 1, 0)))
-        .isEqualTo(Reason.ERASURE_STEP_REFUSED);
+        .isEqualTo(RejectionReason.ERASURE_STEP_REFUSED);
     take(new ErasureCommand.AttestErasure(2, "n3", run().purgeIndex(), 0));
     assertThat(rejection(new ErasureCommand.AttestErasure(2, "n3", run().purgeIndex(), 0)))
-        .isEqualTo(Reason.ERASURE_STEP_REFUSED);
+        .isEqualTo(RejectionReason.ERASURE_STEP_REFUSED);
   }
 
   @Test
@@ -181,14 +181,14 @@ class ErasureDeciderTest {
   @Test
   void givenSchedule_whenStarted_thenOnlyIfSomethingWasDestroyedAndADayHasPassed() {
     ErasureCommand scheduled = new ErasureCommand.Start(MEMBERS, "scheduled", true);
-    assertThat(rejection(scheduled)).isEqualTo(Reason.ERASURE_STEP_REFUSED);
+    assertThat(rejection(scheduled)).isEqualTo(RejectionReason.ERASURE_STEP_REFUSED);
     state = state.counting(null, material(1, 1)).counting(material(1, 1), null);
     assertThat(decide(scheduled)).isInstanceOf(ErasureDecision.Accepted.class);
     reach(Stage.ERASED);
     state = state.counting(null, material(2, 1)).counting(material(2, 1), null);
 
     now = NOON.plus(Duration.ofHours(24)).minusMillis(1);
-    assertThat(rejection(scheduled)).isEqualTo(Reason.ERASURE_STEP_REFUSED);
+    assertThat(rejection(scheduled)).isEqualTo(RejectionReason.ERASURE_STEP_REFUSED);
     now = NOON.plus(Duration.ofHours(24));
     assertThat(decide(scheduled)).isInstanceOf(ErasureDecision.Accepted.class);
   }
@@ -236,10 +236,10 @@ class ErasureDeciderTest {
       new ErasureCertificate(
           9, 9, NOON, NOON, NOON, "", "", 0, 0, List.of(new Attestation("n", 1, 1, NOON)));
 
-  private void reach(Stage stage) {
+  private void reach(Stage environment) {
     Stage from = stageNow();
     for (Stage next : Stage.values()) {
-      if (next.compareTo(from) > 0 && next.compareTo(stage) <= 0) {
+      if (next.compareTo(from) > 0 && next.compareTo(environment) <= 0) {
         step(next);
       }
     }
@@ -303,7 +303,7 @@ class ErasureDeciderTest {
         state, step, this::materialOf, new ErasureDecider.Position(now, index, ALICE));
   }
 
-  private Reason rejection(ErasureCommand step) {
+  private RejectionReason rejection(ErasureCommand step) {
     return ((ErasureDecision.Rejected) decide(step)).rejection().reason();
   }
 

@@ -3,7 +3,7 @@ package io.quorumkeep.node.domain.feature;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorumkeep.node.domain.Reason;
+import io.quorumkeep.node.domain.RejectionReason;
 import io.quorumkeep.node.domain.Rejection;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -34,7 +34,7 @@ class FeaturesTest {
     assertThat(upgraded.level()).isEqualTo(1);
     assertThat(upgraded.refusal(2, MEMBERS))
         .extracting(Rejection::reason)
-        .isEqualTo(Reason.FEATURE_LEVEL_NOT_SUPPORTED);
+        .isEqualTo(RejectionReason.FEATURE_LEVEL_NOT_SUPPORTED);
 
     Features all = upgraded.supporting("c", 2, MEMBERS);
     assertThat(all.level()).isEqualTo(1);
@@ -47,7 +47,7 @@ class FeaturesTest {
     for (int level : new int[] {1, 2}) {
       assertThat(supporting(2, 2, 2).refusal(level, MEMBERS))
           .extracting(Rejection::reason)
-          .isEqualTo(Reason.FEATURE_LEVEL_NOT_HIGHER);
+          .isEqualTo(RejectionReason.FEATURE_LEVEL_NOT_HIGHER);
     }
   }
 }

@@ -15,7 +15,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorumkeep.node.domain.KeyName;
 import io.quorumkeep.node.domain.Principal;
-import io.quorumkeep.node.domain.Reason;
+import io.quorumkeep.node.domain.RejectionReason;
 import io.quorumkeep.node.domain.Rejection;
 import java.time.Instant;
 import java.util.Map;
@@ -29,56 +29,56 @@ import org.junit.jupiter.params.provider.MethodSource;
 class ApprovalRulesTest {
   private static final Instant SOON = NOON.plusSeconds(60);
 
-  private static Clearance check(
+  private static ApprovalStatus check(
       GuardedAction action, int needed, @Nullable Proposal proposal, Instant now, Principal who) {
     return ApprovalRules.check(action, needed, "p", proposal, now, who, unused -> true);
   }
 
-  private static @Nullable Reason reason(Clearance clearance) {
-    return clearance instanceof Clearance.Refused refused ? refused.rejection().reason() : null;
+  private static @Nullable RejectionReason reason(ApprovalStatus approvalStatus) {
+    return approvalStatus instanceof ApprovalStatus.Refused refused ? refused.rejection().reason() : null;
   }
 
   @Test
   void givenNoProposalNamed_whenNoneIsNeeded_thenFree() {
     assertThat(ApprovalRules.check(DESTROY, 0, "", null, NOON, ALICE, unused -> true))
-        .isEqualTo(Clearance.Cleared.FREE);
+        .isEqualTo(ApprovalStatus.Cleared.FREE);
   }
 
   @Test
   void givenNoProposalNamed_whenOneIsNeeded_thenApprovalRequired() {
     assertThat(ApprovalRules.check(DESTROY, 2, "", null, NOON, ALICE, unused -> true))
         .isEqualTo(
-            new Clearance.Refused(
+            new ApprovalStatus.Refused(
                 new Rejection(
-                    Reason.APPROVAL_REQUIRED,
+                    RejectionReason.APPROVAL_REQUIRED,
                     "DESTROY_KEY of namespaces/pay/keys/card needs a proposal with 2 approvals")));
   }
 
   @Test
   void givenApprovedProposal_whenCarriedOut_thenItIsToBeUsedUp() {
     assertThat(check(DESTROY, 1, proposal(1, BOB), SOON, ALICE))
-        .isEqualTo(new Clearance.Cleared(new GovernanceEvent.ProposalConsumed("p", SOON, ALICE)));
+        .isEqualTo(new ApprovalStatus.Cleared(new GovernanceEvent.ProposalConsumed("p", SOON, ALICE)));
   }
 
   static Stream<Arguments> states() {
     return Stream.of(
-        Arguments.of("none", null, SOON, Reason.PROPOSAL_NOT_FOUND),
-        Arguments.of("no approval", proposal(1), SOON, Reason.APPROVALS_MISSING),
-        Arguments.of("one of two", proposal(2, BOB), SOON, Reason.APPROVALS_MISSING),
+        Arguments.of("none", null, SOON, RejectionReason.PROPOSAL_NOT_FOUND),
+        Arguments.of("no approval", proposal(1), SOON, RejectionReason.APPROVALS_MISSING),
+        Arguments.of("one of two", proposal(2, BOB), SOON, RejectionReason.APPROVALS_MISSING),
         Arguments.of("two of two", proposal(2, BOB, CAROL), SOON, null),
         Arguments.of("more than enough", proposal(1, BOB, CAROL), SOON, null),
         Arguments.of("none needed", proposal(0), SOON, null),
-        Arguments.of("expired", proposal(1, BOB), NOON.plus(DAY), Reason.PROPOSAL_EXPIRED),
+        Arguments.of("expired", proposal(1, BOB), NOON.plus(DAY), RejectionReason.PROPOSAL_EXPIRED),
         Arguments.of("last moment", proposal(1, BOB), NOON.plus(DAY).minusMillis(1), null),
-        Arguments.of("withdrawn", closed(false), SOON, Reason.PROPOSAL_CLOSED),
-        Arguments.of("consumed", closed(true), SOON, Reason.PROPOSAL_CLOSED),
-        Arguments.of("consumed, expired", closed(true), NOON.plus(DAY), Reason.PROPOSAL_CLOSED));
+        Arguments.of("withdrawn", closed(false), SOON, RejectionReason.PROPOSAL_CLOSED),
+        Arguments.of("consumed", closed(true), SOON, RejectionReason.PROPOSAL_CLOSED),
+        Arguments.of("consumed, expired", closed(true), NOON.plus(DAY), RejectionReason.PROPOSAL_CLOSED));
   }
 
   @ParameterizedTest(name = "{0}")
   @MethodSource("states")
   void givenStateOfProposal_whenItIsToBeCarriedOut_thenAsTheTableSays(
-      String state, @Nullable Proposal proposal, Instant now, @Nullable Reason reason) {
+      String state, @Nullable Proposal proposal, Instant now, @Nullable RejectionReason reason) {
     assertThat(reason(check(DESTROY, 0, proposal, now, ALICE))).isEqualTo(reason);
   }
 
@@ -87,27 +87,27 @@ class ApprovalRulesTest {
   void givenPolicyThatChanged_whenCarriedOut_thenTheStricterCounts() {
     assertThat(check(DESTROY, 3, proposal(1, BOB, CAROL), SOON, ALICE))
         .isEqualTo(
-            new Clearance.Refused(
-                new Rejection(Reason.APPROVALS_MISSING, "the proposal has 2 of 3 approvals")));
+            new ApprovalStatus.Refused(
+                new Rejection(RejectionReason.APPROVALS_MISSING, "the proposal has 2 of 3 approvals")));
     assertThat(check(DESTROY, 0, proposal(3, BOB, CAROL), SOON, ALICE))
         .isEqualTo(
-            new Clearance.Refused(
-                new Rejection(Reason.APPROVALS_MISSING, "the proposal has 2 of 3 approvals")));
+            new ApprovalStatus.Refused(
+                new Rejection(RejectionReason.APPROVALS_MISSING, "the proposal has 2 of 3 approvals")));
   }
 
   @Test
   void givenApproverWhoMayNoLongerApprove_whenCarriedOut_thenThatApprovalDoesNotCount() {
-    Clearance clearance =
+    ApprovalStatus approvalStatus =
         ApprovalRules.check(
             DESTROY, 1, "p", proposal(1, BOB), SOON, ALICE, who -> !who.equals(BOB));
 
-    assertThat(reason(clearance)).isEqualTo(Reason.APPROVALS_MISSING);
+    assertThat(reason(approvalStatus)).isEqualTo(RejectionReason.APPROVALS_MISSING);
   }
 
   @Test
   void givenApprovedProposal_whenAnotherCarriesItOut_thenMismatch() {
     assertThat(reason(check(DESTROY, 1, proposal(1, BOB), SOON, BOB)))
-        .isEqualTo(Reason.PROPOSAL_MISMATCH);
+        .isEqualTo(RejectionReason.PROPOSAL_MISMATCH);
   }
 
   static Stream<GuardedAction> otherActions() {
@@ -123,7 +123,7 @@ class ApprovalRulesTest {
   @MethodSource("otherActions")
   void givenApprovedProposal_whenUsedForSomethingElse_thenMismatch(GuardedAction action) {
     assertThat(reason(check(action, 1, proposal(1, BOB), SOON, ALICE)))
-        .isEqualTo(Reason.PROPOSAL_MISMATCH);
+        .isEqualTo(RejectionReason.PROPOSAL_MISMATCH);
   }
 
   @Test
@@ -147,9 +147,9 @@ class ApprovalRulesTest {
         .isNull();
     assertThat(check(GuardedAction.ofPolicy("pay", other), 0, proposal, SOON, ALICE))
         .isEqualTo(
-            new Clearance.Refused(
+            new ApprovalStatus.Refused(
                 new Rejection(
-                    Reason.PROPOSAL_MISMATCH,
+                    RejectionReason.PROPOSAL_MISMATCH,
                     "the proposal is for SET_NAMESPACE_POLICY of namespaces/pay, but with other"
                         + " parameters")));
   }

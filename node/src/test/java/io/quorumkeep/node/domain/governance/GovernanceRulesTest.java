@@ -15,7 +15,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.quorumkeep.node.domain.Principal;
-import io.quorumkeep.node.domain.Reason;
+import io.quorumkeep.node.domain.RejectionReason;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -50,10 +50,10 @@ class GovernanceRulesTest {
                 .mapToObj(i -> new Principal("spiffe://example.org/people/p" + i))
                 .toArray(Principal[]::new));
     return Stream.of(
-        row("none", null, SOON, null, Reason.PROPOSAL_NOT_FOUND, Reason.PROPOSAL_NOT_FOUND),
-        row("pending", pending, SOON, Reason.PROPOSAL_ALREADY_EXISTS, null, null),
-        row("approved", approved, SOON, Reason.PROPOSAL_ALREADY_EXISTS, null, null),
-        row("full", full, SOON, Reason.PROPOSAL_ALREADY_EXISTS, Reason.PROPOSAL_CLOSED, null),
+        row("none", null, SOON, null, RejectionReason.PROPOSAL_NOT_FOUND, RejectionReason.PROPOSAL_NOT_FOUND),
+        row("pending", pending, SOON, RejectionReason.PROPOSAL_ALREADY_EXISTS, null, null),
+        row("approved", approved, SOON, RejectionReason.PROPOSAL_ALREADY_EXISTS, null, null),
+        row("full", full, SOON, RejectionReason.PROPOSAL_ALREADY_EXISTS, RejectionReason.PROPOSAL_CLOSED, null),
         row("last moment", pending, TOMORROW.minusMillis(1), exists(), null, null),
         row("expired", pending, TOMORROW, exists(), expired(), expired()),
         row("approved, expired", approved, TOMORROW, exists(), expired(), expired()),
@@ -62,25 +62,25 @@ class GovernanceRulesTest {
         row("consumed long ago", closed(true), TOMORROW, exists(), shut(), shut()));
   }
 
-  private static Reason exists() {
-    return Reason.PROPOSAL_ALREADY_EXISTS;
+  private static RejectionReason exists() {
+    return RejectionReason.PROPOSAL_ALREADY_EXISTS;
   }
 
-  private static Reason expired() {
-    return Reason.PROPOSAL_EXPIRED;
+  private static RejectionReason expired() {
+    return RejectionReason.PROPOSAL_EXPIRED;
   }
 
-  private static Reason shut() {
-    return Reason.PROPOSAL_CLOSED;
+  private static RejectionReason shut() {
+    return RejectionReason.PROPOSAL_CLOSED;
   }
 
   private static Arguments row(
       String state,
       @Nullable Proposal proposal,
       Instant now,
-      @Nullable Reason create,
-      @Nullable Reason approve,
-      @Nullable Reason withdraw) {
+      @Nullable RejectionReason create,
+      @Nullable RejectionReason approve,
+      @Nullable RejectionReason withdraw) {
     return Arguments.of(state, proposal, now, create, approve, withdraw);
   }
 
@@ -90,15 +90,15 @@ class GovernanceRulesTest {
       String state,
       @Nullable Proposal proposal,
       Instant now,
-      @Nullable Reason create,
-      @Nullable Reason approve,
-      @Nullable Reason withdraw) {
+      @Nullable RejectionReason create,
+      @Nullable RejectionReason approve,
+      @Nullable RejectionReason withdraw) {
     assertThat(reason(proposal, CREATE, now, CAROL)).isEqualTo(create);
     assertThat(reason(proposal, APPROVE, now, CAROL)).isEqualTo(approve);
     assertThat(reason(proposal, WITHDRAW, now, CAROL)).isEqualTo(withdraw);
   }
 
-  private static @Nullable Reason reason(
+  private static @Nullable RejectionReason reason(
       @Nullable Proposal proposal, GovernanceCommand command, Instant now, Principal who) {
     GovernanceRules.Decision decision =
         GovernanceRules.decide(situation(proposal), command, now, who);
@@ -114,12 +114,12 @@ class GovernanceRulesTest {
 
   @Test
   void givenOwnProposal_whenApproved_thenSelfApproval() {
-    assertThat(reason(proposal(1), APPROVE, SOON, ALICE)).isEqualTo(Reason.SELF_APPROVAL);
+    assertThat(reason(proposal(1), APPROVE, SOON, ALICE)).isEqualTo(RejectionReason.SELF_APPROVAL);
   }
 
   @Test
   void givenApproval_whenTheSameApprovesAgain_thenAlreadyApproved() {
-    assertThat(reason(proposal(2, BOB), APPROVE, SOON, BOB)).isEqualTo(Reason.ALREADY_APPROVED);
+    assertThat(reason(proposal(2, BOB), APPROVE, SOON, BOB)).isEqualTo(RejectionReason.ALREADY_APPROVED);
     assertThat(reason(proposal(2, BOB), APPROVE, SOON, CAROL)).isNull();
   }
 
@@ -184,7 +184,7 @@ class GovernanceRulesTest {
               ALICE);
       assertThat(decision instanceof GovernanceRules.Decision.Accepted).isEqualTo(open[0] == 9_999);
       if (decision instanceof GovernanceRules.Decision.Rejected rejected) {
-        assertThat(rejected.rejection().reason()).isEqualTo(Reason.TOO_MANY_PROPOSALS);
+        assertThat(rejected.rejection().reason()).isEqualTo(RejectionReason.TOO_MANY_PROPOSALS);
       }
     }
   }

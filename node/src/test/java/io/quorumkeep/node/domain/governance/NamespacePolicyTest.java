@@ -10,7 +10,7 @@ import static io.quorumkeep.node.domain.key.KeyAlgorithm.AES_256;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.quorumkeep.node.domain.Reason;
+import io.quorumkeep.node.domain.RejectionReason;
 import io.quorumkeep.node.domain.Rejection;
 import io.quorumkeep.node.domain.key.KeyAlgorithm;
 import java.time.Duration;
@@ -40,11 +40,11 @@ class NamespacePolicyTest {
     for (KeyAlgorithm algorithm : KeyAlgorithm.values()) {
       Rejection refusal = DEFAULT.refusal(algorithm);
       if (algorithm.isLegacy()) {
-        assertThat(refusal).extracting(Rejection::reason).isEqualTo(Reason.ALGORITHM_FORBIDDEN);
+        assertThat(refusal).extracting(Rejection::reason).isEqualTo(RejectionReason.ALGORITHM_FORBIDDEN);
       } else if (algorithm.strengthBits() >= 128) {
         assertThat(refusal).isNull();
       } else {
-        assertThat(refusal).extracting(Rejection::reason).isEqualTo(Reason.STRENGTH_TOO_LOW);
+        assertThat(refusal).extracting(Rejection::reason).isEqualTo(RejectionReason.STRENGTH_TOO_LOW);
       }
     }
     assertThat(policy(List.of(), 112, Map.of()).refusal(KeyAlgorithm.RSA_2048)).isNull();
@@ -90,7 +90,7 @@ class NamespacePolicyTest {
     NamespacePolicy policy = policy(List.of(AES_256), 128, Map.of());
 
     assertThat(policy.refusal(AES_256)).isNull();
-    assertThat(reason(policy.refusal(AES_128))).isEqualTo(Reason.ALGORITHM_FORBIDDEN);
+    assertThat(reason(policy.refusal(AES_128))).isEqualTo(RejectionReason.ALGORITHM_FORBIDDEN);
   }
 
   @Test
@@ -101,11 +101,11 @@ class NamespacePolicyTest {
     assertThat(policy.refusal(AES_128))
         .isEqualTo(
             new Rejection(
-                Reason.STRENGTH_TOO_LOW,
+                RejectionReason.STRENGTH_TOO_LOW,
                 "AES_128 has a strength of 128 bits, but the namespace requires 129"));
   }
 
-  private static @Nullable Reason reason(@Nullable Rejection rejection) {
+  private static @Nullable RejectionReason reason(@Nullable Rejection rejection) {
     return rejection == null ? null : rejection.reason();
   }
 

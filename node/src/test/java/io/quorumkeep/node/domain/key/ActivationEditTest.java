@@ -10,7 +10,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 import io.quorumkeep.node.domain.CorruptLogException;
-import io.quorumkeep.node.domain.Reason;
+import io.quorumkeep.node.domain.RejectionReason;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
@@ -29,8 +29,8 @@ class ActivationEditTest {
     Key after = folded(key, edit(TOMORROW));
 
     assertThat(after.state()).isEqualTo(KeyState.PRE_ACTIVE);
-    assertThat(Deadline.of(key)).isEmpty();
-    assertThat(Deadline.of(after)).containsExactly(activationAt(TOMORROW));
+    assertThat(KeyDeadline.of(key)).isEmpty();
+    assertThat(KeyDeadline.of(after)).containsExactly(activationAt(TOMORROW));
   }
 
   @ParameterizedTest
@@ -40,9 +40,9 @@ class ActivationEditTest {
 
     Key after = folded(key, edit(NOON.minusSeconds(secondsAgo)));
 
-    assertThat(Deadline.of(after)).containsExactly(activationAt(NOON));
-    DueDecider.Due due = new DueDecider.Due(DueKind.ACTIVATE, 0, 0, null);
-    assertThat(DueDecider.decide(after, null, due, NOON))
+    assertThat(KeyDeadline.of(after)).containsExactly(activationAt(NOON));
+    ScheduledActionDecider.Due due = new ScheduledActionDecider.Due(ScheduledActionKind.ACTIVATE, 0, 0, null);
+    assertThat(ScheduledActionDecider.decide(after, null, due, NOON))
         .isEqualTo(KeyDecider.accepted(KeyDecider.activation(NAME, NOON, ATTRIBUTES)));
   }
 
@@ -52,7 +52,7 @@ class ActivationEditTest {
 
     Key after = folded(key, edit(null));
 
-    assertThat(Deadline.of(after)).isEmpty();
+    assertThat(KeyDeadline.of(after)).isEmpty();
     assertThat(folded(after, new KeyCommand.Activate(NAME), TOMORROW.plusSeconds(1)).state())
         .isEqualTo(KeyState.ACTIVE);
   }
@@ -74,7 +74,7 @@ class ActivationEditTest {
 
     Key after = folded(key, KeyFixtures.update(0));
 
-    assertThat(Deadline.of(after)).containsExactly(activationAt(TOMORROW));
+    assertThat(KeyDeadline.of(after)).containsExactly(activationAt(TOMORROW));
   }
 
   @ParameterizedTest
@@ -87,7 +87,7 @@ class ActivationEditTest {
           .isInstanceOfSatisfying(
               KeyDecision.Rejected.class,
               rejected -> {
-                assertThat(rejected.rejection().reason()).isEqualTo(Reason.KEY_STATE_FORBIDS);
+                assertThat(rejected.rejection().reason()).isEqualTo(RejectionReason.KEY_STATE_FORBIDS);
                 assertThat(rejected.rejection().detail()).contains(state.name());
               });
     }
@@ -104,8 +104,8 @@ class ActivationEditTest {
     Key moved = folded(planned, edit(TOMORROW));
     Key kept = folded(moved, new KeyCommand.CancelDestruction(NAME, 0, ""));
 
-    assertThat(Deadline.of(moved)).extracting(Deadline::kind).containsExactly(DueKind.DESTROY);
-    assertThat(Deadline.of(kept)).containsExactly(activationAt(TOMORROW));
+    assertThat(KeyDeadline.of(moved)).extracting(KeyDeadline::kind).containsExactly(ScheduledActionKind.DESTROY);
+    assertThat(KeyDeadline.of(kept)).containsExactly(activationAt(TOMORROW));
   }
 
   @Test
@@ -137,8 +137,8 @@ class ActivationEditTest {
     return new KeyEvent.Updated(NAME, NOON, ATTRIBUTES, ATTRIBUTES, null, "moved", change);
   }
 
-  private static Deadline activationAt(Instant time) {
-    return new Deadline(DueKind.ACTIVATE, time, NAME, 0);
+  private static KeyDeadline activationAt(Instant time) {
+    return new KeyDeadline(ScheduledActionKind.ACTIVATE, time, NAME, 0);
   }
 
   private static KeyDecision decided(Key key, KeyCommand command, Instant now) {

@@ -12,7 +12,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.quorumkeep.node.domain.CorruptLogException;
 import io.quorumkeep.node.domain.Digest;
-import io.quorumkeep.node.domain.Reason;
+import io.quorumkeep.node.domain.RejectionReason;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
@@ -36,12 +36,12 @@ class ArchiveRulesTest {
     KeyCommand revoke = revoke(2, RevocationReason.SUPERSEDED);
 
     assertThat(reason(key, versionThatIs(KeyState.ACTIVE, 2), revoke))
-        .isEqualTo(Reason.ARCHIVE_IMAGE_REQUIRED);
+        .isEqualTo(RejectionReason.ARCHIVE_IMAGE_REQUIRED);
     assertThat(reason(key, archived(versionThatIs(KeyState.ACTIVE, 2)), revoke)).isNull();
     assertThat(reason(keyThatIs(KeyState.ACTIVE, 3), versionThatIs(KeyState.ACTIVE, 2), revoke))
         .isNull();
     assertThat(reason(key, versionThatIs(KeyState.DEACTIVATED, 2), revoke))
-        .isEqualTo(Reason.KEY_STATE_FORBIDS);
+        .isEqualTo(RejectionReason.KEY_STATE_FORBIDS);
   }
 
   @Test
@@ -49,8 +49,8 @@ class ArchiveRulesTest {
     Key key = mirrored(keyThatIs(KeyState.ACTIVE, 3));
     KeyCommand revoke = revoke(0, RevocationReason.SUPERSEDED);
 
-    assertThat(reason(key, null, revoke)).isEqualTo(Reason.ARCHIVE_IMAGE_REQUIRED);
-    assertThat(reason(key.withCovered(2), null, revoke)).isEqualTo(Reason.ARCHIVE_IMAGE_REQUIRED);
+    assertThat(reason(key, null, revoke)).isEqualTo(RejectionReason.ARCHIVE_IMAGE_REQUIRED);
+    assertThat(reason(key.withCovered(2), null, revoke)).isEqualTo(RejectionReason.ARCHIVE_IMAGE_REQUIRED);
     assertThat(reason(key.withCovered(3), null, revoke)).isNull();
   }
 
@@ -78,7 +78,7 @@ class ArchiveRulesTest {
         new KeyCommand.ScheduleDestruction(NAME, number, Duration.ofDays(7), "leaked");
 
     for (KeyCommand command : List.of(now, later)) {
-      assertThat(reason(lacking, bare, command)).isEqualTo(Reason.ARCHIVE_IMAGE_REQUIRED);
+      assertThat(reason(lacking, bare, command)).isEqualTo(RejectionReason.ARCHIVE_IMAGE_REQUIRED);
       assertThat(reason(covered, kept, command)).isNull();
       assertThat(reason(keyThatIs(KeyState.ACTIVE), bare, command)).isNull();
     }
@@ -90,9 +90,9 @@ class ArchiveRulesTest {
     KeyVersion gone = archived(versionThatIs(KeyState.DESTROYED));
 
     assertThat(reason(key, gone, recover(COMMITMENT, material(9))))
-        .isEqualTo(Reason.KEY_STATE_FORBIDS);
+        .isEqualTo(RejectionReason.KEY_STATE_FORBIDS);
     assertThat(reason(key, gone, new KeyCommand.DeleteImage(NAME, 1, "", "")))
-        .isEqualTo(Reason.KEY_STATE_FORBIDS);
+        .isEqualTo(RejectionReason.KEY_STATE_FORBIDS);
     assertThat(reason(key.destroyed(0), gone, recover(COMMITMENT, material(9)))).isNull();
   }
 
@@ -102,19 +102,19 @@ class ArchiveRulesTest {
     KeyVersion version = versionThatIs(state, 1);
 
     assertThat(reason(keyThatIs(KeyState.ACTIVE), version, archive(null)))
-        .isEqualTo(Reason.ARCHIVE_IMAGE_REQUIRED);
+        .isEqualTo(RejectionReason.ARCHIVE_IMAGE_REQUIRED);
     assertThat(events(keyThatIs(KeyState.ACTIVE), version, archive(SEALED)))
         .containsExactly(new KeyEvent.Archived(NAME, NOON, 1, COMMITMENT, IMAGE));
   }
 
   @Test
   void givenNothingToArchive_whenArchived_thenTheReasonSaysWhat() {
-    assertThat(reason(null, null, archive(SEALED))).isEqualTo(Reason.KEY_NOT_FOUND);
+    assertThat(reason(null, null, archive(SEALED))).isEqualTo(RejectionReason.KEY_NOT_FOUND);
     assertThat(reason(keyThatIs(KeyState.ACTIVE), null, archive(SEALED)))
-        .isEqualTo(Reason.KEY_VERSION_NOT_FOUND);
+        .isEqualTo(RejectionReason.KEY_VERSION_NOT_FOUND);
     assertThat(
             reason(keyThatIs(KeyState.ACTIVE), versionThatIs(KeyState.DESTROYED), archive(SEALED)))
-        .isEqualTo(Reason.KEY_STATE_FORBIDS);
+        .isEqualTo(RejectionReason.KEY_STATE_FORBIDS);
   }
 
   @Test
@@ -137,19 +137,19 @@ class ArchiveRulesTest {
     KeyVersion destroyed = archived(versionThatIs(KeyState.DESTROYED));
 
     assertThat(reason(null, null, recover(COMMITMENT, material(9))))
-        .isEqualTo(Reason.KEY_NOT_FOUND);
+        .isEqualTo(RejectionReason.KEY_NOT_FOUND);
     assertThat(reason(key, null, recover(COMMITMENT, material(9))))
-        .isEqualTo(Reason.KEY_VERSION_NOT_FOUND);
+        .isEqualTo(RejectionReason.KEY_VERSION_NOT_FOUND);
     assertThat(reason(key, destroyed, recover(digest(3), material(9))))
-        .isEqualTo(Reason.RECOVERY_MISMATCH);
+        .isEqualTo(RejectionReason.RECOVERY_MISMATCH);
     assertThat(reason(key, destroyed, recover(COMMITMENT, null)))
-        .isEqualTo(Reason.RECOVERY_MISMATCH);
+        .isEqualTo(RejectionReason.RECOVERY_MISMATCH);
     assertThat(reason(key, versionThatIs(KeyState.DESTROYED), recover(COMMITMENT, material(9))))
-        .isEqualTo(Reason.IMAGE_NOT_FOUND);
+        .isEqualTo(RejectionReason.IMAGE_NOT_FOUND);
     for (KeyState state : KeyState.values()) {
       if (state != KeyState.DESTROYED) {
         assertThat(reason(key, archived(versionThatIs(state)), recover(COMMITMENT, material(9))))
-            .isEqualTo(Reason.KEY_STATE_FORBIDS);
+            .isEqualTo(RejectionReason.KEY_STATE_FORBIDS);
       }
     }
   }
@@ -162,11 +162,11 @@ class ArchiveRulesTest {
     assertThat(events(key, archived(versionThatIs(KeyState.DESTROYED)), delete))
         .containsExactly(new KeyEvent.ImageDeleted(NAME, NOON, 1, "law"));
     assertThat(reason(key, archived(versionThatIs(KeyState.DEACTIVATED)), delete))
-        .isEqualTo(Reason.KEY_STATE_FORBIDS);
+        .isEqualTo(RejectionReason.KEY_STATE_FORBIDS);
     assertThat(reason(key, versionThatIs(KeyState.DESTROYED), delete))
-        .isEqualTo(Reason.IMAGE_NOT_FOUND);
-    assertThat(reason(null, null, delete)).isEqualTo(Reason.KEY_NOT_FOUND);
-    assertThat(reason(key, null, delete)).isEqualTo(Reason.KEY_VERSION_NOT_FOUND);
+        .isEqualTo(RejectionReason.IMAGE_NOT_FOUND);
+    assertThat(reason(null, null, delete)).isEqualTo(RejectionReason.KEY_NOT_FOUND);
+    assertThat(reason(key, null, delete)).isEqualTo(RejectionReason.KEY_VERSION_NOT_FOUND);
   }
 
   @Test
@@ -259,7 +259,7 @@ class ArchiveRulesTest {
     return new KeyCommand.Revoke(NAME, version, reason, null);
   }
 
-  private static @Nullable Reason reason(
+  private static @Nullable RejectionReason reason(
       @Nullable Key key, @Nullable KeyVersion version, KeyCommand command) {
     return KeyDecider.decide(key, version, command, NOON, ALICE)
             instanceof KeyDecision.Rejected rejected

@@ -13,7 +13,7 @@ import static io.quorumkeep.node.domain.key.KeyState.DESTROYED;
 import static io.quorumkeep.node.domain.key.KeyState.PRE_ACTIVE;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorumkeep.node.domain.Reason;
+import io.quorumkeep.node.domain.RejectionReason;
 import io.quorumkeep.node.domain.key.KeyDecision.Accepted;
 import io.quorumkeep.node.domain.key.KeyDecision.Rejected;
 import java.time.Duration;
@@ -264,7 +264,7 @@ class KeyDeciderTest {
     assertThat(decision)
         .isInstanceOfSatisfying(
             Rejected.class,
-            rejected -> assertThat(rejected.rejection().reason()).isEqualTo(Reason.ETAG_MISMATCH));
+            rejected -> assertThat(rejected.rejection().reason()).isEqualTo(RejectionReason.ETAG_MISMATCH));
   }
 
   @ParameterizedTest
@@ -278,7 +278,7 @@ class KeyDeciderTest {
             NOON,
             ALICE);
 
-    assertThat(reasonOf(decision)).isEqualTo(Reason.VERSION_TAKEN);
+    assertThat(reasonOf(decision)).isEqualTo(RejectionReason.VERSION_TAKEN);
   }
 
   @Test
@@ -300,7 +300,7 @@ class KeyDeciderTest {
             NOON,
             ALICE);
 
-    assertThat(reasonOf(full)).isEqualTo(Reason.TOO_MANY_VERSIONS);
+    assertThat(reasonOf(full)).isEqualTo(RejectionReason.TOO_MANY_VERSIONS);
     assertThat(last).isInstanceOf(Accepted.class);
   }
 
@@ -358,7 +358,7 @@ class KeyDeciderTest {
     return Objects.requireNonNull(version);
   }
 
-  private static Reason reasonOf(KeyDecision decision) {
+  private static RejectionReason reasonOf(KeyDecision decision) {
     return ((Rejected) decision).rejection().reason();
   }
 

@@ -96,8 +96,8 @@ class KeyHistoryTest {
     void passTime(Random random) {
       now = now.plus(Duration.ofHours(random.nextInt(24 * 60)));
       for (int round = 0; round < 20; round++) {
-        List<Deadline> due = new ArrayList<>(Deadline.of(key));
-        versions.values().forEach(version -> due.addAll(Deadline.of(NAME, version)));
+        List<KeyDeadline> due = new ArrayList<>(KeyDeadline.of(key));
+        versions.values().forEach(version -> due.addAll(KeyDeadline.of(NAME, version)));
         due.removeIf(deadline -> deadline.at().isAfter(now));
         if (due.isEmpty()) {
           return;
@@ -107,13 +107,13 @@ class KeyHistoryTest {
       throw new AssertionError("what was due stays due: " + key + " " + versions);
     }
 
-    private void happens(Deadline deadline) {
+    private void happens(KeyDeadline deadline) {
       int next = versions.size() + 1;
-      DueDecider.Due due =
-          deadline.kind() == DueKind.ROTATE
-              ? new DueDecider.Due(deadline.kind(), 0, next, material(next))
-              : new DueDecider.Due(deadline.kind(), deadline.version(), 0, null);
-      KeyDecision decision = DueDecider.decide(key, versions.get(deadline.version()), due, now);
+      ScheduledActionDecider.Due due =
+          deadline.kind() == ScheduledActionKind.ROTATE
+              ? new ScheduledActionDecider.Due(deadline.kind(), 0, next, material(next))
+              : new ScheduledActionDecider.Due(deadline.kind(), deadline.version(), 0, null);
+      KeyDecision decision = ScheduledActionDecider.decide(key, versions.get(deadline.version()), due, now);
       if (decision instanceof KeyDecision.Accepted accepted) {
         accepted.events().forEach(this::fold);
       }

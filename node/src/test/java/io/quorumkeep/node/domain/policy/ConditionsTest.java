@@ -49,15 +49,15 @@ class ConditionsTest {
       String network, String source, boolean inside) {
     Conditions conditions = new Conditions(null, List.of(), List.of(Network.parse(network)));
 
-    assertThat(allow(grants(Effect.ALLOW, conditions).at(NOON, source))).isEqualTo(inside);
-    assertThat(allow(grants(Effect.DENY, conditions).at(NOON, source))).isEqualTo(!inside);
+    assertThat(allow(grants(GrantEffect.ALLOW, conditions).at(NOON, source))).isEqualTo(inside);
+    assertThat(allow(grants(GrantEffect.DENY, conditions).at(NOON, source))).isEqualTo(!inside);
     assertThat(Network.parse(network).text()).isEqualTo(network);
   }
 
   @ParameterizedTest
-  @EnumSource(Effect.class)
-  void givenNetwork_whenTheAddressOrTheRequestIsNotKnown_thenRefused(Effect effect) {
-    Grants grants =
+  @EnumSource(GrantEffect.class)
+  void givenNetwork_whenTheAddressOrTheRequestIsNotKnown_thenRefused(GrantEffect effect) {
+    GrantSet grants =
         grants(effect, new Conditions(null, List.of(), List.of(Network.parse("0.0.0.0/0"))));
 
     assertThat(allow(grants)).isFalse();
@@ -129,8 +129,8 @@ class ConditionsTest {
     Conditions conditions = new Conditions(null, List.of(WeeklyHours.parse(hours)), List.of());
     Instant time = Instant.parse("2030-01-" + dayAndTime + "Z");
 
-    assertThat(allow(grants(Effect.ALLOW, conditions).at(time, ""))).isEqualTo(inside);
-    assertThat(allow(grants(Effect.DENY, conditions).at(time, ""))).isEqualTo(!inside);
+    assertThat(allow(grants(GrantEffect.ALLOW, conditions).at(time, ""))).isEqualTo(inside);
+    assertThat(allow(grants(GrantEffect.DENY, conditions).at(time, ""))).isEqualTo(!inside);
     assertThat(WeeklyHours.parse(hours).text()).isEqualTo(hours);
   }
 
@@ -153,7 +153,7 @@ class ConditionsTest {
 
   @Test
   void givenEnd_whenItHasCome_thenTheGrantNoLongerCounts() {
-    Grants grants = grants(Effect.ALLOW, new Conditions(NOON, List.of(), List.of()));
+    GrantSet grants = grants(GrantEffect.ALLOW, new Conditions(NOON, List.of(), List.of()));
 
     assertThat(allow(grants.at(NOON.minusMillis(1), ""))).isTrue();
     assertThat(allow(grants.at(NOON, ""))).isFalse();
@@ -172,7 +172,7 @@ class ConditionsTest {
   }
 
   /** A deny stands beside a grant that always allows. */
-  private static Grants grants(Effect effect, Conditions conditions) {
+  private static GrantSet grants(GrantEffect effect, Conditions conditions) {
     Grant always = GrantFixtures.allow("always", SHOP.uri(), "*", Permission.ENCRYPT);
     Grant sometimes =
         new Grant(
@@ -185,10 +185,10 @@ class ConditionsTest {
             always.creator(),
             conditions,
             0);
-    return Grants.of(effect == Effect.DENY ? List.of(always, sometimes) : List.of(sometimes));
+    return GrantSet.of(effect == GrantEffect.DENY ? List.of(always, sometimes) : List.of(sometimes));
   }
 
-  private static boolean allow(Grants grants) {
+  private static boolean allow(GrantSet grants) {
     return grants.allow(SHOP, Permission.ENCRYPT, "namespaces/pay/keys/card");
   }
 }

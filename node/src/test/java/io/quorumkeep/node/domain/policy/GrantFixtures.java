@@ -11,16 +11,16 @@ public final class GrantFixtures {
 
   public static Grant allow(
       String id, String principal, String resource, Permission... permissions) {
-    return grant(id, principal, resource, Effect.ALLOW, permissions);
+    return grant(id, principal, resource, GrantEffect.ALLOW, permissions);
   }
 
   public static Grant deny(
       String id, String principal, String resource, Permission... permissions) {
-    return grant(id, principal, resource, Effect.DENY, permissions);
+    return grant(id, principal, resource, GrantEffect.DENY, permissions);
   }
 
   private static Grant grant(
-      String id, String principal, String resource, Effect effect, Permission... permissions) {
+      String id, String principal, String resource, GrantEffect effect, Permission... permissions) {
     return new Grant(
         id,
         new PrincipalPattern(principal),

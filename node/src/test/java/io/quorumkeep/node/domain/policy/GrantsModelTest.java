@@ -20,7 +20,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Holds the questions to {@link Grants} against a slow evaluator that takes the words of a grant
+ * Holds the questions to {@link GrantSet} against a slow evaluator that takes the words of a grant
  * literally. A pattern means the names of a small universe that it matches as a regular expression.
  */
 class GrantsModelTest {
@@ -50,7 +50,7 @@ class GrantsModelTest {
 
     for (int i = 0; i < POLICIES; i++) {
       List<Grant> grants = randomGrants(random);
-      Grants subject = Grants.of(grants);
+      GrantSet subject = GrantSet.of(grants);
       for (int j = 0; j < QUESTIONS; j++) {
         Principal principal = new Principal(any(PRINCIPALS, random));
         Permission permission = any(PERMISSIONS, random);
@@ -103,10 +103,10 @@ class GrantsModelTest {
         continue;
       }
       Set<String> granted = meaning(grant.resource().text());
-      if (grant.effect() == Effect.DENY && refuses.test(granted, meant)) {
+      if (grant.effect() == GrantEffect.DENY && refuses.test(granted, meant)) {
         return false;
       }
-      allowed |= grant.effect() == Effect.ALLOW && granted.containsAll(meant);
+      allowed |= grant.effect() == GrantEffect.ALLOW && granted.containsAll(meant);
     }
     return allowed;
   }
@@ -146,7 +146,7 @@ class GrantsModelTest {
               new PrincipalPattern(principal),
               new ResourcePattern(randomResource(random)),
               permissions.isEmpty() ? PERMISSIONS : permissions,
-              random.nextInt(4) == 0 ? Effect.DENY : Effect.ALLOW,
+              random.nextInt(4) == 0 ? GrantEffect.DENY : GrantEffect.ALLOW,
               KeyFixtures.NOON,
               KeyFixtures.ALICE.uri()));
     }

@@ -9,7 +9,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.quorumkeep.node.domain.CorruptLogException;
 import io.quorumkeep.node.domain.Permission;
-import io.quorumkeep.node.domain.Reason;
+import io.quorumkeep.node.domain.RejectionReason;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -17,11 +17,11 @@ import org.junit.jupiter.api.Test;
 class PolicyRulesTest {
   private static final String APP = "spiffe://a/app";
   private static final Grant GRANT = allow("g", APP, "*", Permission.GET_KEY);
-  private static final Grants WITH_GRANT = Grants.of(List.of(GRANT));
+  private static final GrantSet WITH_GRANT = GrantSet.of(List.of(GRANT));
 
   @Test
   void givenNoSuchGrant_whenCreated_thenItHoldsAllThatWasAsked() {
-    PolicyRules.Decision decision = PolicyRules.decide(Grants.NONE, create("g"), NOON, 1, ALICE);
+    PolicyRules.Decision decision = PolicyRules.decide(GrantSet.NONE, create("g"), NOON, 1, ALICE);
 
     Grant expected =
         new Grant(
@@ -29,19 +29,19 @@ class PolicyRulesTest {
             new PrincipalPattern(APP),
             new ResourcePattern("namespaces/a/keys/*"),
             List.of(Permission.GET_KEY, Permission.RETRIEVE_KEY),
-            Effect.DENY,
+            GrantEffect.DENY,
             NOON,
             ALICE.uri());
     assertThat(decision)
         .isEqualTo(
             new PolicyRules.Decision.Accepted(new PolicyEvent.GrantCreated(expected), expected));
-    assertThat(evolve(Grants.NONE, decision).find("g")).isEqualTo(expected);
+    assertThat(evolve(GrantSet.NONE, decision).find("g")).isEqualTo(expected);
   }
 
   @Test
   void givenGrant_whenCreatedAgain_thenExists() {
     assertThat(reason(PolicyRules.decide(WITH_GRANT, create("g"), NOON, 1, ALICE)))
-        .isEqualTo(Reason.GRANT_ALREADY_EXISTS);
+        .isEqualTo(RejectionReason.GRANT_ALREADY_EXISTS);
   }
 
   @Test
@@ -52,7 +52,7 @@ class PolicyRulesTest {
     assertThat(decision)
         .isEqualTo(
             new PolicyRules.Decision.Accepted(new PolicyEvent.GrantRevoked("g", NOON), GRANT));
-    Grants after = evolve(WITH_GRANT, decision);
+    GrantSet after = evolve(WITH_GRANT, decision);
     assertThat(after.size()).isZero();
     assertThat(PolicyRules.decide(after, create("g"), NOON, 1, ALICE))
         .isInstanceOf(PolicyRules.Decision.Accepted.class);
@@ -62,7 +62,7 @@ class PolicyRulesTest {
   void givenGrantForAllBelowALongPath_whenAnotherIsRevoked_thenDecided() {
     String path = "spiffe://a/" + "b".repeat(244);
     Grant longest = allow("long", path + "/*", "*", Permission.GET_KEY);
-    Grants both = Grants.of(List.of(GRANT, longest));
+    GrantSet both = GrantSet.of(List.of(GRANT, longest));
 
     assertThat(PolicyRules.decide(both, new PolicyCommand.Revoke("g"), NOON, 1, ALICE))
         .isInstanceOf(PolicyRules.Decision.Accepted.class);
@@ -72,19 +72,19 @@ class PolicyRulesTest {
   void givenNoSuchGrant_whenRevoked_thenNotFound() {
     assertThat(
             reason(PolicyRules.decide(WITH_GRANT, new PolicyCommand.Revoke("h"), NOON, 1, ALICE)))
-        .isEqualTo(Reason.GRANT_NOT_FOUND);
+        .isEqualTo(RejectionReason.GRANT_NOT_FOUND);
   }
 
   @Test
   void givenAllGrantsThereMayBe_whenAnotherIsCreated_thenTooMany() {
     List<Grant> all = new ArrayList<>();
-    for (int i = 0; i < Grants.MAX_GRANTS; i++) {
+    for (int i = 0; i < GrantSet.MAX_GRANTS; i++) {
       all.add(allow("g" + i, APP, "*", Permission.GET_KEY));
     }
-    Grants full = Grants.of(all);
+    GrantSet full = GrantSet.of(all);
 
     assertThat(reason(PolicyRules.decide(full, create("one-more"), NOON, 1, ALICE)))
-        .isEqualTo(Reason.TOO_MANY_GRANTS);
+        .isEqualTo(RejectionReason.TOO_MANY_GRANTS);
     assertThat(PolicyRules.decide(full.without("g0"), create("one-more"), NOON, 1, ALICE))
         .isInstanceOf(PolicyRules.Decision.Accepted.class);
   }
@@ -98,20 +98,20 @@ class PolicyRulesTest {
     PolicyCommand revoke = new PolicyCommand.Revoke("first");
 
     for (PolicyCommand last : List.of(deny, revoke)) {
-      assertThat(reason(PolicyRules.decide(Grants.of(List.of(first)), last, NOON, 1, ALICE)))
-          .isEqualTo(Reason.LAST_ADMINISTRATOR);
-      assertThat(PolicyRules.decide(Grants.of(List.of(first, second)), last, NOON, 1, ALICE))
+      assertThat(reason(PolicyRules.decide(GrantSet.of(List.of(first)), last, NOON, 1, ALICE)))
+          .isEqualTo(RejectionReason.LAST_ADMINISTRATOR);
+      assertThat(PolicyRules.decide(GrantSet.of(List.of(first, second)), last, NOON, 1, ALICE))
           .isInstanceOf(PolicyRules.Decision.Accepted.class);
     }
     // Two can take the deny back; without the allow, nobody is left who could ask the other.
-    Grants two = Grants.of(List.of(first, approver));
+    GrantSet two = GrantSet.of(List.of(first, approver));
     assertThat(PolicyRules.decide(two, deny, NOON, 1, ALICE))
         .isInstanceOf(PolicyRules.Decision.Accepted.class);
     assertThat(reason(PolicyRules.decide(two, revoke, NOON, 1, ALICE)))
-        .isEqualTo(Reason.LAST_ADMINISTRATOR);
+        .isEqualTo(RejectionReason.LAST_ADMINISTRATOR);
     assertThat(
             PolicyRules.decide(
-                Grants.of(List.of(first)), denyEverything(Permission.RETRIEVE_KEY), NOON, 1, ALICE))
+                GrantSet.of(List.of(first)), denyEverything(Permission.RETRIEVE_KEY), NOON, 1, ALICE))
         .isInstanceOf(PolicyRules.Decision.Accepted.class);
   }
 
@@ -121,7 +121,7 @@ class PolicyRulesTest {
         new PrincipalPattern(ALICE.uri()),
         ResourcePattern.EVERYTHING,
         List.of(permissions),
-        Effect.DENY);
+        GrantEffect.DENY);
   }
 
   @Test
@@ -129,7 +129,7 @@ class PolicyRulesTest {
     assertThatThrownBy(() -> PolicyRules.evolve(WITH_GRANT, new PolicyEvent.GrantCreated(GRANT)))
         .isInstanceOf(CorruptLogException.class);
     assertThatThrownBy(
-            () -> PolicyRules.evolve(Grants.NONE, new PolicyEvent.GrantRevoked("g", NOON)))
+            () -> PolicyRules.evolve(GrantSet.NONE, new PolicyEvent.GrantRevoked("g", NOON)))
         .isInstanceOf(CorruptLogException.class);
   }
 
@@ -145,7 +145,7 @@ class PolicyRulesTest {
                     new PrincipalPattern(APP),
                     ResourcePattern.EVERYTHING,
                     List.of(),
-                    Effect.ALLOW))
+                    GrantEffect.ALLOW))
         .isInstanceOf(IllegalArgumentException.class);
   }
 
@@ -155,14 +155,14 @@ class PolicyRulesTest {
         new PrincipalPattern(APP),
         new ResourcePattern("namespaces/a/keys/*"),
         List.of(Permission.RETRIEVE_KEY, Permission.GET_KEY, Permission.RETRIEVE_KEY),
-        Effect.DENY);
+        GrantEffect.DENY);
   }
 
-  private static Grants evolve(Grants before, PolicyRules.Decision decision) {
+  private static GrantSet evolve(GrantSet before, PolicyRules.Decision decision) {
     return PolicyRules.evolve(before, ((PolicyRules.Decision.Accepted) decision).event());
   }
 
-  private static Reason reason(PolicyRules.Decision decision) {
+  private static RejectionReason reason(PolicyRules.Decision decision) {
     return ((PolicyRules.Decision.Rejected) decision).rejection().reason();
   }
 }

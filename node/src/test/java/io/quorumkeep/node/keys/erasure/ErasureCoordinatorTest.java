@@ -7,21 +7,21 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.protobuf.ByteString;
 import io.quorumkeep.node.crypto.EpochSecrets;
-import io.quorumkeep.node.crypto.MaterialWrapper;
+import io.quorumkeep.node.crypto.KeyMaterialWrapper;
 import io.quorumkeep.node.crypto.SystemEntropy;
 import io.quorumkeep.node.domain.Principal;
 import io.quorumkeep.node.domain.erasure.ErasureState;
-import io.quorumkeep.node.keys.material.Materials;
+import io.quorumkeep.node.keys.material.KeyMaterialService;
 import io.quorumkeep.node.keys.seal.EpochFileException;
-import io.quorumkeep.node.keys.seal.EpochVault;
-import io.quorumkeep.node.keys.seal.NoEpochs;
+import io.quorumkeep.node.keys.seal.EpochKeyring;
+import io.quorumkeep.node.keys.seal.EmptyEpochStore;
 import io.quorumkeep.node.runtime.time.ManualScheduler;
 import io.quorumkeep.node.state.codec.ClusterFacts;
 import io.quorumkeep.node.state.commit.BatchObserver;
 import io.quorumkeep.node.state.commit.BatchSettings;
 import io.quorumkeep.node.state.commit.GroupCommit;
-import io.quorumkeep.node.state.commit.NodeCommands;
-import io.quorumkeep.node.state.commit.Submissions;
+import io.quorumkeep.node.state.commit.InternalCommands;
+import io.quorumkeep.node.state.commit.RequestSubmitter;
 import io.quorumkeep.node.state.store.InMemoryKeyValueStore;
 import io.quorumkeep.raft.LogPosition;
 import io.quorumkeep.raft.PeerId;
@@ -40,28 +40,28 @@ class ErasureCoordinatorTest {
 
   private final ManualScheduler scheduler = new ManualScheduler();
   private final SystemEntropy entropy = new SystemEntropy();
-  private int looks;
+  private int polls;
 
   @Test
   void givenFailureInOneTick_whenTimePasses_thenTheNextTickComesAllTheSame() {
     ErasureCoordinator coordinator =
-        coordinator(new EpochVault(new NoEpochs(), entropy), ClusterFacts.none(), this::epochs);
+        coordinator(new EpochKeyring(new EmptyEpochStore(), entropy), ClusterFacts.none(), this::epochs);
     coordinator.start(new NoLog(), (peer, method, request, timeout) -> new CompletableFuture<>());
 
     assertThatThrownBy(() -> scheduler.runFor(Duration.ZERO))
         .hasMessage("the store cannot be read");
     scheduler.runFor(Duration.ofSeconds(10));
 
-    assertThat(looks).isGreaterThan(1);
+    assertThat(polls).isGreaterThan(1);
   }
 
   @Test
   void givenSecretsThatCannotBeStored_whenAMinutePasses_thenTheTokenIsAskedFewTimes() {
     String cluster = new UUID(0, 1).toString();
     AtomicInteger attempts = new AtomicInteger();
-    EpochVault vault =
-        new EpochVault(
-            new NoEpochs() {
+    EpochKeyring keyring =
+        new EpochKeyring(
+            new EmptyEpochStore() {
               @Override
               public void store(String clusterId, EpochSecrets secrets) {
                 if (attempts.getAndIncrement() > 0) {
@@ -70,10 +70,10 @@ class ErasureCoordinatorTest {
               }
             },
             entropy);
-    vault.createFirst(cluster);
-    String fingerprint = requireNonNull(vault.fingerprint(EpochSecrets.CANDIDATE));
+    keyring.createFirst(cluster);
+    String fingerprint = requireNonNull(keyring.fingerprint(EpochSecrets.CANDIDATE));
     ErasureState state = ErasureState.start().founded(fingerprint);
-    coordinator(vault, facts(cluster), () -> state)
+    coordinator(keyring, facts(cluster), () -> state)
         .start(new NoLog(), (peer, method, request, timeout) -> new CompletableFuture<>());
 
     scheduler.runFor(Duration.ofMinutes(1));
@@ -95,14 +95,14 @@ class ErasureCoordinatorTest {
 
   /** The first look at the state of the epochs fails. */
   private ErasureState epochs() {
-    if (looks++ == 0) {
+    if (polls++ == 0) {
       throw new IllegalStateException("the store cannot be read");
     }
     return ErasureState.start();
   }
 
   private ErasureCoordinator coordinator(
-      EpochVault vault, ClusterFacts facts, Supplier<ErasureState> epochs) {
+      EpochKeyring keyring, ClusterFacts facts, Supplier<ErasureState> epochs) {
     GroupCommit commit =
         new GroupCommit(
             SELF.value(),
@@ -115,19 +115,19 @@ class ErasureCoordinatorTest {
             BatchObserver.NONE);
     return new ErasureCoordinator(
         new ErasureCoordinator.Identity(SELF, () -> List.of(SELF), false),
-        new ErasureParts(
+        new ErasureDependencies(
             scheduler,
             scheduler,
             new InMemoryKeyValueStore(),
-            vault,
-            new Materials(
-                new MaterialWrapper(vault.secrets(), entropy),
-                vault.secrets(),
+            keyring,
+            new KeyMaterialService(
+                new KeyMaterialWrapper(keyring.secrets(), entropy),
+                keyring.secrets(),
                 () -> "",
                 epochs,
                 label -> true),
-            new NodeCommands(
-                Submissions.ofSelf(commit, scheduler, Duration.ofSeconds(1)),
+            new InternalCommands(
+                RequestSubmitter.ofSelf(commit, scheduler, Duration.ofSeconds(1)),
                 new Principal("spiffe://test/node/n1"),
                 entropy),
             () -> new CompletableFuture<>(),

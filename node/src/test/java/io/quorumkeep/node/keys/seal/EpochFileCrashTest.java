@@ -32,8 +32,8 @@ class EpochFileCrashTest {
     // Between the sealed bytes and the digest there are zeros only.
     int sealedEnd = 400;
     List<Integer> cuts =
-        IntStream.rangeClosed(0, EpochSlot.BYTES)
-            .filter(at -> at < sealedEnd || at > EpochSlot.BYTES - 33 || at % SECTOR == 0)
+        IntStream.rangeClosed(0, EpochFileSlot.BYTES)
+            .filter(at -> at < sealedEnd || at > EpochFileSlot.BYTES - 33 || at % SECTOR == 0)
             .boxed()
             .toList();
 
@@ -44,25 +44,25 @@ class EpochFileCrashTest {
 
   @Test
   void givenThreeFailuresInARow_whenAnyWriteEndsInAnyWay_thenTheNewestAcknowledgedSecretsLoad() {
-    int runs = everyRun(3, List.of(20, EpochSlot.BYTES));
+    int runs = everyRun(3, List.of(20, EpochFileSlot.BYTES));
 
     assertThat(runs).isGreaterThan(5_000);
   }
 
   /** Runs with every combination of up to so many failures. */
   private static int everyRun(int failures, List<Integer> cuts) {
-    List<Integer> fates = new ArrayList<>();
+    List<Integer> appendOutcomes = new ArrayList<>();
     int runs = 0;
     do {
-      Disk disk = new Disk(fates, failures, cuts);
+      Disk disk = new Disk(appendOutcomes, failures, cuts);
       try {
         new Run(disk).run();
       } catch (AssertionError e) {
-        throw new AssertionError("with writes that end as " + disk.fates, e);
+        throw new AssertionError("with writes that end as " + disk.appendOutcomes, e);
       }
       runs++;
-      fates = disk.next();
-    } while (!fates.isEmpty());
+      appendOutcomes = disk.next();
+    } while (!appendOutcomes.isEmpty());
     return runs;
   }
 
@@ -131,7 +131,7 @@ class EpochFileCrashTest {
       possible.add(acknowledged);
       if (!acknowledged.isEmpty()) {
         assertThat(Arrays.equals(disk.onDisk[0], disk.onDisk[1])).as("both slots").isTrue();
-        assertThat(EpochSlot.decode(disk.onDisk[0])).isNotNull();
+        assertThat(EpochFileSlot.decode(disk.onDisk[0])).isNotNull();
       }
     }
 
@@ -166,11 +166,11 @@ class EpochFileCrashTest {
    * A disk below a cache. A write may be cut by the power, or fail when it is forced to disk: then
    * the cache shows it, and the disk has any part of it.
    */
-  private static final class Disk implements SlotDisk {
-    private final byte[][] onDisk = new byte[2][EpochSlot.BYTES];
-    private final byte[][] cached = new byte[2][EpochSlot.BYTES];
+  private static final class Disk implements EpochSlotStorage {
+    private final byte[][] onDisk = new byte[2][EpochFileSlot.BYTES];
+    private final byte[][] cached = new byte[2][EpochFileSlot.BYTES];
     private final List<Integer> planned;
-    private final List<Integer> fates = new ArrayList<>();
+    private final List<Integer> appendOutcomes = new ArrayList<>();
     private final List<Integer> cuts;
     private final int failures;
 
@@ -182,11 +182,11 @@ class EpochFileCrashTest {
 
     /** The fates of the run after this one; empty after the last. */
     List<Integer> next() {
-      int last = fates.size() - 1;
-      while (last >= 0 && fates.get(last) == ways(last) - 1) {
+      int last = appendOutcomes.size() - 1;
+      while (last >= 0 && appendOutcomes.get(last) == ways(last) - 1) {
         last--;
       }
-      List<Integer> next = new ArrayList<>(fates.subList(0, last + 1));
+      List<Integer> next = new ArrayList<>(appendOutcomes.subList(0, last + 1));
       if (last >= 0) {
         next.set(last, next.get(last) + 1);
       }
@@ -195,34 +195,34 @@ class EpochFileCrashTest {
 
     /** In how many ways a write could end: well, or in one of three ways for each cut. */
     private int ways(int write) {
-      long failed = fates.subList(0, write).stream().filter(fate -> fate > 0).count();
+      long failed = appendOutcomes.subList(0, write).stream().filter(appendOutcome -> appendOutcome > 0).count();
       return failed < failures ? 1 + 3 * cuts.size() : 1;
     }
 
     @Override
     public byte[] read() {
-      byte[] content = Arrays.copyOf(cached[0], 2 * EpochSlot.BYTES);
-      System.arraycopy(cached[1], 0, content, EpochSlot.BYTES, EpochSlot.BYTES);
+      byte[] content = Arrays.copyOf(cached[0], 2 * EpochFileSlot.BYTES);
+      System.arraycopy(cached[1], 0, content, EpochFileSlot.BYTES, EpochFileSlot.BYTES);
       return content;
     }
 
     @Override
     public void write(int slot, byte[] bytes) throws IOException {
-      int fate = fates.size() < planned.size() ? planned.get(fates.size()) : 0;
-      fates.add(fate);
-      if (fate == 0) {
+      int appendOutcome = appendOutcomes.size() < planned.size() ? planned.get(appendOutcomes.size()) : 0;
+      appendOutcomes.add(appendOutcome);
+      if (appendOutcome == 0) {
         onDisk[slot] = bytes.clone();
         cached[slot] = bytes.clone();
         return;
       }
-      int cut = cuts.get((fate - 1) / 3);
+      int cut = cuts.get((appendOutcome - 1) / 3);
       System.arraycopy(bytes, 0, onDisk[slot], 0, cut);
       if (cut % SECTOR != 0) {
         // The sector in which the power went away is neither the old nor the new one.
         int end = (cut / SECTOR + 1) * SECTOR;
         Arrays.fill(onDisk[slot], cut, end, (byte) 0x5a);
       }
-      if ((fate - 1) % 3 == 0) {
+      if ((appendOutcome - 1) % 3 == 0) {
         cached[0] = onDisk[0].clone();
         cached[1] = onDisk[1].clone();
         throw new PowerCut();
@@ -233,7 +233,7 @@ class EpochFileCrashTest {
 
     /** Whether the process ends over the write that failed last, though the power stays. */
     boolean endsProcess() {
-      return (fates.get(fates.size() - 1) - 1) % 3 == 1;
+      return (appendOutcomes.get(appendOutcomes.size() - 1) - 1) % 3 == 1;
     }
   }
 

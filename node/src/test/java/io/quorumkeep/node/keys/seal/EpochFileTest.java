@@ -24,7 +24,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class EpochFileTest {
   private static final String CLUSTER = "0b1f8c2e-5a3d-4e6f-9a7b-1c2d3e4f5a6b";
-  private static final int SLOT = EpochSlot.BYTES;
+  private static final int SLOT = EpochFileSlot.BYTES;
 
   @TempDir Path directory;
   private Path path;
@@ -53,7 +53,7 @@ class EpochFileTest {
 
     assertThat(file.clusterId()).isEqualTo(CLUSTER);
     assertSecrets(file, 1, 2);
-    assertThat(Files.size(path)).isEqualTo(2 * EpochSlot.BYTES);
+    assertThat(Files.size(path)).isEqualTo(2 * EpochFileSlot.BYTES);
     assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(path)))
         .isEqualTo("rw-------");
     assertThat(directory).isDirectoryNotContaining(other -> other.toString().contains("epoch."));
@@ -224,7 +224,7 @@ class EpochFileTest {
   void givenFileOfAnotherCluster_whenItsIdIsRewritten_thenItDoesNotUnseal() throws IOException {
     create();
     String other = "1b1f8c2e-5a3d-4e6f-9a7b-1c2d3e4f5a6b";
-    byte[] slot = new EpochSlot(1, other, sealed(Files.readAllBytes(path), 0)).encode();
+    byte[] slot = new EpochFileSlot(1, other, sealed(Files.readAllBytes(path), 0)).encode();
     byte[] disk = Arrays.copyOf(slot, 2 * SLOT);
     System.arraycopy(slot, 0, disk, SLOT, SLOT);
     Files.write(path, disk);
@@ -261,7 +261,7 @@ class EpochFileTest {
   }
 
   private static byte[] sealed(byte[] disk, int slot) {
-    EpochSlot decoded = EpochSlot.decode(Arrays.copyOfRange(disk, slot * SLOT, (slot + 1) * SLOT));
+    EpochFileSlot decoded = EpochFileSlot.decode(Arrays.copyOfRange(disk, slot * SLOT, (slot + 1) * SLOT));
     return requireNonNull(decoded).sealed();
   }
 

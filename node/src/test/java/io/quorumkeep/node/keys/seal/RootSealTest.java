@@ -56,8 +56,8 @@ class RootSealTest extends SealContract {
     }
 
     assertOpens(root("new"), after);
-    assertThat(Envelopes.decode(after).fingerprint())
-        .isNotEqualTo(Envelopes.decode(before).fingerprint());
+    assertThat(RootKeyEnvelopes.decode(after).fingerprint())
+        .isNotEqualTo(RootKeyEnvelopes.decode(before).fingerprint());
     try (RootSeal seal = root("old")) {
       assertThatThrownBy(() -> seal.unseal(after, DATA))
           .isInstanceOf(UnsealException.class)
@@ -128,40 +128,40 @@ class RootSealTest extends SealContract {
       throws IOException {
     Path path = directory.resolve("epoch");
     Path file = directory.resolve("passphrase-one");
-    try (EpochVault vault = EpochVault.open(path, root("one"), new SystemEntropy())) {
-      vault.createFirst(CLUSTER);
-      String fingerprint = vault.fingerprint(EpochSecrets.CANDIDATE);
+    try (EpochKeyring keyring = EpochKeyring.open(path, root("one"), new SystemEntropy())) {
+      keyring.createFirst(CLUSTER);
+      String fingerprint = keyring.fingerprint(EpochSecrets.CANDIDATE);
       Files.writeString(file, "another passphrase, of the same person");
-      vault.rotateRootKey();
+      keyring.rotateRootKey();
 
-      assertThat(vault.fingerprint(EpochSecrets.CANDIDATE)).isEqualTo(fingerprint);
+      assertThat(keyring.fingerprint(EpochSecrets.CANDIDATE)).isEqualTo(fingerprint);
     }
 
     RootSeal renewed =
         new RootSeal(
             List.of(provider("one", "another passphrase, of the same person")),
             new SystemEntropy());
-    assertThat(EpochVault.open(path, renewed, new SystemEntropy()).isSealed()).isFalse();
-    assertThat(EpochVault.open(path, root("one"), new SystemEntropy()).isSealed()).isTrue();
+    assertThat(EpochKeyring.open(path, renewed, new SystemEntropy()).isSealed()).isFalse();
+    assertThat(EpochKeyring.open(path, root("one"), new SystemEntropy()).isSealed()).isTrue();
   }
 
   @Test
   void givenProviderThatCannotBeReached_whenTheRootKeyIsRotated_thenItStays() throws IOException {
     Path path = directory.resolve("epoch");
     List<RootSeal.Provider> providers = List.of(provider("one", phrase("one")));
-    EpochVault.open(path, new RootSeal(providers, new SystemEntropy()), new SystemEntropy())
+    EpochKeyring.open(path, new RootSeal(providers, new SystemEntropy()), new SystemEntropy())
         .createFirst(CLUSTER);
     byte[] before = Files.readAllBytes(path);
     RootSeal broken =
         new RootSeal(
             List.of(providers.get(0), new RootSeal.Provider("broken", new BrokenSeal())),
             new SystemEntropy());
-    EpochVault vault = EpochVault.open(path, broken, new SystemEntropy());
-    assertThat(vault.isSealed()).isFalse();
+    EpochKeyring keyring = EpochKeyring.open(path, broken, new SystemEntropy());
+    assertThat(keyring.isSealed()).isFalse();
 
-    assertThatThrownBy(vault::rotateRootKey).isInstanceOf(UnsealException.class);
+    assertThatThrownBy(keyring::rotateRootKey).isInstanceOf(UnsealException.class);
 
-    assertThat(EpochVault.open(path, root("one"), new SystemEntropy()).isSealed()).isFalse();
+    assertThat(EpochKeyring.open(path, root("one"), new SystemEntropy()).isSealed()).isFalse();
     assertThat(before).isNotEmpty();
   }
 

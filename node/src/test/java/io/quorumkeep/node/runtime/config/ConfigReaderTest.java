@@ -612,9 +612,9 @@ class ConfigReaderTest {
   @Test
   void givenEmptyVariables_whenRead_thenTheyCountAsNotSet() {
     Map<String, String> empty = new TreeMap<>();
-    ConfigSource source = ConfigReader.newSource(directory.resolve("node.yaml"), Map.of());
+    ConfigParseContext source = ConfigReader.newSource(directory.resolve("node.yaml"), Map.of());
     read(FULL, source);
-    source.keys().keySet().forEach(key -> empty.put(ConfigSource.variableName(key), ""));
+    source.keys().keySet().forEach(key -> empty.put(ConfigParseContext.variableName(key), ""));
 
     assertThat(empty).containsKey("QUORUMKEEP_AUDIT_KAFKA_TOPIC");
     assertThat(read(MINIMAL, empty)).isEqualTo(read(MINIMAL, Map.of()));
@@ -773,7 +773,7 @@ class ConfigReaderTest {
   void givenEveryKey_whenTheHandbookIsRead_thenEachStandsThereWithItsVariableAndDefault()
       throws IOException {
     Path file = Files.writeString(directory.resolve("node.yaml"), FULL);
-    ConfigSource source = ConfigReader.newSource(file, Map.of());
+    ConfigParseContext source = ConfigReader.newSource(file, Map.of());
     ConfigReader.read(file, source);
     List<String> handbook = Files.readAllLines(Path.of("../docs/reference/configuration.md"));
 
@@ -792,7 +792,7 @@ class ConfigReaderTest {
                                         ? "| " + defaultText + " |"
                                         : "| `" + defaultText + "` |")
                                 && (key.contains("[]")
-                                    || line.contains("`" + ConfigSource.variableName(key) + "`"))));
+                                    || line.contains("`" + ConfigParseContext.variableName(key) + "`"))));
     assertThat(handbook.stream().filter(line -> line.startsWith("| `")))
         .hasSize(source.keys().size());
   }
@@ -810,21 +810,21 @@ class ConfigReaderTest {
   @Test
   void parsesAndFormatsDurations() {
     for (String text : List.of("1ms", "999ms", "1s", "90s", "5m", "24h", "7d", "0ms")) {
-      assertThat(DurationText.parse(DurationText.format(DurationText.parse(text))))
-          .isEqualTo(DurationText.parse(text));
+      assertThat(DurationParser.parse(DurationParser.format(DurationParser.parse(text))))
+          .isEqualTo(DurationParser.parse(text));
     }
-    assertThat(DurationText.format(Duration.ofMillis(1500))).isEqualTo("1500ms");
-    assertThat(DurationText.format(Duration.ofSeconds(90))).isEqualTo("90s");
-    assertThat(DurationText.format(Duration.ofHours(24))).isEqualTo("1d");
+    assertThat(DurationParser.format(Duration.ofMillis(1500))).isEqualTo("1500ms");
+    assertThat(DurationParser.format(Duration.ofSeconds(90))).isEqualTo("90s");
+    assertThat(DurationParser.format(Duration.ofHours(24))).isEqualTo("1d");
     for (String text : List.of("", "10", "s", "-1s", "1.5s", "1 s", "1us", "1sm")) {
       assertThatExceptionOfType(IllegalArgumentException.class)
           .as(text)
-          .isThrownBy(() -> DurationText.parse(text));
+          .isThrownBy(() -> DurationParser.parse(text));
     }
   }
 
-  private NodeConfig.Token token(long slot, String key) {
-    return new NodeConfig.Token(
+  private NodeConfig.Hsm token(long slot, String key) {
+    return new NodeConfig.Hsm(
         directory.resolve("pki/pkcs11.so"), slot, key, directory.resolve("pin"));
   }
 
@@ -833,12 +833,12 @@ class ConfigReaderTest {
         "pods",
         "https://kubernetes.default.svc",
         "quorumkeep",
-        new IssuerSettings.KeyPlace(
+        new IssuerSettings.JwksLocation(
             null,
             "https://kubernetes.default.svc/openid/v1/jwks",
             directory.resolve("pki/client-ca.pem"),
             directory.resolve("pin")),
-        List.of(new ClaimRule(Map.of("sub", "pod:{name}"), "spiffe://example.org/pods/{name}")),
+        List.of(new JwtClaimRule(Map.of("sub", "pod:{name}"), "spiffe://example.org/pods/{name}")),
         false,
         IssuerSettings.LONGEST);
   }
@@ -847,7 +847,7 @@ class ConfigReaderTest {
     return read(yaml, ConfigReader.newSource(directory.resolve("node.yaml"), environment));
   }
 
-  private NodeConfig read(String yaml, ConfigSource source) {
+  private NodeConfig read(String yaml, ConfigParseContext source) {
     try {
       return ConfigReader.read(Files.writeString(directory.resolve("node.yaml"), yaml), source);
     } catch (IOException e) {

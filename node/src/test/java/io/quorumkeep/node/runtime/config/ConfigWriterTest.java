@@ -35,7 +35,7 @@ class ConfigWriterTest {
         new PkiWriter(
             directory.resolve("pki"),
             new DevelopmentPki(Clock.systemUTC(), Duration.ofDays(2), Duration.ofDays(1)));
-    pki.createAuthorities(CLUSTER.trustDomain());
+    pki.createCas(CLUSTER.trustDomain());
     pki.addNode("node-1");
     pki.createRecoveryKey();
     Files.createFile(directory.resolve("passphrase"));

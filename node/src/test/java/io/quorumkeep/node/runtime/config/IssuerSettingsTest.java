@@ -38,7 +38,7 @@ class IssuerSettingsTest {
           """)
   void givenRule_whenAClaimIsGiven_thenItFillsOnlyItsOwnPlace(
       String pattern, String claim, String principal, String expected) {
-    ClaimRule rule = new ClaimRule(Map.of("sub", pattern), DOMAIN + principal);
+    JwtClaimRule rule = new JwtClaimRule(Map.of("sub", pattern), DOMAIN + principal);
 
     assertThat(rule.principalOf(Map.of("sub", claim)).orElse(null))
         .isEqualTo(expected == null ? null : DOMAIN + expected);
@@ -46,7 +46,7 @@ class IssuerSettingsTest {
 
   @Test
   void givenSeveralClaims_whenOneIsMissingOrAList_thenTheRuleDoesNotFit() {
-    ClaimRule rule = new ClaimRule(Map.of("id", "42", "safe", "true"), DOMAIN + "ci");
+    JwtClaimRule rule = new JwtClaimRule(Map.of("id", "42", "safe", "true"), DOMAIN + "ci");
 
     assertThat(rule.principalOf(Map.of("id", 42L, "safe", true))).contains(DOMAIN + "ci");
     assertThat(rule.principalOf(Map.of("id", "42"))).isEmpty();
@@ -125,9 +125,9 @@ class IssuerSettingsTest {
   }
 
   private List<String> problems(String issuers) {
-    ConfigSource source = new ConfigSource(directory, Map.of());
+    ConfigParseContext source = new ConfigParseContext(directory, Map.of());
     MappingNode tree = (MappingNode) source.parseFile("issuers: " + issuers);
-    try (Section root = new Section(source, "", tree, Section.Origin.FILE)) {
+    try (ConfigSection root = new ConfigSection(source, "", tree, ConfigSection.Origin.FILE)) {
       IssuerSettings.read(root, "example.org");
     }
     return source.problems();

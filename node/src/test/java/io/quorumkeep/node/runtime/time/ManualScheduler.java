@@ -7,7 +7,7 @@ import java.util.Comparator;
 import java.util.PriorityQueue;
 
 /** Runs tasks on the thread of the test, by a clock that the test moves. */
-public final class ManualScheduler implements Scheduler, Time {
+public final class ManualScheduler implements Scheduler, TimeSource {
   private final PriorityQueue<Task> tasks =
       new PriorityQueue<>(Comparator.comparingLong(Task::at).thenComparingLong(Task::number));
   private long now;

@@ -7,7 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.quorumkeep.node.Main;
 import io.quorumkeep.node.crypto.SystemEntropy;
 import io.quorumkeep.node.crypto.bc.RecoveryFixture;
-import io.quorumkeep.node.keys.seal.SharesSeal;
+import io.quorumkeep.node.keys.seal.ShamirSeal;
 import io.quorumkeep.node.keys.seal.UnsealKey;
 import io.quorumkeep.node.server.setup.RootOfTrust;
 import java.io.PrintWriter;
@@ -36,8 +36,8 @@ class UnsealKeyCommandTest {
     assertThat(make()).isZero();
 
     assertThat(output.toString()).doesNotContainPattern("[A-Z2-7]{6}-");
-    SharesSeal seal =
-        new SharesSeal(
+    ShamirSeal seal =
+        new ShamirSeal(
             () -> UnsealKey.read(directory.resolve("unseal-key.pem")),
             RootOfTrust.tools(new SystemEntropy()));
     for (int i = 0; i < PEOPLE.size(); i++) {
@@ -105,8 +105,8 @@ class UnsealKeyCommandTest {
 
     assertThat(Files.readString(Path.of(next))).isEqualTo(Files.readString(key));
     List<String> fresh = printedShares();
-    SharesSeal seal =
-        new SharesSeal(() -> UnsealKey.read(key), RootOfTrust.tools(new SystemEntropy()));
+    ShamirSeal seal =
+        new ShamirSeal(() -> UnsealKey.read(key), RootOfTrust.tools(new SystemEntropy()));
     seal.enter(old.get(0).getBytes(StandardCharsets.US_ASCII));
     assertThatThrownBy(() -> seal.enter(fresh.get(1).getBytes(StandardCharsets.US_ASCII)))
         .hasMessageContaining("do not match");

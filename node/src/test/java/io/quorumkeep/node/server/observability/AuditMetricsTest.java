@@ -86,7 +86,7 @@ class AuditMetricsTest {
   }
 
   private double shown(String name) {
-    return Scrape.of(metrics).family(name).value(name + "{}");
+    return MetricsScrape.of(metrics).family(name).value(name + "{}");
   }
 
   private ClusterFacts facts() {

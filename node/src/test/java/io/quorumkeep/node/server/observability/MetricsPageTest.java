@@ -58,9 +58,9 @@ class MetricsPageTest {
     Map<String, String> expected = readPage();
     STOCK_METRICS.lines().map(line -> line.split(" ", 2)).forEach(m -> expected.put(m[0], m[1]));
     Map<String, String> shown = new TreeMap<>();
-    try (Metrics metrics = Scrape.metrics()) {
+    try (Metrics metrics = MetricsScrape.metrics()) {
       metrics.requests().finished("quorumkeep.v1.KeyService", "GetKey", Status.Code.OK, 1);
-      for (Scrape.Family family : Scrape.of(metrics).families().values()) {
+      for (MetricsScrape.Family family : MetricsScrape.of(metrics).families().values()) {
         shown.put(family.name(), family.type() + " " + family.labels());
       }
     }

@@ -8,7 +8,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 class MetricsTest {
-  private final Metrics metrics = Scrape.metrics();
+  private final Metrics metrics = MetricsScrape.metrics();
 
   @AfterEach
   void close() {
@@ -21,8 +21,8 @@ class MetricsTest {
     call(Status.Code.OK, 3_000_000);
     call(Status.Code.PERMISSION_DENIED, 200_000);
 
-    Scrape scrape = Scrape.of(metrics);
-    Scrape.Family requests = scrape.family("quorumkeep_requests_total");
+    MetricsScrape scrape = MetricsScrape.of(metrics);
+    MetricsScrape.Family requests = scrape.family("quorumkeep_requests_total");
     assertThat(requests.value(requests("OK"))).isEqualTo(2);
     assertThat(requests.value(requests("PERMISSION_DENIED"))).isEqualTo(1);
     assertThat(requests.samples()).hasSize(2);
@@ -35,7 +35,7 @@ class MetricsTest {
     call(Status.Code.OK, 3_000_000);
     call(Status.Code.OK, 60_000_000_000L);
 
-    Scrape.Family family = Scrape.of(metrics).family("quorumkeep_request_duration_seconds");
+    MetricsScrape.Family family = MetricsScrape.of(metrics).family("quorumkeep_request_duration_seconds");
 
     String labels = "code=\"OK\",method=\"GetKey\",service=\"quorumkeep.v1.KeyService\"";
     String bucket = "quorumkeep_request_duration_seconds_bucket{" + labels + ",le=\"";
@@ -52,7 +52,7 @@ class MetricsTest {
 
   @Test
   void givenReadings_whenScraped_thenTheirValuesOfThatMoment() {
-    Scrape scrape = Scrape.of(metrics);
+    MetricsScrape scrape = MetricsScrape.of(metrics);
 
     assertThat(only(scrape, "quorumkeep_raft_is_leader")).isEqualTo(1);
     assertThat(only(scrape, "quorumkeep_raft_term")).isEqualTo(7);
@@ -77,13 +77,13 @@ class MetricsTest {
     metrics.batches().closed(256, 300_000);
     metrics.batches().closed(3, 60_000);
 
-    Scrape scrape = Scrape.of(metrics);
+    MetricsScrape scrape = MetricsScrape.of(metrics);
 
-    Scrape.Family commands = scrape.family("quorumkeep_batch_commands");
+    MetricsScrape.Family commands = scrape.family("quorumkeep_batch_commands");
     assertThat(commands.value("quorumkeep_batch_commands_bucket{le=\"4.0\"}")).isEqualTo(1);
     assertThat(commands.value("quorumkeep_batch_commands_bucket{le=\"256.0\"}")).isEqualTo(2);
     assertThat(commands.value("quorumkeep_batch_commands_sum{}")).isEqualTo(259);
-    Scrape.Family wait = scrape.family("quorumkeep_batch_wait_seconds");
+    MetricsScrape.Family wait = scrape.family("quorumkeep_batch_wait_seconds");
     assertThat(wait.value("quorumkeep_batch_wait_seconds_bucket{le=\"1.0E-4\"}")).isEqualTo(1);
     assertThat(wait.value("quorumkeep_batch_wait_seconds_bucket{le=\"5.0E-4\"}")).isEqualTo(2);
   }
@@ -93,9 +93,9 @@ class MetricsTest {
     metrics.requests().finished("s\\er\"vice", "line\nbreak", Status.Code.UNAVAILABLE, 5);
     metrics.batches().closed(1, 1);
 
-    Scrape scrape = Scrape.of(metrics);
+    MetricsScrape scrape = MetricsScrape.of(metrics);
 
-    for (Scrape.Family family : scrape.families().values()) {
+    for (MetricsScrape.Family family : scrape.families().values()) {
       assertThat(family.name()).matches("(quorumkeep|jvm|process|system)_[a-z0-9_]+");
       assertThat(family.type()).isIn("counter", "gauge", "histogram", "summary");
       assertThat(family.help()).as(family.name()).isNotBlank();
@@ -119,7 +119,7 @@ class MetricsTest {
         + "\",method=\"GetKey\",service=\"quorumkeep.v1.KeyService\"}";
   }
 
-  private static double only(Scrape scrape, String name) {
+  private static double only(MetricsScrape scrape, String name) {
     assertThat(scrape.family(name).samples()).hasSize(1);
     return scrape.family(name).samples().values().iterator().next();
   }

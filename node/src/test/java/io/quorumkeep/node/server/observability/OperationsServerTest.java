@@ -4,7 +4,7 @@ package io.quorumkeep.node.server.observability;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.quorumkeep.node.server.observability.http.Crowd;
+import io.quorumkeep.node.server.observability.http.StalledClients;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URI;
@@ -33,7 +33,7 @@ class OperationsServerTest {
   private final AtomicBoolean applying = new AtomicBoolean(true);
   private final AtomicBoolean member = new AtomicBoolean(true);
   private final AtomicLong behind = new AtomicLong();
-  private final Metrics metrics = Scrape.metrics();
+  private final Metrics metrics = MetricsScrape.metrics();
   private final HttpClient client = HttpClient.newHttpClient();
   private final OperationsServer server =
       OperationsServer.start(
@@ -131,7 +131,7 @@ class OperationsServerTest {
     assertThat(response.headers().firstValue("Content-Type"))
         .hasValue("text/plain; version=0.0.4; charset=utf-8");
     assertThat(response.headers().firstValue("Cache-Control")).hasValue("no-store");
-    assertThat(Scrape.parse(response.body()).families()).containsKey("quorumkeep_raft_term");
+    assertThat(MetricsScrape.parse(response.body()).families()).containsKey("quorumkeep_raft_term");
   }
 
   @ParameterizedTest
@@ -156,7 +156,7 @@ class OperationsServerTest {
 
   @Test
   void givenHundredsOfHalfSentRequests_whenProbed_thenAnsweredAtOnce() throws Exception {
-    try (Crowd crowd = new Crowd(server.port())) {
+    try (StalledClients crowd = new StalledClients(server.port())) {
       for (int i = 0; i < CROWD; i++) {
         crowd.send("GET /livez HT");
         if (i % 100 == 0) {
@@ -173,7 +173,7 @@ class OperationsServerTest {
   @Test
   void givenHundredsWhoDoNotReadTheirAnswer_whenProbed_thenAnsweredAtOnce() throws Exception {
     server.serveDigest(() -> "0".repeat(100_000));
-    try (Crowd crowd = new Crowd(server.port())) {
+    try (StalledClients crowd = new StalledClients(server.port())) {
       for (int i = 0; i < CROWD; i++) {
         crowd.send("GET /digest HTTP/1.1\r\nHost: node\r\n\r\n");
       }

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.protobuf.ByteString;
-import io.quorumkeep.node.Damage;
+import io.quorumkeep.node.ByteCorruption;
 import io.quorumkeep.node.domain.CorruptLogException;
 import io.quorumkeep.node.domain.batch.Batch;
 import io.quorumkeep.node.domain.batch.Command;
@@ -93,8 +93,8 @@ class LogCodecTest {
     Entry entry = new Entry(NOW, List.of(new RandomValues(4).batch(12)));
     byte[] bytes = LogCodec.encodeEntry(NOW, encoded(entry.batches())).toByteArray();
 
-    Damage.cutEverywhere(bytes, damaged -> assertCorruptOrNot(entry, damaged));
-    Damage.flipEveryBit(
+    ByteCorruption.cutEverywhere(bytes, damaged -> assertCorruptOrNot(entry, damaged));
+    ByteCorruption.flipEveryBit(
         bytes.length > 6_000 ? new byte[0] : bytes, damaged -> assertCorruptOrNot(entry, damaged));
   }
 

@@ -38,9 +38,9 @@ final class RandomValues {
 
   /** A value of a record, or of any record that implements an interface. */
   <T> T of(Class<T> type) {
-    List<Class<?>> records = RecordType.recordsOf(type).toList();
+    List<Class<?>> records = RecordReflection.recordsOf(type).toList();
     for (int i = 0; i < MOST_TRIES; i++) {
-      RecordType record = RecordType.of(any(records));
+      RecordReflection record = RecordReflection.of(any(records));
       try {
         return type.cast(record.make(record.components().stream().map(this::content).toArray()));
       } catch (CorruptLogException refused) {

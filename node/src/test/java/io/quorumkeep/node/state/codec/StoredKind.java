@@ -18,33 +18,33 @@ import java.util.stream.Stream;
  * @param message that it is stored as
  */
 record StoredKind(
-    String name, String message, Stored<Object> stored, Function<RandomValues, Object> values) {
+    String name, String message, StorageCodec<Object> stored, Function<RandomValues, Object> values) {
 
-  /** Every row that {@link Stored} names, every event and every command. */
+  /** Every row that {@link StorageCodec} names, every event and every command. */
   static Stream<StoredKind> all() {
-    Stored<Logged.Command> command = new Stored<>(Logged.Command.class);
+    StorageCodec<LogMessages.Command> command = new StorageCodec<>(LogMessages.Command.class);
     return Stream.concat(
-        Stream.of(Stored.class.getFields()).flatMap(StoredKind::of),
-        RecordType.recordsOf(CommandBody.class)
+        Stream.of(StorageCodec.class.getFields()).flatMap(StoredKind::of),
+        RecordReflection.recordsOf(CommandBody.class)
             .map(
                 body ->
                     new StoredKind(
                         "Command." + body.getSimpleName(),
                         "Command",
                         any(command),
-                        values -> new Logged.Command(1, 2, 3, 4, (CommandBody) values.of(body)))));
+                        values -> new LogMessages.Command(1, 2, 3, 4, (CommandBody) values.of(body)))));
   }
 
   private static Stream<StoredKind> of(Field constant) {
     ParameterizedType type = (ParameterizedType) constant.getGenericType();
     Class<?> of = (Class<?>) type.getActualTypeArguments()[0];
-    Stored<Object> stored;
+    StorageCodec<Object> stored;
     try {
       stored = any(constant.get(null));
     } catch (IllegalAccessException e) {
       throw new AssertionError(e);
     }
-    return RecordType.recordsOf(of)
+    return RecordReflection.recordsOf(of)
         .map(
             each ->
                 new StoredKind(
@@ -58,8 +58,8 @@ record StoredKind(
   }
 
   @SuppressWarnings("unchecked")
-  private static Stored<Object> any(Object stored) {
-    return (Stored<Object>) stored;
+  private static StorageCodec<Object> any(Object stored) {
+    return (StorageCodec<Object>) stored;
   }
 
   /** The bytes as protobuf itself reads them. */

@@ -8,7 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
 import io.quorumkeep.node.domain.batch.Command;
-import io.quorumkeep.node.domain.batch.Outcome;
+import io.quorumkeep.node.domain.batch.CommandOutcome;
 import io.quorumkeep.node.state.codec.LogCodec;
 import io.quorumkeep.node.state.commit.CommitFixture.Told;
 import io.quorumkeep.raft.PeerId;
@@ -105,9 +105,9 @@ class CommitBoundsTest {
 
     node.runFor(A_WHILE);
 
-    assertThat(unreadable).isCompletedWithValue(Forwarding.answer(Fate.REFUSED));
-    assertThat(tooLarge).isCompletedWithValue(Forwarding.answer(Fate.REFUSED));
-    assertThat(good).isCompletedWithValue(Forwarding.answer(Fate.APPLIED));
+    assertThat(unreadable).isCompletedWithValue(LeaderForwarding.answer(AppendOutcome.REFUSED));
+    assertThat(tooLarge).isCompletedWithValue(LeaderForwarding.answer(AppendOutcome.REFUSED));
+    assertThat(good).isCompletedWithValue(LeaderForwarding.answer(AppendOutcome.APPLIED));
     assertThat(node.commit.hasWaiting()).isFalse();
   }
 
@@ -134,13 +134,13 @@ class CommitBoundsTest {
     var batch = LogCodec.decodeBatch(call.batch());
     if (batch.commands().stream()
         .anyMatch(command -> LogCodec.encodeCommand(command).size() > 999)) {
-      call.answer().complete(Forwarding.answer(Fate.REFUSED));
+      call.answer().complete(LeaderForwarding.answer(AppendOutcome.REFUSED));
       return;
     }
-    List<Outcome> outcomes = new ArrayList<>();
-    batch.commands().forEach(command -> outcomes.add(Outcome.done(1, null)));
+    List<CommandOutcome> outcomes = new ArrayList<>();
+    batch.commands().forEach(command -> outcomes.add(CommandOutcome.done(1, null)));
     node.commit.applied(batch.number(), outcomes);
-    call.answer().complete(Forwarding.answer(Fate.APPLIED));
+    call.answer().complete(LeaderForwarding.answer(AppendOutcome.APPLIED));
   }
 
   @Test
@@ -151,7 +151,7 @@ class CommitBoundsTest {
     CompletableFuture<ByteString> answer = node.commit.accept(node.batchOf("n2", 18_000));
     node.runFor(Duration.ofMillis(5));
 
-    assertThat(answer).isCompletedWithValue(Forwarding.answer(Fate.APPLIED));
+    assertThat(answer).isCompletedWithValue(LeaderForwarding.answer(AppendOutcome.APPLIED));
   }
 
   @Test
@@ -173,7 +173,7 @@ class CommitBoundsTest {
     node.commit.submit(
         node.new Told(command) {
           @Override
-          protected void completed(Outcome how) {
+          protected void completed(CommandOutcome how) {
             throw new IllegalStateException("gone");
           }
         });

@@ -84,18 +84,18 @@ class CommitFairnessTest {
 
   @Test
   void givenCallers_whenAllWereAnswered_thenNothingIsKeptOfThem() {
-    Room room = new Room(ROOM, ROOM);
+    FairQuota quota = new FairQuota(ROOM, ROOM);
     Told told = node.new Told(node.command(MODEST, 10));
     Told other = node.new Told(node.command(GREEDY, 10));
 
-    boolean entered = told.enter(room) && other.enter(room);
-    int callers = room.callers();
+    boolean entered = told.enter(quota) && other.enter(quota);
+    int callers = quota.callers();
     told.leave();
     other.leave();
 
     assertThat(entered).isTrue();
     assertThat(callers).isEqualTo(2);
-    assertThat(room.callers()).isZero();
-    assertThat(room.requests()).isZero();
+    assertThat(quota.callers()).isZero();
+    assertThat(quota.requests()).isZero();
   }
 }

@@ -9,7 +9,7 @@ import io.quorumkeep.node.domain.batch.Batch;
 import io.quorumkeep.node.domain.batch.Command;
 import io.quorumkeep.node.domain.batch.CommandBody;
 import io.quorumkeep.node.domain.batch.Entry;
-import io.quorumkeep.node.domain.batch.Outcome;
+import io.quorumkeep.node.domain.batch.CommandOutcome;
 import io.quorumkeep.node.domain.batch.Settled;
 import io.quorumkeep.node.runtime.time.ManualScheduler;
 import io.quorumkeep.node.state.codec.LogCodec;
@@ -93,9 +93,9 @@ public final class CommitFixture {
   }
 
   /** A caller, and what it was told. */
-  class Told extends Pending {
+  class Told extends PendingRequest {
     int times;
-    @Nullable Outcome outcome;
+    @Nullable CommandOutcome outcome;
     @Nullable RequestFailure failure;
 
     Told(Command command) {
@@ -103,7 +103,7 @@ public final class CommitFixture {
     }
 
     @Override
-    protected void completed(Outcome how) {
+    protected void completed(CommandOutcome how) {
       times++;
       outcome = how;
     }
@@ -169,7 +169,7 @@ public final class CommitFixture {
       for (Batch batch : entry.batches()) {
         if (batch.node().equals(SELF.value())) {
           commit.applied(
-              batch.number(), Collections.nCopies(batch.commands().size(), Outcome.done(1, null)));
+              batch.number(), Collections.nCopies(batch.commands().size(), CommandOutcome.done(1, null)));
         }
       }
     }

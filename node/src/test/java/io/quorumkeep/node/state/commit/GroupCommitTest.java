@@ -6,7 +6,7 @@ import static io.quorumkeep.node.state.commit.CommitFixture.SELF;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
-import io.quorumkeep.node.domain.batch.Outcome;
+import io.quorumkeep.node.domain.batch.CommandOutcome;
 import io.quorumkeep.node.state.codec.LogCodec;
 import io.quorumkeep.node.state.commit.CommitFixture.Call;
 import io.quorumkeep.node.state.commit.CommitFixture.Told;
@@ -72,14 +72,14 @@ class GroupCommitTest {
     node.log.term++;
     node.runFor(Duration.ofMillis(200));
 
-    node.commit.applied(1, List.of(Outcome.done(4, null)));
-    node.commit.applied(1, List.of(Outcome.done(4, null)));
-    node.channel.calls.get(0).answer().complete(Forwarding.answer(Fate.APPLIED));
-    node.channel.calls.get(1).answer().complete(Forwarding.answer(Fate.APPLIED));
+    node.commit.applied(1, List.of(CommandOutcome.done(4, null)));
+    node.commit.applied(1, List.of(CommandOutcome.done(4, null)));
+    node.channel.calls.get(0).answer().complete(LeaderForwarding.answer(AppendOutcome.APPLIED));
+    node.channel.calls.get(1).answer().complete(LeaderForwarding.answer(AppendOutcome.APPLIED));
     node.runFor(Duration.ofSeconds(20));
 
     assertThat(told.times).isEqualTo(1);
-    assertThat(told.outcome).isEqualTo(Outcome.done(4, null));
+    assertThat(told.outcome).isEqualTo(CommandOutcome.done(4, null));
     assertThat(node.commit.held()).isZero();
     assertThat(node.channel.calls).hasSize(2);
   }
@@ -107,7 +107,7 @@ class GroupCommitTest {
 
     assertThat(node.log.entries).isEmpty();
     assertThat(told.failure).isEqualTo(RequestFailure.NO_LEADER);
-    assertThat(forwarded).isCompletedWithValue(Forwarding.answer(Fate.NOT_PROPOSED));
+    assertThat(forwarded).isCompletedWithValue(LeaderForwarding.answer(AppendOutcome.NOT_PROPOSED));
   }
 
   @Test

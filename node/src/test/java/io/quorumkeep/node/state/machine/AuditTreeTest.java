@@ -8,17 +8,17 @@ import io.quorumkeep.common.Hashing;
 import io.quorumkeep.node.SingleNode;
 import io.quorumkeep.node.domain.KeyName;
 import io.quorumkeep.node.domain.Origin;
-import io.quorumkeep.node.domain.Reason;
+import io.quorumkeep.node.domain.RejectionReason;
 import io.quorumkeep.node.domain.Rejection;
 import io.quorumkeep.node.domain.RequestId;
 import io.quorumkeep.node.domain.batch.Command;
 import io.quorumkeep.node.domain.batch.CommandBody;
-import io.quorumkeep.node.domain.batch.Outcome;
+import io.quorumkeep.node.domain.batch.CommandOutcome;
 import io.quorumkeep.node.domain.checkpoint.AuditTree;
 import io.quorumkeep.node.domain.checkpoint.KeptCheckpoint;
 import io.quorumkeep.node.state.codec.JcaSha256;
 import io.quorumkeep.node.state.store.AuditRows;
-import io.quorumkeep.node.state.store.TreeReader;
+import io.quorumkeep.node.state.store.MerkleProofReader;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -50,7 +50,7 @@ class AuditTreeTest {
           .as("seed %d", seed)
           .isEqualTo(root(0, size()));
     }
-    TreeReader reader = new TreeReader(node.store, new JcaSha256(), tree());
+    MerkleProofReader reader = new MerkleProofReader(node.store, new JcaSha256(), tree());
     List<Integer> sizes =
         new ArrayList<>(List.of(1, 2, 3, 7, 8, 1023, 1024, 1025, 2048, 3072, 4096, size()));
     random.ints(4, 1, size()).forEach(sizes::add);
@@ -83,7 +83,7 @@ class AuditTreeTest {
       node.one(command(new CommandBody.AdvanceCursor(Long.MAX_VALUE)));
     }
 
-    TreeReader reader = new TreeReader(node.store, new JcaSha256(), tree());
+    MerkleProofReader reader = new MerkleProofReader(node.store, new JcaSha256(), tree());
 
     assertThat(reader.reaches(2_000)).isFalse();
     assertThat(reader.reaches(size())).isFalse();
@@ -100,12 +100,12 @@ class AuditTreeTest {
     begin(AuditTree.SINCE - 1);
     node.one(command(new CommandBody.Use(new KeyName("pay", "card"), 0)));
 
-    Outcome signed = node.one(command(new CommandBody.SignCheckpoint(null, null)));
+    CommandOutcome signed = node.one(command(new CommandBody.SignCheckpoint(null, null)));
     node.one(command(new CommandBody.KeepCheckpoint(new KeptCheckpoint(1, Instant.EPOCH, "a"))));
 
     assertThat(signed.rejection())
         .extracting(Rejection::reason)
-        .isEqualTo(Reason.FEATURE_NOT_ENABLED);
+        .isEqualTo(RejectionReason.FEATURE_NOT_ENABLED);
     assertThat(node.state().tree()).isNull();
     assertThat(node.state().checkpoint()).isEqualTo(KeptCheckpoint.NONE);
   }

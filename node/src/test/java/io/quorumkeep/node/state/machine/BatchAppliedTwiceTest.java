@@ -5,15 +5,15 @@ import static io.quorumkeep.node.state.machine.Requests.ADMIN;
 import static io.quorumkeep.node.state.machine.Requests.KEY;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorumkeep.node.domain.Reason;
+import io.quorumkeep.node.domain.RejectionReason;
 import io.quorumkeep.node.domain.Rejection;
 import io.quorumkeep.node.domain.audit.AuditRecord;
 import io.quorumkeep.node.domain.batch.Batch;
 import io.quorumkeep.node.domain.batch.Command;
 import io.quorumkeep.node.domain.batch.CommandBody;
-import io.quorumkeep.node.domain.batch.Outcome;
-import io.quorumkeep.node.domain.key.DueDecider;
-import io.quorumkeep.node.domain.key.DueKind;
+import io.quorumkeep.node.domain.batch.CommandOutcome;
+import io.quorumkeep.node.domain.key.ScheduledActionDecider;
+import io.quorumkeep.node.domain.key.ScheduledActionKind;
 import io.quorumkeep.node.domain.key.Key;
 import io.quorumkeep.node.domain.key.UsagePeriods;
 import io.quorumkeep.node.state.store.Table;
@@ -56,7 +56,7 @@ class BatchAppliedTwiceTest {
         batch(
             100,
             requests.of(
-                ADMIN, new CommandBody.Due(KEY, new DueDecider.Due(DueKind.WARN, 1, 0, null))));
+                ADMIN, new CommandBody.Due(KEY, new ScheduledActionDecider.Due(ScheduledActionKind.WARN, 1, 0, null))));
     replica.apply(StateMachineFixture.START.plus(PERIOD).minus(Duration.ofDays(7)), warn);
     List<AuditRecord> records = replica.audit();
     pass(meanwhile);
@@ -73,9 +73,9 @@ class BatchAppliedTwiceTest {
     Batch rotate = batch(100, requests.rotate(KEY, 3));
     replica.apply(StateMachineFixture.START, rotate);
     assertThat(replica.outcomes.get(100L))
-        .extracting(Outcome::rejection)
+        .extracting(CommandOutcome::rejection)
         .extracting(Rejection::reason)
-        .containsExactly(Reason.VERSION_TAKEN);
+        .containsExactly(RejectionReason.VERSION_TAKEN);
     replica.apply(requests.rotate(KEY, 2));
     List<AuditRecord> records = replica.audit();
 
@@ -111,7 +111,7 @@ class BatchAppliedTwiceTest {
 
   @Test
   void givenVeryManyProcessesOfANode_whenAnotherStarts_thenTheOldestIsForgotten() {
-    for (int process = 1; process <= 2 * SeenBatches.PROCESSES_OF_A_NODE; process++) {
+    for (int process = 1; process <= 2 * BatchDeduplicator.PROCESSES_OF_A_NODE; process++) {
       replica.apply(
           StateMachineFixture.START, new Batch("n2", process, 1, List.of(requests.rotate(KEY, 9))));
     }
@@ -119,7 +119,7 @@ class BatchAppliedTwiceTest {
 
     int[] rows = {0};
     replica.store.scan(Table.BATCHES, new byte[0], (key, value) -> ++rows[0] > 0);
-    assertThat(rows[0]).isEqualTo(SeenBatches.PROCESSES_OF_A_NODE + 1);
+    assertThat(rows[0]).isEqualTo(BatchDeduplicator.PROCESSES_OF_A_NODE + 1);
   }
 
   private static Batch batch(long number, Command command) {

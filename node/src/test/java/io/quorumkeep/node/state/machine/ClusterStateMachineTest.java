@@ -9,15 +9,15 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.quorumkeep.node.domain.KeyName;
 import io.quorumkeep.node.domain.Permission;
-import io.quorumkeep.node.domain.Reason;
+import io.quorumkeep.node.domain.RejectionReason;
 import io.quorumkeep.node.domain.audit.AuditDecision;
 import io.quorumkeep.node.domain.audit.AuditRecord;
 import io.quorumkeep.node.domain.audit.ChainHead;
-import io.quorumkeep.node.domain.audit.RecordEncoding;
+import io.quorumkeep.node.domain.audit.AuditRecordEncoding;
 import io.quorumkeep.node.domain.batch.Batch;
 import io.quorumkeep.node.domain.batch.Command;
 import io.quorumkeep.node.domain.batch.CommandBody;
-import io.quorumkeep.node.domain.batch.Outcome;
+import io.quorumkeep.node.domain.batch.CommandOutcome;
 import io.quorumkeep.node.domain.feature.Features;
 import io.quorumkeep.node.domain.key.Key;
 import io.quorumkeep.node.domain.key.KeyState;
@@ -26,7 +26,7 @@ import io.quorumkeep.node.domain.key.RevocationReason;
 import io.quorumkeep.node.domain.key.UsagePeriods;
 import io.quorumkeep.node.domain.policy.ResourcePattern;
 import io.quorumkeep.node.state.codec.JcaSha256;
-import io.quorumkeep.node.state.codec.Stored;
+import io.quorumkeep.node.state.codec.StorageCodec;
 import io.quorumkeep.node.state.store.KeyValueStore;
 import io.quorumkeep.node.state.store.RowKeys;
 import io.quorumkeep.node.state.store.Table;
@@ -49,26 +49,26 @@ class ClusterStateMachineTest {
 
   @Test
   void givenKey_whenItLives_thenEveryStepIsAppliedAndRecorded() {
-    Outcome created = replica.one(requests.create(KEY));
-    Outcome used = replica.one(requests.use(ADMIN, KEY, 0));
+    CommandOutcome created = replica.one(requests.create(KEY));
+    CommandOutcome used = replica.one(requests.use(ADMIN, KEY, 0));
     replica.one(requests.rotate(KEY, 2));
-    Outcome usedAfter = replica.one(requests.use(ADMIN, KEY, 0));
-    Outcome usedOld = replica.one(requests.use(ADMIN, KEY, 1));
+    CommandOutcome usedAfter = replica.one(requests.use(ADMIN, KEY, 0));
+    CommandOutcome usedOld = replica.one(requests.use(ADMIN, KEY, 1));
     replica.one(requests.suspend(KEY, 0));
-    Outcome suspended = replica.one(requests.use(ADMIN, KEY, 0));
+    CommandOutcome suspended = replica.one(requests.use(ADMIN, KEY, 0));
     replica.one(requests.reactivate(KEY, 0));
-    Outcome again = replica.one(requests.use(ADMIN, KEY, 0));
+    CommandOutcome again = replica.one(requests.use(ADMIN, KEY, 0));
     replica.one(requests.revoke(KEY, 0, RevocationReason.SUPERSEDED));
-    Outcome deactivated = replica.one(requests.use(ADMIN, KEY, 0));
-    Outcome processed = replica.one(requests.use(ADMIN, KEY, 2));
+    CommandOutcome deactivated = replica.one(requests.use(ADMIN, KEY, 0));
+    CommandOutcome processed = replica.one(requests.use(ADMIN, KEY, 2));
 
     assertThat(key(created).state()).isEqualTo(KeyState.ACTIVE);
     assertThat(version(used).number()).isEqualTo(1);
     assertThat(version(usedAfter).number()).isEqualTo(2);
     assertThat(version(usedOld).number()).isEqualTo(1);
-    assertThat(reason(suspended)).isEqualTo(Reason.KEY_STATE_FORBIDS);
+    assertThat(reason(suspended)).isEqualTo(RejectionReason.KEY_STATE_FORBIDS);
     assertThat(reason(again)).isNull();
-    assertThat(reason(deactivated)).isEqualTo(Reason.KEY_STATE_FORBIDS);
+    assertThat(reason(deactivated)).isEqualTo(RejectionReason.KEY_STATE_FORBIDS);
     assertThat(version(processed).number()).isEqualTo(2);
     assertThat(replica.machine().usage(KEY, 1).count()).isEqualTo(2);
     assertThat(replica.machine().usage(KEY, 2).count()).isEqualTo(3);
@@ -95,7 +95,7 @@ class ClusterStateMachineTest {
   void givenStateOfNewerBuild_whenStarted_thenItSaysWhichLevelTheClusterHas() {
     try (KeyValueStore.Batch batch = replica.store.begin()) {
       Features newer = Features.START.at(99);
-      batch.put(Table.FEATURES, RowKeys.single(), Stored.FEATURES.encode(newer));
+      batch.put(Table.FEATURES, RowKeys.single(), StorageCodec.FEATURES.encode(newer));
       batch.put(Table.GRANTS, RowKeys.grant("new"), new byte[] {-1, -1, -1});
       batch.commit();
     }
@@ -107,9 +107,9 @@ class ClusterStateMachineTest {
   void givenNoGrant_whenUsed_thenDeniedAndRecorded() {
     replica.one(requests.create(KEY));
 
-    Outcome denied = replica.one(requests.use(APP, KEY, 0));
+    CommandOutcome denied = replica.one(requests.use(APP, KEY, 0));
 
-    assertThat(reason(denied)).isEqualTo(Reason.PERMISSION_DENIED);
+    assertThat(reason(denied)).isEqualTo(RejectionReason.PERMISSION_DENIED);
     AuditRecord record = replica.lastRecord();
     assertThat(record.sequence()).isEqualTo(denied.sequence());
     assertThat(record.decision()).isEqualTo(AuditDecision.DENIED);
@@ -128,7 +128,7 @@ class ClusterStateMachineTest {
     replica.machine().checkpoint(Path.of("snapshot"));
     replica.one(requests.suspend(KEY, 0));
     assertThat(reason(replica.one(requests.use(ADMIN, KEY, 0))))
-        .isEqualTo(Reason.KEY_STATE_FORBIDS);
+        .isEqualTo(RejectionReason.KEY_STATE_FORBIDS);
 
     replica.machine().restore(Path.of("snapshot"));
 
@@ -137,13 +137,13 @@ class ClusterStateMachineTest {
   }
 
   @Test
-  void givenReleasedUse_whenItComesAgain_thenJudgedAndCountedAnew() {
+  void givenReleasedUse_whenItComesAgain_thenEvaluatedAndCountedAnew() {
     replica.one(requests.create(KEY));
     Command use = requests.use(ADMIN, KEY, 0);
-    Outcome first = replica.one(use);
+    CommandOutcome first = replica.one(use);
     replica.one(requests.rotate(KEY, 2));
 
-    Outcome second = replica.one(use);
+    CommandOutcome second = replica.one(use);
 
     assertThat(second.sequence()).isGreaterThan(first.sequence());
     assertThat(version(second).number()).isEqualTo(2);
@@ -156,12 +156,12 @@ class ClusterStateMachineTest {
   void givenReleasedUse_whenItComesAgainAfterSuspension_thenRefusedAndRecorded() {
     replica.one(requests.create(KEY));
     Command use = requests.use(ADMIN, KEY, 0);
-    Outcome first = replica.one(use);
+    CommandOutcome first = replica.one(use);
     replica.one(requests.suspend(KEY, 0));
 
-    Outcome second = replica.one(use);
+    CommandOutcome second = replica.one(use);
 
-    assertThat(reason(second)).isEqualTo(Reason.KEY_STATE_FORBIDS);
+    assertThat(reason(second)).isEqualTo(RejectionReason.KEY_STATE_FORBIDS);
     assertThat(second.sequence()).isGreaterThan(first.sequence());
     AuditRecord record = replica.lastRecord();
     assertThat(record.requestId()).isEqualTo(use.requestId());
@@ -177,19 +177,19 @@ class ClusterStateMachineTest {
     assertThat(reason(replica.one(use))).isNull();
     replica.one(requests.ungrant("g"));
 
-    assertThat(reason(replica.one(use))).isEqualTo(Reason.PERMISSION_DENIED);
+    assertThat(reason(replica.one(use))).isEqualTo(RejectionReason.PERMISSION_DENIED);
   }
 
   @Test
   void givenRequestId_whenUsedForSomethingElse_thenRefusedAndTheFirstReplyStays() {
     Command create = requests.create(KEY);
-    Outcome first = replica.one(create);
+    CommandOutcome first = replica.one(create);
     Command other =
         new Command(create.origin(), create.requestId(), create.requestHash() + 1, create.body());
 
-    Outcome refused = replica.one(other);
+    CommandOutcome refused = replica.one(other);
 
-    assertThat(reason(refused)).isEqualTo(Reason.REQUEST_ID_REUSED);
+    assertThat(reason(refused)).isEqualTo(RejectionReason.REQUEST_ID_REUSED);
     assertThat(replica.lastRecord().reason()).isEqualTo("REQUEST_ID_REUSED");
     assertThat(replica.one(create)).isEqualTo(first);
   }
@@ -210,7 +210,7 @@ class ClusterStateMachineTest {
   @Test
   void givenChange_whenItComesAgain_thenTheReplyIsTheFirstOne() {
     Command create = requests.create(KEY);
-    Outcome first = replica.one(create);
+    CommandOutcome first = replica.one(create);
     replica.one(requests.suspend(KEY, 0));
 
     assertThat(replica.one(create)).isEqualTo(first);
@@ -222,17 +222,17 @@ class ClusterStateMachineTest {
     replica.one(requests.create(KEY));
     replica.one(requests.grant("g", APP, ResourcePattern.EVERYTHING, Permission.RETRIEVE_KEY));
 
-    List<Outcome> outcomes =
+    List<CommandOutcome> outcomes =
         replica.apply(requests.use(APP, KEY, 0), requests.ungrant("g"), requests.use(APP, KEY, 0));
 
     assertThat(reason(outcomes.get(0))).isNull();
     assertThat(reason(outcomes.get(1))).isNull();
-    assertThat(reason(outcomes.get(2))).isEqualTo(Reason.PERMISSION_DENIED);
+    assertThat(reason(outcomes.get(2))).isEqualTo(RejectionReason.PERMISSION_DENIED);
   }
 
   @Test
   void givenKeyMadeInABatch_whenUsedLaterInIt_thenReleasedAndCounted() {
-    List<Outcome> outcomes =
+    List<CommandOutcome> outcomes =
         replica.apply(
             requests.create(KEY),
             requests.use(ADMIN, KEY, 0),
@@ -242,7 +242,7 @@ class ClusterStateMachineTest {
 
     assertThat(outcomes)
         .extracting(ClusterStateMachineTest::reason)
-        .containsExactly(null, null, null, null, Reason.KEY_STATE_FORBIDS);
+        .containsExactly(null, null, null, null, RejectionReason.KEY_STATE_FORBIDS);
     assertThat(replica.machine().usage(KEY, 1).count()).isEqualTo(2);
   }
 
@@ -272,13 +272,13 @@ class ClusterStateMachineTest {
     replica.one(requests.create(KEY, hour, false));
     replica.setClock(StateMachineFixture.START.plus(Duration.ofHours(2)));
     assertThat(reason(replica.one(requests.use(ADMIN, KEY, 0))))
-        .isEqualTo(Reason.OUTSIDE_CRYPTOPERIOD);
+        .isEqualTo(RejectionReason.OUTSIDE_CRYPTOPERIOD);
     Instant later = replica.machine().facts().logTime();
 
     replica.setClock(StateMachineFixture.START.minus(Duration.ofDays(3650)));
-    Outcome used = replica.one(requests.use(ADMIN, KEY, 0));
+    CommandOutcome used = replica.one(requests.use(ADMIN, KEY, 0));
 
-    assertThat(reason(used)).isEqualTo(Reason.OUTSIDE_CRYPTOPERIOD);
+    assertThat(reason(used)).isEqualTo(RejectionReason.OUTSIDE_CRYPTOPERIOD);
     assertThat(replica.machine().facts().logTime()).isEqualTo(later);
     assertThat(replica.lastRecord().timeMs()).isEqualTo(later.toEpochMilli());
   }
@@ -289,14 +289,14 @@ class ClusterStateMachineTest {
     replica.one(requests.rotate(KEY, 2));
     Command lost = requests.rotate(KEY, 2);
 
-    Outcome taken = replica.one(lost);
+    CommandOutcome taken = replica.one(lost);
     int records = replica.audit().size();
     Command again =
         new Command(
             lost.origin(), lost.requestId(), lost.requestHash(), requests.rotate(KEY, 3).body());
-    Outcome rotated = replica.one(again);
+    CommandOutcome rotated = replica.one(again);
 
-    assertThat(reason(taken)).isEqualTo(Reason.VERSION_TAKEN);
+    assertThat(reason(taken)).isEqualTo(RejectionReason.VERSION_TAKEN);
     assertThat(taken.sequence()).isZero();
     assertThat(records).isEqualTo(3);
     assertThat(key(rotated).currentVersion()).isEqualTo(3);
@@ -314,7 +314,7 @@ class ClusterStateMachineTest {
     ChainHead head = ChainHead.start();
     for (AuditRecord record : replica.audit()) {
       assertThat(record.sequence()).isEqualTo(head.sequence() + 1);
-      head = head.next(RecordEncoding.encode(record), new JcaSha256());
+      head = head.next(AuditRecordEncoding.encode(record), new JcaSha256());
     }
 
     assertThat(head.sequence()).isEqualTo(12);
@@ -350,9 +350,9 @@ class ClusterStateMachineTest {
             new CommandBody.Bootstrap(
                 "00000000-0000-4000-8000-000000000000", APP, Requests.SECRET, 1));
 
-    Outcome refused = replica.one(second);
+    CommandOutcome refused = replica.one(second);
 
-    assertThat(reason(refused)).isEqualTo(Reason.ALREADY_BOOTSTRAPPED);
+    assertThat(reason(refused)).isEqualTo(RejectionReason.ALREADY_BOOTSTRAPPED);
     assertThat(replica.machine().facts().clusterId()).isEqualTo(Requests.CLUSTER);
     assertThat(replica.audit()).hasSize(1);
     assertThat(replica.digest()).isNotEqualTo(digest); // the position moved
@@ -364,10 +364,10 @@ class ClusterStateMachineTest {
     Command late =
         requests.of(ADMIN, new CommandBody.Bootstrap(Requests.CLUSTER, ADMIN, Requests.SECRET, 0));
 
-    Outcome refused = empty.one(late);
-    Outcome accepted = empty.one(requests.bootstrap());
+    CommandOutcome refused = empty.one(late);
+    CommandOutcome accepted = empty.one(requests.bootstrap());
 
-    assertThat(reason(refused)).isEqualTo(Reason.ERASURE_STEP_REFUSED);
+    assertThat(reason(refused)).isEqualTo(RejectionReason.ERASURE_STEP_REFUSED);
     assertThat(accepted.rejection()).isNull();
     assertThat(empty.machine().erasure().needed()).containsEntry(1, Requests.SECRET);
   }
@@ -384,18 +384,18 @@ class ClusterStateMachineTest {
     assertThat(replica.audit()).hasSize(2);
   }
 
-  static @Nullable Reason reason(Outcome outcome) {
+  static @Nullable RejectionReason reason(CommandOutcome outcome) {
     return outcome.rejection() == null ? null : outcome.rejection().reason();
   }
 
-  private static Key key(Outcome outcome) {
+  private static Key key(CommandOutcome outcome) {
     if (outcome.resource() instanceof Key key) {
       return key;
     }
     throw new AssertionError("no key, but " + outcome.rejection());
   }
 
-  private static KeyVersion version(Outcome outcome) {
+  private static KeyVersion version(CommandOutcome outcome) {
     KeyVersion version = outcome.version();
     if (version == null) {
       throw new AssertionError("no version, but " + outcome.rejection());

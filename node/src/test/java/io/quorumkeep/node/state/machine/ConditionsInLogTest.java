@@ -8,14 +8,14 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorumkeep.node.api.ApiRequests;
-import io.quorumkeep.node.domain.Reason;
+import io.quorumkeep.node.domain.RejectionReason;
 import io.quorumkeep.node.domain.Rejection;
 import io.quorumkeep.node.domain.audit.AuditRecord.Detail;
 import io.quorumkeep.node.domain.batch.Command;
 import io.quorumkeep.node.domain.batch.CommandBody;
-import io.quorumkeep.node.domain.batch.Outcome;
+import io.quorumkeep.node.domain.batch.CommandOutcome;
 import io.quorumkeep.node.domain.batch.Settled;
-import io.quorumkeep.node.domain.key.UseKind;
+import io.quorumkeep.node.domain.key.KeyUseKind;
 import io.quorumkeep.node.domain.policy.FieldsMet;
 import io.quorumkeep.node.domain.policy.Grant;
 import io.quorumkeep.node.state.store.RowKeys;
@@ -32,7 +32,7 @@ import org.junit.jupiter.api.Test;
 /** Bounds on the uses of a day, and fields of associated data, as the log judges them. */
 class ConditionsInLogTest {
   private static final String ALLOWED = "";
-  private static final String DENIED = Reason.PERMISSION_DENIED.name();
+  private static final String DENIED = RejectionReason.PERMISSION_DENIED.name();
 
   private final StateMachineFixture replica = new StateMachineFixture();
   private final Requests requests = new Requests();
@@ -78,20 +78,20 @@ class ConditionsInLogTest {
   void givenBound_whenTheKeyRefusesOrAnotherGrantAllows_thenNothingIsCounted() {
     begin(9, bounded("one", 1), requests.suspend(KEY, 1));
 
-    assertThat(apply(encrypt(1))).containsExactly(Reason.KEY_STATE_FORBIDS.name());
+    assertThat(apply(encrypt(1))).containsExactly(RejectionReason.KEY_STATE_FORBIDS.name());
     replica.apply(requests.reactivate(KEY, 1), grant(allow("any")), encrypt(1));
     assertThat(apply(requests.ungrant("any"), encrypt(1), encrypt(1)))
         .containsExactly(ALLOWED, ALLOWED, DENIED);
   }
 
   @Test
-  void givenDenyThatTheNodeDidNotKnow_whenItsUseArrives_thenNotJudgedUntilComparedAgain() {
+  void givenDenyThatTheNodeDidNotKnow_whenItsUseArrives_thenNotEvaluatedUntilComparedAgain() {
     begin(9, grant(asking(allow("tenants"), "tenant")));
     Command early = encrypt("tenant=evil");
     replica.one(grant(asking(allow("not-evil").setEffect(Effect.EFFECT_DENY), "tenant=evil")));
     int records = replica.audit().size();
 
-    assertThat(replica.apply(early, encrypt(1))).containsOnly(Outcome.NOT_JUDGED);
+    assertThat(replica.apply(early, encrypt(1))).containsOnly(CommandOutcome.NOT_JUDGED);
     assertThat(replica.audit()).hasSize(records);
     assertThat(apply(encrypt("tenant=good"), encrypt("tenant=evil")))
         .containsExactly(ALLOWED, DENIED);
@@ -113,7 +113,7 @@ class ConditionsInLogTest {
     begin(8);
 
     assertThat(apply(bounded("one", 1), grant(asking(allow("tenants"), "tenant"))))
-        .containsOnly(Reason.FEATURE_NOT_ENABLED.name());
+        .containsOnly(RejectionReason.FEATURE_NOT_ENABLED.name());
   }
 
   private void begin(int level, Command... then) {
@@ -130,8 +130,8 @@ class ConditionsInLogTest {
     return replica.apply(commands).stream().map(ConditionsInLogTest::reason).toList();
   }
 
-  private static String reason(Outcome outcome) {
-    assertThat(outcome).isNotEqualTo(Outcome.NOT_JUDGED);
+  private static String reason(CommandOutcome outcome) {
+    assertThat(outcome).isNotEqualTo(CommandOutcome.NOT_JUDGED);
     Rejection rejection = outcome.rejection();
     return rejection == null ? ALLOWED : rejection.reason().name();
   }
@@ -165,7 +165,7 @@ class ConditionsInLogTest {
   }
 
   private Command encrypt(long items) {
-    return requests.of(APP, new CommandBody.Use(KEY, 0, UseKind.ENCRYPT, items, 0));
+    return requests.of(APP, new CommandBody.Use(KEY, 0, KeyUseKind.ENCRYPT, items, 0));
   }
 
   /** As a node makes it that knows the grants as they are now. */
@@ -174,8 +174,8 @@ class ConditionsInLogTest {
         replica
             .machine()
             .grants()
-            .askingForFields(APP, UseKind.ENCRYPT.permission(), KEY.toString());
+            .askingForFields(APP, KeyUseKind.ENCRYPT.permission(), KEY.toString());
     FieldsMet met = FieldsMet.compare(associatedData.getBytes(UTF_8), asking);
-    return requests.of(APP, new CommandBody.Use(KEY, 0, UseKind.ENCRYPT, 1, 0, met));
+    return requests.of(APP, new CommandBody.Use(KEY, 0, KeyUseKind.ENCRYPT, 1, 0, met));
   }
 }

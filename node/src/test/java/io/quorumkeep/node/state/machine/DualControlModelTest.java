@@ -9,7 +9,7 @@ import io.quorumkeep.node.domain.Permission;
 import io.quorumkeep.node.domain.Principal;
 import io.quorumkeep.node.domain.Rejection;
 import io.quorumkeep.node.domain.batch.Command;
-import io.quorumkeep.node.domain.batch.Outcome;
+import io.quorumkeep.node.domain.batch.CommandOutcome;
 import io.quorumkeep.node.domain.governance.GovernanceCommand;
 import io.quorumkeep.node.domain.governance.GuardedAction;
 import io.quorumkeep.node.domain.governance.GuardedOperation;
@@ -20,7 +20,7 @@ import io.quorumkeep.node.domain.key.KeyAttributes;
 import io.quorumkeep.node.domain.key.KeyCommand;
 import io.quorumkeep.node.domain.key.KeyUsages;
 import io.quorumkeep.node.domain.key.UsagePeriods;
-import io.quorumkeep.node.domain.policy.Effect;
+import io.quorumkeep.node.domain.policy.GrantEffect;
 import io.quorumkeep.node.domain.policy.PolicyCommand;
 import io.quorumkeep.node.domain.policy.PrincipalPattern;
 import io.quorumkeep.node.domain.policy.ResourcePattern;
@@ -67,7 +67,7 @@ class DualControlModelTest {
 
   @ParameterizedTest(name = "seed {0}")
   @MethodSource("seeds")
-  void givenRandomCommands_whenJudged_thenAsTheModelSays(long seed) {
+  void givenRandomCommands_whenEvaluated_thenAsTheModelSays(long seed) {
     Run run = new Run(new Random(seed));
     for (int i = 0; i < ENTRIES; i++) {
       run.entry("seed " + seed + ", entry " + i);
@@ -144,7 +144,7 @@ class DualControlModelTest {
       for (int i = 0; i < COMMANDS_IN_AN_ENTRY; i++) {
         commands.add(command(expected));
       }
-      List<Outcome> outcomes = replica.apply(commands);
+      List<CommandOutcome> outcomes = replica.apply(commands);
       for (int i = 0; i < outcomes.size(); i++) {
         Rejection rejection = outcomes.get(i).rejection();
         String reason = rejection == null ? null : rejection.reason().name();
@@ -329,7 +329,7 @@ class DualControlModelTest {
                       ? ResourcePattern.EVERYTHING
                       : ResourcePattern.allKeysOf(right.where()),
                   permissions,
-                  right.denied() ? Effect.DENY : Effect.ALLOW)));
+                  right.denied() ? GrantEffect.DENY : GrantEffect.ALLOW)));
     }
 
     private Command govern(String who, GovernanceCommand command) {

@@ -7,10 +7,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.quorumkeep.node.api.ApiRequests;
 import io.quorumkeep.node.domain.Permission;
 import io.quorumkeep.node.domain.Principal;
-import io.quorumkeep.node.domain.Reason;
+import io.quorumkeep.node.domain.RejectionReason;
 import io.quorumkeep.node.domain.Rejection;
 import io.quorumkeep.node.domain.batch.Command;
-import io.quorumkeep.node.domain.batch.Outcome;
+import io.quorumkeep.node.domain.batch.CommandOutcome;
 import io.quorumkeep.node.domain.governance.GovernanceCommand;
 import io.quorumkeep.node.domain.governance.GovernanceRules;
 import io.quorumkeep.node.domain.governance.GuardedAction;
@@ -84,7 +84,7 @@ class DualControlTest {
     return GuardedAction.ofPolicy("payments", policy);
   }
 
-  private static @Nullable Reason reason(Outcome outcome) {
+  private static @Nullable RejectionReason reason(CommandOutcome outcome) {
     Rejection rejection = outcome.rejection();
     return rejection == null ? null : rejection.reason();
   }
@@ -94,7 +94,7 @@ class DualControlTest {
   }
 
   private void assertDone(Command... commands) {
-    for (Outcome outcome : replica.apply(commands)) {
+    for (CommandOutcome outcome : replica.apply(commands)) {
       assertThat(outcome.rejection()).isNull();
     }
   }
@@ -111,13 +111,13 @@ class DualControlTest {
         propose("q", setting(LOWER)),
         approve(APPROVER, "q"));
 
-    List<Outcome> outcomes =
+    List<CommandOutcome> outcomes =
         replica.apply(
             set(LOWER, "q"), set(LOWER, "q"), revoke("second", "p"), revoke("second", "p"));
 
     assertThat(outcomes)
         .extracting(DualControlTest::reason)
-        .containsExactly(null, Reason.PROPOSAL_CLOSED, null, Reason.GRANT_NOT_FOUND);
+        .containsExactly(null, RejectionReason.PROPOSAL_CLOSED, null, RejectionReason.GRANT_NOT_FOUND);
     assertThat(proposal("p").closing()).isNotNull();
     assertReplayable();
   }
@@ -126,10 +126,10 @@ class DualControlTest {
   void givenRequestThatUsedAProposal_whenItComesAgain_thenTheSameReplyAndNoSecondEffect() {
     assertDone(propose("p", setting(LOWER)), approve(APPROVER, "p"));
     Command set = set(LOWER, "p");
-    Outcome first = replica.one(set);
+    CommandOutcome first = replica.one(set);
     replica.reopen();
 
-    Outcome second = replica.one(set);
+    CommandOutcome second = replica.one(set);
 
     assertThat(second).isEqualTo(first);
     Command create = propose("q", setting(LOWER));
@@ -156,20 +156,20 @@ class DualControlTest {
         many.clear();
         replica.reopen();
         assertThat(reason(replica.one(propose("too-many-of-one", setting(LOWER)))))
-            .isEqualTo(Reason.TOO_MANY_PROPOSALS);
+            .isEqualTo(RejectionReason.TOO_MANY_PROPOSALS);
       }
     }
     assertThat(replica.apply(many)).extracting(DualControlTest::reason).containsOnlyNulls();
     replica.reopen();
 
     assertThat(reason(replica.one(propose("one-more", setting(LOWER)))))
-        .isEqualTo(Reason.TOO_MANY_PROPOSALS);
+        .isEqualTo(RejectionReason.TOO_MANY_PROPOSALS);
     assertDone(withdraw(ADMIN, "p7"), propose("room", setting(LOWER)));
     assertThat(reason(replica.one(propose("full", setting(LOWER)))))
-        .isEqualTo(Reason.TOO_MANY_PROPOSALS);
+        .isEqualTo(RejectionReason.TOO_MANY_PROPOSALS);
     replica.setClock(StateMachineFixture.START.plus(Duration.ofHours(24)));
     assertDone(propose("later", setting(LOWER)));
     assertThat(reason(replica.one(propose("p9", setting(LOWER)))))
-        .isEqualTo(Reason.PROPOSAL_ALREADY_EXISTS);
+        .isEqualTo(RejectionReason.PROPOSAL_ALREADY_EXISTS);
   }
 }

@@ -4,12 +4,12 @@ package io.quorumkeep.node.state.machine;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorumkeep.node.api.ApiRequests;
-import io.quorumkeep.node.domain.Reason;
+import io.quorumkeep.node.domain.RejectionReason;
 import io.quorumkeep.node.domain.Rejection;
 import io.quorumkeep.node.domain.audit.AuditRecord;
 import io.quorumkeep.node.domain.batch.Command;
 import io.quorumkeep.node.domain.batch.CommandBody;
-import io.quorumkeep.node.domain.batch.Outcome;
+import io.quorumkeep.node.domain.batch.CommandOutcome;
 import io.quorumkeep.node.domain.batch.Settled;
 import io.quorumkeep.node.domain.erasure.EpochOffer;
 import io.quorumkeep.node.domain.erasure.ErasureCommand;
@@ -50,11 +50,11 @@ class ErasureInLogTest {
             stale.requestHash(),
             ApiRequests.of(new KeyCommand.Rotate(Requests.KEY, 2, new WrappedMaterial(2, BLOB))));
 
-    Outcome first = replica.one(stale);
+    CommandOutcome first = replica.one(stale);
     int afterwards = replica.audit().size();
-    Outcome second = replica.one(again);
+    CommandOutcome second = replica.one(again);
 
-    assertThat(first.rejection()).extracting(Rejection::reason).isEqualTo(Reason.EPOCH_STALE);
+    assertThat(first.rejection()).extracting(Rejection::reason).isEqualTo(RejectionReason.EPOCH_STALE);
     assertThat(first.sequence()).isZero();
     assertThat(afterwards).isEqualTo(records);
     assertThat(second.rejection()).isNull();
@@ -66,7 +66,7 @@ class ErasureInLogTest {
     turn();
     Key before = replica.state().key(Requests.KEY);
 
-    List<Outcome> outcomes = replica.apply(move(), requests.use(Requests.ADMIN, Requests.KEY, 1));
+    List<CommandOutcome> outcomes = replica.apply(move(), requests.use(Requests.ADMIN, Requests.KEY, 1));
     Key after = replica.state().key(Requests.KEY);
 
     assertThat(after).isEqualTo(before);
@@ -106,7 +106,7 @@ class ErasureInLogTest {
 
   @Test
   void givenNobodysPermission_whenStarted_thenDenied() {
-    Outcome outcome =
+    CommandOutcome outcome =
         replica.one(
             requests.of(
                 Requests.APP,
@@ -116,7 +116,7 @@ class ErasureInLogTest {
 
     assertThat(outcome.rejection())
         .extracting(Rejection::reason)
-        .isEqualTo(Reason.PERMISSION_DENIED);
+        .isEqualTo(RejectionReason.PERMISSION_DENIED);
     assertThat(erasure().run()).isNull();
   }
 

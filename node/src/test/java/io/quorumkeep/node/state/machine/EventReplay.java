@@ -26,11 +26,11 @@ import io.quorumkeep.node.domain.key.KeyVersion;
 import io.quorumkeep.node.domain.key.Usage;
 import io.quorumkeep.node.domain.key.WrappedMaterial;
 import io.quorumkeep.node.domain.policy.Grant;
-import io.quorumkeep.node.domain.policy.Grants;
+import io.quorumkeep.node.domain.policy.GrantSet;
 import io.quorumkeep.node.domain.policy.PolicyEvent;
 import io.quorumkeep.node.domain.policy.PolicyRules;
 import io.quorumkeep.node.state.codec.JcaSha256;
-import io.quorumkeep.node.state.codec.Stored;
+import io.quorumkeep.node.state.codec.StorageCodec;
 import io.quorumkeep.node.state.store.AuditRows;
 import io.quorumkeep.node.state.store.CachedRows;
 import io.quorumkeep.node.state.store.InMemoryKeyValueStore;
@@ -83,7 +83,7 @@ public final class EventReplay {
   private final Map<String, Credential> credentials = new TreeMap<>();
   private final List<ErasureCertificate> certificates = new ArrayList<>();
   private final Map<AliasName, String> aliases = new LinkedHashMap<>();
-  private Grants grants = Grants.NONE;
+  private GrantSet grants = GrantSet.NONE;
   private ErasureState erasure = ErasureState.start();
 
   private EventReplay(KeyValueStore into) {
@@ -115,8 +115,8 @@ public final class EventReplay {
   /** The use counts by a store, of all versions that have a row of them in {@code complete}. */
   private static Map<String, Usage> usages(KeyValueStore store, KeyValueStore complete) {
     long head = new StateReader(store).cluster().auditHead().sequence();
-    UseCounts counts =
-        new UseCounts(store, new CachedRows(store, 64 << 10), new JcaSha256(), head, head);
+    KeyUseCounters counts =
+        new KeyUseCounters(store, new CachedRows(store, 64 << 10), new JcaSha256(), head, head);
     Map<String, Usage> usages = new TreeMap<>();
     complete.scan(
         Table.USAGE,
@@ -145,7 +145,7 @@ public final class EventReplay {
         Table.EVENTS,
         FIRST,
         (key, value) -> {
-          replay.evolve(key, Stored.EVENT.decode(value));
+          replay.evolve(key, StorageCodec.EVENT.decode(value));
           replay.saveIfMany();
           return true;
         });
@@ -257,7 +257,7 @@ public final class EventReplay {
   }
 
   private void count(AuditRecord record) {
-    RecordedUse use = RecordedUse.of(record);
+    AuditedKeyUse use = AuditedKeyUse.of(record);
     if (use == null) {
       return;
     }
@@ -301,28 +301,28 @@ public final class EventReplay {
   /** Grants are few, so all of them are written each time. */
   private void save() {
     try (KeyValueStore.Batch batch = into.begin()) {
-      keys.forEach((name, key) -> batch.put(Table.KEYS, RowKeys.key(name), Stored.KEY.encode(key)));
+      keys.forEach((name, key) -> batch.put(Table.KEYS, RowKeys.key(name), StorageCodec.KEY.encode(key)));
       versions.forEach(
           (id, version) ->
               batch.put(
                   Table.VERSIONS,
                   RowKeys.version(id.key(), id.version()),
-                  Stored.VERSION.encode(version)));
+                  StorageCodec.VERSION.encode(version)));
       usages.forEach(
           (id, usage) ->
               batch.put(
                   Table.USAGE,
                   RowKeys.version(id.key(), id.version()),
-                  Stored.USAGE.encode(usage)));
+                  StorageCodec.USAGE.encode(usage)));
       policies.forEach(
           (namespace, policy) ->
               batch.put(
                   Table.NAMESPACES,
                   RowKeys.namespacePolicy(namespace),
-                  Stored.NAMESPACE_POLICY.encode(policy)));
+                  StorageCodec.NAMESPACE_POLICY.encode(policy)));
       proposals.forEach(
           (id, proposal) ->
-              batch.put(Table.PROPOSALS, RowKeys.proposal(id), Stored.PROPOSAL.encode(proposal)));
+              batch.put(Table.PROPOSALS, RowKeys.proposal(id), StorageCodec.PROPOSAL.encode(proposal)));
       history.forEach(row -> batch.put(Table.KEY_HISTORY, row, FIRST));
       into.scan(
           Table.GRANTS,
@@ -332,14 +332,14 @@ public final class EventReplay {
             return true;
           });
       for (Grant grant : grants.all()) {
-        batch.put(Table.GRANTS, RowKeys.grant(grant.id()), Stored.GRANT.encode(grant));
+        batch.put(Table.GRANTS, RowKeys.grant(grant.id()), StorageCodec.GRANT.encode(grant));
       }
-      batch.put(Table.ERASURE, RowKeys.single(), Stored.ERASURE.encode(erasure));
+      batch.put(Table.ERASURE, RowKeys.single(), StorageCodec.ERASURE.encode(erasure));
       for (ErasureCertificate certificate : certificates) {
         batch.put(
             Table.CERTIFICATES,
             RowKeys.sequence(certificate.number()),
-            Stored.CERTIFICATE.encode(certificate));
+            StorageCodec.CERTIFICATE.encode(certificate));
       }
       batch.commit();
     }

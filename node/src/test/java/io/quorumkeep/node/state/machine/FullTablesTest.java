@@ -12,8 +12,8 @@ import io.quorumkeep.node.domain.batch.Settled;
 import io.quorumkeep.node.domain.key.AliasChange;
 import io.quorumkeep.node.domain.key.AliasChanged;
 import io.quorumkeep.node.domain.policy.Grant;
-import io.quorumkeep.node.domain.policy.Grants;
-import io.quorumkeep.node.state.codec.Stored;
+import io.quorumkeep.node.domain.policy.GrantSet;
+import io.quorumkeep.node.state.codec.StorageCodec;
 import io.quorumkeep.node.state.store.KeyValueStore;
 import io.quorumkeep.node.state.store.RowKeys;
 import io.quorumkeep.node.state.store.Table;
@@ -70,7 +70,7 @@ class FullTablesTest {
     // Rows, because each created grant copies the table.
     Grant old = replica.state().grants("n", 1).get(0);
     try (KeyValueStore.Batch batch = replica.store.begin()) {
-      for (int i = 2; i < Grants.MAX_GRANTS; i++) {
+      for (int i = 2; i < GrantSet.MAX_GRANTS; i++) {
         Grant copy =
             new Grant(
                 "g" + i,
@@ -82,7 +82,7 @@ class FullTablesTest {
                 old.creator(),
                 old.conditions(),
                 0);
-        batch.put(Table.GRANTS, RowKeys.grant(copy.id()), Stored.GRANT.encode(copy));
+        batch.put(Table.GRANTS, RowKeys.grant(copy.id()), StorageCodec.GRANT.encode(copy));
       }
       batch.commit();
     }
@@ -90,8 +90,8 @@ class FullTablesTest {
     replica.setClock(StateMachineFixture.START.plusSeconds(60));
 
     assertThat(replica.one(deny).rejection() == null).isEqualTo(level == 11);
-    assertThat(replica.state().grants("", Grants.MAX_GRANTS + 1).size())
-        .isEqualTo(Grants.MAX_GRANTS);
+    assertThat(replica.state().grants("", GrantSet.MAX_GRANTS + 1).size())
+        .isEqualTo(GrantSet.MAX_GRANTS);
   }
 
   private void begin(int level) {

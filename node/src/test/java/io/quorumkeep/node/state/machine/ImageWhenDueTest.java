@@ -6,20 +6,20 @@ import static org.assertj.core.api.Assertions.tuple;
 
 import io.quorumkeep.node.domain.Digest;
 import io.quorumkeep.node.domain.KeyName;
-import io.quorumkeep.node.domain.Reason;
+import io.quorumkeep.node.domain.RejectionReason;
 import io.quorumkeep.node.domain.audit.AuditRecord;
 import io.quorumkeep.node.domain.batch.Command;
 import io.quorumkeep.node.domain.batch.CommandBody;
-import io.quorumkeep.node.domain.batch.Outcome;
-import io.quorumkeep.node.domain.key.DueDecider;
-import io.quorumkeep.node.domain.key.DueKind;
+import io.quorumkeep.node.domain.batch.CommandOutcome;
+import io.quorumkeep.node.domain.key.ScheduledActionDecider;
+import io.quorumkeep.node.domain.key.ScheduledActionKind;
 import io.quorumkeep.node.domain.key.KeyCommand;
 import io.quorumkeep.node.domain.key.KeyEdit;
 import io.quorumkeep.node.domain.key.KeyImage;
 import io.quorumkeep.node.domain.key.KeyState;
 import io.quorumkeep.node.domain.key.KeyVersion;
 import io.quorumkeep.node.domain.key.UsagePeriods;
-import io.quorumkeep.node.state.codec.Stored;
+import io.quorumkeep.node.state.codec.StorageCodec;
 import io.quorumkeep.node.state.store.RowKeys;
 import io.quorumkeep.node.state.store.Table;
 import java.time.Duration;
@@ -50,7 +50,7 @@ class ImageWhenDueTest {
 
   @Test
   void givenVersionWithoutImage_whenDueWithOne_thenStoredAndDeactivatedUnderTwoRecords() {
-    Outcome outcome = replica.one(due(IMAGE));
+    CommandOutcome outcome = replica.one(due(IMAGE));
 
     assertThat(outcome.rejection()).isNull();
     assertThat(version().state()).isEqualTo(KeyState.DEACTIVATED);
@@ -77,10 +77,10 @@ class ImageWhenDueTest {
   void givenVersionWithoutImage_whenDueWithoutOne_thenNeitherDeactivatedNorRecorded() {
     int before = replica.audit().size();
 
-    Outcome outcome = replica.one(due(null));
+    CommandOutcome outcome = replica.one(due(null));
 
     assertThat(Objects.requireNonNull(outcome.rejection()).reason())
-        .isEqualTo(Reason.ARCHIVE_IMAGE_REQUIRED);
+        .isEqualTo(RejectionReason.ARCHIVE_IMAGE_REQUIRED);
     assertThat(version().state()).isEqualTo(KeyState.ACTIVE);
     assertThat(replica.audit()).hasSize(before);
   }
@@ -128,7 +128,7 @@ class ImageWhenDueTest {
   private Command due(@Nullable KeyImage image) {
     return requests.of(
         Requests.ADMIN,
-        new CommandBody.Due(KEY, new DueDecider.Due(DueKind.DEACTIVATE, 1, 0, null, image)));
+        new CommandBody.Due(KEY, new ScheduledActionDecider.Due(ScheduledActionKind.DEACTIVATE, 1, 0, null, image)));
   }
 
   private void mirror(boolean mirrored) {
@@ -141,7 +141,7 @@ class ImageWhenDueTest {
   }
 
   private KeyImage storedImage() {
-    return Stored.IMAGE
+    return StorageCodec.IMAGE
         .decode(Objects.requireNonNull(replica.store.get(Table.IMAGES, RowKeys.version(KEY, 1))))
         .image();
   }

@@ -7,7 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Message;
 import io.quorumkeep.node.api.ApiRequests;
-import io.quorumkeep.node.api.operations.Operations;
+import io.quorumkeep.node.api.operations.OperationRegistry;
 import io.quorumkeep.node.domain.Digest;
 import io.quorumkeep.node.domain.KeyName;
 import io.quorumkeep.node.domain.Origin;
@@ -66,7 +66,7 @@ class JudgedRequestsTest {
   private static final Path DIGESTS = FILES.resolve("digests.txt");
   private static final String NODE = "n1";
   private static final KeyName KEY = new KeyName("any", "thing");
-  private static final int NEWEST = Operations.all().highestLevel();
+  private static final int NEWEST = OperationRegistry.all().highestLevel();
 
   /**
    * A line of a file.
@@ -138,7 +138,7 @@ class JudgedRequestsTest {
 
   @ParameterizedTest
   @MethodSource("levels")
-  void givenRequestsAtEveryBorder_whenJudged_thenAsWhenTheLevelCame(int level) throws IOException {
+  void givenRequestsAtEveryBorder_whenEvaluated_thenAsWhenTheLevelCame(int level) throws IOException {
     SortedMap<Integer, String> files = digests().tailMap(level);
     assertThat(files).as("a file for level %d: read the top of this test", level).isNotEmpty();
     int last = files.firstKey();
@@ -149,7 +149,7 @@ class JudgedRequestsTest {
     for (Row row : rows) {
       if (!row.outcomes().isEmpty()) {
         String before = row.outcomes().get(row.outcomes().size() - 1 - (last - level));
-        String now = court.judge(row.entry());
+        String now = court.evaluate(row.entry());
         if (!now.equals(before)) {
           changed.add(row.name() + ": was " + before + ", is " + now);
         }
@@ -187,7 +187,7 @@ class JudgedRequestsTest {
       replica.apply(new StateMachineFixture.LogEntry(new LogPosition(1, ++index), entry));
     }
 
-    String judge(ByteString entry) {
+    String evaluate(ByteString entry) {
       long last = index;
       replica.store.restore(before);
       replica.reopen();
@@ -211,12 +211,12 @@ class JudgedRequestsTest {
     int next = rows.size() + 2;
     List<Court> courts = levels.stream().map(level -> new Court(rows, level)).toList();
     Map<ByteString, String> entries = new LinkedHashMap<>();
-    BorderRequests.all()
+    BoundaryRequests.all()
         .forEach((name, request) -> entries.putIfAbsent(entry(next, command(request)), name));
     entries.forEach(
         (entry, name) ->
             rows.add(
-                new Row(name, entry, courts.stream().map(court -> court.judge(entry)).toList())));
+                new Row(name, entry, courts.stream().map(court -> court.evaluate(entry)).toList())));
     return rows;
   }
 

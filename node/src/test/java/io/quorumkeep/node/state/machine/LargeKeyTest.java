@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorumkeep.node.domain.batch.Command;
 import io.quorumkeep.node.domain.batch.CommandBody;
-import io.quorumkeep.node.domain.key.Deadline;
-import io.quorumkeep.node.domain.key.DueDecider;
+import io.quorumkeep.node.domain.key.KeyDeadline;
+import io.quorumkeep.node.domain.key.ScheduledActionDecider;
 import io.quorumkeep.node.domain.key.KeyCommand;
 import io.quorumkeep.node.domain.key.KeyState;
 import java.time.Duration;
@@ -74,7 +74,7 @@ class LargeKeyTest {
   /** What the leader does, until nothing is due. */
   private int workOff() {
     int entries = 0;
-    List<Deadline> due = due();
+    List<KeyDeadline> due = due();
     while (!due.isEmpty()) {
       replica.apply(due.stream().map(this::ask).toList());
       entries++;
@@ -84,15 +84,15 @@ class LargeKeyTest {
     return entries;
   }
 
-  private List<Deadline> due() {
+  private List<KeyDeadline> due() {
     return replica.state().dueAt(StateMachineFixture.START.plus(WEEK), null, 64);
   }
 
-  private Command ask(Deadline deadline) {
+  private Command ask(KeyDeadline deadline) {
     return requests.of(
         Requests.ADMIN,
         new CommandBody.Due(
-            deadline.key(), new DueDecider.Due(deadline.kind(), deadline.version(), 0, null)));
+            deadline.key(), new ScheduledActionDecider.Due(deadline.kind(), deadline.version(), 0, null)));
   }
 
   private void assertReplays() {

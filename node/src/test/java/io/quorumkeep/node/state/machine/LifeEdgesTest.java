@@ -3,9 +3,9 @@ package io.quorumkeep.node.state.machine;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorumkeep.node.domain.Reason;
+import io.quorumkeep.node.domain.RejectionReason;
 import io.quorumkeep.node.domain.batch.CommandBody;
-import io.quorumkeep.node.domain.batch.Outcome;
+import io.quorumkeep.node.domain.batch.CommandOutcome;
 import io.quorumkeep.node.domain.key.UsagePeriods;
 import java.time.Duration;
 import java.util.Objects;
@@ -25,12 +25,12 @@ class LifeEdgesTest {
 
   @Test
   void givenAsManyBytesAsCanBeCounted_whenMoreAreUsed_thenRefused() {
-    Outcome most = use(Long.MAX_VALUE);
-    Outcome more = use(1);
+    CommandOutcome most = use(Long.MAX_VALUE);
+    CommandOutcome more = use(1);
 
     assertThat(most.rejection()).isNull();
     assertThat(Objects.requireNonNull(more.rejection()).reason())
-        .isEqualTo(Reason.USAGE_BUDGET_EXHAUSTED);
+        .isEqualTo(RejectionReason.USAGE_BUDGET_EXHAUSTED);
   }
 
   @Test
@@ -41,13 +41,13 @@ class LifeEdgesTest {
     replica.one(requests.suspend(name, 1));
     replica.setClock(StateMachineFixture.START.plus(Duration.ofHours(1)));
 
-    Outcome outcome = replica.one(requests.reactivate(name, 1));
+    CommandOutcome outcome = replica.one(requests.reactivate(name, 1));
 
     assertThat(Objects.requireNonNull(outcome.rejection()).reason())
-        .isEqualTo(Reason.OUTSIDE_CRYPTOPERIOD);
+        .isEqualTo(RejectionReason.OUTSIDE_CRYPTOPERIOD);
   }
 
-  private Outcome use(long bytes) {
+  private CommandOutcome use(long bytes) {
     return replica.one(requests.of(Requests.ADMIN, new CommandBody.Use(Requests.KEY, 0, 1, bytes)));
   }
 }

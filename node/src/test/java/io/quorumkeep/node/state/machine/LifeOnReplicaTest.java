@@ -8,15 +8,15 @@ import io.quorumkeep.node.domain.Permission;
 import io.quorumkeep.node.domain.Principal;
 import io.quorumkeep.node.domain.batch.Command;
 import io.quorumkeep.node.domain.batch.CommandBody;
-import io.quorumkeep.node.domain.batch.Outcome;
-import io.quorumkeep.node.domain.key.Deadline;
+import io.quorumkeep.node.domain.batch.CommandOutcome;
+import io.quorumkeep.node.domain.key.KeyDeadline;
 import io.quorumkeep.node.domain.key.Key;
 import io.quorumkeep.node.domain.key.KeyVersion;
-import io.quorumkeep.node.domain.key.LifeModel;
-import io.quorumkeep.node.domain.key.LifeStep;
-import io.quorumkeep.node.domain.key.LifeStep.Op;
-import io.quorumkeep.node.domain.key.LifeText;
-import io.quorumkeep.node.domain.key.RandomLife;
+import io.quorumkeep.node.domain.key.KeyLifecycleModel;
+import io.quorumkeep.node.domain.key.LifecycleStep;
+import io.quorumkeep.node.domain.key.LifecycleStep.Op;
+import io.quorumkeep.node.domain.key.KeyStateText;
+import io.quorumkeep.node.domain.key.RandomLifecycle;
 import io.quorumkeep.node.domain.policy.ResourcePattern;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -30,7 +30,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Lives as in LifeModelTest, but through the log, the codecs and the store, several commands in an
+ * Lives as in KeyLifecycleModelTest, but through the log, the codecs and the store, several commands in an
  * entry: the outcomes, the rows and the index of deadlines are as the model says.
  */
 class LifeOnReplicaTest {
@@ -54,15 +54,15 @@ class LifeOnReplicaTest {
     private final Requests requests = new Requests();
     private final List<KeyName> names =
         List.of(new KeyName("pay", "card"), new KeyName("pay", "cards"));
-    private final List<LifeModel> models = List.of(new LifeModel(), new LifeModel());
-    private final List<RandomLife> lives;
+    private final List<KeyLifecycleModel> models = List.of(new KeyLifecycleModel(), new KeyLifecycleModel());
+    private final List<RandomLifecycle> lives;
     private final List<String> steps = new ArrayList<>();
     private long now = StateMachineFixture.START.toEpochMilli();
 
     Life(Random random, String what) {
       this.random = random;
       this.what = what;
-      this.lives = models.stream().map(model -> new RandomLife(random, model)).toList();
+      this.lives = models.stream().map(model -> new RandomLifecycle(random, model)).toList();
       replica.one(requests.bootstrap());
       replica.one(
           requests.grant(
@@ -82,7 +82,7 @@ class LifeOnReplicaTest {
         int count = 1 + random.nextInt(MOST_COMMANDS);
         for (int j = 0; j < count; j++) {
           int which = random.nextInt(names.size());
-          LifeStep step = lives.get(which).next(now);
+          LifecycleStep step = lives.get(which).next(now);
           // To destroy at once needs a proposal; DualControlTest has that.
           if (step.op() != Op.DESTROY) {
             steps.add(now + " " + names.get(which) + " " + step);
@@ -101,7 +101,7 @@ class LifeOnReplicaTest {
       }
     }
 
-    private Command command(KeyName name, LifeStep step) {
+    private Command command(KeyName name, LifecycleStep step) {
       if (step.isDue()) {
         return requests.of(Requests.ADMIN, new CommandBody.Due(name, step.due()));
       }
@@ -113,39 +113,39 @@ class LifeOnReplicaTest {
       };
     }
 
-    private static String reason(Outcome outcome) {
-      return outcome.rejection() == null ? LifeModel.OK : outcome.rejection().reason().name();
+    private static String reason(CommandOutcome outcome) {
+      return outcome.rejection() == null ? KeyLifecycleModel.OK : outcome.rejection().reason().name();
     }
 
     private void checkRows() {
       Set<String> modelled = new TreeSet<>();
-      List<Deadline> recomputed = new ArrayList<>();
+      List<KeyDeadline> recomputed = new ArrayList<>();
       for (int which = 0; which < names.size(); which++) {
         KeyName name = names.get(which);
-        LifeText expected = new LifeText();
+        KeyStateText expected = new KeyStateText();
         models.get(which).describe(expected);
-        LifeText stored = new LifeText();
+        KeyStateText stored = new KeyStateText();
         Key key = replica.state().key(name);
-        recomputed.addAll(Deadline.of(key));
+        recomputed.addAll(KeyDeadline.of(key));
         if (key != null) {
           stored.of(key);
         }
         for (int number = 1; key != null && number <= key.currentVersion(); number++) {
           KeyVersion version = Objects.requireNonNull(replica.state().version(name, number));
           stored.of(version, replica.machine().usage(name, number));
-          recomputed.addAll(Deadline.of(name, version));
+          recomputed.addAll(KeyDeadline.of(name, version));
         }
         assertThat(stored.toString()).as("%s", this).isEqualTo(expected.toString());
         models.get(which).deadlines().forEach(deadline -> modelled.add(name + " " + deadline));
       }
-      List<Deadline> index = replica.state().dueAt(Instant.MAX, null, Integer.MAX_VALUE);
+      List<KeyDeadline> index = replica.state().dueAt(Instant.MAX, null, Integer.MAX_VALUE);
       assertThat(index).as("%s", this).containsExactlyInAnyOrderElementsOf(recomputed);
       assertThat(index.stream().map(Life::text))
           .as("%s", this)
           .containsExactlyInAnyOrderElementsOf(modelled);
     }
 
-    private static String text(Deadline deadline) {
+    private static String text(KeyDeadline deadline) {
       return deadline.key()
           + " DUE_"
           + deadline.kind()

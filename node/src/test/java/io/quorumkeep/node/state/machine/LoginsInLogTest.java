@@ -10,7 +10,7 @@ import io.quorumkeep.node.domain.Digest;
 import io.quorumkeep.node.domain.Login;
 import io.quorumkeep.node.domain.Origin;
 import io.quorumkeep.node.domain.Principal;
-import io.quorumkeep.node.domain.Reason;
+import io.quorumkeep.node.domain.RejectionReason;
 import io.quorumkeep.node.domain.Rejection;
 import io.quorumkeep.node.domain.RequestId;
 import io.quorumkeep.node.domain.batch.Command;
@@ -45,18 +45,18 @@ class LoginsInLogTest {
   private long nonces;
 
   @Test
-  void givenPrincipalWithAllHisTokens_whenHeLogsInAgain_thenHisThatEndsFirstGivesWay() {
+  void givenPrincipalWithAllItsTokens_whenCallerLogsInAgain_thenItsThatEndsFirstGivesWay() {
     begin(LEVEL);
     String others = logIn(Requests.ADMIN, 10, 1).get(0);
     String lasting = logIn(Requests.APP, 9_000, 1).get(0);
     String first = logIn(Requests.APP, 20, 1).get(0);
-    logIn(Requests.APP, 60, LiveLogins.MAX_TOKENS_OF_ONE - 2);
+    logIn(Requests.APP, 60, LoginIndex.MAX_TOKENS_OF_ONE - 2);
     assertThat(tokens()).contains(first);
 
     String last = logIn(Requests.APP, 5, 1).get(0);
 
     assertThat(tokens())
-        .hasSize(LiveLogins.MAX_TOKENS_OF_ONE + 1)
+        .hasSize(LoginIndex.MAX_TOKENS_OF_ONE + 1)
         .contains(others, lasting, last)
         .doesNotContain(first);
   }
@@ -66,7 +66,7 @@ class LoginsInLogTest {
     begin(LEVEL);
     String only = logIn(Requests.APP, 10, 1).get(0);
     List<String> ofTheGreedy = logIn(Requests.ADMIN, 60, 999);
-    for (int i = 0; i < (LiveLogins.MAX_TOKENS - 1_000) / 500; i++) {
+    for (int i = 0; i < (LoginIndex.MAX_TOKENS - 1_000) / 500; i++) {
       logIn(new Principal("spiffe://example.org/job-" + i), 30, 500);
     }
     replica.reopen();
@@ -74,7 +74,7 @@ class LoginsInLogTest {
     String last = logIn(Requests.APP, 10, 1).get(0);
 
     Set<String> left = tokens();
-    assertThat(left.size()).isEqualTo(LiveLogins.MAX_TOKENS);
+    assertThat(left.size()).isEqualTo(LoginIndex.MAX_TOKENS);
     assertThat(left.contains(only) && left.contains(last)).isTrue();
     assertThat(ofTheGreedy.stream().filter(left::contains)).hasSize(998);
   }
@@ -83,13 +83,13 @@ class LoginsInLogTest {
   void givenFullCluster_whenSomePrincipalsHaveNoGrant_thenTheyGiveWayFirst() {
     begin(11);
     List<String> granted = logIn(Requests.ADMIN, 10, 1_000);
-    for (int i = 0; i < (LiveLogins.MAX_TOKENS - 1_000) / 500; i++) {
+    for (int i = 0; i < (LoginIndex.MAX_TOKENS - 1_000) / 500; i++) {
       logIn(new Principal("spiffe://example.org/job-" + i), 30, 500);
     }
 
     logIn(Requests.APP, 10, 3);
 
-    assertThat(tokens().size()).isEqualTo(LiveLogins.MAX_TOKENS);
+    assertThat(tokens().size()).isEqualTo(LoginIndex.MAX_TOKENS);
     assertThat(tokens().containsAll(granted)).isTrue();
   }
 
@@ -118,7 +118,7 @@ class LoginsInLogTest {
 
     assertThat(replica.one(creation("more")).rejection())
         .extracting(Rejection::reason)
-        .isEqualTo(Reason.TOO_MANY_CREDENTIALS);
+        .isEqualTo(RejectionReason.TOO_MANY_CREDENTIALS);
     assertThat(replica.state().credentials("c1", 2))
         .extracting(Credential::id)
         .containsExactly("c10", "c100");

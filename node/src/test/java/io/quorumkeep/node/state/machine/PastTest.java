@@ -12,19 +12,19 @@ import io.quorumkeep.node.domain.audit.AuditRecord;
 import io.quorumkeep.node.domain.batch.Batch;
 import io.quorumkeep.node.domain.batch.Command;
 import io.quorumkeep.node.domain.batch.Entry;
-import io.quorumkeep.node.domain.history.Access;
-import io.quorumkeep.node.domain.history.PastKey;
+import io.quorumkeep.node.domain.history.AccessQuery;
+import io.quorumkeep.node.domain.history.HistoricalKey;
 import io.quorumkeep.node.domain.key.Key;
 import io.quorumkeep.node.domain.key.KeyVersion;
 import io.quorumkeep.node.domain.key.WrappedMaterial;
 import io.quorumkeep.node.domain.policy.DailyUses;
-import io.quorumkeep.node.domain.policy.Demand;
-import io.quorumkeep.node.domain.policy.Grants;
+import io.quorumkeep.node.domain.policy.KeyUseContext;
+import io.quorumkeep.node.domain.policy.GrantSet;
 import io.quorumkeep.node.state.codec.ClusterFacts;
 import io.quorumkeep.node.state.codec.LogCodec;
-import io.quorumkeep.node.state.query.history.Cut;
-import io.quorumkeep.node.state.query.history.Moment;
-import io.quorumkeep.node.state.query.history.PastReader;
+import io.quorumkeep.node.state.query.history.HistoryCutoff;
+import io.quorumkeep.node.state.query.history.PointInTime;
+import io.quorumkeep.node.state.query.history.HistoryReader;
 import io.quorumkeep.node.state.store.KeyValueStore;
 import io.quorumkeep.node.state.store.StateReader;
 import java.time.Instant;
@@ -78,23 +78,23 @@ class PastTest {
     }
   }
 
-  private static Cut cut(PastReader past, Moment moment) {
-    PastReader.Found found = past.find(moment);
+  private static HistoryCutoff cut(HistoryReader past, PointInTime moment) {
+    HistoryReader.Found found = past.find(moment);
     assertThat(found.complaint()).isEmpty();
     return Objects.requireNonNull(found.cut());
   }
 
-  private static void assertSame(String what, PastReader past, Cut cut, StateReader expected) {
-    assertThat(past.grants(cut).all())
+  private static void assertSame(String what, HistoryReader past, HistoryCutoff cutoff, StateReader expected) {
+    assertThat(past.grants(cutoff).all())
         .as("grants, %s", what)
-        .isEqualTo(expected.grants("", Grants.MAX_GRANTS));
+        .isEqualTo(expected.grants("", GrantSet.MAX_GRANTS));
     for (int number = 0; number < 6; number++) {
       KeyName name = new KeyName("ns" + number % 2, "key-" + number);
       Key whole = expected.key(name);
       Key key = whole == null ? null : whole.withoutCoverage();
       for (int wanted = 0; wanted <= MOST_VERSIONS; wanted++) {
         int version = wanted == 0 && key != null ? key.currentVersion() : wanted;
-        PastKey then = past.key(name, wanted, cut);
+        HistoricalKey then = past.key(name, wanted, cutoff);
 
         assertThat(then.key()).as("%s, %s", name, what).isEqualTo(key);
         assertThat(then.version())
@@ -122,13 +122,13 @@ class PastTest {
   @MethodSource("io.quorumkeep.node.Seeds#all")
   void givenHistory_whenAskedForAnySequence_thenTheStateWasThat(long seed) {
     History history = new History(seed);
-    PastReader past = new PastReader(history.replica.store);
+    HistoryReader past = new HistoryReader(history.replica.store);
 
     assertThat(history.after).hasSizeGreaterThan(200);
     history.after.forEach(
         (sequence, view) -> {
-          Cut cut = cut(past, new Moment.AtSequence(sequence));
-          assertSame("sequence " + sequence, past, cut, new StateReader(view));
+          HistoryCutoff cutoff = cut(past, new PointInTime.AtSequence(sequence));
+          assertSame("sequence " + sequence, past, cutoff, new StateReader(view));
         });
   }
 
@@ -136,7 +136,7 @@ class PastTest {
   @MethodSource("io.quorumkeep.node.Seeds#all")
   void givenHistory_whenAskedForAnyTime_thenTheStateWasThatOfTheLastRecordNotAfterIt(long seed) {
     History history = new History(seed);
-    PastReader past = new PastReader(history.replica.store);
+    HistoryReader past = new HistoryReader(history.replica.store);
     Instant end = new StateReader(history.replica.store).cluster().logTime();
 
     history.at.forEach(
@@ -144,18 +144,18 @@ class PastTest {
           for (Instant asked : List.of(time, time.plusMillis(1))) {
             KeyValueStore.View last = history.at.floorEntry(asked).getValue();
             if (!asked.isAfter(end)) {
-              Cut cut = cut(past, new Moment.AtTime(asked));
-              assertSame("time " + asked, past, cut, new StateReader(last));
+              HistoryCutoff cutoff = cut(past, new PointInTime.AtTime(asked));
+              assertSame("time " + asked, past, cutoff, new StateReader(last));
             }
           }
         });
-    assertThat(past.find(new Moment.AtTime(end.plusMillis(1))).complaint())
+    assertThat(past.find(new PointInTime.AtTime(end.plusMillis(1))).complaint())
         .contains("in the future");
-    assertThat(past.find(new Moment.AtSequence(history.after.lastKey() + 1)).complaint())
+    assertThat(past.find(new PointInTime.AtSequence(history.after.lastKey() + 1)).complaint())
         .contains("ends with record " + history.after.lastKey());
     assertThat(
-            past.key(new KeyName("ns0", "key-0"), 0, cut(past, new Moment.AtTime(Instant.EPOCH))))
-        .isEqualTo(PastKey.beforeAll(0));
+            past.key(new KeyName("ns0", "key-0"), 0, cut(past, new PointInTime.AtTime(Instant.EPOCH))))
+        .isEqualTo(HistoricalKey.beforeAll(0));
   }
 
   @Test
@@ -170,7 +170,7 @@ class PastTest {
 
   private static void assertDecisionsAgain(long seed, Map<Permission, Set<String>> seen) {
     History history = new History(seed);
-    PastReader past = new PastReader(history.replica.store);
+    HistoryReader past = new HistoryReader(history.replica.store);
     for (AuditRecord record : history.replica.audit()) {
       if (!record.operation().startsWith("RETRIEVE_KEY")
           || record.reason().equals("REQUEST_ID_REUSED")
@@ -178,19 +178,19 @@ class PastTest {
         continue;
       }
       Permission permission = Permission.valueOf(record.operation());
-      Access access =
-          new Access(
+      AccessQuery access =
+          new AccessQuery(
               new Principal(record.principal()),
               permission,
               record.resource(),
               record.source(),
-              new Demand(1, (field, effect) -> false, grant -> DailyUses.NONE));
-      Cut cut = cut(past, new Moment.AtSequence(record.sequence()));
+              new KeyUseContext(1, (field, effect) -> false, grant -> DailyUses.NONE));
+      HistoryCutoff cutoff = cut(past, new PointInTime.AtSequence(record.sequence()));
       Rejection rejection =
-          access.judge(
-              past.grants(cut),
-              past.key(KeyName.parse(record.resource()), record.version(), cut),
-              cut.time());
+          access.evaluate(
+              past.grants(cutoff),
+              past.key(KeyName.parse(record.resource()), record.version(), cutoff),
+              cutoff.time());
 
       assertThat(rejection == null ? "" : rejection.reason().name())
           .as("seed %s, %s", seed, record)

@@ -16,8 +16,8 @@ import io.quorumkeep.node.domain.batch.Command;
 import io.quorumkeep.node.domain.batch.CommandBody;
 import io.quorumkeep.node.domain.batch.Settled;
 import io.quorumkeep.node.domain.feature.Features;
-import io.quorumkeep.node.domain.key.DueDecider;
-import io.quorumkeep.node.domain.key.DueKind;
+import io.quorumkeep.node.domain.key.ScheduledActionDecider;
+import io.quorumkeep.node.domain.key.ScheduledActionKind;
 import io.quorumkeep.node.domain.key.KeyAlgorithm;
 import io.quorumkeep.node.domain.key.KeyAttributes;
 import io.quorumkeep.node.domain.key.KeyCommand;
@@ -29,7 +29,7 @@ import io.quorumkeep.node.domain.key.RotationPolicy;
 import io.quorumkeep.node.domain.key.UsageBudget;
 import io.quorumkeep.node.domain.key.UsagePeriods;
 import io.quorumkeep.node.domain.key.WrappedMaterial;
-import io.quorumkeep.node.domain.policy.Effect;
+import io.quorumkeep.node.domain.policy.GrantEffect;
 import io.quorumkeep.node.domain.policy.PolicyCommand;
 import io.quorumkeep.node.domain.policy.PrincipalPattern;
 import io.quorumkeep.node.domain.policy.ResourcePattern;
@@ -263,14 +263,14 @@ final class RandomHistory {
     };
   }
 
-  private DueDecider.Due due(KeyName key, int version) {
-    List<DueKind> kinds = List.of(DueKind.values());
-    DueKind kind = kinds.get(random.nextInt(kinds.size()));
+  private ScheduledActionDecider.Due due(KeyName key, int version) {
+    List<ScheduledActionKind> kinds = List.of(ScheduledActionKind.values());
+    ScheduledActionKind kind = kinds.get(random.nextInt(kinds.size()));
     return switch (kind) {
-      case ROTATE -> new DueDecider.Due(kind, 0, 1 + version, material(key, 1 + version));
-      case ACTIVATE -> new DueDecider.Due(kind, 0, 0, null);
+      case ROTATE -> new ScheduledActionDecider.Due(kind, 0, 1 + version, material(key, 1 + version));
+      case ACTIVATE -> new ScheduledActionDecider.Due(kind, 0, 0, null);
       case DEACTIVATE ->
-          new DueDecider.Due(
+          new ScheduledActionDecider.Due(
               kind,
               version,
               0,
@@ -278,7 +278,7 @@ final class RandomHistory {
               chance(2)
                   ? new KeyImage(new byte[] {8}, digest(8), digest(random.nextInt(2)))
                   : null);
-      case WARN, DESTROY -> new DueDecider.Due(kind, version, 0, null);
+      case WARN, DESTROY -> new ScheduledActionDecider.Due(kind, version, 0, null);
     };
   }
 
@@ -303,7 +303,7 @@ final class RandomHistory {
         new PrincipalPattern(chance(3) ? "spiffe://example.org/apps/*" : caller().uri()),
         chance(2) ? ResourcePattern.allKeysOf("ns0") : new ResourcePattern(key().toString()),
         permissions,
-        chance(5) ? Effect.DENY : Effect.ALLOW);
+        chance(5) ? GrantEffect.DENY : GrantEffect.ALLOW);
   }
 
   private String grantId() {

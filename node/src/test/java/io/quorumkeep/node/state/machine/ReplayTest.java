@@ -158,7 +158,7 @@ class ReplayTest {
                   "-XX:TieredStopAtLevel=1",
                   "-cp",
                   System.getProperty("java.class.path"),
-                  FreshProcess.class.getName(),
+                  ReplayProcess.class.getName(),
                   history.toString(),
                   answer.toString())
               .inheritIO()

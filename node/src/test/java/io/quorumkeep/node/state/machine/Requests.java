@@ -17,7 +17,7 @@ import io.quorumkeep.node.domain.key.KeyUsages;
 import io.quorumkeep.node.domain.key.RevocationReason;
 import io.quorumkeep.node.domain.key.UsagePeriods;
 import io.quorumkeep.node.domain.key.WrappedMaterial;
-import io.quorumkeep.node.domain.policy.Effect;
+import io.quorumkeep.node.domain.policy.GrantEffect;
 import io.quorumkeep.node.domain.policy.PolicyCommand;
 import io.quorumkeep.node.domain.policy.PrincipalPattern;
 import io.quorumkeep.node.domain.policy.ResourcePattern;
@@ -88,7 +88,7 @@ final class Requests {
                 new PrincipalPattern(who.uri()),
                 resource,
                 List.of(permissions),
-                Effect.ALLOW)));
+                GrantEffect.ALLOW)));
   }
 
   Command ungrant(String id) {

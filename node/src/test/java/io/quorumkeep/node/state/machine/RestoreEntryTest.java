@@ -10,10 +10,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.protobuf.FieldMask;
 import io.quorumkeep.node.domain.Permission;
-import io.quorumkeep.node.domain.Reason;
+import io.quorumkeep.node.domain.RejectionReason;
 import io.quorumkeep.node.domain.Restore;
-import io.quorumkeep.node.domain.key.Deadline;
-import io.quorumkeep.node.domain.key.DueKind;
+import io.quorumkeep.node.domain.key.KeyDeadline;
+import io.quorumkeep.node.domain.key.ScheduledActionKind;
 import io.quorumkeep.node.domain.key.KeyCommand;
 import io.quorumkeep.node.domain.key.KeyVersion;
 import io.quorumkeep.node.domain.key.RevocationReason;
@@ -37,8 +37,8 @@ class RestoreEntryTest extends RestoreFixture {
     RestoreEntry.Result result = restore(nothing(), false);
 
     assertThat(result.postponed())
-        .containsExactly(new Deadline(DueKind.DESTROY, now.plus(WEEK), KEY, 0));
-    assertThat(refusal(destruction())).isEqualTo(Reason.NOT_DUE);
+        .containsExactly(new KeyDeadline(ScheduledActionKind.DESTROY, now.plus(WEEK), KEY, 0));
+    assertThat(refusal(destruction())).isEqualTo(RejectionReason.NOT_DUE);
   }
 
   @Test
@@ -47,7 +47,7 @@ class RestoreEntryTest extends RestoreFixture {
     restore(nothing(), true);
     restored.setClock(START.plus(Duration.ofDays(30)));
 
-    assertThat(refusal(destruction())).isEqualTo(Reason.NOT_DUE);
+    assertThat(refusal(destruction())).isEqualTo(RejectionReason.NOT_DUE);
   }
 
   @Test
@@ -57,13 +57,13 @@ class RestoreEntryTest extends RestoreFixture {
     int next = restored.state().nextVersion(key(restored));
 
     assertThat(next).isEqualTo(2 + 1_000 + 120 + 2);
-    assertThat(refusal(requests.rotate(KEY, 2))).isEqualTo(Reason.VERSION_TAKEN);
+    assertThat(refusal(requests.rotate(KEY, 2))).isEqualTo(RejectionReason.VERSION_TAKEN);
     assertThat(restored.one(requests.rotate(KEY, next)).rejection()).isNull();
     assertThat(restored.one(requests.rotate(KEY, next + 1)).rejection()).isNull();
     assertThat(restored.state().newestVersions(key(restored), 9))
         .extracting(KeyVersion::number)
         .containsExactly(next + 1, next, 1);
-    assertThat(refusal(requests.create(OTHER))).isEqualTo(Reason.KEY_ALREADY_EXISTS);
+    assertThat(refusal(requests.create(OTHER))).isEqualTo(RejectionReason.KEY_ALREADY_EXISTS);
   }
 
   @Test
@@ -88,7 +88,7 @@ class RestoreEntryTest extends RestoreFixture {
   @Test
   void givenLostRevocationOfGrant_whenRestored_thenItIsRepeated() {
     afterBackup(requests.ungrant("app"));
-    assertThat(refusalAfterRestore()).isEqualTo(Reason.PERMISSION_DENIED);
+    assertThat(refusalAfterRestore()).isEqualTo(RejectionReason.PERMISSION_DENIED);
   }
 
   @Test
@@ -120,7 +120,7 @@ class RestoreEntryTest extends RestoreFixture {
   void givenLostGrant_whenRestored_thenItIsShownAndNotRepeated() {
     afterBackup(requests.grant("new", APP, ResourcePattern.EVERYTHING, Permission.ROTATE_KEY));
 
-    assertThat(restore(trail(), false).changes(Repetition.LOST)).hasSize(1);
+    assertThat(restore(trail(), false).changes(LostChangeOutcome.LOST)).hasSize(1);
     assertThat(restored.machine().grants().find("new")).isNull();
   }
 
@@ -128,7 +128,7 @@ class RestoreEntryTest extends RestoreFixture {
   void givenLostCompromise_whenRestored_thenItKeepsItsTime() {
     afterBackup(requests.revoke(KEY, 0, RevocationReason.KEY_COMPROMISE));
 
-    assertThat(refusalAfterRestore()).isEqualTo(Reason.KEY_STATE_FORBIDS);
+    assertThat(refusalAfterRestore()).isEqualTo(RejectionReason.KEY_STATE_FORBIDS);
     assertThat(key(restored).revocation()).isEqualTo(key(former).revocation());
   }
 
@@ -141,7 +141,7 @@ class RestoreEntryTest extends RestoreFixture {
                     io.quorumkeep.v1.Key.newBuilder().setName(KEY.toString()).setExportable(false))
                 .setUpdateMask(FieldMask.newBuilder().addPaths("exportable"))
                 .build()));
-    assertThat(refusalAfterRestore()).isEqualTo(Reason.KEY_NOT_EXPORTABLE);
+    assertThat(refusalAfterRestore()).isEqualTo(RejectionReason.KEY_NOT_EXPORTABLE);
   }
 
   @Test
@@ -154,37 +154,37 @@ class RestoreEntryTest extends RestoreFixture {
   void givenTrailThatLiftsSuspensionOfTheBackup_whenRestored_thenItStays() {
     beforeBackup(requests.suspend(KEY, 0));
     afterBackup(requests.reactivate(KEY, 0));
-    assertThat(refusalAfterRestore()).isEqualTo(Reason.KEY_STATE_FORBIDS);
+    assertThat(refusalAfterRestore()).isEqualTo(RejectionReason.KEY_STATE_FORBIDS);
   }
 
   @Test
   void givenLostSeal_whenRestored_thenItIsInForce() {
     afterBackup(request(SealRequest.getDefaultInstance()));
-    assertThat(refusalAfterRestore()).isEqualTo(Reason.SEALED);
+    assertThat(refusalAfterRestore()).isEqualTo(RejectionReason.SEALED);
   }
 
   @Test
   void givenSealOfTheState_whenRestored_thenItStays() {
     beforeBackup(request(SealRequest.getDefaultInstance()));
     afterBackup(request(LiftSealRequest.getDefaultInstance()));
-    assertThat(refusalAfterRestore()).isEqualTo(Reason.SEALED);
+    assertThat(refusalAfterRestore()).isEqualTo(RejectionReason.SEALED);
   }
 
   @Test
   void givenSuspensionThatTheRestoredStateDoesNotAllow_whenRestored_thenTheClusterIsHeld() {
     beforeBackup(requests.revoke(KEY, 0, RevocationReason.CESSATION_OF_OPERATION));
     afterBackup(requests.reactivate(KEY, 0), requests.suspend(KEY, 0));
-    assertThat(refusalAfterRestore()).isEqualTo(Reason.LOSS_NOT_ACCEPTED);
+    assertThat(refusalAfterRestore()).isEqualTo(RejectionReason.LOSS_NOT_ACCEPTED);
   }
 
   @Test
   void givenWitnessThatKnowsMore_whenRestored_thenKeysAreRefusedUntilTheLossIsAccepted() {
     afterBackup(requests.suspend(KEY, 0));
-    LostRecords lost = nothing();
+    LostAuditRecords lost = nothing();
     lost.witnessed(former.machine().facts().auditHead());
 
     assertThat(restore(lost, false).restore().lostRecords()).isEqualTo(1);
-    assertThat(refusal()).isEqualTo(Reason.LOSS_NOT_ACCEPTED);
+    assertThat(refusal()).isEqualTo(RejectionReason.LOSS_NOT_ACCEPTED);
     assertThat(restored.one(request(AcceptLossRequest.getDefaultInstance())).rejection()).isNull();
     assertThat(restored.lastRecord().operation()).isEqualTo("ACCEPT_LOSS");
     restored.reopen();

@@ -12,15 +12,15 @@ import com.google.protobuf.Message;
 import io.quorumkeep.node.api.ApiRequests;
 import io.quorumkeep.node.domain.KeyName;
 import io.quorumkeep.node.domain.Permission;
-import io.quorumkeep.node.domain.Reason;
+import io.quorumkeep.node.domain.RejectionReason;
 import io.quorumkeep.node.domain.Rejection;
 import io.quorumkeep.node.domain.RequestId;
 import io.quorumkeep.node.domain.batch.Command;
 import io.quorumkeep.node.domain.batch.CommandBody;
-import io.quorumkeep.node.domain.batch.Outcome;
+import io.quorumkeep.node.domain.batch.CommandOutcome;
 import io.quorumkeep.node.domain.batch.Settled;
-import io.quorumkeep.node.domain.key.DueDecider;
-import io.quorumkeep.node.domain.key.DueKind;
+import io.quorumkeep.node.domain.key.ScheduledActionDecider;
+import io.quorumkeep.node.domain.key.ScheduledActionKind;
 import io.quorumkeep.node.domain.key.Key;
 import io.quorumkeep.node.domain.policy.ResourcePattern;
 import io.quorumkeep.node.server.setup.ReplicaSettings;
@@ -59,7 +59,7 @@ abstract class RestoreFixture {
   }
 
   void afterBackup(Command... commands) {
-    assertThat(former.apply(commands)).extracting(Outcome::rejection).containsOnlyNulls();
+    assertThat(former.apply(commands)).extracting(CommandOutcome::rejection).containsOnlyNulls();
   }
 
   Command request(Message message) {
@@ -68,18 +68,18 @@ abstract class RestoreFixture {
 
   Command destruction() {
     return requests.of(
-        ADMIN, new CommandBody.Due(KEY, new DueDecider.Due(DueKind.DESTROY, 0, 0, null)));
+        ADMIN, new CommandBody.Due(KEY, new ScheduledActionDecider.Due(ScheduledActionKind.DESTROY, 0, 0, null)));
   }
 
-  LostRecords nothing() {
-    return new LostRecords(restored.store, new JcaSha256());
+  LostAuditRecords nothing() {
+    return new LostAuditRecords(restored.store, new JcaSha256());
   }
 
-  LostRecords trail() {
+  LostAuditRecords trail() {
     return read(former, 1, nothing());
   }
 
-  static LostRecords read(StateMachineFixture cluster, long from, LostRecords lost) {
+  static LostAuditRecords read(StateMachineFixture cluster, long from, LostAuditRecords lost) {
     String clusterId = cluster.machine().facts().clusterId();
     AuditRows.read(
         cluster.store,
@@ -89,11 +89,11 @@ abstract class RestoreFixture {
     return lost;
   }
 
-  RestoreEntry.Result restore(LostRecords lost, boolean hold) {
+  RestoreEntry.Result restore(LostAuditRecords lost, boolean hold) {
     return restore(restored, lost, hold);
   }
 
-  RestoreEntry.Result restore(StateMachineFixture replica, LostRecords lost, boolean hold) {
+  RestoreEntry.Result restore(StateMachineFixture replica, LostAuditRecords lost, boolean hold) {
     RestoreEntry.Result result =
         new RestoreEntry(
                 replica.store,
@@ -106,12 +106,12 @@ abstract class RestoreFixture {
     return result;
   }
 
-  @Nullable Reason refusalAfterRestore() {
+  @Nullable RejectionReason refusalAfterRestore() {
     restore(trail(), false);
     return refusal();
   }
 
-  @Nullable Reason refusal() {
+  @Nullable RejectionReason refusal() {
     return refusal(requests.use(APP, KEY, 0));
   }
 
@@ -119,7 +119,7 @@ abstract class RestoreFixture {
     return requireNonNull(replica.state().key(KEY));
   }
 
-  @Nullable Reason refusal(Command command) {
+  @Nullable RejectionReason refusal(Command command) {
     Rejection rejection = restored.one(command).rejection();
     return rejection == null ? null : rejection.reason();
   }

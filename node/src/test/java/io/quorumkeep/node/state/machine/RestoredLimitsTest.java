@@ -16,7 +16,7 @@ import io.quorumkeep.node.api.operations.TimeMessages;
 import io.quorumkeep.node.domain.Digest;
 import io.quorumkeep.node.domain.Login;
 import io.quorumkeep.node.domain.Origin;
-import io.quorumkeep.node.domain.Reason;
+import io.quorumkeep.node.domain.RejectionReason;
 import io.quorumkeep.node.domain.RequestId;
 import io.quorumkeep.node.domain.batch.Command;
 import io.quorumkeep.node.domain.batch.Settled;
@@ -96,7 +96,7 @@ class RestoredLimitsTest extends RestoreFixture {
     for (int i = 0; i < left; i++) {
       assertThat(refusal()).isNull();
     }
-    assertThat(refusal()).isEqualTo(Reason.PERMISSION_DENIED);
+    assertThat(refusal()).isEqualTo(RejectionReason.PERMISSION_DENIED);
   }
 
   @ParameterizedTest
@@ -144,7 +144,7 @@ class RestoredLimitsTest extends RestoreFixture {
     set.setName("namespaces/payments").getPolicyBuilder().setMinimumStrengthBits(192);
     afterBackup(request(set.build()));
 
-    assertThat(restore(trail(), false).changes(Repetition.REPEATED)).hasSize(1);
+    assertThat(restore(trail(), false).changes(LostChangeOutcome.REPEATED)).hasSize(1);
   }
 
   @Test
@@ -159,7 +159,7 @@ class RestoredLimitsTest extends RestoreFixture {
     long acceptance = former.lastRecord().sequence();
     afterBackup(request(EndCustodyRequest.newBuilder().setAcceptance(acceptance).build()));
 
-    assertThat(restore(trail(), false).changes(Repetition.REPEATED)).isEmpty();
+    assertThat(restore(trail(), false).changes(LostChangeOutcome.REPEATED)).isEmpty();
   }
 
   @Test

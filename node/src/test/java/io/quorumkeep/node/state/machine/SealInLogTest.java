@@ -7,12 +7,12 @@ import com.google.protobuf.Message;
 import io.quorumkeep.node.api.ApiRequests;
 import io.quorumkeep.node.domain.ClusterSeal;
 import io.quorumkeep.node.domain.Principal;
-import io.quorumkeep.node.domain.Reason;
+import io.quorumkeep.node.domain.RejectionReason;
 import io.quorumkeep.node.domain.Rejection;
 import io.quorumkeep.node.domain.audit.AuditRecord;
 import io.quorumkeep.node.domain.batch.Command;
 import io.quorumkeep.node.domain.batch.CommandBody;
-import io.quorumkeep.node.domain.batch.Outcome;
+import io.quorumkeep.node.domain.batch.CommandOutcome;
 import io.quorumkeep.node.domain.batch.Settled;
 import io.quorumkeep.v1.LiftSealRequest;
 import io.quorumkeep.v1.SealRequest;
@@ -37,11 +37,11 @@ class SealInLogTest {
 
   @Test
   void givenSeal_whenKeysAreUsedInTheSameEntry_thenOnlyThoseBeforeItAreAllowed() {
-    List<Outcome> outcomes = replica.apply(use(), seal(), use());
+    List<CommandOutcome> outcomes = replica.apply(use(), seal(), use());
 
     assertThat(outcomes)
         .extracting(SealInLogTest::reason)
-        .containsExactly(null, null, Reason.SEALED);
+        .containsExactly(null, null, RejectionReason.SEALED);
     AuditRecord last = replica.audit().get(replica.audit().size() - 1);
     assertThat(last.operation()).isEqualTo("RETRIEVE_KEY_VERSION");
     assertThat(last.reason()).isEqualTo("SEALED");
@@ -53,7 +53,7 @@ class SealInLogTest {
     replica.one(seal());
     replica.reopen();
 
-    assertThat(reason(replica.one(use()))).isEqualTo(Reason.SEALED);
+    assertThat(reason(replica.one(use()))).isEqualTo(RejectionReason.SEALED);
     assertThat(reason(replica.one(requests.suspend(Requests.KEY, 1)))).isNull();
     assertThat(reason(replica.one(requests.reactivate(Requests.KEY, 1)))).isNull();
     assertThat(reason(replica.one(lift(Requests.ADMIN)))).isNull();
@@ -63,9 +63,9 @@ class SealInLogTest {
   @Test
   void givenNobodysPermission_whenSealedOrLifted_thenDenied() {
     assertThat(reason(replica.one(ask(Requests.APP, SealRequest.getDefaultInstance()))))
-        .isEqualTo(Reason.PERMISSION_DENIED);
+        .isEqualTo(RejectionReason.PERMISSION_DENIED);
     replica.one(seal());
-    assertThat(reason(replica.one(lift(Requests.APP)))).isEqualTo(Reason.PERMISSION_DENIED);
+    assertThat(reason(replica.one(lift(Requests.APP)))).isEqualTo(RejectionReason.PERMISSION_DENIED);
 
     assertThat(replica.state().seal().inForce()).isTrue();
   }
@@ -107,7 +107,7 @@ class SealInLogTest {
     return requests.of(who, ApiRequests.logged(request, Settled.NOTHING));
   }
 
-  private static @Nullable Reason reason(Outcome outcome) {
+  private static @Nullable RejectionReason reason(CommandOutcome outcome) {
     Rejection rejection = outcome.rejection();
     return rejection == null ? null : rejection.reason();
   }

@@ -4,7 +4,7 @@ package io.quorumkeep.node.state.machine;
 import static io.quorumkeep.node.state.machine.Requests.KEY;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorumkeep.node.domain.Reason;
+import io.quorumkeep.node.domain.RejectionReason;
 import io.quorumkeep.node.domain.key.KeyCommand;
 import org.junit.jupiter.api.Test;
 
@@ -33,22 +33,22 @@ class SecondRestoreTest extends RestoreFixture {
     RestoreEntry.Result result = restore(read(restoredEarlier, forkedAt, trail()), false);
 
     assertThat(result.restore().held()).isFalse();
-    assertThat(result.changes(Repetition.REPEATED)).hasSize(3);
+    assertThat(result.changes(LostChangeOutcome.REPEATED)).hasSize(3);
     assertThat(next(restored)).isGreaterThan(key(restoredEarlier).currentVersion());
-    assertThat(refusal()).isEqualTo(Reason.PERMISSION_DENIED);
-    assertThat(refusal(requests.create(OTHER))).isEqualTo(Reason.KEY_ALREADY_EXISTS);
+    assertThat(refusal()).isEqualTo(RejectionReason.PERMISSION_DENIED);
+    assertThat(refusal(requests.create(OTHER))).isEqualTo(RejectionReason.KEY_ALREADY_EXISTS);
   }
 
   @Test
   void givenOnlyTheTrailOfAHeldRestore_whenRestoredAgain_thenTheLossIsStillKnown() {
     afterBackup(requests.suspend(KEY, 0));
-    LostRecords witnessed = nothing();
+    LostAuditRecords witnessed = nothing();
     witnessed.witnessed(former.machine().facts().auditHead());
     restoreEarlier(witnessed);
 
     restore(read(restoredEarlier, forkedAt, nothing()), false);
 
-    assertThat(refusal()).isEqualTo(Reason.LOSS_NOT_ACCEPTED);
+    assertThat(refusal()).isEqualTo(RejectionReason.LOSS_NOT_ACCEPTED);
   }
 
   @Test
@@ -68,10 +68,10 @@ class SecondRestoreTest extends RestoreFixture {
 
     restore(read(former, former.lastRecord().sequence(), nothing()), false);
 
-    assertThat(refusal(requests.create(OTHER))).isEqualTo(Reason.KEY_ALREADY_EXISTS);
+    assertThat(refusal(requests.create(OTHER))).isEqualTo(RejectionReason.KEY_ALREADY_EXISTS);
   }
 
-  private void restoreEarlier(LostRecords lost) {
+  private void restoreEarlier(LostAuditRecords lost) {
     forkedAt = restore(restoredEarlier, lost, false).restore().sequence();
     now = now.plusSeconds(10);
   }

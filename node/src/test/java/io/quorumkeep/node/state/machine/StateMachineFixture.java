@@ -2,11 +2,11 @@
 package io.quorumkeep.node.state.machine;
 
 import com.google.protobuf.ByteString;
-import io.quorumkeep.node.api.operations.Operations;
+import io.quorumkeep.node.api.operations.OperationRegistry;
 import io.quorumkeep.node.domain.audit.AuditRecord;
 import io.quorumkeep.node.domain.batch.Batch;
 import io.quorumkeep.node.domain.batch.Command;
-import io.quorumkeep.node.domain.batch.Outcome;
+import io.quorumkeep.node.domain.batch.CommandOutcome;
 import io.quorumkeep.node.state.codec.JcaSha256;
 import io.quorumkeep.node.state.codec.LogCodec;
 import io.quorumkeep.node.state.store.AuditRows;
@@ -24,7 +24,7 @@ import java.util.function.UnaryOperator;
 
 /** A node's copy of the state and nothing else, given one entry after the other. */
 final class StateMachineFixture {
-  private static final Operations OPERATIONS = Operations.all();
+  private static final OperationRegistry OPERATIONS = OperationRegistry.all();
   static final Instant START = Instant.parse("2026-03-01T12:00:00Z");
 
   private static final int FEW = 3;
@@ -35,7 +35,7 @@ final class StateMachineFixture {
   final InMemoryKeyValueStore store = new InMemoryKeyValueStore();
 
   /** What it was told of its own batches, by their numbers. */
-  final Map<Long, List<Outcome>> outcomes = new TreeMap<>();
+  final Map<Long, List<CommandOutcome>> outcomes = new TreeMap<>();
 
   private final String node;
   private final long incarnation;
@@ -99,21 +99,21 @@ final class StateMachineFixture {
   }
 
   /** One entry with one batch of this node. */
-  List<Outcome> apply(Command... commands) {
+  List<CommandOutcome> apply(Command... commands) {
     return apply(List.of(commands));
   }
 
-  List<Outcome> apply(List<Command> commands) {
+  List<CommandOutcome> apply(List<Command> commands) {
     long number = ++batches;
     apply(clock, new Batch(node, incarnation, number, commands));
-    List<Outcome> told = outcomes.get(number);
+    List<CommandOutcome> told = outcomes.get(number);
     if (told == null) {
       throw new AssertionError("the node was not told of its own batch");
     }
     return told;
   }
 
-  Outcome one(Command command) {
+  CommandOutcome one(Command command) {
     return apply(command).get(0);
   }
 

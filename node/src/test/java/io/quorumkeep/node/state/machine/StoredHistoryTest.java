@@ -31,7 +31,7 @@ import org.junit.jupiter.api.Test;
  * <p>Until the first release there are no such clusters, and the data may be made anew:
  *
  * <pre>
- * mvn -pl node test -Dtest=StoredHistoryTest,StoredTest -DargLine=-Dquorumkeep.golden=write
+ * mvn -pl node test -Dtest=StoredHistoryTest,StorageCodecTest -DargLine=-Dquorumkeep.golden=write
  * </pre>
  */
 class StoredHistoryTest {

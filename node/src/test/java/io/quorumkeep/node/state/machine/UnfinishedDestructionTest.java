@@ -4,7 +4,7 @@ package io.quorumkeep.node.state.machine;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorumkeep.node.domain.Digest;
-import io.quorumkeep.node.domain.Reason;
+import io.quorumkeep.node.domain.RejectionReason;
 import io.quorumkeep.node.domain.Rejection;
 import io.quorumkeep.node.domain.batch.Command;
 import io.quorumkeep.node.domain.batch.CommandBody;
@@ -12,8 +12,8 @@ import io.quorumkeep.node.domain.erasure.EpochOffer;
 import io.quorumkeep.node.domain.erasure.ErasureCommand;
 import io.quorumkeep.node.domain.erasure.ErasureState;
 import io.quorumkeep.node.domain.erasure.RewrapItem;
-import io.quorumkeep.node.domain.key.DueDecider;
-import io.quorumkeep.node.domain.key.DueKind;
+import io.quorumkeep.node.domain.key.ScheduledActionDecider;
+import io.quorumkeep.node.domain.key.ScheduledActionKind;
 import io.quorumkeep.node.domain.key.Key;
 import io.quorumkeep.node.domain.key.KeyCommand;
 import io.quorumkeep.node.domain.key.KeyImage;
@@ -72,14 +72,14 @@ class UnfinishedDestructionTest {
                               Requests.KEY,
                               version,
                               new KeyImage(new byte[] {1}, DIGEST, DIGEST))))))
-          .containsOnly(Reason.KEY_STATE_FORBIDS);
+          .containsOnly(RejectionReason.KEY_STATE_FORBIDS);
       assertThat(
               reason(
                   requests.change(new KeyCommand.CancelDestruction(Requests.KEY, version, "kept"))))
-          .isEqualTo(Reason.DESTRUCTION_NOT_SCHEDULED);
+          .isEqualTo(RejectionReason.DESTRUCTION_NOT_SCHEDULED);
     }
-    assertThat(reason(due(DueKind.DESTROY, 30))).isEqualTo(Reason.NOT_DUE);
-    assertThat(reason(due(DueKind.DEACTIVATE, 30))).isEqualTo(Reason.NOT_DUE);
+    assertThat(reason(due(ScheduledActionKind.DESTROY, 30))).isEqualTo(RejectionReason.NOT_DUE);
+    assertThat(reason(due(ScheduledActionKind.DEACTIVATE, 30))).isEqualTo(RejectionReason.NOT_DUE);
     assertThat(replica.audit()).hasSize(records + 10);
     assertReplays();
   }
@@ -91,11 +91,11 @@ class UnfinishedDestructionTest {
     assertThat(erasure().materials().total()).isEqualTo(VERSIONS - DESTROYED_AT_ONCE);
     assertReplays();
 
-    replica.one(due(DueKind.DESTROY, 0));
+    replica.one(due(ScheduledActionKind.DESTROY, 0));
 
     assertThat(erasure().materials().total()).isZero();
     assertThat(erasure().destroyed().total()).isEqualTo(VERSIONS);
-    assertThat(reason(due(DueKind.DESTROY, 0))).isEqualTo(Reason.NOT_DUE);
+    assertThat(reason(due(ScheduledActionKind.DESTROY, 0))).isEqualTo(RejectionReason.NOT_DUE);
     assertThat(replica.state().dueAt(StateMachineFixture.START.plus(WEEK), null, 1)).isEmpty();
     assertReplays();
   }
@@ -106,8 +106,8 @@ class UnfinishedDestructionTest {
     replica.apply(offer());
 
     assertThat(reason(step(new ErasureCommand.TurnEpoch(2))))
-        .isEqualTo(Reason.ERASURE_STEP_REFUSED);
-    replica.one(due(DueKind.DESTROY, 0));
+        .isEqualTo(RejectionReason.ERASURE_STEP_REFUSED);
+    replica.one(due(ScheduledActionKind.DESTROY, 0));
     replica.one(step(new ErasureCommand.TurnEpoch(2)));
 
     assertThat(erasure().epoch()).isEqualTo(2);
@@ -136,8 +136,8 @@ class UnfinishedDestructionTest {
 
     assertThat(erasure().materials().in(2)).isZero();
     assertThat(reason(step(new ErasureCommand.CompleteRewrap(2))))
-        .isEqualTo(Reason.ERASURE_STEP_REFUSED);
-    replica.one(due(DueKind.DESTROY, 0));
+        .isEqualTo(RejectionReason.ERASURE_STEP_REFUSED);
+    replica.one(due(ScheduledActionKind.DESTROY, 0));
     replica.one(step(new ErasureCommand.CompleteRewrap(2)));
     assertThat(Objects.requireNonNull(erasure().run()).purgeIndex()).isPositive();
     assertReplays();
@@ -153,23 +153,23 @@ class UnfinishedDestructionTest {
 
   private void destroy() {
     replica.setClock(StateMachineFixture.START.plus(WEEK));
-    replica.one(due(DueKind.DESTROY, 0));
+    replica.one(due(ScheduledActionKind.DESTROY, 0));
     Key key = Objects.requireNonNull(replica.state().key(Requests.KEY));
     assertThat(key.isUnfinished()).isTrue();
     assertThat(key.coveredVersions()).isEqualTo(DESTROYED_AT_ONCE);
   }
 
-  private Command due(DueKind kind, int version) {
+  private Command due(ScheduledActionKind kind, int version) {
     return requests.of(
         Requests.ADMIN,
-        new CommandBody.Due(Requests.KEY, new DueDecider.Due(kind, version, 0, null)));
+        new CommandBody.Due(Requests.KEY, new ScheduledActionDecider.Due(kind, version, 0, null)));
   }
 
   private Command step(ErasureCommand step) {
     return requests.of(Requests.ADMIN, new CommandBody.Erase(step));
   }
 
-  private Reason reason(Command command) {
+  private RejectionReason reason(Command command) {
     Rejection rejection = replica.one(command).rejection();
     return Objects.requireNonNull(rejection, "it was allowed").reason();
   }

@@ -15,11 +15,11 @@ import io.quorumkeep.node.domain.key.KeyUsages;
 import io.quorumkeep.node.domain.key.Usage;
 import io.quorumkeep.node.domain.key.UsagePeriods;
 import io.quorumkeep.node.domain.policy.ResourcePattern;
-import io.quorumkeep.node.state.codec.Stored;
+import io.quorumkeep.node.state.codec.StorageCodec;
 import io.quorumkeep.node.state.store.InMemoryKeyValueStore;
 import io.quorumkeep.node.state.store.KeyValueStore.Batch;
 import io.quorumkeep.node.state.store.RowKeys;
-import io.quorumkeep.node.state.store.Rows;
+import io.quorumkeep.node.state.store.RowReader;
 import io.quorumkeep.node.state.store.Table;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -69,7 +69,7 @@ class KeySearchTest {
             KeySchedule.NOTHING,
             null,
             1);
-    batch.put(Table.KEYS, RowKeys.key(key.name()), Stored.KEY.encode(key));
+    batch.put(Table.KEYS, RowKeys.key(key.name()), StorageCodec.KEY.encode(key));
   }
 
   @ParameterizedTest
@@ -159,11 +159,11 @@ class KeySearchTest {
   }
 
   /** Counts the rows that a search looks at. */
-  private static final class Counted implements Rows {
-    private final Rows rows;
+  private static final class Counted implements RowReader {
+    private final RowReader rows;
     private int visited;
 
-    Counted(Rows rows) {
+    Counted(RowReader rows) {
       this.rows = rows;
     }
 

@@ -5,16 +5,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorumkeep.node.domain.Permission;
 import io.quorumkeep.node.domain.Principal;
-import io.quorumkeep.node.domain.governance.Sight;
-import io.quorumkeep.node.domain.policy.Effect;
+import io.quorumkeep.node.domain.governance.Visibility;
+import io.quorumkeep.node.domain.policy.GrantEffect;
 import io.quorumkeep.node.domain.policy.Grant;
-import io.quorumkeep.node.domain.policy.Grants;
+import io.quorumkeep.node.domain.policy.GrantSet;
 import io.quorumkeep.node.domain.policy.PrincipalPattern;
 import io.quorumkeep.node.domain.policy.ResourcePattern;
 import io.quorumkeep.node.state.store.InMemoryKeyValueStore;
 import io.quorumkeep.node.state.store.KeyValueStore;
 import io.quorumkeep.node.state.store.RowKeys;
-import io.quorumkeep.node.state.store.Rows;
+import io.quorumkeep.node.state.store.RowReader;
 import io.quorumkeep.node.state.store.Table;
 import java.time.Instant;
 import java.util.List;
@@ -49,14 +49,14 @@ class NamespaceSearchTest {
             new PrincipalPattern(SHOP),
             new ResourcePattern(allowed),
             List.of(Permission.LIST_KEYS),
-            Effect.ALLOW,
+            GrantEffect.ALLOW,
             Instant.EPOCH,
             SHOP);
     return new NamespaceSearch(
-        new CountedRows(), new Sight(Grants.of(List.of(grant)), new Principal(SHOP)));
+        new CountedRows(), new Visibility(GrantSet.of(List.of(grant)), new Principal(SHOP)));
   }
 
-  private final class CountedRows implements Rows {
+  private final class CountedRows implements RowReader {
     @Override
     public byte @Nullable [] get(Table table, byte[] key) {
       visited++;

@@ -28,11 +28,11 @@ final class CachedRowsTest {
   private final Counted counted = new Counted(store);
 
   /** Counts the reads that reach the store. */
-  private static final class Counted implements Rows {
-    private final Rows rows;
+  private static final class Counted implements RowReader {
+    private final RowReader rows;
     private int reads;
 
-    Counted(Rows rows) {
+    Counted(RowReader rows) {
       this.rows = rows;
     }
 

@@ -88,12 +88,12 @@ public final class InMemoryKeyValueStore implements KeyValueStore {
   }
 
   @Override
-  public void scan(Table table, byte[] from, Rows.Visitor visitor) {
+  public void scan(Table table, byte[] from, RowReader.Visitor visitor) {
     usable().of(table).scan(from, visitor);
   }
 
   @Override
-  public void scanBack(Table table, byte[] from, Rows.Visitor visitor) {
+  public void scanBack(Table table, byte[] from, RowReader.Visitor visitor) {
     usable().of(table).scanBack(from, visitor);
   }
 
@@ -278,12 +278,12 @@ public final class InMemoryKeyValueStore implements KeyValueStore {
     }
 
     @Override
-    public void scan(Table table, byte[] from, Rows.Visitor visitor) {
+    public void scan(Table table, byte[] from, RowReader.Visitor visitor) {
       readable().of(table).scan(from, visitor);
     }
 
     @Override
-    public void scanBack(Table table, byte[] from, Rows.Visitor visitor) {
+    public void scanBack(Table table, byte[] from, RowReader.Visitor visitor) {
       readable().of(table).scanBack(from, visitor);
     }
 

@@ -44,11 +44,11 @@ final class SortedRows {
     return best == null ? null : new Row(best.key.clone(), best.value.clone());
   }
 
-  void scan(byte[] from, Rows.Visitor visitor) {
+  void scan(byte[] from, RowReader.Visitor visitor) {
     scan(root, from, visitor);
   }
 
-  void scanBack(byte[] from, Rows.Visitor visitor) {
+  void scanBack(byte[] from, RowReader.Visitor visitor) {
     scanBack(root, from, visitor);
   }
 
@@ -61,7 +61,7 @@ final class SortedRows {
     return new SortedRows(remove(root, key));
   }
 
-  private static boolean scan(@Nullable Node node, byte[] from, Rows.Visitor visitor) {
+  private static boolean scan(@Nullable Node node, byte[] from, RowReader.Visitor visitor) {
     if (node == null) {
       return true;
     }
@@ -75,7 +75,7 @@ final class SortedRows {
     return scan(node.right, from, visitor);
   }
 
-  private static boolean scanBack(@Nullable Node node, byte[] from, Rows.Visitor visitor) {
+  private static boolean scanBack(@Nullable Node node, byte[] from, RowReader.Visitor visitor) {
     if (node == null) {
       return true;
     }

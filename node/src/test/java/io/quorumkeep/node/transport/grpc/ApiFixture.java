@@ -46,7 +46,7 @@ public final class ApiFixture implements AutoCloseable {
   private final Path directory;
   private final SingleNode node;
   private final List<ServerServiceDefinition> services;
-  private final ApiServer server;
+  private final GrpcServer server;
   private final Map<String, ManagedChannel> channels = new HashMap<>();
   private final List<ManagedChannel> others = new ArrayList<>();
 
@@ -57,10 +57,10 @@ public final class ApiFixture implements AutoCloseable {
       throw new java.io.UncheckedIOException(e);
     }
     this.node = node;
-    this.services = ApiServices.of(node.door(), LONGEST_CALL);
+    this.services = GrpcServices.of(node.gateway(), LONGEST_CALL);
     this.server =
-        new ApiServer(
-            ApiServerSettings.of(
+        new GrpcServer(
+            GrpcServerSettings.of(
                     new InetSocketAddress(InetAddress.getLoopbackAddress(), 0),
                     TestPki.DOMAIN,
                     pki.serverFiles(directory))
@@ -121,7 +121,7 @@ public final class ApiFixture implements AutoCloseable {
     return node;
   }
 
-  ApiServer server() {
+  GrpcServer server() {
     return server;
   }
 

@@ -53,7 +53,7 @@ class ArchiveTest {
   private static KeyServiceGrpc.KeyServiceBlockingStub keys;
   private static RetrievalServiceGrpc.RetrievalServiceBlockingStub retrieval;
   private static ArchiveServiceGrpc.ArchiveServiceBlockingStub archive;
-  private static TwoPersons persons;
+  private static DualControlFixture persons;
   private static AuditServiceGrpc.AuditServiceBlockingStub audit;
 
   @BeforeAll
@@ -63,7 +63,7 @@ class ArchiveTest {
     retrieval = RetrievalServiceGrpc.newBlockingStub(api.admin());
     archive = ArchiveServiceGrpc.newBlockingStub(api.admin());
     audit = AuditServiceGrpc.newBlockingStub(api.admin());
-    persons = new TwoPersons(api);
+    persons = new DualControlFixture(api);
   }
 
   @AfterAll

@@ -125,7 +125,7 @@ class AuditTrailSearchTest {
   }
 
   @Test
-  void givenAFollower_whenHisGrantIsRevoked_thenHeGetsNoLaterRecord() throws Exception {
+  void givenAFollower_whenItsGrantIsRevoked_thenCallerGetsNoLaterRecord() throws Exception {
     letShopRead();
     var waiting = follow(api.client("shop"), from(api.node().auditSequence() + 1));
 
@@ -137,7 +137,7 @@ class AuditTrailSearchTest {
   }
 
   @Test
-  void givenACallerWithHisShareOfWaits_whenHeWantsMore_thenOnlyHeIsRefused() throws Exception {
+  void givenACallerWithItsShareOfWaits_whenCallerWantsMore_thenOnlyThatCallerIsRefused() throws Exception {
     letShopRead();
     var request = from(api.node().auditSequence() + 1);
     List<Future<ListAuditRecordsResponse>> waiting = new ArrayList<>();

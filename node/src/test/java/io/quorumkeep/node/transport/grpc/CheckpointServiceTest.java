@@ -51,7 +51,7 @@ class CheckpointServiceTest {
   }
 
   @Test
-  void givenAdministrator_whenHeTriesToForgeOrStopCheckpoints_thenEachWayIsRefused() {
+  void givenAdministrator_whenCallerTriesToForgeOrStopCheckpoints_thenEachWayIsRefused() {
     List<ThrowingCallable> ways =
         List.of(
             () -> create("quorumkeep-system", "checkpoint-ed25519"),
@@ -102,7 +102,7 @@ class CheckpointServiceTest {
   }
 
   @Test
-  void givenCheckpointThatTheCallerHas_whenHeAsksByItsSize_thenOnlyItsRecordsAreProved() {
+  void givenCheckpointThatTheCallerHas_whenCallerAsksByItsSize_thenOnlyItsRecordsAreProved() {
     SignedNote note = fresh();
     Checkpoint held = Checkpoint.parse(note.text());
     fresh();

@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
 import io.quorumkeep.node.SingleNode;
-import io.quorumkeep.node.api.Api;
-import io.quorumkeep.node.api.Computations;
+import io.quorumkeep.node.api.OperationDispatcher;
+import io.quorumkeep.node.api.CryptoDispatcher;
 import io.quorumkeep.node.domain.Origin;
 import io.quorumkeep.node.domain.Principal;
 import io.quorumkeep.node.domain.RequestId;
@@ -41,7 +41,7 @@ import org.junit.jupiter.api.Test;
 
 /** Conditions that look into uses, for calls with many items and dry runs of many pages. */
 class ConditionsOfUsesTest {
-  private static final Duration PATIENCE = Duration.ofSeconds(10);
+  private static final Duration TIMEOUT = Duration.ofSeconds(10);
   private static final String DOMAIN = "spiffe://quorumkeep.test/";
   private static final String KEY = "namespaces/pay/keys/card";
 
@@ -66,7 +66,7 @@ class ConditionsOfUsesTest {
   }
 
   @Test
-  void givenItemsOfTwoTenants_whenSentInOneCall_thenJudgedApartAndCountedEach() {
+  void givenItemsOfTwoTenants_whenSentInOneCall_thenEvaluatedApartAndCountedEach() {
     grant("mixed", "mixed", fields("tenant=a").setUsesPerDay(3));
     long before = api.node().auditSequence();
 
@@ -80,7 +80,7 @@ class ConditionsOfUsesTest {
   }
 
   @Test
-  void givenGrantForOneTenant_whenAnyOperationHasAssociatedData_thenThatIsJudged() {
+  void givenGrantForOneTenant_whenAnyOperationHasAssociatedData_thenThatIsEvaluated() {
     grant("each", "each", fields("tenant=a"));
     grant("maker", "maker", fields("tenant"));
 
@@ -114,19 +114,19 @@ class ConditionsOfUsesTest {
   void givenGrantOnItsWay_whenUseFollowsItIntoTheLog_thenItIsAllowedWithOneRecord() {
     SingleNode node = api.node();
     long before = node.auditSequence();
-    Api.Caller admin =
-        new Api.Caller(new Origin(SingleNode.ADMIN, ""), new RequestId(1, 1), PATIENCE);
-    Computations.Asked use =
-        new Computations.Asked(encrypt("tenant=a").getEncrypt(), new RequestId(1, 2));
+    OperationDispatcher.Caller admin =
+        new OperationDispatcher.Caller(new Origin(SingleNode.ADMIN, ""), new RequestId(1, 1), TIMEOUT);
+    CryptoDispatcher.IdentifiedRequest use =
+        new CryptoDispatcher.IdentifiedRequest(encrypt("tenant=a").getEncrypt(), new RequestId(1, 2));
     node.holdLog();
     var granted = node.api().answer(admin, allow("new", "new", fields("tenant=a")));
     var answers =
         node.computations()
-            .answer(new Origin(new Principal(DOMAIN + "new"), ""), List.of(use), PATIENCE);
+            .answer(new Origin(new Principal(DOMAIN + "new"), ""), List.of(use), TIMEOUT);
 
     node.releaseLog();
 
-    assertThat(granted).succeedsWithin(PATIENCE);
+    assertThat(granted).succeedsWithin(TIMEOUT);
     assertThat(((EncryptResponse) answers.join().get(0).join()).getAuditSequence())
         .isEqualTo(before + 2);
   }

@@ -334,7 +334,7 @@ class CryptoServiceTest {
                 SetNamespacePolicyRequest.newBuilder()
                     .setName(action.getResource())
                     .setPolicy(action.getPolicy())
-                    .setProposal(new TwoPersons(api).approved(action))
+                    .setProposal(new DualControlFixture(api).approved(action))
                     .build());
   }
 

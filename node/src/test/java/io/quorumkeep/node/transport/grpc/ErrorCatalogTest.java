@@ -7,9 +7,9 @@ import com.google.rpc.ErrorInfo;
 import com.google.rpc.RequestInfo;
 import com.google.rpc.RetryInfo;
 import io.grpc.Status;
-import io.quorumkeep.node.api.ErrorStatus;
+import io.quorumkeep.node.api.ErrorStatusMapper;
 import io.quorumkeep.node.api.operations.ErrorCatalog;
-import io.quorumkeep.node.domain.Reason;
+import io.quorumkeep.node.domain.RejectionReason;
 import io.quorumkeep.node.domain.RequestId;
 import io.quorumkeep.node.state.commit.RequestFailedException;
 import io.quorumkeep.node.state.commit.RequestFailure;
@@ -25,8 +25,8 @@ class ErrorCatalogTest {
   private static final RequestId REQUEST = new RequestId(0x1234, 0x5678);
 
   @ParameterizedTest
-  @EnumSource(Reason.class)
-  void givenReasonOfTheDomain_whenLookedUp_thenTheEntryHasItsName(Reason reason) {
+  @EnumSource(RejectionReason.class)
+  void givenReasonOfTheDomain_whenLookedUp_thenTheEntryHasItsName(RejectionReason reason) {
     assertThat(ErrorCatalog.of(reason).name()).isEqualTo(reason.name());
   }
 
@@ -40,7 +40,7 @@ class ErrorCatalogTest {
   @EnumSource(RequestFailure.class)
   void givenFailureWithUnknownOutcome_whenSent_thenTheMetadataSaysSo(RequestFailure failure)
       throws IOException {
-    ErrorInfo info = ErrorStatus.of(failure, REQUEST).getDetails(0).unpack(ErrorInfo.class);
+    ErrorInfo info = ErrorStatusMapper.of(failure, REQUEST).getDetails(0).unpack(ErrorInfo.class);
 
     assertThat("UNKNOWN".equals(info.getMetadataMap().get("outcome")))
         .isEqualTo(failure.outcomeUnknown());
@@ -50,7 +50,7 @@ class ErrorCatalogTest {
   @EnumSource(ErrorCatalog.class)
   void givenEntry_whenSent_thenNameCodeAndDetailsAreThere(ErrorCatalog error) {
     ApiFixture.Refusal refusal =
-        ApiFixture.refusal(Errors.exception(ErrorStatus.of(error, REQUEST)));
+        ApiFixture.refusal(GrpcErrors.exception(ErrorStatusMapper.of(error, REQUEST)));
 
     assertThat(refusal.reason()).isEqualTo(error.name()).matches("[A-Z][A-Z_]{2,62}");
     assertThat(refusal.code())
@@ -63,7 +63,7 @@ class ErrorCatalogTest {
   @ParameterizedTest
   @EnumSource(Status.Code.class)
   void givenStatusThatGrpcMade_whenMapped_thenItsCodeStaysOrItIsInternal(Status.Code code) {
-    ErrorCatalog error = Errors.catalogued(code);
+    ErrorCatalog error = GrpcErrors.catalogued(code);
 
     assertThat(error == ErrorCatalog.INTERNAL || error.code().getNumber() == code.value()).isTrue();
   }
@@ -71,7 +71,7 @@ class ErrorCatalogTest {
   @Test
   void givenSomethingUnforeseen_whenSent_thenItSaysNothingOfIt() {
     com.google.rpc.Status status =
-        ErrorStatus.of(new CompletionException(new IllegalStateException("/etc/secret")), REQUEST);
+        ErrorStatusMapper.of(new CompletionException(new IllegalStateException("/etc/secret")), REQUEST);
 
     assertThat(ApiFixture.refusal(status).reason()).isEqualTo("INTERNAL");
     assertThat(status.toString()).doesNotContain("secret");
@@ -83,7 +83,7 @@ class ErrorCatalogTest {
         new CompletionException(
             new CompletionException(new RequestFailedException(RequestFailure.SEALED)));
 
-    assertThat(ApiFixture.refusal(ErrorStatus.of(wrapped, REQUEST)).reason()).isEqualTo("SEALED");
+    assertThat(ApiFixture.refusal(ErrorStatusMapper.of(wrapped, REQUEST)).reason()).isEqualTo("SEALED");
   }
 
   @Test

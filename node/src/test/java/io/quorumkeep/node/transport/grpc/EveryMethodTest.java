@@ -8,7 +8,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.grpc.MethodDescriptor;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
-import io.quorumkeep.node.api.operations.Operations;
+import io.quorumkeep.node.api.operations.OperationRegistry;
 import io.quorumkeep.node.domain.Permission;
 import io.quorumkeep.v1.AuditRecord;
 import io.quorumkeep.v1.AuditServiceGrpc;
@@ -73,7 +73,7 @@ class EveryMethodTest {
   }
 
   private static List<Permission> permissions(String method) {
-    return Operations.permissionsOf(ApiServices.schema(method(method)));
+    return OperationRegistry.permissionsOf(GrpcServices.schema(method(method)));
   }
 
   @ParameterizedTest

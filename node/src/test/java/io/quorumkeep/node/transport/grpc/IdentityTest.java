@@ -92,7 +92,7 @@ class IdentityTest {
   }
 
   @Test
-  void givenClientOfTheAuthority_whenItCalls_thenItIsServed() {
+  void givenClientOfTheCa_whenItCalls_thenItIsServed() {
     status(api.connect(api.pki().client("admin"), TLS_13));
   }
 
@@ -102,7 +102,7 @@ class IdentityTest {
   }
 
   @Test
-  void givenCertificateOfAnotherAuthority_whenConnecting_thenRefused() {
+  void givenCertificateOfAnotherCa_whenConnecting_thenRefused() {
     assertNoConnection(api.pki().strangersClient("admin"), TLS_13);
   }
 

@@ -56,7 +56,7 @@ class KeyExchangeTest {
 
   @Test
   void givenAnOlderFeatureLevel_whenAClientAsks_thenItIsCountedButNotRecorded() {
-    try (ApiFixture older = ApiFixture.startAt(Origin.FRONTS_SINCE - 1)) {
+    try (ApiFixture older = ApiFixture.startAt(Origin.ADAPTERS_SINCE - 1)) {
       AuditRecord record = recordOfARequest(older, older.admin());
 
       assertThat(record.getDetailsList()).noneMatch(d -> d.getName().equals("key_exchange"));

@@ -46,9 +46,9 @@ class MaterialOnLoanTest {
       throws SSLException, InterruptedException, ExecutionException, TimeoutException {
     TestPki pki = new TestPki();
     ExecutorService responder = Executors.newSingleThreadExecutor();
-    ApiServer server =
-        new ApiServer(
-            ApiServerSettings.of(
+    GrpcServer server =
+        new GrpcServer(
+            GrpcServerSettings.of(
                 new InetSocketAddress(InetAddress.getLoopbackAddress(), 0),
                 TestPki.DOMAIN,
                 pki.serverFiles(directory)),

@@ -77,7 +77,7 @@ class RetrievalTest {
   }
 
   @Test
-  void givenRetrieval_whenSentAgainUnderItsId_thenJudgedAndCountedAnew() {
+  void givenRetrieval_whenSentAgainUnderItsId_thenEvaluatedAndCountedAnew() {
     String id = UUID.randomUUID().toString();
 
     RetrieveKeyResponse first = retrieve(NAME, id);
@@ -247,7 +247,7 @@ class RetrievalTest {
   }
 
   @Test
-  void givenNoLeader_whenTheServersPatienceEnds_thenNoEffect() {
+  void givenNoLeader_whenTheServersTimeoutEnds_thenNoEffect() {
     api.node().leaderless(true);
 
     // The client waits longer than the server, whose own bound is ten seconds.

@@ -2,12 +2,12 @@
 package io.quorumkeep.node.transport.http;
 
 import io.quorumkeep.node.SingleNode;
-import io.quorumkeep.node.api.DataLimits;
-import io.quorumkeep.node.api.auth.Logins;
+import io.quorumkeep.node.api.PayloadLimits;
+import io.quorumkeep.node.api.auth.LoginVerifier;
 import io.quorumkeep.node.crypto.bc.CertifiedKey;
 import io.quorumkeep.node.runtime.time.SystemTime;
-import io.quorumkeep.node.runtime.time.Time;
-import io.quorumkeep.node.server.setup.Fronts;
+import io.quorumkeep.node.runtime.time.TimeSource;
+import io.quorumkeep.node.server.setup.HttpApiFactory;
 import io.quorumkeep.node.transport.grpc.TestPki;
 import io.quorumkeep.node.transport.netty.CallObserver;
 import java.io.IOException;
@@ -33,23 +33,23 @@ import javax.net.ssl.TrustManagerFactory;
 /** A node in this process with its HTTP plane on a loopback port, and clients of it. */
 public final class HttpFixture implements AutoCloseable {
   static final int MAX_BODY = 512 << 10;
-  private static final Duration PATIENCE = Duration.ofSeconds(10);
+  private static final Duration TIMEOUT = Duration.ofSeconds(10);
 
   private final TestPki pki = new TestPki();
   private final Map<String, HttpClient> clients = new ConcurrentHashMap<>();
   private final SingleNode node;
-  private final HttpPlane plane;
+  private final HttpApiServer plane;
 
-  HttpFixture(SingleNode node, Path directory, List<Front> fronts, int maxConnections, Time time) {
-    this(node, directory, fronts, maxConnections, time, MAX_BODY);
+  HttpFixture(SingleNode node, Path directory, List<ProtocolAdapter> adapters, int maxConnections, TimeSource time) {
+    this(node, directory, adapters, maxConnections, time, MAX_BODY);
   }
 
   private HttpFixture(
       SingleNode node,
       Path directory,
-      List<Front> fronts,
+      List<ProtocolAdapter> adapters,
       int maxConnections,
-      Time time,
+      TimeSource time,
       int maxBody) {
     this.node = node;
     HttpSettings settings =
@@ -59,11 +59,11 @@ public final class HttpFixture implements AutoCloseable {
             pki.serverFiles(directory),
             maxBody,
             maxConnections,
-            PATIENCE,
-            PATIENCE,
+            TIMEOUT,
+            TIMEOUT,
             Duration.ofMinutes(30));
     this.plane =
-        new HttpPlane(new HttpPlane.Parts(settings, fronts, node.door(), CallObserver.NONE, time));
+        new HttpApiServer(new HttpApiServer.Dependencies(settings, adapters, node.gateway(), CallObserver.NONE, time));
     plane.start();
   }
 
@@ -73,20 +73,20 @@ public final class HttpFixture implements AutoCloseable {
    * @param directory for certificates; {@code client-ca.pem} is the authority
    */
   public static HttpFixture of(SingleNode node, Path directory) {
-    return of(node, directory, new Logins(node.logins()));
+    return of(node, directory, new LoginVerifier(node.logins()));
   }
 
   /** The same with other logins, such as those of an issuer. */
-  public static HttpFixture of(SingleNode node, Path directory, Logins logins) {
+  public static HttpFixture of(SingleNode node, Path directory, LoginVerifier logins) {
     return new HttpFixture(
-        node, directory, Fronts.all(logins, node::isReady), 256, new SystemTime());
+        node, directory, HttpApiFactory.all(logins, node::isReady), 256, new SystemTime());
   }
 
   /** The same with bodies as large as a node takes by default. */
   static HttpFixture withLargeBodies(SingleNode node, Path directory) {
-    List<Front> fronts = Fronts.all(new Logins(node.logins()), node::isReady);
+    List<ProtocolAdapter> adapters = HttpApiFactory.all(new LoginVerifier(node.logins()), node::isReady);
     return new HttpFixture(
-        node, directory, fronts, 256, new SystemTime(), DataLimits.DEFAULTS.maxBodyBytes());
+        node, directory, adapters, 256, new SystemTime(), PayloadLimits.DEFAULTS.maxBodyBytes());
   }
 
   public SingleNode node() {
@@ -97,7 +97,7 @@ public final class HttpFixture implements AutoCloseable {
     return pki;
   }
 
-  HttpPlane plane() {
+  HttpApiServer plane() {
     return plane;
   }
 
@@ -108,7 +108,7 @@ public final class HttpFixture implements AutoCloseable {
   /** Begins a request to this path, which may have a query. */
   public HttpRequest.Builder request(String path) {
     return HttpRequest.newBuilder(URI.create("https://127.0.0.1:" + port() + path))
-        .timeout(PATIENCE.multipliedBy(3));
+        .timeout(TIMEOUT.multipliedBy(3));
   }
 
   /**

@@ -4,11 +4,11 @@ package io.quorumkeep.client.cli.access;
 import io.quorumkeep.client.admin.Scans;
 import io.quorumkeep.client.cli.args.CommonHelp;
 import io.quorumkeep.client.cli.args.Flag;
-import io.quorumkeep.client.cli.args.Moments;
-import io.quorumkeep.client.cli.args.Names;
+import io.quorumkeep.client.cli.args.PointInTimeParser;
+import io.quorumkeep.client.cli.args.ResourceNameExpander;
 import io.quorumkeep.client.cli.args.UsageException;
 import io.quorumkeep.client.cli.command.CliCommand;
-import io.quorumkeep.client.cli.command.Invocation;
+import io.quorumkeep.client.cli.command.CommandContext;
 import io.quorumkeep.client.cli.io.ExitCode;
 import io.quorumkeep.v1.CheckAccessRequest;
 import io.quorumkeep.v1.DryRunGrantRequest;
@@ -32,16 +32,16 @@ public final class AccessCommands {
                 "Checks whether a principal had access to a key at a given time.",
                 "Exits with 0 either way: check the output, not the exit code.")
             .filling(CheckAccessRequest.getDefaultInstance())
-            .about("KEY", Names::keyOrVersion, CommonHelp.KEY_OR_VERSION)
+            .about("KEY", ResourceNameExpander::keyOrVersion, CommonHelp.KEY_OR_VERSION)
             .field("--principal", "Who.")
             .last(Flag::required)
-            .flag("--at", "MOMENT", Moments.FORM)
+            .flag("--at", "MOMENT", PointInTimeParser.FORM)
             .last(Flag::required)
             .field("--permission", "retrieve-key, rotate-key, … Default: retrieval.")
             .field("--source-address", "The caller's IP address, for grants with --network.")
             .field("--associated-data", "For grants that require fields: tenant=acme,table=cards.")
             .does(AccessCommands::check),
-        ExplainCommand.command(),
+        AccessExplainCommand.command(),
         GrantCommands.grant(
                 CliCommand.of(
                         "dry-run",
@@ -50,7 +50,7 @@ public final class AccessCommands {
                             + " --permission of a grant.")
                     .filling(DryRunGrantRequest.getDefaultInstance())
                     .field("--revoke", "A grant to revoke.")
-                    .last(flag -> flag.named(Names::grant)),
+                    .last(flag -> flag.named(ResourceNameExpander::grant)),
                 "create.",
                 flag -> flag)
             .field("--from", "from_sequence", "The first audit record. Default: the oldest.")
@@ -60,16 +60,16 @@ public final class AccessCommands {
             .does(AccessCommands::dryRun));
   }
 
-  private static ExitCode check(Invocation invocation) {
+  private static ExitCode check(CommandContext invocation) {
     return invocation.call(
         HistoryServiceGrpc.getCheckAccessMethod(),
         invocation
             .fill(CheckAccessRequest.newBuilder())
-            .setAt(Moments.parse(invocation.text("--at").orElseThrow()))
+            .setAt(PointInTimeParser.parse(invocation.text("--at").orElseThrow()))
             .build());
   }
 
-  private static ExitCode dryRun(Invocation invocation) {
+  private static ExitCode dryRun(CommandContext invocation) {
     boolean revokes = invocation.has("--revoke");
     if (revokes && Stream.concat(GRANT.stream(), CONDITIONS.stream()).anyMatch(invocation::has)) {
       throw new UsageException("one change at a time: use --revoke on its own");
@@ -80,7 +80,7 @@ public final class AccessCommands {
     }
     DryRunGrantRequest.Builder request = invocation.fillFlags(DryRunGrantRequest.newBuilder());
     if (revokes) {
-      request.setRevoke(Names.grant(invocation.text("--revoke").orElseThrow()));
+      request.setRevoke(ResourceNameExpander.grant(invocation.text("--revoke").orElseThrow()));
     }
     invocation
         .output()

@@ -6,11 +6,11 @@ import io.quorumkeep.client.admin.Times;
 import io.quorumkeep.client.cli.args.Flag;
 import io.quorumkeep.client.cli.args.UsageException;
 import io.quorumkeep.client.cli.command.CliCommand;
-import io.quorumkeep.client.cli.command.Invocation;
-import io.quorumkeep.client.cli.io.Destination;
+import io.quorumkeep.client.cli.command.CommandContext;
+import io.quorumkeep.client.cli.io.OutputTarget;
 import io.quorumkeep.client.cli.io.ExitCode;
-import io.quorumkeep.client.cli.io.Inputs;
-import io.quorumkeep.client.cli.io.Output;
+import io.quorumkeep.client.cli.io.InputFiles;
+import io.quorumkeep.client.cli.io.OutputPrinter;
 import io.quorumkeep.v1.CreateCredentialRequest;
 import io.quorumkeep.v1.CreateCredentialResponse;
 import io.quorumkeep.v1.Credential;
@@ -103,7 +103,7 @@ public final class CredentialCommands {
         .field("--principal", "Only tokens of this SPIFFE ID, or of all IDs under it: ID/*.");
   }
 
-  private static ExitCode revokeTokens(Invocation invocation) {
+  private static ExitCode revokeTokens(CommandContext invocation) {
     RevokeTokensRequest request = invocation.fill(RevokeTokensRequest.newBuilder()).build();
     String whose = request.getPrincipal().isEmpty() ? request.getIssuer() : request.getPrincipal();
     if (whose.isEmpty()) {
@@ -127,7 +127,7 @@ public final class CredentialCommands {
     return text.startsWith(CREDENTIALS) ? text : CREDENTIALS + text;
   }
 
-  private static ExitCode create(Invocation invocation) throws IOException {
+  private static ExitCode create(CommandContext invocation) throws IOException {
     CreateCredentialRequest request = invocation.fill(CreateCredentialRequest.newBuilder()).build();
     return show(
         invocation,
@@ -137,7 +137,7 @@ public final class CredentialCommands {
         });
   }
 
-  private static ExitCode rotate(Invocation invocation) throws IOException {
+  private static ExitCode rotate(CommandContext invocation) throws IOException {
     RotateCredentialRequest request = invocation.fill(RotateCredentialRequest.newBuilder()).build();
     return show(
         invocation,
@@ -148,16 +148,16 @@ public final class CredentialCommands {
   }
 
   /** Asks for the secret only when there is a place for it. */
-  private static ExitCode show(Invocation invocation, Supplier<Issued> issue) throws IOException {
-    Destination to =
-        Destination.ofSecret(
-            invocation.terminal(), invocation.text("--out").orElse(Inputs.STANDARD));
+  private static ExitCode show(CommandContext invocation, Supplier<Issued> issue) throws IOException {
+    OutputTarget to =
+        OutputTarget.ofSecret(
+            invocation.terminal(), invocation.text("--out").orElse(InputFiles.STANDARD));
     return to.take(
         out -> {
           Issued issued = issue.get();
           if (invocation.output().isJson()) {
             PrintStream text = new PrintStream(out, false, StandardCharsets.UTF_8);
-            new Output(text, /* json= */ true, /* headers= */ false).print(issued.values());
+            new OutputPrinter(text, /* json= */ true, /* headers= */ false).print(issued.values());
             if (text.checkError()) {
               throw new IOException("the secret could not be written");
             }

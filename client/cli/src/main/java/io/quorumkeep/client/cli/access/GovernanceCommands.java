@@ -2,14 +2,14 @@
 package io.quorumkeep.client.cli.access;
 
 import io.quorumkeep.client.cli.args.CommonHelp;
-import io.quorumkeep.client.cli.args.Fields;
-import io.quorumkeep.client.cli.args.Names;
+import io.quorumkeep.client.cli.args.MessageFieldParser;
+import io.quorumkeep.client.cli.args.ResourceNameExpander;
 import io.quorumkeep.client.cli.args.UsageException;
 import io.quorumkeep.client.cli.command.CliCommand;
-import io.quorumkeep.client.cli.command.Invocation;
-import io.quorumkeep.client.cli.command.Policies;
+import io.quorumkeep.client.cli.command.CommandContext;
+import io.quorumkeep.client.cli.command.NamespacePolicyEditor;
 import io.quorumkeep.client.cli.io.ExitCode;
-import io.quorumkeep.client.cli.io.Output;
+import io.quorumkeep.client.cli.io.OutputPrinter;
 import io.quorumkeep.v1.CreateProposalRequest;
 import io.quorumkeep.v1.GetProposalRequest;
 import io.quorumkeep.v1.GovernanceServiceGrpc;
@@ -46,15 +46,15 @@ public final class GovernanceCommands {
                 "get",
                 GovernanceServiceGrpc.getGetNamespacePolicyMethod(),
                 "Shows the current policy.")
-            .about("NAMESPACE", Names::namespace, NAMESPACE),
-        Policies.addTo(
+            .about("NAMESPACE", ResourceNameExpander::namespace, NAMESPACE),
+        NamespacePolicyEditor.addTo(
                 CliCommand.of(
                         "set",
                         "Updates the policy; omitted settings are unchanged.",
                         "Weakening it requires an approved proposal. With only --proposal, sets"
                             + " the proposed policy.")
                     .filling(SetNamespacePolicyRequest.getDefaultInstance())
-                    .about("NAMESPACE", Names::namespace, NAMESPACE),
+                    .about("NAMESPACE", ResourceNameExpander::namespace, NAMESPACE),
                 "policy")
             .guardedAs("set-namespace-policy")
             .field("--reason", CommonHelp.WHY)
@@ -69,7 +69,7 @@ public final class GovernanceCommands {
                 "approve",
                 GovernanceServiceGrpc.getApproveProposalMethod(),
                 "Shows a proposal and approves it after confirmation.")
-            .about("PROPOSAL", Names::proposal, PROPOSAL)
+            .about("PROPOSAL", ResourceNameExpander::proposal, PROPOSAL)
             .field("--reason", CommonHelp.WHY)
             .flag("--yes", "", "Approve without showing it or prompting.")
             .does(GovernanceCommands::approve),
@@ -77,27 +77,27 @@ public final class GovernanceCommands {
                 "withdraw",
                 GovernanceServiceGrpc.getWithdrawProposalMethod(),
                 "Withdraws a proposal: your own, or one that you may approve.")
-            .about("PROPOSAL", Names::proposal, PROPOSAL)
+            .about("PROPOSAL", ResourceNameExpander::proposal, PROPOSAL)
             .field("--reason", CommonHelp.WHY)
             .asking("Withdrawing %s cancels it."),
         CliCommand.calling(
                 "get",
                 GovernanceServiceGrpc.getGetProposalMethod(),
                 "Shows the details of a proposal.")
-            .about("PROPOSAL", Names::proposal, PROPOSAL),
+            .about("PROPOSAL", ResourceNameExpander::proposal, PROPOSAL),
         CliCommand.calling(
                 "list", GovernanceServiceGrpc.getListProposalsMethod(), "Lists proposals by name.")
             .field("--state", "Only pending, approved, expired, withdrawn or consumed ones."));
   }
 
-  private static ExitCode setPolicy(Invocation invocation) {
-    boolean changes = Policies.areGiven(invocation);
+  private static ExitCode setPolicy(CommandContext invocation) {
+    boolean changes = NamespacePolicyEditor.areGiven(invocation);
     if (!changes && !invocation.has("--proposal")) {
       throw new UsageException("nothing to change: see set --help");
     }
     SetNamespacePolicyRequest.Builder request = SetNamespacePolicyRequest.newBuilder();
     if (changes) {
-      request.setPolicy(Policies.inForce(invocation, invocation.subject()));
+      request.setPolicy(NamespacePolicyEditor.inForce(invocation, invocation.subject()));
     }
     invocation.fill(request);
     if (!changes) {
@@ -112,7 +112,7 @@ public final class GovernanceCommands {
   }
 
   private static CliCommand create() {
-    return Policies.addTo(
+    return NamespacePolicyEditor.addTo(
             CliCommand.of(
                     "create",
                     "Requests approval for one operation on one resource. Once it is approved,"
@@ -139,18 +139,18 @@ public final class GovernanceCommands {
         .does(GovernanceCommands::propose);
   }
 
-  private static ExitCode propose(Invocation invocation) {
+  private static ExitCode propose(CommandContext invocation) {
     GuardedAction.Builder action = GuardedAction.newBuilder();
-    Fields.set(action, "operation", List.of(invocation.argument(0)));
+    MessageFieldParser.set(action, "operation", List.of(invocation.argument(0)));
     String resource = resource(action.getOperation(), invocation.argument(1));
     boolean ofPolicy =
         action.getOperation() == GuardedOperation.GUARDED_OPERATION_SET_NAMESPACE_POLICY;
-    if (ofPolicy != Policies.areGiven(invocation)) {
+    if (ofPolicy != NamespacePolicyEditor.areGiven(invocation)) {
       throw new UsageException(
           "policy options are required for set-namespace-policy, and not allowed otherwise");
     }
     if (ofPolicy) {
-      action.setPolicy(Policies.inForce(invocation, resource));
+      action.setPolicy(NamespacePolicyEditor.inForce(invocation, resource));
     }
     CreateProposalRequest.Builder request =
         CreateProposalRequest.newBuilder()
@@ -167,25 +167,25 @@ public final class GovernanceCommands {
 
   private static String resource(GuardedOperation operation, String text) {
     return switch (operation) {
-      case GUARDED_OPERATION_SET_NAMESPACE_POLICY -> Names.namespace(text);
-      case GUARDED_OPERATION_REVOKE_GRANT -> Names.grant(text);
+      case GUARDED_OPERATION_SET_NAMESPACE_POLICY -> ResourceNameExpander.namespace(text);
+      case GUARDED_OPERATION_REVOKE_GRANT -> ResourceNameExpander.grant(text);
       case GUARDED_OPERATION_EXPORT_ARCHIVE ->
-          text.equals("*") || text.contains("/") ? Names.resource(text) : Names.namespace(text);
-      default -> Names.keyOrVersion(text);
+          text.equals("*") || text.contains("/") ? ResourceNameExpander.resource(text) : ResourceNameExpander.namespace(text);
+      default -> ResourceNameExpander.keyOrVersion(text);
     };
   }
 
-  private static ExitCode approve(Invocation invocation) {
+  private static ExitCode approve(CommandContext invocation) {
     if (!invocation.has("--yes")) {
       // What a proposal says never changes, so what is shown here is what is approved.
-      new Output(invocation.terminal().err(), false, true)
+      new OutputPrinter(invocation.terminal().err(), false, true)
           .print(proposal(invocation, invocation.subject()));
       invocation.confirm("Approving lets its proposer do this.", invocation.subject());
     }
     return invocation.call(GovernanceServiceGrpc.getApproveProposalMethod());
   }
 
-  private static Proposal proposal(Invocation invocation, String name) {
+  private static Proposal proposal(CommandContext invocation, String name) {
     return invocation
         .admin()
         .getProposal(GetProposalRequest.newBuilder().setName(name).build())

@@ -3,12 +3,12 @@ package io.quorumkeep.client.cli.access;
 
 import io.quorumkeep.client.admin.Pages;
 import io.quorumkeep.client.cli.args.Flag;
-import io.quorumkeep.client.cli.args.Names;
+import io.quorumkeep.client.cli.args.ResourceNameExpander;
 import io.quorumkeep.client.cli.command.CliCommand;
-import io.quorumkeep.client.cli.command.Invocation;
+import io.quorumkeep.client.cli.command.CommandContext;
 import io.quorumkeep.client.cli.io.EffectiveState;
 import io.quorumkeep.client.cli.io.ExitCode;
-import io.quorumkeep.client.cli.io.Output;
+import io.quorumkeep.client.cli.io.OutputPrinter;
 import io.quorumkeep.client.cli.io.TextTable;
 import io.quorumkeep.v1.Grant;
 import io.quorumkeep.v1.GrantServiceGrpc;
@@ -28,19 +28,19 @@ public final class GrantCommands {
                     "create",
                     GrantServiceGrpc.getCreateGrantMethod(),
                     "Creates a grant that allows access, or denies it with --deny.")
-                .about("GRANT", Names::grant, "Its name, such as payments-read."),
+                .about("GRANT", ResourceNameExpander::grant, "Its name, such as payments-read."),
             "",
             Flag::required),
         CliCommand.calling("list", GrantServiceGrpc.getListGrantsMethod(), "Lists all grants.")
             .does(GrantCommands::list),
         CliCommand.calling("revoke", GrantServiceGrpc.getRevokeGrantMethod(), "Revokes a grant.")
-            .about("GRANT", Names::grant, "payments-read, or grants/payments-read.")
+            .about("GRANT", ResourceNameExpander::grant, "payments-read, or grants/payments-read.")
             .guardedAs("revoke-grant")
             .asking("Revoking %s takes effect immediately."));
   }
 
   /** The answer does not carry the time of the cluster, so the local clock decides on expiry. */
-  private static ExitCode list(Invocation invocation) {
+  private static ExitCode list(CommandContext invocation) {
     if (invocation.output().isJson()) {
       return invocation.call(GrantServiceGrpc.getListGrantsMethod());
     }
@@ -56,7 +56,7 @@ public final class GrantCommands {
         grants.stream()
             .map(grant -> EffectiveState.isExpired(grant, now) ? "EXPIRED" : "-")
             .toList();
-    TextTable table = Output.rows(Grant.getDescriptor(), grants);
+    TextTable table = OutputPrinter.rows(Grant.getDescriptor(), grants);
     invocation
         .output()
         .print(states.contains("EXPIRED") ? table.withColumn("STATE", states) : table);
@@ -70,7 +70,7 @@ public final class GrantCommands {
         .field("--principal", path + "principal", "The principal; its path may end with /*.")
         .last(each)
         .field("--resource", path + "resource", "pay/card, pay/card-*, pay/*, or * for everything.")
-        .last(flag -> each.apply(flag.named(Names::resource)))
+        .last(flag -> each.apply(flag.named(ResourceNameExpander::resource)))
         .field(
             "--permission", path + "permissions", "retrieve-key, create-key, …; comma-separated.")
         .last(each)

@@ -3,13 +3,13 @@ package io.quorumkeep.client.cli.archive;
 
 import io.quorumkeep.client.cli.args.CommonHelp;
 import io.quorumkeep.client.cli.args.Flag;
-import io.quorumkeep.client.cli.args.Names;
+import io.quorumkeep.client.cli.args.ResourceNameExpander;
 import io.quorumkeep.client.cli.args.UsageException;
 import io.quorumkeep.client.cli.command.CliCommand;
-import io.quorumkeep.client.cli.command.Invocation;
-import io.quorumkeep.client.cli.io.Destination;
+import io.quorumkeep.client.cli.command.CommandContext;
+import io.quorumkeep.client.cli.io.OutputTarget;
 import io.quorumkeep.client.cli.io.ExitCode;
-import io.quorumkeep.client.cli.io.Values;
+import io.quorumkeep.client.cli.io.ValueFormatter;
 import io.quorumkeep.client.recovery.OpenedImage;
 import io.quorumkeep.v1.ArchiveServiceGrpc;
 import io.quorumkeep.v1.GetImageRequest;
@@ -31,29 +31,29 @@ public final class ArchiveCommands {
                 "list",
                 ArchiveServiceGrpc.getListImagesMethod(),
                 "Lists the escrow copies of a key, or of a namespace.")
-            .about("PARENT", Names::parent, "pay, pay/card, or a full name."),
+            .about("PARENT", ResourceNameExpander::parent, "pay, pay/card, or a full name."),
         CliCommand.of(
                 "get", "Exports an escrow copy to a new file. Only a recovery key can decrypt it.")
             .filling(GetImageRequest.getDefaultInstance())
-            .about("VERSION", Names::version, CommonHelp.VERSION)
+            .about("VERSION", ResourceNameExpander::version, CommonHelp.VERSION)
             .flag("--out", "FILE", "A new file that only you can read.")
             .last(Flag::required)
             .guardedAs("export-archive")
             .does(ArchiveCommands::get),
         CliCommand.of("verify", "Verifies an escrow copy on a node and shows who can decrypt it.")
-            .about("VERSION", Names::version, CommonHelp.VERSION)
+            .about("VERSION", ResourceNameExpander::version, CommonHelp.VERSION)
             .does(ArchiveCommands::verify),
         CliCommand.calling(
                 "create",
                 ArchiveServiceGrpc.getArchiveKeyVersionMethod(),
                 "Creates an escrow copy of a version, or recreates it for the current"
                     + " recipients.")
-            .about("VERSION", Names::version, CommonHelp.VERSION),
+            .about("VERSION", ResourceNameExpander::version, CommonHelp.VERSION),
         CliCommand.calling(
                 "delete",
                 ArchiveServiceGrpc.getDeleteImageMethod(),
                 "Deletes the escrow copy of a destroyed version, which makes it unrecoverable.")
-            .about("VERSION", Names::version, CommonHelp.VERSION)
+            .about("VERSION", ResourceNameExpander::version, CommonHelp.VERSION)
             .field("--reason", CommonHelp.WHY)
             .guardedAs("destroy-key")
             .asking("Without its escrow copy, %s can never be recovered."),
@@ -67,17 +67,17 @@ public final class ArchiveCommands {
                 .does(ArchiveCommands::open)));
   }
 
-  private static ExitCode get(Invocation invocation) throws IOException {
-    Destination to =
-        Destination.ofSecret(invocation.terminal(), invocation.text("--out").orElseThrow())
-            .butNoTerminal(Destination.NO_BYTES);
+  private static ExitCode get(CommandContext invocation) throws IOException {
+    OutputTarget to =
+        OutputTarget.ofSecret(invocation.terminal(), invocation.text("--out").orElseThrow())
+            .butNoTerminal(OutputTarget.NO_BYTES);
     return to.take(
         out -> {
           GetImageResponse answer =
               invocation.admin().getImage(invocation.fill(GetImageRequest.newBuilder()).build());
           byte[] content = answer.getContent().toByteArray();
           if (!OpenedImage.digestOf(content)
-              .equals(Values.hex(answer.getImage().getImageDigest()))) {
+              .equals(ValueFormatter.hex(answer.getImage().getImageDigest()))) {
             throw new UsageException(
                 "the downloaded escrow copy does not match the one on record; nothing was saved");
           }
@@ -89,7 +89,7 @@ public final class ArchiveCommands {
         });
   }
 
-  private static ExitCode verify(Invocation invocation) {
+  private static ExitCode verify(CommandContext invocation) {
     VerifyImageResponse answer =
         invocation
             .admin()
@@ -102,14 +102,14 @@ public final class ArchiveCommands {
     return ExitCode.OK;
   }
 
-  private static ExitCode open(Invocation invocation) {
+  private static ExitCode open(CommandContext invocation) {
     try (OpenedImage opened = RecoveryKeyFlags.open(invocation, invocation.argument(0))) {
       print(invocation, opened);
     }
     return ExitCode.OK;
   }
 
-  public static void print(Invocation invocation, OpenedImage opened) {
+  public static void print(CommandContext invocation, OpenedImage opened) {
     Map<String, Object> values = new LinkedHashMap<>();
     values.put("name", opened.name());
     values.put("clusterId", opened.clusterId());

@@ -1,13 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorumkeep.client.cli.archive;
 
-import io.quorumkeep.client.cli.args.Durations;
-import io.quorumkeep.client.cli.args.Fields;
+import io.quorumkeep.client.cli.args.DurationFormat;
+import io.quorumkeep.client.cli.args.MessageFieldParser;
 import io.quorumkeep.client.cli.args.Flag;
 import io.quorumkeep.client.cli.args.UsageException;
 import io.quorumkeep.client.cli.command.CliCommand;
-import io.quorumkeep.client.cli.command.Invocation;
-import io.quorumkeep.client.cli.io.Destination;
+import io.quorumkeep.client.cli.command.CommandContext;
+import io.quorumkeep.client.cli.io.OutputTarget;
 import io.quorumkeep.client.cli.io.ExitCode;
 import io.quorumkeep.client.recovery.NewRecoveryKey;
 import io.quorumkeep.client.recovery.RecoveryKeyType;
@@ -68,13 +68,13 @@ public final class RecoveryKeyCommands {
             .does(RecoveryKeyCommands::init));
   }
 
-  private static ExitCode init(Invocation invocation) throws IOException {
+  private static ExitCode init(CommandContext invocation) throws IOException {
     Optional<String> passphrase = invocation.text("--passphrase-file");
     if (invocation.has("--no-shares") != passphrase.isPresent()) {
       throw new UsageException("--no-shares and --passphrase-file must be used together");
     }
-    int shares = (int) Fields.number(invocation.text("--shares").orElseThrow(), 255);
-    int threshold = (int) Fields.number(invocation.text("--threshold").orElseThrow(), 255);
+    int shares = (int) MessageFieldParser.number(invocation.text("--shares").orElseThrow(), 255);
+    int threshold = (int) MessageFieldParser.number(invocation.text("--threshold").orElseThrow(), 255);
     if (passphrase.isEmpty() && (threshold < 2 || threshold > shares)) {
       throw new UsageException(
           "--shares must be 2 to 255, and --threshold 2 to the number of shares");
@@ -86,7 +86,7 @@ public final class RecoveryKeyCommands {
             typeOf(invocation.text("--type").orElseThrow()),
             invocation.text("--name").orElseThrow(),
             Instant.now(),
-            Durations.parse(invocation.text("--valid-for").orElseThrow()));
+            DurationFormat.parse(invocation.text("--valid-for").orElseThrow()));
     Map<String, String> secrets = new LinkedHashMap<>();
     if (passphrase.isPresent()) {
       secrets.put(ENCRYPTED_KEY, encrypted(invocation, key, passphrase.get()));
@@ -99,7 +99,7 @@ public final class RecoveryKeyCommands {
     return ExitCode.OK;
   }
 
-  private static String encrypted(Invocation invocation, NewRecoveryKey key, String file) {
+  private static String encrypted(CommandContext invocation, NewRecoveryKey key, String file) {
     char[] passphrase = RecoveryKeyFlags.passphrase(invocation.inputs(), file);
     try {
       return key.encryptedPem(passphrase);
@@ -110,7 +110,7 @@ public final class RecoveryKeyCommands {
 
   /** Writes all files, or none. */
   private static void write(
-      Invocation invocation, Path out, Map<String, String> secrets, String certificate)
+      CommandContext invocation, Path out, Map<String, String> secrets, String certificate)
       throws IOException {
     List<Path> made = new ArrayList<>();
     try {
@@ -119,12 +119,12 @@ public final class RecoveryKeyCommands {
             secret.getKey().equals(ENCRYPTED_KEY)
                 ? "the recovery key, under the passphrase,"
                 : "a share, to be kept by one person alone,";
-        Destination.ofSecret(invocation.terminal(), out.resolve(secret.getKey()).toString())
+        OutputTarget.ofSecret(invocation.terminal(), out.resolve(secret.getKey()).toString())
             .take(what, secret.getValue());
         made.add(out.resolve(secret.getKey()));
       }
       // Last: who finds a certificate finds the key that belongs to it as well.
-      Destination.at(invocation.terminal(), out.resolve(CERTIFICATE).toString())
+      OutputTarget.at(invocation.terminal(), out.resolve(CERTIFICATE).toString())
           .take("the certificate for archive.recipients of every node", certificate);
     } catch (IOException | RuntimeException e) {
       for (Path file : made) {

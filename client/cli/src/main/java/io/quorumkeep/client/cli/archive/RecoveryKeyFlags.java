@@ -4,8 +4,8 @@ package io.quorumkeep.client.cli.archive;
 import io.quorumkeep.client.cli.args.Flag;
 import io.quorumkeep.client.cli.args.UsageException;
 import io.quorumkeep.client.cli.command.CliCommand;
-import io.quorumkeep.client.cli.command.Invocation;
-import io.quorumkeep.client.cli.io.Inputs;
+import io.quorumkeep.client.cli.command.CommandContext;
+import io.quorumkeep.client.cli.io.InputFiles;
 import io.quorumkeep.client.recovery.OpenedImage;
 import io.quorumkeep.client.recovery.RecoveryKey;
 import io.quorumkeep.text.SavedText;
@@ -44,19 +44,19 @@ public final class RecoveryKeyFlags {
   }
 
   /** Opens an image. The caller closes what it holds. */
-  public static OpenedImage open(Invocation invocation, String image) {
+  public static OpenedImage open(CommandContext invocation, String image) {
     return key(invocation).open(invocation.inputs().read(image, MAX_IMAGE_BYTES, "an escrow copy"));
   }
 
   /** The key that the flags name. */
-  public static RecoveryKey key(Invocation invocation) {
+  public static RecoveryKey key(CommandContext invocation) {
     List<Path> shares = invocation.texts("--share").stream().map(Path::of).toList();
     Optional<Path> file = invocation.text("--recovery-key").map(Path::of);
     if (file.isPresent() != shares.isEmpty()) {
       throw new UsageException(
           "specify either --recovery-key FILE, or --share FILE for each share");
     }
-    Inputs inputs = invocation.inputs();
+    InputFiles inputs = invocation.inputs();
     Function<Path, byte[]> reader =
         path -> inputs.read(path.toString(), MAX_KEY_BYTES, "a recovery key");
     if (file.isEmpty()) {
@@ -72,7 +72,7 @@ public final class RecoveryKeyFlags {
   }
 
   /** The first line of a file, which the caller wipes. */
-  static char[] passphrase(Inputs inputs, String file) {
+  static char[] passphrase(InputFiles inputs, String file) {
     byte[] bytes = inputs.read(file, MAX_PASSPHRASE_BYTES, "a passphrase");
     try {
       // A mark at its beginning has always been a part of the passphrase.

@@ -26,9 +26,9 @@ public final class Flag {
   /** What the help says of values with these labels. */
   private static final Map<String, String> FORMS =
       Map.of(
-          "SPAN", "SPAN: " + Durations.FORM + ".",
-          "TIME", "TIME: " + Moments.TIME_FORM + ".",
-          "MOMENT", "MOMENT: " + Moments.MOMENT_FORM + ".");
+          "SPAN", "SPAN: " + DurationFormat.FORM + ".",
+          "TIME", "TIME: " + PointInTimeParser.TIME_FORM + ".",
+          "MOMENT", "MOMENT: " + PointInTimeParser.MOMENT_FORM + ".");
 
   private final List<String> names;
   private final String label;
@@ -137,7 +137,7 @@ public final class Flag {
             : List.of(constant);
     if (path != null && !texts.isEmpty()) {
       boolean empties = emptying != null && texts.equals(List.of(emptying));
-      Fields.set(request, path, empties ? List.of() : texts);
+      MessageFieldParser.set(request, path, empties ? List.of() : texts);
     }
   }
 

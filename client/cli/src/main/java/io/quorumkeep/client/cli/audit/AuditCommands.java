@@ -5,7 +5,7 @@ import io.quorumkeep.client.audit.AuditTopic;
 import io.quorumkeep.client.cli.args.Flag;
 import io.quorumkeep.client.cli.args.UsageException;
 import io.quorumkeep.client.cli.command.CliCommand;
-import io.quorumkeep.client.cli.command.Invocation;
+import io.quorumkeep.client.cli.command.CommandContext;
 import io.quorumkeep.client.cli.io.ExitCode;
 import io.quorumkeep.text.SavedText;
 import io.quorumkeep.v1.ListAuditRecordsRequest;
@@ -24,7 +24,7 @@ public final class AuditCommands {
 
   public static List<CliCommand> all() {
     return List.of(
-        TailCommand.command(),
+        AuditTailCommand.command(),
         CliCommand.of(
                 "verify",
                 "Verifies that no audit record was changed, removed, added or moved.",
@@ -53,16 +53,16 @@ public final class AuditCommands {
             .does(AuditCommands::verify));
   }
 
-  public static ListAuditRecordsResponse page(Invocation invocation, long from, int size) {
+  public static ListAuditRecordsResponse page(CommandContext invocation, long from, int size) {
     return invocation
         .admin()
         .listAuditRecords(
             ListAuditRecordsRequest.newBuilder().setFromSequence(from).setPageSize(size).build());
   }
 
-  private static ExitCode verify(Invocation invocation) throws IOException {
+  private static ExitCode verify(CommandContext invocation) throws IOException {
     List<String> files = invocation.texts("--file");
-    Verification verification = new Verification(invocation);
+    AuditTrailVerification verification = new AuditTrailVerification(invocation);
     if (invocation.has("--bootstrap-servers")) {
       if (!files.isEmpty()) {
         throw new UsageException("--file or --bootstrap-servers, not both");
@@ -78,7 +78,7 @@ public final class AuditCommands {
     return verification.report(invocation.text("--expect-head"));
   }
 
-  private static Map<String, String> consumerProperties(Invocation invocation) throws IOException {
+  private static Map<String, String> consumerProperties(CommandContext invocation) throws IOException {
     Properties loaded = new Properties();
     for (String file : invocation.texts("--kafka-config")) {
       try (InputStream in = SavedText.open(invocation.inputs().open(file))) {

@@ -11,15 +11,15 @@ import io.quorumkeep.client.audit.CanonicalEncoding;
 import io.quorumkeep.client.audit.CheckpointComparison;
 import io.quorumkeep.client.audit.CheckpointFile;
 import io.quorumkeep.client.audit.TrustedKeys;
-import io.quorumkeep.client.cli.args.Fields;
+import io.quorumkeep.client.cli.args.MessageFieldParser;
 import io.quorumkeep.client.cli.args.Flag;
-import io.quorumkeep.client.cli.args.Names;
+import io.quorumkeep.client.cli.args.ResourceNameExpander;
 import io.quorumkeep.client.cli.args.UsageException;
 import io.quorumkeep.client.cli.command.CliCommand;
-import io.quorumkeep.client.cli.command.EvidenceException;
-import io.quorumkeep.client.cli.command.Invocation;
+import io.quorumkeep.client.cli.command.InvalidEvidenceException;
+import io.quorumkeep.client.cli.command.CommandContext;
 import io.quorumkeep.client.cli.io.ExitCode;
-import io.quorumkeep.client.cli.io.Values;
+import io.quorumkeep.client.cli.io.ValueFormatter;
 import io.quorumkeep.text.SavedText;
 import io.quorumkeep.v1.AuditRecord;
 import io.quorumkeep.v1.GetCheckpointRequest;
@@ -97,7 +97,7 @@ public final class CheckpointCommands {
     return new Flag("--trust", "FILE", text, null).repeated();
   }
 
-  private static ExitCode keys(Invocation invocation) throws IOException {
+  private static ExitCode keys(CommandContext invocation) throws IOException {
     List<String> keys =
         invocation
             .admin()
@@ -111,7 +111,7 @@ public final class CheckpointCommands {
     return invocation.write(String.join("\n", keys) + "\n");
   }
 
-  private static ExitCode checkpoint(Invocation invocation) throws IOException {
+  private static ExitCode checkpoint(CommandContext invocation) throws IOException {
     GetCheckpointRequest request =
         GetCheckpointRequest.newBuilder().setFresh(invocation.has("--fresh")).build();
     String note = invocation.admin().getCheckpoint(request).getCheckpoint();
@@ -120,9 +120,9 @@ public final class CheckpointCommands {
         : invocation.write(note);
   }
 
-  private static ExitCode prove(Invocation invocation) throws IOException {
-    long sequence = Fields.number(invocation.argument(0), Long.MAX_VALUE);
-    Optional<String> key = invocation.text("--use-of").map(Names::keyOrVersion);
+  private static ExitCode prove(CommandContext invocation) throws IOException {
+    long sequence = MessageFieldParser.number(invocation.argument(0), Long.MAX_VALUE);
+    Optional<String> key = invocation.text("--use-of").map(ResourceNameExpander::keyOrVersion);
     if (key.isPresent()) {
       return invocation.write(invocation.client().prove(new UseReceipt(key.get(), sequence)));
     }
@@ -143,12 +143,12 @@ public final class CheckpointCommands {
         RecordProof.of(answer.getPaths(0), SignedNote.parse(answer.getCheckpoint())).toString());
   }
 
-  private static ExitCode notFound(Invocation invocation, String problem) {
+  private static ExitCode notFound(CommandContext invocation, String problem) {
     invocation.message("error: " + problem);
     return ExitCode.NOT_FOUND;
   }
 
-  private static ExitCode checkProof(Invocation invocation) {
+  private static ExitCode checkProof(CommandContext invocation) {
     TrustedKeys trusted = trusted(invocation);
     String text =
         SavedText.of(invocation.inputs().read(invocation.argument(0), MOST_BYTES, "a proof"));
@@ -162,7 +162,7 @@ public final class CheckpointCommands {
               .setChainHead(ByteString.copyFrom(proof.head()))
               .build();
     } catch (IllegalArgumentException e) {
-      throw new EvidenceException("the proof is invalid: " + e.getMessage(), e);
+      throw new InvalidEvidenceException("the proof is invalid: " + e.getMessage(), e);
     }
     invocation.output().print(record);
     invocation.message(
@@ -174,7 +174,7 @@ public final class CheckpointCommands {
     return ExitCode.OK;
   }
 
-  private static ExitCode checkCheckpoints(Invocation invocation) throws IOException {
+  private static ExitCode checkCheckpoints(CommandContext invocation) throws IOException {
     List<Signed> all = read(invocation, invocation.argument(0), trusted(invocation));
     Signed newest = all.get(0);
     Map<String, Checkpoint> bySequence = new HashMap<>();
@@ -182,7 +182,7 @@ public final class CheckpointCommands {
       Checkpoint one = each.checkpoint();
       Checkpoint other = bySequence.put(one.origin() + " " + one.sequence(), one);
       if (other != null && !other.hasTrailOf(one)) {
-        throw new EvidenceException(
+        throw new InvalidEvidenceException(
             "the cluster has signed two different trails up to record " + one.sequence(), null);
       }
       newest = one.time().isBefore(newest.checkpoint().time()) ? newest : each;
@@ -194,7 +194,7 @@ public final class CheckpointCommands {
     values.put("origin", checkpoint.origin());
     values.put("sequence", checkpoint.sequence());
     values.put("time", checkpoint.time());
-    values.put("head", Values.hex(ByteString.copyFrom(checkpoint.chainHead())));
+    values.put("head", ValueFormatter.hex(ByteString.copyFrom(checkpoint.chainHead())));
     values.put(
         "signedBy",
         newest.signers().stream().map(VerifierKey::signer).collect(Collectors.joining(", ")));
@@ -203,7 +203,7 @@ public final class CheckpointCommands {
   }
 
   /** What {@code audit verify} is to hold the trail against. */
-  static Optional<CheckpointComparison> comparison(Invocation invocation) throws IOException {
+  static Optional<CheckpointComparison> comparison(CommandContext invocation) throws IOException {
     if (invocation.has("--checkpoints") != invocation.has("--trust")) {
       throw new UsageException("specify both --checkpoints and --trust, or neither");
     }
@@ -219,7 +219,7 @@ public final class CheckpointCommands {
   }
 
   /** The keys in the files of {@link #trust}. */
-  static TrustedKeys trusted(Invocation invocation) {
+  static TrustedKeys trusted(CommandContext invocation) {
     List<VerifierKey> keys = new ArrayList<>();
     for (String file : invocation.texts("--trust")) {
       String text = SavedText.of(invocation.inputs().read(file, MOST_BYTES, "a key file"));
@@ -237,7 +237,7 @@ public final class CheckpointCommands {
   }
 
   /** At least one. */
-  private static List<Signed> read(Invocation invocation, String name, TrustedKeys trusted)
+  private static List<Signed> read(CommandContext invocation, String name, TrustedKeys trusted)
       throws IOException {
     List<Signed> all = new ArrayList<>();
     try (InputStream in = invocation.inputs().open(name)) {
@@ -249,10 +249,10 @@ public final class CheckpointCommands {
         }
       }
     } catch (IllegalArgumentException e) {
-      throw new EvidenceException(
+      throw new InvalidEvidenceException(
           "checkpoint " + (all.size() + 1) + " of " + name + " is invalid: " + e.getMessage(), e);
     } catch (EOFException | ZipException e) {
-      throw new EvidenceException("the compressed file " + name + " is truncated or damaged", e);
+      throw new InvalidEvidenceException("the compressed file " + name + " is truncated or damaged", e);
     }
     if (all.isEmpty()) {
       throw new UsageException("the file " + name + " contains no checkpoint");

@@ -7,7 +7,7 @@ import io.quorumkeep.client.admin.Pages;
 import io.quorumkeep.client.admin.Times;
 import io.quorumkeep.client.cli.args.Flag;
 import io.quorumkeep.client.cli.command.CliCommand;
-import io.quorumkeep.client.cli.command.Invocation;
+import io.quorumkeep.client.cli.command.CommandContext;
 import io.quorumkeep.client.cli.io.ExitCode;
 import io.quorumkeep.client.cli.io.TextTable;
 import io.quorumkeep.common.Hashing;
@@ -93,7 +93,7 @@ public final class EvidenceCommands {
     return table;
   }
 
-  private static ExitCode accept(Invocation invocation) {
+  private static ExitCode accept(CommandContext invocation) {
     AcceptCustodyRequest.Builder request = invocation.fillFlags(AcceptCustodyRequest.newBuilder());
     invocation
         .text("--document")
@@ -103,18 +103,18 @@ public final class EvidenceCommands {
         invocation, Stream.of(invocation.admin().acceptCustody(request.build()).getRecord()));
   }
 
-  private static ExitCode end(Invocation invocation) {
+  private static ExitCode end(CommandContext invocation) {
     EndCustodyRequest request = invocation.fillFlags(EndCustodyRequest.newBuilder()).build();
     return print(invocation, Stream.of(invocation.admin().endCustody(request).getRecord()));
   }
 
-  private static ExitCode drill(Invocation invocation) {
+  private static ExitCode drill(CommandContext invocation) {
     RecordDrillRequest request = invocation.fillFlags(RecordDrillRequest.newBuilder()).build();
     return print(invocation, Stream.of(invocation.admin().recordDrill(request).getRecord()));
   }
 
   /** Whichever node answers first speaks for itself. The others are asked at their own address. */
-  private static ExitCode rootKeys(Invocation invocation) {
+  private static ExitCode rootKeys(CommandContext invocation) {
     RecordRootKeyRequest request = RecordRootKeyRequest.getDefaultInstance();
     Map<String, AuditRecord> said = new TreeMap<>();
     AuditRecord first = invocation.admin().recordRootKey(request).getRecord();
@@ -150,7 +150,7 @@ public final class EvidenceCommands {
     return ExitCode.UNAVAILABLE;
   }
 
-  private static ExitCode list(Invocation invocation) {
+  private static ExitCode list(CommandContext invocation) {
     ListKeptRecordsRequest.Builder request = ListKeptRecordsRequest.newBuilder().setPageSize(PAGE);
     return print(
         invocation,
@@ -161,7 +161,7 @@ public final class EvidenceCommands {
   }
 
   /** Prints records with their details. */
-  static ExitCode print(Invocation invocation, Stream<AuditRecord> records) {
+  static ExitCode print(CommandContext invocation, Stream<AuditRecord> records) {
     if (invocation.output().isJson()) {
       invocation.output().printAll(AuditRecord.getDescriptor(), records);
     } else {

@@ -3,24 +3,24 @@ package io.quorumkeep.client.cli.audit;
 
 import io.quorumkeep.client.admin.Times;
 import io.quorumkeep.client.audit.TrustedKeys;
-import io.quorumkeep.client.cli.args.Fields;
-import io.quorumkeep.client.cli.args.Names;
+import io.quorumkeep.client.cli.args.MessageFieldParser;
+import io.quorumkeep.client.cli.args.ResourceNameExpander;
 import io.quorumkeep.client.cli.args.UsageException;
 import io.quorumkeep.client.cli.command.CliCommand;
-import io.quorumkeep.client.cli.command.Invocation;
-import io.quorumkeep.client.cli.io.Destination;
+import io.quorumkeep.client.cli.command.CommandContext;
+import io.quorumkeep.client.cli.io.OutputTarget;
 import io.quorumkeep.client.cli.io.ExitCode;
-import io.quorumkeep.client.cli.io.Inputs;
+import io.quorumkeep.client.cli.io.InputFiles;
 import io.quorumkeep.client.cli.io.TextTable;
 import io.quorumkeep.client.cli.server.ConsoleCommand;
-import io.quorumkeep.client.report.Layout;
+import io.quorumkeep.client.report.ReportLayout;
 import io.quorumkeep.client.report.ReportFormat;
 import io.quorumkeep.client.report.ReportPeriod;
 import io.quorumkeep.client.report.ReportScope;
-import io.quorumkeep.client.report.Reporter;
+import io.quorumkeep.client.report.ReportGenerator;
 import io.quorumkeep.client.report.RestoreHistory;
 import io.quorumkeep.client.report.SignedReport;
-import io.quorumkeep.client.report.Standard;
+import io.quorumkeep.client.report.ComplianceStandard;
 import io.quorumkeep.v1.AuditRecord;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -45,11 +45,11 @@ public final class ReportCommands {
 
   public static List<CliCommand> all() {
     return Stream.concat(
-            Stream.of(Standard.values()).map(ReportCommands::making), Stream.of(checking()))
+            Stream.of(ComplianceStandard.values()).map(ReportCommands::making), Stream.of(checking()))
         .toList();
   }
 
-  private static CliCommand making(Standard standard) {
+  private static CliCommand making(ComplianceStandard standard) {
     return CliCommand.of(
             standard.id(),
             standard.title() + ".",
@@ -82,12 +82,12 @@ public final class ReportCommands {
         .does(ReportCommands::check);
   }
 
-  private static ExitCode make(Invocation invocation, Standard standard)
+  private static ExitCode make(CommandContext invocation, ComplianceStandard standard)
       throws IOException, CertificateParsingException {
     ReportScope scope = scope(invocation, standard);
     Optional<ReportFormat> format = format(invocation);
-    Reporter reporter =
-        new Reporter(
+    ReportGenerator reporter =
+        new ReportGenerator(
             invocation.admin(),
             ConsoleCommand.principal(invocation.certificate()),
             progress(invocation));
@@ -96,18 +96,18 @@ public final class ReportCommands {
           .lay(reporter.unsigned(scope), "This is not signed. For an auditor, add --out FILE.pdf.");
       return ExitCode.OK;
     }
-    return Destination.at(invocation.terminal(), invocation.text("--out").orElse(Inputs.STANDARD))
+    return OutputTarget.at(invocation.terminal(), invocation.text("--out").orElse(InputFiles.STANDARD))
         .butNoTerminal("refusing to write a signed report to a terminal; use --out FILE or a pipe")
         .take(
             out -> {
-              Reporter.Signed signed = reporter.signed(scope, format.get());
+              ReportGenerator.Signed signed = reporter.signed(scope, format.get());
               out.write(signed.file());
               signed.gaps().forEach(gap -> invocation.message("missing: " + gap));
               return "a signed report";
             });
   }
 
-  private static ReportScope scope(Invocation invocation, Standard standard) {
+  private static ReportScope scope(CommandContext invocation, ComplianceStandard standard) {
     if (invocation.has("--period") && (invocation.has("--from") || invocation.has("--to"))) {
       throw new UsageException("--period, or --from and --to, but not both");
     }
@@ -120,12 +120,12 @@ public final class ReportCommands {
             .text("--period")
             .map(ReportPeriod::named)
             .orElseGet(() -> ReportPeriod.between(from, to)),
-        invocation.text("--namespace").map(Names::namespace).orElse(""),
-        (int) Fields.number(invocation.text("--max-lines").orElseThrow(), ReportScope.MOST_LINES));
+        invocation.text("--namespace").map(ResourceNameExpander::namespace).orElse(""),
+        (int) MessageFieldParser.number(invocation.text("--max-lines").orElseThrow(), ReportScope.MOST_LINES));
   }
 
   /** Empty for the screen. */
-  private static Optional<ReportFormat> format(Invocation invocation) {
+  private static Optional<ReportFormat> format(CommandContext invocation) {
     return invocation
         .text("--format")
         .or(() -> invocation.text("--out").map(file -> file.substring(file.lastIndexOf('.') + 1)))
@@ -134,7 +134,7 @@ public final class ReportCommands {
   }
 
   /** Says every few seconds how far it is, and nothing if it is quick. */
-  private static Consumer<String> progress(Invocation invocation) {
+  private static Consumer<String> progress(CommandContext invocation) {
     AtomicLong said = new AtomicLong(System.nanoTime());
     return text -> {
       if (System.nanoTime() - said.get() > PROGRESS_NANOS) {
@@ -144,7 +144,7 @@ public final class ReportCommands {
     };
   }
 
-  private static ExitCode check(Invocation invocation) {
+  private static ExitCode check(CommandContext invocation) {
     TrustedKeys trusted = CheckpointCommands.trusted(invocation);
     byte[] file =
         invocation.inputs().read(invocation.argument(0), SignedReport.MOST_BYTES, "a report");
@@ -169,7 +169,7 @@ public final class ReportCommands {
   }
 
   /** A report as plain text. */
-  private record Screen(PrintStream out) implements Layout {
+  private record Screen(PrintStream out) implements ReportLayout {
     private static final int TEXT_WIDTH = 110;
     private static final int CELL_WIDTH = 56;
 

@@ -9,11 +9,11 @@ import io.quorumkeep.client.cli.args.CommonHelp;
 import io.quorumkeep.client.cli.args.Flag;
 import io.quorumkeep.client.cli.args.UsageException;
 import io.quorumkeep.client.cli.command.CliCommand;
-import io.quorumkeep.client.cli.command.Invocation;
-import io.quorumkeep.client.cli.io.Destination;
+import io.quorumkeep.client.cli.command.CommandContext;
+import io.quorumkeep.client.cli.io.OutputTarget;
 import io.quorumkeep.client.cli.io.ExitCode;
-import io.quorumkeep.client.cli.io.Inputs;
-import io.quorumkeep.client.cli.io.Progress;
+import io.quorumkeep.client.cli.io.InputFiles;
+import io.quorumkeep.client.cli.io.ProgressIndicator;
 import io.quorumkeep.client.recovery.OpenedBackupKeys;
 import io.quorumkeep.v1.CreateBackupRequest;
 import java.io.IOException;
@@ -25,8 +25,8 @@ import java.util.Map;
 
 /** Commands about backups. A node restores them: 'quorumkeep restore'. */
 public final class BackupCommands {
-  private static final String BACKUP = "The backup: " + Places.FORM + ".";
-  private static final String BACKUPS = "The location of the backups: " + Places.FORM + ".";
+  private static final String BACKUP = "The backup: " + BackupLocations.FORM + ".";
+  private static final String BACKUPS = "The location of the backups: " + BackupLocations.FORM + ".";
   private static final int READ_BYTES = 1 << 20;
 
   private BackupCommands() {}
@@ -38,11 +38,11 @@ public final class BackupCommands {
                 "Writes a full backup of the current state to a new location and verifies it.",
                 "Nobody can read it without a recovery key: docs/operations/backup.md.")
             .filling(CreateBackupRequest.getDefaultInstance())
-            .flag("--to", "PLACE", Places.NEW + " {time} is replaced with the current time.")
+            .flag("--to", "PLACE", BackupLocations.NEW + " {time} is replaced with the current time.")
             .last(Flag::required)
             .flag("--rate", "MIB", "The maximum read rate, in MiB per second. Default: no limit.")
             .field("--reason", CommonHelp.WHY)
-            .does(invocation -> new NewBackup(invocation).write()),
+            .does(invocation -> new BackupWriter(invocation).write()),
         RecoveryKeyFlags.addTo(
             CliCommand.of(
                     "verify",
@@ -64,7 +64,7 @@ public final class BackupCommands {
                 "Copies a backup to a new location and verifies the copy.",
                 "Works offline.")
             .argument("FROM", BACKUP)
-            .argument("TO", Places.NEW)
+            .argument("TO", BackupLocations.NEW)
             .does(BackupCommands::copy),
         CliCommand.of(
                 "expire",
@@ -72,7 +72,7 @@ public final class BackupCommands {
                 "These backups become unreadable. At least one other backup must remain.")
             .argument("PLACE", BACKUPS)
             .flag("--yes", "", "Do not prompt for confirmation.")
-            .does(invocation -> new BackupExpiry(invocation).run()),
+            .does(invocation -> new BackupKeyShredder(invocation).run()),
         CliCommand.of(
                 "prune", "Deletes all but the newest backups of each cluster.", "Works offline.")
             .argument("PLACE", BACKUPS)
@@ -87,11 +87,11 @@ public final class BackupCommands {
                 "",
                 "Exit with 0 even if a backup is damaged. It is not deleted.")
             .flag("--yes", "", "Do not prompt for confirmation.")
-            .does(invocation -> new OldBackups(invocation).delete()));
+            .does(invocation -> new BackupPruner(invocation).delete()));
   }
 
-  private static ExitCode verify(Invocation invocation) throws IOException {
-    BackupFiles files = new BackupFiles(Places.at(invocation.argument(0)));
+  private static ExitCode verify(CommandContext invocation) throws IOException {
+    BackupFiles files = new BackupFiles(BackupLocations.at(invocation.argument(0)));
     BackupDescription description = verify(invocation, files);
     boolean opens = invocation.has("--recovery-key") || invocation.has("--share");
     if (opens) {
@@ -101,9 +101,9 @@ public final class BackupCommands {
     return ExitCode.OK;
   }
 
-  private static ExitCode copy(Invocation invocation) throws IOException {
-    Folder from = Places.at(invocation.argument(0));
-    BackupFiles copy = new BackupFiles(Places.at(invocation.argument(1)));
+  private static ExitCode copy(CommandContext invocation) throws IOException {
+    Folder from = BackupLocations.at(invocation.argument(0));
+    BackupFiles copy = new BackupFiles(BackupLocations.at(invocation.argument(1)));
     make(
         copy.folder(),
         to -> {
@@ -118,18 +118,18 @@ public final class BackupCommands {
   }
 
   /** Makes a folder and fills it, or leaves nothing and says why. */
-  static void make(Folder folder, Places.Filling filling) {
+  static void make(Folder folder, BackupLocations.Filling filling) {
     try {
-      Places.make(folder, filling);
+      BackupLocations.make(folder, filling);
     } catch (IOException e) {
       throw new UsageException(
-          "cannot create the backup " + folder + ": " + Destination.reason(e), e);
+          "cannot create the backup " + folder + ": " + OutputTarget.reason(e), e);
     }
   }
 
   /** Reads all files, and shows how far it is. */
-  static BackupDescription verify(Invocation invocation, BackupFiles files) throws IOException {
-    try (Progress progress = new Progress(invocation.terminal(), size(files))) {
+  static BackupDescription verify(CommandContext invocation, BackupFiles files) throws IOException {
+    try (ProgressIndicator progress = new ProgressIndicator(invocation.terminal(), size(files))) {
       return files.verify(progress::at);
     }
   }
@@ -143,13 +143,13 @@ public final class BackupCommands {
     }
   }
 
-  private static void open(Invocation invocation, BackupFiles files, BackupDescription description)
+  private static void open(CommandContext invocation, BackupFiles files, BackupDescription description)
       throws IOException {
     byte[] buffer = new byte[READ_BYTES];
     long total = 0;
     try (OpenedBackupKeys keys = RecoveryKeyFlags.key(invocation).openBackup(files.sealedKeys());
         InputStream rows = files.open(keys.cipher(description));
-        Progress progress = new Progress(invocation.terminal(), size(files))) {
+        ProgressIndicator progress = new ProgressIndicator(invocation.terminal(), size(files))) {
       for (int read = rows.read(buffer); read >= 0; read = rows.read(buffer)) {
         total += read;
         progress.at(total);
@@ -157,7 +157,7 @@ public final class BackupCommands {
     }
   }
 
-  static void print(Invocation invocation, BackupDescription description, boolean opens) {
+  static void print(CommandContext invocation, BackupDescription description, boolean opens) {
     Map<String, Object> values = new LinkedHashMap<>();
     values.put("clusterId", description.clusterId());
     values.put("cluster", description.cluster());
@@ -169,13 +169,13 @@ public final class BackupCommands {
     invocation.output().print(values);
   }
 
-  private static ExitCode unlock(Invocation invocation) throws IOException {
-    return Destination.ofSecret(
-            invocation.terminal(), invocation.text("--out").orElse(Inputs.STANDARD))
-        .butNoTerminal(Destination.NO_BYTES)
+  private static ExitCode unlock(CommandContext invocation) throws IOException {
+    return OutputTarget.ofSecret(
+            invocation.terminal(), invocation.text("--out").orElse(InputFiles.STANDARD))
+        .butNoTerminal(OutputTarget.NO_BYTES)
         .take(
             out -> {
-              BackupFiles files = new BackupFiles(Places.at(invocation.argument(0)));
+              BackupFiles files = new BackupFiles(BackupLocations.at(invocation.argument(0)));
               try (OpenedBackupKeys keys =
                   RecoveryKeyFlags.key(invocation).openBackup(files.sealedKeys())) {
                 out.write(keys.mapPayload(bytes -> bytes));

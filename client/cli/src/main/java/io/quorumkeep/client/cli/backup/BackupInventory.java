@@ -5,8 +5,8 @@ import io.quorumkeep.backup.BackupDescription;
 import io.quorumkeep.backup.BackupException;
 import io.quorumkeep.backup.BackupFiles;
 import io.quorumkeep.backup.Folder;
-import io.quorumkeep.client.cli.command.Invocation;
-import io.quorumkeep.client.cli.io.Destination;
+import io.quorumkeep.client.cli.command.CommandContext;
+import io.quorumkeep.client.cli.io.OutputTarget;
 import io.quorumkeep.client.cli.io.ExitCode;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -18,15 +18,15 @@ import java.util.Set;
 final class BackupInventory {
   static final String SKIP_DAMAGED = "--skip-damaged";
 
-  private final Invocation invocation;
+  private final CommandContext invocation;
   private final Folder place;
   private final List<Folder> unfinished = new ArrayList<>();
   private int damaged;
   private int failures;
 
-  BackupInventory(Invocation invocation) {
+  BackupInventory(CommandContext invocation) {
     this.invocation = invocation;
-    this.place = Places.at(invocation.argument(0));
+    this.place = BackupLocations.at(invocation.argument(0));
   }
 
   /** A backup that is complete, but for its keys, which may have been destroyed. */
@@ -81,7 +81,7 @@ final class BackupInventory {
       try {
         step.take(folder);
       } catch (IOException e) {
-        fail(folder, Destination.reason(e));
+        fail(folder, OutputTarget.reason(e));
       } catch (BackupException e) {
         damaged++;
         leave(folder, String.valueOf(e.getMessage()));

@@ -2,7 +2,7 @@
 package io.quorumkeep.client.cli.cluster;
 
 import io.quorumkeep.client.cli.command.CliCommand;
-import io.quorumkeep.client.cli.command.Invocation;
+import io.quorumkeep.client.cli.command.CommandContext;
 import io.quorumkeep.client.cli.io.ExitCode;
 import io.quorumkeep.v1.Erasure;
 import io.quorumkeep.v1.ErasurePhase;
@@ -40,7 +40,7 @@ public final class ErasureCommands {
             "Lists erasure certificates, newest first."));
   }
 
-  private static ExitCode finalizeDestruction(Invocation invocation) {
+  private static ExitCode finalizeDestruction(CommandContext invocation) {
     Erasure before = look(invocation);
     String coverage =
         String.format(
@@ -59,7 +59,7 @@ public final class ErasureCommands {
     return invocation.call(ErasureServiceGrpc.getFinalizeDestructionMethod());
   }
 
-  private static ExitCode status(Invocation invocation) throws InterruptedException {
+  private static ExitCode status(CommandContext invocation) throws InterruptedException {
     Erasure erasure = look(invocation);
     invocation.output().print(erasure);
     while (invocation.has("--watch")
@@ -72,7 +72,7 @@ public final class ErasureCommands {
     return ExitCode.OK;
   }
 
-  private static Erasure look(Invocation invocation) {
+  private static Erasure look(CommandContext invocation) {
     return invocation.admin().getErasure(GetErasureRequest.getDefaultInstance()).getErasure();
   }
 }

@@ -5,7 +5,7 @@ import io.quorumkeep.client.ErrorCode;
 import io.quorumkeep.client.QuorumkeepClient;
 import io.quorumkeep.client.QuorumkeepException;
 import io.quorumkeep.client.cli.command.CliCommand;
-import io.quorumkeep.client.cli.command.Invocation;
+import io.quorumkeep.client.cli.command.CommandContext;
 import io.quorumkeep.client.cli.io.ExitCode;
 import io.quorumkeep.client.report.RestoreHistory;
 import io.quorumkeep.v1.ClusterServiceGrpc;
@@ -45,12 +45,12 @@ final class StatusCommand {
             "Shows each node, and the cluster as one of them sees it.",
             "Also works without a quorum: shows which nodes are down, since when, and what to"
                 + " do.")
-        .filling(Invocation.prototype(ClusterServiceGrpc.getGetClusterStatusMethod()))
+        .filling(CommandContext.prototype(ClusterServiceGrpc.getGetClusterStatusMethod()))
         .sets("--digest", "state_digest", "true", "Include a digest of that node's entire state.")
         .does(StatusCommand::run);
   }
 
-  private static ExitCode run(Invocation invocation) {
+  private static ExitCode run(CommandContext invocation) {
     List<Asked> nodes = askAll(invocation);
     List<GetNodeStatusResponse> answers =
         nodes.stream().map(Asked::answer).filter(Objects::nonNull).toList();
@@ -95,7 +95,7 @@ final class StatusCommand {
     return ExitCode.UNAVAILABLE;
   }
 
-  private static ExitCode showCluster(Invocation invocation) {
+  private static ExitCode showCluster(CommandContext invocation) {
     GetClusterStatusResponse status =
         invocation
             .admin()
@@ -141,7 +141,7 @@ final class StatusCommand {
   }
 
   /** The nodes that the user knows, and then those that they know. */
-  private static List<Asked> askAll(Invocation invocation) {
+  private static List<Asked> askAll(CommandContext invocation) {
     List<Asked> asked = new ArrayList<>(ask(invocation, invocation.nodes()));
     Set<String> known =
         asked.stream()
@@ -164,7 +164,7 @@ final class StatusCommand {
     return asked;
   }
 
-  private static List<Asked> ask(Invocation invocation, List<String> addresses) {
+  private static List<Asked> ask(CommandContext invocation, List<String> addresses) {
     if (addresses.isEmpty()) {
       return List.of();
     }
@@ -184,7 +184,7 @@ final class StatusCommand {
   }
 
   private static void sayWhoIsSilent(
-      Invocation invocation, List<String> addresses, List<CompletableFuture<Asked>> answers) {
+      CommandContext invocation, List<String> addresses, List<CompletableFuture<Asked>> answers) {
     String silent =
         IntStream.range(0, addresses.size())
             .filter(i -> !answers.get(i).isDone())
@@ -195,7 +195,7 @@ final class StatusCommand {
     }
   }
 
-  private static Asked ask(Invocation invocation, String address) {
+  private static Asked ask(CommandContext invocation, String address) {
     try (QuorumkeepClient client = invocation.clientOf(address)) {
       return new Asked(
           address, client.admin().getNodeStatus(GetNodeStatusRequest.getDefaultInstance()), null);
@@ -204,8 +204,8 @@ final class StatusCommand {
     }
   }
 
-  private static void show(Invocation invocation, List<GetNodeStatusResponse> answers) {
-    invocation.output().print(new NodeTable(answers).table());
+  private static void show(CommandContext invocation, List<GetNodeStatusResponse> answers) {
+    invocation.output().print(new NodeStatusTable(answers).table());
     for (GetNodeStatusResponse answer : answers) {
       answer
           .getProblemsList()

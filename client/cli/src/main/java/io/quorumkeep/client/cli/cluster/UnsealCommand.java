@@ -4,7 +4,7 @@ package io.quorumkeep.client.cli.cluster;
 import com.google.protobuf.UnsafeByteOperations;
 import io.quorumkeep.client.cli.args.UsageException;
 import io.quorumkeep.client.cli.command.CliCommand;
-import io.quorumkeep.client.cli.command.Invocation;
+import io.quorumkeep.client.cli.command.CommandContext;
 import io.quorumkeep.client.cli.io.ExitCode;
 import io.quorumkeep.client.cli.io.Terminal;
 import io.quorumkeep.v1.UnsealRequest;
@@ -34,7 +34,7 @@ final class UnsealCommand {
         .does(UnsealCommand::run);
   }
 
-  private static ExitCode run(Invocation invocation) {
+  private static ExitCode run(CommandContext invocation) {
     byte[] share = share(invocation.terminal());
     try {
       UnsealResponse answer =

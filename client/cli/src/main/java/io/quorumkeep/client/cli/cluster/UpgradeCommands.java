@@ -3,7 +3,7 @@ package io.quorumkeep.client.cli.cluster;
 
 import io.quorumkeep.client.cli.args.CommonHelp;
 import io.quorumkeep.client.cli.command.CliCommand;
-import io.quorumkeep.client.cli.command.Invocation;
+import io.quorumkeep.client.cli.command.CommandContext;
 import io.quorumkeep.client.cli.io.ExitCode;
 import io.quorumkeep.client.cli.io.TextTable;
 import io.quorumkeep.v1.ClusterServiceGrpc;
@@ -23,7 +23,7 @@ final class UpgradeCommands {
                 "status",
                 "Shows the feature level that each node supports, and whether to finalize the"
                     + " upgrade.")
-            .filling(Invocation.prototype(ClusterServiceGrpc.getGetClusterStatusMethod()))
+            .filling(CommandContext.prototype(ClusterServiceGrpc.getGetClusterStatusMethod()))
             .does(UpgradeCommands::status),
         CliCommand.calling(
                 "finalize",
@@ -33,7 +33,7 @@ final class UpgradeCommands {
             .field("--reason", CommonHelp.WHY));
   }
 
-  private static ExitCode status(Invocation invocation) {
+  private static ExitCode status(CommandContext invocation) {
     GetClusterStatusResponse cluster =
         invocation.admin().getClusterStatus(GetClusterStatusRequest.getDefaultInstance());
     if (invocation.output().isJson()) {

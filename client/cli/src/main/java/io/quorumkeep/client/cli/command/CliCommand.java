@@ -4,9 +4,9 @@ package io.quorumkeep.client.cli.command;
 import com.google.protobuf.Descriptors.Descriptor;
 import com.google.protobuf.Message;
 import io.grpc.MethodDescriptor;
-import io.quorumkeep.client.cli.args.Fields;
+import io.quorumkeep.client.cli.args.MessageFieldParser;
 import io.quorumkeep.client.cli.args.Flag;
-import io.quorumkeep.client.cli.args.Names;
+import io.quorumkeep.client.cli.args.ResourceNameExpander;
 import io.quorumkeep.client.cli.args.UsageException;
 import io.quorumkeep.client.cli.io.ExitCode;
 import java.util.ArrayList;
@@ -62,7 +62,7 @@ public final class CliCommand {
   public static <Q extends Message, A extends Message> CliCommand calling(
       String name, MethodDescriptor<Q, A> method, String... description) {
     return new CliCommand(name, description)
-        .filling(Invocation.prototype(method))
+        .filling(CommandContext.prototype(method))
         .does(invocation -> invocation.call(method));
   }
 
@@ -132,8 +132,8 @@ public final class CliCommand {
     if (request == null) {
       throw new IllegalStateException(name + " does not build a request");
     }
-    var field = Fields.find(request, path);
-    Flag flag = new Flag(names, Fields.label(field), text, path);
+    var field = MessageFieldParser.find(request, path);
+    Flag flag = new Flag(names, MessageFieldParser.label(field), text, path);
     return with(field.isRepeated() ? flag.repeated() : flag);
   }
 
@@ -169,7 +169,7 @@ public final class CliCommand {
   public CliCommand guardedAs(String operation) {
     guardedOperation = operation;
     String text = "An approved proposal for this exact operation, if dual control requires one.";
-    return with(new Flag("--proposal", "PROPOSAL", text, "proposal").named(Names::proposal));
+    return with(new Flag("--proposal", "PROPOSAL", text, "proposal").named(ResourceNameExpander::proposal));
   }
 
   public String name() {
@@ -195,7 +195,7 @@ public final class CliCommand {
     return subjectForm.apply(text);
   }
 
-  ExitCode run(Invocation invocation) throws Exception {
+  ExitCode run(CommandContext invocation) throws Exception {
     if (action == null) {
       throw new UsageException("a command is missing");
     }
@@ -204,7 +204,7 @@ public final class CliCommand {
           String.format(Locale.ROOT, question, invocation.subject()), invocation.subject());
     }
     ExitCode code = action.run(invocation);
-    if (done != null && Names.isVersion(invocation.subject())) {
+    if (done != null && ResourceNameExpander.isVersion(invocation.subject())) {
       invocation.message(
           done + " " + invocation.subject() + "; the state shown is that of its key");
     }
@@ -234,6 +234,6 @@ public final class CliCommand {
   /** What a command does. */
   @FunctionalInterface
   public interface Action {
-    ExitCode run(Invocation invocation) throws Exception;
+    ExitCode run(CommandContext invocation) throws Exception;
   }
 }

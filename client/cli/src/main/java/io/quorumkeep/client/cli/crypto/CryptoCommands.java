@@ -3,9 +3,9 @@ package io.quorumkeep.client.cli.crypto;
 
 import io.quorumkeep.client.cli.args.CommonHelp;
 import io.quorumkeep.client.cli.args.Flag;
-import io.quorumkeep.client.cli.args.Names;
+import io.quorumkeep.client.cli.args.ResourceNameExpander;
 import io.quorumkeep.client.cli.command.CliCommand;
-import io.quorumkeep.client.cli.io.Inputs;
+import io.quorumkeep.client.cli.io.InputFiles;
 import io.quorumkeep.v1.CryptoServiceGrpc;
 import java.util.List;
 
@@ -25,7 +25,7 @@ public final class CryptoCommands {
                         CryptoServiceGrpc.getEncryptMethod(),
                         "ciphertext",
                         "Encrypts data with the current version of a key.")
-                    .about("KEY", Names::key, CommonHelp.KEY),
+                    .about("KEY", ResourceNameExpander::key, CommonHelp.KEY),
                 "plaintext")
             .field("--associated-data", CONTEXT)
             .sets(
@@ -46,7 +46,7 @@ public final class CryptoCommands {
                         "KEY",
                         "Required if it was encrypted with a public key.",
                         "name")
-                    .named(Names::keyOrVersion))
+                    .named(ResourceNameExpander::keyOrVersion))
             .field("--associated-data", CONTEXT),
         input(
             CliCommand.computing(
@@ -54,14 +54,14 @@ public final class CryptoCommands {
                     CryptoServiceGrpc.getSignMethod(),
                     "signature",
                     "Signs a message with the current version of a key.")
-                .about("KEY", Names::key, CommonHelp.KEY),
+                .about("KEY", ResourceNameExpander::key, CommonHelp.KEY),
             "message"),
         input(
                 CliCommand.calling(
                         "verify",
                         CryptoServiceGrpc.getVerifyMethod(),
                         "Verifies a signature. Fails if it is not valid.")
-                    .about("KEY", Names::keyOrVersion, CommonHelp.KEY_OR_VERSION),
+                    .about("KEY", ResourceNameExpander::keyOrVersion, CommonHelp.KEY_OR_VERSION),
                 "message")
             .with(file("--signature", "signature", "The signature file.").required()),
         CliCommand.computing(
@@ -69,7 +69,7 @@ public final class CryptoCommands {
                 CryptoServiceGrpc.getExportKeyMethod(),
                 "wrapped_material",
                 "Exports key material, wrapped with a recipient's public key.")
-            .about("KEY", Names::keyOrVersion, CommonHelp.KEY_OR_VERSION)
+            .about("KEY", ResourceNameExpander::keyOrVersion, CommonHelp.KEY_OR_VERSION)
             .with(
                 file("--recipient", "recipient_public_key", "The public key, as DER or PEM.")
                     .required())
@@ -81,7 +81,7 @@ public final class CryptoCommands {
   }
 
   private static CliCommand input(CliCommand command, String field) {
-    return command.with(file("--in", field, INPUT).defaultsTo(Inputs.STANDARD));
+    return command.with(file("--in", field, INPUT).defaultsTo(InputFiles.STANDARD));
   }
 
   private static Flag file(String name, String field, String text) {

@@ -2,14 +2,14 @@
 package io.quorumkeep.client.cli.crypto;
 
 import io.quorumkeep.client.cli.args.CommonHelp;
-import io.quorumkeep.client.cli.args.Names;
+import io.quorumkeep.client.cli.args.ResourceNameExpander;
 import io.quorumkeep.client.cli.args.UsageException;
 import io.quorumkeep.client.cli.command.CliCommand;
-import io.quorumkeep.client.cli.command.Invocation;
-import io.quorumkeep.client.cli.io.Destination;
+import io.quorumkeep.client.cli.command.CommandContext;
+import io.quorumkeep.client.cli.io.OutputTarget;
 import io.quorumkeep.client.cli.io.ExitCode;
-import io.quorumkeep.client.cli.io.Inputs;
-import io.quorumkeep.client.cli.io.Progress;
+import io.quorumkeep.client.cli.io.InputFiles;
+import io.quorumkeep.client.cli.io.ProgressIndicator;
 import io.quorumkeep.client.file.EncryptedFiles;
 import java.io.IOException;
 import java.io.InputStream;
@@ -29,7 +29,7 @@ public final class FileCommands {
                 "encrypt",
                 "Encrypts a file of any size.",
                 "With the key pair of another service, only that service can decrypt it.")
-            .about("KEY", Names::key, CommonHelp.KEY)
+            .about("KEY", ResourceNameExpander::key, CommonHelp.KEY)
             .argument("FILE", "The file to encrypt, or - for standard input.")
             .flag("--out", "FILE", "Default: the file name with " + SUFFIX + " appended.")
             .does(FileCommands::encrypt),
@@ -46,7 +46,7 @@ public final class FileCommands {
         SigningCommands.verify());
   }
 
-  private static ExitCode encrypt(Invocation invocation) throws IOException {
+  private static ExitCode encrypt(CommandContext invocation) throws IOException {
     String file = invocation.argument(1);
     EncryptedFiles files = new EncryptedFiles(NativeCiphers.connect(invocation));
     return write(
@@ -56,18 +56,18 @@ public final class FileCommands {
         (in, out, progress) -> files.encrypt(invocation.subject(), in, out, progress));
   }
 
-  private static ExitCode decrypt(Invocation invocation) throws IOException {
+  private static ExitCode decrypt(CommandContext invocation) throws IOException {
     String file = invocation.argument(0);
     String target =
         invocation
             .text("--out")
             .orElseGet(
                 () -> {
-                  if (!Inputs.isStandard(file) && !file.endsWith(SUFFIX)) {
+                  if (!InputFiles.isStandard(file) && !file.endsWith(SUFFIX)) {
                     throw new UsageException("specify the plaintext file with --out");
                   }
-                  return Inputs.isStandard(file)
-                      ? Inputs.STANDARD
+                  return InputFiles.isStandard(file)
+                      ? InputFiles.STANDARD
                       : file.substring(0, file.length() - SUFFIX.length());
                 });
     return write(
@@ -75,10 +75,10 @@ public final class FileCommands {
   }
 
   /** Where to put what is made of a file, unless the user says it: beside it, or into a pipe. */
-  static String target(Invocation invocation, String file, String suffix) {
+  static String target(CommandContext invocation, String file, String suffix) {
     return invocation
         .text("--out")
-        .orElse(Inputs.isStandard(file) ? Inputs.STANDARD : file + suffix);
+        .orElse(InputFiles.isStandard(file) ? InputFiles.STANDARD : file + suffix);
   }
 
   /** Reads a stream and writes another. */
@@ -88,14 +88,14 @@ public final class FileCommands {
   }
 
   private static ExitCode write(
-      Invocation invocation, String source, String target, Conversion conversion)
+      CommandContext invocation, String source, String target, Conversion conversion)
       throws IOException {
-    return Destination.ofSecret(invocation.terminal(), target)
-        .butNoTerminal(Destination.NO_BYTES)
+    return OutputTarget.ofSecret(invocation.terminal(), target)
+        .butNoTerminal(OutputTarget.NO_BYTES)
         .take(
             out -> {
               try (InputStream in = invocation.inputs().open(source);
-                  Progress progress = new Progress(invocation.terminal(), Inputs.size(source))) {
+                  ProgressIndicator progress = new ProgressIndicator(invocation.terminal(), InputFiles.size(source))) {
                 conversion.run(in, out, progress::at);
               }
               return "";

@@ -3,10 +3,10 @@ package io.quorumkeep.client.cli.crypto;
 
 import io.quorumkeep.client.cli.args.CommonHelp;
 import io.quorumkeep.client.cli.args.Flag;
-import io.quorumkeep.client.cli.args.Names;
+import io.quorumkeep.client.cli.args.ResourceNameExpander;
 import io.quorumkeep.client.cli.args.UsageException;
 import io.quorumkeep.client.cli.command.CliCommand;
-import io.quorumkeep.client.cli.command.Invocation;
+import io.quorumkeep.client.cli.command.CommandContext;
 import io.quorumkeep.client.cli.io.ExitCode;
 import io.quorumkeep.client.jca.CertificateRequests;
 import io.quorumkeep.v1.CryptoServiceGrpc;
@@ -34,13 +34,13 @@ final class KeyPairCommands {
             CryptoServiceGrpc.getGetPublicKeyMethod(),
             PUBLIC_KEY,
             "Writes the public key of a key pair.")
-        .about("KEY", Names::keyOrVersion, CommonHelp.KEY_OR_VERSION)
+        .about("KEY", ResourceNameExpander::keyOrVersion, CommonHelp.KEY_OR_VERSION)
         .flag("--format", "FORMAT", "der, pem or jwk (a JSON Web Key).")
         .last(flag -> flag.defaultsTo("der"))
         .does(KeyPairCommands::writePublicKey);
   }
 
-  private static ExitCode writePublicKey(Invocation invocation) throws IOException {
+  private static ExitCode writePublicKey(CommandContext invocation) throws IOException {
     String format = invocation.text("--format").orElseThrow().toLowerCase(Locale.ROOT);
     return switch (format) {
       case "der" -> invocation.write(CryptoServiceGrpc.getGetPublicKeyMethod(), PUBLIC_KEY);
@@ -56,7 +56,7 @@ final class KeyPairCommands {
             "certificate-request",
             "Creates a certificate signing request (CSR) for a key pair (PKCS #10, as PEM).",
             "The private key signs the request, and stays in the cluster.")
-        .about("KEY", Names::key, CommonHelp.KEY)
+        .about("KEY", ResourceNameExpander::key, CommonHelp.KEY)
         .flag("--subject", "NAME", "The subject DN, such as CN=pay.example.org,O=Example.")
         .last(flag -> flag.defaultsTo(""))
         .flag("--dns", "NAME", "A DNS subject alternative name (SAN). May be repeated.")
@@ -69,13 +69,13 @@ final class KeyPairCommands {
         .does(KeyPairCommands::requestCertificate);
   }
 
-  private static ExitCode requestCertificate(Invocation invocation)
+  private static ExitCode requestCertificate(CommandContext invocation)
       throws IOException, GeneralSecurityException {
     X500Name subject = subject(invocation.text("--subject").orElseThrow());
     List<GeneralName> names = new ArrayList<>();
-    invocation.texts("--dns").forEach(text -> names.add(CertificateNames.host(text)));
-    invocation.texts("--ip").forEach(text -> names.add(CertificateNames.address(text)));
-    invocation.texts("--uri").forEach(text -> names.add(CertificateNames.uri(text)));
+    invocation.texts("--dns").forEach(text -> names.add(SubjectAltNameParser.host(text)));
+    invocation.texts("--ip").forEach(text -> names.add(SubjectAltNameParser.address(text)));
+    invocation.texts("--uri").forEach(text -> names.add(SubjectAltNameParser.uri(text)));
     if (subject.getRDNs().length == 0 && names.isEmpty()) {
       throw new UsageException("specify who the certificate is for with --subject or --dns");
     }

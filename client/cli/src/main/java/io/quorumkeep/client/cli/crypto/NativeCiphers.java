@@ -2,7 +2,7 @@
 package io.quorumkeep.client.cli.crypto;
 
 import io.quorumkeep.client.QuorumkeepClient;
-import io.quorumkeep.client.cli.command.Invocation;
+import io.quorumkeep.client.cli.command.CommandContext;
 import java.security.Provider;
 import java.security.Security;
 import java.util.Optional;
@@ -24,7 +24,7 @@ final class NativeCiphers {
    * from now on. Where there are none for this machine, and where their library cannot be loaded,
    * Java's own go on.
    */
-  static QuorumkeepClient connect(Invocation invocation) {
+  static QuorumkeepClient connect(CommandContext invocation) {
     CompletableFuture<Optional<Provider>> provider =
         CompletableFuture.supplyAsync(NativeCiphers::find);
     QuorumkeepClient client = invocation.client();

@@ -9,15 +9,15 @@ import io.quorumkeep.client.EncryptedData;
 import io.quorumkeep.client.QuorumkeepException;
 import io.quorumkeep.client.ReEncryptionResult;
 import io.quorumkeep.client.cli.args.Flag;
-import io.quorumkeep.client.cli.args.Names;
+import io.quorumkeep.client.cli.args.ResourceNameExpander;
 import io.quorumkeep.client.cli.args.UsageException;
 import io.quorumkeep.client.cli.command.CliCommand;
-import io.quorumkeep.client.cli.command.Invocation;
-import io.quorumkeep.client.cli.io.Destination;
+import io.quorumkeep.client.cli.command.CommandContext;
+import io.quorumkeep.client.cli.io.OutputTarget;
 import io.quorumkeep.client.cli.io.ExitCode;
-import io.quorumkeep.client.cli.io.Inputs;
-import io.quorumkeep.client.cli.io.Progress;
-import io.quorumkeep.client.cli.io.SavedBytes;
+import io.quorumkeep.client.cli.io.InputFiles;
+import io.quorumkeep.client.cli.io.ProgressIndicator;
+import io.quorumkeep.client.cli.io.BinaryInputDecoder;
 import io.quorumkeep.text.SavedText;
 import java.io.BufferedReader;
 import java.io.BufferedWriter;
@@ -48,7 +48,7 @@ final class ReEncryptCommand {
   private static final int LEAST_CIPHERTEXT = 8;
   private static final int MOST_NAMED = 10;
 
-  private final Invocation invocation;
+  private final CommandContext invocation;
   private final String source;
   private final String target;
   private final String key;
@@ -59,11 +59,11 @@ final class ReEncryptCommand {
   private int named;
   private boolean isUrlForm;
 
-  private ReEncryptCommand(Invocation invocation) {
+  private ReEncryptCommand(CommandContext invocation) {
     this.invocation = invocation;
     this.source = invocation.text("--in").orElseThrow();
     this.target = invocation.text("--out").orElseThrow();
-    this.key = invocation.text("--to").map(Names::key).orElse("");
+    this.key = invocation.text("--to").map(ResourceNameExpander::key).orElse("");
   }
 
   static CliCommand command() {
@@ -98,7 +98,7 @@ final class ReEncryptCommand {
 
   private ExitCode run() throws IOException {
     ExitCode code =
-        Files.isRegularFile(Path.of(source)) && Destination.isNew(target) ? resume() : pipe();
+        Files.isRegularFile(Path.of(source)) && OutputTarget.isNew(target) ? resume() : pipe();
     if (refused > 0) {
       invocation.message(
           refused + " could not be re-encrypted; the reason is in \"" + ERROR + "\"");
@@ -117,7 +117,7 @@ final class ReEncryptCommand {
   }
 
   private ExitCode pipe() throws IOException {
-    return Destination.at(invocation.terminal(), target)
+    return OutputTarget.at(invocation.terminal(), target)
         .take(
             out -> {
               Writer writer =
@@ -135,7 +135,7 @@ final class ReEncryptCommand {
                 new InputStreamReader(
                     SavedText.open(invocation.inputs().open(source)),
                     StandardCharsets.ISO_8859_1));
-        Progress progress = new Progress(invocation.terminal(), Inputs.size(source))) {
+        ProgressIndicator progress = new ProgressIndicator(invocation.terminal(), InputFiles.size(source))) {
       skip(in, linesBefore);
       Iterator<ReEncryptionResult<Line>> results =
           invocation
@@ -222,7 +222,7 @@ final class ReEncryptCommand {
       return new byte[0];
     }
     String text = value.getAsString();
-    byte[] bytes = SavedBytes.ofBase64(text);
+    byte[] bytes = BinaryInputDecoder.ofBase64(text);
     // Only a ciphertext tells the alphabet, and each begins with its format.
     boolean isCiphertext = bytes.length > LEAST_CIPHERTEXT && bytes[0] == 1;
     isUrlForm |= isCiphertext && (text.indexOf('-') >= 0 || text.indexOf('_') >= 0);

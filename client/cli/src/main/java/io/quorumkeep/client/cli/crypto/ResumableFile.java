@@ -2,7 +2,7 @@
 package io.quorumkeep.client.cli.crypto;
 
 import io.quorumkeep.client.cli.args.UsageException;
-import io.quorumkeep.client.cli.io.Destination;
+import io.quorumkeep.client.cli.io.OutputTarget;
 import io.quorumkeep.common.Hashing;
 import java.io.BufferedReader;
 import java.io.BufferedWriter;
@@ -52,7 +52,7 @@ final class ResumableFile implements AutoCloseable {
    * @param purpose what is done with the lines
    */
   static ResumableFile open(String name, Path source, String purpose) throws IOException {
-    Path target = Destination.place(name);
+    Path target = OutputTarget.place(name);
     Path part = Path.of(target + "." + id(source, purpose) + ".part");
     FileChannel channel;
     try {
@@ -60,14 +60,14 @@ final class ResumableFile implements AutoCloseable {
           FileChannel.open(
               part, StandardOpenOption.CREATE, StandardOpenOption.READ, StandardOpenOption.WRITE);
     } catch (IOException e) {
-      throw Destination.unwritable(name, e);
+      throw OutputTarget.unwritable(name, e);
     }
     if (!isLocked(channel)) {
       channel.close();
       throw new UsageException("another command is writing " + name + "; wait until it finishes");
     }
     // That command may have been done just now.
-    Destination.place(name);
+    OutputTarget.place(name);
     return new ResumableFile(target, part, channel);
   }
 
@@ -130,7 +130,7 @@ final class ResumableFile implements AutoCloseable {
       writer.write(line);
       writer.write('\n');
     } catch (IOException e) {
-      throw Destination.unwritable(target.toString(), e);
+      throw OutputTarget.unwritable(target.toString(), e);
     }
   }
 
@@ -140,9 +140,9 @@ final class ResumableFile implements AutoCloseable {
       writer.flush();
       channel.force(true);
     } catch (IOException e) {
-      throw Destination.unwritable(target.toString(), e);
+      throw OutputTarget.unwritable(target.toString(), e);
     }
-    Destination.publish(part, target);
+    OutputTarget.publish(part, target);
   }
 
   /** What was added is kept, also if the file is not whole. */

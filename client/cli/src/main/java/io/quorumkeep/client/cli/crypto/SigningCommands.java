@@ -2,14 +2,14 @@
 package io.quorumkeep.client.cli.crypto;
 
 import io.quorumkeep.client.cli.args.CommonHelp;
-import io.quorumkeep.client.cli.args.Names;
+import io.quorumkeep.client.cli.args.ResourceNameExpander;
 import io.quorumkeep.client.cli.args.UsageException;
 import io.quorumkeep.client.cli.command.CliCommand;
-import io.quorumkeep.client.cli.command.Invocation;
-import io.quorumkeep.client.cli.io.Destination;
+import io.quorumkeep.client.cli.command.CommandContext;
+import io.quorumkeep.client.cli.io.OutputTarget;
 import io.quorumkeep.client.cli.io.ExitCode;
-import io.quorumkeep.client.cli.io.Inputs;
-import io.quorumkeep.client.cli.io.Progress;
+import io.quorumkeep.client.cli.io.InputFiles;
+import io.quorumkeep.client.cli.io.ProgressIndicator;
 import io.quorumkeep.client.file.SignedFiles;
 import io.quorumkeep.text.SavedText;
 import java.io.IOException;
@@ -29,7 +29,7 @@ final class SigningCommands {
             "sign",
             "Signs a file of any size, with a private key that stays in the cluster.",
             "The file itself is not sent, only its digest.")
-        .about("KEY", Names::key, CommonHelp.KEY)
+        .about("KEY", ResourceNameExpander::key, CommonHelp.KEY)
         .argument("FILE", "The file to sign, or - for standard input.")
         .flag("--out", "FILE", "Default: the file name with " + SUFFIX + " appended.")
         .does(SigningCommands::sign);
@@ -47,14 +47,14 @@ final class SigningCommands {
         .does(SigningCommands::verify);
   }
 
-  private static ExitCode sign(Invocation invocation) throws IOException {
+  private static ExitCode sign(CommandContext invocation) throws IOException {
     String file = invocation.argument(1);
     SignedFiles files = new SignedFiles(NativeCiphers.connect(invocation));
-    return Destination.at(invocation.terminal(), FileCommands.target(invocation, file, SUFFIX))
+    return OutputTarget.at(invocation.terminal(), FileCommands.target(invocation, file, SUFFIX))
         .take(
             out -> {
               try (InputStream in = invocation.inputs().open(file);
-                  Progress progress = new Progress(invocation.terminal(), Inputs.size(file))) {
+                  ProgressIndicator progress = new ProgressIndicator(invocation.terminal(), InputFiles.size(file))) {
                 String signature = files.sign(invocation.subject(), in, progress::at);
                 out.write(signature.getBytes(StandardCharsets.UTF_8));
               }
@@ -62,10 +62,10 @@ final class SigningCommands {
             });
   }
 
-  private static ExitCode verify(Invocation invocation) throws IOException {
+  private static ExitCode verify(CommandContext invocation) throws IOException {
     String file = invocation.argument(0);
     Optional<String> beside = invocation.text("--signature");
-    if (beside.isEmpty() && Inputs.isStandard(file)) {
+    if (beside.isEmpty() && InputFiles.isStandard(file)) {
       throw new UsageException("specify the signature file with --signature");
     }
     String signature =
@@ -76,15 +76,15 @@ final class SigningCommands {
     SignedFiles files = new SignedFiles(NativeCiphers.connect(invocation));
     String signer;
     try (InputStream in = invocation.inputs().open(file);
-        Progress progress = new Progress(invocation.terminal(), Inputs.size(file))) {
+        ProgressIndicator progress = new ProgressIndicator(invocation.terminal(), InputFiles.size(file))) {
       signer = files.verify(in, signature, progress::at);
     }
-    String wanted = invocation.text("--signer").map(Names::keyOrVersion).orElse(signer);
+    String wanted = invocation.text("--signer").map(ResourceNameExpander::keyOrVersion).orElse(signer);
     if (!signer.equals(wanted) && !signer.startsWith(wanted + "/versions/")) {
       throw new UsageException(
-          "the file was signed by " + Names.brief(signer) + ", not by " + wanted);
+          "the file was signed by " + ResourceNameExpander.brief(signer) + ", not by " + wanted);
     }
-    invocation.message("the signature is valid: " + Names.brief(signer) + " signed the file");
+    invocation.message("the signature is valid: " + ResourceNameExpander.brief(signer) + " signed the file");
     return ExitCode.OK;
   }
 }

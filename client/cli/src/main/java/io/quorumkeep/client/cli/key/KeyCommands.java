@@ -11,13 +11,13 @@ import com.google.protobuf.UnsafeByteOperations;
 import io.quorumkeep.client.QuorumkeepException;
 import io.quorumkeep.client.admin.Scans;
 import io.quorumkeep.client.cli.args.Flag;
-import io.quorumkeep.client.cli.args.Moments;
-import io.quorumkeep.client.cli.args.Names;
+import io.quorumkeep.client.cli.args.PointInTimeParser;
+import io.quorumkeep.client.cli.args.ResourceNameExpander;
 import io.quorumkeep.client.cli.args.UsageException;
 import io.quorumkeep.client.cli.command.CliCommand;
-import io.quorumkeep.client.cli.command.Invocation;
+import io.quorumkeep.client.cli.command.CommandContext;
 import io.quorumkeep.client.cli.io.ExitCode;
-import io.quorumkeep.client.cli.io.SavedBytes;
+import io.quorumkeep.client.cli.io.BinaryInputDecoder;
 import io.quorumkeep.v1.CreateKeyRequest;
 import io.quorumkeep.v1.CryptoServiceGrpc;
 import io.quorumkeep.v1.GetKeyAtRequest;
@@ -41,19 +41,19 @@ public final class KeyCommands {
         create(),
         CliCommand.of("get", "Shows a key and its current version, or the given version.")
             .filling(GetKeyRequest.getDefaultInstance())
-            .about("KEY", Names::keyOrVersion, KEY_OR_VERSION)
+            .about("KEY", ResourceNameExpander::keyOrVersion, KEY_OR_VERSION)
             .sets(
                 "--stale",
                 "allow_stale",
                 "true",
                 "Read from one node without a quorum; the result may be stale.")
-            .flag("--at", "MOMENT", "Show it as of this point in time. " + Moments.FORM)
+            .flag("--at", "MOMENT", "Show it as of this point in time. " + PointInTimeParser.FORM)
             .does(KeyCommands::get),
         CliCommand.calling(
                 "list",
                 KeyServiceGrpc.getListKeysMethod(),
                 "Lists the keys of a namespace by name.")
-            .about("NAMESPACE", Names::namespace, "pay, or namespaces/pay.")
+            .about("NAMESPACE", ResourceNameExpander::namespace, "pay, or namespaces/pay.")
             .field(
                 "--filter",
                 "Such as 'state = ACTIVE AND labels.team = \"pay\"'; see docs/guides/find.md.")
@@ -62,34 +62,34 @@ public final class KeyCommands {
             .sets("--reverse", "order_by", "name desc", "Sort by name in descending order."),
         CliCommand.calling(
                 "activate", KeyServiceGrpc.getActivateKeyMethod(), "Makes a pre-active key usable.")
-            .about("KEY", Names::key, KEY)
+            .about("KEY", ResourceNameExpander::key, KEY)
             .field("--reason", WHY),
         CliCommand.calling(
                 "rotate",
                 KeyServiceGrpc.getRotateKeyMethod(),
                 "Creates a new version and makes it current.")
-            .about("KEY", Names::key, KEY)
+            .about("KEY", ResourceNameExpander::key, KEY)
             .field("--reason", WHY),
         CliCommand.calling(
                 "suspend",
                 KeyServiceGrpc.getSuspendKeyMethod(),
                 "Revokes a key or version, reversibly.")
-            .about("KEY", Names::keyOrVersion, KEY_OR_VERSION)
+            .about("KEY", ResourceNameExpander::keyOrVersion, KEY_OR_VERSION)
             .field("--reason", WHY)
             .reporting("suspended"),
         CliCommand.calling(
                 "reactivate",
                 KeyServiceGrpc.getReactivateKeyMethod(),
                 "Makes a suspended or deactivated key or version usable again.")
-            .about("KEY", Names::keyOrVersion, KEY_OR_VERSION)
+            .about("KEY", ResourceNameExpander::keyOrVersion, KEY_OR_VERSION)
             .field("--reason", WHY)
             .reporting("reactivated"),
-        KeyUpdate.command(),
+        KeyUpdateCommand.command(),
         CliCommand.calling(
                 "revoke",
                 KeyServiceGrpc.getRevokeKeyMethod(),
                 "Deactivates a key or version; permanently if it is compromised.")
-            .about("KEY", Names::keyOrVersion, KEY_OR_VERSION)
+            .about("KEY", ResourceNameExpander::keyOrVersion, KEY_OR_VERSION)
             .field(
                 "--reason",
                 "key-compromise, ca-compromise, affiliation-changed, superseded,"
@@ -101,21 +101,21 @@ public final class KeyCommands {
                 "When a compromise is thought to have happened, as RFC 3339.")
             .asking("Revoking %s stops its use.")
             .reporting("revoked"),
-        KeyRetrieval.command(),
-        KeyRecovery.command(),
-        KeyDestruction.command(),
+        KeyRetrieveCommand.command(),
+        KeyRecoverCommand.command(),
+        KeyDestroyCommand.command(),
         CliCommand.calling(
                 "keep",
                 KeyServiceGrpc.getCancelDestructionMethod(),
                 "Cancels the scheduled destruction of a key or version.")
-            .about("KEY", Names::keyOrVersion, KEY_OR_VERSION)
+            .about("KEY", ResourceNameExpander::keyOrVersion, KEY_OR_VERSION)
             .field("--reason", WHY)
             .reporting("kept"),
         CliCommand.calling(
                 "history",
                 HistoryServiceGrpc.getListKeyEventsMethod(),
                 "Shows what happened to a key, oldest first.")
-            .about("KEY", Names::key, KEY),
+            .about("KEY", ResourceNameExpander::key, KEY),
         CliCommand.calling(
                 "random-bytes",
                 KeyServiceGrpc.getGenerateRandomBytesMethod(),
@@ -125,7 +125,7 @@ public final class KeyCommands {
         CliCommand.of(
                 "recipients",
                 "Shows who received a version, how often, and the first and last time.")
-            .about("VERSION", Names::version, VERSION)
+            .about("VERSION", ResourceNameExpander::version, VERSION)
             .does(KeyCommands::recipients),
         KeyUsesCommand.command());
   }
@@ -136,7 +136,7 @@ public final class KeyCommands {
                 "create",
                 KeyServiceGrpc.getCreateKeyMethod(),
                 "Creates a key with its first version.")
-            .about("KEY", Names::key, KEY)
+            .about("KEY", ResourceNameExpander::key, KEY)
             .field(
                 "--algorithm",
                 "AES_256, ED25519, EC_P256, ML_DSA_65 …; see docs/reference/algorithms.md. Default: AES_256.")
@@ -168,7 +168,7 @@ public final class KeyCommands {
     return attributes(command).does(KeyCommands::create);
   }
 
-  private static ExitCode create(Invocation invocation) {
+  private static ExitCode create(CommandContext invocation) {
     if (Stream.of("--protect-for", "--process-for")
         .anyMatch(flag -> invocation.texts(flag).contains("none"))) {
       throw new UsageException("a new key that never expires needs --without-end");
@@ -185,7 +185,7 @@ public final class KeyCommands {
     }
   }
 
-  private static ExitCode createNew(Invocation invocation) {
+  private static ExitCode createNew(CommandContext invocation) {
     if (!invocation.has("--wrapped-material")) {
       return invocation.call(KeyServiceGrpc.getCreateKeyMethod());
     }
@@ -196,7 +196,7 @@ public final class KeyCommands {
   }
 
   /** Has the material opened and sealed for the new key, and shows how to recognise it. */
-  private static ByteString imported(Invocation invocation, CreateKeyRequest.Builder request) {
+  private static ByteString imported(CommandContext invocation, CreateKeyRequest.Builder request) {
     String pair =
         invocation
             .text("--wrapped-for")
@@ -208,8 +208,8 @@ public final class KeyCommands {
             .call(
                 CryptoServiceGrpc.getImportMaterialMethod(),
                 ImportMaterialRequest.newBuilder()
-                    .setName(Names.keyOrVersion(pair))
-                    .setWrappedMaterial(UnsafeByteOperations.unsafeWrap(SavedBytes.of(wrapped)))
+                    .setName(ResourceNameExpander.keyOrVersion(pair))
+                    .setWrappedMaterial(UnsafeByteOperations.unsafeWrap(BinaryInputDecoder.of(wrapped)))
                     .setKey(invocation.subject())
                     .setAlgorithm(request.getAlgorithm())
                     .addAllUsages(request.getUsagesList())
@@ -262,7 +262,7 @@ public final class KeyCommands {
             "The maximum number of bytes that a version protects; 0 for no limit.");
   }
 
-  private static ExitCode get(Invocation invocation) {
+  private static ExitCode get(CommandContext invocation) {
     if (!invocation.has("--at")) {
       return invocation.call(KeyServiceGrpc.getGetKeyMethod());
     }
@@ -270,11 +270,11 @@ public final class KeyCommands {
         HistoryServiceGrpc.getGetKeyAtMethod(),
         GetKeyAtRequest.newBuilder()
             .setName(invocation.subject())
-            .setAt(Moments.parse(invocation.text("--at").orElseThrow()))
+            .setAt(PointInTimeParser.parse(invocation.text("--at").orElseThrow()))
             .build());
   }
 
-  private static ExitCode recipients(Invocation invocation) {
+  private static ExitCode recipients(CommandContext invocation) {
     List<Recipient> all =
         Scans.recipients(invocation.admin(), invocation.subject(), invocation::progress);
     invocation.output().printAll(Recipient.getDescriptor(), all.stream());
@@ -282,7 +282,7 @@ public final class KeyCommands {
   }
 
   /** The key of a request's subject, which may be a version. */
-  static Key of(Invocation invocation) {
+  static Key of(CommandContext invocation) {
     return invocation
         .admin()
         .getKey(GetKeyRequest.newBuilder().setName(invocation.subject()).build())

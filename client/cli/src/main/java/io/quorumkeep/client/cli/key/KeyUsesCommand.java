@@ -4,10 +4,10 @@ package io.quorumkeep.client.cli.key;
 import io.quorumkeep.client.admin.Pages;
 import io.quorumkeep.client.admin.Times;
 import io.quorumkeep.client.cli.args.CommonHelp;
-import io.quorumkeep.client.cli.args.Names;
+import io.quorumkeep.client.cli.args.ResourceNameExpander;
 import io.quorumkeep.client.cli.args.UsageException;
 import io.quorumkeep.client.cli.command.CliCommand;
-import io.quorumkeep.client.cli.command.Invocation;
+import io.quorumkeep.client.cli.command.CommandContext;
 import io.quorumkeep.client.cli.io.ExitCode;
 import io.quorumkeep.v1.HistoryServiceGrpc;
 import io.quorumkeep.v1.KeyUse;
@@ -30,13 +30,13 @@ final class KeyUsesCommand {
             "RECEIVED: the principal got the material. PROTECTS: a revocation would end this use.",
             "A compromise, a suspension or a destruction would end all of them.")
         .filling(ListKeyUsesRequest.getDefaultInstance())
-        .about("KEY", Names::key, CommonHelp.KEY)
+        .about("KEY", ResourceNameExpander::key, CommonHelp.KEY)
         .field("--since", "start_time", "The start of the period. Default: the oldest record.")
         .field("--until", "end_time", "The end of the period. Default: now.")
         .does(KeyUsesCommand::run);
   }
 
-  private static ExitCode run(Invocation invocation) {
+  private static ExitCode run(CommandContext invocation) {
     ListKeyUsesRequest.Builder request = invocation.fill(ListKeyUsesRequest.newBuilder());
     Map<List<Object>, KeyUse> all = new LinkedHashMap<>();
     Pages.of(
@@ -53,7 +53,7 @@ final class KeyUsesCommand {
   }
 
   private static void add(
-      Invocation invocation, ListKeyUsesResponse page, Map<List<Object>, KeyUse> all) {
+      CommandContext invocation, ListKeyUsesResponse page, Map<List<Object>, KeyUse> all) {
     for (KeyUse use : page.getUsesList()) {
       all.merge(
           List.of(use.getPrincipal(), use.getVersion(), use.getOperation()),

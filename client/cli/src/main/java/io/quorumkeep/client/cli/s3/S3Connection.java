@@ -30,7 +30,7 @@ final class S3Connection {
   private static final String AUTHORITIES = "AWS_CA_BUNDLE";
 
   /** For one part, before it is sent again. Java alone would wait for ever until it is taken. */
-  private static final Duration PATIENCE = Duration.ofMinutes(5);
+  private static final Duration TIMEOUT = Duration.ofMinutes(5);
 
   private S3Connection() {}
 
@@ -53,7 +53,7 @@ final class S3Connection {
   static S3ClientBuilder builder() {
     return S3Client.builder()
         .crossRegionAccessEnabled(true)
-        .overrideConfiguration(common -> common.apiCallAttemptTimeout(PATIENCE))
+        .overrideConfiguration(common -> common.apiCallAttemptTimeout(TIMEOUT))
         .requestChecksumCalculation(RequestChecksumCalculation.WHEN_REQUIRED)
         .responseChecksumValidation(ResponseChecksumValidation.WHEN_REQUIRED);
   }

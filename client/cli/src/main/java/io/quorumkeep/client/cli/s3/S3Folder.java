@@ -96,7 +96,7 @@ public record S3Folder(S3Client client, String bucket, String prefix) implements
     for (ListObjectVersionsResponse page : versions(prefix)) {
       for (CommonPrefix found : page.commonPrefixes()) {
         S3Folder child = new S3Folder(client, bucket, found.prefix());
-        kept.addAll(S3Copy.of(child, child.versions(found.prefix())));
+        kept.addAll(S3BackupVersions.of(child, child.versions(found.prefix())));
       }
     }
     return kept;
@@ -146,7 +146,7 @@ public record S3Folder(S3Client client, String bucket, String prefix) implements
   /** A bucket may keep what was deleted as an earlier version. Those are deleted too. */
   @Override
   public void destroy(String file) throws IOException {
-    for (Folder copy : S3Copy.of(this, versions(prefix + file))) {
+    for (Folder copy : S3BackupVersions.of(this, versions(prefix + file))) {
       copy.destroy(file);
     }
   }

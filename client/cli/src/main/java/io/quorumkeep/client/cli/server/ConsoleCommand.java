@@ -3,7 +3,7 @@ package io.quorumkeep.client.cli.server;
 
 import io.quorumkeep.client.cli.args.UsageException;
 import io.quorumkeep.client.cli.command.CliCommand;
-import io.quorumkeep.client.cli.command.Invocation;
+import io.quorumkeep.client.cli.command.CommandContext;
 import io.quorumkeep.client.cli.io.ExitCode;
 import io.quorumkeep.client.console.ConsoleServer;
 import io.quorumkeep.tls.Pem;
@@ -31,7 +31,7 @@ public final class ConsoleCommand {
         .does(ConsoleCommand::serve);
   }
 
-  private static ExitCode serve(Invocation invocation) throws CertificateParsingException {
+  private static ExitCode serve(CommandContext invocation) throws CertificateParsingException {
     int port = invocation.text("--port").map(ConsoleCommand::port).orElse(0);
     var admin = invocation.admin();
     String principal = principal(invocation.certificate());

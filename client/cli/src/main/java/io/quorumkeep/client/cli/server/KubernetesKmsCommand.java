@@ -2,10 +2,10 @@
 package io.quorumkeep.client.cli.server;
 
 import io.quorumkeep.client.cli.args.ListenAddress;
-import io.quorumkeep.client.cli.args.Names;
+import io.quorumkeep.client.cli.args.ResourceNameExpander;
 import io.quorumkeep.client.cli.args.UsageException;
 import io.quorumkeep.client.cli.command.CliCommand;
-import io.quorumkeep.client.cli.command.Invocation;
+import io.quorumkeep.client.cli.command.CommandContext;
 import io.quorumkeep.client.cli.io.ExitCode;
 import io.quorumkeep.client.kubernetes.KmsProvider;
 import java.io.IOException;
@@ -25,7 +25,7 @@ public final class KubernetesKmsCommand {
             "Lets a Kubernetes API server encrypt its secrets with a key, until Ctrl-C.",
             "This KMS v2 provider runs on the API server's host. It needs the encrypt and"
                 + " decrypt permissions on the key.")
-        .about("KEY", Names::key, "The key, such as kubernetes/production.")
+        .about("KEY", ResourceNameExpander::key, "The key, such as kubernetes/production.")
         .flag("--socket", "FILE", "Where to listen. Default: " + DEFAULT_SOCKET + ".")
         .last(flag -> flag.defaultsTo(DEFAULT_SOCKET))
         .flag(
@@ -35,7 +35,7 @@ public final class KubernetesKmsCommand {
         .does(KubernetesKmsCommand::serve);
   }
 
-  private static ExitCode serve(Invocation invocation) throws FileSystemException {
+  private static ExitCode serve(CommandContext invocation) throws FileSystemException {
     KmsProvider.Options options =
         new KmsProvider.Options(
             invocation.subject(),

@@ -1,19 +1,19 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorumkeep.client.cli.server;
 
-import io.quorumkeep.client.cli.args.Durations;
+import io.quorumkeep.client.cli.args.DurationFormat;
 import io.quorumkeep.client.cli.args.Flag;
 import io.quorumkeep.client.cli.args.ListenAddress;
-import io.quorumkeep.client.cli.args.Names;
+import io.quorumkeep.client.cli.args.ResourceNameExpander;
 import io.quorumkeep.client.cli.args.UsageException;
 import io.quorumkeep.client.cli.command.CliCommand;
-import io.quorumkeep.client.cli.command.Invocation;
+import io.quorumkeep.client.cli.command.CommandContext;
 import io.quorumkeep.client.cli.io.ExitCode;
-import io.quorumkeep.client.cli.s3.BucketMemory;
+import io.quorumkeep.client.cli.s3.S3CheckpointStore;
 import io.quorumkeep.client.cli.s3.S3Folder;
-import io.quorumkeep.client.witness.CheckpointMemory;
+import io.quorumkeep.client.witness.CheckpointStore;
 import io.quorumkeep.client.witness.ClusterCosigner;
-import io.quorumkeep.client.witness.ClusterMemory;
+import io.quorumkeep.client.witness.ClusterCheckpointStore;
 import io.quorumkeep.client.witness.Cosigner;
 import io.quorumkeep.client.witness.FileCosigner;
 import io.quorumkeep.client.witness.Witness;
@@ -72,7 +72,7 @@ public final class WitnessCommand {
         .does(WitnessCommand::run);
   }
 
-  private static ExitCode run(Invocation invocation) throws FileSystemException {
+  private static ExitCode run(CommandContext invocation) throws FileSystemException {
     together(invocation, "--tls-cert", "--tls-key");
     together(invocation, "--bucket", "--lock-for");
     try {
@@ -93,7 +93,7 @@ public final class WitnessCommand {
     }
   }
 
-  private static void serve(Invocation invocation) throws IOException, InterruptedException {
+  private static void serve(CommandContext invocation) throws IOException, InterruptedException {
     String trust =
         invocation
             .text("--trust")
@@ -102,14 +102,14 @@ public final class WitnessCommand {
     InetSocketAddress address =
         ListenAddress.parse("--listen", invocation.text("--listen").orElseThrow(), DEFAULT_ADDRESS);
     TlsFiles tls = tls(invocation);
-    Witness.Parts parts =
-        new Witness.Parts(
+    Witness.Dependencies deps =
+        new Witness.Dependencies(
             directory(invocation),
             cosigner(invocation),
             invocation.text("--name").orElse(null),
             Path.of(trust),
             memories(invocation));
-    try (Witness witness = new Witness(parts, invocation::message);
+    try (Witness witness = new Witness(deps, invocation::message);
         WitnessServer server = new WitnessServer(witness, address, tls)) {
       invocation.terminal().out().println(witness.key());
       invocation.terminal().out().flush();
@@ -123,37 +123,37 @@ public final class WitnessCommand {
     }
   }
 
-  private static Path directory(Invocation invocation) {
+  private static Path directory(CommandContext invocation) {
     return Path.of(invocation.text("--directory").orElseThrow());
   }
 
-  private static Cosigner cosigner(Invocation invocation) throws IOException {
-    Optional<String> key = invocation.text("--sign-with").map(Names::key);
+  private static Cosigner cosigner(CommandContext invocation) throws IOException {
+    Optional<String> key = invocation.text("--sign-with").map(ResourceNameExpander::key);
     return key.isPresent()
         ? new ClusterCosigner(invocation.client(), key.get())
         : FileCosigner.in(directory(invocation));
   }
 
-  private static List<CheckpointMemory> memories(Invocation invocation) throws IOException {
-    List<CheckpointMemory> memories = new ArrayList<>();
+  private static List<CheckpointStore> memories(CommandContext invocation) throws IOException {
+    List<CheckpointStore> memories = new ArrayList<>();
     Optional<String> bucket = invocation.text("--bucket");
     if (bucket.isPresent()) {
-      Duration lock = Durations.parse(invocation.text("--lock-for").orElseThrow());
+      Duration lock = DurationFormat.parse(invocation.text("--lock-for").orElseThrow());
       if (lock.compareTo(Duration.ofDays(1)) < 0) {
         throw new UsageException("--lock-for must be at least 1d");
       }
       S3Folder folder = S3Folder.at(bucket.get(), invocation.terminal().environment());
-      memories.add(new BucketMemory(folder, lock, invocation::message));
+      memories.add(new S3CheckpointStore(folder, lock, invocation::message));
     }
     invocation
         .text("--remember-in")
-        .map(Names::namespace)
-        .ifPresent(namespace -> memories.add(new ClusterMemory(invocation.admin(), namespace)));
+        .map(ResourceNameExpander::namespace)
+        .ifPresent(namespace -> memories.add(new ClusterCheckpointStore(invocation.admin(), namespace)));
     return memories;
   }
 
   /** Callers show no certificates, so the authorities are never used. */
-  private static @Nullable TlsFiles tls(Invocation invocation) {
+  private static @Nullable TlsFiles tls(CommandContext invocation) {
     return invocation
         .text("--tls-cert")
         .map(Path::of)
@@ -161,7 +161,7 @@ public final class WitnessCommand {
         .orElse(null);
   }
 
-  private static void together(Invocation invocation, String one, String other) {
+  private static void together(CommandContext invocation, String one, String other) {
     if (invocation.has(one) != invocation.has(other)) {
       throw new UsageException("specify both " + one + " and " + other + ", or neither");
     }

@@ -7,9 +7,9 @@ import com.google.protobuf.Duration;
 import com.google.protobuf.Message;
 import io.grpc.Status.Code;
 import io.quorumkeep.client.cli.CliRun;
-import io.quorumkeep.client.fake.Answers;
+import io.quorumkeep.client.fake.FakeResponses;
 import io.quorumkeep.client.fake.FakeCluster;
-import io.quorumkeep.client.fake.Refusals;
+import io.quorumkeep.client.fake.FakeErrors;
 import io.quorumkeep.v1.Approval;
 import io.quorumkeep.v1.ApproveProposalRequest;
 import io.quorumkeep.v1.ApproveProposalResponse;
@@ -93,8 +93,8 @@ class GovernanceCommandTest {
                 .setPolicy(POLICY))
         .setReason("old terminal")
         .setProposer("spiffe://example.org/admin")
-        .setCreateTime(Answers.NOON)
-        .setExpireTime(Answers.NOON)
+        .setCreateTime(FakeResponses.NOON)
+        .setExpireTime(FakeResponses.NOON)
         .setRequiredApprovals(1)
         .setState(ProposalState.PROPOSAL_STATE_PENDING)
         .build();
@@ -106,7 +106,7 @@ class GovernanceCommandTest {
         .addApprovals(
             Approval.newBuilder()
                 .setPrincipal("spiffe://example.org/approver")
-                .setTime(Answers.NOON))
+                .setTime(FakeResponses.NOON))
         .build();
   }
 
@@ -165,7 +165,7 @@ class GovernanceCommandTest {
         .node(0)
         .refuse(
             "SetNamespacePolicy",
-            Refusals.of(Code.FAILED_PRECONDITION, reason, "0 of 1 approvals"));
+            FakeErrors.of(Code.FAILED_PRECONDITION, reason, "0 of 1 approvals"));
 
     assertThat(
             cli.run(
@@ -179,7 +179,7 @@ class GovernanceCommandTest {
   void givenOwnProposal_whenApproved_thenAnotherPrincipalIsAskedFor() {
     cluster
         .node(0)
-        .refuse("ApproveProposal", Refusals.of(Code.FAILED_PRECONDITION, "SELF_APPROVAL", "own"));
+        .refuse("ApproveProposal", FakeErrors.of(Code.FAILED_PRECONDITION, "SELF_APPROVAL", "own"));
 
     assertThat(cli.run("proposal", "approve", "lower-it", "--yes")).isEqualTo(5);
 

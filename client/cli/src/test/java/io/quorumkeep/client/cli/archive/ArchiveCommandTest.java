@@ -6,9 +6,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Message;
 import io.quorumkeep.client.cli.CliRun;
-import io.quorumkeep.client.fake.Answers;
+import io.quorumkeep.client.fake.FakeResponses;
 import io.quorumkeep.client.fake.FakeCluster;
-import io.quorumkeep.client.recovery.ImageFixture;
+import io.quorumkeep.client.recovery.EscrowCopyFixture;
 import io.quorumkeep.client.recovery.OpenedImage;
 import io.quorumkeep.v1.ArchiveImage;
 import io.quorumkeep.v1.ArchiveKeyVersionRequest;
@@ -158,7 +158,7 @@ class ArchiveCommandTest {
     answer(
         "ArchiveKeyVersion",
         ArchiveKeyVersionResponse.newBuilder().setImage(record(new byte[] {1})).build());
-    answer("DeleteImage", DeleteImageResponse.newBuilder().setKey(Answers.key(KEY)).build());
+    answer("DeleteImage", DeleteImageResponse.newBuilder().setKey(FakeResponses.key(KEY)).build());
 
     assertThat(cli.run("archive", "list", "pay/card")).isZero();
     assertThat(cli.out()).contains(VERSION);
@@ -221,14 +221,14 @@ class ArchiveCommandTest {
     Path image = image(recovery, 3);
     answer(
         "RecoverKeyVersion",
-        RecoverKeyVersionResponse.newBuilder().setKey(Answers.key(KEY)).build());
+        RecoverKeyVersionResponse.newBuilder().setKey(FakeResponses.key(KEY)).build());
     cluster.onAll(
         "RecoverKeyVersion",
         request ->
             Optional.of(
                 RecoverKeyVersionResponse.newBuilder()
                     .setKey(
-                        Answers.key(KEY).toBuilder()
+                        FakeResponses.key(KEY).toBuilder()
                             .putLabels(
                                 "payload",
                                 OpenedImage.digestOf(
@@ -259,7 +259,7 @@ class ArchiveCommandTest {
     assertThat(exit).isZero();
     assertThat(cli.err()).endsWith("  quorumkeep key reactivate pay/card/3\n");
     assertThat(cli.out())
-        .contains(OpenedImage.digestOf(ImageFixture.payload(3)))
+        .contains(OpenedImage.digestOf(EscrowCopyFixture.payload(3)))
         .doesNotContain(MATERIAL_TEXT);
     RecoverKeyVersionRequest request = cluster.requests(RecoverKeyVersionRequest.class).get(0);
     assertThat(request.getName()).isEqualTo(VERSION);
@@ -309,7 +309,7 @@ class ArchiveCommandTest {
         record(Files.readAllBytes(image)).toBuilder()
             .setCommitment(
                 ByteString.copyFrom(
-                    HexFormat.of().parseHex(OpenedImage.digestOf(ImageFixture.payload(3)))))
+                    HexFormat.of().parseHex(OpenedImage.digestOf(EscrowCopyFixture.payload(3)))))
             .build();
     answer("VerifyImage", VerifyImageResponse.newBuilder().setImage(record).build());
     answerState(KeyState.KEY_STATE_DESTROYED);
@@ -357,20 +357,20 @@ class ArchiveCommandTest {
   private Path image(Path recovery, int version) throws IOException {
     return Files.write(
         home.resolve("image"),
-        ImageFixture.seal(
-            ImageFixture.payload(version), Files.readString(recovery.resolve("recovery.pem"))));
+        EscrowCopyFixture.seal(
+            EscrowCopyFixture.payload(version), Files.readString(recovery.resolve("recovery.pem"))));
   }
 
   private void answerState(KeyState state) {
     answer(
         "GetKey",
         GetKeyResponse.newBuilder()
-            .setKey(Answers.key(KEY))
+            .setKey(FakeResponses.key(KEY))
             .setVersion(
                 KeyVersion.newBuilder()
                     .setName(VERSION)
                     .setState(state)
-                    .setCreateTime(Answers.NOON))
+                    .setCreateTime(FakeResponses.NOON))
             .build());
   }
 
@@ -379,7 +379,7 @@ class ArchiveCommandTest {
         .setName(VERSION)
         .setImageDigest(ByteString.copyFrom(HexFormat.of().parseHex(OpenedImage.digestOf(content))))
         .setCommitment(ByteString.copyFrom(new byte[] {2}))
-        .setArchiveTime(Answers.NOON)
+        .setArchiveTime(FakeResponses.NOON)
         .setSizeBytes(content.length)
         .build();
   }

@@ -8,7 +8,7 @@ import io.quorumkeep.backup.BackupFiles;
 import io.quorumkeep.client.cli.CliRun;
 import io.quorumkeep.client.cli.s3.CommonS3Server;
 import io.quorumkeep.client.cli.s3.S3Folder;
-import io.quorumkeep.client.cli.s3.S3Gate.Fate;
+import io.quorumkeep.client.cli.s3.S3FaultProxy.Fate;
 import io.quorumkeep.client.cli.s3.S3Server;
 import io.quorumkeep.client.fake.FakeCluster;
 import java.nio.file.Path;

@@ -9,7 +9,7 @@ import io.quorumkeep.backup.BackupDescription;
 import io.quorumkeep.backup.BackupParts;
 import io.quorumkeep.client.cli.CliRun;
 import io.quorumkeep.client.fake.FakeCluster;
-import io.quorumkeep.client.recovery.ImageFixture;
+import io.quorumkeep.client.recovery.EscrowCopyFixture;
 import io.quorumkeep.v1.CreateBackupResponse;
 import io.quorumkeep.v1.ErasureCertificate;
 import io.quorumkeep.v1.GetClusterStatusResponse;
@@ -108,7 +108,7 @@ final class FakeBackups {
             CreateBackupResponse.newBuilder()
                 .setBackup("node-1/x")
                 .setDescription(description.text())
-                .setSealedKeys(ByteString.copyFrom(ImageFixture.seal(keys, certificate())))
+                .setSealedKeys(ByteString.copyFrom(EscrowCopyFixture.seal(keys, certificate())))
                 .build());
     answer(
         "ReadBackup",

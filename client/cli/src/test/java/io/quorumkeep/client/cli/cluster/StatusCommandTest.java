@@ -8,7 +8,7 @@ import com.google.protobuf.Timestamp;
 import io.quorumkeep.client.cli.CliRun;
 import io.quorumkeep.client.cli.io.ExitCode;
 import io.quorumkeep.client.fake.FakeCluster;
-import io.quorumkeep.client.fake.Refusals;
+import io.quorumkeep.client.fake.FakeErrors;
 import io.quorumkeep.v1.GetClusterStatusRequest;
 import io.quorumkeep.v1.GetClusterStatusResponse;
 import io.quorumkeep.v1.GetNodeStatusResponse;
@@ -131,7 +131,7 @@ class StatusCommandTest {
         "GetClusterStatus",
         request -> {
           if (asked.incrementAndGet() < 20) {
-            throw Refusals.noLeader();
+            throw FakeErrors.noLeader();
           }
           return Optional.of(GetClusterStatusResponse.newBuilder().setClusterId("c1").build());
         });
@@ -144,7 +144,7 @@ class StatusCommandTest {
   }
 
   @Test
-  void givenWrongAuthority_whenAsked_thenTheNodesAreNotSaidToBeMissing() {
+  void givenWrongCa_whenAsked_thenTheNodesAreNotSaidToBeMissing() {
     CliRun cli =
         CliRun.of(cluster, home).with("QUORUMKEEP_CA", cluster.callerCertificate().toString());
 

@@ -8,7 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Message;
 import io.quorumkeep.client.cli.CliRun;
-import io.quorumkeep.client.fake.Answers;
+import io.quorumkeep.client.fake.FakeResponses;
 import io.quorumkeep.client.fake.FakeCluster;
 import io.quorumkeep.v1.CreateKeyRequest;
 import io.quorumkeep.v1.CreateKeyResponse;
@@ -213,7 +213,7 @@ class CryptoCommandTest {
             .setSealedMaterial(ByteString.copyFromUtf8("sealed"))
             .setFingerprint(ByteString.copyFrom(new byte[] {1, 2}))
             .build());
-    answer("CreateKey", CreateKeyResponse.newBuilder().setKey(Answers.key(CARD)).build());
+    answer("CreateKey", CreateKeyResponse.newBuilder().setKey(FakeResponses.key(CARD)).build());
 
     int code =
         cli.run(

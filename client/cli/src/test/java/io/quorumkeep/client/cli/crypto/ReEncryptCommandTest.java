@@ -11,7 +11,7 @@ import io.grpc.Status.Code;
 import io.quorumkeep.client.cli.CliRun;
 import io.quorumkeep.client.cli.io.ExitCode;
 import io.quorumkeep.client.fake.FakeCluster;
-import io.quorumkeep.client.fake.Refusals;
+import io.quorumkeep.client.fake.FakeErrors;
 import io.quorumkeep.v1.ComputeItem;
 import io.quorumkeep.v1.ComputeRequest;
 import io.quorumkeep.v1.ComputeResponse;
@@ -76,7 +76,7 @@ class ReEncryptCommandTest {
           ComputeRequest call = (ComputeRequest) request;
           String first = call.getItems(0).getReEncrypt().getCiphertext().toStringUtf8();
           if (Integer.parseInt(first.substring("old ".length())) >= lines) {
-            throw Refusals.of(Code.PERMISSION_DENIED, "PERMISSION_DENIED", "no grant");
+            throw FakeErrors.of(Code.PERMISSION_DENIED, "PERMISSION_DENIED", "no grant");
           }
           return Optional.of(compute(call));
         });
@@ -88,7 +88,7 @@ class ReEncryptCommandTest {
       String text = item.getReEncrypt().getCiphertext().toStringUtf8();
       ComputeResult.Builder result = ComputeResult.newBuilder();
       if (text.equals("old 7")) {
-        result.setError(Refusals.status(Code.INVALID_ARGUMENT, "INPUT_REFUSED", "no"));
+        result.setError(FakeErrors.status(Code.INVALID_ARGUMENT, "INPUT_REFUSED", "no"));
       } else {
         result.setReEncrypt(
             ReEncryptResponse.newBuilder()

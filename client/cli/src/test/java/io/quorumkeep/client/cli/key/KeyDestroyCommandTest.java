@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.Message;
 import io.quorumkeep.client.cli.CliRun;
-import io.quorumkeep.client.fake.Answers;
+import io.quorumkeep.client.fake.FakeResponses;
 import io.quorumkeep.client.fake.FakeCluster;
 import io.quorumkeep.v1.DestroyKeyRequest;
 import io.quorumkeep.v1.DestroyKeyResponse;
@@ -40,12 +40,12 @@ class KeyDestroyCommandTest {
   void start() {
     cluster = FakeCluster.start(directory, 1);
     cli = CliRun.of(cluster, home);
-    Key key = Answers.key(CARD).toBuilder().setDeletable(true).build();
+    Key key = FakeResponses.key(CARD).toBuilder().setDeletable(true).build();
     KeyVersion version =
         KeyVersion.newBuilder()
             .setName(CARD + "/versions/3")
             .setState(KeyState.KEY_STATE_ACTIVE)
-            .setCreateTime(Answers.NOON)
+            .setCreateTime(FakeResponses.NOON)
             .build();
     answer("GetKey", GetKeyResponse.newBuilder().setKey(key).setVersion(version).build());
     answer("DestroyKey", DestroyKeyResponse.newBuilder().setKey(key).build());
@@ -92,7 +92,7 @@ class KeyDestroyCommandTest {
 
   @Test
   void givenVersion_whenSuspended_thenItSaysWhatWasAndWhatIsShown() {
-    answer("SuspendKey", SuspendKeyResponse.newBuilder().setKey(Answers.key(CARD)).build());
+    answer("SuspendKey", SuspendKeyResponse.newBuilder().setKey(FakeResponses.key(CARD)).build());
 
     assertThat(run("suspend", "pay/card/2")).as(cli.err()).isZero();
 

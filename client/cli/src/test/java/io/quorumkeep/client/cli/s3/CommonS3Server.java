@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorumkeep.client.cli.s3;
 
-import io.quorumkeep.client.cli.s3.S3Gate.Fate;
+import io.quorumkeep.client.cli.s3.S3FaultProxy.Fate;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import org.junit.jupiter.api.extension.AfterAllCallback;

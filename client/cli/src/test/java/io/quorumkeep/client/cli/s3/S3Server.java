@@ -18,15 +18,15 @@ public final class S3Server implements AutoCloseable {
   private static final Pattern STARTED = Pattern.compile("started on ports.* ([0-9]+) \\(http\\)");
 
   private final Process process;
-  private final S3Gate gate;
+  private final S3FaultProxy gate;
 
   private S3Server(Process process, String address) throws IOException {
     this.process = process;
-    this.gate = S3Gate.before(address);
+    this.gate = S3FaultProxy.before(address);
   }
 
   /** What all requests pass. */
-  public S3Gate gate() {
+  public S3FaultProxy gate() {
     return gate;
   }
 

@@ -2,7 +2,7 @@
 package io.quorumkeep.node.audit.export.kafka;
 
 import io.quorumkeep.node.audit.export.AuditSink;
-import io.quorumkeep.node.audit.export.ChainName;
+import io.quorumkeep.node.audit.export.AuditChainId;
 import io.quorumkeep.node.audit.export.ExportedRecord;
 import io.quorumkeep.node.audit.export.SinkException;
 import io.quorumkeep.node.audit.export.SinkException.Kind;
@@ -50,20 +50,20 @@ public final class KafkaAuditSink implements AuditSink {
   private final TopicAdmin topic;
   private final String transactionalId;
   private final byte[] key;
-  private final RecordHeaders headers;
-  private final OffsetGap gap;
+  private final CloudEventHeaders headers;
+  private final OffsetGapScanner gap;
   private @Nullable Producer<byte[], byte[]> producer;
   private ChainHead tail = ChainHead.start();
   private long nextOffset;
   private long forgotten;
 
-  public KafkaAuditSink(KafkaSinkSettings settings, ChainName chain) {
+  public KafkaAuditSink(KafkaSinkSettings settings, AuditChainId chain) {
     this.settings = settings;
     this.topic = new TopicAdmin(settings, chain);
     this.transactionalId = "quorumkeep-audit-" + chain.clusterId() + "-" + chain.group();
     this.key = chain.uid().getBytes(StandardCharsets.UTF_8);
-    this.headers = new RecordHeaders(chain);
-    this.gap = new OffsetGap(settings);
+    this.headers = new CloudEventHeaders(chain);
+    this.gap = new OffsetGapScanner(settings);
   }
 
   @Override
@@ -73,7 +73,7 @@ public final class KafkaAuditSink implements AuditSink {
       topic.ensureExists();
       Producer<byte[], byte[]> opened =
           new KafkaProducer<>(
-              ClientProperties.producer(settings, transactionalId),
+              KafkaClientProperties.producer(settings, transactionalId),
               new ByteArraySerializer(),
               new ByteArraySerializer());
       producer = opened;

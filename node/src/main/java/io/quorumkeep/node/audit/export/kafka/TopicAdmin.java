@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorumkeep.node.audit.export.kafka;
 
-import io.quorumkeep.node.audit.export.ChainName;
+import io.quorumkeep.node.audit.export.AuditChainId;
 import io.quorumkeep.node.audit.export.SinkException;
 import io.quorumkeep.node.audit.export.SinkException.Kind;
 import java.time.Duration;
@@ -36,14 +36,14 @@ import org.slf4j.LoggerFactory;
 final class TopicAdmin {
   private static final Logger LOG = LoggerFactory.getLogger(TopicAdmin.class);
   private static final Duration SETTLE_PAUSE = Duration.ofMillis(20);
-  private static final Duration SETTLE_PATIENCE = Duration.ofSeconds(10);
+  private static final Duration SETTLE_TIMEOUT = Duration.ofSeconds(10);
 
   private final KafkaSinkSettings settings;
-  private final ChainName chain;
+  private final AuditChainId chain;
   private final TopicPartition partition;
   private List<String> warned = List.of();
 
-  TopicAdmin(KafkaSinkSettings settings, ChainName chain) {
+  TopicAdmin(KafkaSinkSettings settings, AuditChainId chain) {
     this.settings = settings;
     this.chain = chain;
     this.partition = new TopicPartition(settings.topic(), 0);
@@ -51,7 +51,7 @@ final class TopicAdmin {
 
   /** Checks that the topic is there, and creates it if that was asked for. */
   void ensureExists() {
-    try (Admin admin = Admin.create(ClientProperties.admin(settings))) {
+    try (Admin admin = Admin.create(KafkaClientProperties.admin(settings))) {
       try {
         check(admin);
       } catch (UnknownTopicOrPartitionException e) {
@@ -62,7 +62,7 @@ final class TopicAdmin {
 
   /** Whether consumers are held up by a transaction of the producer with this id. */
   boolean hasOpenTransactionOf(String transactionalId) {
-    try (Admin admin = Admin.create(ClientProperties.admin(settings))) {
+    try (Admin admin = Admin.create(KafkaClientProperties.admin(settings))) {
       long written = endOffset(admin, IsolationLevel.READ_UNCOMMITTED);
       if (endOffset(admin, IsolationLevel.READ_COMMITTED) == written) {
         // This is the usual case. Brokers before Kafka 3.0 cannot answer the questions below.
@@ -84,7 +84,7 @@ final class TopicAdmin {
     long end = settledEnd();
     try (Consumer<byte[], byte[]> consumer =
         new KafkaConsumer<>(
-            ClientProperties.consumer(settings),
+            KafkaClientProperties.consumer(settings),
             new ByteArrayDeserializer(),
             new ByteArrayDeserializer())) {
       return new TopicEndSearch(consumer, partition, chain).find(end);
@@ -159,8 +159,8 @@ final class TopicAdmin {
    * stranger writes to the topic, and what it will hold cannot be known.
    */
   private long settledEnd() {
-    long deadline = System.nanoTime() + SETTLE_PATIENCE.toNanos();
-    try (Admin admin = Admin.create(ClientProperties.admin(settings))) {
+    long deadline = System.nanoTime() + SETTLE_TIMEOUT.toNanos();
+    try (Admin admin = Admin.create(KafkaClientProperties.admin(settings))) {
       while (true) {
         long written = endOffset(admin, IsolationLevel.READ_UNCOMMITTED);
         long stable = endOffset(admin, IsolationLevel.READ_COMMITTED);

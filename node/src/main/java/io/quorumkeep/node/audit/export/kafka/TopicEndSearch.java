@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorumkeep.node.audit.export.kafka;
 
-import io.quorumkeep.node.audit.export.ChainName;
-import io.quorumkeep.node.audit.export.RecordTail;
+import io.quorumkeep.node.audit.export.AuditChainId;
+import io.quorumkeep.node.audit.export.ChainPosition;
 import io.quorumkeep.node.audit.export.SinkException;
 import io.quorumkeep.node.audit.export.SinkException.Kind;
 import io.quorumkeep.node.domain.audit.ChainHead;
@@ -31,9 +31,9 @@ final class TopicEndSearch {
 
   private final Consumer<byte[], byte[]> consumer;
   private final TopicPartition partition;
-  private final ChainName chain;
+  private final AuditChainId chain;
 
-  TopicEndSearch(Consumer<byte[], byte[]> consumer, TopicPartition partition, ChainName chain) {
+  TopicEndSearch(Consumer<byte[], byte[]> consumer, TopicPartition partition, AuditChainId chain) {
     this.consumer = consumer;
     this.partition = partition;
     this.chain = chain;
@@ -50,7 +50,7 @@ final class TopicEndSearch {
     long step = FIRST_STEP;
     while (true) {
       long from = Math.max(beginning, end - step);
-      RecordTail last = lastBetween(from, end);
+      ChainPosition last = lastBetween(from, end);
       if (last != null || from <= beginning) {
         ChainHead head = last == null ? ChainHead.start() : last.after();
         return new TopicEnd(head, Math.min(end, consumer.position(partition)), beginning);
@@ -59,9 +59,9 @@ final class TopicEndSearch {
     }
   }
 
-  private @Nullable RecordTail lastBetween(long from, long end) {
+  private @Nullable ChainPosition lastBetween(long from, long end) {
     consumer.seek(partition, from);
-    RecordTail last = null;
+    ChainPosition last = null;
     int silent = 0;
     while (consumer.position(partition) < end && silent < SILENT_POLLS) {
       long before = consumer.position(partition);
@@ -73,11 +73,11 @@ final class TopicEndSearch {
     return last;
   }
 
-  private RecordTail next(@Nullable RecordTail last, ConsumerRecord<byte[], byte[]> record) {
-    RecordTail tail;
+  private ChainPosition next(@Nullable ChainPosition last, ConsumerRecord<byte[], byte[]> record) {
+    ChainPosition tail;
     try {
       byte[] value = record.value();
-      tail = RecordTail.parse(value == null ? new byte[0] : value, chain);
+      tail = ChainPosition.parse(value == null ? new byte[0] : value, chain);
     } catch (IllegalArgumentException e) {
       throw new SinkException(Kind.FATAL, at(record) + " holds " + e.getMessage(), e);
     }

@@ -39,10 +39,10 @@ public final class PageServer implements AutoCloseable {
   private static final int BACKLOG = 1024;
 
   private final EventLoop loop;
-  private final Map<String, SharedPage> pages = new TreeMap<>();
-  private final Map<String, SharedPage> pagesForAll;
+  private final Map<String, AsyncPageRenderer> pages = new TreeMap<>();
+  private final Map<String, AsyncPageRenderer> pagesForAll;
   private final Set<Channel> connections = new LinkedHashSet<>();
-  private final Duration patience;
+  private final Duration timeout;
   private final Channel listener;
 
   /**
@@ -52,20 +52,20 @@ public final class PageServer implements AutoCloseable {
    * @param sources make the pages, by their paths. A path that ends with {@code ?verbose} is the
    *     longer form of a page
    * @param local those of the paths that there are only for callers on this machine
-   * @param patience with a client while it sends its request, and again while it takes the answer
+   * @param timeout with a client while it sends its request, and again while it takes the answer
    * @throws UncheckedIOException if the address cannot be had
    */
   public PageServer(
       InetSocketAddress address,
-      Map<String, Supplier<HttpPage>> sources,
+      Map<String, Supplier<PageResponse>> sources,
       Set<String> local,
-      Duration patience) {
-    this.patience = patience;
+      Duration timeout) {
+    this.timeout = timeout;
     this.loop =
         new MultiThreadIoEventLoopGroup(
                 1, new DefaultThreadFactory("operations", true), NioIoHandler.newFactory())
             .next();
-    sources.forEach((path, source) -> pages.put(path, new SharedPage(path, source, loop)));
+    sources.forEach((path, source) -> pages.put(path, new AsyncPageRenderer(path, source, loop)));
     this.pagesForAll = new TreeMap<>(pages);
     pagesForAll.keySet().removeAll(local);
     ChannelFuture bound =
@@ -92,13 +92,13 @@ public final class PageServer implements AutoCloseable {
   public void close() {
     // The thread closes all that it has before it ends: the connections and the port.
     var unused = loop.parent().shutdownGracefully(0, 1, TimeUnit.SECONDS).awaitUninterruptibly();
-    pages.values().forEach(SharedPage::close);
+    pages.values().forEach(AsyncPageRenderer::close);
   }
 
   /**
    * What there is for a caller. One on this machine uses the address that it calls, or loopback.
    */
-  Map<String, SharedPage> pagesFor(SocketAddress caller, SocketAddress called) {
+  Map<String, AsyncPageRenderer> pagesFor(SocketAddress caller, SocketAddress called) {
     InetAddress from = ((InetSocketAddress) caller).getAddress();
     boolean here =
         from.isLoopbackAddress() || from.equals(((InetSocketAddress) called).getAddress());
@@ -124,8 +124,8 @@ public final class PageServer implements AutoCloseable {
           .addLast(new HttpServerCodec())
           .addLast(new HttpObjectAggregator(MAX_BODY_BYTES))
           .addLast(
-              new Exchange(
-                  channel, pagesFor(channel.remoteAddress(), channel.localAddress()), patience));
+              new PageRequestHandler(
+                  channel, pagesFor(channel.remoteAddress(), channel.localAddress()), timeout));
     }
   }
 }

@@ -3,24 +3,24 @@ package io.quorumkeep.node.state.query.history;
 
 import io.quorumkeep.node.domain.KeyName;
 import io.quorumkeep.node.domain.KeyVersionName;
-import io.quorumkeep.node.domain.Reason;
+import io.quorumkeep.node.domain.RejectionReason;
 import io.quorumkeep.node.domain.Rejection;
-import io.quorumkeep.node.domain.governance.Sight;
-import io.quorumkeep.node.domain.history.Access;
-import io.quorumkeep.node.domain.history.PastKey;
+import io.quorumkeep.node.domain.governance.Visibility;
+import io.quorumkeep.node.domain.history.AccessQuery;
+import io.quorumkeep.node.domain.history.HistoricalKey;
 import io.quorumkeep.node.domain.key.Key;
 import io.quorumkeep.node.domain.key.KeyVersion;
 import io.quorumkeep.node.domain.policy.Denial;
 import io.quorumkeep.node.domain.policy.Grant;
-import io.quorumkeep.node.domain.policy.Grants;
+import io.quorumkeep.node.domain.policy.GrantSet;
 import io.quorumkeep.node.domain.policy.PolicyCommand;
 import io.quorumkeep.node.domain.policy.PolicyRules;
 import io.quorumkeep.node.state.query.AuditSearch;
-import io.quorumkeep.node.state.query.Queries.Answer;
+import io.quorumkeep.node.state.query.StateQueries.Answer;
 import io.quorumkeep.node.state.store.AuditRows;
 import io.quorumkeep.node.state.store.KeyValueStore;
 import io.quorumkeep.node.state.store.RowKeys;
-import io.quorumkeep.node.state.store.Rows;
+import io.quorumkeep.node.state.store.RowReader;
 import io.quorumkeep.node.state.store.StateReader;
 import java.time.Instant;
 import java.util.List;
@@ -33,9 +33,9 @@ import org.jspecify.annotations.Nullable;
 /** Reads the past, each answer from one view of the store. Whoever asks was authorised before. */
 public final class HistoryQueries {
   private static final Rejection KEY_NOT_FOUND =
-      new Rejection(Reason.KEY_NOT_FOUND, "no key had this name");
+      new Rejection(RejectionReason.KEY_NOT_FOUND, "no key had this name");
   private static final Rejection VERSION_NOT_FOUND =
-      new Rejection(Reason.KEY_VERSION_NOT_FOUND, "the key had no such version");
+      new Rejection(RejectionReason.KEY_VERSION_NOT_FOUND, "the key had no such version");
 
   private final KeyValueStore store;
   private final Executor reader;
@@ -76,9 +76,9 @@ public final class HistoryQueries {
    * @param time log time of the moment
    * @param lastEvent the audit sequence of the last event of the key until then
    */
-  public record KeyThen(
+  public record KeyAsOf(
       Key key, KeyVersion version, List<Grant> grants, Instant time, long lastEvent) {
-    public KeyThen {
+    public KeyAsOf {
       grants = List.copyOf(grants);
     }
   }
@@ -90,9 +90,9 @@ public final class HistoryQueries {
    * @param denial why, if it was the grants that would have refused it
    * @param grants what that was made of
    */
-  public record AccessThen(
+  public record AccessAsOf(
       @Nullable Rejection rejection, @Nullable Denial denial, List<Grant> grants, Instant time) {
-    public AccessThen {
+    public AccessAsOf {
       grants = List.copyOf(grants);
     }
   }
@@ -106,32 +106,32 @@ public final class HistoryQueries {
   public record Range(long next, long end) {}
 
   /** The key and the version named, or the one that was current. */
-  public CompletableFuture<Answer<Past<KeyThen>>> key(KeyVersionName name, Moment moment) {
-    return inView(rows -> at(rows, moment, (past, cut) -> keyAt(past, name, cut)));
+  public CompletableFuture<Answer<Past<KeyAsOf>>> key(KeyVersionName name, PointInTime moment) {
+    return inView(rows -> at(rows, moment, (past, cutoff) -> keyAt(past, name, cutoff)));
   }
 
-  private static Answer<Past<KeyThen>> keyAt(PastReader past, KeyVersionName name, Cut cut) {
-    PastKey then = past.key(name.key(), name.version(), cut);
+  private static Answer<Past<KeyAsOf>> keyAt(HistoryReader past, KeyVersionName name, HistoryCutoff cutoff) {
+    HistoricalKey then = past.key(name.key(), name.version(), cutoff);
     Key key = then.key();
     KeyVersion version = then.version();
     if (key == null || version == null) {
       return Answer.refused(key == null ? KEY_NOT_FOUND : VERSION_NOT_FOUND);
     }
     List<Grant> grants =
-        past.grants(cut).all().stream()
+        past.grants(cutoff).all().stream()
             .filter(grant -> grant.resource().covers(name.key().toString()))
             .toList();
-    return Past.of(new KeyThen(key, version, grants, cut.time(), past.lastEvent(name.key(), cut)));
+    return Past.of(new KeyAsOf(key, version, grants, cutoff.time(), past.lastEvent(name.key(), cutoff)));
   }
 
   /** What happened to a key, in order. */
-  public CompletableFuture<Answer<List<KeyEvents.Recorded>>> events(
-      KeyName name, KeyEvents.Position after, int limit) {
+  public CompletableFuture<Answer<List<KeyEventHistory.Recorded>>> events(
+      KeyName name, KeyEventHistory.Position after, int limit) {
     return inView(
         rows ->
             new StateReader(rows).key(name) == null
                 ? Answer.refused(KEY_NOT_FOUND)
-                : Answer.of(KeyEvents.list(new PastReader(rows), name, after, limit)));
+                : Answer.of(KeyEventHistory.list(new HistoryReader(rows), name, after, limit)));
   }
 
   /**
@@ -139,18 +139,18 @@ public final class HistoryQueries {
    *
    * @param name the key and version that it would have named
    */
-  public CompletableFuture<Answer<Past<AccessThen>>> access(
-      Access access, KeyVersionName name, Moment moment) {
-    return inView(rows -> at(rows, moment, (past, cut) -> accessAt(past, access, name, cut)));
+  public CompletableFuture<Answer<Past<AccessAsOf>>> access(
+      AccessQuery access, KeyVersionName name, PointInTime moment) {
+    return inView(rows -> at(rows, moment, (past, cutoff) -> accessAt(past, access, name, cutoff)));
   }
 
-  private static Answer<Past<AccessThen>> accessAt(
-      PastReader past, Access access, KeyVersionName name, Cut cut) {
-    Grants grants = past.grants(cut);
-    PastKey key =
+  private static Answer<Past<AccessAsOf>> accessAt(
+      HistoryReader past, AccessQuery access, KeyVersionName name, HistoryCutoff cutoff) {
+    GrantSet grants = past.grants(cutoff);
+    HistoricalKey key =
         access.isUse()
-            ? past.key(name.key(), name.version(), cut)
-            : PastKey.beforeAll(name.version());
+            ? past.key(name.key(), name.version(), cutoff)
+            : HistoricalKey.beforeAll(name.version());
     List<Grant> about =
         grants.all().stream()
             .filter(grant -> grant.permissions().contains(access.permission()))
@@ -158,11 +158,11 @@ public final class HistoryQueries {
             .filter(grant -> grant.resource().covers(access.resource()))
             .toList();
     return Past.of(
-        new AccessThen(
-            access.judge(grants, key, cut.time()),
-            access.denial(grants, cut.time()),
+        new AccessAsOf(
+            access.evaluate(grants, key, cutoff.time()),
+            access.denial(grants, cutoff.time()),
             about,
-            cut.time()));
+            cutoff.time()));
   }
 
   /**
@@ -170,7 +170,7 @@ public final class HistoryQueries {
    *
    * @param until null for the end of the trail
    */
-  public CompletableFuture<Answer<Past<KeyUses>>> uses(
+  public CompletableFuture<Answer<Past<KeyUseSummary>>> uses(
       KeyName name, Instant since, @Nullable Instant until, Range range) {
     return inView(
         rows -> {
@@ -185,24 +185,24 @@ public final class HistoryQueries {
           }
           Instant start = since.isAfter(key.createdAt()) ? since : key.createdAt();
           Range left = range.next() > 0 ? range : period(rows, start, until, last);
-          return Past.of(KeyUses.read(rows, limits, key, start, left));
+          return Past.of(KeyUseSummary.read(rows, limits, key, start, left));
         });
   }
 
   /** The records of a period that the node holds. */
-  private static Range period(Rows rows, Instant since, @Nullable Instant until, long last) {
+  private static Range period(RowReader rows, Instant since, @Nullable Instant until, long last) {
     long first = AuditSearch.firstAt(rows, since, AuditRows.firstSequence(rows), last + 1);
     return new Range(
         first, until == null ? last : AuditSearch.firstAt(rows, until, first, last + 1) - 1);
   }
 
   /** Who received a version, page by page. */
-  public CompletableFuture<Answer<Past<Recipients>>> recipients(
+  public CompletableFuture<Answer<Past<KeyRecipients>>> recipients(
       KeyVersionName version, Range range) {
     return inView(rows -> recipients(rows, version, range));
   }
 
-  private Answer<Past<Recipients>> recipients(Rows rows, KeyVersionName version, Range range) {
+  private Answer<Past<KeyRecipients>> recipients(RowReader rows, KeyVersionName version, Range range) {
     StateReader state = new StateReader(rows);
     if (state.key(version.key()) == null) {
       return Answer.refused(KEY_NOT_FOUND);
@@ -214,13 +214,13 @@ public final class HistoryQueries {
     if (range.next() > last || range.end() > last) {
       return Past.complaint("the audit trail ends with record " + last);
     }
-    long from = range.next() == 0 ? madeAt(new PastReader(rows), version) : range.next();
+    long from = range.next() == 0 ? madeAt(new HistoryReader(rows), version) : range.next();
     return Past.of(
-        Recipients.read(rows, limits, version, from, range.end() == 0 ? last : range.end()));
+        KeyRecipients.read(rows, limits, version, from, range.end() == 0 ? last : range.end()));
   }
 
   /** The record of the request that made the version: nobody received it before. */
-  private static long madeAt(PastReader past, KeyVersionName version) {
+  private static long madeAt(HistoryReader past, KeyVersionName version) {
     long[] made = {1};
     past.scanKey(
         version.key(),
@@ -238,26 +238,26 @@ public final class HistoryQueries {
   /**
    * What a change of the grants would have meant, page by page.
    *
-   * @param counts {@link DryRun#counts} of the page before; empty for the first
+   * @param counts {@link GrantDryRun#counts} of the page before; empty for the first
    */
-  public CompletableFuture<Answer<Past<DryRun>>> dryRun(
-      Sight sight, PolicyCommand change, Range range, List<Long> counts, int maxExamples) {
-    return inView(rows -> dryRun(rows, sight, change, range, counts, maxExamples));
+  public CompletableFuture<Answer<Past<GrantDryRun>>> dryRun(
+      Visibility visibility, PolicyCommand change, Range range, List<Long> counts, int maxExamples) {
+    return inView(rows -> dryRun(rows, visibility, change, range, counts, maxExamples));
   }
 
-  private Answer<Past<DryRun>> dryRun(
-      Rows rows,
-      Sight sight,
+  private Answer<Past<GrantDryRun>> dryRun(
+      RowReader rows,
+      Visibility visibility,
       PolicyCommand change,
       Range range,
       List<Long> counts,
       int maxExamples) {
     StateReader state = new StateReader(rows);
-    Grants grants = Grants.of(state.grants("", Grants.MAX_GRANTS + 1));
+    GrantSet grants = GrantSet.of(state.grants("", GrantSet.MAX_GRANTS + 1));
     Instant now = state.cluster().logTime();
     long last = state.cluster().auditHead().sequence();
     PolicyRules.Decision decision =
-        PolicyRules.decide(grants, change, now, last + 1, sight.principal());
+        PolicyRules.decide(grants, change, now, last + 1, visibility.principal());
     if (decision instanceof PolicyRules.Decision.Rejected rejected) {
       return Answer.refused(rejected.rejection());
     }
@@ -265,22 +265,22 @@ public final class HistoryQueries {
     if (range.next() > last || range.end() > last) {
       return Past.complaint("the audit trail ends with record " + last);
     }
-    ReplayedCounts replayed = new ReplayedCounts(grants, accepted.grant());
+    DryRunUseCounts replayed = new DryRunUseCounts(grants, accepted.grant());
     if (replayed.areTooMany()) {
-      return Answer.refused(ReplayedCounts.TOO_MANY);
+      return Answer.refused(DryRunUseCounts.TOO_MANY);
     }
     if (!replayed.resume(counts)) {
       return Past.complaint("the grants changed during the dry run: start it again");
     }
     return Past.of(
-        DryRun.read(
+        GrantDryRun.read(
             rows,
             limits,
-            new DryRun.Change(
+            new GrantDryRun.Change(
                 grants,
                 PolicyRules.evolve(grants, accepted.event()),
                 accepted.grant(),
-                sight,
+                visibility,
                 replayed),
             Math.max(1, range.next()),
             range.end() == 0 ? last : range.end(),
@@ -288,14 +288,14 @@ public final class HistoryQueries {
   }
 
   private static <T> Answer<Past<T>> at(
-      Rows rows, Moment moment, BiFunction<PastReader, Cut, Answer<Past<T>>> query) {
-    PastReader past = new PastReader(rows);
-    PastReader.Found found = past.find(moment);
-    Cut cut = found.cut();
-    return cut == null ? Past.complaint(found.complaint()) : query.apply(past, cut);
+      RowReader rows, PointInTime moment, BiFunction<HistoryReader, HistoryCutoff, Answer<Past<T>>> query) {
+    HistoryReader past = new HistoryReader(rows);
+    HistoryReader.Found found = past.find(moment);
+    HistoryCutoff cutoff = found.cut();
+    return cutoff == null ? Past.complaint(found.complaint()) : query.apply(past, cutoff);
   }
 
-  private <T> CompletableFuture<Answer<T>> inView(Function<Rows, Answer<T>> query) {
+  private <T> CompletableFuture<Answer<T>> inView(Function<RowReader, Answer<T>> query) {
     return CompletableFuture.supplyAsync(
         () -> {
           try (KeyValueStore.View view = store.view()) {

@@ -2,7 +2,7 @@
 package io.quorumkeep.node.state.store.rocksdb;
 
 import io.quorumkeep.node.state.store.KeyValueStore.View;
-import io.quorumkeep.node.state.store.Rows;
+import io.quorumkeep.node.state.store.RowReader;
 import io.quorumkeep.node.state.store.Table;
 import org.jspecify.annotations.Nullable;
 
@@ -14,12 +14,12 @@ record CheckpointView(RocksDatabase database) implements View {
   }
 
   @Override
-  public void scan(Table table, byte[] from, Rows.Visitor visitor) {
+  public void scan(Table table, byte[] from, RowReader.Visitor visitor) {
     RocksReads.scan(database, database.readOptions(), table, from, visitor);
   }
 
   @Override
-  public void scanBack(Table table, byte[] from, Rows.Visitor visitor) {
+  public void scanBack(Table table, byte[] from, RowReader.Visitor visitor) {
     RocksReads.scanBack(database, database.readOptions(), table, from, visitor);
   }
 

@@ -68,7 +68,7 @@ final class RocksDatabase implements AutoCloseable {
 
   /** Opens what is there, if it has exactly the families that this version knows. */
   static RocksDatabase open(Path directory, RocksTuning tuning) {
-    Manifest.check(directory);
+    ManifestValidator.check(directory);
     requireKnownFamilies(directory);
     return open(directory, tuning, Use.OPEN);
   }
@@ -84,7 +84,7 @@ final class RocksDatabase implements AutoCloseable {
       return new RocksDatabase(directory, tuning, use, natives);
     } catch (RocksDBException e) {
       natives.close();
-      List<String> damaged = DamagedFiles.in(directory);
+      List<String> damaged = CorruptSstFinder.in(directory);
       String blame = damaged.isEmpty() ? "" : " with the damaged files " + damaged;
       throw RocksFailures.during("open " + directory + blame, e);
     }
@@ -94,7 +94,7 @@ final class RocksDatabase implements AutoCloseable {
       throws RocksDBException {
     this.natives = natives;
     this.directory = directory;
-    List<ColumnFamilyDescriptor> descriptors = new Families(natives, tuning).descriptors();
+    List<ColumnFamilyDescriptor> descriptors = new ColumnFamilies(natives, tuning).descriptors();
     DBOptions options = databaseOptions(natives, tuning, use == Use.CREATE);
     readOptions = natives.own(new ReadOptions()).setVerifyChecksums(true);
     writeOptions = natives.own(new WriteOptions()).setDisableWAL(true);
@@ -159,7 +159,7 @@ final class RocksDatabase implements AutoCloseable {
     Set<String> known = new TreeSet<>();
     known.add(new String(RocksDB.DEFAULT_COLUMN_FAMILY, UTF_8));
     for (Table table : Table.values()) {
-      known.add(Families.nameOf(table));
+      known.add(ColumnFamilies.nameOf(table));
     }
     Set<String> present = new TreeSet<>();
     try (Options options = new Options()) {

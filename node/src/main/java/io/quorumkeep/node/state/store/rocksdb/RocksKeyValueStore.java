@@ -2,7 +2,7 @@
 package io.quorumkeep.node.state.store.rocksdb;
 
 import io.quorumkeep.node.state.store.KeyValueStore;
-import io.quorumkeep.node.state.store.Rows;
+import io.quorumkeep.node.state.store.RowReader;
 import io.quorumkeep.node.state.store.StoreException;
 import io.quorumkeep.node.state.store.Table;
 import java.nio.file.Path;
@@ -37,7 +37,7 @@ public final class RocksKeyValueStore implements KeyValueStore {
   private final Object files = new Object();
 
   private volatile RocksDatabase current;
-  private LivePointer live;
+  private CurrentDatabasePointer live;
   private @Nullable RocksBatch open;
   private int commits;
   private boolean closed;
@@ -46,7 +46,7 @@ public final class RocksKeyValueStore implements KeyValueStore {
       StoreDirectory directory,
       RocksTuning tuning,
       FailureLatch failures,
-      LivePointer live,
+      CurrentDatabasePointer live,
       RocksDatabase current) {
     this.directory = directory;
     this.tuning = tuning;
@@ -74,14 +74,14 @@ public final class RocksKeyValueStore implements KeyValueStore {
 
   private static RocksKeyValueStore open(StoreDirectory directory, RocksTuning tuning) {
     FailureLatch failures = new FailureLatch();
-    LivePointer live = directory.readLive();
+    CurrentDatabasePointer live = directory.readLive();
     if (live == null) {
-      live = LivePointer.first();
+      live = CurrentDatabasePointer.first();
       directory.writeLive(live);
     }
     Path path = directory.database(live);
     RocksDatabase database;
-    if (live.state() == LivePointer.State.CREATING) {
+    if (live.state() == CurrentDatabasePointer.State.CREATING) {
       directory.remove(path);
       database = RocksDatabase.create(path, tuning);
       live = live.readyAt(database.db().getLatestSequenceNumber());
@@ -94,7 +94,7 @@ public final class RocksKeyValueStore implements KeyValueStore {
     return new RocksKeyValueStore(directory, tuning, failures, live, database);
   }
 
-  private static void requireComplete(RocksDatabase database, LivePointer live) {
+  private static void requireComplete(RocksDatabase database, CurrentDatabasePointer live) {
     long sequence = database.db().getLatestSequenceNumber();
     if (sequence < live.sequence()) {
       database.close();
@@ -139,7 +139,7 @@ public final class RocksKeyValueStore implements KeyValueStore {
   }
 
   @Override
-  public void scan(Table table, byte[] from, Rows.Visitor visitor) {
+  public void scan(Table table, byte[] from, RowReader.Visitor visitor) {
     RocksDatabase database = enter();
     try {
       RocksReads.scan(database, database.readOptions(), table, from, visitor);
@@ -149,7 +149,7 @@ public final class RocksKeyValueStore implements KeyValueStore {
   }
 
   @Override
-  public void scanBack(Table table, byte[] from, Rows.Visitor visitor) {
+  public void scanBack(Table table, byte[] from, RowReader.Visitor visitor) {
     RocksDatabase database = enter();
     try {
       RocksReads.scanBack(database, database.readOptions(), table, from, visitor);
@@ -211,7 +211,7 @@ public final class RocksKeyValueStore implements KeyValueStore {
     synchronized (files) {
       RocksDatabase database = enter();
       try {
-        SmallFiles.merge(database);
+        SmallFileCompactor.merge(database);
         flush(database);
         try (Checkpoint checkpoint = Checkpoint.create(database.db())) {
           checkpoint.createCheckpoint(target.toString());
@@ -261,7 +261,7 @@ public final class RocksKeyValueStore implements KeyValueStore {
   }
 
   private void switchTo(Path source) {
-    LivePointer next = live.next();
+    CurrentDatabasePointer next = live.next();
     Path path = directory.database(next);
     directory.remove(path);
     directory.adopt(source, path);

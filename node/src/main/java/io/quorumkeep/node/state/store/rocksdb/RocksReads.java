@@ -2,7 +2,7 @@
 package io.quorumkeep.node.state.store.rocksdb;
 
 import io.quorumkeep.node.state.store.KeyValueStore.Row;
-import io.quorumkeep.node.state.store.Rows;
+import io.quorumkeep.node.state.store.RowReader;
 import io.quorumkeep.node.state.store.Table;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -66,7 +66,7 @@ final class RocksReads {
   }
 
   static void scan(
-      RocksDatabase database, ReadOptions options, Table table, byte[] from, Rows.Visitor visitor) {
+      RocksDatabase database, ReadOptions options, Table table, byte[] from, RowReader.Visitor visitor) {
     try (RocksIterator rows = database.db().newIterator(database.family(table), options)) {
       rows.seek(from);
       while (rows.isValid()) {
@@ -82,7 +82,7 @@ final class RocksReads {
   }
 
   static void scanBack(
-      RocksDatabase database, ReadOptions options, Table table, byte[] from, Rows.Visitor visitor) {
+      RocksDatabase database, ReadOptions options, Table table, byte[] from, RowReader.Visitor visitor) {
     try (RocksIterator rows = database.db().newIterator(database.family(table), options)) {
       if (from.length == 0) {
         rows.seekToLast();

@@ -2,7 +2,7 @@
 package io.quorumkeep.node.state.store.rocksdb;
 
 import io.quorumkeep.node.state.store.KeyValueStore.View;
-import io.quorumkeep.node.state.store.Rows;
+import io.quorumkeep.node.state.store.RowReader;
 import io.quorumkeep.node.state.store.Table;
 import org.jspecify.annotations.Nullable;
 import org.rocksdb.ReadOptions;
@@ -35,7 +35,7 @@ final class RocksView implements View {
   }
 
   @Override
-  public synchronized void scan(Table table, byte[] from, Rows.Visitor visitor) {
+  public synchronized void scan(Table table, byte[] from, RowReader.Visitor visitor) {
     enter();
     try {
       RocksReads.scan(database, options, table, from, visitor);
@@ -45,7 +45,7 @@ final class RocksView implements View {
   }
 
   @Override
-  public synchronized void scanBack(Table table, byte[] from, Rows.Visitor visitor) {
+  public synchronized void scanBack(Table table, byte[] from, RowReader.Visitor visitor) {
     enter();
     try {
       RocksReads.scanBack(database, options, table, from, visitor);

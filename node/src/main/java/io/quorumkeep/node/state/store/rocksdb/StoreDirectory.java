@@ -71,10 +71,10 @@ final class StoreDirectory implements AutoCloseable {
   }
 
   /** Returns what LIVE says, or null if this store never existed. */
-  @Nullable LivePointer readLive() {
+  @Nullable CurrentDatabasePointer readLive() {
     Path file = root.resolve(LIVE);
     try {
-      return LivePointer.decode(Files.readString(file, StandardCharsets.ISO_8859_1), file);
+      return CurrentDatabasePointer.decode(Files.readString(file, StandardCharsets.ISO_8859_1), file);
     } catch (NoSuchFileException e) {
       List<Path> databases = databases();
       if (!databases.isEmpty()) {
@@ -87,7 +87,7 @@ final class StoreDirectory implements AutoCloseable {
   }
 
   /** Replaces LIVE and forces it to disk. */
-  void writeLive(LivePointer live) {
+  void writeLive(CurrentDatabasePointer live) {
     Path written = root.resolve(LIVE_BEING_WRITTEN);
     try {
       try (FileChannel channel =
@@ -113,12 +113,12 @@ final class StoreDirectory implements AutoCloseable {
     }
   }
 
-  Path database(LivePointer live) {
+  Path database(CurrentDatabasePointer live) {
     return root.resolve(String.format(Locale.ROOT, "%s%06d", DATABASE_PREFIX, live.generation()));
   }
 
   /** Removes every database but the current one. */
-  void removeAllBut(LivePointer live) {
+  void removeAllBut(CurrentDatabasePointer live) {
     for (Path database : databases()) {
       if (!database.equals(database(live))) {
         remove(database);

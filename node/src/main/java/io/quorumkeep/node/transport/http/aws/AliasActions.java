@@ -2,7 +2,7 @@
 package io.quorumkeep.node.transport.http.aws;
 
 import io.quorumkeep.http.JsonOutput;
-import io.quorumkeep.node.transport.http.HttpAnswer;
+import io.quorumkeep.node.transport.http.HttpApiResponse;
 import io.quorumkeep.v1.Alias;
 import io.quorumkeep.v1.DeleteAliasRequest;
 import io.quorumkeep.v1.ListAliasesRequest;
@@ -25,9 +25,9 @@ final class AliasActions {
     to.add("ListAliases", "KeyId Limit Marker", AliasActions::list);
   }
 
-  private static CompletableFuture<HttpAnswer> set(KmsCall call, boolean replace) {
-    KmsName alias = KmsName.parseAlias(call.get(NAME).text(), call.region());
-    KmsName key = call.key(TARGET);
+  private static CompletableFuture<HttpApiResponse> set(KmsCall call, boolean replace) {
+    KmsKeyIdentifier alias = KmsKeyIdentifier.parseAlias(call.get(NAME).text(), call.region());
+    KmsKeyIdentifier key = call.key(TARGET);
     if (!key.namespace().equals(alias.namespace())) {
       throw call.get(TARGET).refusal("must be in the same region as the request and the alias");
     }
@@ -41,8 +41,8 @@ final class AliasActions {
         KmsCall::done);
   }
 
-  private static CompletableFuture<HttpAnswer> delete(KmsCall call) {
-    KmsName alias = KmsName.parseAlias(call.get(NAME).text(), call.region());
+  private static CompletableFuture<HttpApiResponse> delete(KmsCall call) {
+    KmsKeyIdentifier alias = KmsKeyIdentifier.parseAlias(call.get(NAME).text(), call.region());
     return call.read(
         DeleteAliasRequest.newBuilder()
             .setParent(alias.parent())
@@ -51,13 +51,13 @@ final class AliasActions {
         KmsCall::done);
   }
 
-  private static CompletableFuture<HttpAnswer> list(KmsCall call) {
-    KmsName of =
-        call.get("KeyId").isPresent() ? call.key("KeyId") : new KmsName(call.region(), "", false);
+  private static CompletableFuture<HttpApiResponse> list(KmsCall call) {
+    KmsKeyIdentifier of =
+        call.get("KeyId").isPresent() ? call.key("KeyId") : new KmsKeyIdentifier(call.region(), "", false);
     BiConsumer<JsonOutput, Alias> fields =
         (out, alias) -> {
-          KmsName name = new KmsName(of.namespace(), alias.getAliasId(), true);
-          KmsName key = new KmsName(of.namespace(), alias.getKeyId(), false);
+          KmsKeyIdentifier name = new KmsKeyIdentifier(of.namespace(), alias.getAliasId(), true);
+          KmsKeyIdentifier key = new KmsKeyIdentifier(of.namespace(), alias.getKeyId(), false);
           out.text(NAME, name.in(of.namespace()))
               .text("AliasArn", name.arn())
               .text(TARGET, key.in(call.region()));

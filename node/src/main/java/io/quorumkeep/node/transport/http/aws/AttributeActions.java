@@ -7,7 +7,7 @@ import io.quorumkeep.http.JsonOutput;
 import io.quorumkeep.http.JsonValue;
 import io.quorumkeep.node.api.operations.ErrorCatalog;
 import io.quorumkeep.node.domain.Label;
-import io.quorumkeep.node.transport.http.HttpAnswer;
+import io.quorumkeep.node.transport.http.HttpApiResponse;
 import io.quorumkeep.v1.Key;
 import io.quorumkeep.v1.KeyOrBuilder;
 import io.quorumkeep.v1.RotateKeyRequest;
@@ -62,7 +62,7 @@ final class AttributeActions {
     return labels;
   }
 
-  private static CompletableFuture<HttpAnswer> setDescription(KmsCall call) {
+  private static CompletableFuture<HttpApiResponse> setDescription(KmsCall call) {
     Key.Builder key =
         Key.newBuilder()
             .setName(call.key(KEY).resource())
@@ -74,12 +74,12 @@ final class AttributeActions {
                     update(key, "description").setRequestId(call.requestId()), KmsCall::done));
   }
 
-  private static CompletableFuture<HttpAnswer> tag(KmsCall call) {
+  private static CompletableFuture<HttpApiResponse> tag(KmsCall call) {
     Map<String, String> labels = labels(required(call, "Tags"));
     return edit(call, "labels", key -> key.putAllLabels(labels), MAX_ATTEMPTS);
   }
 
-  private static CompletableFuture<HttpAnswer> untag(KmsCall call) {
+  private static CompletableFuture<HttpApiResponse> untag(KmsCall call) {
     List<String> names = required(call, "TagKeys").list().stream().map(JsonValue::text).toList();
     return edit(call, "labels", key -> names.forEach(key::removeLabels), MAX_ATTEMPTS);
   }
@@ -91,7 +91,7 @@ final class AttributeActions {
     return call.get(name);
   }
 
-  private static CompletableFuture<HttpAnswer> tags(KmsCall call) {
+  private static CompletableFuture<HttpApiResponse> tags(KmsCall call) {
     int size = call.pageSize(50);
     String from = call.get("Marker").text("");
     return show(
@@ -108,7 +108,7 @@ final class AttributeActions {
         });
   }
 
-  private static CompletableFuture<HttpAnswer> enableRotation(KmsCall call) {
+  private static CompletableFuture<HttpApiResponse> enableRotation(KmsCall call) {
     long seconds = call.number(PERIOD, 90, 2_560, 365) * KeyActions.DAY;
     return edit(
         call,
@@ -120,17 +120,17 @@ final class AttributeActions {
         MAX_ATTEMPTS);
   }
 
-  private static CompletableFuture<HttpAnswer> disableRotation(KmsCall call) {
+  private static CompletableFuture<HttpApiResponse> disableRotation(KmsCall call) {
     return edit(
         call, "rotation_policy", key -> key.getRotationPolicyBuilder().clearPeriod(), MAX_ATTEMPTS);
   }
 
-  private static CompletableFuture<HttpAnswer> rotation(KmsCall call) {
+  private static CompletableFuture<HttpApiResponse> rotation(KmsCall call) {
     return show(
         call,
         (out, key) -> {
           boolean rotates = key.getRotationPolicy().hasPeriod();
-          out.text(KEY, KmsName.of(key.getName()).arn()).flag("KeyRotationEnabled", rotates);
+          out.text(KEY, KmsKeyIdentifier.of(key.getName()).arn()).flag("KeyRotationEnabled", rotates);
           if (rotates) {
             long seconds = key.getRotationPolicy().getPeriod().getSeconds();
             out.number(PERIOD, (seconds + KeyActions.DAY - 1) / KeyActions.DAY);
@@ -141,8 +141,8 @@ final class AttributeActions {
         });
   }
 
-  private static CompletableFuture<HttpAnswer> rotate(KmsCall call) {
-    KmsName name = call.key(KEY);
+  private static CompletableFuture<HttpApiResponse> rotate(KmsCall call) {
+    KmsKeyIdentifier name = call.key(KEY);
     return call.readKey(name.resource())
         .thenCompose(
             key -> {
@@ -160,29 +160,29 @@ final class AttributeActions {
   /** This protocol names no versions, so only a ciphertext finds its own after a rotation. */
   private static void checkRotates(KeyOrBuilder key) {
     if (AwsKeySpec.of(key.getAlgorithm()) != AwsKeySpec.SYMMETRIC_DEFAULT
-        || AwsUsage.of(key.getUsagesList()) != AwsUsage.ENCRYPT_DECRYPT) {
+        || AwsKeyUsage.of(key.getUsagesList()) != AwsKeyUsage.ENCRYPT_DECRYPT) {
       throw AwsError.UNSUPPORTED_OPERATION.because(
           "only symmetric encryption keys can be rotated; create a new key and update the alias");
     }
   }
 
-  private static CompletableFuture<HttpAnswer> policy(KmsCall call) {
+  private static CompletableFuture<HttpApiResponse> policy(KmsCall call) {
     if (!call.get("PolicyName").text("default").equals("default")) {
       throw AwsError.NOT_FOUND.because("the only PolicyName is default");
     }
     return show(call, (out, key) -> out.text("PolicyName", "default").text("Policy", NO_POLICY));
   }
 
-  private static CompletableFuture<HttpAnswer> show(
+  private static CompletableFuture<HttpApiResponse> show(
       KmsCall call, BiConsumer<JsonOutput, Key> fields) {
     return call.readKey(call.key(KEY).resource())
         .thenApply(key -> KmsCall.answer(200, out -> fields.accept(out, key)));
   }
 
   /** Reads the key, and changes one field if nobody has changed the key in between. */
-  private static CompletableFuture<HttpAnswer> edit(
+  private static CompletableFuture<HttpApiResponse> edit(
       KmsCall call, String field, Consumer<Key.Builder> change, int attempts) {
-    CompletableFuture<HttpAnswer> edited =
+    CompletableFuture<HttpApiResponse> edited =
         call.readKey(call.key(KEY).resource())
             .thenCompose(
                 key -> {

@@ -5,7 +5,7 @@ import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.rpc.Code;
 import com.google.rpc.ErrorInfo;
 import io.quorumkeep.http.HttpRefusal;
-import io.quorumkeep.node.transport.http.HttpAnswer;
+import io.quorumkeep.node.transport.http.HttpApiResponse;
 import io.quorumkeep.node.transport.http.HttpErrors;
 import java.util.Map;
 import java.util.stream.Collectors;
@@ -62,7 +62,7 @@ enum AwsError {
   }
 
   /** Answers a refusal of this front, of the plane or of the door. */
-  static HttpAnswer answer(HttpRefusal refusal) {
+  static HttpApiResponse answer(HttpRefusal refusal) {
     AwsError error = of(refusal);
     String message =
         error == UNRECOGNIZED_CLIENT && !HttpErrors.isOfProvedLogin(refusal)

@@ -56,7 +56,7 @@ enum AwsKeySpec {
   /** Writes what a key is and what it can do, as far as AWS has names for that. */
   static void describe(JsonOutput out, KeyAlgorithm kind, List<KeyUsage> usages) {
     AwsKeySpec spec = of(kind);
-    AwsUsage usage = AwsUsage.of(usages);
+    AwsKeyUsage usage = AwsKeyUsage.of(usages);
     if (spec != null) {
       out.text("KeySpec", spec.name()).text("CustomerMasterKeySpec", spec.name());
     }
@@ -72,7 +72,7 @@ enum AwsKeySpec {
   }
 
   /** An RSA key signs either by PSS or by PKCS#1 v1.5, never by both. */
-  List<String> algorithms(KeyAlgorithm kind, AwsUsage usage) {
+  List<String> algorithms(KeyAlgorithm kind, AwsKeyUsage usage) {
     return algorithms.stream()
         .filter(each -> each.usage() == usage)
         .map(AwsAlgorithm::name)

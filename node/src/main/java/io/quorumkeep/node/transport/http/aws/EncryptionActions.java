@@ -4,7 +4,7 @@ package io.quorumkeep.node.transport.http.aws;
 import com.google.protobuf.ByteString;
 import io.quorumkeep.http.JsonOutput;
 import io.quorumkeep.http.JsonValue;
-import io.quorumkeep.node.transport.http.HttpAnswer;
+import io.quorumkeep.node.transport.http.HttpApiResponse;
 import io.quorumkeep.v1.DecryptRequest;
 import io.quorumkeep.v1.DecryptResponse;
 import io.quorumkeep.v1.EncryptRequest;
@@ -55,7 +55,7 @@ final class EncryptionActions {
   private record Mode(String prefix, AwsAlgorithm algorithm, ByteString associatedData) {
     static Mode of(KmsCall call, String prefix) {
       AwsAlgorithm algorithm =
-          AwsAlgorithm.of(call.get(prefix + "EncryptionAlgorithm"), AwsUsage.ENCRYPT_DECRYPT);
+          AwsAlgorithm.of(call.get(prefix + "EncryptionAlgorithm"), AwsKeyUsage.ENCRYPT_DECRYPT);
       JsonValue context = call.get(prefix + "EncryptionContext");
       ByteString associatedData = EncryptionContext.associatedData(context);
       if (algorithm != AwsAlgorithm.SYMMETRIC_DEFAULT && !associatedData.isEmpty()) {
@@ -73,7 +73,7 @@ final class EncryptionActions {
     }
   }
 
-  private static CompletableFuture<HttpAnswer> encrypt(KmsCall call) {
+  private static CompletableFuture<HttpApiResponse> encrypt(KmsCall call) {
     Mode mode = Mode.of(call, "");
     // The secret is read last: from then on, the door sees to it that it is overwritten.
     return call.useKey(
@@ -88,7 +88,7 @@ final class EncryptionActions {
             mode.show(out).base64(CIPHERTEXT, answer.getCiphertext()));
   }
 
-  private static CompletableFuture<HttpAnswer> decrypt(KmsCall call) {
+  private static CompletableFuture<HttpApiResponse> decrypt(KmsCall call) {
     Mode mode = Mode.of(call, "");
     DecryptRequest.Builder request =
         DecryptRequest.newBuilder()
@@ -103,11 +103,11 @@ final class EncryptionActions {
                 AwsError.INVALID_CIPHERTEXT,
                 (JsonOutput out, DecryptResponse answer) ->
                     mode.show(out)
-                        .text(KEY, KmsName.of(answer.getName()).arn())
+                        .text(KEY, KmsKeyIdentifier.of(answer.getName()).arn())
                         .base64(PLAINTEXT, answer.getPlaintext())));
   }
 
-  private static CompletableFuture<HttpAnswer> reEncrypt(KmsCall call) {
+  private static CompletableFuture<HttpApiResponse> reEncrypt(KmsCall call) {
     Mode from = Mode.of(call, "Source");
     Mode to = Mode.of(call, "Destination");
     ReEncryptRequest.Builder request =
@@ -120,8 +120,8 @@ final class EncryptionActions {
     BiConsumer<JsonOutput, ReEncryptResponse> fields =
         (out, answer) ->
             to.show(from.show(out))
-                .text("SourceKeyId", KmsName.of(answer.getSource()).arn())
-                .text(KEY, KmsName.of(answer.getName()).arn())
+                .text("SourceKeyId", KmsKeyIdentifier.of(answer.getSource()).arn())
+                .text(KEY, KmsKeyIdentifier.of(answer.getName()).arn())
                 .base64(CIPHERTEXT, answer.getCiphertext());
     return call.withKeyIfAny(
         "SourceKeyId",
@@ -135,7 +135,7 @@ final class EncryptionActions {
                         fields)));
   }
 
-  private static CompletableFuture<HttpAnswer> dataKey(KmsCall call, boolean withPlaintext) {
+  private static CompletableFuture<HttpApiResponse> dataKey(KmsCall call, boolean withPlaintext) {
     Mode mode = Mode.of(call, "");
     GenerateDataKeyRequest.Builder request =
         GenerateDataKeyRequest.newBuilder()
@@ -169,7 +169,7 @@ final class EncryptionActions {
     };
   }
 
-  private static CompletableFuture<HttpAnswer> dataKeyPair(KmsCall call, boolean withPlaintext) {
+  private static CompletableFuture<HttpApiResponse> dataKeyPair(KmsCall call, boolean withPlaintext) {
     Mode mode = Mode.of(call, "");
     AwsKeySpec spec = KmsCall.oneOf(call.get("KeyPairSpec"), AwsKeySpec.pairs());
     GenerateDataKeyPairRequest.Builder request =
@@ -191,7 +191,7 @@ final class EncryptionActions {
         });
   }
 
-  private static CompletableFuture<HttpAnswer> random(KmsCall call) {
+  private static CompletableFuture<HttpApiResponse> random(KmsCall call) {
     return call.ask(
         GenerateRandomBytesRequest.newBuilder().setLength(call.number(LENGTH, 1, MOST_BYTES, 0)),
         (JsonOutput out, GenerateRandomBytesResponse answer) ->

@@ -6,7 +6,7 @@ import com.google.protobuf.Message;
 import io.quorumkeep.http.JsonOutput;
 import io.quorumkeep.http.JsonValue;
 import io.quorumkeep.node.api.operations.ErrorCatalog;
-import io.quorumkeep.node.transport.http.HttpAnswer;
+import io.quorumkeep.node.transport.http.HttpApiResponse;
 import io.quorumkeep.v1.CancelDestructionRequest;
 import io.quorumkeep.v1.CreateKeyRequest;
 import io.quorumkeep.v1.CreateKeyResponse;
@@ -43,13 +43,13 @@ final class KeyActions {
   }
 
   /** As at AWS, the key never leaves and never expires. */
-  private static CompletableFuture<HttpAnswer> create(KmsCall call) {
+  private static CompletableFuture<HttpApiResponse> create(KmsCall call) {
     AwsKeySpec spec = spec(call);
     JsonValue named = call.get("KeyUsage");
-    AwsUsage usage =
+    AwsKeyUsage usage =
         named.isPresent()
-            ? KmsCall.oneOf(named, List.of(AwsUsage.values()))
-            : AwsUsage.ENCRYPT_DECRYPT;
+            ? KmsCall.oneOf(named, List.of(AwsKeyUsage.values()))
+            : AwsKeyUsage.ENCRYPT_DECRYPT;
     if (spec.algorithms(spec.kind(), usage).isEmpty()) {
       throw AwsError.VALIDATION.because(
           "a key of " + spec + " does not support the KeyUsage " + usage);
@@ -81,19 +81,19 @@ final class KeyActions {
         : AwsKeySpec.SYMMETRIC_DEFAULT;
   }
 
-  private static CompletableFuture<HttpAnswer> describe(KmsCall call) {
+  private static CompletableFuture<HttpApiResponse> describe(KmsCall call) {
     return call.withKey(KEY, call::readKey)
         .thenApply(key -> KmsCall.answer(200, out -> metadata(out, key, call)));
   }
 
   private static void metadata(JsonOutput answer, Key key, KmsCall call) {
-    KmsName name = KmsName.of(key.getName());
+    KmsKeyIdentifier name = KmsKeyIdentifier.of(key.getName());
     boolean isPending = key.hasScheduledDestructionTime();
     boolean isEnabled = !isPending && key.getState() == KeyState.KEY_STATE_ACTIVE;
     answer.object(
         "KeyMetadata",
         out -> {
-          out.text("AWSAccountId", KmsName.ACCOUNT)
+          out.text("AWSAccountId", KmsKeyIdentifier.ACCOUNT)
               .text(KEY, name.in(call.region()))
               .text("Arn", name.arn())
               .number("CreationDate", key.getCreateTime().getSeconds())
@@ -110,7 +110,7 @@ final class KeyActions {
         });
   }
 
-  private static CompletableFuture<HttpAnswer> list(KmsCall call) {
+  private static CompletableFuture<HttpApiResponse> list(KmsCall call) {
     return call.ask(
         ListKeysRequest.newBuilder()
             .setParent("namespaces/" + call.region())
@@ -120,15 +120,15 @@ final class KeyActions {
         (JsonOutput out, ListKeysResponse answer) -> {
           out.list(
               "Keys",
-              answer.getKeysList().stream().map(key -> KmsName.of(key.getName())).toList(),
+              answer.getKeysList().stream().map(key -> KmsKeyIdentifier.of(key.getName())).toList(),
               (each, name) -> each.text(KEY, name.id()).text("KeyArn", name.arn()));
           KmsCall.marker(out, answer.getNextPageToken());
         });
   }
 
   /** Only a list of keys tells of the uses of older versions too. */
-  private static CompletableFuture<HttpAnswer> lastUsage(KmsCall call) {
-    KmsName name = call.key(KEY);
+  private static CompletableFuture<HttpApiResponse> lastUsage(KmsCall call) {
+    KmsKeyIdentifier name = call.key(KEY);
     return call.ask(
         ListKeysRequest.newBuilder()
             .setParent(name.parent())
@@ -151,7 +151,7 @@ final class KeyActions {
         });
   }
 
-  private static CompletableFuture<HttpAnswer> disable(KmsCall call) {
+  private static CompletableFuture<HttpApiResponse> disable(KmsCall call) {
     String key = call.key(KEY).resource();
     Message.Builder request =
         SuspendKeyRequest.newBuilder().setName(key).setRequestId(call.requestId());
@@ -159,7 +159,7 @@ final class KeyActions {
         .thenCompose(none -> reach(call, key, request, KeyState.KEY_STATE_SUSPENDED));
   }
 
-  private static CompletableFuture<HttpAnswer> enable(KmsCall call) {
+  private static CompletableFuture<HttpApiResponse> enable(KmsCall call) {
     String key = call.key(KEY).resource();
     Message.Builder request =
         ReactivateKeyRequest.newBuilder().setName(key).setRequestId(call.requestId());
@@ -168,7 +168,7 @@ final class KeyActions {
   }
 
   /** At AWS it is no error if the key is in that state already. */
-  private static CompletableFuture<HttpAnswer> reach(
+  private static CompletableFuture<HttpApiResponse> reach(
       KmsCall call, String name, Message.Builder request, KeyState wanted) {
     return KmsCall.recover(
         call.read(request, KmsCall::done),
@@ -187,8 +187,8 @@ final class KeyActions {
                     }));
   }
 
-  private static CompletableFuture<HttpAnswer> scheduleDeletion(KmsCall call) {
-    KmsName name = call.key(KEY);
+  private static CompletableFuture<HttpApiResponse> scheduleDeletion(KmsCall call) {
+    KmsKeyIdentifier name = call.key(KEY);
     int days = call.number(WINDOW, 7, 30, 30);
     return call.ask(
         ScheduleDestructionRequest.newBuilder()
@@ -203,8 +203,8 @@ final class KeyActions {
                     "DeletionDate", answer.getKey().getScheduledDestructionTime().getSeconds()));
   }
 
-  private static CompletableFuture<HttpAnswer> cancelDeletion(KmsCall call) {
-    KmsName name = call.key(KEY);
+  private static CompletableFuture<HttpApiResponse> cancelDeletion(KmsCall call) {
+    KmsKeyIdentifier name = call.key(KEY);
     return call.ask(
         CancelDestructionRequest.newBuilder()
             .setName(name.resource())

@@ -2,7 +2,7 @@
 package io.quorumkeep.node.transport.http.aws;
 
 import io.quorumkeep.http.JsonValue;
-import io.quorumkeep.node.transport.http.HttpAnswer;
+import io.quorumkeep.node.transport.http.HttpApiResponse;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Set;
@@ -17,7 +17,7 @@ final class KmsActions {
   private final Map<String, Action> byTarget = new LinkedHashMap<>();
 
   private record Action(
-      Set<String> parameters, Function<KmsCall, CompletableFuture<HttpAnswer>> answer) {}
+      Set<String> parameters, Function<KmsCall, CompletableFuture<HttpApiResponse>> answer) {}
 
   KmsActions() {
     EncryptionActions.declare(this);
@@ -33,11 +33,11 @@ final class KmsActions {
    * @param parameters with blanks between them
    */
   void add(
-      String name, String parameters, Function<KmsCall, CompletableFuture<HttpAnswer>> answer) {
+      String name, String parameters, Function<KmsCall, CompletableFuture<HttpApiResponse>> answer) {
     byTarget.put(SERVICE + name, new Action(Set.of(parameters.split(" ", -1)), answer));
   }
 
-  CompletableFuture<HttpAnswer> answer(String target, KmsCall call) {
+  CompletableFuture<HttpApiResponse> answer(String target, KmsCall call) {
     Action action = byTarget.get(target);
     if (action == null) {
       throw AwsError.UNSUPPORTED_OPERATION.because(

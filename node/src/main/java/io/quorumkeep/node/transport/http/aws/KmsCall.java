@@ -6,10 +6,10 @@ import com.google.protobuf.Message;
 import io.quorumkeep.common.CompletionExceptions;
 import io.quorumkeep.http.JsonOutput;
 import io.quorumkeep.http.JsonValue;
-import io.quorumkeep.node.api.DoorException;
-import io.quorumkeep.node.api.auth.Identity;
+import io.quorumkeep.node.api.ApiException;
+import io.quorumkeep.node.api.auth.CallerIdentity;
 import io.quorumkeep.node.api.operations.ErrorCatalog;
-import io.quorumkeep.node.transport.http.HttpAnswer;
+import io.quorumkeep.node.transport.http.HttpApiResponse;
 import io.quorumkeep.node.transport.http.HttpCall;
 import io.quorumkeep.text.Base64Form;
 import io.quorumkeep.v1.GetAliasRequest;
@@ -33,7 +33,7 @@ import java.util.regex.Pattern;
  *
  * @param region the namespace of names that have none
  */
-record KmsCall(HttpCall http, Identity who, String region, JsonValue parameters) {
+record KmsCall(HttpCall http, CallerIdentity who, String region, JsonValue parameters) {
   private static final Map<String, String> HEADERS =
       Map.of("Content-Type", "application/x-amz-json-1.1");
   private static final Pattern UUID_FORM =
@@ -41,12 +41,12 @@ record KmsCall(HttpCall http, Identity who, String region, JsonValue parameters)
   private static final int MAX_PAGE = 1_000;
   private static final String KEY_ID = "KeyId";
 
-  static HttpAnswer answer(int code, Consumer<JsonOutput> fields) {
-    return new HttpAnswer(code, HEADERS, JsonOutput.object(fields));
+  static HttpApiResponse answer(int code, Consumer<JsonOutput> fields) {
+    return new HttpApiResponse(code, HEADERS, JsonOutput.object(fields));
   }
 
   /** The answer of an action that has nothing to tell. */
-  static HttpAnswer done(Object unused) {
+  static HttpApiResponse done(Object unused) {
     return answer(200, out -> {});
   }
 
@@ -62,10 +62,10 @@ record KmsCall(HttpCall http, Identity who, String region, JsonValue parameters)
   static <T> CompletableFuture<T> recover(
       CompletableFuture<T> asked,
       ErrorCatalog reason,
-      Function<DoorException, CompletableFuture<T>> instead) {
+      Function<ApiException, CompletableFuture<T>> instead) {
     return asked.exceptionallyCompose(
         failure ->
-            CompletionExceptions.unwrap(failure) instanceof DoorException refused
+            CompletionExceptions.unwrap(failure) instanceof ApiException refused
                     && refused.error() == reason
                 ? instead.apply(refused)
                 : CompletableFuture.failedFuture(failure));
@@ -116,8 +116,8 @@ record KmsCall(HttpCall http, Identity who, String region, JsonValue parameters)
   }
 
   /** The key that a parameter names. As at AWS, what changes a key takes no alias. */
-  KmsName key(String parameter) {
-    KmsName name = KmsName.parse(get(parameter).text(), region);
+  KmsKeyIdentifier key(String parameter) {
+    KmsKeyIdentifier name = KmsKeyIdentifier.parse(get(parameter).text(), region);
     if (name.isAlias()) {
       throw AwsError.NOT_FOUND.because(parameter + " must name a key here, and not an alias");
     }
@@ -126,7 +126,7 @@ record KmsCall(HttpCall http, Identity who, String region, JsonValue parameters)
 
   /** Goes on with the name that the API has for the key or the alias in a parameter. */
   <T> CompletableFuture<T> withKey(String parameter, Function<String, CompletableFuture<T>> then) {
-    KmsName name = KmsName.parse(get(parameter).text(), region);
+    KmsKeyIdentifier name = KmsKeyIdentifier.parse(get(parameter).text(), region);
     if (!name.isAlias()) {
       return then.apply(name.resource());
     }
@@ -134,7 +134,7 @@ record KmsCall(HttpCall http, Identity who, String region, JsonValue parameters)
         read(
             GetAliasRequest.newBuilder().setParent(name.parent()).setAliasId(name.id()),
             (GetAliasResponse answer) ->
-                new KmsName(name.namespace(), answer.getAlias().getKeyId(), false).resource());
+                new KmsKeyIdentifier(name.namespace(), answer.getAlias().getKeyId(), false).resource());
     return recover(
             found,
             ErrorCatalog.PERMISSION_DENIED,
@@ -188,7 +188,7 @@ record KmsCall(HttpCall http, Identity who, String region, JsonValue parameters)
   }
 
   /** Asks the door, and writes the answer of the action. */
-  <A extends Message> CompletableFuture<HttpAnswer> ask(
+  <A extends Message> CompletableFuture<HttpApiResponse> ask(
       Message.Builder request, BiConsumer<JsonOutput, A> fields) {
     return read(request, (A answer) -> answer(200, out -> fields.accept(out, answer)));
   }
@@ -198,7 +198,7 @@ record KmsCall(HttpCall http, Identity who, String region, JsonValue parameters)
    *
    * @param request is given the name that the API has for the key
    */
-  <A extends Message> CompletableFuture<HttpAnswer> useKey(
+  <A extends Message> CompletableFuture<HttpApiResponse> useKey(
       Function<String, Message.Builder> request,
       AwsError ifForged,
       BiConsumer<JsonOutput, A> fields) {
@@ -209,7 +209,7 @@ record KmsCall(HttpCall http, Identity who, String region, JsonValue parameters)
                 request.apply(key),
                 ifForged,
                 (JsonOutput out, A answer) ->
-                    fields.accept(out.text(KEY_ID, KmsName.of(key).arn()), answer)));
+                    fields.accept(out.text(KEY_ID, KmsKeyIdentifier.of(key).arn()), answer)));
   }
 
   /**
@@ -217,12 +217,12 @@ record KmsCall(HttpCall http, Identity who, String region, JsonValue parameters)
    *
    * @param ifForged the error for input that the key refuses
    */
-  <A extends Message> CompletableFuture<HttpAnswer> use(
+  <A extends Message> CompletableFuture<HttpApiResponse> use(
       Message.Builder request, AwsError ifForged, BiConsumer<JsonOutput, A> fields) {
     return ask(request, fields)
         .exceptionallyCompose(
             failure -> {
-              if (CompletionExceptions.unwrap(failure) instanceof DoorException refused) {
+              if (CompletionExceptions.unwrap(failure) instanceof ApiException refused) {
                 if (refused.error() == ErrorCatalog.INPUT_REFUSED) {
                   throw ifForged.because(refused.status().getMessage());
                 }

@@ -3,7 +3,7 @@ package io.quorumkeep.node.transport.http.aws;
 
 import io.quorumkeep.http.JsonOutput;
 import io.quorumkeep.http.JsonValue;
-import io.quorumkeep.node.transport.http.HttpAnswer;
+import io.quorumkeep.node.transport.http.HttpApiResponse;
 import io.quorumkeep.v1.AgreeKeyRequest;
 import io.quorumkeep.v1.AgreeKeyResponse;
 import io.quorumkeep.v1.GenerateMacRequest;
@@ -43,8 +43,8 @@ final class SigningActions {
     to.add("DeriveSharedSecret", "KeyId KeyAgreementAlgorithm PublicKey", SigningActions::agree);
   }
 
-  private static CompletableFuture<HttpAnswer> sign(KmsCall call) {
-    AwsAlgorithm algorithm = AwsAlgorithm.of(call.get(SIGNING), AwsUsage.SIGN_VERIFY);
+  private static CompletableFuture<HttpApiResponse> sign(KmsCall call) {
+    AwsAlgorithm algorithm = AwsAlgorithm.of(call.get(SIGNING), AwsKeyUsage.SIGN_VERIFY);
     SignRequest.Builder request = SignRequest.newBuilder().addAllSchemes(algorithm.schemes());
     if (isDigest(call)) {
       request.setDigest(call.bytes(MESSAGE));
@@ -58,8 +58,8 @@ final class SigningActions {
             out.text(SIGNING, algorithm.name()).base64("Signature", answer.getSignature()));
   }
 
-  private static CompletableFuture<HttpAnswer> verify(KmsCall call) {
-    AwsAlgorithm algorithm = AwsAlgorithm.of(call.get(SIGNING), AwsUsage.SIGN_VERIFY);
+  private static CompletableFuture<HttpApiResponse> verify(KmsCall call) {
+    AwsAlgorithm algorithm = AwsAlgorithm.of(call.get(SIGNING), AwsKeyUsage.SIGN_VERIFY);
     VerifyRequest.Builder request =
         VerifyRequest.newBuilder()
             .addAllSchemes(algorithm.schemes())
@@ -82,8 +82,8 @@ final class SigningActions {
         && KmsCall.oneOf(type, List.of(MessageType.RAW, MessageType.DIGEST)) == MessageType.DIGEST;
   }
 
-  private static CompletableFuture<HttpAnswer> mac(KmsCall call) {
-    AwsAlgorithm algorithm = AwsAlgorithm.of(call.get(MAC), AwsUsage.GENERATE_VERIFY_MAC);
+  private static CompletableFuture<HttpApiResponse> mac(KmsCall call) {
+    AwsAlgorithm algorithm = AwsAlgorithm.of(call.get(MAC), AwsKeyUsage.GENERATE_VERIFY_MAC);
     GenerateMacRequest.Builder request =
         GenerateMacRequest.newBuilder()
             .addAllSchemes(algorithm.schemes())
@@ -95,8 +95,8 @@ final class SigningActions {
             out.text(MAC, algorithm.name()).base64("Mac", answer.getMac()));
   }
 
-  private static CompletableFuture<HttpAnswer> verifyMac(KmsCall call) {
-    AwsAlgorithm algorithm = AwsAlgorithm.of(call.get(MAC), AwsUsage.GENERATE_VERIFY_MAC);
+  private static CompletableFuture<HttpApiResponse> verifyMac(KmsCall call) {
+    AwsAlgorithm algorithm = AwsAlgorithm.of(call.get(MAC), AwsKeyUsage.GENERATE_VERIFY_MAC);
     VerifyMacRequest.Builder request =
         VerifyMacRequest.newBuilder()
             .addAllSchemes(algorithm.schemes())
@@ -109,7 +109,7 @@ final class SigningActions {
             out.text(MAC, algorithm.name()).flag("MacValid", true));
   }
 
-  private static CompletableFuture<HttpAnswer> publicKey(KmsCall call) {
+  private static CompletableFuture<HttpApiResponse> publicKey(KmsCall call) {
     return call.useKey(
         key -> GetPublicKeyRequest.newBuilder().setName(key),
         AwsError.VALIDATION,
@@ -119,8 +119,8 @@ final class SigningActions {
         });
   }
 
-  private static CompletableFuture<HttpAnswer> agree(KmsCall call) {
-    AwsAlgorithm algorithm = AwsAlgorithm.of(call.get(AGREEMENT), AwsUsage.KEY_AGREEMENT);
+  private static CompletableFuture<HttpApiResponse> agree(KmsCall call) {
+    AwsAlgorithm algorithm = AwsAlgorithm.of(call.get(AGREEMENT), AwsKeyUsage.KEY_AGREEMENT);
     AgreeKeyRequest.Builder request =
         AgreeKeyRequest.newBuilder()
             .addAllSchemes(algorithm.schemes())

@@ -3,7 +3,7 @@ package io.quorumkeep.node.transport.http.vault;
 
 import com.google.protobuf.Message;
 import io.quorumkeep.http.JsonValue;
-import io.quorumkeep.node.api.auth.Identity;
+import io.quorumkeep.node.api.auth.CallerIdentity;
 import io.quorumkeep.node.transport.http.HttpCall;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
@@ -14,7 +14,7 @@ import java.util.function.Function;
  * @param mount the namespace
  * @param keyId of the key in the path; empty if the path has none
  */
-record TransitCall(HttpCall http, Identity who, String mount, String keyId, JsonValue body) {
+record TransitCall(HttpCall http, CallerIdentity who, String mount, String keyId, JsonValue body) {
   String namespace() {
     return "namespaces/" + mount;
   }

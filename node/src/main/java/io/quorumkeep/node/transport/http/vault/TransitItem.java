@@ -5,7 +5,7 @@ import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Message;
 import io.quorumkeep.http.HttpRefusal;
 import io.quorumkeep.http.JsonOutput;
-import io.quorumkeep.node.transport.http.HttpAnswer;
+import io.quorumkeep.node.transport.http.HttpApiResponse;
 import io.quorumkeep.v1.ComputeItem;
 import io.quorumkeep.v1.ComputeResult;
 import java.util.Set;
@@ -30,19 +30,19 @@ record TransitItem(
     return new TransitItem(request, result.compose(answer::cast), null);
   }
 
-  CompletableFuture<HttpAnswer> askAlone(TransitCall call, String reference) {
+  CompletableFuture<HttpApiResponse> askAlone(TransitCall call, String reference) {
     Consumer<JsonOutput> echo =
         reference.isEmpty() ? out -> {} : out -> out.text("reference", reference);
-    CompletableFuture<HttpAnswer> asked =
+    CompletableFuture<HttpApiResponse> asked =
         call.ask(
-            request, (Message answer) -> VaultAnswers.data(echo.andThen(result.apply(answer))));
+            request, (Message answer) -> VaultResponses.data(echo.andThen(result.apply(answer))));
     Consumer<JsonOutput> outcome = forged;
     return outcome == null
         ? asked
-        : VaultAnswers.recover(
+        : VaultResponses.recover(
             asked,
-            Set.of(VaultAnswers.INPUT_REFUSED),
-            () -> CompletableFuture.completedFuture(VaultAnswers.data(echo.andThen(outcome))));
+            Set.of(VaultResponses.INPUT_REFUSED),
+            () -> CompletableFuture.completedFuture(VaultResponses.data(echo.andThen(outcome))));
   }
 
   ComputeItem inBatch() {
@@ -62,7 +62,7 @@ record TransitItem(
           (Message) outcome.getField(ComputeResult.getDescriptor().findFieldByNumber(number)));
     }
     if (forged != null
-        && VaultAnswers.reason(outcome.getError()).equals(VaultAnswers.INPUT_REFUSED)) {
+        && VaultResponses.reason(outcome.getError()).equals(VaultResponses.INPUT_REFUSED)) {
       return forged;
     }
     throw new HttpRefusal(outcome.getError());

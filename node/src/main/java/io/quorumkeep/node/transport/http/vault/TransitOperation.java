@@ -4,7 +4,7 @@ package io.quorumkeep.node.transport.http.vault;
 import io.quorumkeep.http.HttpRefusal;
 import io.quorumkeep.http.JsonOutput;
 import io.quorumkeep.http.JsonValue;
-import io.quorumkeep.node.transport.http.HttpAnswer;
+import io.quorumkeep.node.transport.http.HttpApiResponse;
 import io.quorumkeep.v1.ComputeRequest;
 import io.quorumkeep.v1.ComputeResponse;
 import io.quorumkeep.v1.ComputeResult;
@@ -36,7 +36,7 @@ record TransitOperation(Set<String> options, Set<String> fields, int failure) {
    *
    * @param reader reads one item. It reads secrets last, since only the door overwrites them
    */
-  CompletableFuture<HttpAnswer> answer(TransitCall call, Function<JsonValue, TransitItem> reader) {
+  CompletableFuture<HttpApiResponse> answer(TransitCall call, Function<JsonValue, TransitItem> reader) {
     JsonValue body = call.body();
     JsonValue batch = body.get(BATCH);
     if (!batch.isPresent()) {
@@ -89,10 +89,10 @@ record TransitOperation(Set<String> options, Set<String> fields, int failure) {
     return row;
   }
 
-  private HttpAnswer results(List<Row> rows, int partial) {
+  private HttpApiResponse results(List<Row> rows, int partial) {
     long failed = rows.stream().filter(row -> row.hasFailed).count();
     int ifFailed = failed == rows.size() ? failure : partial;
-    return VaultAnswers.envelope(
+    return VaultResponses.envelope(
         failed == 0 ? 200 : ifFailed,
         "data",
         out -> out.list("batch_results", rows, (each, row) -> row.write(each)),
@@ -111,8 +111,8 @@ record TransitOperation(Set<String> options, Set<String> fields, int failure) {
       try {
         result = Objects.requireNonNull(item).resultInBatch(outcome);
       } catch (HttpRefusal refusal) {
-        if (VaultAnswers.code(refusal) != 400
-            || VaultAnswers.reason(refusal.status()).equals(VaultAnswers.KEY_NOT_FOUND)) {
+        if (VaultResponses.code(refusal) != 400
+            || VaultResponses.reason(refusal.status()).equals(VaultResponses.KEY_NOT_FOUND)) {
           throw refusal;
         }
         fail(refusal);
@@ -121,7 +121,7 @@ record TransitOperation(Set<String> options, Set<String> fields, int failure) {
 
     void fail(HttpRefusal refusal) {
       hasFailed = true;
-      result = out -> out.text("error", VaultAnswers.message(refusal));
+      result = out -> out.text("error", VaultResponses.message(refusal));
     }
 
     void write(JsonOutput out) {

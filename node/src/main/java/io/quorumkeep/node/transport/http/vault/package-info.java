@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 /**
  * The transit API of Vault and OpenBao, with their logins, as a front of the HTTP plane. A mount is
- * a namespace. {@link io.quorumkeep.node.transport.http.vault.VaultFront} has the paths.
+ * a namespace. {@link io.quorumkeep.node.transport.http.vault.VaultAdapter} has the paths.
  *
  * <p>It only translates. It knows keys, grants and the audit trail through the door alone. A
  * parameter that would change the result and cannot be honoured is refused, and never ignored.

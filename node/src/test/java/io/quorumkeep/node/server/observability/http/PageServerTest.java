@@ -22,28 +22,28 @@ class PageServerTest {
   private static final Duration LONG = Duration.ofMinutes(1);
 
   private PageServer server = serve(LONG);
-  private Crowd crowd = new Crowd(server.port());
+  private StalledClients crowd = new StalledClients(server.port());
 
-  private static PageServer serve(Duration patience) {
+  private static PageServer serve(Duration timeout) {
     return new PageServer(
         new InetSocketAddress(InetAddress.getLoopbackAddress(), 0),
         Map.of(
             "/page",
-            () -> HttpPage.text(HttpPage.OK, "here\n"),
+            () -> PageResponse.text(PageResponse.OK, "here\n"),
             "/large",
-            () -> HttpPage.text(HttpPage.OK, "0".repeat(16 << 20)),
+            () -> PageResponse.text(PageResponse.OK, "0".repeat(16 << 20)),
             "/broken",
             () -> {
               throw new IllegalStateException("detail");
             }),
         Set.of("/large"),
-        patience);
+        timeout);
   }
 
-  private void serveWith(Duration patience) throws IOException {
+  private void serveWith(Duration timeout) throws IOException {
     stop();
-    server = serve(patience);
-    crowd = new Crowd(server.port());
+    server = serve(timeout);
+    crowd = new StalledClients(server.port());
   }
 
   @AfterEach

@@ -91,7 +91,7 @@ class RocksCrashTest {
   void givenCrashWhileTheFirstDatabaseWasMade_whenOpenedAgain_thenItIsMadeAnew() throws Exception {
     Path first = Files.createDirectories(root.resolve("store/db-000001"));
     Files.writeString(first.resolve("MANIFEST-000001"), "half");
-    Files.writeString(root.resolve("store/LIVE"), LivePointer.first().encode());
+    Files.writeString(root.resolve("store/LIVE"), CurrentDatabasePointer.first().encode());
 
     try (KeyValueStore store = open()) {
       StoreLoad.write(store, 1);

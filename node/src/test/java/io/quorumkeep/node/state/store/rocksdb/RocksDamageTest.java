@@ -200,7 +200,7 @@ class RocksDamageTest {
     List<ColumnFamilyDescriptor> families = new ArrayList<>();
     families.add(new ColumnFamilyDescriptor(RocksDB.DEFAULT_COLUMN_FAMILY));
     for (Table table : Table.values()) {
-      families.add(new ColumnFamilyDescriptor(Families.nameOf(table).getBytes(UTF_8)));
+      families.add(new ColumnFamilyDescriptor(ColumnFamilies.nameOf(table).getBytes(UTF_8)));
     }
     List<ColumnFamilyHandle> handles = new ArrayList<>();
     try (DBOptions options = new DBOptions();

@@ -164,7 +164,7 @@ class AliasActionsTest {
     var unused =
         plane
             .node()
-            .door()
+            .gateway()
             .answer(
                 origin,
                 Duration.ofSeconds(10),
@@ -183,7 +183,7 @@ class AliasActionsTest {
                 request ->
                     plane
                         .node()
-                        .door()
+                        .gateway()
                         .answer(origin, Duration.ofSeconds(10), request, answer -> true)
                         .exceptionally(refused -> false))
             .toList();

@@ -87,7 +87,7 @@ class KeyStatesTest {
   }
 
   @Test
-  void givenCallerWhoMayReadTheKey_whenHeDisablesIt_thenTheReadAndTheChangeAreRecorded() {
+  void givenCallerWhoMayReadTheKey_whenCallerDisablesIt_thenTheReadAndTheChangeAreRecorded() {
     try (HttpFixture http = HttpFixture.of(SingleNode.start(), directory)) {
       KmsUser admin = KmsUser.of(http, "admin");
       String key = admin.createKey("{}");

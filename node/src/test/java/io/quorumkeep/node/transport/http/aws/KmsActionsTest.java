@@ -7,7 +7,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.google.protobuf.ByteString;
 import io.quorumkeep.node.SingleNode;
 import io.quorumkeep.node.crypto.algorithm.Scheme;
-import io.quorumkeep.node.crypto.algorithm.Schemes;
+import io.quorumkeep.node.crypto.algorithm.SchemeRegistry;
 import io.quorumkeep.node.transport.http.HttpFixture;
 import io.quorumkeep.v1.DecryptRequest;
 import io.quorumkeep.v1.DecryptResponse;
@@ -120,7 +120,7 @@ class KmsActionsTest {
   }
 
   @Test
-  void givenAGrantForOneTenant_whenContextsAreUsed_thenOnlyHisIsAllowed() {
+  void givenAGrantForOneTenant_whenContextsAreUsed_thenOnlyItsIsAllowed() {
     String key = admin.createKey("{}");
     KmsUser user = KmsUser.of(plane, "tenant");
     admin.asAdmin(
@@ -295,20 +295,20 @@ class KmsActionsTest {
     for (AwsKeySpec spec : AwsKeySpec.values()) {
       String label = spec.kind().name().substring("KEY_ALGORITHM_".length());
       List<String> schemes =
-          Schemes.forKey(
+          SchemeRegistry.forKey(
                   Scheme.class, io.quorumkeep.node.domain.key.KeyAlgorithm.valueOf(label).label())
               .stream()
               .map(Scheme::name)
               .toList();
       assertThat(
-              Stream.of(AwsUsage.values())
+              Stream.of(AwsKeyUsage.values())
                   .flatMap(usage -> spec.algorithms(spec.kind(), usage).stream()))
           .isNotEmpty()
           .allSatisfy(
               name ->
                   assertThat(schemes).containsAnyElementsOf(AwsAlgorithm.valueOf(name).schemes()));
     }
-    assertThat(Schemes.all().stream().map(Scheme::name))
+    assertThat(SchemeRegistry.all().stream().map(Scheme::name))
         .containsAll(
             Stream.of(AwsAlgorithm.values()).flatMap(each -> each.schemes().stream()).toList());
   }

@@ -63,7 +63,7 @@ public record KmsUser(HttpFixture plane, String id, String secret, String region
   static <A extends Message, T> T asAdmin(
       HttpFixture plane, Message request, Function<A, T> reader) {
     Origin admin = new Origin(SingleNode.ADMIN, "127.0.0.1:1");
-    return plane.node().door().answer(admin, Duration.ofSeconds(10), request, reader).join();
+    return plane.node().gateway().answer(admin, Duration.ofSeconds(10), request, reader).join();
   }
 
   void asAdmin(Message.Builder request) {

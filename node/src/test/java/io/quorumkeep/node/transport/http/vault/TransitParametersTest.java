@@ -49,7 +49,7 @@ class TransitParametersTest {
 
   @Test
   void givenPssSignatureWithAnySalt_whenVerified_thenSaltLengthDecides() throws Exception {
-    admin.door(
+    admin.gateway(
         CreateKeyRequest.newBuilder()
             .setParent("namespaces/t")
             .setKeyId("rsa")
@@ -58,7 +58,7 @@ class TransitParametersTest {
             .setExportable(true)
             .build());
     byte[] pkcs8 =
-        admin.door(
+        admin.gateway(
             RetrieveKeyRequest.newBuilder().setName("namespaces/t/keys/rsa").build(),
             (RetrieveKeyResponse answer) -> answer.getMaterial().toByteArray());
     PrivateKey key = KeyFactory.getInstance("RSA").generatePrivate(new PKCS8EncodedKeySpec(pkcs8));
@@ -93,7 +93,7 @@ class TransitParametersTest {
           .startsWith("400 \"key_version\" must be 0 or 2");
 
       AuditRecord record =
-          caller.door(
+          caller.gateway(
               ListAuditRecordsRequest.newBuilder()
                   .setFromSequence(own.node().auditSequence())
                   .build(),

@@ -73,14 +73,14 @@ record VaultCaller(HttpFixture http, String certificate, String token) {
   }
 
   /** Asks the door as the administrator, for what Vault has no path for. */
-  <A extends Message, T> T door(Message request, Function<A, T> reader) {
+  <A extends Message, T> T gateway(Message request, Function<A, T> reader) {
     return http.node()
-        .door()
+        .gateway()
         .answer(new Origin(SingleNode.ADMIN, "test"), Duration.ofSeconds(10), request, reader)
         .join();
   }
 
-  void door(Message request) {
-    var unused = door(request, answer -> true);
+  void gateway(Message request) {
+    var unused = gateway(request, answer -> true);
   }
 }

@@ -265,7 +265,7 @@ class VaultTransitTest {
     assertThat(admin.read("list/keys/b").data("auto_rotate_period")).isEqualTo("93600");
     assertThat(admin.read("list/keys/b").data("exportable")).isEqualTo("true");
     Key usual =
-        admin.door(
+        admin.gateway(
             GetKeyRequest.newBuilder().setName("namespaces/t/keys/aes").build(),
             GetKeyResponse::getKey);
     assertThat(
@@ -284,13 +284,13 @@ class VaultTransitTest {
       UpdateKeyRequest.Builder update = UpdateKeyRequest.newBuilder();
       update.getKeyBuilder().setName(name).setDeletable(true);
       update.getUpdateMaskBuilder().addPaths("deletable");
-      caller.door(update.build());
-      caller.door(
+      caller.gateway(update.build());
+      caller.gateway(
           RevokeKeyRequest.newBuilder()
               .setName(name)
               .setReason(RevocationReason.REVOCATION_REASON_SUPERSEDED)
               .build());
-      caller.door(ScheduleDestructionRequest.newBuilder().setName(name).build());
+      caller.gateway(ScheduleDestructionRequest.newBuilder().setName(name).build());
 
       node.pass(wait);
 
@@ -304,7 +304,7 @@ class VaultTransitTest {
   void givenManyVersions_whenRead_thenTheLatestAreShownWithAWarning() {
     create("many", "ed25519");
     IntStream.range(0, 33).forEach(i -> admin.write("t/keys/many/rotate", ""));
-    admin.door(SuspendKeyRequest.newBuilder().setName("namespaces/t/keys/many/versions/5").build());
+    admin.gateway(SuspendKeyRequest.newBuilder().setName("namespaces/t/keys/many/versions/5").build());
 
     VaultCaller.Reply key = admin.read("t/keys/many");
 
@@ -319,12 +319,12 @@ class VaultTransitTest {
     String ciphertext = encrypt("paused", "'context':''");
     String name = "namespaces/t/keys/paused";
 
-    admin.door(SuspendKeyRequest.newBuilder().setName(name).build());
+    admin.gateway(SuspendKeyRequest.newBuilder().setName(name).build());
 
     assertThat(with("decrypt/paused", ciphertext, "'context':''").error())
         .startsWith("400")
         .containsIgnoringCase("suspended");
-    admin.door(ReactivateKeyRequest.newBuilder().setName(name).build());
+    admin.gateway(ReactivateKeyRequest.newBuilder().setName(name).build());
     assertThat(with("decrypt/paused", ciphertext, "'context':''").code()).isEqualTo(200);
   }
 

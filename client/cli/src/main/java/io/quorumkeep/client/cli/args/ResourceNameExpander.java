@@ -1,0 +1,87 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorumkeep.client.cli.args;
+
+/** Lets people write {@code pay/card} for {@code namespaces/pay/keys/card}. */
+public final class ResourceNameExpander {
+  private static final String NAMESPACES = "namespaces/";
+  private static final String GRANTS = "grants/";
+  private static final String PROPOSALS = "proposals/";
+  private static final int KEY_PARTS = 2;
+  private static final int VERSION_PARTS = 3;
+
+  private ResourceNameExpander() {}
+
+  /** {@code pay/card}, or its version as {@code pay/card/3}; or the full name of either. */
+  public static String keyOrVersion(String text) {
+    if (text.startsWith(NAMESPACES)) {
+      return text;
+    }
+    String[] parts = text.split("/", -1);
+    boolean version = parts.length == VERSION_PARTS && parts[2].matches("[1-9][0-9]{0,9}");
+    if ((parts.length != KEY_PARTS && !version) || parts[0].isEmpty() || parts[1].isEmpty()) {
+      throw new UsageException(
+          "not a key name: \""
+              + text
+              + "\"; use pay/card, pay/card/3 for version 3, or namespaces/pay/keys/card");
+    }
+    String key = NAMESPACES + parts[0] + "/keys/" + parts[1];
+    return version ? key + "/versions/" + parts[2] : key;
+  }
+
+  /** {@code pay/card}, or the full name; not a version. */
+  public static String key(String text) {
+    String name = keyOrVersion(text);
+    if (isVersion(name)) {
+      throw new UsageException("expected a key, not a version: \"" + text + "\"");
+    }
+    return name;
+  }
+
+  /** {@code pay/card/3}, or the full name of a version. */
+  public static String version(String text) {
+    String name = keyOrVersion(text);
+    if (!isVersion(name)) {
+      throw new UsageException("expected a version, such as pay/card/3: \"" + text + "\"");
+    }
+    return name;
+  }
+
+  /** {@code pay/card/3} for the full name of that version. */
+  public static String brief(String name) {
+    return name.replace(NAMESPACES, "").replace("/keys/", "/").replace("/versions/", "/");
+  }
+
+  /** Whether a full name is that of a version. */
+  public static boolean isVersion(String name) {
+    return name.contains("/versions/");
+  }
+
+  /** What has images: {@code pay} for a namespace, {@code pay/card} for a key. */
+  public static String parent(String text) {
+    return text.matches("(" + NAMESPACES + ")?[^/]*") ? namespace(text) : key(text);
+  }
+
+  /** {@code pay}, or {@code namespaces/pay}. */
+  public static String namespace(String text) {
+    String id = text.startsWith(NAMESPACES) ? text.substring(NAMESPACES.length()) : text;
+    if (id.contains("/")) {
+      throw new UsageException("expected a namespace, such as pay: \"" + text + "\"");
+    }
+    return NAMESPACES + id;
+  }
+
+  /** {@code payments-read}, or {@code grants/payments-read}. */
+  public static String grant(String text) {
+    return text.startsWith(GRANTS) ? text : GRANTS + text;
+  }
+
+  /** {@code lower-it}, or {@code proposals/lower-it}. */
+  public static String proposal(String text) {
+    return text.startsWith(PROPOSALS) ? text : PROPOSALS + text;
+  }
+
+  /** What a grant covers: {@code pay/card}, {@code pay/card-*}, {@code *}, or the full form. */
+  public static String resource(String text) {
+    return text.equals("*") ? text : keyOrVersion(text);
+  }
+}

@@ -1,0 +1,89 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorumkeep.client.cli.audit;
+
+import io.quorumkeep.client.admin.Times;
+import io.quorumkeep.client.cli.args.MessageFieldParser;
+import io.quorumkeep.client.cli.args.PointInTimeParser;
+import io.quorumkeep.client.cli.args.ResourceNameExpander;
+import io.quorumkeep.client.cli.args.UsageException;
+import io.quorumkeep.client.cli.command.CliCommand;
+import io.quorumkeep.client.cli.command.CommandContext;
+import io.quorumkeep.client.cli.io.ExitCode;
+import io.quorumkeep.client.cli.io.OutputPrinter;
+import io.quorumkeep.v1.AuditRecord;
+import io.quorumkeep.v1.ListAuditRecordsRequest;
+import java.time.Instant;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+
+/** {@code audit tail}: shows audit records, all or some, and goes on as they are written. */
+public final class AuditTailCommand {
+  private OutputPrinter output;
+
+  private AuditTailCommand(OutputPrinter output) {
+    this.output = output;
+  }
+
+  static CliCommand command() {
+    return CliCommand.of(
+            "tail", "Shows the latest audit records, or those since a sequence number or time.")
+        .filling(ListAuditRecordsRequest.getDefaultInstance())
+        .flag("--from", "N", "The first record to show.")
+        .flag("--since", "TIME", "Show all records since this time.")
+        .flag("--until", "TIME", "Only records up to this time.")
+        .flag("--lines,-n", "N", "How many of the latest records to show. Default: 20.")
+        .last(flag -> flag.defaultsTo("20"))
+        .flag("--follow,-f", "", "Keep printing new records as they are written.")
+        .field("--principal", "Only the requests of this SPIFFE ID.")
+        .field("--resource", "Only this resource: pay, pay/card, grants, grants/NAME, or *.")
+        .last(flag -> flag.named(AuditTailCommand::resource))
+        .field("--operation", "Only this operation, such as retrieve-key.")
+        .last(flag -> flag.named(text -> text.toUpperCase(Locale.ROOT).replace('-', '_')))
+        .field("--decision", "decisions", "Only these decisions.")
+        .does(invocation -> new AuditTailCommand(invocation.output()).run(invocation));
+  }
+
+  private static String resource(String text) {
+    return text.matches("\\*|(grants|proposals)(/.*)?") ? text : ResourceNameExpander.parent(text);
+  }
+
+  /** Sets the period of a request. The last moment belongs to it, and records know milliseconds. */
+  public static void setPeriod(
+      ListAuditRecordsRequest.Builder request, Optional<Instant> since, Optional<Instant> until) {
+    if (since.isPresent() && until.isPresent() && since.get().isAfter(until.get())) {
+      throw new UsageException("--since is after the end of the period, which is " + until.get());
+    }
+    since
+        .filter(time -> time.getEpochSecond() > 0)
+        .ifPresent(time -> request.setStartTime(Times.timestamp(time)));
+    until.ifPresent(time -> request.setEndTime(Times.timestamp(time.plusMillis(1))));
+  }
+
+  private ExitCode run(CommandContext invocation) throws InterruptedException {
+    if (invocation.has("--follow") && invocation.has("--until")) {
+      throw new UsageException("--follow or --until, not both");
+    }
+    long lines = MessageFieldParser.number(invocation.text("--lines").orElseThrow(), Integer.MAX_VALUE);
+    ListAuditRecordsRequest.Builder wanted = invocation.fill(ListAuditRecordsRequest.newBuilder());
+    setPeriod(
+        wanted,
+        invocation.text("--since").map(PointInTimeParser::time),
+        invocation.text("--until").map(PointInTimeParser::time));
+    Optional<Long> given = invocation.text("--from").map(n -> MessageFieldParser.number(n, Long.MAX_VALUE));
+    AuditTrailReader trail = new AuditTrailReader(invocation, wanted.build());
+    boolean isAll = invocation.has("--since") && !invocation.has("--lines");
+    long next = trail.read(given.orElseGet(() -> isAll ? 0 : trail.startOfLast(lines)), this::show);
+    if (invocation.has("--follow")) {
+      trail.follow(next, this::show);
+    }
+    return ExitCode.OK;
+  }
+
+  private void show(List<AuditRecord> records) {
+    if (!records.isEmpty()) {
+      output.printAll(AuditRecord.getDescriptor(), records.stream());
+      output = output.withoutHeaders();
+    }
+  }
+}

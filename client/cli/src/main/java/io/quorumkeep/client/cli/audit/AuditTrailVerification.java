@@ -1,0 +1,266 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorumkeep.client.cli.audit;
+
+import io.quorumkeep.client.audit.AuditChainVerifier;
+import io.quorumkeep.client.audit.AuditFile;
+import io.quorumkeep.client.audit.AuditTopic;
+import io.quorumkeep.client.audit.ChainBreak;
+import io.quorumkeep.client.audit.ChainSummary;
+import io.quorumkeep.client.audit.CheckpointComparison;
+import io.quorumkeep.client.audit.ClaimedRecord;
+import io.quorumkeep.client.audit.JsonAuditRecords;
+import io.quorumkeep.client.audit.MalformedRecordException;
+import io.quorumkeep.client.audit.UnfinishedRecordException;
+import io.quorumkeep.client.cli.args.UsageException;
+import io.quorumkeep.client.cli.command.CommandContext;
+import io.quorumkeep.client.cli.io.ExitCode;
+import io.quorumkeep.client.cli.io.BinaryInputDecoder;
+import io.quorumkeep.client.cli.io.TextTable;
+import io.quorumkeep.client.report.RestoreHistory;
+import io.quorumkeep.v1.ListAuditRecordsResponse;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.HexFormat;
+import java.util.LinkedHashMap;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One verification: reads records, and says which was the first wrong one. After a file that is
+ * wrong or cannot be read, the files that follow are verified by themselves.
+ */
+final class AuditTrailVerification {
+  private static final int PAGE = 1_000;
+  private static final long PROGRESS_NANOS = Duration.ofSeconds(2).toNanos();
+
+  /** What only a record has. */
+  private static final String MARK = "\"attestation_list\"";
+
+  /** How files begin that are compressed, and what decompresses them. */
+  private static final Map<String, String> COMPRESSED =
+      Map.of("28b5", "zstd -dc", "fd37", "xz -dc", "425a", "bzip2 -dc", "504b", "unzip -p");
+
+  private final CommandContext invocation;
+  private final JsonAuditRecords records = new JsonAuditRecords();
+  private final @Nullable CheckpointComparison checkpoints;
+  private final RestoreHistory restores = new RestoreHistory();
+  private AuditChainVerifier verifier = new AuditChainVerifier();
+  private @Nullable ChainBreak broken;
+  private @Nullable Broken first;
+  private int unread;
+  private long accepted;
+  private byte[] last = {};
+  private long progressNanos = System.nanoTime();
+
+  /** What was whole before the first wrong record, and which that is. */
+  private record Broken(ChainSummary summary, ChainBreak at) {}
+
+  AuditTrailVerification(CommandContext invocation) throws IOException {
+    this.invocation = invocation;
+    this.checkpoints = CheckpointCommands.comparison(invocation).orElse(null);
+  }
+
+  /** Reads a file, which goes on with what was read before. */
+  void readFile(String name) throws IOException {
+    if (broken != null) {
+      beginAnew();
+    }
+    accepted = 0;
+    last = new byte[0];
+    try (InputStream in = invocation.inputs().open(name)) {
+      readJson(new AuditFile(in)::read);
+    } catch (UnfinishedRecordException e) {
+      if (accepted == 0) {
+        leaveOut("the file " + name + " contains no complete record: " + e.getMessage());
+        return;
+      }
+      invocation.message("the file " + name + " ends early: " + e.getMessage() + ", and not read");
+      broken = verifier.endOfFile().orElse(null);
+    } catch (MalformedRecordException e) {
+      if (accepted == 0 && !new String(last, StandardCharsets.UTF_8).contains(MARK)) {
+        leaveOut("the file " + name + " is not an audit file: " + whyNone(name, e));
+      } else {
+        broken = noRecord(e);
+      }
+    } catch (UsageException e) {
+      leaveOut(String.valueOf(e.getMessage()));
+    }
+  }
+
+  private String whyNone(String name, MalformedRecordException e) {
+    String start = HexFormat.of().formatHex(last, 0, Math.min(2, last.length));
+    String tool = COMPRESSED.get(start);
+    return tool == null
+        ? String.valueOf(e.getMessage())
+        : "it is compressed; try: " + tool + " " + name + " | quorumkeep audit verify --file -";
+  }
+
+  /** Nothing follows from a file that says nothing, not even that records are missing. */
+  private void leaveOut(String problem) {
+    invocation.message("error: " + problem);
+    unread++;
+    beginAnew();
+  }
+
+  private void beginAnew() {
+    ChainSummary summary = verifier.summary();
+    if (broken != null && first == null) {
+      first = new Broken(summary, broken);
+    } else if (broken != null) {
+      invocation.message("broken again at " + broken.sequence() + ": " + broken.problem());
+    } else if (summary.records() > 0) {
+      sayWhole(summary);
+    }
+    broken = null;
+    verifier = new AuditChainVerifier();
+  }
+
+  private void sayWhole(ChainSummary summary) {
+    invocation.message(
+        "records " + summary.firstSequence() + " to " + summary.lastSequence() + " are intact");
+  }
+
+  /** Reads the records of a topic. */
+  void readTopic(AuditTopic topic) throws IOException {
+    try {
+      readJson(topic::read);
+    } catch (MalformedRecordException e) {
+      broken = noRecord(e);
+    }
+  }
+
+  private void readJson(JsonSource source) throws IOException {
+    source.read(
+        json -> {
+          last = json;
+          return accept(records.read(json));
+        });
+    if (broken == null) {
+      broken = verifier.endOfFile().orElse(null);
+    }
+  }
+
+  private ChainBreak noRecord(MalformedRecordException e) {
+    return new ChainBreak(
+        verifier.summary().lastSequence() + 1, "it is not a valid record: " + e.getMessage());
+  }
+
+  /** Reads records from the cluster, up to the last that there is when reading begins. */
+  void readCluster() {
+    long end = Long.MAX_VALUE;
+    long next = 0;
+    while (broken == null && next <= end) {
+      ListAuditRecordsResponse page = AuditCommands.page(invocation, next, PAGE);
+      end = Math.min(end, page.getLastSequence());
+      for (ClaimedRecord record : ClaimedRecord.of(page)) {
+        if (!accept(record)) {
+          return;
+        }
+      }
+      if (page.getNextSequence() <= next || page.getRecordsCount() == 0) {
+        return;
+      }
+      next = page.getNextSequence();
+    }
+  }
+
+  /** Prints the one line that counts. */
+  ExitCode report(Optional<String> expectedHead) {
+    ChainSummary summary = verifier.summary();
+    if (broken == null
+        && (unread == 0 || summary.records() > 0)
+        && expectedHead.filter(head -> !BinaryInputDecoder.isHex(head, summary.head())).isPresent()) {
+      broken =
+          new ChainBreak(
+              summary.lastSequence() + 1,
+              "the trail ends before the expected head, or is not the same trail");
+    }
+    if (checkpoints != null && broken == null && first == null && unread == 0) {
+      broken = checkpoints.end().orElse(null);
+      if (broken == null && !records.clusterId().isEmpty()) {
+        broken = checkpoints.compareCluster(records.clusterId()).orElse(null);
+      }
+      if (broken == null) {
+        invocation.message(checkpoints.summary());
+      }
+    }
+    restores.descriptions().forEach(restore -> invocation.message("warning: " + restore));
+    if (summary.startTrusted()) {
+      invocation.message(
+          "the records start at "
+              + summary.firstSequence()
+              + ": the chain before that was not verified");
+    }
+    if (first != null) {
+      beginAnew();
+      print(first.summary(), first.at());
+      return ExitCode.VERIFICATION_FAILED;
+    }
+    if (unread > 0 && broken == null && summary.records() == 0) {
+      return ExitCode.USAGE;
+    }
+    print(summary, broken);
+    if (broken != null) {
+      return ExitCode.VERIFICATION_FAILED;
+    }
+    return unread == 0 ? ExitCode.OK : ExitCode.USAGE;
+  }
+
+  private boolean accept(ClaimedRecord record) {
+    broken = verifier.accept(record).orElse(null);
+    if (broken == null) {
+      restores.accept(record.record());
+    }
+    if (broken == null && checkpoints != null) {
+      broken = checkpoints.accept(record.record()).orElse(null);
+    }
+    accepted++;
+    if (System.nanoTime() - progressNanos > PROGRESS_NANOS) {
+      progressNanos = System.nanoTime();
+      invocation.message("verified up to " + verifier.summary().lastSequence() + " …");
+    }
+    return broken == null;
+  }
+
+  private void print(ChainSummary summary, @Nullable ChainBreak wrong) {
+    if (invocation.output().isJson()) {
+      Map<String, Object> values = new LinkedHashMap<>();
+      values.put("verified", wrong == null && unread == 0);
+      if (wrong != null) {
+        values.put("sequence", wrong.sequence());
+        values.put("problem", wrong.problem());
+      }
+      values.put("records", summary.records());
+      values.put("firstSequence", summary.firstSequence());
+      values.put("lastSequence", summary.lastSequence());
+      values.put("head", summary.head());
+      values.put("startTrusted", summary.startTrusted());
+      values.put("restores", restores.descriptions().size());
+      invocation.output().print(values);
+      return;
+    }
+    String line =
+        wrong != null
+            ? "broken at " + wrong.sequence() + ": " + wrong.problem()
+            : String.format(
+                Locale.ROOT,
+                "%s: %d records, %d to %d, head %s",
+                unread == 0 ? "ok" : "incomplete",
+                summary.records(),
+                summary.firstSequence(),
+                summary.lastSequence(),
+                summary.head());
+    invocation.terminal().out().println(TextTable.printable(line));
+  }
+
+  /** Gives JSON records to a reader until it says no. */
+  @FunctionalInterface
+  interface JsonSource {
+    void read(Predicate<byte[]> reader) throws IOException;
+  }
+}

@@ -1,0 +1,67 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorumkeep.client.cli.backup;
+
+import io.quorumkeep.backup.DirectoryFolder;
+import io.quorumkeep.backup.Folder;
+import io.quorumkeep.client.cli.args.UsageException;
+import io.quorumkeep.client.cli.io.InputFiles;
+import io.quorumkeep.client.cli.s3.S3Folder;
+import java.io.IOException;
+import java.nio.file.FileAlreadyExistsException;
+import java.nio.file.Path;
+
+/** Where backups are, as people name it. */
+final class BackupLocations {
+  /** What the help says of such a name. */
+  static final String FORM = "a directory, or s3://BUCKET/PREFIX";
+
+  /** What it says of one that does not exist yet. */
+  static final String NEW = "A new directory, or a new s3://BUCKET/PREFIX.";
+
+  private BackupLocations() {}
+
+  static Folder at(String name) {
+    if (name.equals(InputFiles.STANDARD)) {
+      throw new UsageException("a backup has several files; name a directory, and use 'tar'");
+    }
+    if (!name.startsWith(S3Folder.SCHEME)) {
+      return new DirectoryFolder(Path.of(name));
+    }
+    try {
+      return S3Folder.at(name, System.getenv());
+    } catch (IllegalArgumentException e) {
+      throw new UsageException(String.valueOf(e.getMessage()), e);
+    }
+  }
+
+  /** Makes a folder and fills it. If that fails, nothing is left of it. */
+  static void make(Folder folder, Filling filling) throws IOException {
+    try {
+      folder.create();
+    } catch (FileAlreadyExistsException e) {
+      throw new UsageException(folder + " already exists; choose a new location", e);
+    }
+    try {
+      filling.fill(folder);
+    } catch (IOException | RuntimeException e) {
+      try {
+        folder.remove();
+      } catch (IOException left) {
+        e.addSuppressed(left);
+      }
+      throw e;
+    }
+  }
+
+  /** What writes the files of a new folder. */
+  @FunctionalInterface
+  interface Filling {
+    void fill(Folder folder) throws IOException;
+  }
+
+  /** The last part of the name, for a question. */
+  static String lastPart(Folder place) {
+    String name = place.toString();
+    return name.substring(name.lastIndexOf('/') + 1);
+  }
+}

@@ -1,0 +1,228 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorumkeep.client.cli.io;
+
+import com.google.protobuf.Descriptors.Descriptor;
+import com.google.protobuf.Descriptors.FieldDescriptor;
+import com.google.protobuf.Descriptors.FieldDescriptor.JavaType;
+import com.google.protobuf.InvalidProtocolBufferException;
+import com.google.protobuf.Message;
+import com.google.protobuf.Struct;
+import com.google.protobuf.Value;
+import com.google.protobuf.util.JsonFormat;
+import io.quorumkeep.client.cli.args.MessageFieldParser;
+import java.io.PrintStream;
+import java.util.ArrayList;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.stream.Stream;
+
+/**
+ * Prints messages: as protobuf's own JSON, one object a line, or for people, in columns.
+ *
+ * <p>In columns, a message of a list is a row. A message by itself is a list of its fields, if it
+ * is not one of those that are {@link #SHORT}.
+ */
+public final class OutputPrinter {
+  /** The fields that are worth a column, by type. Of all other types, those that are no message. */
+  private static final Map<String, String> COLUMNS =
+      Map.ofEntries(
+          Map.entry(
+              "Key", "name algorithm state current_version create_time scheduled_destruction_time"),
+          Map.entry(
+              "Grant",
+              "name effect principal resource permissions conditions.expire_time conditions.hours"
+                  + " conditions.networks conditions.associated_data conditions.uses_per_day"),
+          Map.entry(
+              "Credential", "name principal expire_time issue_time issuer previous_expire_time"),
+          Map.entry("Token", "token_id principal credential create_time expire_time"),
+          Map.entry(
+              "Proposal",
+              "name state action.operation action.resource approvals required_approvals"
+                  + " expire_time"),
+          Map.entry("ArchiveImage", "name archive_time size_bytes image_digest"),
+          Map.entry(
+              "AuditRecord", "sequence time decision operation resource version principal reason"),
+          Map.entry("KeyEvent", "sequence time type version principal details"),
+          Map.entry(
+              "DryRunExample",
+              "sequence time operation resource version principal recorded would_be_allowed"
+                  + " reason"),
+          Map.entry("ErasureMember", "node holds_secret attestation.time"),
+          Map.entry(
+              "ErasureCertificate",
+              "number epoch complete_time turn_time destroyed_versions rewrapped attestations"
+                  + " reason"));
+
+  /** Few grants have conditions. Such a column is left out if no row has anything in it. */
+  private static final String CONDITIONS = "conditions.";
+
+  /** The same for this one. A key that awaits destruction is unusable, whatever its state. */
+  private static final String DESTRUCTION = "scheduled_destruction_time";
+
+  /** What a change of them answers is short: one row says what became of them. */
+  private static final List<String> SHORT = List.of("Key", "Grant", "Credential", "ArchiveImage");
+
+  private final PrintStream out;
+  private final boolean json;
+  private final boolean headers;
+
+  public OutputPrinter(PrintStream out, boolean json, boolean headers) {
+    this.out = out;
+    this.json = json;
+    this.headers = headers;
+  }
+
+  public OutputPrinter withoutHeaders() {
+    return new OutputPrinter(out, json, false);
+  }
+
+  public boolean isJson() {
+    return json;
+  }
+
+  /** Prints an answer. If all that it holds is one other message, that one is printed. */
+  public void print(Message answer) {
+    List<FieldDescriptor> fields = answer.getDescriptorForType().getFields();
+    Message shown =
+        fields.size() == 1 && isMessage(fields.get(0))
+            ? (Message) answer.getField(fields.get(0))
+            : answer;
+    if (json) {
+      out.println(jsonOf(shown, true));
+    } else if (SHORT.contains(shown.getDescriptorForType().getName())) {
+      printAll(shown.getDescriptorForType(), Stream.of(shown));
+    } else {
+      printFields(shown);
+    }
+  }
+
+  /** Prints messages of one type, each as a line. */
+  public void printAll(Descriptor type, Stream<? extends Message> messages) {
+    if (json) {
+      for (Iterator<? extends Message> each = messages.iterator(); each.hasNext(); ) {
+        out.println(jsonOf(each.next(), true));
+      }
+    } else {
+      rows(type, messages.toList()).print(out, headers);
+    }
+  }
+
+  /** Prints the JSON of a message without the fields that are not set. */
+  public void printSetFields(Message message) {
+    out.println(jsonOf(message, false));
+  }
+
+  /** Prints values that no message of the API has, by their names in JSON. */
+  public void print(Map<String, Object> values) {
+    if (json) {
+      Struct.Builder object = Struct.newBuilder();
+      values.forEach((name, value) -> object.putFields(name, valueOf(value)));
+      out.println(jsonOf(object.build(), false));
+      return;
+    }
+    TextTable table = new TextTable("FIELD", "VALUE");
+    values.forEach(
+        (name, value) ->
+            table.row(
+                name.replaceAll("([A-Z])", " $1").toLowerCase(Locale.ROOT), String.valueOf(value)));
+    print(table);
+  }
+
+  private static Value valueOf(Object value) {
+    return value instanceof Boolean truth
+        ? Value.newBuilder().setBoolValue(truth).build()
+        : Value.newBuilder().setStringValue(String.valueOf(value)).build();
+  }
+
+  public void print(TextTable table) {
+    table.print(out, headers);
+  }
+
+  /** Prints one field a line, and what is repeated as a table of its own. */
+  void printFields(Message message) {
+    TextTable fields = new TextTable("FIELD", "VALUE");
+    List<TextTable> lists = new ArrayList<>();
+    addFields(message, "", fields, lists);
+    EffectiveState.ofVersionIn(message).ifPresent(state -> fields.row("effective state", state));
+    fields.print(out, headers);
+    for (TextTable list : lists) {
+      out.println();
+      list.print(out, headers);
+    }
+  }
+
+  private static void addFields(
+      Message message, String before, TextTable fields, List<TextTable> lists) {
+    for (FieldDescriptor field : message.getDescriptorForType().getFields()) {
+      Object value = message.getField(field);
+      String name = before + field.getName().replace('_', ' ');
+      if (field.isRepeated() && field.getJavaType() == JavaType.MESSAGE && !ValueFormatter.isText(field)) {
+        List<?> items = (List<?>) value;
+        if (!items.isEmpty()) {
+          lists.add(rows(field.getMessageType(), items.stream().map(Message.class::cast).toList()));
+        }
+      } else if (isMessage(field) && !ValueFormatter.isText(field)) {
+        if (message.hasField(field)) {
+          addFields((Message) value, name + " ", fields, lists);
+        }
+      } else if (!ValueFormatter.isUnset(message, field)) {
+        fields.row(name, ValueFormatter.text(field, value));
+      }
+    }
+  }
+
+  public static TextTable rows(Descriptor type, List<? extends Message> messages) {
+    List<String> paths =
+        COLUMNS.containsKey(type.getName())
+            ? Stream.of(COLUMNS.getOrDefault(type.getName(), "").split(" ", -1))
+                .filter(path -> isWorthColumn(path, messages))
+                .toList()
+            : type.getFields().stream()
+                .filter(field -> !isMessage(field) || ValueFormatter.isText(field))
+                .map(FieldDescriptor::getName)
+                .toList();
+    TextTable table =
+        new TextTable(
+            paths.stream()
+                .map(path -> path.replace(CONDITIONS, ""))
+                .map(path -> path.replaceAll("[_.]", " ").toUpperCase(Locale.ROOT))
+                .toArray(String[]::new));
+    for (Message message : messages) {
+      table.row(paths.stream().map(path -> cell(message, path)).toArray(String[]::new));
+    }
+    return table;
+  }
+
+  private static boolean isWorthColumn(String path, List<? extends Message> messages) {
+    return !(path.startsWith(CONDITIONS) || path.equals(DESTRUCTION))
+        || messages.stream().anyMatch(message -> !cell(message, path).equals("-"));
+  }
+
+  private static String cell(Message message, String path) {
+    int dot = path.indexOf('.');
+    FieldDescriptor field =
+        MessageFieldParser.find(message.getDescriptorForType(), dot < 0 ? path : path.substring(0, dot));
+    if (dot >= 0) {
+      return cell((Message) message.getField(field), path.substring(dot + 1));
+    }
+    return ValueFormatter.isUnset(message, field) && ValueFormatter.isText(field)
+        ? "-"
+        : ValueFormatter.text(field, message.getField(field));
+  }
+
+  private static boolean isMessage(FieldDescriptor field) {
+    return field.getJavaType() == JavaType.MESSAGE && !field.isRepeated();
+  }
+
+  private static String jsonOf(Message message, boolean withDefaults) {
+    JsonFormat.Printer printer =
+        JsonFormat.printer().omittingInsignificantWhitespace().sortingMapKeys();
+    try {
+      return (withDefaults ? printer.alwaysPrintFieldsWithNoPresence() : printer).print(message);
+    } catch (InvalidProtocolBufferException e) {
+      throw new IllegalStateException("there is no Any in the messages of the API", e);
+    }
+  }
+}

@@ -1,0 +1,116 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorumkeep.client.cli.key;
+
+import com.google.protobuf.ByteString;
+import io.quorumkeep.client.cli.archive.ArchiveCommands;
+import io.quorumkeep.client.cli.archive.RecoveryKeyFlags;
+import io.quorumkeep.client.cli.args.CommonHelp;
+import io.quorumkeep.client.cli.args.MessageFieldParser;
+import io.quorumkeep.client.cli.args.Flag;
+import io.quorumkeep.client.cli.args.ResourceNameExpander;
+import io.quorumkeep.client.cli.args.UsageException;
+import io.quorumkeep.client.cli.command.CliCommand;
+import io.quorumkeep.client.cli.command.CommandContext;
+import io.quorumkeep.client.cli.io.ExitCode;
+import io.quorumkeep.client.cli.io.ValueFormatter;
+import io.quorumkeep.client.recovery.OpenedImage;
+import io.quorumkeep.v1.GetKeyRequest;
+import io.quorumkeep.v1.KeyState;
+import io.quorumkeep.v1.RecoverKeyVersionRequest;
+import io.quorumkeep.v1.RecoverKeyVersionResponse;
+import io.quorumkeep.v1.VerifyImageRequest;
+
+/**
+ * Brings a destroyed version back: opens its image here, and gives the cluster what it holds. The
+ * cluster takes it only if it is what was archived of this very version.
+ */
+final class KeyRecoverCommand {
+  private KeyRecoverCommand() {}
+
+  static CliCommand command() {
+    CliCommand command =
+        CliCommand.of(
+                "recover",
+                "Recovers a destroyed version from its escrow copy, which is decrypted locally.",
+                "It is recovered as deactivated, or as compromised if it ever was.")
+            .filling(RecoverKeyVersionRequest.getDefaultInstance())
+            .about("VERSION", ResourceNameExpander::version, CommonHelp.VERSION)
+            .flag("--image", "FILE", "Its escrow copy, from 'quorumkeep archive get'.")
+            .last(Flag::required);
+    return RecoveryKeyFlags.addTo(command)
+        .guardedAs("recover-key")
+        .field("--reason", CommonHelp.WHY)
+        .flag(
+            "--dry-run",
+            "",
+            "Only decrypt the escrow copy and compare it with the cluster's record.")
+        .flag("--yes", "", "Do not prompt for confirmation.")
+        .does(KeyRecoverCommand::run);
+  }
+
+  private static ExitCode run(CommandContext invocation) {
+    String version = invocation.subject();
+    String image = invocation.text("--image").orElseThrow();
+    try (OpenedImage opened = RecoveryKeyFlags.open(invocation, image)) {
+      if (!opened.name().equals(version)) {
+        throw new UsageException(
+            "the escrow copy is for "
+                + opened.name()
+                + ", not for "
+                + version
+                + "; nothing was sent");
+      }
+      return invocation.has("--dry-run")
+          ? compare(invocation, opened)
+          : recover(invocation, opened);
+    }
+  }
+
+  private static ExitCode compare(CommandContext invocation, OpenedImage opened) {
+    ByteString archived =
+        invocation
+            .admin()
+            .verifyImage(VerifyImageRequest.newBuilder().setName(opened.name()).build())
+            .getImage()
+            .getCommitment();
+    KeyState state =
+        invocation
+            .admin()
+            .getKey(GetKeyRequest.newBuilder().setName(opened.name()).build())
+            .getVersion()
+            .getState();
+    ArchiveCommands.print(invocation, opened);
+    if (!ValueFormatter.hex(archived).equals(opened.commitment())) {
+      invocation.message(
+          "the cluster would refuse: the escrow copy does not match what was last archived");
+      return ExitCode.CONFLICT;
+    }
+    if (state != KeyState.KEY_STATE_DESTROYED) {
+      invocation.message(
+          "the cluster would refuse: the version is "
+              + MessageFieldParser.shortName(state.getValueDescriptor()));
+      return ExitCode.CONFLICT;
+    }
+    invocation.message(
+        "the escrow copy decrypts and matches what was archived; nothing was changed");
+    return ExitCode.OK;
+  }
+
+  private static ExitCode recover(CommandContext invocation, OpenedImage opened) {
+    invocation.confirm(
+        "Recovering " + opened.name() + " brings destroyed key material back.", opened.name());
+    RecoverKeyVersionRequest.Builder request =
+        invocation
+            .fill(RecoverKeyVersionRequest.newBuilder())
+            .setPayload(opened.mapPayload(ByteString::copyFrom));
+    RecoverKeyVersionResponse answer = invocation.admin().recoverKeyVersion(request.build());
+    invocation.output().print(answer);
+    String key = ResourceNameExpander.brief(answer.getKey().getName());
+    invocation.message("To use it again, unless it was ever compromised:");
+    if (answer.getKey().getState() != KeyState.KEY_STATE_ACTIVE) {
+      invocation.message("  quorumkeep key reactivate " + key);
+    }
+    invocation.message("  quorumkeep key reactivate " + ResourceNameExpander.brief(opened.name()));
+    return ExitCode.OK;
+  }
+}

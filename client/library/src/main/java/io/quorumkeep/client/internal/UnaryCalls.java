@@ -1,0 +1,49 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorumkeep.client.internal;
+
+import com.google.protobuf.Descriptors.FieldDescriptor;
+import com.google.protobuf.Message;
+import io.grpc.MethodDescriptor;
+import io.quorumkeep.v1.ListAuditRecordsRequest;
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+
+/** Calls any unary method of the public API, with its own messages. */
+public final class UnaryCalls {
+  private static final String REQUEST_ID = "request_id";
+
+  /** More than any node waits. */
+  private static final long MAX_WAIT_SECONDS = 3_600;
+
+  private UnaryCalls() {}
+
+  /** Starts a call. An empty request id is filled in, if the request has a field for one. */
+  public static <Q extends Message, A extends Message> CompletableFuture<A> start(
+      ClusterConnection connection, CallContext context, MethodDescriptor<Q, A> method, Q request) {
+    if (method.getType() != MethodDescriptor.MethodType.UNARY) {
+      throw new IllegalArgumentException(method.getFullMethodName() + " is a stream");
+    }
+    Q identified = withRequestId(request, context);
+    FieldDescriptor field = identified.getDescriptorForType().findFieldByName(REQUEST_ID);
+    String id = field == null ? "" : (String) identified.getField(field);
+    return connection.call(method, identified, id, context.adminDeadline().plus(waitOf(request)));
+  }
+
+  /** Twice what the node is asked to wait, because the first attempt gets half of the time. */
+  private static Duration waitOf(Message request) {
+    long seconds =
+        request instanceof ListAuditRecordsRequest list && list.hasWait()
+            ? Math.max(0, Math.min(list.getWait().getSeconds(), MAX_WAIT_SECONDS)) + 1
+            : 0;
+    return Duration.ofSeconds(2 * seconds);
+  }
+
+  @SuppressWarnings("unchecked") // A builder of a message builds that kind of message.
+  private static <Q extends Message> Q withRequestId(Q request, CallContext context) {
+    FieldDescriptor field = request.getDescriptorForType().findFieldByName(REQUEST_ID);
+    if (field == null || !((String) request.getField(field)).isEmpty()) {
+      return request;
+    }
+    return (Q) request.toBuilder().setField(field, context.newRequestId()).build();
+  }
+}

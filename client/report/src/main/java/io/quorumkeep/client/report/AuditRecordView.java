@@ -1,0 +1,153 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorumkeep.client.report;
+
+import io.quorumkeep.client.admin.Times;
+import io.quorumkeep.tls.KeyExchange;
+import io.quorumkeep.v1.AuditDetail;
+import io.quorumkeep.v1.AuditRecord;
+import io.quorumkeep.v1.Decision;
+import java.time.Instant;
+import java.util.Arrays;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * An audit record, with the questions that reports ask of it.
+ *
+ * @param resumed of a {@linkplain #isBackdated backdated} restore, the time of the next record
+ */
+record AuditRecordView(AuditRecord record, @Nullable Instant resumed) {
+  AuditRecordView(AuditRecord record) {
+    this(record, null);
+  }
+
+  boolean isRestore() {
+    return did("RESTORE_BACKUP", "RECOVER_CLUSTER");
+  }
+
+  /** The time of the state that a restore went back to. */
+  Instant restoredTime() {
+    String said = detail("backup_time") + detail("last_time");
+    return said.isEmpty() ? Times.instant(record.getTime()) : Instant.parse(said);
+  }
+
+  /** Older builds gave the record of a restore the time of the restored state. */
+  boolean isBackdated() {
+    return isRestore() && !Times.instant(record.getTime()).isAfter(restoredTime());
+  }
+
+  long sequence() {
+    return record.getSequence();
+  }
+
+  Instant time() {
+    return resumed == null ? Times.instant(record.getTime()) : resumed;
+  }
+
+  String when() {
+    if (resumed != null) {
+      return "by " + ReportTextFormatter.time(resumed);
+    }
+    return isBackdated() ? "not recorded" : ReportTextFormatter.time(time());
+  }
+
+  String operation() {
+    return record.getOperation();
+  }
+
+  String resource() {
+    return record.getResource();
+  }
+
+  String principal() {
+    return record.getPrincipal();
+  }
+
+  boolean isAllowed() {
+    return record.getDecision() == Decision.DECISION_ALLOWED;
+  }
+
+  boolean isDenied() {
+    return record.getDecision() == Decision.DECISION_DENIED;
+  }
+
+  /** Whether it asked for one of these operations. */
+  boolean asked(String... operations) {
+    return Arrays.asList(operations).contains(operation());
+  }
+
+  /** Whether one of these operations was carried out. */
+  boolean did(String... operations) {
+    return isAllowed() && asked(operations);
+  }
+
+  /** The value of a detail; empty if the record has none of this name. */
+  String detail(String name) {
+    for (AuditDetail detail : record.getDetailsList()) {
+      if (detail.getName().equals(name)) {
+        return detail.getValue();
+      }
+    }
+    return "";
+  }
+
+  /**
+   * All details but those that {@link #act} and {@link #actor} tell, and that of the connection.
+   */
+  String details() {
+    return record.getDetailsList().stream()
+        .filter(detail -> !detail.getName().equals("method"))
+        .filter(detail -> !detail.getName().equals(KeyExchange.DETAIL))
+        .filter(detail -> !detail.getName().equals("scheduled") && !detail.getValue().isEmpty())
+        .map(
+            detail ->
+                detail.getName().equals("front")
+                    ? "via: " + via()
+                    : detail.getName() + ": " + ReportTextFormatter.value(detail.getValue()))
+        .collect(Collectors.joining("; "));
+  }
+
+  /** The operation, with the method if several share it, and with the reason if it was refused. */
+  String act() {
+    String method = detail("method");
+    return operation()
+        + (method.isEmpty() ? "" : " (" + method + ")")
+        + (isAllowed() ? "" : ", refused: " + record.getReason());
+  }
+
+  /** What it is about, such as {@code pay/card/2} for a version. */
+  String subject() {
+    int version = record.getVersion();
+    return resource().equals("*")
+        ? "the cluster"
+        : ReportTextFormatter.name(resource()) + (version == 0 ? "" : "/" + version);
+  }
+
+  /** Over which API the caller came, and how it was authenticated; empty for a node's own act. */
+  String via() {
+    if (record.getSource().isEmpty()) {
+      return "";
+    }
+    String api =
+        switch (detail("front")) {
+          case "" -> "gRPC";
+          case "json" -> "JSON API";
+          case "vault" -> "Vault API";
+          case "aws" -> "AWS KMS API";
+          default -> detail("front");
+        };
+    String credential = detail("credential");
+    String login =
+        credential.isEmpty()
+            ? "certificate"
+            : credential
+                .replaceFirst("^issuers/", "JWT of ")
+                .replaceFirst("^credentials/", "credential ");
+    return api + ", " + (detail("token").isEmpty() ? login : "token (from " + login + ")");
+  }
+
+  /** Who did it. What is due happens without anybody. */
+  String actor() {
+    return detail("scheduled").isEmpty() ? principal() : "the cluster, as planned";
+  }
+}

@@ -1,0 +1,35 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorumkeep.client.report;
+
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.function.Supplier;
+
+/** The first of many items, and the number of the others. */
+final class TruncatedList<T> {
+  private final int most;
+  private final List<T> kept = new ArrayList<>();
+  private long leftOut;
+
+  TruncatedList(int most) {
+    this.most = most;
+  }
+
+  /** Makes the item only if it is kept. */
+  void add(Supplier<T> item) {
+    if (kept.size() < most) {
+      kept.add(item.get());
+    } else {
+      leftOut++;
+    }
+  }
+
+  List<T> kept() {
+    return Collections.unmodifiableList(kept);
+  }
+
+  long leftOut() {
+    return leftOut;
+  }
+}

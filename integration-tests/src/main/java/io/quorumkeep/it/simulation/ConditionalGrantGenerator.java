@@ -1,0 +1,105 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorumkeep.it.simulation;
+
+import com.google.protobuf.ByteString;
+import com.google.protobuf.Message;
+import com.google.protobuf.Timestamp;
+import io.quorumkeep.node.domain.KeyName;
+import io.quorumkeep.v1.CreateGrantRequest;
+import io.quorumkeep.v1.Effect;
+import io.quorumkeep.v1.EncryptRequest;
+import io.quorumkeep.v1.GrantConditions;
+import io.quorumkeep.v1.Permission;
+import io.quorumkeep.v1.RevokeGrantRequest;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+
+/** Grants with conditions, and the encryptions that meet them or do not. */
+final class ConditionalGrantGenerator {
+  /** The value of a field that no grant names, and so no record may show. */
+  static final String UNNAMED = "private";
+
+  private static final int GRANTS = 4;
+  private static final List<String> HOURS =
+      List.of(
+          "Mon-Fri 08:00-18:00 +01:00", "Mon-Sun 06:00-23:00 -05:00", "Thu-Sun 00:00-20:00 +09:30");
+  private static final List<String> FIELDS = List.of("tenant", "tenant=a", "tenant=b");
+  private static final List<String> ASSOCIATED_DATA =
+      List.of(
+          "tenant=a",
+          "tenant=a,row=" + UNNAMED,
+          "row=" + UNNAMED + ",tenant=b",
+          "tenant=b",
+          "tenant=" + UNNAMED,
+          "row=" + UNNAMED,
+          "tenant=a,tenant=b",
+          "tenant=a, row=" + UNNAMED,
+          "");
+
+  private final SimWallClock calendar;
+  private final SeededRandom random;
+  private final Set<String> created = new TreeSet<>();
+
+  ConditionalGrantGenerator(SimWallClock calendar, SeededRandom random) {
+    this.calendar = calendar;
+    this.random = random;
+  }
+
+  /** The address from which a client sends an attempt. */
+  static String address(SeededRandom random) {
+    return "10.0." + random.below(2) + ".7";
+  }
+
+  /** Creates or revokes a grant with conditions. */
+  Message change(String principal, String resource) {
+    String id = "c" + random.below(GRANTS);
+    if (!created.add(id)) {
+      created.remove(id);
+      return RevokeGrantRequest.newBuilder().setName("grants/" + id).build();
+    }
+    boolean deny = random.chance(200);
+    GrantConditions.Builder conditions = timeAndPlace();
+    CreateGrantRequest.Builder grant =
+        CreateGrantRequest.newBuilder()
+            .setGrantId(id)
+            .setPrincipal(principal)
+            .setResource(resource)
+            .setEffect(deny ? Effect.EFFECT_DENY : Effect.EFFECT_ALLOW)
+            .addPermissions(Permission.PERMISSION_ENCRYPT);
+    if (!deny && random.chance(600)) {
+      conditions.setUsesPerDay(random.between(1, 12));
+    }
+    if (random.chance(550)) {
+      conditions.addAssociatedData(random.pick(FIELDS));
+    } else {
+      grant.addPermissions(Permission.PERMISSION_RETRIEVE_KEY);
+      if (!conditions.hasUsesPerDay()) {
+        grant.addPermissions(Permission.PERMISSION_GET_KEY);
+      }
+    }
+    return grant.setConditions(conditions).build();
+  }
+
+  private GrantConditions.Builder timeAndPlace() {
+    GrantConditions.Builder conditions = GrantConditions.newBuilder();
+    if (random.chance(200)) {
+      long second = calendar.now().getEpochSecond() + random.between(-60, 400_000);
+      conditions.setExpireTime(Timestamp.newBuilder().setSeconds(second));
+    }
+    if (random.chance(250)) {
+      conditions.addHours(random.pick(HOURS));
+    }
+    if (random.chance(250)) {
+      conditions.addNetworks("10.0." + random.below(2) + ".0/24");
+    }
+    return conditions;
+  }
+
+  Message encryption(KeyName key) {
+    return EncryptRequest.newBuilder()
+        .setName(key.toString())
+        .setAssociatedData(ByteString.copyFromUtf8(random.pick(ASSOCIATED_DATA)))
+        .build();
+  }
+}

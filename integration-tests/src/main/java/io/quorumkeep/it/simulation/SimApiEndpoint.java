@@ -1,0 +1,298 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorumkeep.it.simulation;
+
+import com.google.protobuf.Message;
+import io.quorumkeep.common.CompletionExceptions;
+import io.quorumkeep.node.Replica;
+import io.quorumkeep.node.api.OperationDispatcher;
+import io.quorumkeep.node.api.CryptoDispatcher;
+import io.quorumkeep.node.api.PayloadLimits;
+import io.quorumkeep.node.api.ApiGateway;
+import io.quorumkeep.node.api.auth.Authenticator;
+import io.quorumkeep.node.api.auth.CallerIdentity;
+import io.quorumkeep.node.api.auth.LoginVerifier;
+import io.quorumkeep.node.api.operations.ErrorCatalog;
+import io.quorumkeep.node.api.operations.RequestRejectedException;
+import io.quorumkeep.node.crypto.WrappingContext;
+import io.quorumkeep.node.crypto.KeyMaterialWrapper;
+import io.quorumkeep.node.crypto.SecretBytes;
+import io.quorumkeep.node.crypto.UnwrapException;
+import io.quorumkeep.node.domain.KeyName;
+import io.quorumkeep.node.domain.KeyVersionName;
+import io.quorumkeep.node.domain.Origin;
+import io.quorumkeep.node.domain.Permission;
+import io.quorumkeep.node.domain.Principal;
+import io.quorumkeep.node.domain.RejectionReason;
+import io.quorumkeep.node.domain.RequestId;
+import io.quorumkeep.node.domain.key.Key;
+import io.quorumkeep.node.domain.key.KeyVersion;
+import io.quorumkeep.node.domain.key.WrappedMaterial;
+import io.quorumkeep.node.domain.policy.GrantSet;
+import io.quorumkeep.node.keys.material.KeyRetriever;
+import io.quorumkeep.node.keys.material.RetrievalCallback;
+import io.quorumkeep.node.keys.material.KeyUseResult;
+import io.quorumkeep.node.state.codec.JcaSha256;
+import io.quorumkeep.node.state.commit.RequestFailedException;
+import io.quorumkeep.node.state.commit.RequestFailure;
+import io.quorumkeep.node.state.store.StateReader;
+import io.quorumkeep.v1.EncryptRequest;
+import io.quorumkeep.v1.EncryptResponse;
+import io.quorumkeep.v1.GetImageResponse;
+import io.quorumkeep.v1.GetKeyRequest;
+import io.quorumkeep.v1.GetKeyResponse;
+import io.quorumkeep.v1.RetrieveKeyRequest;
+import io.quorumkeep.v1.SealResponse;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/** Where requests reach a process: what a client plane would do with them. */
+final class SimApiEndpoint {
+  private static final int FINGERPRINT_BYTES = 6;
+
+  private final SimNode node;
+  private final SeededBug bug;
+  private final SimulationTrace journal;
+  private final SimRecoveryKeyHolder safe;
+  private final KeyMaterialWrapper wrapper;
+  private final KeyRetriever retrieval;
+  private final CryptoDispatcher cryptoDispatcher;
+  private final OperationDispatcher api;
+  private final ApiGateway gateway;
+  private final LoginVerifier logins;
+  private final StateReader state;
+  private final JcaSha256 sha256 = new JcaSha256();
+  // For bugs only.
+  private final Map<RequestId, SimResponse> remembered = new HashMap<>();
+  private final Set<String> believed = new HashSet<>();
+
+  SimApiEndpoint(SimNode node, SimEnvironment world, Replica replica, KeyMaterialWrapper wrapper) {
+    this.node = node;
+    this.bug = world.bug();
+    this.journal = world.journal();
+    this.safe = world.safe();
+    this.wrapper = wrapper;
+    this.state = new StateReader(node.store());
+    this.retrieval = replica.retrieval();
+    this.cryptoDispatcher = replica.computations(Runnable::run);
+    this.api = replica.api();
+    this.gateway = replica.gateway(Runnable::run, PayloadLimits.DEFAULTS);
+    LoginVerifier.Dependencies deps = replica.logins();
+    this.logins =
+        new LoginVerifier(
+            bug == SeededBug.LOGIN_REFUSED_WITHOUT_CATCHING_UP
+                ? new LoginVerifier.Dependencies(
+                    deps.known(),
+                    deps.logTime(),
+                    deps.secrets(),
+                    caller -> CompletableFuture.completedFuture(null))
+                : deps);
+  }
+
+  Authenticator authentication() {
+    return logins;
+  }
+
+  /** Hands a request to the door, as a front on the HTTP plane would. */
+  CompletableFuture<String> ask(
+      CallerIdentity who,
+      String source,
+      Duration timeout,
+      Message request,
+      Function<Message, String> reader) {
+    boolean dropsLogin =
+        bug == SeededBug.LOGIN_JUDGED_AT_EDGE && request instanceof RetrieveKeyRequest;
+    Origin origin =
+        new Origin(who.principal(), source, "json", "", dropsLogin ? null : who.login());
+    return gateway.answer(origin, timeout, request, reader);
+  }
+
+  /** Sends a request through production code. The answer comes once, or never if this ends. */
+  void send(SimRequest.Attempt attempt, Consumer<SimResponse> answered) {
+    SimRequest call = attempt.call();
+    Message request = call.request();
+    if (request == null) {
+      retrieve(attempt, answered);
+    } else if (request instanceof EncryptRequest) {
+      encrypt(attempt, request, answered);
+    } else if (bug == SeededBug.READ_WITHOUT_BARRIER && request instanceof GetKeyRequest) {
+      answered.accept(withoutBarrier(call.name().key()));
+    } else if (call.operation() == SimOperation.SEAL) {
+      answer(api.answer(caller(attempt), request), SimApiEndpoint::sealed, answered);
+    } else if (call.operation().isRead()) {
+      answer(api.answer(caller(attempt), request), shown -> read(call.name(), shown), answered);
+    } else {
+      answer(api.submit(caller(attempt), request), SimResponse.Decided::of, answered);
+    }
+  }
+
+  /** All items are alike, so they share a record and end alike. */
+  private void encrypt(SimRequest.Attempt attempt, Message item, Consumer<SimResponse> answered) {
+    SimRequest call = attempt.call();
+    List<CryptoDispatcher.IdentifiedRequest> items =
+        Collections.nCopies((int) call.uses(), new CryptoDispatcher.IdentifiedRequest(item, call.id()));
+    answer(
+        cryptoDispatcher
+            .answer(caller(attempt).origin(), items, attempt.timeout())
+            .thenCompose(all -> all.get(0)),
+        made -> new SimResponse.Decided(((EncryptResponse) made).getAuditSequence(), null, null, 0, null),
+        answered);
+  }
+
+  private static OperationDispatcher.Caller caller(SimRequest.Attempt attempt) {
+    SimRequest call = attempt.call();
+    return new OperationDispatcher.Caller(
+        new Origin(call.principal(), attempt.source()), call.id(), attempt.timeout());
+  }
+
+  private <T> void answer(
+      CompletableFuture<T> future, Function<T, SimResponse> reply, Consumer<SimResponse> answered) {
+    var unused =
+        future.handle(
+            (outcome, failure) -> {
+              answered.accept(failure == null ? reply.apply(outcome) : failed(failure));
+              return null;
+            });
+  }
+
+  private SimResponse read(KeyVersionName name, Message shown) {
+    if (shown instanceof GetKeyResponse response) {
+      var key = response.getKey();
+      return shows(
+          new SimResponse.SeenKey(
+              key.getName(),
+              key.getState().name().substring("KEY_STATE_".length()),
+              key.getCurrentVersion()));
+    }
+    byte[] image = ((GetImageResponse) shown).getContent().toByteArray();
+    if (!safe.holds(image, name)) {
+      journal.violated("S4", node + " exports an image of something else than " + name);
+    }
+    return shows(null);
+  }
+
+  private static SimResponse sealed(Message answer) {
+    List<String> nodes = List.copyOf(((SealResponse) answer).getSealedNodesList());
+    return new SimResponse.Decided(0, null, nodes, 0, null);
+  }
+
+  private static SimResponse shows(SimResponse.@Nullable SeenKey key) {
+    return new SimResponse.Decided(0, null, key, 0, null);
+  }
+
+  private SimResponse withoutBarrier(KeyName name) {
+    Key key = state.key(name);
+    return shows(
+        key == null
+            ? null
+            : new SimResponse.SeenKey(name.toString(), key.state().name(), key.currentVersion()));
+  }
+
+  private SimResponse failed(Throwable failure) {
+    Throwable cause = CompletionExceptions.unwrap(failure);
+    if (cause instanceof RequestFailedException known) {
+      return new SimResponse.Failed(known.failure());
+    }
+    if (cause instanceof RequestRejectedException early
+        && early.error() == ErrorCatalog.FEATURE_NOT_ENABLED) {
+      // Not every node has said yet what it supports. Later the same request may do.
+      return new SimResponse.Failed(RequestFailure.REFUSED_BY_LEADER);
+    }
+    if (cause instanceof RequestRejectedException refused) {
+      return SimResponse.Decided.refused(0, RejectionReason.valueOf(refused.error().name()));
+    }
+    journal.violated("R5", "production code failed with " + failure);
+    return new SimResponse.Failed(RequestFailure.OUTCOME_UNKNOWN);
+  }
+
+  private void retrieve(SimRequest.Attempt attempt, Consumer<SimResponse> answered) {
+    SimRequest call = attempt.call();
+    SimResponse before = remembered.get(call.id());
+    if (before != null) {
+      answered.accept(before);
+      return;
+    }
+    retrieval.retrieve(
+        new Origin(principalOf(call), attempt.source()),
+        List.of(
+            new KeyRetriever.Item(
+                call.name(), call.id(), BugInjector.usesCounted(bug, call.uses()), call.bytes())),
+        attempt.timeout(),
+        (results, material) -> {
+          SimResponse reply = replyOf(results.get(0), material);
+          if (bug == SeededBug.RETRIED_USE_NOT_JUDGED && reply instanceof SimResponse.Decided decided) {
+            if (decided.material() != null) {
+              remembered.put(call.id(), reply);
+            }
+          }
+          answered.accept(reply);
+        });
+  }
+
+  private SimResponse replyOf(KeyUseResult result, RetrievalCallback.OpenMaterial material) {
+    if (result instanceof KeyUseResult.Allowed released) {
+      return new SimResponse.Decided(
+          released.sequence(),
+          null,
+          null,
+          released.version().number(),
+          fingerprint(material.at(0)));
+    }
+    return result instanceof KeyUseResult.Refused refused
+        ? SimResponse.Decided.refused(0, refused.rejection().reason())
+        : new SimResponse.Failed(((KeyUseResult.Failed) result).failure());
+  }
+
+  /** A fingerprint of the material of a version as this node opens it; null if it does not. */
+  @Nullable String open(Key key, KeyVersion version, WrappedMaterial material) {
+    WrappingContext context =
+        new WrappingContext(
+            Simulation.CLUSTER,
+            key.name().namespace(),
+            key.name().key(),
+            version.number(),
+            key.algorithm().name(),
+            key.usages().boundMask());
+    try (SecretBytes open = wrapper.unwrap(context, material.epoch(), material.blob())) {
+      return open.lend(this::fingerprint);
+    } catch (UnwrapException e) {
+      return null;
+    }
+  }
+
+  private String fingerprint(byte[] material) {
+    byte[] digest = sha256.digest(material, new byte[0]);
+    return HexFormat.of().formatHex(digest, 0, FINGERPRINT_BYTES);
+  }
+
+  /** Who a retrieval is for; the bug looks up the rights here, and sends it with all of them. */
+  private Principal principalOf(SimRequest call) {
+    if (bug != SeededBug.AUTHORISATION_AT_EDGE) {
+      return call.principal();
+    }
+    String resource = call.name().key().toString();
+    String question = call.principal() + " " + call.operation() + " " + resource;
+    Permission permission =
+        call.name().version() == 0 ? Permission.RETRIEVE_KEY : Permission.RETRIEVE_KEY_VERSION;
+    GrantSet grants = GrantSet.of(state.grants("", GrantSet.MAX_GRANTS));
+    if (believed.contains(question) || grants.allow(call.principal(), permission, resource)) {
+      believed.add(question);
+      return Simulation.ADMIN;
+    }
+    return call.principal();
+  }
+
+  @Override
+  public String toString() {
+    return "edge of " + node;
+  }
+}

@@ -1,0 +1,236 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorumkeep.it.simulation;
+
+import static java.nio.charset.StandardCharsets.US_ASCII;
+
+import com.google.protobuf.ByteString;
+import com.google.protobuf.Descriptors.FieldDescriptor;
+import com.google.protobuf.Message;
+import io.quorumkeep.common.CompletionExceptions;
+import io.quorumkeep.it.simulation.EventLoop.Scope;
+import io.quorumkeep.node.api.ApiException;
+import io.quorumkeep.node.api.auth.Authenticator;
+import io.quorumkeep.node.api.auth.CallerIdentity;
+import io.quorumkeep.node.api.auth.AuthenticationException;
+import io.quorumkeep.node.api.operations.ErrorCatalog;
+import io.quorumkeep.node.domain.Login;
+import io.quorumkeep.node.domain.Principal;
+import io.quorumkeep.node.state.commit.RequestFailedException;
+import io.quorumkeep.node.state.commit.RequestFailure;
+import io.quorumkeep.v1.CreateCredentialRequest;
+import io.quorumkeep.v1.CreateTokenRequest;
+import io.quorumkeep.v1.RetrieveKeyRequest;
+import io.quorumkeep.v1.RevokeCredentialRequest;
+import io.quorumkeep.v1.RevokeTokenRequest;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A client without a certificate. Again and again it gets a credential and a token, uses them, and
+ * has one of them revoked. Each step goes to any node, the moment the one before is acknowledged.
+ */
+final class SimCredentialClient {
+  /** What the records of this client have as their source. */
+  static final String SOURCE = "holder";
+
+  private static final Principal PRINCIPAL = new Principal("spiffe://holders.example.org/holder");
+  private static final CallerIdentity ADMIN = new CallerIdentity(Simulation.ADMIN, null);
+  private static final Duration TIMEOUT = Duration.ofMillis(400);
+  private static final int MAX_ATTEMPTS = 10;
+  private static final int MAX_ROUNDS = 8;
+
+  /** There is no such key. Any other refusal than LOGIN_ENDED shows that the login held. */
+  private static final Message USE =
+      RetrieveKeyRequest.newBuilder().setName("namespaces/holder/keys/none").build();
+
+  private static final List<ErrorCatalog> ENDED =
+      List.of(ErrorCatalog.LOGIN_ENDED, ErrorCatalog.INVALID_IDENTITY);
+
+  private final SimEnvironment world;
+  private final List<SimNode> nodes;
+  private final SeededRandom random;
+  private final Scope life = new Scope();
+  private int rounds;
+
+  /** How a caller proves who he is. */
+  private interface Proof {
+    CompletableFuture<CallerIdentity> at(Authenticator node);
+  }
+
+  /**
+   * How a request was decided.
+   *
+   * @param refusal null if it was allowed
+   * @param secret that the answer shows, or empty
+   */
+  private record Decided(@Nullable ErrorCatalog refusal, String secret) {
+    boolean saysEnded() {
+      return refusal != null && ENDED.contains(refusal);
+    }
+  }
+
+  SimCredentialClient(SimEnvironment world, List<SimNode> nodes, SeededRandom random) {
+    this.world = world;
+    this.nodes = nodes;
+    this.random = random;
+  }
+
+  /** Begins the next round, after a while. */
+  void goOn() {
+    if (++rounds <= MAX_ROUNDS) {
+      world.loop().after(random.between(0, TIMEOUT.toNanos()), life, this::create);
+    }
+  }
+
+  private void create() {
+    String id = "holder-" + rounds;
+    Message request =
+        CreateCredentialRequest.newBuilder()
+            .setCredentialId(id)
+            .setPrincipal(PRINCIPAL.uri())
+            .setRequestId(new UUID(random.any(), random.any()).toString())
+            .build();
+    change(
+        asAdmin(),
+        request,
+        secret -> logIn(id, node -> node.ofSecret(id, secret.getBytes(US_ASCII), id)));
+  }
+
+  private void logIn(String id, Proof bySecret) {
+    Instant since = logTime();
+    change(
+        bySecret,
+        CreateTokenRequest.getDefaultInstance(),
+        token -> {
+          Proof byToken = node -> node.ofToken(token, id);
+          ask(
+              byToken,
+              USE,
+              MAX_ATTEMPTS,
+              decided -> {
+                if (decided.saysEnded() && logTime().isBefore(since.plusSeconds(3_600))) {
+                  world.journal().violated("R1", "a new token of " + id + " is refused");
+                }
+                revoke(id, bySecret, byToken);
+              });
+        });
+  }
+
+  private void revoke(String id, Proof bySecret, Proof byToken) {
+    if (random.chance(300)) {
+      change(byToken, RevokeTokenRequest.getDefaultInstance(), none -> useRevoked(id, byToken));
+      return;
+    }
+    Message request =
+        RevokeCredentialRequest.newBuilder()
+            .setName(Login.CREDENTIALS + id)
+            .setRequestId(new UUID(random.any(), random.any()).toString())
+            .build();
+    change(asAdmin(), request, none -> useRevoked(id, random.pick(List.of(bySecret, byToken))));
+  }
+
+  private void useRevoked(String id, Proof proof) {
+    ask(
+        proof,
+        USE,
+        MAX_ATTEMPTS,
+        decided -> {
+          if (!decided.saysEnded()) {
+            world.journal().violated("S2", "a login of " + id + " holds after its revocation");
+          }
+          goOn();
+        });
+  }
+
+  /** Goes on with the secret in the answer, or with the next round if the change is refused. */
+  private void change(Proof proof, Message request, Consumer<String> next) {
+    ask(
+        proof,
+        request,
+        MAX_ATTEMPTS,
+        decided -> {
+          if (decided.saysEnded() && request instanceof CreateTokenRequest && !hasExpired()) {
+            world.journal().violated("R1", "the new secret of holder-" + rounds + " is refused");
+          }
+          if (decided.refusal() == null) {
+            next.accept(decided.secret());
+          } else {
+            goOn();
+          }
+        });
+  }
+
+  /** The date leaps ahead now and then. */
+  private boolean hasExpired() {
+    return world.truth().state().credentials("", MAX_ROUNDS).stream()
+        .anyMatch(
+            each -> each.id().endsWith("-" + rounds) && !logTime().isBefore(each.expiresAt()));
+  }
+
+  /** Asks until a node decides, or gives the round up. */
+  private void ask(Proof proof, Message request, int attempts, Consumer<Decided> next) {
+    if (attempts == 0) {
+      goOn();
+      return;
+    }
+    SimNode node = random.pick(nodes);
+    String what = request.getDescriptorForType().getName();
+    world.journal().note(() -> SOURCE + ": " + what + " to " + node);
+    CompletableFuture<Decided> decided = new CompletableFuture<>();
+    if (node.isUp()) {
+      SimApiEndpoint edge = node.edge();
+      var unused =
+          proof
+              .at(edge.authentication())
+              .thenCompose(who -> edge.ask(who, SOURCE, TIMEOUT, request, SimCredentialClient::secretOf))
+              .whenComplete((secret, failure) -> take(decided, secret, failure));
+    }
+    var unused = decided.thenAccept(how -> world.loop().after(0, life, () -> next.accept(how)));
+    world
+        .loop()
+        .after(
+            TIMEOUT.toNanos(),
+            life,
+            () -> {
+              if (!decided.isDone() && decided.cancel(false)) {
+                ask(proof, request, attempts - 1, next);
+              }
+            });
+  }
+
+  private void take(
+      CompletableFuture<Decided> decided, String secret, @Nullable Throwable failure) {
+    Throwable cause = failure == null ? null : CompletionExceptions.unwrap(failure);
+    if (cause == null) {
+      decided.complete(new Decided(null, secret));
+    } else if (cause instanceof AuthenticationException) {
+      decided.complete(new Decided(ErrorCatalog.INVALID_IDENTITY, ""));
+    } else if (cause instanceof ApiException refused && refused.error() != ErrorCatalog.INTERNAL) {
+      ErrorCatalog error = refused.error();
+      if (Stream.of(RequestFailure.values()).noneMatch(each -> ErrorCatalog.of(each) == error)) {
+        decided.complete(new Decided(error, ""));
+      }
+    } else if (!(cause instanceof RequestFailedException)) {
+      world.journal().violated("R5", "production code failed with " + cause);
+    }
+  }
+
+  private static String secretOf(Message answer) {
+    FieldDescriptor field = answer.getDescriptorForType().findFieldByName("secret");
+    return field == null ? "" : ((ByteString) answer.getField(field)).toStringUtf8();
+  }
+
+  private static Proof asAdmin() {
+    return node -> CompletableFuture.completedFuture(ADMIN);
+  }
+
+  private Instant logTime() {
+    return world.truth().state().cluster().logTime();
+  }
+}

@@ -1,0 +1,103 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorumkeep.it.simulation;
+
+import io.quorumkeep.node.state.commit.BatchSettings;
+import io.quorumkeep.raft.PeerId;
+import java.time.Duration;
+import java.util.EnumMap;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.IntStream;
+
+/**
+ * What a seed draws: how large the cluster is, how fast, what its clients do, and which faults
+ * there are. Seeds that leave something out reach states that one with everything never does.
+ *
+ * @param networkNanos usual time of a message
+ * @param nemesisNanos usual time between faults that are not chances of a message
+ * @param leapNanos usual time between two leaps of the calendar
+ * @param outboxMaxRecords audit records that may wait for the topic before callers are refused
+ * @param retainedRecords published audit records that a node keeps
+ * @param erasesDaily whether nodes begin erasures by themselves
+ * @param weights how often clients do what
+ */
+record SimulationPlan(
+    int nodes,
+    int clients,
+    int operations,
+    int keys,
+    long networkNanos,
+    long nemesisNanos,
+    long leapNanos,
+    int cacheCapacity,
+    BatchSettings batches,
+    long outboxMaxRecords,
+    long retainedRecords,
+    Set<Fault> faults,
+    boolean erasesDaily,
+    Map<SimOperation, Integer> weights) {
+  private static final int MIN_OPERATIONS = 300;
+  private static final int MIN_FAULT_KINDS = 6;
+
+  /** Has room for every step of an erasure, and not for every edit of labels. */
+  private static final int SMALL_ENTRY_BYTES = 12 << 10;
+
+  static SimulationPlan draw(SeededRandom random) {
+    return new SimulationPlan(
+        random.chance(200) ? 5 : 3,
+        random.between(4, 8),
+        MIN_OPERATIONS + random.below(60),
+        random.between(3, 8),
+        random.between(50_000L, 2_000_000L),
+        random.between(50_000_000L, 400_000_000L),
+        random.between(100_000_000L, 900_000_000L),
+        random.chance(500) ? random.between(1, 4) : 1_000,
+        batches(random),
+        random.chance(300) ? random.between(5, 40) : Long.MAX_VALUE,
+        random.chance(500) ? random.between(1, 100) : Long.MAX_VALUE,
+        faults(random),
+        random.chance(200),
+        weights(random));
+  }
+
+  /** The names of all nodes. */
+  List<PeerId> members() {
+    return IntStream.rangeClosed(1, nodes).mapToObj(number -> new PeerId("n" + number)).toList();
+  }
+
+  private static BatchSettings batches(SeededRandom random) {
+    return new BatchSettings(
+        random.chance(300) ? random.between(1, 3) : 64,
+        random.chance(300) ? SMALL_ENTRY_BYTES : 1 << 20,
+        random.between(1, 4),
+        random.chance(200) ? 3 : 1_000,
+        Duration.ofSeconds(5));
+  }
+
+  private static Set<Fault> faults(SeededRandom random) {
+    Set<Fault> faults = EnumSet.noneOf(Fault.class);
+    int permille = random.between(250, 900);
+    while (faults.size() < MIN_FAULT_KINDS) {
+      for (Fault fault : Fault.values()) {
+        if (random.chance(permille)) {
+          faults.add(fault);
+        }
+      }
+    }
+    // One that is sure to happen, so that no run is without any.
+    faults.add(random.chance(500) ? Fault.LEADER_CHANGE : Fault.CRASH);
+    return faults;
+  }
+
+  private static Map<SimOperation, Integer> weights(SeededRandom random) {
+    Map<SimOperation, Integer> weights = new EnumMap<>(SimOperation.class);
+    for (SimOperation operation : SimOperation.values()) {
+      weights.put(operation, random.chance(150) ? 0 : 1 + random.below(2 * operation.weight()));
+    }
+    weights.merge(SimOperation.CREATE, 3, Integer::sum);
+    weights.merge(SimOperation.RETRIEVE, 20, Integer::sum);
+    return weights;
+  }
+}

@@ -1,0 +1,33 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorumkeep.node.api;
+
+import com.google.protobuf.InvalidProtocolBufferException;
+import com.google.rpc.ErrorInfo;
+import com.google.rpc.Status;
+import io.quorumkeep.node.api.operations.ErrorCatalog;
+
+/** Why a request got no answer, in the form that every front tells its callers. */
+public final class ApiException extends RuntimeException {
+  private static final long serialVersionUID = 1L;
+
+  private final Status status;
+
+  /** For a status that {@link ErrorStatusMapper} made, such as that of one item of a call. */
+  public ApiException(Status status) {
+    super(status.getMessage(), null, false, false);
+    this.status = status;
+  }
+
+  public Status status() {
+    return status;
+  }
+
+  /** The reason, by which a front chooses the error of its protocol. */
+  public ErrorCatalog error() {
+    try {
+      return ErrorCatalog.valueOf(status.getDetails(0).unpack(ErrorInfo.class).getReason());
+    } catch (InvalidProtocolBufferException e) {
+      throw new IllegalStateException("the first detail of an error is its reason", e);
+    }
+  }
+}

@@ -1,0 +1,182 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorumkeep.node.api;
+
+import com.google.protobuf.Message;
+import io.quorumkeep.http.HttpRefusal;
+import io.quorumkeep.node.api.operations.ErrorCatalog;
+import io.quorumkeep.node.api.operations.PrincipalLengthCheck;
+import io.quorumkeep.node.api.operations.OperationRegistry;
+import io.quorumkeep.node.api.operations.RequestRejectedException;
+import io.quorumkeep.node.api.operations.SecretFields;
+import io.quorumkeep.node.crypto.EntropySource;
+import io.quorumkeep.node.domain.Login;
+import io.quorumkeep.node.domain.Origin;
+import io.quorumkeep.node.domain.RequestId;
+import io.quorumkeep.node.domain.credential.DualControlEligibility;
+import io.quorumkeep.node.keys.material.KeyRetriever;
+import io.quorumkeep.v1.BatchRetrieveKeysRequest;
+import io.quorumkeep.v1.ComputeRequest;
+import io.quorumkeep.v1.CreateTokenRequest;
+import io.quorumkeep.v1.RetrieveKeyRequest;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The one entry for every request of the public API. A front says who asks and what, and knows
+ * nothing else of keys, grants or the audit trail.
+ *
+ * <p>Behind it there are three ways: {@link RetrievalMessages} for keys that leave, {@link CryptoDispatcher}
+ * for keys that stay, and {@link OperationDispatcher} for all other operations.
+ */
+public final class ApiGateway {
+  private final RequestIdReader ids;
+  private final OperationDispatcher api;
+  private final CryptoDispatcher cryptoDispatcher;
+  private final BatchComputeHandler items;
+  private final RetrievalMessages retrievals;
+  private final PayloadLimits limits;
+
+  public ApiGateway(
+      OperationDispatcher api, CryptoDispatcher cryptoDispatcher, KeyRetriever retrieval, EntropySource entropy, PayloadLimits limits) {
+    this.limits = limits;
+    this.ids = new RequestIdReader(entropy);
+    this.api = api;
+    this.cryptoDispatcher = cryptoDispatcher;
+    this.items = new BatchComputeHandler(cryptoDispatcher, ids);
+    this.retrievals = new RetrievalMessages(retrieval, ids);
+  }
+
+  /**
+   * Answers a unary request of {@code quorumkeep.v1}. This never blocks and never throws: the
+   * future fails with {@link ApiException}.
+   *
+   * @param timeout how long the caller waits
+   * @param request its secret fields are overwritten when it is answered
+   * @param reader gets the answer on a thread that others wait for. The secrets in it are on loan:
+   *     they are overwritten when it returns, so it must not keep the message
+   */
+  public <A extends Message, T> CompletableFuture<T> answer(
+      Origin origin, Duration timeout, Message request, Function<A, T> reader) {
+    Response<A, T> reply = new Response<>(reader);
+    try {
+      limits.check(request, request instanceof ComputeRequest || cryptoDispatcher.takes(request));
+      Origin admitted = admit(origin, request);
+      if (request instanceof RetrieveKeyRequest one) {
+        KeyRetriever.Item item = retrievals.item(one);
+        reply.id = item.requestId();
+        retrievals.one(admitted, item, timeout, reply::lend, reply::fail);
+      } else if (request instanceof BatchRetrieveKeysRequest many) {
+        retrievals.many(admitted, many, timeout, reply::lend);
+      } else {
+        reply.id = ids.of(request);
+        var unused =
+            send(new OperationDispatcher.Caller(admitted, reply.id, timeout), request).whenComplete(reply::end);
+      }
+    } catch (RuntimeException e) {
+      reply.fail(e);
+      SecretFields.wipeAll(request);
+    }
+    return reply.done;
+  }
+
+  private CompletableFuture<? extends Message> send(OperationDispatcher.Caller caller, Message request) {
+    if (request instanceof ComputeRequest many) {
+      return items.answer(caller, many);
+    }
+    if (!cryptoDispatcher.takes(request)) {
+      return api.answer(caller, request);
+    }
+    List<CryptoDispatcher.IdentifiedRequest> one = List.of(new CryptoDispatcher.IdentifiedRequest(request, caller.id()));
+    return cryptoDispatcher
+        .answer(caller.origin(), one, caller.timeout())
+        .thenCompose(answers -> answers.get(0));
+  }
+
+  /** The origin as every member can read it in the log. */
+  private Origin admit(Origin origin, Message request) {
+    int level = api.featureLevel();
+    PrincipalLengthCheck.check("your certificate", origin.principal(), level);
+    if (level >= Origin.ADAPTERS_SINCE) {
+      // The end of a certificate is the business of TLS, unless it must bound a token.
+      Origin shown = request instanceof CreateTokenRequest ? origin : origin.withoutCertificate();
+      return level >= Login.SIGNER_SINCE ? shown : withoutSigner(shown, request);
+    }
+    if (!origin.front().isEmpty()) {
+      throw RequestRejectedException.of(
+          ErrorCatalog.FEATURE_NOT_ENABLED,
+          "requests over HTTP need feature level "
+              + Origin.ADAPTERS_SINCE
+              + ", but the cluster is at "
+              + level
+              + ": upgrade all nodes, then finalize the upgrade");
+    }
+    return new Origin(origin.principal(), origin.source());
+  }
+
+  /** The log cannot hold the mark of people yet, so this node judges it. */
+  private static Origin withoutSigner(Origin origin, Message request) {
+    Login login = origin.login();
+    if (login == null) {
+      return origin;
+    }
+    if (DualControlEligibility.bars(login, OperationRegistry.all().permissionOf(request))) {
+      throw RequestRejectedException.of(DualControlEligibility.NO_PERSON);
+    }
+    return new Origin(
+        origin.principal(),
+        origin.source(),
+        origin.front(),
+        origin.keyExchange(),
+        login.signedBy("", "", /* ofPeople= */ false));
+  }
+
+  /** The way back to the front. */
+  private static final class Response<A extends Message, T> {
+    private final CompletableFuture<T> done = new CompletableFuture<>();
+    private final Function<A, T> reader;
+
+    /** Set before the request is sent on. */
+    private @Nullable RequestId id;
+
+    Response(Function<A, T> reader) {
+      this.reader = reader;
+    }
+
+    /** Whoever lends the secrets of this answer overwrites them. */
+    void lend(Message answer) {
+      read(answer, () -> {});
+    }
+
+    void end(Message answer, @Nullable Throwable failure) {
+      if (failure == null) {
+        read(answer, () -> SecretFields.wipeAll(answer));
+      } else {
+        fail(failure);
+      }
+    }
+
+    @SuppressWarnings("unchecked") // the front knows which answer its request has
+    private void read(Message answer, Runnable wipe) {
+      T result;
+      try {
+        result = reader.apply((A) answer);
+      } catch (HttpRefusal | ApiException refusal) {
+        done.completeExceptionally(refusal);
+        return;
+      } catch (RuntimeException e) {
+        fail(e);
+        return;
+      } finally {
+        wipe.run();
+      }
+      done.complete(result);
+    }
+
+    void fail(Throwable failure) {
+      done.completeExceptionally(new ApiException(ErrorStatusMapper.of(failure, id)));
+    }
+  }
+}

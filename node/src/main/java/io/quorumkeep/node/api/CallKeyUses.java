@@ -1,0 +1,74 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorumkeep.node.api;
+
+import io.quorumkeep.node.api.operations.OperationRegistry;
+import io.quorumkeep.node.domain.KeyName;
+import io.quorumkeep.node.domain.RequestId;
+import io.quorumkeep.node.domain.batch.CommandBody;
+import io.quorumkeep.node.domain.key.KeyUseKind;
+import io.quorumkeep.node.domain.policy.FieldsMet;
+import io.quorumkeep.node.keys.material.KeyUseSubmitter;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The uses of keys that one call needs. Items with the same request id that use a key in the same
+ * way are one use of the key: they are judged together, and have one audit record, which says how
+ * many they are. So a call of a hundred items costs the log as little as a call of one.
+ */
+final class CallKeyUses {
+
+  private final int featureLevel;
+  private final List<KeyUseSubmitter.Item> items = new ArrayList<>();
+  private final List<Integer> counts = new ArrayList<>();
+  private final Map<Same, Integer> known = new LinkedHashMap<>();
+
+  /**
+   * Where an item finds its outcome.
+   *
+   * @param index among the results of {@link #items()}
+   * @param number of this item among those that share it, from 0
+   */
+  record Place(int index, int number) {}
+
+  /** Items that differ in what a grant asks of their associated data are judged apart. */
+  private record Same(
+      KeyName name, int version, KeyUseKind kind, RequestId id, @Nullable FieldsMet fieldsMet) {}
+
+  CallKeyUses(int featureLevel) {
+    this.featureLevel = featureLevel;
+  }
+
+  Place add(CommandBody.Use use, RequestId id) {
+    KeyUseKind kind = use.kind();
+    if (kind.releases()
+        || (!kind.protects() && featureLevel < OperationRegistry.SHARED_PROCESSING_SINCE)) {
+      return addAlone(use, id);
+    }
+    Same same = new Same(use.name(), use.version(), kind, id, use.fieldsMet());
+    Integer index = known.get(same);
+    if (index == null) {
+      Place place = addAlone(use, id);
+      known.put(same, place.index());
+      return place;
+    }
+    int number = counts.get(index);
+    counts.set(index, number + 1);
+    items.set(index, new KeyUseSubmitter.Item(items.get(index).use().and(use), id));
+    return new Place(index, number);
+  }
+
+  private Place addAlone(CommandBody.Use use, RequestId id) {
+    items.add(new KeyUseSubmitter.Item(use, id));
+    counts.add(1);
+    return new Place(items.size() - 1, 0);
+  }
+
+  /** All uses, in the order in which the first item of each came. */
+  List<KeyUseSubmitter.Item> items() {
+    return items;
+  }
+}

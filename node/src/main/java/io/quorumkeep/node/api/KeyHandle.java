@@ -1,0 +1,188 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorumkeep.node.api;
+
+import io.quorumkeep.node.api.operations.ErrorCatalog;
+import io.quorumkeep.node.api.operations.RequestRejectedException;
+import io.quorumkeep.node.crypto.EntropySource;
+import io.quorumkeep.node.crypto.SecretBytes;
+import io.quorumkeep.node.crypto.algorithm.EncryptionScheme;
+import io.quorumkeep.node.crypto.algorithm.PlaintextKey;
+import io.quorumkeep.node.crypto.algorithm.Scheme;
+import io.quorumkeep.node.crypto.algorithm.SchemeRegistry;
+import io.quorumkeep.node.domain.KeyVersionName;
+import io.quorumkeep.node.domain.key.KeyAlgorithm;
+import io.quorumkeep.node.domain.key.KeyUsages;
+import io.quorumkeep.node.keys.material.KeyUseResult;
+import java.nio.ByteBuffer;
+import java.time.Instant;
+import java.util.List;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A version of a key for the items that share one use of it. Its material is opened when it is
+ * needed, and zeroized afterwards: to verify a signature, for example, no private key is opened.
+ */
+final class KeyHandle implements AutoCloseable {
+  private final KeyUseResult.Allowed use;
+  private final KeyVersionName name;
+  private final String fullName;
+  private final KeyHandleProvider keys;
+  private final NonceSource nonces;
+  private int item;
+  private List<?> wanted = List.of();
+  private @Nullable PlaintextKey open;
+  private @Nullable PlaintextKey expanded;
+
+  KeyHandle(KeyUseResult.Allowed use, KeyHandleProvider keys, NonceSource nonces) {
+    this.use = use;
+    this.name = new KeyVersionName(use.key().name(), use.version().number());
+    this.fullName = name.toString();
+    this.keys = keys;
+    this.nonces = nonces;
+  }
+
+  /**
+   * Makes nonces that never come twice: the number of an audit record is given once in the life of
+   * a cluster, and items that share a record have numbers among themselves. Four bytes of the
+   * cluster's id keep those of a cluster that was restored from a backup apart from those of the
+   * original.
+   *
+   * @param clusterId the random end of the cluster's id
+   */
+  record NonceSource(int clusterId) {
+    private static final int ITEM_SHIFT = Long.SIZE - Byte.SIZE;
+
+    static NonceSource of(String clusterId) {
+      String end = clusterId.substring(clusterId.length() - 2 * Integer.BYTES);
+      return new NonceSource(Integer.parseUnsignedInt(end, 16));
+    }
+
+    /**
+     * The nonce of one item.
+     *
+     * @param sequence the number of the audit record, which has seven bytes
+     * @param number of the item among those that share the record, which has the byte before them
+     */
+    byte[] nonce(long sequence, int number) {
+      if (sequence >>> ITEM_SHIFT != 0 || number >>> Byte.SIZE != 0) {
+        throw new IllegalStateException("item " + number + " of record " + sequence);
+      }
+      return ByteBuffer.allocate(EncryptionScheme.NONCE_BYTES)
+          .putInt(clusterId)
+          .putLong((long) number << ITEM_SHIFT | sequence)
+          .array();
+    }
+  }
+
+  /** Another item has its turn. Its number among those that share the use is part of its nonce. */
+  void beginItem(int number) {
+    item = number;
+    wanted = List.of();
+  }
+
+  /** The caller takes only the schemes of these names; all if there are none. */
+  void limitTo(List<?> schemeNames) {
+    wanted = schemeNames;
+  }
+
+  /** The usual way to do something with a key of this kind, among those that the caller takes. */
+  <T extends Scheme> T scheme(Class<T> purpose) {
+    return schemes(purpose).get(0);
+  }
+
+  /** The ways to do something that the caller takes, the usual one first. There is at least one. */
+  <T extends Scheme> List<T> schemes(Class<T> purpose) {
+    List<T> all = SchemeRegistry.forKey(purpose, label());
+    List<T> taken =
+        wanted.isEmpty() ? all : all.stream().filter(each -> wanted.contains(each.name())).toList();
+    if (taken.isEmpty()) {
+      throw RequestRejectedException.of(
+          ErrorCatalog.KEY_USAGE_FORBIDS,
+          all.isEmpty()
+              ? "the cluster cannot do this with a key of type " + label()
+              : ("a key of type " + label() + " supports this only with ")
+                  + all.stream().map(Scheme::name).collect(Collectors.joining(", ")));
+    }
+    return taken;
+  }
+
+  KeyUsages usages() {
+    return use.key().usages();
+  }
+
+  KeyVersionName name() {
+    return name;
+  }
+
+  Instant createdAt() {
+    return use.version().createdAt();
+  }
+
+  /** The name as a text. */
+  String fullName() {
+    return fullName;
+  }
+
+  KeyAlgorithm algorithm() {
+    return use.key().algorithm();
+  }
+
+  String label() {
+    return algorithm().label();
+  }
+
+  /** The number of the audit record of the use. */
+  long sequence() {
+    return use.sequence();
+  }
+
+  /** The key itself. */
+  PlaintextKey open() {
+    if (open == null) {
+      open = keys.open(use);
+    }
+    return open;
+  }
+
+  SecretBytes material() {
+    return open().material();
+  }
+
+  /** The private key in the form that takes the least time to use. */
+  SecretBytes privateKey() {
+    if (expanded == null) {
+      SecretBytes found = keys.expanded().privateKey(use, this::material);
+      expanded = found == null ? open() : new PlaintextKey(label(), found, entropy());
+    }
+    return expanded.material();
+  }
+
+  EntropySource entropy() {
+    return keys.entropy();
+  }
+
+  byte[] nonce() {
+    return nonces.nonce(sequence(), item);
+  }
+
+  /** The public key; a secret key has none, and the request is refused. */
+  byte[] publicKey() {
+    byte[] publicKey = keys.expanded().publicKey(use, this::material);
+    if (publicKey == null) {
+      throw RequestRejectedException.of(
+          ErrorCatalog.KEY_USAGE_FORBIDS, "a key of type " + label() + " has no public key");
+    }
+    return publicKey;
+  }
+
+  @Override
+  public void close() {
+    if (open != null) {
+      open.close();
+    }
+    if (expanded != null) {
+      expanded.close();
+    }
+  }
+}

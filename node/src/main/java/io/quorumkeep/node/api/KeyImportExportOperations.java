@@ -1,0 +1,100 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorumkeep.node.api;
+
+import com.google.protobuf.ByteString;
+import com.google.protobuf.UnsafeByteOperations;
+import io.quorumkeep.common.Hashing;
+import io.quorumkeep.node.api.operations.ErrorCatalog;
+import io.quorumkeep.node.api.operations.KeyMessages;
+import io.quorumkeep.node.api.operations.KeyUsageMessages;
+import io.quorumkeep.node.api.operations.RequestRejectedException;
+import io.quorumkeep.node.api.operations.RequestFieldParser;
+import io.quorumkeep.node.crypto.InvalidMaterialException;
+import io.quorumkeep.node.crypto.SecretBytes;
+import io.quorumkeep.node.crypto.algorithm.KeyKind;
+import io.quorumkeep.node.crypto.algorithm.KeyKindRegistry;
+import io.quorumkeep.node.crypto.algorithm.KeyTransport;
+import io.quorumkeep.node.domain.KeyName;
+import io.quorumkeep.node.domain.key.KeyAlgorithm;
+import io.quorumkeep.node.domain.key.KeyUsages;
+import io.quorumkeep.node.domain.key.KeyUseKind;
+import io.quorumkeep.node.keys.material.KeyMaterialService;
+import io.quorumkeep.v1.ExportKeyRequest;
+import io.quorumkeep.v1.ExportKeyResponse;
+import io.quorumkeep.v1.GenerateDataKeyPairRequest;
+import io.quorumkeep.v1.ImportMaterialRequest;
+import io.quorumkeep.v1.ImportMaterialResponse;
+
+/** How key material comes into the cluster and leaves it, always wrapped. */
+final class KeyImportExportOperations {
+  private KeyImportExportOperations() {}
+
+  static void declare(CryptoDispatcher all, KeyMaterialService materials) {
+    all.add(
+        ImportMaterialRequest.getDefaultInstance(),
+        request -> {
+          var unused = NewKey.of(request);
+          return CryptoOperations.process(KeyUseKind.IMPORT_MATERIAL, request.getName());
+        },
+        (request, key) -> importMaterial(request, key, materials));
+    all.add(
+        ExportKeyRequest.getDefaultInstance(),
+        request -> {
+          var unused = recipient(request);
+          return CryptoOperations.process(KeyUseKind.EXPORT_KEY, request.getName());
+        },
+        KeyImportExportOperations::export);
+    all.add(GenerateDataKeyPairRequest.getDefaultInstance(), new DataKeyPairOperation(materials));
+  }
+
+  /** What the material is for. */
+  private record NewKey(KeyName name, KeyAlgorithm algorithm, KeyUsages usages) {
+    static NewKey of(ImportMaterialRequest request) {
+      KeyAlgorithm algorithm = KeyMessages.algorithm("algorithm", request.getAlgorithmValue());
+      return new NewKey(
+          RequestFieldParser.value("key", () -> KeyName.parse(request.getKey())),
+          algorithm,
+          KeyUsageMessages.usages(algorithm, request.getUsagesValueList()));
+    }
+  }
+
+  private static ImportMaterialResponse.Builder importMaterial(
+      ImportMaterialRequest request, KeyHandle key, KeyMaterialService materials) {
+    NewKey target = NewKey.of(request);
+    KeyKind kind = KeyKindRegistry.of(target.algorithm().label());
+    try (SecretBytes material =
+        KeyTransport.unwrap(key.open(), request.getWrappedMaterial().toByteArray())) {
+      kind.check(material);
+      return ImportMaterialResponse.newBuilder()
+          .setSealedMaterial(
+              UnsafeByteOperations.unsafeWrap(
+                  materials.sealFor(target.name(), target.algorithm(), target.usages(), material)))
+          .setFingerprint(fingerprint(kind, material));
+    } catch (InvalidMaterialException e) {
+      throw RequestRejectedException.ofField(ErrorCatalog.INVALID_ARGUMENT, "wrapped_material", e);
+    }
+  }
+
+  private static ByteString fingerprint(KeyKind kind, SecretBytes material) {
+    byte[] publicKey = kind.publicKey(material);
+    return ByteString.copyFrom(
+        publicKey == null ? material.lend(Hashing::sha256) : Hashing.sha256(publicKey));
+  }
+
+  private static KeyAlgorithm recipient(ExportKeyRequest request) {
+    return KeyMessages.algorithm("recipient_algorithm", request.getRecipientAlgorithmValue());
+  }
+
+  private static ExportKeyResponse.Builder export(ExportKeyRequest request, KeyHandle key) {
+    try (SecretBytes material = KeyKindRegistry.of(key.label()).portable(key.material())) {
+      return ExportKeyResponse.newBuilder()
+          .setWrappedMaterial(
+              UnsafeByteOperations.unsafeWrap(
+                  KeyTransport.wrap(
+                      recipient(request).label(),
+                      request.getRecipientPublicKey().toByteArray(),
+                      key.entropy(),
+                      material)));
+    }
+  }
+}

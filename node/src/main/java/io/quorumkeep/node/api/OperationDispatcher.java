@@ -1,0 +1,342 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorumkeep.node.api;
+
+import com.google.protobuf.Message;
+import io.quorumkeep.node.api.operations.CanonicalMessages;
+import io.quorumkeep.node.api.operations.ErrorCatalog;
+import io.quorumkeep.node.api.operations.LocalOperation;
+import io.quorumkeep.node.api.operations.PrincipalLengthCheck;
+import io.quorumkeep.node.api.operations.Operation;
+import io.quorumkeep.node.api.operations.OperationRouter;
+import io.quorumkeep.node.api.operations.OperationRouter.Route;
+import io.quorumkeep.node.api.operations.RequestRejectedException;
+import io.quorumkeep.node.domain.Login;
+import io.quorumkeep.node.domain.Origin;
+import io.quorumkeep.node.domain.RejectionReason;
+import io.quorumkeep.node.domain.Rejection;
+import io.quorumkeep.node.domain.RequestId;
+import io.quorumkeep.node.domain.batch.CommandBody;
+import io.quorumkeep.node.domain.batch.ParsedRequest;
+import io.quorumkeep.node.domain.batch.CommandOutcome;
+import io.quorumkeep.node.domain.batch.Settled;
+import io.quorumkeep.node.domain.key.KeyCommand;
+import io.quorumkeep.node.domain.policy.GrantSet;
+import io.quorumkeep.node.keys.material.EscrowCopyFactory;
+import io.quorumkeep.node.state.commit.InternalCommands;
+import io.quorumkeep.node.state.commit.PayloadBudget;
+import io.quorumkeep.node.state.commit.RequestFailedException;
+import io.quorumkeep.node.state.commit.RequestFailure;
+import io.quorumkeep.node.state.commit.RequestSubmitter;
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.function.Function;
+import java.util.function.IntSupplier;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Serves the operations that are no uses of keys. Each request goes the same way: it is checked,
+ * what is random or secret is settled, the log judges it, and the answer is made of what the log
+ * says.
+ *
+ * <p>Requests come here through the {@link ApiGateway}.
+ */
+public final class OperationDispatcher {
+  private static final Logger LOG = LoggerFactory.getLogger(OperationDispatcher.class);
+  private static final int MAX_ATTEMPTS = 8;
+
+  /** New key pairs that may wait to be made: each takes up to seconds. */
+  private static final int MAX_SLOW = 32;
+
+  private final OperationRouter operations;
+  private final RequestSubmitter submitter;
+  private final IntSupplier featureLevel;
+  private final Function<Origin, GrantSet> grants;
+  private final Executor worker;
+  private final EscrowBackfill missing;
+  private final DeferredAuditRecorder lateRecords;
+  private final PayloadBudget slow = new PayloadBudget(MAX_SLOW, 1 << 20);
+
+  /**
+   * Serves these operations.
+   *
+   * @param featureLevel the rules that are in force here
+   * @param grants as this node has them now, for a request of that origin
+   * @param worker where images for the archive are made, since public-key cryptography takes its
+   *     time
+   */
+  public OperationDispatcher(
+      OperationRouter operations,
+      RequestSubmitter submitter,
+      EscrowCopyFactory escrowCopies,
+      IntSupplier featureLevel,
+      Function<Origin, GrantSet> grants,
+      Executor worker) {
+    this.operations = operations;
+    this.submitter = submitter;
+    this.featureLevel = featureLevel;
+    this.grants = grants;
+    this.worker = worker;
+    this.missing = new EscrowBackfill(submitter, escrowCopies, worker);
+    this.lateRecords = new DeferredAuditRecorder(submitter, worker);
+  }
+
+  /**
+   * Who asks, and how long he waits.
+   *
+   * @param id by which a repetition of a change is known; for a question any
+   */
+  public record Caller(Origin origin, RequestId id, Duration timeout) {}
+
+  /**
+   * Answers a request. The future fails with {@link RequestRejectedException} if the request was refused,
+   * and with {@link RequestFailedException} if it got no decision.
+   *
+   * @param request its secret fields are overwritten when the future is done
+   */
+  public CompletableFuture<? extends Message> answer(Caller caller, Message request) {
+    return answer(operations.of(request), caller, request);
+  }
+
+  private <Q extends Message, A extends Message, D> CompletableFuture<A> answer(
+      Route<Q, A, D> route, Caller caller, Q request) {
+    if (route.operation() instanceof LocalOperation<Q, A, D> local) {
+      Login login = caller.origin().withoutCertificate().login();
+      if (login != null && local.needsCertificate()) {
+        route.schema().wipe(request);
+        logRefusal(route, caller);
+        return CompletableFuture.failedFuture(
+            RequestRejectedException.of(
+                ErrorCatalog.PERMISSION_DENIED,
+                "this needs a client certificate: send it without a JWT, credential or token"));
+      }
+      return login == null || !login.isRevocable()
+          ? answerHere(route, local, caller, request)
+          : confirm(caller)
+              .thenCompose(holds -> answerHere(route, local, caller, request))
+              .whenComplete((done, failure) -> route.schema().wipe(request));
+    }
+    CompletableFuture<A> answer;
+    try {
+      PendingCall<Q, A> asking = asking(route, caller, request);
+      answer =
+          submit(asking)
+              .thenCompose(
+                  outcome -> {
+                    Rejection rejection = outcome.rejection();
+                    if (rejection != null) {
+                      throw RequestRejectedException.of(rejection);
+                    }
+                    return route.answer(asking.request(), outcome);
+                  });
+    } catch (RuntimeException e) {
+      answer = CompletableFuture.failedFuture(e);
+    }
+    return answer.whenComplete((done, failure) -> route.schema().wipe(request));
+  }
+
+  /** Asks the log whether the login of a caller still holds. */
+  private CompletableFuture<Void> confirm(Caller caller) {
+    return barrier(caller.origin(), caller.id(), caller.timeout())
+        .thenAccept(
+            outcome -> {
+              Rejection rejection = outcome.rejection();
+              if (rejection != null) {
+                throw RequestRejectedException.of(rejection);
+              }
+            });
+  }
+
+  private CompletableFuture<CommandOutcome> barrier(Origin origin, RequestId id, Duration timeout) {
+    return submitter.submit(
+        new RequestSubmitter.Request(origin, id, 0, timeout), InternalCommands.BARRIER);
+  }
+
+  /** Answers what must work without a leader, and puts it on record afterwards. */
+  private <Q extends Message, A extends Message, D> CompletableFuture<A> answerHere(
+      Route<Q, A, D> route, LocalOperation<Q, A, D> local, Caller caller, Q request) {
+    PayloadBudget.Reservation held;
+    try {
+      // What leaves a record has a request id.
+      held =
+          route.schema().isRemembered()
+              ? lateRecords.reserve(caller.origin().principal(), request.getSerializedSize())
+              : () -> {};
+    } catch (RequestFailedException e) {
+      route.schema().wipe(request);
+      return CompletableFuture.failedFuture(e);
+    }
+    return local
+        .answerHere(request, route.dependencies())
+        .thenApply(
+            done -> {
+              Q record = done.record();
+              if (record == null) {
+                held.release();
+                return done.answer();
+              }
+              Q logged = route.schema().logged(record);
+              lateRecords.add(
+                  new RequestSubmitter.Request(
+                      caller.origin(), caller.id(), CanonicalMessages.hashOf(logged), caller.timeout()),
+                  new CommandBody.Request(
+                      route.schema().number(), CanonicalMessages.bytesOf(logged), Settled.NOTHING),
+                  () -> route.schema().since() <= featureLevel.getAsInt(),
+                  held);
+              return done.answer();
+            })
+        .whenComplete(
+            (done, failure) -> {
+              route.schema().wipe(request);
+              if (failure != null) {
+                held.release();
+                logRefusal(route, caller);
+              }
+            });
+  }
+
+  private static void logRefusal(Route<?, ?, ?> route, Caller caller) {
+    LOG.warn(
+        "operation {} of {} was refused here, without a record",
+        route.schema().number(),
+        caller.origin().principal());
+  }
+
+  /** The feature level that is in force here. */
+  public int featureLevel() {
+    return featureLevel.getAsInt();
+  }
+
+  /** Sends a request through the log, and returns what became of it there. For tests and tools. */
+  public CompletableFuture<CommandOutcome> submit(Caller caller, Message request) {
+    try {
+      return submit(asking(operations.of(request), caller, request));
+    } catch (RuntimeException e) {
+      return CompletableFuture.failedFuture(e);
+    }
+  }
+
+  /**
+   * A request on its way.
+   *
+   * @param request with its defaults filled in, and with its secrets
+   * @param logged the same without id and secrets
+   * @param deadline after which no costly work is begun for it
+   */
+  private record PendingCall<Q extends Message, A extends Message>(
+      Route<Q, A, ?> route, RequestSubmitter.Request submission, Q request, Q logged, long deadline) {}
+
+  private <Q extends Message, A extends Message> PendingCall<Q, A> asking(
+      Route<Q, A, ?> route, Caller caller, Q request) {
+    int level = featureLevel.getAsInt();
+    route.schema().gate().check(request, level);
+    PrincipalLengthCheck.check(request, level);
+    long hash = route.schema().isRemembered() ? CanonicalMessages.hashOf(request) : 0;
+    Q complete = route.complete(request);
+    return new PendingCall<>(
+        route,
+        new RequestSubmitter.Request(caller.origin(), caller.id(), hash, caller.timeout()),
+        complete,
+        route.schema().logged(complete),
+        submitter.deadline(submitter.nanos(), caller.timeout()));
+  }
+
+  /**
+   * Makes no key material for a caller whom the grants refuse. The log still judges and records his
+   * request, in the same steps whether or not the key exists.
+   */
+  private <Q extends Message, A extends Message> CompletableFuture<CommandOutcome> submit(
+      PendingCall<Q, A> asking) {
+    Settled standIn = asking.route().operation().standIn();
+    if (standIn == null || isGranted(asking, standIn)) {
+      return submit(asking, null, MAX_ATTEMPTS);
+    }
+    // This node may not have applied a new grant yet.
+    RequestSubmitter.Request request = asking.submission();
+    return barrier(request.origin(), request.id(), request.timeout())
+        .thenCompose(
+            passed ->
+                isGranted(asking, standIn)
+                    ? submit(asking, null, MAX_ATTEMPTS)
+                    : propose(asking, standIn, MAX_ATTEMPTS));
+  }
+
+  private <Q extends Message, A extends Message> boolean isGranted(
+      PendingCall<Q, A> asking, Settled standIn) {
+    Origin origin = asking.submission().origin();
+    return asking.route().operation().read(asking.logged(), standIn)
+            instanceof ParsedRequest.ChangeKey change
+        && grants
+            .apply(origin)
+            .allow(
+                origin.principal(),
+                asking.route().schema().permissions().get(0),
+                change.command().name().toString());
+  }
+
+  /** Settles, checks and submits, again and again while the log sends the request back. */
+  private <Q extends Message, A extends Message> CompletableFuture<CommandOutcome> submit(
+      PendingCall<Q, A> asking, @Nullable RejectionReason refused, int attempts) {
+    if (attempts == 0) {
+      return CompletableFuture.failedFuture(
+          new RequestFailedException(RequestFailure.TOO_MUCH_CONTENTION));
+    }
+    Route<Q, A, ?> route = asking.route();
+    if (!route.settlesSlowly(asking.request())) {
+      return propose(asking, route.settle(asking.request(), refused), attempts);
+    }
+    Supplier<Settled> settle =
+        () -> {
+          dropIfLate(asking);
+          return route.settle(asking.request(), refused);
+        };
+    return slow.during(
+            asking.submission().origin().principal(),
+            () -> CompletableFuture.supplyAsync(settle, worker))
+        .thenCompose(settled -> propose(asking, settled, attempts));
+  }
+
+  /** Ends a request that has waited for the worker until its deadline. */
+  private void dropIfLate(PendingCall<?, ?> asking) {
+    if (submitter.nanos() - asking.deadline() >= 0) {
+      throw new RequestFailedException(RequestFailure.OVERLOADED);
+    }
+  }
+
+  private <Q extends Message, A extends Message> CompletableFuture<CommandOutcome> propose(
+      PendingCall<Q, A> asking, Settled settled, int attempts) {
+    Operation<Q, A, ?> operation = asking.route().operation();
+    ParsedRequest.Change change = operation.read(asking.logged(), settled);
+    return submitter
+        .submit(
+            asking.submission(),
+            new CommandBody.Request(
+                asking.route().schema().number(), CanonicalMessages.bytesOf(asking.logged()), settled))
+        .thenCompose(
+            outcome -> {
+              Rejection rejection = outcome.rejection();
+              RejectionReason reason = rejection == null ? null : rejection.reason();
+              if (reason == RejectionReason.VERSION_TAKEN || reason == RejectionReason.EPOCH_STALE) {
+                return submit(asking, reason, attempts - 1);
+              }
+              return reason == RejectionReason.ARCHIVE_IMAGE_REQUIRED
+                  ? missing
+                      .make(
+                          asking.submission(), change, asking.route().schema().permissions().get(0))
+                      .thenComposeAsync(
+                          made -> {
+                            // Only this command makes its image when it is settled.
+                            if (change instanceof ParsedRequest.ChangeKey of
+                                && of.command() instanceof KeyCommand.Archive) {
+                              dropIfLate(asking);
+                            }
+                            return submit(asking, reason, attempts - 1);
+                          },
+                          worker)
+                  : CompletableFuture.completedFuture(outcome);
+            });
+  }
+}

@@ -1,0 +1,9 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorumkeep.node.api.auth;
+
+import io.quorumkeep.node.domain.Login;
+import io.quorumkeep.node.domain.Principal;
+import org.jspecify.annotations.Nullable;
+
+/** Who a caller has proved to be, and with what. */
+public record CallerIdentity(Principal principal, @Nullable Login login) {}

@@ -1,0 +1,100 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorumkeep.node.api.operations;
+
+import io.quorumkeep.node.domain.KeyName;
+import io.quorumkeep.node.domain.key.KeyAttributes;
+import io.quorumkeep.node.domain.key.KeyCommand;
+import io.quorumkeep.node.domain.key.UsagePeriods;
+import io.quorumkeep.node.domain.key.WrappedMaterial;
+import io.quorumkeep.v1.CreateKeyRequest;
+import java.time.Duration;
+import java.time.Instant;
+import org.jspecify.annotations.Nullable;
+
+/** Reads requests to create a key. */
+public final class CreateKeyParser {
+  private CreateKeyParser() {}
+
+  static KeyName name(CreateKeyRequest request) {
+    return new KeyName(
+        RequestFieldParser.namespace(request.getParent()),
+        RequestFieldParser.resourceId("key_id", request.getKeyId(), "a key"));
+  }
+
+  /** A key that names no usage period gets those that NIST suggests for its purpose. */
+  static CreateKeyRequest complete(CreateKeyRequest request) {
+    if (request.getWithoutEnd()
+        || request.hasOriginatorUsagePeriod()
+        || request.hasRecipientUsagePeriod()) {
+      return request;
+    }
+    UsagePeriods periods = KeyUsageMessages.usages(request).purpose().defaultPeriods();
+    CreateKeyRequest.Builder complete = request.toBuilder();
+    Duration originator = periods.originatorUsage();
+    if (originator != null) {
+      complete.setOriginatorUsagePeriod(TimeMessages.of(originator));
+    }
+    Duration recipient = periods.recipientUsage();
+    if (recipient != null) {
+      complete.setRecipientUsagePeriod(TimeMessages.of(recipient));
+    }
+    return complete.build();
+  }
+
+  /**
+   * What the request asks for.
+   *
+   * @throws RequestRejectedException naming the field that is wrong
+   */
+  public static KeyCommand of(CreateKeyRequest request, WrappedMaterial material) {
+    var unused = RequestFieldParser.reason(request.getReason());
+    return new KeyCommand.Create(
+        name(request),
+        KeyMessages.algorithm("algorithm", request.getAlgorithmValue()),
+        KeyUsageMessages.usages(request),
+        request.getPreActive(),
+        activation(request),
+        attributes(request),
+        material);
+  }
+
+  private static @Nullable Instant activation(CreateKeyRequest request) {
+    if (!request.hasActivationTime()) {
+      return null;
+    }
+    if (request.getPreActive()) {
+      throw RequestRejectedException.ofField(
+          ErrorCatalog.INVALID_ARGUMENT,
+          "activation_time",
+          "a key is either left pre-active or activated at a given time: set only one");
+    }
+    return RequestFieldParser.timestamp("activation_time", request.getActivationTime());
+  }
+
+  private static KeyAttributes attributes(CreateKeyRequest request) {
+    return new KeyAttributes(
+        periods(request),
+        RequestFieldParser.labels(request.getLabelsMap()),
+        RequestFieldParser.text("owner", request.getOwner(), KeyAttributes.MAX_OWNER_LENGTH),
+        RequestFieldParser.text(
+            "description", request.getDescription(), KeyAttributes.MAX_DESCRIPTION_LENGTH),
+        !request.hasDeletable() || request.getDeletable(),
+        !request.hasExportable() || request.getExportable(),
+        request.getMirrored(),
+        KeyUsageMessages.rotation(request.getRotationPolicy()),
+        KeyUsageMessages.budget(request.getUsageBudget()));
+  }
+
+  private static UsagePeriods periods(CreateKeyRequest request) {
+    boolean named = request.hasOriginatorUsagePeriod() || request.hasRecipientUsagePeriod();
+    if (named && request.getWithoutEnd()) {
+      throw RequestRejectedException.ofField(
+          ErrorCatalog.INVALID_ARGUMENT,
+          "without_end",
+          "a key either has usage periods or never expires: set only one");
+    }
+    return RequestFieldParser.usagePeriods(
+        request.hasOriginatorUsagePeriod() ? request.getOriginatorUsagePeriod() : null,
+        request.hasRecipientUsagePeriod() ? request.getRecipientUsagePeriod() : null);
+  }
+}

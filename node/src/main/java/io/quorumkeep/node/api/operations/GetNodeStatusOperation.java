@@ -1,0 +1,44 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorumkeep.node.api.operations;
+
+import io.quorumkeep.node.state.query.ClusterView;
+import io.quorumkeep.v1.GetNodeStatusRequest;
+import io.quorumkeep.v1.GetNodeStatusResponse;
+import io.quorumkeep.v1.MemberContact;
+import java.time.Instant;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+
+/** Says how this node sees the cluster, also if there is no quorum to ask. */
+final class GetNodeStatusOperation
+    implements LocalOperation<
+        GetNodeStatusRequest, GetNodeStatusResponse, ClusterOperations.Dependencies> {
+  @Override
+  public CompletableFuture<Done<GetNodeStatusRequest, GetNodeStatusResponse>> answerHere(
+      GetNodeStatusRequest request, ClusterOperations.Dependencies deps) {
+    ClusterView.Status status = deps.cluster().status();
+    ClusterView.News news = deps.cluster().news();
+    Map<String, Instant> lastHeard = news.lastHeard().get();
+    GetNodeStatusResponse.Builder answer =
+        GetNodeStatusResponse.newBuilder()
+            .setNode(status.node())
+            .setLeader(status.leader())
+            .setTerm(status.term())
+            .setCommitIndex(status.commitIndex())
+            .setAppliedIndex(status.appliedIndex())
+            .addAllProblems(news.problems().get());
+    for (ClusterView.Member member : status.members()) {
+      MemberContact.Builder contact =
+          MemberContact.newBuilder()
+              .setNode(member.node())
+              .setClientAddress(member.clientAddress())
+              .setVoter(member.voter());
+      Instant heard = lastHeard.get(member.node());
+      if (heard != null) {
+        contact.setLastHeardTime(TimeMessages.of(heard));
+      }
+      answer.addMembers(contact);
+    }
+    return CompletableFuture.completedFuture(new Done<>(answer.build(), null));
+  }
+}

@@ -1,0 +1,60 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorumkeep.node.api.operations;
+
+import io.quorumkeep.node.domain.key.Key;
+import io.quorumkeep.node.state.query.KeyDates;
+import io.quorumkeep.node.state.query.KeySearch;
+import io.quorumkeep.v1.ListKeysRequest;
+import io.quorumkeep.v1.ListKeysResponse;
+
+/** A page of keys, as a request asks for it. */
+record KeyListPager(PageRequest page, KeySearch search) {
+  /**
+   * Reads a request.
+   *
+   * @throws RequestRejectedException if a field is not as it must be
+   */
+  static KeyListPager of(ListKeysRequest request) {
+    String namespace = RequestFieldParser.namespace(request.getParent());
+    PageRequest page = PageRequest.of(request, request.getPageSize(), request.getPageToken());
+    return new KeyListPager(
+        page,
+        new KeySearch(
+            namespace,
+            RequestFieldParser.filter(request.getFilter(), namespace),
+            RequestFieldParser.isDescending(request.getOrderBy()),
+            page.afterId(),
+            new KeyDates.Wanted(
+                request.getWithDates(),
+                request.hasDueBefore()
+                    ? RequestFieldParser.timestamp("due_before", request.getDueBefore())
+                    : null,
+                request.hasUnusedSince()
+                    ? RequestFieldParser.timestamp("unused_since", request.getUnusedSince())
+                    : null)));
+  }
+
+  ListKeysResponse response(KeySearch.Found found) {
+    Page<Key, io.quorumkeep.v1.Key> keys = page.of(found.keys(), KeyMessages::key);
+    String next = keys.next(last -> last.name().key());
+    return ListKeysResponse.newBuilder()
+        .addAllKeys(keys.messages())
+        .addAllDates(
+            found.dates().stream()
+                .limit(search.wanted().shown() ? keys.messages().size() : 0)
+                .map(KeyListPager::message)
+                .toList())
+        .setNextPageToken(
+            next.isEmpty() && !found.resumeAfter().isEmpty()
+                ? page.token(found.resumeAfter())
+                : next)
+        .build();
+  }
+
+  private static io.quorumkeep.v1.KeyDates message(KeyDates dates) {
+    io.quorumkeep.v1.KeyDates.Builder out = io.quorumkeep.v1.KeyDates.newBuilder();
+    TimeMessages.ifAny(dates.lastUse(), out::setLastUseTime);
+    TimeMessages.ifAny(dates.dueAt(), out::setDueTime);
+    return out.setDue(dates.due()).build();
+  }
+}

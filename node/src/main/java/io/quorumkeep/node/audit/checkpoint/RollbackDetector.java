@@ -1,0 +1,144 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorumkeep.node.audit.checkpoint;
+
+import io.quorumkeep.node.audit.witness.WitnessClient;
+import io.quorumkeep.node.runtime.time.PollingLoop;
+import io.quorumkeep.node.runtime.time.Scheduler;
+import io.quorumkeep.node.state.commit.AdmissionControl;
+import io.quorumkeep.node.state.commit.InternalCommands;
+import io.quorumkeep.node.state.commit.RequestFailure;
+import io.quorumkeep.node.state.store.RowReader;
+import io.quorumkeep.node.state.store.StateReader;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Finds out whether the cluster was set back as a whole, which no member can see by itself. Each
+ * node asks the witnesses at its start and once a minute. A cluster that was set back would release
+ * revoked keys and repeat nonces, so it serves nobody.
+ */
+public final class RollbackDetector implements AdmissionControl {
+  private static final Logger LOG = LoggerFactory.getLogger(RollbackDetector.class);
+  private static final Duration AT_START = Duration.ofMillis(500);
+  private static final Duration LATER = Duration.ofMinutes(1);
+  private static final int CHECKS_BETWEEN_ROUNDS = (int) LATER.dividedBy(AT_START);
+
+  private final List<WitnessSession> links;
+  private final int needed;
+  private final StateReader state;
+  private final PollingLoop loop;
+  private volatile boolean confirmed;
+  private int pollsToSkip;
+  private volatile @Nullable RequestFailure refusal;
+
+  /**
+   * Makes it; it asks nobody until it is started.
+   *
+   * @param needed so many witnesses must have answered before the node serves
+   */
+  public RollbackDetector(List<WitnessClient> witnesses, int needed, RowReader rows, Scheduler scheduler) {
+    this.links =
+        witnesses.stream()
+            .map(each -> new WitnessSession(each, rows, scheduler, this::rolledBack))
+            .toList();
+    this.needed = Math.min(needed, links.size());
+    this.state = new StateReader(rows);
+    this.loop = new PollingLoop(scheduler, AT_START);
+    this.confirmed = links.isEmpty();
+    this.refusal = links.isEmpty() ? null : RequestFailure.WITNESS_NOT_HEARD;
+  }
+
+  /** Begins to ask. The notary signs a checkpoint if there is none to ask with. */
+  public void start(InternalCommands commands, AuditCheckpointer checkpointer) {
+    if (!links.isEmpty()) {
+      loop.start(() -> poll(commands, checkpointer));
+    }
+  }
+
+  /**
+   * Whether the node may do by itself what cannot be undone. That takes a witness that was heard,
+   * even if none is needed to serve.
+   */
+  public AdmissionControl ownWork() {
+    return and(() -> confirmed ? null : RequestFailure.WITNESS_NOT_HEARD);
+  }
+
+  public void stop() {
+    loop.stop();
+  }
+
+  @Override
+  public @Nullable RequestFailure check() {
+    return refusal;
+  }
+
+  /** Why this node serves nobody; empty if it does. */
+  public String problem() {
+    RequestFailure now = refusal;
+    if (now == RequestFailure.CLUSTER_SET_BACK) {
+      return "the cluster was rolled back: " + joined(WitnessSession::rolledBack);
+    }
+    return now == null ? "" : ("this node is waiting for its witnesses. " + trouble()).strip();
+  }
+
+  /** What went wrong with the last call to each witness; empty if nothing did. */
+  public String trouble() {
+    return joined(WitnessSession::trouble);
+  }
+
+  /** How many witnesses failed at the last call. */
+  public long failing() {
+    return links.stream().filter(link -> !link.trouble().isEmpty()).count();
+  }
+
+  List<WitnessSession> links() {
+    return links;
+  }
+
+  /** A witness was further than expected. */
+  void askSoon() {
+    pollsToSkip = 0;
+  }
+
+  private void poll(InternalCommands commands, AuditCheckpointer checkpointer) {
+    if (state.cluster().clusterId().isEmpty()
+        || refusal == RequestFailure.CLUSTER_SET_BACK
+        || pollsToSkip-- > 0) {
+      return;
+    }
+    CompletableFuture<?>[] answers =
+        links.stream()
+            .map(link -> link.inquire(commands, checkpointer))
+            .toArray(CompletableFuture<?>[]::new);
+    loop.await(
+        CompletableFuture.allOf(answers).thenRun(this::conclude),
+        failure -> LOG.error("cannot compare the audit trail with the witnesses", failure));
+  }
+
+  private void rolledBack() {
+    refusal = RequestFailure.CLUSTER_SET_BACK;
+    LOG.error("{}. This node refuses all requests: see docs/operations/checkpoints.md", problem());
+  }
+
+  private void conclude() {
+    if (refusal != RequestFailure.CLUSTER_SET_BACK) {
+      long heard = links.stream().filter(WitnessSession::isHeard).count();
+      refusal = heard < needed ? RequestFailure.WITNESS_NOT_HEARD : null;
+      confirmed = heard > 0;
+      pollsToSkip = heard < Math.max(1, needed) ? 0 : CHECKS_BETWEEN_ROUNDS;
+    }
+  }
+
+  private String joined(Function<WitnessSession, String> words) {
+    return links.stream()
+        .map(words)
+        .filter(text -> !text.isEmpty())
+        .collect(Collectors.joining("; "));
+  }
+}

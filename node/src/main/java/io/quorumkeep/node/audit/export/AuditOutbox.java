@@ -1,0 +1,119 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorumkeep.node.audit.export;
+
+import io.quorumkeep.node.audit.export.SinkException.Kind;
+import io.quorumkeep.node.domain.CorruptLogException;
+import io.quorumkeep.node.domain.Sha256;
+import io.quorumkeep.node.domain.audit.ChainHead;
+import io.quorumkeep.node.state.store.AuditRows;
+import io.quorumkeep.node.state.store.KeyValueStore;
+import io.quorumkeep.node.state.store.StateReader;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/** The records in the store, seen from what a sink holds. */
+final class AuditOutbox {
+  private final KeyValueStore store;
+  private final Sha256 sha256;
+  private final AuditJsonEncoder json;
+  private final int batchRecords;
+  private final int batchBytes;
+
+  AuditOutbox(KeyValueStore store, Sha256 sha256, AuditJsonEncoder json, int batchRecords, int batchBytes) {
+    this.store = store;
+    this.sha256 = sha256;
+    this.json = json;
+    this.batchRecords = batchRecords;
+    this.batchBytes = batchBytes;
+  }
+
+  /**
+   * Where to go on for a sink that ends with {@code tail}, or null if the store is not that far
+   * yet. An empty sink gets whatever the store still has of this cluster; the records of its
+   * ancestors are in their own sinks. But if it is empty because records expired, it goes on after
+   * those that are published.
+   *
+   * @param forgotten how many records may have expired in the sink. If they are fewer than were
+   *     published, the sink was made anew, and they expired before it had them all
+   * @param capacity how many records the sink keeps
+   * @throws SinkException fatal, if the sink holds another history
+   */
+  @Nullable ChainHead continueFrom(ChainHead tail, long forgotten, long capacity) {
+    if (tail.sequence() == 0) {
+      requireStart(tail);
+      long before =
+          Math.max(
+              beginning(capacity).sequence(),
+              new StateReader(store).ancestors().firstSequence() - 1);
+      long published = reported();
+      boolean hadAll = before + forgotten >= published;
+      return AuditRows.headAt(store, sha256, hadAll ? Math.max(before, published) : before);
+    }
+    if (tail.sequence() > AuditRows.lastSequence(store)) {
+      return null;
+    }
+    ChainHead known = AuditRows.headAt(store, sha256, tail.sequence());
+    if (!tail.equals(known)) {
+      throw forked(tail.sequence());
+    }
+    return known;
+  }
+
+  /**
+   * After which record the store begins, or the last records do that a sink keeps. What no sink has
+   * yet is never left out.
+   */
+  ChainHead beginning(long capacity) {
+    long before = Math.max(0, AuditRows.firstSequence(store) - 1);
+    long kept = Math.min(reported(), AuditRows.lastSequence(store) - capacity);
+    return Objects.requireNonNull(AuditRows.headAt(store, sha256, Math.max(before, kept)));
+  }
+
+  /** The next records after {@code tail}, up to the limits of a batch; empty if there are none. */
+  List<ExportedRecord> after(ChainHead tail) {
+    List<ExportedRecord> batch = new ArrayList<>();
+    int[] bytes = {0};
+    AuditRows.read(
+        store,
+        sha256,
+        tail.sequence() + 1,
+        (record, before, after) -> {
+          if (batch.isEmpty() && !before.equals(tail)) {
+            throw new CorruptLogException(
+                "audit record " + after.sequence() + " does not continue what was published");
+          }
+          ExportedRecord exported = json.export(record, before, after);
+          batch.add(exported);
+          bytes[0] += exported.json().length;
+          return batch.size() < batchRecords && bytes[0] < batchBytes;
+        });
+    return batch;
+  }
+
+  /** How many records there are after {@code tail}. */
+  long sizeAfter(ChainHead tail) {
+    return Math.max(0, AuditRows.lastSequence(store) - tail.sequence());
+  }
+
+  /** Up to which record the cluster knows the sink to be complete. */
+  long reported() {
+    return new StateReader(store).cluster().publishedSequence();
+  }
+
+  private static void requireStart(ChainHead tail) {
+    if (!tail.equals(ChainHead.start())) {
+      throw forked(0);
+    }
+  }
+
+  private static SinkException forked(long sequence) {
+    return new SinkException(
+        Kind.FATAL,
+        "the sink and the store disagree about the chain at record "
+            + sequence
+            + ": one of them was forged, restored from elsewhere, or belongs to another cluster",
+        null);
+  }
+}

@@ -1,0 +1,57 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorumkeep.node.audit.witness;
+
+import io.quorumkeep.audit.SignedNote;
+import io.quorumkeep.audit.VerifierKey;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+
+/**
+ * Somebody outside the cluster who remembers its last checkpoint. Its answers are not believed
+ * until their signature was verified. A future fails if there is no usable answer in a few seconds.
+ */
+public interface WitnessClient {
+  /** The key of its cosignatures. It also has its name. */
+  VerifierKey key();
+
+  /**
+   * The last checkpoint of a cluster that it has published, which may be stale. Empty only if it
+   * says that it has cosigned none; fails for a witness that publishes nothing.
+   */
+  CompletableFuture<Optional<SignedNote>> last(String origin);
+
+  /**
+   * Asks for a cosignature.
+   *
+   * @param oldSize of the checkpoint that it is believed to hold
+   * @param proof that the new one extends that one
+   */
+  CompletableFuture<Answer> add(long oldSize, List<byte[]> proof, SignedNote checkpoint);
+
+  /** What a witness says to a checkpoint. */
+  sealed interface Answer {
+    /** It holds this checkpoint now. */
+    record Cosigned(List<SignedNote.Line> cosignatures) implements Answer {}
+
+    /** It holds a checkpoint of another size than was believed. */
+    record Holds(long size) implements Answer {}
+
+    /** The checkpoint does not extend the one that it holds. */
+    record Inconsistent() implements Answer {}
+
+    /**
+     * It does not trust the checkpoint's key, or a proxy answered in its place.
+     *
+     * @param isUnknownCluster whether the witness itself said that it has no key of this cluster
+     */
+    record Distrusted(int status, boolean isUnknownCluster) implements Answer {
+      public String advice() {
+        return "it returned status "
+            + status
+            + ": its URL is wrong, or it does not trust this cluster; give it the output of"
+            + " \"quorumkeep audit keys\"";
+      }
+    }
+  }
+}

@@ -1,0 +1,296 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorumkeep.node.cluster.membership;
+
+import com.google.protobuf.ByteString;
+import com.google.protobuf.InvalidProtocolBufferException;
+import io.quorumkeep.node.domain.RejectionReason;
+import io.quorumkeep.node.domain.Rejection;
+import io.quorumkeep.node.domain.batch.CommandBody;
+import io.quorumkeep.node.domain.batch.CommandOutcome;
+import io.quorumkeep.node.domain.feature.Features;
+import io.quorumkeep.node.domain.member.Contact;
+import io.quorumkeep.node.domain.member.Membership;
+import io.quorumkeep.node.runtime.time.PollingLoop;
+import io.quorumkeep.node.runtime.time.Scheduler;
+import io.quorumkeep.node.state.commit.InternalCommands;
+import io.quorumkeep.peer.v1.EnterClusterRequest;
+import io.quorumkeep.peer.v1.EnterClusterResponse;
+import io.quorumkeep.peer.v1.PeerAddress;
+import io.quorumkeep.raft.Peer;
+import io.quorumkeep.raft.PeerChannel;
+import io.quorumkeep.raft.PeerId;
+import io.quorumkeep.raft.RaftNode;
+import io.quorumkeep.raft.RaftStatus;
+import java.time.Duration;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Brings this node into its cluster, and others that ask here.
+ *
+ * <p>A member tells the log how it is reached, whenever the log has it otherwise. A node that is no
+ * member yet, or that knows no leader, asks the members that it knows: one of them tells the log,
+ * and this node learns who belongs to the cluster by now.
+ */
+public final class ClusterJoin {
+  /** The name under which a node asks to come in. Open to all nodes of the cluster's authority. */
+  public static final String METHOD = "EnterCluster";
+
+  /** The feature level with which the cluster knows members by name. */
+  private static final int SINCE = 6;
+
+  private static final Logger LOG = LoggerFactory.getLogger(ClusterJoin.class);
+
+  /** So many calls without an answer are not just a start of all nodes. */
+  private static final int SILENCE = 10;
+
+  private static final Duration TICK = Duration.ofSeconds(1);
+  private static final Duration CALL = Duration.ofSeconds(5);
+  private static final Duration PROPOSAL_TIMEOUT = Duration.ofSeconds(4);
+
+  private final Dependencies deps;
+  private final PollingLoop loop;
+  private volatile @Nullable RaftNode raft;
+
+  /** The members, as the last one that answered named them. */
+  private List<Peer> learned = List.of();
+
+  private int next;
+  private int unanswered;
+  private boolean asksOthers;
+  private volatile String problem = "";
+
+  /**
+   * What it works with.
+   *
+   * @param self this node
+   * @param contact how it is reached
+   * @param known members that the configuration names
+   * @param membership as of the last entry applied here
+   * @param features as of the last entry applied here
+   * @param removed is told once that this node has left the cluster, and why it must stop
+   */
+  public record Dependencies(
+      PeerId self,
+      Contact contact,
+      List<Peer> known,
+      Scheduler scheduler,
+      InternalCommands commands,
+      Supplier<Membership> membership,
+      Supplier<Features> features,
+      Runnable removed) {}
+
+  /** Makes it; it does nothing until it is started. */
+  public ClusterJoin(Dependencies deps) {
+    this.deps = deps;
+    this.loop = new PollingLoop(deps.scheduler(), TICK);
+  }
+
+  public void start(RaftNode node) {
+    raft = node;
+    loop.start(() -> poll(node));
+  }
+
+  public void stop() {
+    loop.stop();
+  }
+
+  /** Why this node is not in the cluster yet; empty if it is. */
+  public String problem() {
+    return problem;
+  }
+
+  private void poll(RaftNode known) {
+    RaftStatus status = known.log().status();
+    if (status.leader() == null || !has(status, deps.self()) || !hasCluster()) {
+      askOthers(known, status);
+    } else {
+      if (asksOthers) {
+        // From here on the log knows the addresses, better than who was asked.
+        known.introduce(List.of());
+        asksOthers = false;
+      }
+      problem = "";
+      await(enter(known, deps.self(), deps.contact()));
+    }
+  }
+
+  /**
+   * Whether anything of a cluster was applied here. Before that, only settings name the members.
+   */
+  private boolean hasCluster() {
+    return deps.features().get().level() > 0;
+  }
+
+  private static boolean has(RaftStatus status, PeerId name) {
+    return status.members().stream().anyMatch(peer -> peer.id().equals(name));
+  }
+
+  /** Tells the log what a node says of itself, unless it is there already. */
+  private CompletableFuture<@Nullable Rejection> enter(
+      RaftNode known, PeerId name, Contact contact) {
+    boolean isMember = has(known.log().status(), name);
+    if (deps.features().get().rules() < SINCE) {
+      return CompletableFuture.completedFuture(
+          isMember
+              ? null
+              : new Rejection(
+                  RejectionReason.FEATURE_NOT_ENABLED,
+                  "the cluster must be at feature level "
+                      + SINCE
+                      + " first: quorumkeep cluster upgrade finalize"));
+    }
+    Membership before = deps.membership().get();
+    Membership.Change change = before.enter(name.value(), contact, isMember, Long.MAX_VALUE);
+    if (change.rejection() == null) {
+      known.moved(name, contact.peerAddress());
+    }
+    if (change.rejection() != null || change.after().equals(before)) {
+      return CompletableFuture.completedFuture(change.rejection());
+    }
+    return deps
+        .commands()
+        .submit(new CommandBody.EnterCluster(name.value(), contact, isMember), PROPOSAL_TIMEOUT)
+        .thenApply(CommandOutcome::rejection);
+  }
+
+  /** Answers {@link #METHOD}. */
+  public CompletableFuture<ByteString> onEnter(PeerId caller, ByteString request) {
+    return CompletableFuture.completedFuture(0)
+        .thenComposeAsync(now -> answer(caller, request), deps.scheduler());
+  }
+
+  private CompletableFuture<ByteString> answer(PeerId caller, ByteString request) {
+    RaftNode known = raft;
+    if (known == null) {
+      return CompletableFuture.failedFuture(
+          new IllegalStateException("this node is still starting"));
+    }
+    EnterClusterRequest asked;
+    try {
+      asked = EnterClusterRequest.parseFrom(request);
+    } catch (InvalidProtocolBufferException e) {
+      return CompletableFuture.failedFuture(e);
+    }
+    RaftStatus status = known.log().status();
+    if (!has(status, deps.self()) || !hasCluster()) {
+      return CompletableFuture.completedFuture(ByteString.EMPTY);
+    }
+    EnterClusterResponse.Builder answer = EnterClusterResponse.newBuilder();
+    status.members().forEach(peer -> answer.addMembers(address(peer)));
+    Contact contact =
+        new Contact(asked.getDisk(), asked.getPeerAddress(), asked.getClientAddress());
+    return enter(known, caller, contact)
+        .handle(
+            (refusal, failure) -> {
+              if (refusal != null) {
+                answer
+                    .setRefusal(refusal.detail())
+                    .setRemoved(refusal.reason() == RejectionReason.MEMBER_REMOVED);
+              }
+              return answer.build().toByteString();
+            });
+  }
+
+  private void askOthers(RaftNode known, RaftStatus status) {
+    List<Peer> others = others(status);
+    if (others.isEmpty()) {
+      return;
+    }
+    asksOthers = true;
+    known.introduce(others);
+    PeerId asked = others.get(next % others.size()).id();
+    next++;
+    ByteString request =
+        EnterClusterRequest.newBuilder()
+            .setDisk(deps.contact().disk())
+            .setPeerAddress(deps.contact().peerAddress())
+            .setClientAddress(deps.contact().clientAddress())
+            .build()
+            .toByteString();
+    PeerChannel channel = known.channel();
+    await(
+        channel
+            .call(asked, METHOD, request, CALL)
+            .thenAcceptAsync(answer -> learn(known, answer), deps.scheduler())
+            .whenCompleteAsync((done, failure) -> count(failure, others), deps.scheduler()));
+  }
+
+  /** All that this node knows but itself; what was heard last counts. */
+  private List<Peer> others(RaftStatus status) {
+    Map<PeerId, Peer> others = new LinkedHashMap<>();
+    Stream.of(deps.known(), status.members(), learned)
+        .flatMap(List::stream)
+        .forEach(peer -> others.put(peer.id(), peer));
+    others.remove(deps.self());
+    return List.copyOf(others.values());
+  }
+
+  /** Says so if none of the others answers. */
+  private void count(@Nullable Throwable failure, List<Peer> others) {
+    unanswered = failure == null ? 0 : unanswered + 1;
+    if (unanswered == Math.max(SILENCE, others.size())) {
+      say(
+          "none of the known nodes is responding: "
+              + others.stream().map(Peer::id).toList()
+              + ". If they have left the cluster, list current members under 'members'");
+    }
+  }
+
+  private void say(String now) {
+    if (!now.equals(problem)) {
+      problem = now;
+      if (!now.isEmpty()) {
+        LOG.warn("this node is not in the cluster: {}", now);
+      }
+    }
+  }
+
+  private void learn(RaftNode known, ByteString bytes) {
+    EnterClusterResponse answer;
+    try {
+      answer = EnterClusterResponse.parseFrom(bytes);
+    } catch (InvalidProtocolBufferException e) {
+      throw new IllegalStateException("another node sent a malformed response", e);
+    }
+    if (answer.getMembersCount() == 0) {
+      return;
+    }
+    learned = answer.getMembersList().stream().map(ClusterJoin::peer).toList();
+    known.introduce(others(known.log().status()));
+    say(answer.getRefusal());
+    if (answer.getRemoved()) {
+      loop.stop();
+      deps.removed().run();
+    }
+  }
+
+  private void await(CompletableFuture<?> future) {
+    loop.await(
+        future, failure -> LOG.debug("a member did not respond; trying the next one", failure));
+  }
+
+  private static PeerAddress address(Peer peer) {
+    return PeerAddress.newBuilder()
+        .setNode(peer.id().value())
+        .setPeerAddress(peer.peerAddress())
+        .setClientAddress(peer.clientAddress())
+        .setVoter(peer.voter())
+        .build();
+  }
+
+  private static Peer peer(PeerAddress address) {
+    return new Peer(
+        new PeerId(address.getNode()),
+        address.getPeerAddress(),
+        address.getClientAddress(),
+        address.getVoter());
+  }
+}

@@ -1,0 +1,20 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorumkeep.node.cluster.membership;
+
+import java.util.concurrent.CompletableFuture;
+
+/** What administrators can ask of whoever sees to it that members come, go and lead. */
+@FunctionalInterface
+public interface MembershipAdmin {
+  /**
+   * Has another member lead, whichever node is asked.
+   *
+   * @param to the next leader; empty for any that is ready
+   */
+  CompletableFuture<Void> transferLeadership(String to);
+
+  /** Why a node that is to come in or to leave has to wait; empty if none does. */
+  default String waiting() {
+    return "";
+  }
+}

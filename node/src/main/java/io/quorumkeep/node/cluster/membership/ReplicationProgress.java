@@ -1,0 +1,124 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorumkeep.node.cluster.membership;
+
+import com.google.protobuf.ByteString;
+import com.google.protobuf.InvalidProtocolBufferException;
+import io.quorumkeep.node.runtime.time.Scheduler;
+import io.quorumkeep.node.runtime.time.TimeSource;
+import io.quorumkeep.raft.PeerChannel;
+import io.quorumkeep.raft.PeerId;
+import io.quorumkeep.raft.RaftNode;
+import java.time.Duration;
+import java.util.Map;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
+
+/**
+ * What a leader knows of how far the others are. Those that do not vote are asked; of those that
+ * do, the log itself tells whether they answer. Confined to one scheduler.
+ */
+public final class ReplicationProgress {
+  /** The name under which a node tells how far it is. */
+  public static final String METHOD = "MemberProgress";
+
+  private static final Duration CALL = Duration.ofSeconds(1);
+  private static final Duration PRESENT = Duration.ofSeconds(3);
+
+  /** How long a node must have had everything before it counts. */
+  private static final Duration READY = Duration.ofSeconds(10);
+
+  /** With fewer entries to go, a node is as good as up to date. */
+  private static final long FEW_ENTRIES = 1_000;
+
+  private final Scheduler scheduler;
+  private final TimeSource time;
+  private final Map<String, Long> heard = new TreeMap<>();
+  private final Map<String, Long> completeSince = new TreeMap<>();
+
+  ReplicationProgress(Scheduler scheduler, TimeSource time) {
+    this.scheduler = scheduler;
+    this.time = time;
+  }
+
+  /** Asks a node that does not vote. Its answer counts at a later look. */
+  void ask(RaftNode raft, String name, boolean sealed) {
+    long commitIndex = raft.log().status().commitIndex();
+    PeerChannel channel = raft.channel();
+    var unused =
+        channel
+            .call(new PeerId(name), METHOD, ByteString.EMPTY, CALL)
+            .whenComplete(
+                (answer, failure) ->
+                    scheduler.execute(
+                        () ->
+                            note(
+                                name,
+                                failure == null && isComplete(answer, commitIndex, sealed),
+                                failure == null)));
+  }
+
+  private void note(String name, boolean isComplete, boolean answers) {
+    long now = time.nanos();
+    if (answers) {
+      heard.put(name, now);
+    }
+    if (isComplete) {
+      completeSince.putIfAbsent(name, now);
+    } else {
+      completeSince.remove(name);
+    }
+  }
+
+  /** Secrets cannot be had from a cluster that is sealed itself. */
+  private static boolean isComplete(ByteString answer, long commitIndex, boolean sealed) {
+    try {
+      io.quorumkeep.peer.v1.MemberProgress progress =
+          io.quorumkeep.peer.v1.MemberProgress.parseFrom(answer);
+      return progress.getAppliedIndex() + FEW_ENTRIES > commitIndex
+          && (sealed || !progress.getSealed());
+    } catch (InvalidProtocolBufferException e) {
+      return false;
+    }
+  }
+
+  /** Who answers. */
+  SortedSet<String> present(RaftNode raft) {
+    SortedSet<String> present = new TreeSet<>();
+    present.add(raft.log().status().self().value());
+    raft.silence()
+        .forEach(
+            (member, silence) -> {
+              if (silence.compareTo(PRESENT) < 0) {
+                present.add(member.value());
+              }
+            });
+    long now = time.nanos();
+    heard.forEach(
+        (name, at) -> {
+          if (now - at < PRESENT.toNanos()) {
+            present.add(name);
+          }
+        });
+    return present;
+  }
+
+  /** Who has had everything for a while. */
+  SortedSet<String> ready() {
+    SortedSet<String> ready = new TreeSet<>();
+    long now = time.nanos();
+    completeSince.forEach(
+        (name, since) -> {
+          if (now - since >= READY.toNanos()) {
+            ready.add(name);
+          }
+        });
+    return ready;
+  }
+
+  /** Another one leads, and will ask by itself. */
+  void forget() {
+    heard.clear();
+    completeSince.clear();
+  }
+}

@@ -1,0 +1,40 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorumkeep.node.domain.credential;
+
+import io.quorumkeep.node.domain.Login;
+import io.quorumkeep.node.domain.RejectionReason;
+import io.quorumkeep.node.domain.Rejection;
+import java.time.Instant;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/** The credentials and tokens at one log position. */
+public interface LoginLookup {
+  /** Why a request is refused whose login does not hold. */
+  Rejection ENDED =
+      new Rejection(RejectionReason.LOGIN_ENDED, "the credential or token was revoked, or has expired");
+
+  @Nullable Credential credential(String id);
+
+  @Nullable LoginToken token(String id);
+
+  /** Whether a login that was proved holds at a log time. */
+  default boolean holds(Login login, Instant now) {
+    if (!login.token().isEmpty()) {
+      LoginToken token = token(login.token());
+      if (token == null || !now.isBefore(token.expiresAt())) {
+        return false;
+      }
+    }
+    return now.isBefore(endOfSource(login));
+  }
+
+  /** When the certificate, JWT or secret ends that a login goes back to. */
+  default Instant endOfSource(Login login) {
+    if (!login.isOfCredential()) {
+      return Objects.requireNonNullElse(login.end(), Instant.EPOCH);
+    }
+    Credential credential = credential(login.credentialId());
+    return credential == null ? Instant.EPOCH : credential.endOf(login.issuedIn());
+  }
+}

@@ -1,0 +1,54 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorumkeep.node.domain.governance;
+
+import io.quorumkeep.node.domain.KeyName;
+import io.quorumkeep.node.domain.Permission;
+import io.quorumkeep.node.domain.Principal;
+import io.quorumkeep.node.domain.policy.GrantEffect;
+import io.quorumkeep.node.domain.policy.Grant;
+import io.quorumkeep.node.domain.policy.GrantSet;
+import io.quorumkeep.node.domain.policy.ResourcePattern;
+
+/**
+ * What somebody sees of what he may read. A deny of one key does not refuse him the list that the
+ * key is in; the key is missing from the list.
+ *
+ * <p>Denies, and proposals to take one back, cannot be hidden by a deny: else nobody could find out
+ * what stands in his way, or agree to its end.
+ *
+ * @param grants as they were when he asked
+ */
+public record Visibility(GrantSet grants, Principal principal) {
+  private static final String EVERYTHING = ResourcePattern.EVERYTHING.text();
+
+  /** Whether he may read, and be it only what cannot be hidden from him. */
+  public boolean mayRead(Permission permission, String resource) {
+    if (permission == Permission.LIST_KEYS && resource.equals(EVERYTHING)) {
+      // That is the list of namespaces, which shows only those whose keys he may list.
+      return !grants.allowedPatterns(principal, permission).isEmpty();
+    }
+    return (permission == Permission.LIST_GRANTS || permission == Permission.LIST_PROPOSALS)
+        ? grants.allowWithoutDenies(principal, permission, resource)
+        : grants.allow(principal, permission, resource);
+  }
+
+  /** Whether he sees a key, or what belongs to it, where {@code permission} gives him a list. */
+  public boolean sees(Permission permission, KeyName key) {
+    return grants.allow(principal, permission, key.toString());
+  }
+
+  /** Whether a list of keys shows him this key, or any of those that begin as a pattern does. */
+  public boolean lists(ResourcePattern keys) {
+    return grants.allow(principal, Permission.LIST_KEYS, keys.text());
+  }
+
+  public boolean sees(Grant grant) {
+    return grant.effect() == GrantEffect.DENY
+        || grants.allow(principal, Permission.LIST_GRANTS, EVERYTHING);
+  }
+
+  public boolean sees(Proposal proposal) {
+    return proposal.action().endsDeny(grants)
+        || grants.allow(principal, Permission.LIST_PROPOSALS, EVERYTHING);
+  }
+}

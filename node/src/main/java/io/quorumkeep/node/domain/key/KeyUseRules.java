@@ -1,0 +1,109 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorumkeep.node.domain.key;
+
+import io.quorumkeep.node.domain.RejectionReason;
+import io.quorumkeep.node.domain.Rejection;
+import java.time.Instant;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Judges the use of a key against its attributes, and the state and the dates of a version. Who may
+ * ask is judged before.
+ *
+ * <p>Only the current version protects, and only while it is ACTIVE. A version processes while it
+ * is ACTIVE or DEACTIVATED, and COMPROMISED with the right to it. SUSPENDED, PRE_ACTIVE and
+ * DESTROYED allow nothing, and neither does what is to be destroyed: whoever needs it still shall
+ * notice while that can be cancelled.
+ */
+public final class KeyUseRules {
+  private static final Rejection KEY_NOT_FOUND =
+      new Rejection(RejectionReason.KEY_NOT_FOUND, "no key has this name");
+  private static final Rejection VERSION_NOT_FOUND =
+      new Rejection(RejectionReason.KEY_VERSION_NOT_FOUND, "the key has no such version");
+  private static final Rejection NOT_EXPORTABLE =
+      new Rejection(RejectionReason.KEY_NOT_EXPORTABLE, "the key is not exportable");
+  private static final Rejection USAGE_FORBIDS =
+      new Rejection(RejectionReason.KEY_USAGE_FORBIDS, "the key's usages do not allow this operation");
+  private static final Rejection TO_BE_DESTROYED =
+      new Rejection(
+          RejectionReason.DESTRUCTION_SCHEDULED,
+          "it is scheduled for destruction, which can still be canceled");
+
+  private KeyUseRules() {}
+
+  /**
+   * Returns why the version may not be used, or null if it may.
+   *
+   * @param key the key, or null if there is none
+   * @param version the version asked for, or the current one if none was named
+   * @param kind what the version is to be used for
+   * @param mayUseCompromised whether the caller holds the right to compromised versions
+   * @param now log time
+   */
+  public static @Nullable Rejection check(
+      @Nullable Key key,
+      @Nullable KeyVersion version,
+      KeyUseKind kind,
+      boolean mayUseCompromised,
+      Instant now) {
+    if (key == null) {
+      return KEY_NOT_FOUND;
+    }
+    if (version == null) {
+      return VERSION_NOT_FOUND;
+    }
+    if (kind.releases() && !key.attributes().exportable()) {
+      return NOT_EXPORTABLE;
+    }
+    if (!kind.isAmong(key.usages())) {
+      return USAGE_FORBIDS;
+    }
+    if (key.schedule().destruction() != null || version.destruction() != null) {
+      return TO_BE_DESTROYED;
+    }
+    KeyState state = version.state().orStricter(key.state());
+    Cryptoperiod period = version.cryptoperiod();
+    if (period == null || !stateAllows(state, kind.protects(), mayUseCompromised)) {
+      return new Rejection(
+          RejectionReason.KEY_STATE_FORBIDS,
+          (kind.protects() ? "current version is " : "version is ")
+              + state
+              + " and cannot be used");
+    }
+    if (kind.protects() ? !period.allowsProtectionAt(now) : !period.allowsProcessingAt(now)) {
+      return new Rejection(RejectionReason.OUTSIDE_CRYPTOPERIOD, outside(period, kind.protects(), now));
+    }
+    return null;
+  }
+
+  private static String outside(Cryptoperiod period, boolean protects, Instant now) {
+    if (now.isBefore(period.activation())) {
+      return "the cryptoperiod begins " + period.activation();
+    }
+    return protects
+        ? "the originator-usage period ended " + period.protectStop()
+        : "the recipient-usage period ended " + period.deactivation();
+  }
+
+  private static boolean stateAllows(KeyState state, boolean protects, boolean compromisedToo) {
+    return switch (state) {
+      case ACTIVE -> true;
+      case DEACTIVATED -> !protects;
+      case COMPROMISED -> !protects && compromisedToo;
+      case PRE_ACTIVE, SUSPENDED, DESTROYED -> false;
+    };
+  }
+
+  /**
+   * Refuses a caller who wants another version than the current one to protect his data.
+   *
+   * @param expected 0 for whichever is current
+   */
+  public static @Nullable Rejection unlessCurrent(int expected, int current) {
+    return expected == 0 || expected == current
+        ? null
+        : new Rejection(
+            RejectionReason.INVALID_ARGUMENT,
+            "\"key_version\" must be 0 or " + current + ": only the latest version protects data");
+  }
+}

@@ -1,9 +1,0 @@
-// SPDX-License-Identifier: Apache-2.0
-package io.quorumkeep.node.domain.member;
-
-/**
- * A place in the configuration of the log.
- *
- * @param votes whether the node counts for quorums
- */
-public record Seat(String name, String peerAddress, String clientAddress, boolean votes) {}

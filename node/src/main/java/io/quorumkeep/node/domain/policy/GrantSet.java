@@ -1,0 +1,324 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorumkeep.node.domain.policy;
+
+import io.quorumkeep.node.domain.Permission;
+import io.quorumkeep.node.domain.Principal;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.List;
+import java.util.NavigableMap;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * All grants at one log position. Immutable: {@link #with} and {@link #without} return another.
+ *
+ * <p>A question costs one look-up for each path segment of the principal and the grants found
+ * there, whatever the number of all grants.
+ *
+ * <p>{@link #at} and {@link #forUse} give the grants as they hold for one request. Without that,
+ * conditions count against the caller: a deny that has some counts, and an allow that has some does
+ * not.
+ */
+public final class GrantSet {
+  /** Grants in a cluster. */
+  public static final int MAX_GRANTS = 10_000;
+
+  public static final GrantSet NONE = new GrantSet(new TreeMap<>());
+
+  private final NavigableMap<String, Grant> byId;
+  // By the URI of a principal, or by a prefix that ends with a slash.
+  private final NavigableMap<String, List<Grant>> byStem;
+
+  private final boolean haveConditions;
+  private final boolean haveFields;
+  private final boolean haveBounds;
+  private final @Nullable RequestContext request;
+  private final @Nullable KeyUseContext use;
+
+  private GrantSet(NavigableMap<String, Grant> byId) {
+    this.byId = byId;
+    this.byStem = new TreeMap<>();
+    for (Grant grant : byId.values()) {
+      byStem.computeIfAbsent(grant.principal().stem(), stem -> new ArrayList<>()).add(grant);
+    }
+    this.haveConditions = byId.values().stream().anyMatch(grant -> !grant.conditions().isEmpty());
+    this.haveFields = byId.values().stream().anyMatch(GrantSet::asksForFields);
+    this.haveBounds = byId.values().stream().anyMatch(GrantSet::isBounded);
+    this.request = null;
+    this.use = null;
+  }
+
+  private GrantSet(GrantSet all, @Nullable RequestContext request, @Nullable KeyUseContext use) {
+    this.byId = all.byId;
+    this.byStem = all.byStem;
+    this.haveConditions = all.haveConditions;
+    this.haveFields = all.haveFields;
+    this.haveBounds = all.haveBounds;
+    this.request = request;
+    this.use = use;
+  }
+
+  /**
+   * The grants as they hold for one request.
+   *
+   * @param time its log time
+   * @param source its address and port, as the audit record has them
+   */
+  public GrantSet at(Instant time, String source) {
+    return haveConditions ? new GrantSet(this, new RequestContext(time, source), use) : this;
+  }
+
+  /** The grants as they hold for one use of a key. */
+  public GrantSet forUse(KeyUseContext useContext) {
+    return new GrantSet(this, request, useContext);
+  }
+
+  /** Whether {@link #forUse} makes a difference to any grant. */
+  public boolean lookIntoUses() {
+    return haveFields || haveBounds;
+  }
+
+  /** The grants that ask for fields in the associated data of such a use. */
+  public List<Grant> askingForFields(Principal principal, Permission permission, String key) {
+    if (!haveFields) {
+      return List.of();
+    }
+    List<Grant> grants = naming(principal, permission);
+    grants.removeIf(grant -> !asksForFields(grant) || !grant.resource().covers(key));
+    return grants;
+  }
+
+  /**
+   * The grant against whose bound an allowed use counts: of those with room, the one whose
+   * principal is nearest, and then the first by name. Null if a grant without a bound allows it.
+   */
+  public @Nullable Grant counting(Principal principal, Permission permission, String key) {
+    if (!haveBounds) {
+      return null;
+    }
+    List<Grant> grants = naming(principal, permission);
+    grants.removeIf(grant -> !allows(grant, key));
+    return !grants.isEmpty() && grants.stream().allMatch(GrantSet::isBounded) ? grants.get(0) : null;
+  }
+
+  private static boolean asksForFields(Grant grant) {
+    return !grant.conditions().associatedData().isEmpty();
+  }
+
+  private static boolean isBounded(Grant grant) {
+    return grant.conditions().usesPerDay() > 0;
+  }
+
+  public static GrantSet of(Collection<Grant> grants) {
+    NavigableMap<String, Grant> byId = new TreeMap<>();
+    grants.forEach(grant -> byId.put(grant.id(), grant));
+    return new GrantSet(byId);
+  }
+
+  public @Nullable Grant find(String id) {
+    return byId.get(id);
+  }
+
+  public int size() {
+    return byId.size();
+  }
+
+  /** All grants, in the order of their ids. */
+  public List<Grant> all() {
+    return List.copyOf(byId.values());
+  }
+
+  /**
+   * Grants in the order of their ids.
+   *
+   * @param after the id after which to begin; empty for the first
+   */
+  public List<Grant> list(String after, int limit, Predicate<Grant> wanted) {
+    return byId.tailMap(after, false).values().stream().filter(wanted).limit(limit).toList();
+  }
+
+  public GrantSet with(Grant grant) {
+    NavigableMap<String, Grant> next = new TreeMap<>(byId);
+    next.put(grant.id(), grant);
+    return new GrantSet(next);
+  }
+
+  public GrantSet without(String id) {
+    NavigableMap<String, Grant> next = new TreeMap<>(byId);
+    next.remove(id);
+    return new GrantSet(next);
+  }
+
+  /**
+   * Whether {@code principal} may do {@code permission} to {@code resource}: some grant allows it
+   * for all of the resource, and none denies it for all of it. So a deny of one key does not reach
+   * what is asked about everything; whoever answers with a list leaves out what is denied.
+   *
+   * @param resource the name of a key, or a pattern in its text form
+   */
+  public boolean allow(Principal principal, Permission permission, String resource) {
+    return allow(principal, permission, resource, Denies.OF_ALL_OF_IT);
+  }
+
+  /**
+   * As {@link #allow}, and no grant denies it for any part of the resource either. This is asked
+   * where a pattern gives something away: else a denied key could be had by way of the pattern.
+   */
+  boolean allowEveryPart(Principal principal, Permission permission, String resource) {
+    return allow(principal, permission, resource, Denies.OF_ANY_PART);
+  }
+
+  /** As {@link #allow}, had nobody denied anything. */
+  public boolean allowWithoutDenies(Principal principal, Permission permission, String resource) {
+    return allow(principal, permission, resource, Denies.NONE);
+  }
+
+  private boolean allow(Principal principal, Permission permission, String resource, Denies count) {
+    String uri = principal.uri();
+    Verdict verdict = evaluate(byStem.get(uri), permission, resource, count, Verdict.SILENT);
+    int slash = uri.lastIndexOf('/');
+    while (slash > 0 && verdict != Verdict.DENIED) {
+      verdict =
+          evaluate(byStem.get(uri.substring(0, slash + 1)), permission, resource, count, verdict);
+      slash = uri.lastIndexOf('/', slash - 1);
+    }
+    return verdict == Verdict.ALLOWED;
+  }
+
+  /**
+   * Why a question was answered with no. Where several grants say the same, it names the one whose
+   * principal is nearest, and then the first by name. But a grant that lacks nothing except room
+   * under its bound comes before all others that would allow.
+   */
+  public Denial denial(Principal principal, Permission permission, String resource) {
+    List<Grant> grants = naming(principal, permission);
+    boolean isAllowed = allowWithoutDenies(principal, permission, resource);
+    // If the whole is allowed, the question was about every part.
+    Denies count =
+        allow(principal, permission, resource) ? Denies.OF_ANY_PART : Denies.OF_ALL_OF_IT;
+    String deny =
+        grants.stream()
+            .filter(grant -> denies(grant, resource, count))
+            .findFirst()
+            .map(grant -> "grants/" + grant.id())
+            .orElse("");
+    if (isAllowed) {
+      return new Denial(deny, "", "");
+    }
+    String unmet =
+        grants.stream()
+            .filter(grant -> grant.effect() == GrantEffect.ALLOW && grant.resource().covers(resource))
+            .sorted(Comparator.comparing(grant -> !Conditions.USES_PER_DAY.equals(unmet(grant))))
+            .findFirst()
+            .map(grant -> unmet(grant) + " of grants/" + grant.id())
+            .orElse("");
+    return new Denial(deny, permission + " on " + resource, unmet);
+  }
+
+  /** What the allows of a permission are about. None count if it is denied for everything. */
+  public List<ResourcePattern> allowedPatterns(Principal principal, Permission permission) {
+    List<Grant> grants = naming(principal, permission);
+    String everything = ResourcePattern.EVERYTHING.text();
+    return grants.stream().anyMatch(grant -> denies(grant, everything, Denies.OF_ALL_OF_IT))
+        ? List.of()
+        : grants.stream()
+            .filter(grant -> grant.effect() == GrantEffect.ALLOW && unmet(grant) == null)
+            .map(Grant::resource)
+            .toList();
+  }
+
+  /** Whether any allow is for the principal, whatever its conditions. */
+  public boolean allowAnything(Principal principal) {
+    String uri = principal.uri();
+    for (int end = uri.length(); end > 0; end = uri.lastIndexOf('/', end - 2) + 1) {
+      for (Grant grant : byStem.getOrDefault(uri.substring(0, end), List.of())) {
+        if (grant.effect() == GrantEffect.ALLOW) {
+          return true;
+        }
+      }
+    }
+    return false;
+  }
+
+  private List<Grant> naming(Principal principal, Permission permission) {
+    String uri = principal.uri();
+    List<Grant> grants = new ArrayList<>(byStem.getOrDefault(uri, List.of()));
+    for (int slash = uri.lastIndexOf('/'); slash > 0; slash = uri.lastIndexOf('/', slash - 1)) {
+      grants.addAll(byStem.getOrDefault(uri.substring(0, slash + 1), List.of()));
+    }
+    grants.removeIf(grant -> !grant.permissions().contains(permission));
+    return grants;
+  }
+
+  private boolean denies(Grant grant, String resource, Denies count) {
+    return grant.effect() == GrantEffect.DENY
+        && count.includes(grant.resource(), resource)
+        && unmet(grant) == null;
+  }
+
+  private boolean allows(Grant grant, String resource) {
+    return grant.effect() == GrantEffect.ALLOW
+        && grant.resource().covers(resource)
+        && unmet(grant) == null;
+  }
+
+  /** The condition for which a grant does not count, or null if it counts. */
+  private @Nullable String unmet(Grant grant) {
+    if (grant.conditions().isEmpty()) {
+      return null;
+    }
+    if (request == null) {
+      return grant.effect() == GrantEffect.DENY ? null : "conditions";
+    }
+    return grant.conditions().unmet(grant, request, use);
+  }
+
+  private Verdict evaluate(
+      @Nullable List<Grant> grants,
+      Permission permission,
+      String resource,
+      Denies count,
+      Verdict before) {
+    Verdict verdict = before;
+    if (grants == null) {
+      return verdict;
+    }
+    for (Grant grant : grants) {
+      if (!grant.permissions().contains(permission)) {
+        continue;
+      }
+      if (denies(grant, resource, count)) {
+        return Verdict.DENIED;
+      }
+      if (allows(grant, resource)) {
+        verdict = Verdict.ALLOWED;
+      }
+    }
+    return verdict;
+  }
+
+  /** Which denies count for a question. */
+  private enum Denies {
+    OF_ALL_OF_IT,
+    OF_ANY_PART,
+    NONE;
+
+    boolean includes(ResourcePattern denied, String resource) {
+      return switch (this) {
+        case OF_ALL_OF_IT -> denied.covers(resource);
+        case OF_ANY_PART -> denied.overlaps(resource);
+        case NONE -> false;
+      };
+    }
+  }
+
+  private enum Verdict {
+    SILENT,
+    ALLOWED,
+    DENIED
+  }
+}

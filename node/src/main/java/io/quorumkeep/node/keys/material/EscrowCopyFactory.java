@@ -1,0 +1,87 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorumkeep.node.keys.material;
+
+import io.quorumkeep.common.Hashing;
+import io.quorumkeep.node.crypto.EscrowSealer;
+import io.quorumkeep.node.crypto.EntropySource;
+import io.quorumkeep.node.crypto.EscrowPayload;
+import io.quorumkeep.node.crypto.SecretBytes;
+import io.quorumkeep.node.crypto.UnwrapException;
+import io.quorumkeep.node.domain.Digest;
+import io.quorumkeep.node.domain.KeyName;
+import io.quorumkeep.node.domain.KeyVersionName;
+import io.quorumkeep.node.domain.key.Key;
+import io.quorumkeep.node.domain.key.KeyImage;
+import io.quorumkeep.node.domain.key.KeyState;
+import io.quorumkeep.node.domain.key.KeyVersion;
+import io.quorumkeep.node.state.commit.RequestFailedException;
+import io.quorumkeep.node.state.commit.RequestFailure;
+import io.quorumkeep.node.state.store.StateReader;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Makes images of versions, from what this node holds of them. */
+public final class EscrowCopyFactory {
+  private final KeyMaterialService materials;
+  private final StateReader state;
+  private final EscrowSealer sealer;
+  private final EntropySource entropy;
+
+  /** What images are made with. */
+  public record Ports(EscrowSealer sealer, EntropySource entropy) {}
+
+  public EscrowCopyFactory(KeyMaterialService materials, StateReader state, Ports ports) {
+    this.materials = materials;
+    this.state = state;
+    this.sealer = ports.sealer();
+    this.entropy = ports.entropy();
+  }
+
+  /**
+   * Makes the image of a version that is known to be there. This takes public-key cryptography's
+   * time.
+   *
+   * @throws RequestFailedException if there is no recipient, the node is sealed, or the material
+   *     does not open here, as that of a version which was destroyed meanwhile
+   */
+  public KeyImage make(KeyVersionName name) {
+    Key key = state.key(name.key());
+    KeyVersion version = state.version(name.key(), name.version());
+    if (!sealer.isConfigured()) {
+      throw new RequestFailedException(RequestFailure.ARCHIVE_NOT_CONFIGURED);
+    }
+    if (materials.isSealed()) {
+      throw new RequestFailedException(RequestFailure.SEALED);
+    }
+    if (key == null || version == null) {
+      throw new IllegalStateException("a version that was just read is missing");
+    }
+    try (SecretBytes payload = materials.imagePayload(key, version, entropy)) {
+      byte[] content = sealer.seal(payload);
+      return new KeyImage(
+          content,
+          new Digest(Hashing.sha256(content)),
+          new Digest(EscrowPayload.commitment(payload)));
+    } catch (UnwrapException e) {
+      throw new RequestFailedException(RequestFailure.MATERIAL_UNREADABLE);
+    }
+  }
+
+  /**
+   * Versions that have material and no image in the archive, in their order.
+   *
+   * @param only the version to look at; 0 for all from {@code from} on
+   */
+  public List<KeyVersionName> missing(KeyName name, int only, int from, int limit) {
+    Key key = state.key(name);
+    int last = key == null ? 0 : only == 0 ? key.currentVersion() : only;
+    List<KeyVersionName> missing = new ArrayList<>(limit);
+    for (int number = Math.max(from, only); number <= last && missing.size() < limit; number++) {
+      KeyVersion version = state.version(name, number);
+      if (version != null && version.archive() == null && version.state() != KeyState.DESTROYED) {
+        missing.add(new KeyVersionName(name, number));
+      }
+    }
+    return missing;
+  }
+}

@@ -1,0 +1,344 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorumkeep.node.keys.material;
+
+import io.quorumkeep.node.crypto.CryptoException;
+import io.quorumkeep.node.crypto.EntropySource;
+import io.quorumkeep.node.crypto.EpochSecrets;
+import io.quorumkeep.node.crypto.EscrowPayload;
+import io.quorumkeep.node.crypto.MalformedEscrowException;
+import io.quorumkeep.node.crypto.WrappingContext;
+import io.quorumkeep.node.crypto.KeyMaterialWrapper;
+import io.quorumkeep.node.crypto.SecretBytes;
+import io.quorumkeep.node.crypto.UnwrapException;
+import io.quorumkeep.node.crypto.algorithm.KeyKindRegistry;
+import io.quorumkeep.node.domain.Digest;
+import io.quorumkeep.node.domain.KeyName;
+import io.quorumkeep.node.domain.KeyVersionName;
+import io.quorumkeep.node.domain.batch.Settled;
+import io.quorumkeep.node.domain.erasure.ErasureState;
+import io.quorumkeep.node.domain.key.Key;
+import io.quorumkeep.node.domain.key.KeyAlgorithm;
+import io.quorumkeep.node.domain.key.KeyUsages;
+import io.quorumkeep.node.domain.key.KeyVersion;
+import io.quorumkeep.node.domain.key.WrappedMaterial;
+import io.quorumkeep.node.state.commit.RequestFailedException;
+import io.quorumkeep.node.state.commit.RequestFailure;
+import java.nio.ByteBuffer;
+import java.util.Arrays;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Makes, wraps and opens the material of keys, each bound to the one version it belongs to. */
+public final class KeyMaterialService {
+  private static final Logger LOG = LoggerFactory.getLogger(KeyMaterialService.class);
+
+  private final KeyMaterialWrapper wrapper;
+  private final EpochSecrets secrets;
+  private final Supplier<String> clusterId;
+  private final Supplier<String> origin;
+  private final Supplier<ErasureState> epochs;
+  private final Predicate<String> algorithms;
+  private final InFlightResponses open = new InFlightResponses();
+
+  /**
+   * Makes materials of one cluster.
+   *
+   * @param clusterId the cluster's UUID, known before the first key exists
+   * @param epochs as of the last entry applied here: new material goes under the current one, not
+   *     under the newest secret that this node has
+   * @param algorithms whether a kind of keys, by its label, passes the self-test of this node
+   */
+  public KeyMaterialService(
+      KeyMaterialWrapper wrapper,
+      EpochSecrets secrets,
+      Supplier<String> clusterId,
+      Supplier<ErasureState> epochs,
+      Predicate<String> algorithms) {
+    this(wrapper, secrets, clusterId, clusterId, epochs, algorithms);
+  }
+
+  /**
+   * Makes materials of a cluster that may have begun with the state of another one.
+   *
+   * @param origin the cluster to whose id material is bound
+   */
+  public KeyMaterialService(
+      KeyMaterialWrapper wrapper,
+      EpochSecrets secrets,
+      Supplier<String> clusterId,
+      Supplier<String> origin,
+      Supplier<ErasureState> epochs,
+      Predicate<String> algorithms) {
+    this.wrapper = wrapper;
+    this.secrets = secrets;
+    this.clusterId = clusterId;
+    this.origin = origin;
+    this.epochs = epochs;
+    this.algorithms = algorithms;
+  }
+
+  /** Whether this node lacks a secret that it needs to open and wrap material. */
+  public boolean isSealed() {
+    ErasureState now = epochs.get();
+    for (int epoch : now.materials().byEpoch().keySet()) {
+      if (!isHeld(epoch, now)) {
+        return true;
+      }
+    }
+    return !isHeld(now.epoch(), now);
+  }
+
+  /**
+   * Whether this node has the secret of an epoch that the cluster means. It may have another: one
+   * that it made when it led and nobody took, or that of another cluster. What was wrapped under
+   * that would be lost with it.
+   */
+  private boolean isHeld(int epoch, ErasureState now) {
+    return secrets.has(epoch, clusterId.get(), now.secrets().get(epoch));
+  }
+
+  /**
+   * Makes sure that this node computes right with keys of a kind. May take seconds, but only once.
+   *
+   * @throws RequestFailedException if it does not; the node is sealed then
+   */
+  public void requireTested(KeyAlgorithm algorithm) {
+    if (!algorithms.test(algorithm.label())) {
+      throw new RequestFailedException(RequestFailure.SEALED);
+    }
+  }
+
+  /**
+   * Makes an answer with material that it opens. A seal waits for its end.
+   *
+   * @param answer opens the material itself, and closes it
+   */
+  public <T> T use(Supplier<T> answer) {
+    open.begin();
+    try {
+      return answer.get();
+    } finally {
+      open.end();
+    }
+  }
+
+  /** Done as soon as no answer is made with open material. */
+  public CompletableFuture<Void> unused() {
+    return open.none();
+  }
+
+  /** The epoch under which new material goes. */
+  private int currentEpoch() {
+    ErasureState now = epochs.get();
+    if (!isHeld(now.epoch(), now)) {
+      throw new RequestFailedException(RequestFailure.SEALED);
+    }
+    return now.epoch();
+  }
+
+  /**
+   * Why the material of a version that may be used does not open. An erasure may have ended between
+   * the decision and now, and taken the epoch's secret with it; or this node was late and has not
+   * the new one yet. Then the next answer comes from the row as it is then, or from another node.
+   */
+  public RequestFailure unopened(KeyVersion version) {
+    WrappedMaterial material = version.material();
+    return material != null && isHeld(material.epoch(), epochs.get())
+        ? RequestFailure.MATERIAL_UNREADABLE
+        : RequestFailure.OUTCOME_UNKNOWN;
+  }
+
+  /**
+   * Opens the material of a version that may be used. Null if it does not open: one damaged row
+   * must not keep the others of a call from their answer.
+   */
+  public @Nullable SecretBytes openOrNull(KeyUseResult.Allowed use) {
+    try {
+      return open(use.key(), use.version(), wrapper::unwrapForUse);
+    } catch (UnwrapException | CryptoException e) {
+      LOG.error(
+          "material of {} version {} cannot be unwrapped",
+          use.key().name(),
+          use.version().number(),
+          e);
+      return null;
+    }
+  }
+
+  /**
+   * Fresh material for a version, wrapped under the current epoch.
+   *
+   * @throws RequestFailedException if this node lacks that epoch's secret
+   */
+  public WrappedMaterial generate(
+      KeyName name, int version, KeyAlgorithm algorithm, KeyUsages usages) {
+    int epoch = currentEpoch();
+    requireTested(algorithm);
+    try (SecretBytes material = wrapper.generate(KeyKindRegistry.of(algorithm.label())::generate)) {
+      return new WrappedMaterial(
+          epoch, wrapper.wrap(context(name, version, algorithm, usages), epoch, material));
+    }
+  }
+
+  /**
+   * Seals material that somebody brings along for the first version of a new key.
+   *
+   * @return for {@link #adopt}; useless for every other key, and outside of this cluster
+   */
+  public byte[] sealFor(
+      KeyName name, KeyAlgorithm algorithm, KeyUsages usages, SecretBytes material) {
+    int epoch = currentEpoch();
+    byte[] blob = wrapper.wrap(context(name, 1, algorithm, usages), epoch, material);
+    return ByteBuffer.allocate(Integer.BYTES + blob.length).putInt(epoch).put(blob).array();
+  }
+
+  /**
+   * Takes over what {@link #sealFor} made for the same key.
+   *
+   * @throws IllegalArgumentException if it was made for another one, or too long ago
+   */
+  public WrappedMaterial adopt(
+      KeyName name, KeyAlgorithm algorithm, KeyUsages usages, byte[] sealed) {
+    int epoch = currentEpoch();
+    WrappingContext context = context(name, 1, algorithm, usages);
+    ByteBuffer in = ByteBuffer.wrap(sealed);
+    if (sealed.length <= Integer.BYTES) {
+      throw new IllegalArgumentException("this is not sealed material");
+    }
+    int sealedIn = in.getInt();
+    byte[] blob = Arrays.copyOfRange(sealed, Integer.BYTES, sealed.length);
+    try (SecretBytes material = wrapper.unwrap(context, sealedIn, blob)) {
+      return new WrappedMaterial(epoch, wrapper.wrap(context, epoch, material));
+    } catch (UnwrapException e) {
+      throw new IllegalArgumentException(
+          "the material was sealed for a key of another name, algorithm or usage, or too long ago:"
+              + " import it again",
+          e);
+    }
+  }
+
+  /** Wraps what {@link ExpandedKeyCache} remembers, under the secret of the stored material. */
+  WrappedMaterial wrapExpanded(KeyUseResult.Allowed use, SecretBytes expanded) {
+    int epoch = Objects.requireNonNull(use.version().material()).epoch();
+    return new WrappedMaterial(epoch, wrapper.wrap(expandedContext(use), epoch, expanded));
+  }
+
+  /** Opens it again. Null if the secret is gone. */
+  @Nullable SecretBytes openExpandedOrNull(KeyUseResult.Allowed use, WrappedMaterial expanded) {
+    try {
+      return wrapper.unwrap(expandedContext(use), expanded.epoch(), expanded.blob());
+    } catch (UnwrapException e) {
+      return null;
+    }
+  }
+
+  private WrappingContext expandedContext(KeyUseResult.Allowed use) {
+    Key key = use.key();
+    return new WrappingContext(
+        origin.get(),
+        key.name().namespace(),
+        key.name().key(),
+        use.version().number(),
+        key.algorithm().label() + " expanded",
+        key.usages().boundMask());
+  }
+
+  /** Lends random bytes, and overwrites them afterwards. */
+  public <R> R randomBytes(int length, Function<byte[], R> borrower) {
+    try (SecretBytes random = wrapper.generate(length)) {
+      return random.lend(borrower);
+    }
+  }
+
+  /** Fresh material for the version of {@code key} that comes next. */
+  public WrappedMaterial generateNext(Key key, int version) {
+    return generate(key.name(), version, key.algorithm(), key.usages());
+  }
+
+  /**
+   * Opens the material of a version.
+   *
+   * @throws UnwrapException if it does not open here, or was destroyed
+   */
+  SecretBytes open(Key key, KeyVersion version) {
+    return open(key, version, wrapper::unwrap);
+  }
+
+  private SecretBytes open(Key key, KeyVersion version, Opener opener) {
+    WrappedMaterial material = version.material();
+    if (material == null) {
+      throw new UnwrapException();
+    }
+    return opener.open(
+        context(key.name(), version.number(), key.algorithm(), key.usages()),
+        material.epoch(),
+        material.blob());
+  }
+
+  /** How the wrapper opens a blob. */
+  private interface Opener {
+    SecretBytes open(WrappingContext context, int epoch, byte[] blob);
+  }
+
+  /**
+   * What an image of a version holds: its material, with its name.
+   *
+   * @throws UnwrapException if the material does not open here, or was destroyed
+   */
+  SecretBytes imagePayload(Key key, KeyVersion version, EntropySource entropy) {
+    try (SecretBytes material = open(key, version)) {
+      return EscrowPayload.encode(
+          context(key.name(), version.number(), key.algorithm(), key.usages()), entropy, material);
+    }
+  }
+
+  /**
+   * Takes what an operator decrypted from an image, and wraps the material in it for its version
+   * again. If the payload is of another version, only its commitment is left.
+   *
+   * @param bytes are overwritten
+   * @throws IllegalArgumentException if they are not the payload of an image
+   */
+  public Settled recover(KeyVersionName name, byte[] bytes) {
+    try (SecretBytes secret = SecretBytes.takeOwnership(bytes);
+        EscrowPayload payload = EscrowPayload.decode(secret)) {
+      Digest commitment = new Digest(EscrowPayload.commitment(secret));
+      WrappingContext context = payload.context();
+      if (!context.clusterId().equals(origin.get())
+          || !context.namespace().equals(name.key().namespace())
+          || !context.key().equals(name.key().key())
+          || context.version() != name.version()) {
+        return Settled.ofPayload(commitment, null);
+      }
+      int epoch = currentEpoch();
+      byte[] blob = wrapper.wrap(context, epoch, payload.material());
+      return Settled.ofPayload(commitment, new WrappedMaterial(epoch, blob));
+    } catch (MalformedEscrowException e) {
+      throw new IllegalArgumentException(e.getMessage(), e);
+    }
+  }
+
+  /**
+   * The material of a version under another epoch.
+   *
+   * @throws UnwrapException if it does not open here
+   */
+  public byte[] rewrap(Key key, KeyVersion version, int epoch) {
+    try (SecretBytes material = open(key, version)) {
+      return wrapper.wrap(
+          context(key.name(), version.number(), key.algorithm(), key.usages()), epoch, material);
+    }
+  }
+
+  private WrappingContext context(
+      KeyName name, int version, KeyAlgorithm algorithm, KeyUsages usages) {
+    return new WrappingContext(
+        origin.get(), name.namespace(), name.key(), version, algorithm.label(), usages.boundMask());
+  }
+}

@@ -1,0 +1,118 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorumkeep.node.runtime.config;
+
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.regex.MatchResult;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * Which tokens of an issuer are which principal.
+ *
+ * <p>In the pattern of a claim, {@code {name}} takes one word, and {@code {name...}} takes the rest
+ * of a path. A claim can be read in only one way, and what it gives fills whole segments of the
+ * principal. So whoever chooses the value of a claim stays in the place that the rule gives him.
+ *
+ * @param claims the pattern of each claim that a token must have
+ */
+public record JwtClaimRule(Map<String, String> claims, String principal) {
+  private static final Pattern PLACE = Pattern.compile("\\{([a-zA-Z][a-zA-Z0-9]*)(\\.\\.\\.)?}");
+  private static final String WORD = "[a-zA-Z0-9._-]";
+  private static final String PATH = "[a-zA-Z0-9._/-]";
+
+  public JwtClaimRule {
+    claims = Collections.unmodifiableMap(new TreeMap<>(claims));
+  }
+
+  /** The principal of a token with these claims; empty if one of them does not fit. */
+  public Optional<String> principalOf(Map<String, Object> given) {
+    Map<String, String> taken = new HashMap<>();
+    for (Map.Entry<String, String> claim : claims.entrySet()) {
+      Object value = given.get(claim.getKey());
+      boolean isSingle =
+          value instanceof String || value instanceof Boolean || value instanceof Long;
+      if (!isSingle || !take(claim.getValue(), String.valueOf(value), taken)) {
+        return Optional.empty();
+      }
+    }
+    return Optional.of(PLACE.matcher(principal).replaceAll(place -> taken.get(place.group())));
+  }
+
+  private static boolean take(String pattern, String value, Map<String, String> taken) {
+    List<MatchResult> places = PLACE.matcher(pattern).results().toList();
+    StringBuilder form = new StringBuilder();
+    int end = 0;
+    for (MatchResult place : places) {
+      form.append(Pattern.quote(pattern.substring(end, place.start())));
+      form.append('(').append(isPath(place) ? PATH : WORD).append("++)");
+      end = place.end();
+    }
+    Matcher found = Pattern.compile(form + Pattern.quote(pattern.substring(end))).matcher(value);
+    if (!found.matches()) {
+      return false;
+    }
+    for (int i = 0; i < places.size(); i++) {
+      taken.put(places.get(i).group(), found.group(i + 1));
+    }
+    return true;
+  }
+
+  private static boolean isPath(MatchResult place) {
+    return place.group(2) != null;
+  }
+
+  /** Notes what is wrong with this rule in the section that it was read from. */
+  void check(ConfigSection section, String trustDomain) {
+    if (claims.isEmpty()) {
+      section.problem("claims", "expected at least one, or every JWT from the issuer would match");
+    }
+    Set<String> places = new TreeSet<>();
+    claims.forEach((name, pattern) -> checkClaim(section, "claims." + name, pattern, places));
+    String domain = "spiffe://" + trustDomain + "/";
+    if (!principal.startsWith(domain)) {
+      section.problem("principal", "expected an ID in the trust domain: " + domain + "…");
+      return;
+    }
+    String[] segments = principal.substring(domain.length()).split("/", -1);
+    for (int i = 0; i < segments.length; i++) {
+      Matcher place = PLACE.matcher(segments[i]);
+      if (!place.matches()) {
+        if (!segments[i].matches("(?!\\.\\.?$)" + WORD + "+")) {
+          section.problem("principal", "expected a word, or one {name} alone, between two slashes");
+        }
+      } else if (!places.contains(place.group())) {
+        section.problem("principal", "no claim of the rule has " + place.group());
+      } else if (isPath(place) && i < segments.length - 1) {
+        section.problem("principal", "expected " + place.group() + " at the end");
+      } else if (i == 0 && !principal.equals(claims.get("sub"))) {
+        section.problem(
+            "principal",
+            "expected a fixed word before "
+                + place.group()
+                + ", or a JWT could name any principal");
+      }
+    }
+  }
+
+  private static void checkClaim(ConfigSection section, String key, String pattern, Set<String> places) {
+    if (PLACE.matcher(pattern).replaceAll("").matches("(?s).*[{}*].*")) {
+      section.problem(key, "expected {name} for any word, and {name...} for the rest of a path");
+    }
+    for (MatchResult place : PLACE.matcher(pattern).results().toList()) {
+      String rest = pattern.substring(place.end());
+      if (!places.add(place.group())) {
+        section.problem(key, place.group() + " appears twice in the claims");
+      } else if (rest.matches("(?s)(\\{|" + (isPath(place) ? PATH : WORD) + ").*")) {
+        section.problem(
+            key, "expected the end, or a delimiter such as \":\" after " + place.group());
+      }
+    }
+  }
+}

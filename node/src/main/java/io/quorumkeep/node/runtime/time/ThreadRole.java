@@ -1,0 +1,38 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorumkeep.node.runtime.time;
+
+/**
+ * What a replica has a thread for. A job has its own, so that it can block without stopping others.
+ */
+public enum ThreadRole {
+  /** Collects requests into entries. */
+  GROUP_COMMIT,
+  /** Makes the answers after their entry was applied. */
+  RESPONDER,
+  /** Waits for the log before a secret or a token is refused. */
+  CATCH_UP,
+  /** Reads the present state for callers. */
+  READER,
+  /** Answers questions about the past. */
+  HISTORIAN,
+  /** Does the slow work of a change before it goes into the log, such as making images. */
+  ARCHIVE,
+  /** Gives out backups. */
+  BACKUP,
+  /** Begins a new cluster, and announces the feature level of this build. */
+  FORMATION,
+  /** Lets members come and go. */
+  MEMBERS,
+  /** Compares clocks, and looks whether this node should lead. */
+  LEADER_FITNESS,
+  /** Locks and opens the vault. */
+  UNSEALING,
+  /** Fetches and forgets epoch secrets. */
+  ERASURE,
+  /** Signs checkpoints, and compares the audit trail with what witnesses hold. */
+  CHECKPOINTS,
+  /** Does what has fallen due. */
+  DUE_WORK,
+  /** Makes the images that due work needs. */
+  DUE_IMAGES
+}

@@ -1,0 +1,141 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorumkeep.node.server.command;
+
+import io.quorumkeep.backup.BackupException;
+import io.quorumkeep.node.cluster.backup.SuccessorClusterState;
+import io.quorumkeep.node.crypto.EpochSecrets;
+import io.quorumkeep.node.domain.audit.AuditRecord.Detail;
+import io.quorumkeep.node.runtime.config.ConfigException;
+import io.quorumkeep.node.runtime.config.ConfigReader;
+import io.quorumkeep.node.runtime.config.NodeConfig;
+import io.quorumkeep.node.runtime.time.SystemTime;
+import io.quorumkeep.node.server.setup.NodeSettings;
+import io.quorumkeep.node.server.setup.ReplicaSettings;
+import io.quorumkeep.node.state.machine.LostAuditRecords;
+import io.quorumkeep.node.state.machine.RestoreEntry;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.LoggerFactory;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Spec;
+
+/** What the commands share that begin a cluster with the state of another one. */
+final class RestoreOptions {
+  private static final int WRONG = 1;
+  private static final int MAX_TEXT = 256;
+
+  @Option(
+      names = "--config",
+      converter = FileOption.class,
+      required = true,
+      paramLabel = "FILE",
+      description = {
+        "The configuration of the first member of the new cluster. It names only this member, an"
+            + " empty dataDirectory, and a cluster.name that the old cluster did not have."
+      })
+  private Path config = Path.of("node.yaml");
+
+  @Option(
+      names = "--by",
+      paramLabel = "NAME",
+      description = "The operator's name, for the audit record. Default: the current OS user.")
+  private String person = System.getProperty("user.name", "");
+
+  @Option(
+      names = "--reason",
+      paramLabel = "TEXT",
+      description = "The reason, for the audit record.")
+  private String reason = "";
+
+  @Option(
+      names = "--trail",
+      paramLabel = "FILE|DIR|kafka:TOPIC",
+      description =
+          "The old cluster's audit trail, from which lost restrictions are reapplied. May be"
+              + " repeated. Default: the configured topic or file, if it has that trail.")
+  private List<String> trails = new ArrayList<>();
+
+  @Option(
+      names = "--hold",
+      description = "Refuse uses of keys until an administrator runs 'cluster accept-loss'.")
+  private boolean hold;
+
+  @Spec(Spec.Target.MIXEE)
+  private CommandSpec spec = CommandSpec.create();
+
+  /** Does what a command is for. */
+  @FunctionalInterface
+  interface Work {
+    void with(NodeConfig config) throws IOException;
+  }
+
+  /** Works, and says on one line for each cause why that cannot be done. */
+  int run(Work work) {
+    if (person.length() > MAX_TEXT || reason.length() > MAX_TEXT) {
+      say("error: --by and --reason may have at most " + MAX_TEXT + " characters");
+      return WRONG;
+    }
+    try {
+      work.with(ConfigReader.read(config, System.getenv()));
+      return 0;
+    } catch (ConfigException | BackupException e) {
+      say("error: " + e.getMessage());
+    } catch (IOException | RuntimeException e) {
+      LoggerFactory.getLogger(RestoreOptions.class).debug("the new cluster was not created", e);
+      for (Throwable cause = e; cause != null; cause = cause.getCause()) {
+        say("error: " + cause.getMessage());
+      }
+    }
+    return WRONG;
+  }
+
+  /**
+   * Finds out what followed the state in the new cluster's store, and begins the cluster.
+   *
+   * @param operation as the audit record names it
+   * @param secrets null to say what would happen, and change nothing
+   */
+  void begin(
+      NodeConfig node,
+      SuccessorDataDirectory cluster,
+      String operation,
+      Detail known,
+      @Nullable EpochSecrets secrets)
+      throws IOException {
+    LostRecordSearch search = new LostRecordSearch(node, cluster.store(), this::say);
+    LostAuditRecords lost = search.run(trails);
+    List<Detail> details =
+        Stream.of(known, new Detail("by", person), new Detail("reason", reason))
+            .filter(detail -> !detail.value().isEmpty())
+            .toList();
+    RestoreEntry.Cause cause =
+        new RestoreEntry.Cause(
+            operation,
+            node.node(),
+            NodeSettings.nodePrincipal(node),
+            details,
+            new SystemTime().now(),
+            hold || search.isWitnessSilent());
+    if (secrets == null) {
+      new DataLossReport(
+              lost,
+              SuccessorClusterState.plan(cluster.store(), ReplicaSettings.rulesOfThisBuild(), cause, lost),
+              this::say)
+          .print();
+      return;
+    }
+    SuccessorClusterState.Begun begun = cluster.begin(cause, lost, secrets);
+    new DataLossReport(lost, begun.result(), this::say).print();
+    say("cluster " + begun.clusterId() + " is ready; start it with");
+    say("  quorumkeep server --config " + config);
+  }
+
+  void say(String line) {
+    spec.commandLine().getErr().println(line);
+  }
+}

@@ -1,0 +1,39 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorumkeep.node.server.doctor;
+
+import io.quorumkeep.node.runtime.config.HostAndPort;
+import java.io.IOException;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.time.Duration;
+import java.util.Set;
+
+/** Reads pages of the operations plane of a node on this machine. */
+final class OperationsEndpointClient {
+  private static final Duration TIMEOUT = Duration.ofSeconds(3);
+  private static final Set<String> ANY = Set.of("0.0.0.0", "::", "[::]");
+
+  private final HttpClient client = HttpClient.newBuilder().connectTimeout(TIMEOUT).build();
+  private final HostAndPort address;
+
+  OperationsEndpointClient(HostAndPort listen) {
+    this.address =
+        ANY.contains(listen.host()) ? new HostAndPort("127.0.0.1", listen.port()) : listen;
+  }
+
+  /** The text of the page, whatever its status; empty if there is no answer. */
+  String read(String path) {
+    HttpRequest request =
+        HttpRequest.newBuilder(URI.create("http://" + address + path)).timeout(TIMEOUT).build();
+    try {
+      return client.send(request, HttpResponse.BodyHandlers.ofString()).body();
+    } catch (IOException e) {
+      return "";
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      return "";
+    }
+  }
+}

@@ -1,0 +1,63 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorumkeep.node.server.observability;
+
+import io.quorumkeep.node.audit.checkpoint.RollbackDetector;
+import io.quorumkeep.node.cluster.health.LeaderMonitor;
+import io.quorumkeep.node.cluster.health.ClockSkewMonitor;
+import io.quorumkeep.raft.RaftStatus;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.function.Supplier;
+
+/**
+ * What must hold for requests to be sent to a node.
+ *
+ * @param whyNotFormed empty if the node belongs to a cluster, and the cluster knows its build
+ * @param whySealed empty if the node has all secrets that it needs
+ */
+public record ReadinessChecks(
+    Supplier<RaftStatus> status,
+    Supplier<String> whyNotFormed,
+    Supplier<String> whySealed,
+    ClockSkewMonitor clocks,
+    LeaderMonitor fitness,
+    RollbackDetector witnesses) {
+  private static final long MAX_LAG_ENTRIES = 1_000;
+
+  /** With the warnings of the audit stream. */
+  public List<HealthCheck> checks(AuditMetrics audit) {
+    List<HealthCheck> all = new ArrayList<>(own());
+    all.add(audit.health());
+    all.add(HealthCheck.warning("witnesses", witnesses::trouble));
+    return all;
+  }
+
+  /** Why no requests should be sent here; empty if they should. */
+  public List<String> problems() {
+    return own().stream()
+        .map(check -> check.problem().get())
+        .filter(problem -> !problem.isEmpty())
+        .toList();
+  }
+
+  private List<HealthCheck> own() {
+    return List.of(
+        HealthCheck.required(
+            "leader", () -> status.get().leader() == null ? "no leader is known" : ""),
+        HealthCheck.required("caught-up", this::lag),
+        HealthCheck.required("formed", whyNotFormed),
+        HealthCheck.required("unsealed", whySealed),
+        HealthCheck.required("not-set-back", witnesses::problem),
+        HealthCheck.required(
+            "clock", () -> Objects.requireNonNullElse(clocks.compare().problem(), "")),
+        HealthCheck.required(
+            "fit-to-lead", () -> Objects.requireNonNullElse(fitness.problem(), "")));
+  }
+
+  private String lag() {
+    RaftStatus now = status.get();
+    long lag = now.commitIndex() - now.appliedIndex();
+    return lag > MAX_LAG_ENTRIES ? lag + " committed entries are not applied yet" : "";
+  }
+}

@@ -1,0 +1,177 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorumkeep.node.server.setup;
+
+import io.quorumkeep.node.audit.export.AuditSink;
+import io.quorumkeep.node.audit.export.AuditChainId;
+import io.quorumkeep.node.audit.export.FileAuditSink;
+import io.quorumkeep.node.audit.export.FileRotationLimits;
+import io.quorumkeep.node.audit.export.AuditPublisher;
+import io.quorumkeep.node.audit.export.PublisherListener;
+import io.quorumkeep.node.audit.export.PublisherSettings;
+import io.quorumkeep.node.audit.export.AuditJsonEncoder;
+import io.quorumkeep.node.audit.export.kafka.KafkaAuditSink;
+import io.quorumkeep.node.audit.export.kafka.KafkaSinkSettings;
+import io.quorumkeep.node.domain.batch.CommandBody;
+import io.quorumkeep.node.runtime.config.NodeConfig;
+import io.quorumkeep.node.runtime.time.ThreadScheduler;
+import io.quorumkeep.node.state.codec.ClusterFacts;
+import io.quorumkeep.node.state.codec.JcaSha256;
+import io.quorumkeep.node.state.commit.InternalCommands;
+import io.quorumkeep.node.state.store.KeyValueStore;
+import java.time.Duration;
+import java.util.SplittableRandom;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Runs the publisher of audit records on the leader, to a topic or to a file of that node. It
+ * begins when the cluster has an id, which names the chain. A new leader's file first catches up
+ * from its own end, so the leader's file is always complete.
+ */
+public final class AuditExportRunner implements AutoCloseable {
+  private static final Logger LOG = LoggerFactory.getLogger(AuditExportRunner.class);
+  private static final String ZSTD = "zstd";
+  private static final Duration CURSOR_TIMEOUT = Duration.ofSeconds(5);
+  private static final Duration STOP_TIMEOUT = Duration.ofSeconds(5);
+  private static final int FIRST_GROUP = 0;
+
+  private static final String RESUME_FILE = "audit.position";
+
+  private final NodeConfig config;
+  private final KeyValueStore store;
+  private final Supplier<ClusterFacts> facts;
+  private final InternalCommands commands;
+  private final PublisherListener listener;
+  private final ThreadScheduler thread = new ThreadScheduler("publisher");
+  private volatile @Nullable AuditPublisher publisher;
+  private volatile boolean leads;
+  private volatile long term;
+  private boolean closed;
+
+  public AuditExportRunner(
+      NodeConfig config,
+      KeyValueStore store,
+      Supplier<ClusterFacts> facts,
+      InternalCommands commands,
+      PublisherListener listener) {
+    this.config = config;
+    this.store = store;
+    this.facts = facts;
+    this.commands = commands;
+    this.listener = listener;
+  }
+
+  /** An entry was applied. Cheap. */
+  public void applied() {
+    AuditPublisher running = publisher;
+    if (running != null) {
+      running.wake();
+    } else if (!facts.get().clusterId().isEmpty()) {
+      create();
+    }
+  }
+
+  /** The publisher of this node will not read this record again, nor any before it. */
+  public long readUpTo() {
+    AuditPublisher running = publisher;
+    return running == null ? 0 : running.readUpTo();
+  }
+
+  /** This node became, or ceased to be, the leader. */
+  public synchronized void role(boolean leader, long inTerm) {
+    leads = leader;
+    term = inTerm;
+    AuditPublisher running = publisher;
+    if (running == null) {
+      return;
+    }
+    if (leader) {
+      running.start(inTerm);
+    } else {
+      var unused = running.stop();
+    }
+  }
+
+  private synchronized void create() {
+    if (publisher != null || closed) {
+      return;
+    }
+    AuditChainId chain = new AuditChainId(facts.get().clusterId(), FIRST_GROUP);
+    AuditPublisher made =
+        new AuditPublisher(
+            new AuditPublisher.Source(store, new JcaSha256(), new AuditJsonEncoder(chain)),
+            sink(chain),
+            new AuditPublisher.Drive(
+                thread, thread::after, new SplittableRandom(), PublisherSettings.standard()),
+            this::advance,
+            listener);
+    publisher = made;
+    if (leads) {
+      made.start(term);
+    }
+  }
+
+  private AuditSink sink(AuditChainId chain) {
+    NodeConfig.Kafka kafka = config.audit().kafka();
+    if (kafka == null) {
+      NodeConfig.AuditFile file = config.audit().file();
+      return new FileAuditSink(
+          file.path(),
+          config.dataDirectory().resolve(RESUME_FILE),
+          chain,
+          new FileRotationLimits(file.maxBytes(), file.maxFiles()));
+    }
+    return new KafkaAuditSink(settings(kafka, kafka.topic()), chain);
+  }
+
+  /** How to reach a topic at the configured brokers. */
+  public static KafkaSinkSettings settings(NodeConfig.Kafka kafka, String topic) {
+    return new KafkaSinkSettings(
+        kafka.bootstrapServers(), topic, ZSTD, kafka.properties(), creation(kafka.createTopic()));
+  }
+
+  private static KafkaSinkSettings.@Nullable TopicCreation creation(
+      NodeConfig.@Nullable NewTopic topic) {
+    return topic == null
+        ? null
+        : new KafkaSinkSettings.TopicCreation((short) topic.replicas(), topic.minInSyncReplicas());
+  }
+
+  private void advance(long sequence) {
+    if (!leads) {
+      return;
+    }
+    var unused =
+        commands
+            .submit(new CommandBody.AdvanceCursor(sequence), CURSOR_TIMEOUT)
+            .exceptionally(
+                failure -> {
+                  LOG.debug("the audit cursor was not advanced this time", failure);
+                  return null;
+                });
+  }
+
+  @Override
+  public void close() {
+    AuditPublisher running;
+    synchronized (this) {
+      closed = true;
+      running = publisher;
+    }
+    if (running != null) {
+      try {
+        running.stop().get(STOP_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
+      } catch (InterruptedException e) {
+        Thread.currentThread().interrupt();
+      } catch (ExecutionException | TimeoutException e) {
+        LOG.warn("the audit publisher did not stop in time", e);
+      }
+    }
+    thread.close();
+  }
+}

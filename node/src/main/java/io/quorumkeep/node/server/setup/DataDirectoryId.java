@@ -1,0 +1,78 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorumkeep.node.server.setup;
+
+import io.quorumkeep.node.crypto.EntropySource;
+import io.quorumkeep.raft.StartRefusedException;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HexFormat;
+
+/**
+ * What a data directory is known by, so that the cluster notices when a node comes back with
+ * another one, or with that of a member that has left. Drawn when the directory is new. If the file
+ * is lost a new name is drawn, which does no harm.
+ */
+public final class DataDirectoryId {
+  private static final String LEFT = "left the cluster";
+  private static final int RANDOM_BYTES = 16;
+
+  private final Path directory;
+  private final Path file;
+  private final String text;
+
+  private DataDirectoryId(Path directory, Path file, String text) {
+    this.directory = directory;
+    this.file = file;
+    this.text = text;
+  }
+
+  /**
+   * Reads the name of a data directory, or draws it.
+   *
+   * @throws StartRefusedException if it is that of a member that has left
+   */
+  public static DataDirectoryId of(Path directory, EntropySource entropy) {
+    Path file = directory.resolve("disk-name");
+    try {
+      if (!Files.exists(file)) {
+        Files.writeString(file, HexFormat.of().formatHex(entropy.bytes(RANDOM_BYTES)));
+      }
+      String text = Files.readString(file).strip();
+      if (text.equals(LEFT)) {
+        throw left(directory);
+      }
+      return new DataDirectoryId(directory, file, text);
+    } catch (IOException e) {
+      throw new UncheckedIOException("cannot read or write " + file, e);
+    }
+  }
+
+  /**
+   * Remembers that the node has left the cluster, so that it does not start again.
+   *
+   * @return why it must stop
+   */
+  public StartRefusedException retire() {
+    try {
+      Files.writeString(file, LEFT);
+      return left(directory);
+    } catch (IOException e) {
+      throw new UncheckedIOException("cannot write " + file, e);
+    }
+  }
+
+  private static StartRefusedException left(Path directory) {
+    return new StartRefusedException(
+        "this node has left the cluster, and its data must not be reused. To add it as a new"
+            + " node, empty "
+            + directory
+            + " and run: quorumkeep cluster member add NAME");
+  }
+
+  @Override
+  public String toString() {
+    return text;
+  }
+}

@@ -1,0 +1,20 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorumkeep.node.state.commit;
+
+import io.quorumkeep.node.state.codec.ClusterFacts;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Takes no requests of callers while as many audit records wait for the sink as may.
+ *
+ * @param facts as of the last entry applied
+ */
+public record AuditBacklogLimit(Supplier<ClusterFacts> facts, long maxRecords) implements AdmissionControl {
+  @Override
+  public @Nullable RequestFailure check() {
+    ClusterFacts now = facts.get();
+    long waiting = now.auditHead().sequence() - now.publishedSequence();
+    return waiting > maxRecords ? RequestFailure.AUDIT_OUTBOX_FULL : null;
+  }
+}

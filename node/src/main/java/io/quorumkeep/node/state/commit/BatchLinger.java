@@ -1,0 +1,75 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorumkeep.node.state.commit;
+
+import io.quorumkeep.node.runtime.time.Scheduler;
+import io.quorumkeep.node.runtime.time.TimeSource;
+import java.time.Duration;
+
+/**
+ * Says whether the next batch is worth a moment of waiting. Confined to one thread.
+ *
+ * <p>Callers who were answered together soon ask again. Without the moment, the next batch leaves
+ * with those who asked meanwhile, the others miss it, and the log needs two rounds for all of them
+ * instead of one. So under load, a batch waits until most of those are in it who were here in the
+ * last round. A few callers never wait.
+ */
+final class BatchLinger {
+  static final Duration LONGEST = Duration.ofMillis(3);
+
+  /** As many requests make a round of their own worth saving. */
+  private static final int MANY = 32;
+
+  private final Scheduler scheduler;
+  private final TimeSource time;
+  private final Runnable goOn;
+  private int mostHeld;
+  private int expected;
+  private boolean waiting;
+  private long sinceNanos;
+
+  /**
+   * Begins without a load.
+   *
+   * @param goOn asks again, after the longest time
+   */
+  BatchLinger(Scheduler scheduler, TimeSource time, Runnable goOn) {
+    this.scheduler = scheduler;
+    this.time = time;
+    this.goOn = goOn;
+  }
+
+  /** Notes how many requests the node holds, in batches or not. */
+  void holds(int requests) {
+    mostHeld = Math.max(mostHeld, requests);
+  }
+
+  /**
+   * Whether a batch should wait, which could leave now.
+   *
+   * @param open how many requests it would have
+   */
+  boolean isWorthWaiting(int open) {
+    boolean mostAreHere = open >= expected - expected / 8;
+    if (expected < MANY || mostAreHere) {
+      waiting = false;
+      return false;
+    }
+    if (!waiting) {
+      waiting = true;
+      sinceNanos = time.nanos();
+      scheduler.after(LONGEST, goOn);
+    }
+    return time.nanos() - sinceNanos < LONGEST.toNanos();
+  }
+
+  /**
+   * A batch left, and a new round begins.
+   *
+   * @param open how many requests had no room in it: if there are any, the next one is full too
+   */
+  void left(int open) {
+    waiting = false;
+    expected = open == 0 ? mostHeld : 0;
+    mostHeld = 0;
+  }
+}

@@ -1,0 +1,95 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorumkeep.node.state.commit;
+
+import io.quorumkeep.node.domain.Origin;
+import io.quorumkeep.node.domain.RequestId;
+import io.quorumkeep.node.domain.batch.Command;
+import io.quorumkeep.node.domain.batch.CommandBody;
+import io.quorumkeep.node.domain.batch.CommandOutcome;
+import io.quorumkeep.node.runtime.time.TimeSource;
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
+
+/** Sends single requests through the log. */
+public final class RequestSubmitter {
+  private final Consumer<PendingRequest> entrance;
+  private final int largest;
+  private final TimeSource time;
+  private final Duration longest;
+
+  private RequestSubmitter(Consumer<PendingRequest> entrance, GroupCommit commit, TimeSource time, Duration longest) {
+    this.entrance = entrance;
+    this.largest = commit.maxCommandBytes();
+    this.time = time;
+    this.longest = longest;
+  }
+
+  /** For what callers ask for. */
+  public static RequestSubmitter ofCallers(GroupCommit commit, TimeSource time, Duration longest) {
+    return new RequestSubmitter(commit::submit, commit, time, longest);
+  }
+
+  /** For what the node itself asks for, which is not held up by anything that callers do. */
+  public static RequestSubmitter ofSelf(GroupCommit commit, TimeSource time, Duration longest) {
+    return new RequestSubmitter(commit::submitOfSelf, commit, time, longest);
+  }
+
+  /**
+   * Sends a request.
+   *
+   * @return the outcome, accepted or rejected; fails with {@link RequestFailedException} if there
+   *     is none
+   */
+  public CompletableFuture<CommandOutcome> submit(Request request, CommandBody body) {
+    CompletableFuture<CommandOutcome> answer = new CompletableFuture<>();
+    Command command = new Command(request.origin(), request.id(), request.hash(), body);
+    long now = time.nanos();
+    entrance.accept(
+        new PendingRequest(command, now, deadline(now, request.timeout())) {
+          @Override
+          protected void completed(CommandOutcome outcome) {
+            answer.complete(outcome);
+          }
+
+          @Override
+          protected void failed(RequestFailure failure) {
+            answer.completeExceptionally(new RequestFailedException(failure));
+          }
+        });
+    return answer;
+  }
+
+  /** Nobody waits longer than this. */
+  Duration longest() {
+    return longest;
+  }
+
+  /** Sends a request that hears of its outcome without a future, as uses of keys do. */
+  public void submit(PendingRequest pending) {
+    entrance.accept(pending);
+  }
+
+  /** The bytes of the largest request that is taken. */
+  int largest() {
+    return largest;
+  }
+
+  /** The monotonic clock that deadlines are of. */
+  public long nanos() {
+    return time.nanos();
+  }
+
+  /** When a caller who waits so long has waited enough, or everybody. */
+  public long deadline(long now, Duration timeout) {
+    return now + (timeout.compareTo(longest) < 0 ? timeout : longest).toNanos();
+  }
+
+  /**
+   * A request as the edge took it.
+   *
+   * @param hash the first eight bytes of a SHA-256 over what was asked
+   * @param timeout how long the caller waits
+   */
+  public record Request(Origin origin, RequestId id, long hash, Duration timeout) {}
+}

@@ -1,0 +1,176 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorumkeep.node.state.machine;
+
+import io.quorumkeep.node.domain.KeyName;
+import io.quorumkeep.node.domain.Permission;
+import io.quorumkeep.node.domain.Principal;
+import io.quorumkeep.node.domain.Rejection;
+import io.quorumkeep.node.domain.audit.AuditRecord.Detail;
+import io.quorumkeep.node.domain.batch.ParsedRequest;
+import io.quorumkeep.node.domain.governance.ApprovalRules;
+import io.quorumkeep.node.domain.governance.ApprovalStatus;
+import io.quorumkeep.node.domain.governance.GovernanceCommand;
+import io.quorumkeep.node.domain.governance.GovernanceEvent;
+import io.quorumkeep.node.domain.governance.GuardedAction;
+import io.quorumkeep.node.domain.governance.GuardedOperation;
+import io.quorumkeep.node.domain.governance.NamespacePolicy;
+import io.quorumkeep.node.domain.governance.Proposal;
+import io.quorumkeep.node.domain.key.KeyCommand;
+import io.quorumkeep.node.domain.key.KeyVersion;
+import io.quorumkeep.node.domain.policy.Grant;
+import io.quorumkeep.node.domain.policy.GrantAdminRights;
+import io.quorumkeep.node.domain.policy.PolicyCommand;
+import java.util.List;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Dual control: whether a request has the approvals that it needs.
+ *
+ * <p>An operation is cleared first, then decided by its own rules, and only if those accept it is
+ * its proposal used up, under the same audit record and in the same write.
+ */
+final class ApprovalChecker {
+  /** From this feature level on, a record names the approvals that no longer counted. */
+  private static final int LAPSED_RECORDED_SINCE = 9;
+
+  private final WorkingState state;
+  private final EntryWriteSet writes;
+
+  ApprovalChecker(WorkingState state, EntryWriteSet writes) {
+    this.state = state;
+    this.writes = writes;
+  }
+
+  /** Whether the policies of its namespace let a key command go on to be decided. */
+  ApprovalStatus clear(KeyCommand command, Permission permission, Principal principal) {
+    if (command instanceof KeyCommand.Create create) {
+      Rejection weak = state.policy(create.name().namespace()).refusal(create.algorithm());
+      return weak == null ? ApprovalStatus.Cleared.FREE : new ApprovalStatus.Refused(weak);
+    }
+    GuardedOperation operation = GuardedOperation.ofNumber(permission.number());
+    if (operation == null) {
+      return ApprovalStatus.Cleared.FREE;
+    }
+    return clear(
+        GuardedAction.ofKey(operation, command.name(), command.version()),
+        command.proposal(),
+        principal);
+  }
+
+  /**
+   * Whether a read may go on; most need nobody's approval. If the image that is to be exported is
+   * missing, the proposal stays valid.
+   */
+  ApprovalStatus clear(ParsedRequest.Read read, ParsedRequest.Subject subject, Principal principal) {
+    if (subject.permission() != Permission.EXPORT_ARCHIVE) {
+      return ApprovalStatus.Cleared.FREE;
+    }
+    KeyName key = KeyName.parse(subject.resource());
+    ApprovalStatus approvalStatus =
+        clear(
+            GuardedAction.ofKey(GuardedOperation.EXPORT_ARCHIVE, key, subject.version()),
+            read.proposal(),
+            principal);
+    KeyVersion version = state.version(new VersionId(key, subject.version()));
+    boolean exported = version != null && version.archive() != null;
+    return exported || approvalStatus instanceof ApprovalStatus.Refused ? approvalStatus : ApprovalStatus.Cleared.FREE;
+  }
+
+  /**
+   * Whether somebody whom the grants let make this change has the approvals for it. Whoever could
+   * take away those who approve could do the rest alone, so that needs another's approval; and so
+   * does the end of a deny that another deny forbids him to revoke.
+   */
+  ApprovalStatus clear(PolicyCommand command, GrantAdminRights authority, Principal principal) {
+    Grant grant = state.grants().find(command.grantId());
+    if (grant == null || !(command instanceof PolicyCommand.Revoke revoke)) {
+      return ApprovalStatus.Cleared.FREE;
+    }
+    boolean alone =
+        authority == GrantAdminRights.ALONE
+            && !grant.permissions().contains(Permission.APPROVE_PROPOSAL);
+    if (alone && revoke.proposal().isEmpty()) {
+      return ApprovalStatus.Cleared.FREE;
+    }
+    return clear(GuardedAction.ofGrant(grant.id()), revoke.proposal(), principal);
+  }
+
+  ApprovalStatus clear(GovernanceCommand.SetNamespacePolicy set, Principal principal) {
+    NamespacePolicy before = state.policy(set.namespace());
+    GuardedAction action = GuardedAction.ofPolicy(set.namespace(), set.policy());
+    int needed = before.isLoweredBy(set.policy()) ? before.approvalsFor(action.operation()) : 0;
+    return clear(action, needed, set.proposal(), principal);
+  }
+
+  private ApprovalStatus clear(GuardedAction action, String proposalId, Principal principal) {
+    int needed = state.policy(action.namespace()).approvalsFor(action.operation());
+    return clear(action, needed, proposalId, principal);
+  }
+
+  private ApprovalStatus clear(
+      GuardedAction action, int needed, String proposalId, Principal principal) {
+    return ApprovalRules.check(
+        action,
+        needed,
+        proposalId,
+        proposalId.isEmpty() ? null : state.proposal(proposalId),
+        writes.now(),
+        principal,
+        mayStillApprove(action));
+  }
+
+  private Predicate<Principal> mayStillApprove(GuardedAction action) {
+    boolean endsDeny = action.endsDeny(state.grants());
+    return who -> may(who, Permission.APPROVE_PROPOSAL, action.scope(), endsDeny);
+  }
+
+  /** Whether the grants allow something, where denies may not count. */
+  boolean may(Principal who, Permission permission, String scope, boolean despiteDenies) {
+    return despiteDenies
+        ? state.grants().allowWithoutDenies(who, permission, scope)
+        : state.grants().allow(who, permission, scope);
+  }
+
+  /**
+   * Who approved of the proposal that a cleared request carries out, and whose approval no longer
+   * counted. Empty if there is no proposal.
+   */
+  List<Detail> approvers(ApprovalStatus approvalStatus) {
+    GovernanceEvent.ProposalConsumed consumption = consumption(approvalStatus);
+    Proposal proposal = consumption == null ? null : state.proposal(consumption.id());
+    if (proposal == null) {
+      return List.of();
+    }
+    Detail all = new Detail("approved_by", approvers(proposal, who -> true));
+    String lapsed = approvers(proposal, mayStillApprove(proposal.action()).negate());
+    return lapsed.isEmpty() || state.features().rules() < LAPSED_RECORDED_SINCE
+        ? List.of(all)
+        : List.of(all, new Detail("lapsed_approvals", lapsed));
+  }
+
+  private static String approvers(Proposal proposal, Predicate<Principal> wanted) {
+    return proposal.approvals().stream()
+        .map(approval -> approval.principal())
+        .filter(wanted)
+        .map(Principal::uri)
+        .collect(Collectors.joining(","));
+  }
+
+  /**
+   * A request was carried out: its proposal, if it needed one, is used up.
+   *
+   * @param ordinal events that the request had
+   */
+  void consume(long sequence, int ordinal, ApprovalStatus approvalStatus) {
+    GovernanceEvent.ProposalConsumed consumption = consumption(approvalStatus);
+    if (consumption != null) {
+      writes.governance().evolve(sequence, ordinal, consumption);
+    }
+  }
+
+  private static GovernanceEvent.@Nullable ProposalConsumed consumption(ApprovalStatus approvalStatus) {
+    return approvalStatus instanceof ApprovalStatus.Cleared cleared ? cleared.consumption() : null;
+  }
+}

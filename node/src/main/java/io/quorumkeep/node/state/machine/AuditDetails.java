@@ -1,0 +1,137 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorumkeep.node.state.machine;
+
+import io.quorumkeep.node.domain.Permission;
+import io.quorumkeep.node.domain.Restore;
+import io.quorumkeep.node.domain.audit.AuditRecord.Detail;
+import io.quorumkeep.node.domain.governance.GuardedAction;
+import io.quorumkeep.node.domain.governance.NamespacePolicy;
+import io.quorumkeep.node.domain.governance.Proposal;
+import io.quorumkeep.node.domain.key.KeyEvent;
+import io.quorumkeep.node.domain.policy.AssociatedField;
+import io.quorumkeep.node.domain.policy.Conditions;
+import io.quorumkeep.node.domain.policy.Grant;
+import io.quorumkeep.node.domain.policy.Network;
+import io.quorumkeep.node.domain.policy.WeeklyHours;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What audit records show beside the request: enough to know what was done, or agreed to, without
+ * looking elsewhere. The fields of the request itself are shown as the schema says.
+ */
+final class AuditDetails {
+  private AuditDetails() {}
+
+  /** A grant that is taken back. */
+  static List<Detail> ofRevoked(Grant grant) {
+    List<Detail> details =
+        new ArrayList<>(
+            List.of(
+                new Detail("principal", grant.principal().text()),
+                new Detail("resource", grant.resource().text()),
+                new Detail(
+                    "permissions",
+                    grant.permissions().stream()
+                        .map(Permission::name)
+                        .collect(Collectors.joining(","))),
+                new Detail("effect", grant.effect().name())));
+    details.addAll(ofConditions(grant.conditions()));
+    return details;
+  }
+
+  private static List<Detail> ofConditions(Conditions conditions) {
+    return Stream.of(
+            new Detail("conditions.expire_time", Objects.toString(conditions.expiresAt(), "")),
+            new Detail(
+                "conditions.hours",
+                conditions.hours().stream()
+                    .map(WeeklyHours::text)
+                    .collect(Collectors.joining(","))),
+            new Detail(
+                "conditions.networks",
+                conditions.networks().stream().map(Network::text).collect(Collectors.joining(","))),
+            new Detail(
+                "conditions.associated_data",
+                conditions.associatedData().stream()
+                    .map(AssociatedField::text)
+                    .collect(Collectors.joining(","))),
+            new Detail(
+                "conditions.uses_per_day",
+                conditions.usesPerDay() == 0 ? "" : Long.toString(conditions.usesPerDay())))
+        .filter(detail -> !detail.value().isEmpty())
+        .toList();
+  }
+
+  /** What is done to a proposal, and what that is for; nothing more if there is none. */
+  static List<Detail> of(String change, @Nullable Proposal proposal) {
+    if (proposal == null) {
+      return List.of(new Detail("change", change));
+    }
+    List<Detail> details = new ArrayList<>(of(change, proposal.action()));
+    details.add(1, new Detail("proposer", proposal.proposer().uri()));
+    return details;
+  }
+
+  static List<Detail> of(String change, GuardedAction action) {
+    List<Detail> details = new ArrayList<>();
+    details.add(new Detail("change", change));
+    details.add(new Detail("proposed_operation", action.operation().name()));
+    details.add(new Detail("proposed_resource", action.target()));
+    if (!action.digest().isEmpty()) {
+      details.add(new Detail("digest", action.digest()));
+    }
+    NamespacePolicy policy = action.policy();
+    if (policy != null) {
+      details.addAll(of(policy));
+    }
+    return details;
+  }
+
+  static List<Detail> of(NamespacePolicy policy) {
+    return List.of(
+        new Detail(
+            "algorithms",
+            policy.algorithms().isEmpty()
+                ? "all"
+                : policy.algorithms().stream().map(Enum::name).collect(Collectors.joining(","))),
+        new Detail("minimum_strength_bits", Integer.toString(policy.minimumStrengthBits())),
+        new Detail(
+            "approvals",
+            policy.approvals().entrySet().stream()
+                .map(needed -> needed.getKey() + "=" + needed.getValue())
+                .collect(Collectors.joining(","))),
+        new Detail("proposal_lifetime", policy.proposalLifetime().toString()));
+  }
+
+  /** What a restore lost, as far as that is known. */
+  static List<Detail> ofLoss(Restore restore) {
+    return restore.lostRecords() == null
+        ? List.of()
+        : List.of(
+            new Detail("lost_records", restore.lostRecords().toString()),
+            new Detail("replayed_records", Long.toString(restore.replayedRecords())));
+  }
+
+  /** Something that happened by itself. */
+  static List<Detail> ofDue(KeyEvent event) {
+    List<Detail> details = new ArrayList<>();
+    details.add(new Detail("scheduled", "true"));
+    if (event instanceof KeyEvent.DestructionCancelled cancelled) {
+      details.add(new Detail("reason", cancelled.reason()));
+    } else if (event instanceof KeyEvent.ExpiryWarned warned) {
+      details.add(new Detail("period", warned.end().name()));
+      details.add(new Detail("days_left", Integer.toString(warned.days())));
+    } else if (event instanceof KeyEvent.Destroyed destroyed && destroyed.left() > 0) {
+      details.add(new Detail("versions_left", Integer.toString(destroyed.left())));
+    } else if (event instanceof KeyEvent.Archived archived) {
+      details.add(new Detail("image_digest", archived.image().toString()));
+      details.add(new Detail("commitment", archived.commitment().toString()));
+    }
+    return details;
+  }
+}

@@ -1,0 +1,415 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorumkeep.node.state.machine;
+
+import io.quorumkeep.node.domain.ClusterSeal;
+import io.quorumkeep.node.domain.KeyName;
+import io.quorumkeep.node.domain.Permission;
+import io.quorumkeep.node.domain.Principal;
+import io.quorumkeep.node.domain.RejectionReason;
+import io.quorumkeep.node.domain.Rejection;
+import io.quorumkeep.node.domain.Restore;
+import io.quorumkeep.node.domain.audit.AuditRecord;
+import io.quorumkeep.node.domain.audit.AuditRecord.Detail;
+import io.quorumkeep.node.domain.batch.ParsedRequest;
+import io.quorumkeep.node.domain.checkpoint.CheckpointKey;
+import io.quorumkeep.node.domain.credential.CredentialKey;
+import io.quorumkeep.node.domain.erasure.ErasureDecision;
+import io.quorumkeep.node.domain.feature.Features;
+import io.quorumkeep.node.domain.governance.ApprovalStatus;
+import io.quorumkeep.node.domain.governance.Visibility;
+import io.quorumkeep.node.domain.key.AliasChange;
+import io.quorumkeep.node.domain.key.AliasChanged;
+import io.quorumkeep.node.domain.key.Key;
+import io.quorumkeep.node.domain.key.KeyCommand;
+import io.quorumkeep.node.domain.key.KeyDecider;
+import io.quorumkeep.node.domain.key.KeyDecision;
+import io.quorumkeep.node.domain.key.KeyEvent;
+import io.quorumkeep.node.domain.key.KeyVersion;
+import io.quorumkeep.node.domain.member.Membership;
+import io.quorumkeep.node.domain.policy.Denial;
+import io.quorumkeep.node.domain.policy.Grant;
+import io.quorumkeep.node.domain.policy.GrantAdminRights;
+import io.quorumkeep.node.domain.policy.GrantSet;
+import io.quorumkeep.node.domain.policy.PolicyCommand;
+import io.quorumkeep.node.domain.policy.PolicyEvent;
+import io.quorumkeep.node.domain.policy.PolicyRules;
+import java.util.List;
+import java.util.Objects;
+import java.util.function.LongFunction;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Judges what requests want, each kind by its own rules: may the principal, did others approve, and
+ * what would happen. Nothing happens here.
+ *
+ * @param grants as they hold for this request
+ * @param isRepeated whether the same request was allowed before, and used its proposal up then
+ */
+record ChangeDispatcher(
+    WorkingState state,
+    EntryWriteSet work,
+    ApprovalChecker approvals,
+    GrantSet grants,
+    ParsedRequest.Subject subject,
+    Principal principal,
+    LoginHandler logins,
+    boolean isRepeated)
+    implements ParsedRequest.Cases<Verdict> {
+  static final Rejection EPOCH_STALE =
+      new Rejection(RejectionReason.EPOCH_STALE, "the epoch changed while the material was being wrapped");
+
+  private static final int AWS_FREEZE_SINCE = 11;
+  private static final Rejection PENDING_DELETION =
+      new Rejection(RejectionReason.DESTRUCTION_SCHEDULED, "the key is pending deletion; cancel that first");
+  private static final Rejection NAME_LOST =
+      new Rejection(
+          RejectionReason.KEY_ALREADY_EXISTS,
+          "a key with this name was lost in a restore; choose another name");
+
+  @Override
+  public Verdict changeKey(ParsedRequest.ChangeKey change) {
+    KeyCommand asked = change.command();
+    String name = asked.name().toString();
+    for (Permission permission : permissions(asked)) {
+      if (!grants.allow(principal, permission, name)) {
+        return notPermitted(grants.denial(principal, permission, name));
+      }
+    }
+    ApprovalStatus approvalStatus = approvals.clear(asked, subject.permission(), principal);
+    if (approvalStatus instanceof ApprovalStatus.Refused refused) {
+      return Verdict.refused(refused.rejection());
+    }
+    Key key = state.key(asked.name());
+    if (CheckpointKey.forbids(asked, key, state.features().rules())) {
+      return Verdict.refused(CheckpointKey.RESERVED);
+    }
+    if (CredentialKey.forbids(asked, key, state.features().rules())) {
+      return Verdict.refused(CredentialKey.RESERVED);
+    }
+    if (key != null && key.schedule().destruction() != null && isAwsEdit(asked)) {
+      return Verdict.refused(PENDING_DELETION);
+    }
+    KeyVersion version = state.versionOf(key, asked.version());
+    if (key == null && asked instanceof KeyCommand.Create && state.isLost(asked.name())) {
+      return Verdict.refused(NAME_LOST);
+    }
+    KeyDecision decision =
+        KeyDecider.decide(key, version, asked, work.now(), principal, state.versionsLost(key));
+    if (decision instanceof KeyDecision.Rejected rejected) {
+      return Verdict.refused(rejected.rejection());
+    }
+    List<KeyEvent> events = ((KeyDecision.Accepted) decision).events();
+    if (!work.keys().isOfThisEpoch(events)) {
+      return Verdict.refused(EPOCH_STALE);
+    }
+    return new Verdict(
+        null,
+        List.of(),
+        events.get(0).version(),
+        approvalStatus,
+        sequence -> {
+          work.keys().evolve(sequence, events);
+          work.keys().accepted(asked);
+          return new Verdict.Left(events.size(), state.existing(asked.name()));
+        });
+  }
+
+  /** AWS freezes a key that is pending deletion. Its adapter cannot see that without GET_KEY. */
+  private boolean isAwsEdit(KeyCommand asked) {
+    return state.features().rules() >= AWS_FREEZE_SINCE
+        && logins.origin().front().equals("aws")
+        && (asked instanceof KeyCommand.Suspend
+            || asked instanceof KeyCommand.Reactivate
+            || asked instanceof KeyCommand.Update);
+  }
+
+  private List<Permission> permissions(KeyCommand asked) {
+    // An image that another change needs is made under the right to that change.
+    Permission permission =
+        asked instanceof KeyCommand.Archive archive ? archive.permission() : subject.permission();
+    return Stream.concat(Stream.of(permission), asked.furtherPermissions().stream()).toList();
+  }
+
+  /** A deny of one key keeps aliases from being led to it, and away from it. */
+  @Override
+  public Verdict changeAlias(ParsedRequest.ChangeAlias change) {
+    if (!mayI()) {
+      return notPermitted();
+    }
+    AliasChange asked = change.command();
+    KeyName before = state.aliases().get(asked.name());
+    KeyName after = asked.key();
+    for (KeyName key : Stream.of(before, after).filter(Objects::nonNull).toList()) {
+      if (!grants.allow(principal, subject.permission(), key.toString())) {
+        return notPermitted(grants.denial(principal, subject.permission(), key.toString()));
+      }
+    }
+    Rejection refusal =
+        asked.refusal(
+            before == null ? null : state.existing(before),
+            after == null ? null : state.key(after));
+    boolean hasEvents = state.features().rules() >= AliasChanged.SINCE;
+    if (refusal == null
+        && hasEvents
+        && before == null
+        && state.aliases().count(asked.name().namespace()) >= AliasChange.MAX_IN_NAMESPACE) {
+      refusal = AliasChange.TOO_MANY;
+    }
+    return refusal != null
+        ? Verdict.refused(refusal)
+        : Verdict.accepted(
+            ApprovalStatus.Cleared.FREE,
+            before == null ? List.of() : List.of(new Detail("old_key_id", before.key())),
+            sequence -> {
+              state.aliases().put(asked.name(), after);
+              if (hasEvents) {
+                work.events()
+                    .add(
+                        sequence,
+                        0,
+                        new AliasChanged(
+                            asked.name().namespace(),
+                            asked.name().id(),
+                            work.now(),
+                            principal,
+                            after == null ? "" : after.key()));
+              }
+              return new Verdict.Left(hasEvents ? 1 : 0, null);
+            });
+  }
+
+  @Override
+  public Verdict changeGrants(ParsedRequest.ChangeGrants change) {
+    PolicyCommand asked = change.command();
+    GrantAdminRights authority = GrantAdminRights.of(grants, asked, principal);
+    if (authority == GrantAdminRights.NONE) {
+      return notPermitted(GrantAdminRights.denial(grants, asked, principal));
+    }
+    ApprovalStatus approvalStatus = approvals.clear(asked, authority, principal);
+    if (approvalStatus instanceof ApprovalStatus.Refused refused) {
+      return Verdict.refused(refused.rejection());
+    }
+    Grant expired =
+        state.features().rules() < PolicyRules.EVICTION_SINCE
+            ? null
+            : PolicyRules.givingWay(grants, asked, work.now());
+    PolicyRules.Decision decision =
+        PolicyRules.decide(
+            expired == null ? grants : grants.without(expired.id()),
+            asked,
+            work.now(),
+            work.nextSequence(),
+            principal);
+    if (decision instanceof PolicyRules.Decision.Rejected rejected) {
+      return Verdict.refused(rejected.rejection());
+    }
+    PolicyRules.Decision.Accepted accepted = (PolicyRules.Decision.Accepted) decision;
+    List<Detail> details =
+        asked instanceof PolicyCommand.Revoke
+            ? AuditDetails.ofRevoked(accepted.grant())
+            : expired == null
+                ? List.of()
+                : List.of(new Detail("evicted_grant", "grants/" + expired.id()));
+    return Verdict.accepted(
+        approvalStatus,
+        details,
+        sequence -> {
+          int events = 0;
+          if (expired != null) {
+            work.grants()
+                .evolve(sequence, events++, new PolicyEvent.GrantRevoked(expired.id(), work.now()));
+          }
+          work.grants().evolve(sequence, events++, accepted.event());
+          return new Verdict.Left(events, accepted.grant());
+        });
+  }
+
+  @Override
+  public Verdict govern(ParsedRequest.Govern change) {
+    return new GovernanceHandler(state, work, approvals, principal).evaluate(change.command());
+  }
+
+  @Override
+  public Verdict changeCredential(ParsedRequest.ChangeCredential change) {
+    return new CredentialHandler(state, work, grants, principal).evaluate(change.command());
+  }
+
+  @Override
+  public Verdict changeToken(ParsedRequest.ChangeToken change) {
+    return logins.evaluate(change.command());
+  }
+
+  @Override
+  public Verdict startErasure(ParsedRequest.StartErasure start) {
+    if (!mayI()) {
+      return notPermitted();
+    }
+    ErasureStepVersions seen = work.erasure().versionsFor(start.command());
+    ErasureDecision decision = work.erasure().decide(start.command(), principal, seen);
+    return decision instanceof ErasureDecision.Accepted accepted
+        ? Verdict.accepted(
+            ApprovalStatus.Cleared.FREE,
+            List.of(),
+            sequence -> {
+              work.erasure().evolve(sequence, accepted.events(), seen);
+              return new Verdict.Left(accepted.events().size(), null);
+            })
+        : Verdict.refused(((ErasureDecision.Rejected) decision).rejection());
+  }
+
+  @Override
+  public Verdict raiseFeatureLevel(ParsedRequest.RaiseFeatureLevel raise) {
+    if (!mayI()) {
+      return notPermitted();
+    }
+    Features features = state.features();
+    int level = raise.level() == 0 ? features.sharedBy(raise.members()) : raise.level();
+    Rejection refusal = features.refusal(level, raise.members());
+    return refusal != null
+        ? Verdict.refused(refusal)
+        : Verdict.accepted(
+            ApprovalStatus.Cleared.FREE,
+            List.of(new Detail("from", Integer.toString(features.level()))),
+            sequence -> {
+              int events = new FeatureLevelHandler(state, work).change(sequence, features.at(level));
+              return new Verdict.Left(events, null);
+            });
+  }
+
+  @Override
+  public Verdict addMember(ParsedRequest.AddMember add) {
+    return change(
+        state.membership().invite(add.node(), add.listener(), add.replaces(), add.members()));
+  }
+
+  @Override
+  public Verdict removeMember(ParsedRequest.RemoveMember remove) {
+    return change(state.membership().dismiss(remove.node(), remove.members()));
+  }
+
+  private Verdict change(Membership.Change change) {
+    if (!mayI()) {
+      return notPermitted();
+    }
+    Rejection refusal = change.rejection();
+    return refusal != null
+        ? Verdict.refused(refusal)
+        : Verdict.accepted(
+            ApprovalStatus.Cleared.FREE,
+            List.of(),
+            sequence -> {
+              work.cluster().put(change.after());
+              return new Verdict.Left(0, null);
+            });
+  }
+
+  @Override
+  public Verdict acceptLoss(ParsedRequest.AcceptLoss accept) {
+    if (!mayI()) {
+      return notPermitted();
+    }
+    List<Restore> restores = state.ancestors().restores();
+    if (restores.isEmpty()) {
+      return Verdict.refused(
+          new Rejection(RejectionReason.INVALID_ARGUMENT, "the cluster has no loss on record to accept"));
+    }
+    return Verdict.accepted(
+        ApprovalStatus.Cleared.FREE,
+        AuditDetails.ofLoss(restores.get(restores.size() - 1)),
+        sequence -> {
+          state.put(state.ancestors().accepted(sequence));
+          return new Verdict.Left(0, null);
+        });
+  }
+
+  @Override
+  public Verdict seal(ParsedRequest.Seal seal) {
+    return mayI()
+        ? sealing(
+            sequence ->
+                state.seal().inForce()
+                    ? state.seal()
+                    : new ClusterSeal(sequence, /* inForce= */ true, work.now()))
+        : notPermitted();
+  }
+
+  /** Shares lift the seal that was in force when the last was entered, and none that came later. */
+  @Override
+  public Verdict liftSeal(ParsedRequest.LiftSeal lift) {
+    boolean lifts = lift.byShares() == 0 || lift.byShares() == state.seal().order();
+    return lift.byShares() == 0 && !mayI()
+        ? notPermitted()
+        : sealing(sequence -> lifts ? state.seal().lifted() : state.seal());
+  }
+
+  private Verdict sealing(LongFunction<ClusterSeal> next) {
+    return Verdict.accepted(
+        ApprovalStatus.Cleared.FREE,
+        List.of(),
+        sequence -> {
+          work.cluster().put(next.apply(sequence));
+          return new Verdict.Left(0, null);
+        });
+  }
+
+  @Override
+  public Verdict read(ParsedRequest.Read read) {
+    if (!new Visibility(grants, principal).mayRead(subject.permission(), subject.scope())) {
+      return notPermitted();
+    }
+    ApprovalStatus approvalStatus =
+        isRepeated ? ApprovalStatus.Cleared.FREE : approvals.clear(read, subject, principal);
+    return approvalStatus instanceof ApprovalStatus.Refused refused
+        ? Verdict.refused(refused.rejection())
+        : Verdict.allowed(approvalStatus);
+  }
+
+  @Override
+  public Verdict happened(ParsedRequest.Happened happened) {
+    return Verdict.allowed(ApprovalStatus.Cleared.FREE);
+  }
+
+  @Override
+  public Verdict testify(ParsedRequest.Testify testify) {
+    if (!mayI()) {
+      return notPermitted();
+    }
+    if (testify.ends() != 0 && !isAcceptance(state.keptRecord(testify.ends()))) {
+      return Verdict.refused(
+          new Rejection(
+              RejectionReason.INVALID_ARGUMENT,
+              "record " + testify.ends() + " is not the acceptance of a custodian"));
+    }
+    return Verdict.accepted(
+        ApprovalStatus.Cleared.FREE,
+        List.of(),
+        sequence -> {
+          if (testify.kept()) {
+            work.keepLastRecord();
+          }
+          return new Verdict.Left(0, null);
+        });
+  }
+
+  private static boolean isAcceptance(@Nullable AuditRecord record) {
+    return record != null && record.operation().equals(Permission.ACCEPT_CUSTODY.name());
+  }
+
+  @Override
+  public Verdict unreadable(ParsedRequest.Unreadable unreadable) {
+    return Verdict.refused(unreadable.rejection());
+  }
+
+  private boolean mayI() {
+    return grants.allow(principal, subject.permission(), subject.scope());
+  }
+
+  private Verdict notPermitted() {
+    return notPermitted(grants.denial(principal, subject.permission(), subject.scope()));
+  }
+
+  private Verdict notPermitted(Denial denial) {
+    return Verdict.notPermitted(state, denial, List.of());
+  }
+}

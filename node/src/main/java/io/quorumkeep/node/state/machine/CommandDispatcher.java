@@ -1,0 +1,206 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorumkeep.node.state.machine;
+
+import io.quorumkeep.node.domain.Permission;
+import io.quorumkeep.node.domain.RejectionReason;
+import io.quorumkeep.node.domain.Rejection;
+import io.quorumkeep.node.domain.audit.AuditRecord.Detail;
+import io.quorumkeep.node.domain.batch.Command;
+import io.quorumkeep.node.domain.batch.CommandBody;
+import io.quorumkeep.node.domain.batch.CommandOutcome;
+import io.quorumkeep.node.domain.credential.LoginLookup;
+import io.quorumkeep.node.domain.feature.Features;
+import io.quorumkeep.node.domain.member.MemberState;
+import io.quorumkeep.node.domain.member.Membership;
+import io.quorumkeep.node.domain.policy.GrantEffect;
+import io.quorumkeep.node.domain.policy.Grant;
+import io.quorumkeep.node.domain.policy.PolicyEvent;
+import io.quorumkeep.node.domain.policy.PrincipalPattern;
+import io.quorumkeep.node.domain.policy.ResourcePattern;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * Judges the commands of one batch, one after the other. What callers ask for goes to {@link
+ * KeyUseHandler} or {@link RequestHandler}; the rest is what nodes ask for by themselves.
+ */
+final class CommandDispatcher implements CommandBody.Cases<CommandOutcome> {
+  private static final String FIRST_GRANT = "bootstrap-admin";
+  private static final Rejection ANOTHER_LEADER =
+      new Rejection(RejectionReason.ERASURE_STEP_REFUSED, "another leader is bootstrapping the cluster");
+
+  private final WorkingState state;
+  private final EntryWriteSet writes;
+  private final AuditRecordWriter records;
+  private final KeyUseHandler uses;
+  private final RequestHandler requests;
+  private final ErasureHandler erasures;
+  private final ScheduledActionHandler dues;
+  private Command command;
+
+  /**
+   * Begins a batch.
+   *
+   * @param first the first command of the batch
+   */
+  CommandDispatcher(
+      WorkingState state, EntryWriteSet writes, RequestHandler requests, AuditRecordWriter records, Command first) {
+    this.state = state;
+    this.writes = writes;
+    this.records = records;
+    this.requests = requests;
+    this.uses = new KeyUseHandler(state, writes, records);
+    this.erasures = new ErasureHandler(writes, records);
+    this.dues = new ScheduledActionHandler(state, writes, records);
+    this.command = first;
+  }
+
+  CommandOutcome evaluate(Command next) {
+    command = next;
+    return next.body().match(this);
+  }
+
+  @Override
+  public CommandOutcome use(CommandBody.Use use) {
+    return uses.evaluate(command, use);
+  }
+
+  @Override
+  public CommandOutcome failedUse(CommandBody.FailedUse failed) {
+    return uses.fail(command, failed);
+  }
+
+  @Override
+  public CommandOutcome request(CommandBody.Request request) {
+    return requests.evaluate(command, request);
+  }
+
+  @Override
+  public CommandOutcome due(CommandBody.Due asked) {
+    return dues.evaluate(command, asked);
+  }
+
+  @Override
+  public CommandOutcome erase(CommandBody.Erase erase) {
+    return erasures.evaluate(command, erase.command());
+  }
+
+  @Override
+  public CommandOutcome signCheckpoint(CommandBody.SignCheckpoint sign) {
+    return new CheckpointHandler(state, writes, records).evaluate(command, sign);
+  }
+
+  /** Leaves no record, which would need the next checkpoint. */
+  @Override
+  public CommandOutcome keepCheckpoint(CommandBody.KeepCheckpoint keep) {
+    writes.tree().keep(keep.checkpoint());
+    return CommandOutcome.done(0, null);
+  }
+
+  @Override
+  public CommandOutcome bootstrap(CommandBody.Bootstrap bootstrap) {
+    if (!writes.clusterId().isEmpty()) {
+      Rejection rejection =
+          new Rejection(RejectionReason.ALREADY_BOOTSTRAPPED, "the cluster already has an administrator");
+      return CommandOutcome.rejected(0, rejection);
+    }
+    if (bootstrap.term() != writes.position().term()) {
+      return CommandOutcome.rejected(0, ANOTHER_LEADER);
+    }
+    String everything = ResourcePattern.EVERYTHING.text();
+    List<Detail> details =
+        List.of(
+            new Detail("cluster_id", bootstrap.clusterId()),
+            new Detail("admin", bootstrap.admin().uri()));
+    long sequence = records.write(command, "BOOTSTRAP", everything, 0, null, details);
+    Grant grant =
+        new Grant(
+            FIRST_GRANT,
+            new PrincipalPattern(bootstrap.admin().uri()),
+            ResourcePattern.EVERYTHING,
+            Permission.OF_THE_FIRST_LEVEL,
+            GrantEffect.ALLOW,
+            writes.now(),
+            command.origin().principal().uri());
+    writes.grants().evolve(sequence, 0, new PolicyEvent.GrantCreated(grant));
+    writes.setClusterId(bootstrap.clusterId());
+    writes.erasure().bootstrap(sequence, bootstrap.fingerprint());
+    return CommandOutcome.done(sequence, null);
+  }
+
+  /** A member that says the same again leaves no record. */
+  @Override
+  public CommandOutcome enterCluster(CommandBody.EnterCluster enter) {
+    Membership before = state.membership();
+    Membership.Change change =
+        before.enter(enter.node(), enter.contact(), enter.isMember(), writes.nextSequence());
+    return change.after().equals(before) && change.rejection() == null
+        ? CommandOutcome.done(0, null)
+        : member(
+            "ENTER_CLUSTER",
+            change,
+            List.of(
+                new Detail("node", enter.node()),
+                new Detail("disk", enter.contact().disk()),
+                new Detail("peer_address", enter.contact().peerAddress()),
+                new Detail("client_address", enter.contact().clientAddress())));
+  }
+
+  @Override
+  public CommandOutcome settleMember(CommandBody.SettleMember settle) {
+    Membership before = state.membership();
+    List<Detail> details = new ArrayList<>();
+    details.add(new Detail("node", settle.node()));
+    details.add(new Detail("state", settle.reached().name()));
+    if (settle.listener()) {
+      details.add(new Detail("listener", "true"));
+    }
+    CommandOutcome outcome =
+        member(
+            "SETTLE_MEMBER",
+            settle.reached() == MemberState.INVITED
+                ? before.invite(settle.node(), settle.listener(), "", List.of())
+                : before.settle(settle.node(), settle.reached(), writes.nextSequence()),
+            details);
+    if (settle.reached() == MemberState.REMOVED && outcome.rejection() == null) {
+      writes.erasure().left(outcome.sequence(), settle.node(), command.origin().principal());
+    }
+    return outcome;
+  }
+
+  private CommandOutcome member(String operation, Membership.Change change, List<Detail> details) {
+    Rejection refusal = change.rejection();
+    long sequence =
+        records.write(command, operation, ResourcePattern.EVERYTHING.text(), 0, refusal, details);
+    writes.cluster().put(change.after());
+    return refusal == null ? CommandOutcome.done(sequence, null) : CommandOutcome.rejected(sequence, refusal);
+  }
+
+  /**
+   * Leaves no record, which the sink would have to be told of again. As a barrier for a caller, it
+   * says whether his login still holds.
+   */
+  @Override
+  public CommandOutcome advanceCursor(CommandBody.AdvanceCursor advance) {
+    writes.published(advance.sequence());
+    return state.logins().hasEnded(command.origin(), writes.now())
+        ? CommandOutcome.rejected(0, LoginLookup.ENDED)
+        : CommandOutcome.done(0, null);
+  }
+
+  @Override
+  public CommandOutcome supportFeatureLevel(CommandBody.SupportFeatureLevel support) {
+    Features before = state.features();
+    Features after = before.supporting(support.member(), support.level(), support.members());
+    if (!FeatureLevelHandler.concernsGrants(before, after)) {
+      writes.cluster().put(after);
+      return CommandOutcome.done(0, null);
+    }
+    List<Detail> details = List.of(new Detail("level", Integer.toString(after.level())));
+    long sequence =
+        records.write(
+            command, "FIRST_FEATURE_LEVEL", ResourcePattern.EVERYTHING.text(), 0, null, details);
+    new FeatureLevelHandler(state, writes).change(sequence, after);
+    return CommandOutcome.done(sequence, null);
+  }
+}

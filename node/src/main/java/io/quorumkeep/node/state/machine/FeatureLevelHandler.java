@@ -1,0 +1,74 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorumkeep.node.state.machine;
+
+import io.quorumkeep.node.domain.Permission;
+import io.quorumkeep.node.domain.feature.Features;
+import io.quorumkeep.node.domain.policy.GrantEffect;
+import io.quorumkeep.node.domain.policy.Grant;
+import io.quorumkeep.node.domain.policy.PolicyEvent;
+import io.quorumkeep.node.domain.policy.ResourcePattern;
+
+/**
+ * Changes the feature level. Whoever may do everything before may do everything afterwards: grants
+ * of all permissions on everything get those that came with the new level.
+ */
+final class FeatureLevelHandler {
+  /** The level with which this rule came. Nothing of the kind happens at lower levels. */
+  private static final int SINCE = 4;
+
+  private final WorkingState state;
+  private final EntryWriteSet writes;
+
+  FeatureLevelHandler(WorkingState state, EntryWriteSet writes) {
+    this.state = state;
+    this.writes = writes;
+  }
+
+  /** Whether grants may change with the level, so that it needs an audit record. */
+  static boolean concernsGrants(Features before, Features after) {
+    return after.level() != before.level() && after.level() >= SINCE;
+  }
+
+  /**
+   * Changes the level.
+   *
+   * @param sequence of the audit record
+   * @return how many events there were
+   */
+  int change(long sequence, Features next) {
+    Features before = state.features();
+    writes.cluster().put(next);
+    if (!concernsGrants(before, next)) {
+      return 0;
+    }
+    int events = 0;
+    for (Grant grant : state.grants().all()) {
+      if (isOfEverything(grant, before.rules())) {
+        writes.grants()
+            .evolve(sequence, events++, new PolicyEvent.GrantRevoked(grant.id(), writes.now()));
+        writes.grants().evolve(sequence, events++, new PolicyEvent.GrantCreated(extended(grant, next)));
+      }
+    }
+    return events;
+  }
+
+  private static boolean isOfEverything(Grant grant, int level) {
+    return grant.effect() == GrantEffect.ALLOW
+        && grant.resource().equals(ResourcePattern.EVERYTHING)
+        && grant.permissions().containsAll(Permission.OF_THE_FIRST_LEVEL)
+        && (level < SINCE || grant.permissions().containsAll(Permission.upTo(level)));
+  }
+
+  private static Grant extended(Grant grant, Features next) {
+    return new Grant(
+        grant.id(),
+        grant.principal(),
+        grant.resource(),
+        Permission.upTo(next.level()),
+        grant.effect(),
+        grant.createdAt(),
+        grant.creator(),
+        grant.conditions(),
+        grant.sequence());
+  }
+}

@@ -1,0 +1,142 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorumkeep.node.state.machine;
+
+import io.quorumkeep.node.domain.KeyName;
+import io.quorumkeep.node.domain.Sha256;
+import io.quorumkeep.node.domain.audit.AuditRecord;
+import io.quorumkeep.node.domain.key.Usage;
+import io.quorumkeep.node.state.codec.StorageCodec;
+import io.quorumkeep.node.state.store.AuditRows;
+import io.quorumkeep.node.state.store.CachedRows;
+import io.quorumkeep.node.state.store.KeyValueStore;
+import io.quorumkeep.node.state.store.RowKeys;
+import io.quorumkeep.node.state.store.StateReader;
+import io.quorumkeep.node.state.store.Table;
+import java.time.Instant;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * How each version was used. The audit trail holds every use already, so a use changes only a count
+ * in memory. The row of a version is written when the oldest use that it lacks is {@code recent}
+ * audit records old. So a version that is used all the time costs one row for very many uses.
+ *
+ * <p>After a start, the recent audit records are read once more. A row knows the last record that
+ * it counted, so no use is counted twice. Which rows an entry writes follows from the log alone,
+ * and is the same on every node.
+ *
+ * <p>One thread counts. Any thread may {@link #read}.
+ */
+final class KeyUseCounters {
+  /** As many more records are read after a start than need be, at most. That does no harm. */
+  private static final long MAX_MARGIN = 1_000;
+
+  /** Older builds write every count at once, and all members must have the same rows. */
+  private static final int LATE_SINCE_LEVEL = 6;
+
+  private final KeyValueStore store;
+  private final StateReader rows;
+  private final long recent;
+  private final long margin;
+
+  /** Counts with uses that their rows lack. Only looked up, never walked through. */
+  private final Map<VersionId, Usage> unsaved = new ConcurrentHashMap<>();
+
+  /** The versions in {@link #unsaved} with the first use that their rows lack; the oldest first. */
+  private final Deque<FirstUse> oldest = new ArrayDeque<>();
+
+  private final List<VersionId> saved = new ArrayList<>();
+
+  private record FirstUse(VersionId version, long sequence) {}
+
+  /**
+   * Reads the recent uses of a store.
+   *
+   * @param cached the rows of the store, for the thread that counts
+   * @param head the last audit record
+   */
+  KeyUseCounters(KeyValueStore store, CachedRows cached, Sha256 sha256, long head, long recent) {
+    this.store = store;
+    this.rows = new StateReader(cached);
+    this.recent = recent;
+    this.margin = Math.min(MAX_MARGIN, recent);
+    long from = Math.max(AuditRows.firstSequence(store), head - recent - margin);
+    if (from > 0) {
+      AuditRows.read(
+          store,
+          sha256,
+          from,
+          (record, before, after) -> {
+            countAgain(record);
+            return true;
+          });
+    }
+    committed();
+  }
+
+  /** How many records must be held so that uses can be counted after a start. */
+  long needed() {
+    return recent + 2 * margin;
+  }
+
+  private void countAgain(AuditRecord record) {
+    AuditedKeyUse use = AuditedKeyUse.of(record);
+    if (use != null && get(use.version()).lastSequence() < record.sequence()) {
+      count(use, Instant.ofEpochMilli(record.timeMs()), record.sequence());
+    }
+  }
+
+  /** The uses of a version up to now, with those of the entry that is being applied. */
+  Usage get(VersionId id) {
+    Usage usage = unsaved.get(id);
+    return usage == null ? rows.usage(id.key(), id.version()) : usage;
+  }
+
+  /** Counts a use, whose audit record has {@code sequence}. */
+  Usage count(AuditedKeyUse use, Instant now, long sequence) {
+    VersionId id = use.version();
+    Usage usage = get(id).plusOne(now, sequence, use.operations(), use.bytes());
+    if (unsaved.put(id, usage) == null) {
+      oldest.add(new FirstUse(id, sequence));
+    }
+    return usage;
+  }
+
+  /**
+   * Writes the rows that have waited for long enough.
+   *
+   * @param head the last audit record
+   * @param level the feature level of the cluster
+   */
+  void write(KeyValueStore.Batch batch, long head, int level) {
+    long due = level < LATE_SINCE_LEVEL ? head : head - recent;
+    for (FirstUse first = oldest.peek();
+        first != null && first.sequence() <= due;
+        first = oldest.peek()) {
+      VersionId id = oldest.remove().version();
+      batch.put(Table.USAGE, RowKeys.version(id.key(), id.version()), StorageCodec.USAGE.encode(get(id)));
+      saved.add(id);
+    }
+  }
+
+  /** The entry was committed. */
+  void committed() {
+    // Whoever does not find a count here any more finds its row in the store.
+    saved.forEach(unsaved::remove);
+    saved.clear();
+  }
+
+  /**
+   * The uses of a version up to the last entry applied, and perhaps some of the next one. From any
+   * thread.
+   */
+  Usage read(KeyName name, int version) {
+    @Nullable Usage usage = unsaved.get(new VersionId(name, version));
+    return usage == null ? new StateReader(store).usage(name, version) : usage;
+  }
+}

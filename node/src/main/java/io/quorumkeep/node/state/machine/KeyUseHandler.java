@@ -1,0 +1,172 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorumkeep.node.state.machine;
+
+import io.quorumkeep.node.domain.KeyName;
+import io.quorumkeep.node.domain.Permission;
+import io.quorumkeep.node.domain.Principal;
+import io.quorumkeep.node.domain.RejectionReason;
+import io.quorumkeep.node.domain.Rejection;
+import io.quorumkeep.node.domain.audit.AuditRecord.Detail;
+import io.quorumkeep.node.domain.batch.Command;
+import io.quorumkeep.node.domain.batch.CommandBody;
+import io.quorumkeep.node.domain.batch.CommandOutcome;
+import io.quorumkeep.node.domain.checkpoint.CheckpointKey;
+import io.quorumkeep.node.domain.credential.CredentialKey;
+import io.quorumkeep.node.domain.credential.LoginLookup;
+import io.quorumkeep.node.domain.key.Key;
+import io.quorumkeep.node.domain.key.KeyDecider;
+import io.quorumkeep.node.domain.key.KeyState;
+import io.quorumkeep.node.domain.key.KeyVersion;
+import io.quorumkeep.node.domain.key.Usage;
+import io.quorumkeep.node.domain.key.KeyUseRules;
+import io.quorumkeep.node.domain.policy.KeyUseContext;
+import io.quorumkeep.node.domain.policy.FieldsMet;
+import io.quorumkeep.node.domain.policy.Grant;
+import io.quorumkeep.node.domain.policy.GrantSet;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Judges and counts uses of keys. Each use that arrives is judged and recorded anew, also if its
+ * request id came before: after a revocation was acknowledged nothing leaves any more.
+ */
+final class KeyUseHandler {
+  /** Of a use that failed: the audit record by which it was allowed. */
+  private static final String ALLOWED_BY = "allowed_by";
+
+  private static final Rejection INPUT_REFUSED =
+      new Rejection(
+          RejectionReason.INPUT_REFUSED,
+          "the input does not belong to this key and version, or was changed");
+
+  static final Rejection SEALED = new Rejection(RejectionReason.SEALED, "the cluster was sealed by command");
+
+  private static final Rejection HELD =
+      new Rejection(
+          RejectionReason.LOSS_NOT_ACCEPTED,
+          "the cluster was restored, and serves no key until an administrator accepts"
+              + " the loss");
+
+  private final WorkingState state;
+  private final EntryWriteSet writes;
+  private final AuditRecordWriter records;
+
+  KeyUseHandler(WorkingState state, EntryWriteSet writes, AuditRecordWriter records) {
+    this.state = state;
+    this.writes = writes;
+    this.records = records;
+  }
+
+  CommandOutcome evaluate(Command command, CommandBody.Use use) {
+    String resource = use.name().toString();
+    Key key = state.key(use.name());
+    boolean isOfCurrent = use.version() == 0 || use.kind().protects();
+    int number = key != null && isOfCurrent ? key.currentVersion() : use.version();
+    KeyVersion version = state.versionOf(key, number);
+    Principal principal = command.origin().principal();
+    Permission permission = use.kind().permission();
+    if (state.logins().hasEnded(command.origin(), writes.now())) {
+      Rejection ended = LoginLookup.ENDED;
+      return CommandOutcome.rejected(
+          records.write(
+              command, permission.name(), resource, number, ended, AuditedKeyUse.details(use)),
+          ended);
+    }
+    GrantSet grants = state.grants().at(writes.now(), command.origin().source());
+    if (grants.lookIntoUses()) {
+      FieldsMet met = Objects.requireNonNullElse(use.fieldsMet(), FieldsMet.NOT_COMPARED);
+      List<Grant> asking = grants.askingForFields(principal, permission, resource);
+      if (!asking.stream().allMatch(met::wasComparedWith)) {
+        return CommandOutcome.NOT_JUDGED;
+      }
+      grants = grants.forUse(new KeyUseContext(uses(use), met::has, state.grantCounts()::get));
+    }
+    List<Detail> details = AuditedKeyUse.details(use);
+    Rejection rejection = Verdict.NOT_PERMITTED;
+    if (grants.allow(principal, permission, resource)) {
+      rejection = rejection(use, grants, principal, key, version);
+      if (rejection == null) {
+        rejection = KeyUseRules.unlessCurrent(use.version(), number);
+      }
+      Grant counting = rejection == null ? grants.counting(principal, permission, resource) : null;
+      if (counting != null) {
+        details = count(counting, use, details);
+      }
+    } else {
+      details =
+          Verdict.notPermitted(state, grants.denial(principal, permission, resource), details)
+              .details();
+    }
+    long sequence = records.write(command, permission.name(), resource, number, rejection, details);
+    if (rejection != null || key == null) {
+      return rejection == null
+          ? CommandOutcome.rejected(sequence, Verdict.NOT_PERMITTED)
+          : CommandOutcome.rejected(sequence, rejection);
+    }
+    Usage usage = writes.count(AuditedKeyUse.of(use, new VersionId(key.name(), number)), sequence);
+    writes.keys().evolve(sequence, KeyDecider.afterUse(key, number, usage, writes.now()));
+    return new CommandOutcome(sequence, null, key, version, null);
+  }
+
+  private static long uses(CommandBody.Use use) {
+    return KeyUseContext.uses(use.kind(), use.operations());
+  }
+
+  /** Counts a use against the bound of a grant, and adds that to the details of its record. */
+  private List<Detail> count(Grant grant, CommandBody.Use use, List<Detail> details) {
+    long today = state.grantCounts().count(grant.id(), uses(use), writes.now());
+    List<Detail> all = new ArrayList<>(details);
+    all.add(new Detail("counted_by", "grants/" + grant.id()));
+    all.add(new Detail("uses_today", Long.toString(today)));
+    return all;
+  }
+
+  /** Records that a use came to nothing. */
+  CommandOutcome fail(Command command, CommandBody.FailedUse failed) {
+    KeyName name = failed.name();
+    long sequence =
+        records.write(
+            command,
+            failed.kind().permission().name(),
+            name == null ? "*" : name.toString(),
+            failed.version(),
+            INPUT_REFUSED,
+            failed.sequence() == 0
+                ? List.of()
+                : List.of(new Detail(ALLOWED_BY, Long.toString(failed.sequence()))));
+    return CommandOutcome.rejected(sequence, INPUT_REFUSED);
+  }
+
+  private @Nullable Rejection rejection(
+      CommandBody.Use use,
+      GrantSet grants,
+      Principal principal,
+      @Nullable Key key,
+      @Nullable KeyVersion version) {
+    if (state.seal().inForce()) {
+      return SEALED;
+    }
+    if (state.ancestors().isHeld()) {
+      return HELD;
+    }
+    if (CheckpointKey.forbids(use.name(), use.kind(), state.features().rules())) {
+      return CheckpointKey.RESERVED;
+    }
+    if (CredentialKey.isIt(use.name(), key, state.features().rules())) {
+      return CredentialKey.RESERVED;
+    }
+    boolean mayUseCompromised =
+        key != null
+            && version != null
+            && version.state().orStricter(key.state()) == KeyState.COMPROMISED
+            && grants.allow(principal, Permission.RETRIEVE_COMPROMISED_KEY, use.name().toString());
+    Rejection rejection = KeyUseRules.check(key, version, use.kind(), mayUseCompromised, writes.now());
+    if (rejection != null || key == null || version == null || !use.kind().protects()) {
+      return rejection;
+    }
+    Usage usage = state.uses().get(new VersionId(key.name(), version.number()));
+    return key.attributes().budget().check(usage, use.operations(), use.bytes());
+  }
+}

@@ -1,0 +1,140 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorumkeep.node.state.machine;
+
+import io.quorumkeep.node.domain.Permission;
+import io.quorumkeep.node.domain.Principal;
+import io.quorumkeep.node.domain.RejectionReason;
+import io.quorumkeep.node.domain.Rejection;
+import io.quorumkeep.node.domain.audit.AuditRecord.Detail;
+import io.quorumkeep.node.domain.batch.Command;
+import io.quorumkeep.node.domain.batch.CommandBody;
+import io.quorumkeep.node.domain.batch.ParsedRequest;
+import io.quorumkeep.node.domain.batch.CommandOutcome;
+import io.quorumkeep.node.domain.batch.RequestReader;
+import io.quorumkeep.node.domain.credential.Credential;
+import io.quorumkeep.node.domain.governance.Visibility;
+import io.quorumkeep.node.domain.policy.GrantSet;
+import io.quorumkeep.node.state.codec.RequestResult;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * Judges requests of the public API. The steps are the same for every request: was it seen before,
+ * what does it ask for, may the principal, did others approve, can it be. What differs is in {@link
+ * ChangeDispatcher}. Whatever the answer, the request leaves one audit record.
+ */
+final class RequestHandler {
+  private static final Rejection REUSED =
+      new Rejection(
+          RejectionReason.REQUEST_ID_REUSED, "this request_id was already used for another request");
+
+  private final WorkingState state;
+  private final EntryWriteSet writes;
+  private final RequestReader reader;
+  private final PrincipalHashCache hashes;
+  private final AuditRecordWriter records;
+  private final ApprovalChecker approvals;
+
+  RequestHandler(
+      WorkingState state,
+      EntryWriteSet writes,
+      RequestReader reader,
+      PrincipalHashCache hashes,
+      AuditRecordWriter records) {
+    this.state = state;
+    this.writes = writes;
+    this.reader = reader;
+    this.hashes = hashes;
+    this.records = records;
+    this.approvals = new ApprovalChecker(state, writes);
+  }
+
+  CommandOutcome evaluate(Command command, CommandBody.Request request) {
+    Principal principal = command.origin().principal();
+    IdempotencyKey key =
+        command.requestHash() == 0
+            ? null
+            : IdempotencyKey.of(hashes.of(principal), command.requestId());
+    RequestResult earlier = key == null ? null : writes.request(key);
+    ParsedRequest asked = reader.read(request, state.features().rules());
+    GrantSet grants = state.grants().at(writes.now(), command.origin().source());
+    LoginHandler logins = new LoginHandler(state, writes, grants, command.origin());
+    // This is not remembered: the same request may come again with a login that holds.
+    Rejection barred = logins.refusal(asked);
+    if (barred != null) {
+      return CommandOutcome.rejected(record(command, asked.subject(), Verdict.refused(barred)), barred);
+    }
+    if (earlier != null && earlier.requestHash() != command.requestHash()) {
+      return CommandOutcome.rejected(record(command, asked.subject(), Verdict.refused(REUSED)), REUSED);
+    }
+    boolean isRead = asked.change() instanceof ParsedRequest.Read;
+    if (earlier != null && !isRead) {
+      return asked.subject().permission() == Permission.ISSUE_CREDENTIAL
+              && earlier.resource() instanceof Credential issued
+          ? showAgain(command, asked.subject(), grants, issued)
+          : again(earlier);
+    }
+    Verdict verdict =
+        asked
+            .change()
+            .match(
+                new ChangeDispatcher(
+                    state,
+                    writes,
+                    approvals,
+                    grants,
+                    asked.subject(),
+                    principal,
+                    logins,
+                    earlier != null));
+    Rejection rejection = verdict.rejection();
+    if (rejection != null && verdict.isToBeRepaired()) {
+      return CommandOutcome.rejected(0, rejection);
+    }
+    long sequence = record(command, asked.subject(), verdict);
+    Verdict.Left left =
+        rejection == null ? verdict.effect().happen(sequence) : new Verdict.Left(0, null);
+    approvals.consume(sequence, left.events(), verdict.clearance());
+    // A read is remembered if it used a proposal up: the same request again needs no other.
+    if (key != null && earlier == null && (!isRead || verdict.clearance().usesProposal())) {
+      RejectionReason reason = rejection == null ? null : rejection.reason();
+      writes.put(key, new RequestResult(command.requestHash(), sequence, reason, left.resource()));
+    }
+    Visibility visibility = isRead && rejection == null ? new Visibility(grants, principal) : null;
+    return new CommandOutcome(sequence, rejection, left.resource(), null, visibility);
+  }
+
+  /** The same request again, because its answer was lost: the same reply, and no second effect. */
+  private static CommandOutcome again(RequestResult earlier) {
+    RejectionReason reason = earlier.reason();
+    return reason == null
+        ? CommandOutcome.done(earlier.sequence(), earlier.resource())
+        : CommandOutcome.rejected(earlier.sequence(), new Rejection(reason, ""));
+  }
+
+  /** The answer has a secret, so a repetition is judged and recorded, though it has no effect. */
+  private CommandOutcome showAgain(
+      Command command, ParsedRequest.Subject subject, GrantSet grants, Credential issued) {
+    Verdict verdict =
+        new CredentialHandler(state, writes, grants, command.origin().principal()).again(issued);
+    long sequence = record(command, subject, verdict);
+    Rejection rejection = verdict.rejection();
+    return rejection == null
+        ? CommandOutcome.done(sequence, issued)
+        : CommandOutcome.rejected(sequence, rejection);
+  }
+
+  private long record(Command command, ParsedRequest.Subject subject, Verdict verdict) {
+    List<Detail> details = new ArrayList<>(subject.details());
+    details.addAll(verdict.details());
+    details.addAll(approvals.approvers(verdict.clearance()));
+    int version = verdict.version() == 0 ? subject.version() : verdict.version();
+    return records.write(
+        command,
+        subject.permission().name(),
+        subject.resource(),
+        version,
+        verdict.rejection(),
+        details);
+  }
+}

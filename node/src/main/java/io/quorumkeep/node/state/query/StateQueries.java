@@ -1,0 +1,247 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorumkeep.node.state.query;
+
+import io.quorumkeep.node.domain.AliasName;
+import io.quorumkeep.node.domain.KeyName;
+import io.quorumkeep.node.domain.KeyVersionName;
+import io.quorumkeep.node.domain.RejectionReason;
+import io.quorumkeep.node.domain.Rejection;
+import io.quorumkeep.node.domain.audit.AuditRecord;
+import io.quorumkeep.node.domain.credential.Credential;
+import io.quorumkeep.node.domain.credential.LoginToken;
+import io.quorumkeep.node.domain.credential.TokenFilter;
+import io.quorumkeep.node.domain.erasure.ErasureCertificate;
+import io.quorumkeep.node.domain.erasure.ErasureState;
+import io.quorumkeep.node.domain.governance.NamespacePolicy;
+import io.quorumkeep.node.domain.governance.Proposal;
+import io.quorumkeep.node.domain.governance.Visibility;
+import io.quorumkeep.node.domain.key.AliasChange;
+import io.quorumkeep.node.domain.key.Key;
+import io.quorumkeep.node.domain.key.KeyVersion;
+import io.quorumkeep.node.domain.key.Usage;
+import io.quorumkeep.node.state.codec.ClusterFacts;
+import io.quorumkeep.node.state.store.AuditRows;
+import io.quorumkeep.node.state.store.KeyValueStore;
+import io.quorumkeep.node.state.store.StateReader;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.SortedMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Reads of the state, as of the last entry applied here. Whoever asks was authorised and recorded
+ * by an entry of the log before, so he sees everything that was acknowledged before he asked.
+ */
+public final class StateQueries {
+  private final KeyValueStore store;
+  private final StateReader state;
+  private final UseCounter uses;
+  private final Executor reader;
+
+  /** Knows how versions were used. The store learns that later. */
+  @FunctionalInterface
+  public interface UseCounter {
+    Usage usage(KeyName name, int version);
+  }
+
+  /**
+   * Makes queries of a store.
+   *
+   * @param reader where rows are read, since that may take long
+   */
+  public StateQueries(KeyValueStore store, UseCounter uses, Executor reader) {
+    this.store = store;
+    this.uses = uses;
+    this.state = new StateReader(store);
+    this.reader = reader;
+  }
+
+  /** Reads on a thread that may take its time. */
+  public <T> CompletableFuture<T> read(Supplier<T> query) {
+    return CompletableFuture.supplyAsync(query, reader);
+  }
+
+  /** What a read answers: a value, or why not. */
+  public record Answer<T>(@Nullable T value, @Nullable Rejection rejection) {
+    public static <T> Answer<T> of(T value) {
+      return new Answer<>(value, null);
+    }
+
+    public static <T> Answer<T> refused(Rejection rejection) {
+      return new Answer<>(null, rejection);
+    }
+  }
+
+  /**
+   * A key with one of its versions.
+   *
+   * @param lastUse null if it was not used yet, or the record of it was purged
+   */
+  public record KeyAnswer(Key key, KeyVersion version, Usage usage, @Nullable LastUse lastUse) {}
+
+  /** Who used a version last, and how. */
+  public record LastUse(String principal, String operation) {}
+
+  /**
+   * The matching tokens that still hold, in the order of their ids.
+   *
+   * @param after the id after which to begin; empty for the first
+   */
+  public List<LoginToken> tokens(TokenFilter filter, String after, int limit) {
+    Instant now = state.cluster().logTime();
+    return state.tokens(
+        token -> filter.matches(token) && state.holds(token.login(), now), after, limit);
+  }
+
+  /** A key as this node has it now, or null. */
+  public @Nullable Key stored(KeyName name) {
+    return state.key(name);
+  }
+
+  /** The number of the version that a rotation of the key makes. */
+  public int nextVersion(Key key) {
+    return state.nextVersion(key);
+  }
+
+  /** The key and the version named, or the current one. */
+  public Answer<KeyAnswer> key(KeyVersionName name) {
+    Key key = state.key(name.key());
+    if (key == null) {
+      return Answer.refused(new Rejection(RejectionReason.KEY_NOT_FOUND, "no key has this name"));
+    }
+    int number = name.version() == 0 ? key.currentVersion() : name.version();
+    KeyVersion version = key.seen(state.version(name.key(), number));
+    if (version == null) {
+      return Answer.refused(
+          new Rejection(RejectionReason.KEY_VERSION_NOT_FOUND, "the key has no such version"));
+    }
+    Usage usage = uses.usage(name.key(), number);
+    return Answer.of(new KeyAnswer(key, version, usage, lastUse(usage)));
+  }
+
+  private @Nullable LastUse lastUse(Usage usage) {
+    AuditRecord record = AuditRows.find(store, usage.lastSequence());
+    return record == null ? null : new LastUse(record.principal(), record.operation());
+  }
+
+  /** Keys of a namespace, as many as {@code limit} or as one answer can look at. */
+  public KeySearch.Found keys(KeySearch search, int limit, Visibility visibility) {
+    return search.in(store, uses, limit, visibility::lists);
+  }
+
+  /**
+   * The namespaces whose keys somebody may list.
+   *
+   * @param after the one after which to begin; empty for the first
+   */
+  public List<String> namespaces(String after, int limit, Visibility visibility) {
+    return new NamespaceSearch(store, visibility).list(after, limit);
+  }
+
+  /** The key that an alias names. */
+  public Answer<KeyName> alias(AliasName name) {
+    KeyName key = state.alias(name);
+    return key == null ? Answer.refused(AliasChange.NOT_FOUND) : Answer.of(key);
+  }
+
+  /** As {@link StateReader#aliases}. */
+  public SortedMap<String, String> aliases(String namespace, String after, int limit) {
+    return state.aliases(namespace, after, limit);
+  }
+
+  /** The audit records that are kept for ever, from the one after a sequence on. */
+  public List<AuditRecord> keptRecords(long after, int limit) {
+    return state.keptRecords(after, limit);
+  }
+
+  /** Credentials in the order of their ids, from the one after an id on. */
+  public List<Credential> credentials(String after, int limit) {
+    return state.credentials(after, limit);
+  }
+
+  /** Facts of the cluster as this node has them. */
+  public ClusterSummary cluster() {
+    ClusterFacts facts = state.cluster();
+    return new ClusterSummary(
+        facts.clusterId(),
+        facts.auditHead(),
+        facts.publishedSequence(),
+        state.features(),
+        state.membership(),
+        state.ancestors());
+  }
+
+  /** The policy that a namespace was given; null if the default holds. */
+  public @Nullable NamespacePolicy namespacePolicy(String namespace) {
+    return state.namespacePolicy(namespace);
+  }
+
+  /** The epochs, and the erasure under way. */
+  public ErasureState erasure() {
+    return state.erasure();
+  }
+
+  /**
+   * Certificates of erasure, the newest first.
+   *
+   * @param before the number before which to begin; 0 for the newest
+   */
+  public List<ErasureCertificate> certificates(long before, int limit) {
+    return state.certificates(before, limit);
+  }
+
+  /**
+   * A proposal and what it is judged by.
+   *
+   * @param now log time
+   * @param needed approvals by the policy in force
+   */
+  public record ProposalAnswer(Proposal proposal, Instant now, int needed) {
+    public Proposal.Status status() {
+      return proposal.statusAt(now, needed);
+    }
+  }
+
+  /** A proposal that the caller may know of. */
+  public Answer<ProposalAnswer> proposal(String id, Visibility visibility) {
+    Proposal proposal = state.proposal(id);
+    return proposal == null || !visibility.sees(proposal)
+        ? Answer.refused(new Rejection(RejectionReason.PROPOSAL_NOT_FOUND, "no proposal has this name"))
+        : Answer.of(judged(proposal, state.cluster().logTime()));
+  }
+
+  /**
+   * Proposals in the order of their ids.
+   *
+   * @param after the id after which to begin; empty for the first
+   */
+  public List<ProposalAnswer> proposals(Predicate<ProposalAnswer> wanted, String after, int limit) {
+    Instant now = state.cluster().logTime();
+    List<ProposalAnswer> found = new ArrayList<>();
+    state.proposals(
+        after,
+        proposal -> {
+          ProposalAnswer answer = judged(proposal, now);
+          if (wanted.test(answer)) {
+            found.add(answer);
+          }
+          return found.size() < limit;
+        });
+    return found;
+  }
+
+  private ProposalAnswer judged(Proposal proposal, Instant now) {
+    String namespace = proposal.action().namespace();
+    NamespacePolicy policy = namespace.isEmpty() ? null : state.namespacePolicy(namespace);
+    return new ProposalAnswer(
+        proposal,
+        now,
+        (policy == null ? NamespacePolicy.DEFAULT : policy)
+            .approvalsFor(proposal.action().operation()));
+  }
+}

@@ -1,0 +1,20 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorumkeep.node.transport.http;
+
+import io.quorumkeep.http.HttpRefusal;
+import java.util.concurrent.CompletableFuture;
+
+/** A protocol on the HTTP plane. The thread of all connections calls it, so it never blocks. */
+public interface ProtocolAdapter {
+  /** What audit records and metrics call it. */
+  String name();
+
+  /** Whether a request is of this protocol. Its body has not come yet. */
+  boolean takes(HttpCall call);
+
+  /** Answers a request. What it throws or fails with comes to {@link #refusal}. */
+  CompletableFuture<HttpApiResponse> answer(HttpCall call);
+
+  /** An error as the clients of this protocol expect it. */
+  HttpApiResponse refusal(HttpRefusal refusal);
+}

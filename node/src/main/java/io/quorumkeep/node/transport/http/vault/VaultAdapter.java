@@ -1,0 +1,211 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorumkeep.node.transport.http.vault;
+
+import io.quorumkeep.http.HttpRefusal;
+import io.quorumkeep.node.api.auth.Authenticator;
+import io.quorumkeep.node.api.auth.CallerIdentity;
+import io.quorumkeep.node.transport.http.ProtocolAdapter;
+import io.quorumkeep.node.transport.http.HttpApiResponse;
+import io.quorumkeep.node.transport.http.HttpCall;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.BiFunction;
+import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
+
+/** Finds out which of Vault's paths a request means, and who asks. */
+public final class VaultAdapter implements ProtocolAdapter {
+  static final String TOKEN = "X-Vault-Token";
+  private static final String ROOT = "/v1/";
+  private static final int MAX_SEGMENTS = 8;
+  private static final Set<String> TRUE = Set.of("true", "True", "TRUE", "t", "T", "1");
+
+  /** Each would change the answer. */
+  private static final List<String> UNSUPPORTED_HEADERS =
+      List.of("X-Vault-Namespace", "X-Vault-Wrap-TTL");
+
+  private final VaultAuthEndpoints tokens;
+  private final BooleanSupplier isReady;
+
+  /**
+   * Makes the front.
+   *
+   * @param isReady whether requests should be sent to this node
+   */
+  public VaultAdapter(Authenticator authentication, BooleanSupplier isReady) {
+    this.tokens = new VaultAuthEndpoints(authentication);
+    this.isReady = isReady;
+  }
+
+  @Override
+  public String name() {
+    return "vault";
+  }
+
+  /** A mount may be called like a path of the JSON front, so headers decide where they can. */
+  @Override
+  public boolean takes(HttpCall call) {
+    return !call.header(TOKEN).isEmpty()
+        || !call.header("X-Vault-Request").isEmpty()
+        || call.rawPath().startsWith(ROOT + "sys/")
+        || call.rawPath().startsWith(ROOT + "auth/");
+  }
+
+  @Override
+  public HttpApiResponse refusal(HttpRefusal refusal) {
+    return VaultResponses.error(refusal);
+  }
+
+  @Override
+  public CompletableFuture<HttpApiResponse> answer(HttpCall call) {
+    for (String header : UNSUPPORTED_HEADERS) {
+      if (call.headers(header).stream().anyMatch(value -> !value.isEmpty())) {
+        throw HttpRefusal.invalid("", "the header " + header + " is not supported: omit it");
+      }
+    }
+    if (Set.copyOf(call.headers(TOKEN)).size() > 1) {
+      throw HttpRefusal.invalid("", "send the header " + TOKEN + " only once");
+    }
+    List<String> path = segments(call.rawPath());
+    return switch (path.get(0)) {
+      case "sys" -> system(call, String.join("/", path.subList(1, path.size())));
+      case "auth" -> auth(call, path);
+      default -> tokens.caller(call).thenCompose(who -> transit(call, who, path));
+    };
+  }
+
+  /** At least two. They stay as they were sent: no name needs a %, so the door refuses it. */
+  private static List<String> segments(String rawPath) {
+    if (!rawPath.startsWith(ROOT)) {
+      throw HttpRefusal.unknownPath();
+    }
+    int end = Math.max(ROOT.length(), rawPath.length() - (rawPath.endsWith("/") ? 1 : 0));
+    List<String> path = List.of(rawPath.substring(ROOT.length(), end).split("/", MAX_SEGMENTS));
+    if (path.size() < 2 || path.contains("")) {
+      throw HttpRefusal.unknownPath();
+    }
+    return path;
+  }
+
+  private CompletableFuture<HttpApiResponse> system(HttpCall call, String path) {
+    String mounts = "internal/ui/mounts/";
+    if (path.startsWith(mounts)) {
+      requireRead(call);
+      String mount = path.substring(mounts.length()).split("/", 2)[0];
+      return tokens
+          .caller(call)
+          .thenApply(
+              who ->
+                  VaultResponses.data(
+                      out ->
+                          out.text("path", mount + "/")
+                              .text("type", "transit")
+                              .nothing("options")));
+    }
+    HttpApiResponse status = VaultSysEndpoints.answer(call, path, isReady.getAsBoolean());
+    requireRead(call);
+    return CompletableFuture.completedFuture(status);
+  }
+
+  private CompletableFuture<HttpApiResponse> auth(HttpCall call, List<String> path) {
+    if (path.size() > 2 && path.get(path.size() - 1).equals("login")) {
+      requireWrite(call);
+      return tokens.logIn(call);
+    }
+    String operation = path.size() == 3 && path.get(1).equals("token") ? path.get(2) : "";
+    BiFunction<HttpCall, CallerIdentity, CompletableFuture<HttpApiResponse>> self =
+        switch (operation) {
+          case "lookup-self" -> VaultAuthEndpoints::lookUp;
+          case "renew-self" -> VaultAuthEndpoints::renew;
+          case "revoke-self" -> VaultAuthEndpoints::revoke;
+          default -> throw HttpRefusal.unknownPath();
+        };
+    if (!operation.equals("lookup-self") || !call.verb().equals("GET")) {
+      requireWrite(call);
+    }
+    requireNoQuery(call);
+    return tokens.caller(call).thenCompose(who -> self.apply(call, who));
+  }
+
+  private static CompletableFuture<HttpApiResponse> transit(
+      HttpCall http, CallerIdentity who, List<String> path) {
+    String first = path.size() > 2 ? path.get(2) : "";
+    String second = path.size() > 3 ? path.get(3) : "";
+    // The operation, and how many segments follow it.
+    String shape = path.get(1) + "/" + (path.size() - 2);
+    String key =
+        switch (path.get(1)) {
+          case "datakey" -> second;
+          case "random" -> "";
+          default -> first;
+        };
+    TransitCall call = new TransitCall(http, who, path.get(0), key, VaultParameters.of(http));
+    if (shape.equals("keys/0")) {
+      requireList(http);
+      return TransitKeyEndpoints.list(call);
+    }
+    if (shape.equals("keys/1") && http.verb().equals("GET")) {
+      requireNoOthers(call);
+      VaultParameters.requireOnly(call.body(), Set.of());
+      return TransitKeyDescription.read(call, first);
+    }
+    Supplier<CompletableFuture<HttpApiResponse>> write =
+        switch (shape) {
+          case "encrypt/1" -> () -> TransitEncryptionEndpoints.encrypt(call, first);
+          case "decrypt/1" -> () -> TransitEncryptionEndpoints.decrypt(call, first);
+          case "rewrap/1" -> () -> TransitEncryptionEndpoints.rewrap(call, first);
+          case "datakey/2" -> () -> TransitEncryptionEndpoints.dataKey(call, first, second);
+          case "random/0", "random/1", "random/2" ->
+              () -> TransitEncryptionEndpoints.random(call, first, second);
+          case "sign/1", "sign/2" -> () -> new TransitSigningEndpoints(call, first, second).sign();
+          case "verify/1", "verify/2" -> () -> new TransitSigningEndpoints(call, first, second).verify();
+          case "hmac/1", "hmac/2" -> () -> new TransitSigningEndpoints(call, first, second).hmac();
+          case "keys/1" -> () -> TransitKeyEndpoints.create(call, first);
+          default -> {
+            if (!shape.equals("keys/2") || !second.equals("rotate")) {
+              throw HttpRefusal.unknownPath();
+            }
+            yield () -> TransitKeyEndpoints.rotate(call, first);
+          }
+        };
+    requireWrite(http);
+    requireNoOthers(call);
+    return write.get();
+  }
+
+  private static void requireNoOthers(TransitCall call) {
+    requireNoQuery(call.http());
+    call.requireOwnName(call.body());
+  }
+
+  private static void requireNoQuery(HttpCall call) {
+    if (!call.query().isEmpty()) {
+      throw HttpRefusal.invalid("", "this path takes no query: put the parameters in the body");
+    }
+  }
+
+  private static void requireRead(HttpCall call) {
+    if (!call.verb().equals("GET") && !call.verb().equals("HEAD")) {
+      throw HttpRefusal.wrongVerb("GET, HEAD");
+    }
+  }
+
+  private static void requireWrite(HttpCall call) {
+    if (!call.verb().equals("POST") && !call.verb().equals("PUT")) {
+      throw HttpRefusal.wrongVerb("POST, PUT");
+    }
+  }
+
+  private static void requireList(HttpCall call) {
+    if (!call.verb().equals("LIST") && !call.verb().equals("GET")) {
+      throw HttpRefusal.wrongVerb("LIST, GET");
+    }
+    if (!Set.of("list").containsAll(call.query().keySet())) {
+      throw HttpRefusal.invalid("", "lists are not paginated: omit all parameters but \"list\"");
+    }
+    if (!TRUE.containsAll(call.query().getOrDefault("list", List.of()))) {
+      throw HttpRefusal.invalid("list", "this path can only be listed: send list=true");
+    }
+  }
+}

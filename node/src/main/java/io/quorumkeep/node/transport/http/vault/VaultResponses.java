@@ -1,0 +1,137 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorumkeep.node.transport.http.vault;
+
+import com.google.protobuf.Any;
+import com.google.protobuf.InvalidProtocolBufferException;
+import com.google.rpc.ErrorInfo;
+import com.google.rpc.Status;
+import io.quorumkeep.common.CompletionExceptions;
+import io.quorumkeep.http.HttpRefusal;
+import io.quorumkeep.http.JsonOutput;
+import io.quorumkeep.node.api.ApiException;
+import io.quorumkeep.node.transport.http.HttpApiResponse;
+import io.quorumkeep.node.transport.http.HttpErrors;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+
+/** The forms in which Vault answers: an envelope, no content, or a list of errors. */
+final class VaultResponses {
+  static final String INPUT_REFUSED = "INPUT_REFUSED";
+  static final String KEY_NOT_FOUND = "KEY_NOT_FOUND";
+
+  private VaultResponses() {}
+
+  static HttpApiResponse data(Consumer<JsonOutput> data) {
+    return envelope(200, "data", data, List.of());
+  }
+
+  /**
+   * The envelope of all that has content.
+   *
+   * @param part "data" or "auth"
+   */
+  static HttpApiResponse envelope(
+      int code, String part, Consumer<JsonOutput> content, List<String> warnings) {
+    return HttpApiResponse.json(
+        code,
+        JsonOutput.object(
+            out -> {
+              out.text("request_id", "")
+                  .text("lease_id", "")
+                  .flag("renewable", false)
+                  .number("lease_duration", 0)
+                  .object(part, content)
+                  .nothing(part.equals("data") ? "auth" : "data")
+                  .nothing("wrap_info");
+              if (warnings.isEmpty()) {
+                out.nothing("warnings");
+              } else {
+                out.texts("warnings", warnings);
+              }
+            }));
+  }
+
+  static HttpApiResponse noContent() {
+    return new HttpApiResponse(204, Map.of(), new byte[0]);
+  }
+
+  /** Clients take this for "nothing there". With a message, they would take it for a failure. */
+  static HttpApiResponse nothingFound() {
+    return errors(404, List.of());
+  }
+
+  static HttpApiResponse error(HttpRefusal refusal) {
+    HttpApiResponse response = errors(code(refusal), List.of(message(refusal)));
+    Map<String, String> headers = new LinkedHashMap<>(response.headers());
+    headers.putAll(refusal.headers());
+    return new HttpApiResponse(response.code(), headers, response.body());
+  }
+
+  static HttpApiResponse errors(int code, List<String> messages) {
+    return HttpApiResponse.json(code, JsonOutput.object(out -> out.texts("errors", messages)));
+  }
+
+  /** Vault's clients try again after 429 and 503, so these are for what another try may cure. */
+  static int code(HttpRefusal refusal) {
+    return switch (reason(refusal.status())) {
+      case KEY_NOT_FOUND, "KEY_VERSION_NOT_FOUND", "USAGE_BUDGET_EXHAUSTED" -> 400;
+      case "MESSAGE_TOO_LARGE" -> 413;
+      default -> {
+        int code = refusal.httpCode();
+        if (code == 401) {
+          yield 403;
+        }
+        yield code == 409 || code >= 499 ? 503 : code;
+      }
+    };
+  }
+
+  /** Programs look for Vault's own words. Those of a forgery are always the same. */
+  static String message(HttpRefusal refusal) {
+    if (code(refusal) == 403) {
+      return HttpErrors.isOfProvedLogin(refusal)
+          ? "permission denied: " + refusal.status().getMessage()
+          : "permission denied";
+    }
+    return switch (reason(refusal.status())) {
+      case INPUT_REFUSED -> "cipher: message authentication failed";
+      case KEY_NOT_FOUND -> "encryption key not found";
+      case "PATH_UNKNOWN" -> "unsupported path";
+      default -> refusal.status().getMessage();
+    };
+  }
+
+  /** The reason for which the door refused; empty for every other failure. */
+  static String reason(Throwable failure) {
+    Throwable cause = CompletionExceptions.unwrap(failure);
+    return cause instanceof ApiException refused ? reason(refused.status()) : "";
+  }
+
+  static String reason(Status status) {
+    for (Any detail : status.getDetailsList()) {
+      if (detail.is(ErrorInfo.class)) {
+        try {
+          return detail.unpack(ErrorInfo.class).getReason();
+        } catch (InvalidProtocolBufferException e) {
+          throw new IllegalStateException("this node cannot parse its own error status", e);
+        }
+      }
+    }
+    return "";
+  }
+
+  /** Goes on in another way if the door refuses for one of these reasons. */
+  static <T> CompletableFuture<T> recover(
+      CompletableFuture<T> asked, Set<String> reasons, Supplier<CompletableFuture<T>> instead) {
+    return asked.exceptionallyCompose(
+        failure ->
+            reasons.contains(reason(failure))
+                ? instead.get()
+                : CompletableFuture.failedFuture(failure));
+  }
+}

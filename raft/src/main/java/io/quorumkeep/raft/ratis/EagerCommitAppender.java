@@ -1,0 +1,136 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorumkeep.raft.ratis;
+
+import java.io.IOException;
+import java.util.function.Function;
+import org.apache.ratis.grpc.server.GrpcLogAppender;
+import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
+import org.apache.ratis.protocol.RaftPeer;
+import org.apache.ratis.server.RaftServer;
+import org.apache.ratis.server.leader.FollowerInfo;
+import org.apache.ratis.server.leader.LeaderState;
+import org.apache.ratis.server.raftlog.RaftLogIOException;
+import org.apache.ratis.statemachine.SnapshotInfo;
+import org.apache.ratis.thirdparty.io.grpc.ManagedChannel;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Sends the log to one follower, and on demand tells it at once how far the log is committed.
+ *
+ * <p>Ratis tells with the next entry or heartbeat, and a heartbeat can be asked for; but the wish
+ * is forgotten with the next message of any kind, even one that was made before the commit, and a
+ * heartbeat teaches nothing while an append is not yet answered. So this remembers what the
+ * follower was told.
+ */
+final class EagerCommitAppender extends GrpcLogAppender {
+  private final CommitNotifier notifier;
+  private final ListenerCatchUpWorkaround welcome;
+  private final SnapshotSender snapshots;
+  private volatile long wanted = -1;
+  private volatile long told = -1;
+
+  /** Whether the follower lacks what the log has no more. Only this appender's thread asks. */
+  private boolean lacksLog;
+
+  EagerCommitAppender(
+      CommitNotifier notifier,
+      Function<RaftPeer, ManagedChannel> connect,
+      RaftServer.Division server,
+      LeaderState state,
+      FollowerInfo follower) {
+    super(server, state, follower);
+    this.notifier = notifier;
+    this.welcome = new ListenerCatchUpWorkaround(server, follower);
+    this.snapshots = new SnapshotSender(this, () -> connect.apply(follower.getPeer()));
+  }
+
+  /** Sends a heartbeat as soon as it would teach the follower {@code commitIndex}. */
+  void announce(long commitIndex) {
+    if (commitIndex > wanted) {
+      wanted = commitIndex;
+      notifyLogAppender();
+    }
+  }
+
+  /** 0 if a heartbeat is due now. */
+  @Override
+  public long getHeartbeatWaitTimeMs() {
+    return mustTell() ? 0 : super.getHeartbeatWaitTimeMs();
+  }
+
+  /**
+   * With nothing to send, waits until a heartbeat is due. Ratis 3.3.0 does not wait at all while it
+   * has no connection, and keeps a processor busy for as long as a follower is down.
+   */
+  @Override
+  public long getWaitTimeMs() {
+    return hasAppendEntries() && !lacksLog
+        ? super.getWaitTimeMs()
+        : Math.max(0, getHeartbeatWaitTimeMs());
+  }
+
+  /**
+   * Never one for Ratis to send: {@link SnapshotSender} does, as soon as the follower answers
+   * heartbeats, and these go on.
+   */
+  @Override
+  public @Nullable SnapshotInfo shouldInstallSnapshot() {
+    lacksLog = snapshots.isBusy();
+    SnapshotInfo snapshot = lacksLog ? null : super.shouldInstallSnapshot();
+    if (snapshot != null) {
+      lacksLog = true;
+      if (getFollower().getLastRpcResponseTime().elapsedTimeMs()
+          < getServer().properties().maxRpcTimeoutMs()) {
+        snapshots.begin(snapshot);
+      }
+    }
+    return null;
+  }
+
+  private boolean mustTell() {
+    return wanted > told && !hasAppendEntries() && !hasPendingDataRequests();
+  }
+
+  @Override
+  public @Nullable AppendEntriesRequestProto newAppendEntriesRequest(long callId, boolean heartbeat)
+      throws RaftLogIOException {
+    welcome.poll();
+    countCommittedAsMatched();
+    if (lacksLog && getHeartbeatWaitTimeMs() > 0) {
+      return null;
+    }
+    boolean unanswered = hasPendingDataRequests();
+    AppendEntriesRequestProto request =
+        super.newAppendEntriesRequest(callId, heartbeat || lacksLog);
+    // Made while an append is unanswered, a heartbeat does not say after which entry it comes, and
+    // its commit index counts for nothing.
+    if (request != null
+        && (request.getEntriesCount() > 0 || request.hasPreviousLog() || !unanswered)) {
+      told = Math.max(told, request.getLeaderCommit());
+    }
+    return request;
+  }
+
+  /**
+   * Ratis 3.3.0 learns how much a follower has only when that takes new entries. A node that got
+   * the whole log in an earlier attempt to come in takes none, and would block all changes of
+   * members until the next entry. What both have committed is the same on both, so that counts too.
+   */
+  private void countCommittedAsMatched() {
+    FollowerInfo follower = getFollower();
+    long committed = Math.min(follower.getCommitIndex(), getRaftLog().getLastCommittedIndex());
+    if (committed < follower.getNextIndex() && follower.updateMatchIndex(committed)) {
+      getLeaderState().onFollowerSuccessAppendEntries(follower);
+    }
+  }
+
+  @Override
+  public void run() throws IOException {
+    notifier.add(this);
+    try {
+      super.run();
+    } finally {
+      notifier.remove(this);
+    }
+  }
+}

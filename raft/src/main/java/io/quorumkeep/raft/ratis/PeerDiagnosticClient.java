@@ -1,0 +1,40 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorumkeep.raft.ratis;
+
+import io.quorumkeep.raft.Peer;
+import io.quorumkeep.raft.PeerChannel;
+import io.quorumkeep.raft.PeerId;
+import io.quorumkeep.raft.config.PeerTls;
+import java.util.List;
+
+/**
+ * Calls other members in the name of a node whether that node runs or not, for tools that look for
+ * a fault. It takes no part in the replication.
+ */
+public final class PeerDiagnosticClient implements AutoCloseable {
+  private final PeerCredentials credentials;
+  private final GrpcPeerChannel channel;
+
+  /**
+   * Prepares to connect.
+   *
+   * @throws IllegalArgumentException if the files cannot be used, or other members would refuse the
+   *     certificate
+   */
+  public PeerDiagnosticClient(PeerTls tls, PeerId self, List<Peer> members) {
+    RaftMembership known = new RaftMembership(members);
+    credentials = new PeerCredentials(tls, self, known);
+    credentials.requireWelcome();
+    channel = new GrpcPeerChannel(known, credentials.client());
+  }
+
+  public PeerChannel channel() {
+    return channel;
+  }
+
+  @Override
+  public void close() {
+    channel.close();
+    credentials.close();
+  }
+}

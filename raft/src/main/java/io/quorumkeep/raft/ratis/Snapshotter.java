@@ -1,0 +1,191 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorumkeep.raft.ratis;
+
+import io.quorumkeep.common.DaemonThreads;
+import io.quorumkeep.raft.RetainedHistory;
+import io.quorumkeep.raft.ReplicatedStateMachine;
+import io.quorumkeep.raft.ratis.SnapshotStore.Checkpoint;
+import io.quorumkeep.raft.snapshot.SnapshotDamagedException;
+import io.quorumkeep.raft.snapshot.SnapshotManifest.FileDigest;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.util.concurrent.CancellationException;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executors;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.ScheduledFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BiConsumer;
+import java.util.function.Supplier;
+import org.apache.ratis.server.raftlog.RaftLog;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Takes the snapshots of this node, and drops the log that they replace and older snapshots.
+ *
+ * <p>All of that reads and removes much, so it has a thread of its own: nobody waits for it. A
+ * failure halts the node, which could not drop its log any more.
+ */
+final class Snapshotter implements AutoCloseable {
+  private static final Logger LOG = LoggerFactory.getLogger(Snapshotter.class);
+
+  /** A table has 64 MiB at most, so this costs a hundredth of a processor. */
+  private static final long SECONDS_FOR_A_FILE = 10;
+
+  private static final long LONGEST_STEP_SECONDS = 60;
+
+  private final ReplicatedStateMachine stateMachine;
+  private final SnapshotStore snapshotStore;
+  private final Supplier<RaftLog> log;
+  private final BiConsumer<String, Throwable> halt;
+  private final ScheduledExecutorService thread;
+  private final SnapshotScrubber scrubber = new SnapshotScrubber();
+  private final AtomicBoolean underWay = new AtomicBoolean();
+  private volatile boolean closed;
+
+  /**
+   * Does nothing yet.
+   *
+   * @param halt is told what was being done when it failed
+   */
+  Snapshotter(
+      ReplicatedStateMachine stateMachine,
+      SnapshotStore snapshotStore,
+      Supplier<RaftLog> log,
+      BiConsumer<String, Throwable> halt) {
+    this.stateMachine = stateMachine;
+    this.snapshotStore = snapshotStore;
+    this.log = log;
+    this.halt = halt;
+    this.thread =
+        Executors.newSingleThreadScheduledExecutor(DaemonThreads.factory("raft-snapshots"));
+  }
+
+  /** Begins to look at what the leader sends, and at what is on disk. */
+  void start() {
+    ScheduledFuture<?> unusedArrivals =
+        thread.scheduleWithFixedDelay(this::lookAtArrivals, 1, 1, TimeUnit.SECONDS);
+    ScheduledFuture<?> unusedScrub =
+        thread.scheduleWithFixedDelay(
+            this::scrub, SECONDS_FOR_A_FILE, SECONDS_FOR_A_FILE, TimeUnit.SECONDS);
+  }
+
+  /** Reads one file. If it is damaged, and the store goes on with it, this node must not. */
+  void scrub() {
+    Checkpoint newest = snapshotStore.latest();
+    if (newest == null) {
+      return;
+    }
+    try {
+      FileDigest damaged = scrubber.next(newest, this::pace);
+      if (damaged == null) {
+        return;
+      }
+      LOG.error("{} was damaged on disk", newest.directory().path().resolve(damaged.name()));
+      Checkpoint next = snapshotStore.take(stateMachine, this::pace);
+      if (next != null
+          && next.index() > newest.index()
+          && next.manifest().files().contains(damaged)) {
+        halt.accept(
+            "reading the store again",
+            new SnapshotDamagedException(
+                next.directory().path().resolve(damaged.name()),
+                "was damaged on disk, and the store needs it. Remove the whole directory of this"
+                    + " node, and let it join as a new member"));
+      }
+    } catch (IOException | RuntimeException e) {
+      warn("cannot read the newest snapshot again", e);
+    }
+  }
+
+  private void lookAtArrivals() {
+    try {
+      snapshotStore.lookAtArrivals(this::pace);
+    } catch (IOException | RuntimeException e) {
+      // All of it is read again when the last file has arrived.
+      warn("cannot read the leader's snapshot during the transfer", e);
+    }
+  }
+
+  private void warn(String what, Exception e) {
+    if (!closed) {
+      LOG.warn(what, e);
+    }
+  }
+
+  /** Begins a snapshot, unless one is under way. */
+  void begin() {
+    if (underWay.compareAndSet(false, true)) {
+      CompletableFuture<Long> unused = take().whenComplete((index, failure) -> underWay.set(false));
+    }
+  }
+
+  /** Takes a snapshot of the state as it is now or a little later, and returns its index. */
+  CompletableFuture<Long> take() {
+    try {
+      return CompletableFuture.supplyAsync(this::takeNow, thread);
+    } catch (RejectedExecutionException e) {
+      return CompletableFuture.failedFuture(e);
+    }
+  }
+
+  private long takeNow() {
+    try {
+      pace();
+      Checkpoint newest = snapshotStore.take(stateMachine, this::pace);
+      if (newest == null) {
+        return RaftLog.INVALID_LOG_INDEX;
+      }
+      snapshotStore.removeOld();
+      long old = snapshotStore.endOfOldLog();
+      if (old >= 0) {
+        log.get().purge(old).join();
+      }
+      return newest.index();
+    } catch (CancellationException e) {
+      throw e;
+    } catch (IOException | RuntimeException | Error e) {
+      halt.accept("taking a snapshot", e);
+      throw new IllegalStateException("halted while taking a snapshot", e);
+    }
+  }
+
+  /** Takes a snapshot of the state as it is now, and leaves nothing older that can be removed. */
+  CompletableFuture<RetainedHistory> dropHistory() {
+    return take()
+        .thenApplyAsync(
+            index -> {
+              try {
+                long newest = snapshotStore.keepNewest(this::pace);
+                log.get().purge(newest).join();
+                return new RetainedHistory(newest, Math.max(0, log.get().getStartIndex()));
+              } catch (IOException e) {
+                throw new UncheckedIOException("cannot remove older snapshots", e);
+              }
+            },
+            thread);
+  }
+
+  private void pace() {
+    if (closed) {
+      throw new CancellationException("this node is stopping");
+    }
+  }
+
+  /** Ends what is under way, and waits until it has. */
+  @Override
+  public void close() {
+    closed = true;
+    thread.shutdown();
+    try {
+      if (!thread.awaitTermination(LONGEST_STEP_SECONDS, TimeUnit.SECONDS)) {
+        throw new IllegalStateException("a snapshot did not finish");
+      }
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    }
+  }
+}
