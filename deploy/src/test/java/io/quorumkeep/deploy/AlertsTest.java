@@ -70,7 +70,12 @@ class AlertsTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"files/alerts.yaml", "files/dashboard.json", "../../../docs/operations/runbooks.md"})
+  @ValueSource(
+      strings = {
+        "files/alerts.yaml",
+        "files/dashboard.json",
+        "../../../docs/operations/runbooks.md"
+      })
   void givenMetricNames_whenSearchedInTheHandbook_thenAllOfThemExist(String file)
       throws IOException {
     TreeSet<String> documented = new TreeSet<>();

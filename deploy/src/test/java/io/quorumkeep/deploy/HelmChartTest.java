@@ -193,7 +193,8 @@ class HelmChartTest {
   @Test
   void givenHttpOrNot_whenRendered_thenPodsServicesAndPolicyAgreeOnItsPort() {
     for (boolean enabled : List.of(true, false)) {
-      HelmChart.Rendered chart = HelmChart.render("production", NEWEST, Map.of("http.enabled", enabled));
+      HelmChart.Rendered chart =
+          HelmChart.render("production", NEWEST, Map.of("http.enabled", enabled));
       List<String> named = new ArrayList<>();
 
       chart.all(StatefulSet.class).stream()
@@ -277,7 +278,8 @@ class HelmChartTest {
   void givenSchema_whenReadWithTheValues_thenItIsClosedAndNamesTheSame() throws IOException {
     JsonNode schema =
         new ObjectMapper().readTree(HelmChart.DIRECTORY.resolve("values.schema.json").toFile());
-    JsonNode values = new YAMLMapper().readTree(HelmChart.DIRECTORY.resolve("values.yaml").toFile());
+    JsonNode values =
+        new YAMLMapper().readTree(HelmChart.DIRECTORY.resolve("values.yaml").toFile());
 
     compare("", schema, schema, values);
   }

@@ -166,7 +166,8 @@ class LauncherTest {
     machine.debian(17);
     Path java = machine.java("jvm/21", "21.0.1", "java", "javac");
 
-    LauncherSandbox.Run run = machine.run(Map.of(JAVA_HOME, "/nowhere"), "quorumkeep", command, "-v");
+    LauncherSandbox.Run run =
+        machine.run(Map.of(JAVA_HOME, "/nowhere"), "quorumkeep", command, "-v");
 
     assertThat(run.exitCode()).as(run.output()).isZero();
     assertThat(run.output()).contains("JAVA_HOME is /nowhere").contains(java + " is used");

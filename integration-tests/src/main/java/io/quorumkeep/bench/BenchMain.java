@@ -352,7 +352,8 @@ public final class BenchMain implements Callable<Integer> {
       for (CallMode mode : shapes.stream().map(BenchMain::shape).toList()) {
         if (wanted.contains(Workload.ECHO)) {
           runner().forgetWarmth();
-          try (LoadTarget echo = new EchoTarget(cluster, directory.resolve("pki"), requests, mode)) {
+          try (LoadTarget echo =
+              new EchoTarget(cluster, directory.resolve("pki"), requests, mode)) {
             for (int concurrency : concurrencies) {
               good &= run(echo, Workload.ECHO, mode, concurrency);
             }

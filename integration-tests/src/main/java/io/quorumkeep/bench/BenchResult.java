@@ -55,7 +55,7 @@ record BenchResult(
     return recordsPerEntry == 0 ? 0 : recordsPerSecond / recordsPerEntry;
   }
 
-  /** The processor time that one operation took, of the nodes and of the load together. */
+  /** The CPU time that one operation took, of the nodes and of the load together. */
   double cpuMicros() {
     return spent.allCpuSeconds() * 1e6 / measured.answers();
   }

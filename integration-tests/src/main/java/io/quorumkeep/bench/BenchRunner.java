@@ -109,7 +109,7 @@ final class BenchRunner {
     return check(result, 1);
   }
 
-  /** Whether every request was answered, and so many answers have exactly one audit record. */
+  /** Whether every request was answered, and so many responses have exactly one audit record. */
   boolean check(BenchResult result, int answersPerRecord) {
     BenchResult.Counts counts = result.counts();
     boolean recorded =

@@ -217,8 +217,9 @@ final class ClusterTarget implements LoadTarget {
     return computing.bytes();
   }
 
-  /** Asks a front of the HTTP plane for computations from now on. */
-  void compute(CryptoWorkload workload, CallMode mode, HttpConnectionPool http, HttpApiDialect dialect) {
+  /** Asks a protocol adapter of the HTTP plane for computations from now on. */
+  void compute(
+      CryptoWorkload workload, CallMode mode, HttpConnectionPool http, HttpApiDialect dialect) {
     calls = new HttpLoad(http, dialect, workload, mode, errors)::call;
   }
 

@@ -16,12 +16,15 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Clusters that run side by side, and the loads that {@link InterleavedComparison} puts on them in turn. */
+/**
+ * Clusters that run side by side, and the loads that {@link InterleavedComparison} puts on them in
+ * turn.
+ */
 final class ComparedClusters implements AutoCloseable {
   /** Neither etcd nor Vault compiles while it runs. */
   private static final double PEER_WARMUP_SECONDS = 3;
 
-  /** Before the workloads of a real Vault, to tell them from those of the front. */
+  /** Before the workloads of a real Vault, to tell them from those of the protocol adapter. */
   private static final String OF_VAULT = "hashicorp-";
 
   private final Path directory;
@@ -148,7 +151,10 @@ final class ComparedClusters implements AutoCloseable {
     private final BenchRequests requests;
     private final String variant;
 
-    /** All fronts share them, so that none is idle for long, and no run begins with handshakes. */
+    /**
+     * All protocol adapters share them, so that none is idle for long, and no run begins with
+     * handshakes.
+     */
     private final HttpConnectionPool connections;
 
     private final Map<HttpApiLogin, HttpApiDialect> dialects = new EnumMap<>(HttpApiLogin.class);

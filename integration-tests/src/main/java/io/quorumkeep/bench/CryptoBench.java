@@ -42,7 +42,8 @@ final class CryptoBench {
    *
    * @param targets makes connections to a cluster that has the keys of {@link BenchRequests}
    */
-  CryptoBench(BenchRunner runner, Plan plan, BiFunction<Workload, CallMode, ClusterTarget> targets) {
+  CryptoBench(
+      BenchRunner runner, Plan plan, BiFunction<Workload, CallMode, ClusterTarget> targets) {
     this.runner = runner;
     this.plan = plan;
     this.targets = targets;
@@ -69,7 +70,8 @@ final class CryptoBench {
   /** With retrieving keys, with the bare primitive, and many in a call with one. */
   private boolean compare(CryptoWorkload workload, int concurrency) throws InterruptedException {
     boolean good = true;
-    CryptoPrimitivesBench.Measured primitive = CryptoPrimitivesBench.measure(workload, PRIMITIVE_SECONDS);
+    CryptoPrimitivesBench.Measured primitive =
+        CryptoPrimitivesBench.measure(workload, PRIMITIVE_SECONDS);
     double single = 0;
     for (CallMode mode : plan.shapes()) {
       int calls = calls(concurrency, mode, primitive.perSecond());
@@ -105,12 +107,15 @@ final class CryptoBench {
     return Math.max(1, (int) Math.min(concurrency, primitive / mode.keysPerCall()));
   }
 
-  /** Alone, and then while the other load is under way. */
+  /** Alone, and then while the other load is in progress. */
   private boolean disturb(CryptoWorkload workload, int concurrency, CryptoWorkload other)
       throws InterruptedException {
     boolean good = true;
     int others =
-        calls(concurrency, CallMode.UNARY, CryptoPrimitivesBench.measure(other, PRIMITIVE_SECONDS).perSecond());
+        calls(
+            concurrency,
+            CallMode.UNARY,
+            CryptoPrimitivesBench.measure(other, PRIMITIVE_SECONDS).perSecond());
     for (CallMode mode : plan.shapes()) {
       try (ClusterTarget target = targets.apply(Workload.RETRIEVE, mode);
           ClusterTarget beside = targets.apply(Workload.RETRIEVE, CallMode.UNARY)) {

@@ -15,7 +15,7 @@ import io.quorumkeep.v1.CryptoServiceGrpc;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
 
-/** Calls of the crypto service: the same requests again and again, in turn. */
+/** Calls of the crypto service: the same requests repeatedly, in turn. */
 final class CryptoLoad {
   private final List<Channel> channels;
   private final List<? extends Message> requests;

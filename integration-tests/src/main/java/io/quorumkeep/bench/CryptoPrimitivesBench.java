@@ -35,8 +35,8 @@ final class CryptoPrimitivesBench {
   /**
    * How fast it was.
    *
-   * @param perSecond what all processors of this machine did together
-   * @param cpuMicros the processor time of one
+   * @param perSecond what all CPUs of this machine did together
+   * @param cpuMicros the CPU time of one
    */
   record Measured(double perSecond, double cpuMicros) {}
 

@@ -43,9 +43,14 @@ record CryptoWorkload(
               encryption("64k", 64 << 10),
               Stream.of(
                   new CryptoWorkload(
-                      "data-key", AES, 32, CryptoWorkload::dataKey, CryptoPrimitivesBench::dataKey)),
+                      "data-key",
+                      AES,
+                      32,
+                      CryptoWorkload::dataKey,
+                      CryptoPrimitivesBench::dataKey)),
               Arrays.stream(KeyAlgorithm.values())
-                  .filter(kind -> !SchemeRegistry.forKey(SignatureScheme.class, kind.label()).isEmpty())
+                  .filter(
+                      kind -> !SchemeRegistry.forKey(SignatureScheme.class, kind.label()).isEmpty())
                   .filter(kind -> NamespacePolicy.DEFAULT.refusal(kind) == null)
                   .flatMap(CryptoWorkload::signatures))
           .flatMap(Function.identity())
@@ -108,8 +113,10 @@ record CryptoWorkload(
   private static Stream<CryptoWorkload> signatures(KeyAlgorithm kind) {
     String name = kind.label().toLowerCase(Locale.ROOT).replace('_', '-');
     return Stream.of(
-        new CryptoWorkload("sign-" + name, kind, 64, CryptoWorkload::sign, CryptoPrimitivesBench::sign),
-        new CryptoWorkload("verify-" + name, kind, 64, CryptoWorkload::verify, CryptoPrimitivesBench::verify));
+        new CryptoWorkload(
+            "sign-" + name, kind, 64, CryptoWorkload::sign, CryptoPrimitivesBench::sign),
+        new CryptoWorkload(
+            "verify-" + name, kind, 64, CryptoWorkload::verify, CryptoPrimitivesBench::verify));
   }
 
   private static SignRequest sign(CryptoServiceBlockingStub unused, String key, ByteString data) {

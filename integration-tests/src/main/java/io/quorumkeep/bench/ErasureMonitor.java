@@ -7,7 +7,7 @@ import java.util.Locale;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 
-/** Watches the erasure under way. */
+/** Watches the erasure in progress. */
 final class ErasureMonitor {
   private static final long POLL_MILLIS = 100;
   private static final long TIMEOUT_NANOS = TimeUnit.MINUTES.toNanos(15);

@@ -3,7 +3,7 @@ package io.quorumkeep.bench;
 
 /** How a protocol over HTTP asks for encryptions and data keys, as one caller. */
 interface HttpApiDialect {
-  /** What each good result has once in the answer. */
+  /** What each good result has once in the response. */
   String resultField();
 
   /** Whether the protocol has a request for so many of these in a call. */

@@ -9,7 +9,7 @@ import java.io.IOException;
 import java.util.Locale;
 import java.util.UUID;
 
-/** The fronts of the HTTP plane, and how the administrator proves at each who asks. */
+/** The protocol adapters of the HTTP plane, and how the administrator proves at each who asks. */
 enum HttpApiLogin {
   JSON,
   VAULT,
@@ -29,7 +29,7 @@ enum HttpApiLogin {
   }
 
   /**
-   * Gets what the front asks of a caller.
+   * Gets what the protocol adapter asks of a caller.
    *
    * @param connections show the certificate of the administrator
    */

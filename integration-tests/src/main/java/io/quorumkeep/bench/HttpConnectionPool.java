@@ -35,8 +35,8 @@ import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Connections with HTTP/1.1 over TLS, which are kept: one for each call that is under way. Like
- * {@link BenchChannels} they share one thread, because the load must leave the processors to the nodes.
+ * Connections with HTTP/1.1 over TLS, which are kept: one for each call that is in flight. Like
+ * {@link BenchChannels} they share one thread, because the load must leave the CPUs to the nodes.
  */
 final class HttpConnectionPool implements AutoCloseable {
   private static final int MAX_ANSWER_BYTES = 4 << 20;
@@ -80,7 +80,7 @@ final class HttpConnectionPool implements AutoCloseable {
     }
   }
 
-  /** Waits for the answer to a request that sets something up; throws unless it is a success. */
+  /** Waits for the response to a request that sets something up; throws unless it is a success. */
   JsonNode ask(RawHttpRequest request) throws IOException, InterruptedException {
     CompletableFuture<String> answer = new CompletableFuture<>();
     send(

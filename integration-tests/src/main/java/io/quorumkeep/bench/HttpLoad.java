@@ -9,13 +9,13 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 
-/** What {@link CryptoLoad} is for gRPC: the same requests again and again, for the same keys. */
+/** What {@link CryptoLoad} is for gRPC: the same requests repeatedly, for the same keys. */
 final class HttpLoad {
   private static final int OK = 200;
   private static final int TOO_MANY_REQUESTS = 429;
   private static final int SHOWN_CHARACTERS = 200;
 
-  /** Requests are made anew so often, because signatures grow old. */
+  /** Requests are recreated so often, because signatures grow old. */
   private static final long RENEWAL_NANOS = TimeUnit.MINUTES.toNanos(1);
 
   private final HttpConnectionPool connections;

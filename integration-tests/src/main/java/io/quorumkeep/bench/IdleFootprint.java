@@ -8,7 +8,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** What processes cost while nobody asks them anything: processor time, and heap in use. */
+/** What processes cost while nobody asks them anything: CPU time, and heap in use. */
 final class IdleFootprint {
   private static final int SETTLE_SECONDS = 15;
   private static final int IDLE_SECONDS = 20;

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Measures several loads in turn, in rounds, all of them warm, and says how they compare. A machine
- * can become twice as fast or slow within minutes; the ratio of two neighbours in time stays.
+ * can become twice as fast or slow within minutes; the ratio of two neighbors in time stays.
  */
 final class InterleavedComparison {
   private static final double LEAD_SECONDS = 1;
@@ -26,7 +26,7 @@ final class InterleavedComparison {
   /**
    * What a load asks for.
    *
-   * @param answersPerRecord so many answers share an audit record
+   * @param answersPerRecord so many responses share an audit record
    */
   record Work(String label, CallMode shape, int concurrency, int answersPerRecord) {
     Work named(String other) {
@@ -41,7 +41,8 @@ final class InterleavedComparison {
    * @param ofPeer how another product does this work
    * @param warmup seconds of load before the first round
    */
-  record Contender(LoadTarget target, Work work, String variant, @Nullable Work ofPeer, double warmup) {
+  record Contender(
+      LoadTarget target, Work work, String variant, @Nullable Work ofPeer, double warmup) {
     private String label() {
       return variant.isEmpty() ? work.label() : work.label() + "@" + variant;
     }

@@ -6,7 +6,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import org.HdrHistogram.Histogram;
 
-/** Keeps a number of calls under way: each that ends starts the next. */
+/** Keeps a number of calls in flight: each that ends starts the next. */
 final class LoadGenerator {
   private static final long HIGHEST_NANOS = TimeUnit.MINUTES.toNanos(1);
   private static final int DIGITS = 3;
@@ -66,7 +66,7 @@ final class LoadGenerator {
     }
   }
 
-  /** Lets the calls under way end and starts no more. */
+  /** Lets the calls in flight end and starts no more. */
   void stop() throws InterruptedException {
     stopping = true;
     if (!drained.await(DRAIN_SECONDS, TimeUnit.SECONDS)) {

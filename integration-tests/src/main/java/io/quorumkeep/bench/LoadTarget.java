@@ -4,12 +4,12 @@ package io.quorumkeep.bench;
 import java.util.List;
 import java.util.Map;
 
-/** What is loaded. */
+/** The system under load. */
 interface LoadTarget extends AutoCloseable {
   /** Starts one call; the observer is told when it ends, on any thread. */
   void call(Call call);
 
-  /** How many answers it has recorded so far, or -1 if it records none. */
+  /** How many responses it has recorded so far, or -1 if it records none. */
   long recorded();
 
   /** Entries that its log has taken so far, or -1 if that is not known. */
@@ -50,7 +50,7 @@ interface LoadTarget extends AutoCloseable {
   /** What is switched on. */
   record Protection(boolean fsync, boolean tls, boolean peerTls) {}
 
-  /** One call under way. */
+  /** One call in flight. */
   @FunctionalInterface
   interface Call {
     void answered(int good, int bad);

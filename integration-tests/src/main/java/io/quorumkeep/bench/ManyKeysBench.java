@@ -32,7 +32,8 @@ final class ManyKeysBench {
    */
   record Plan(List<Integer> concurrencies, double warmup, int made, int many, int due) {}
 
-  ManyKeysBench(BenchRunner runner, Plan plan, BiFunction<Workload, CallMode, ClusterTarget> targets) {
+  ManyKeysBench(
+      BenchRunner runner, Plan plan, BiFunction<Workload, CallMode, ClusterTarget> targets) {
     this.runner = runner;
     this.plan = plan;
     this.targets = targets;
@@ -98,7 +99,8 @@ final class ManyKeysBench {
   private boolean runOnce(Workload workload, int concurrency, double before)
       throws InterruptedException {
     try (ClusterTarget target = targets.apply(workload, CallMode.UNARY)) {
-      BenchResult result = runner.run(target, workload.label(), CallMode.UNARY, concurrency, before);
+      BenchResult result =
+          runner.run(target, workload.label(), CallMode.UNARY, concurrency, before);
       rates.computeIfAbsent(workload, w -> new ArrayList<>()).add(result.opsPerSecond());
       return runner.check(result);
     }

@@ -18,7 +18,7 @@ final class ProcFsStats {
 
   private ProcFsStats() {}
 
-  /** Seconds of processor time that each process has used so far. */
+  /** Seconds of CPU time that each process has used so far. */
   static Map<String, Double> cpuSeconds(Map<String, Long> processes) {
     Map<String, Double> used = new LinkedHashMap<>();
     processes.forEach((name, pid) -> used.put(name, cpuSeconds(pid)));

@@ -11,7 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
-/** Writes flame graphs of where a JVM spends its processor time, by async-profiler. */
+/** Writes flame graphs of where a JVM spends its CPU time, by async-profiler. */
 final class Profiler {
   private static final String LOAD = "JVMTI.agent_load";
 

@@ -5,9 +5,9 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 
 /**
- * What a run takes of the machine.
+ * The machine resources that a run used.
  *
- * @param cpuSeconds processor time of each process, and of the load
+ * @param cpuSeconds CPU time of each process, and of the load
  * @param collectorSeconds how long the JVMs of all nodes stood still to collect garbage
  * @param storedBytes how much more the nodes hold on disk, for each kind of files
  */
@@ -20,7 +20,8 @@ record ResourceUsage(
     Map<String, Long> processes = target.processes();
     Map<String, Long> all = new LinkedHashMap<>(processes);
     all.put(LOAD, ProcessHandle.current().pid());
-    return new ResourceUsage(ProcFsStats.cpuSeconds(all), target.collectorSeconds(), target.storedBytes());
+    return new ResourceUsage(
+        ProcFsStats.cpuSeconds(all), target.collectorSeconds(), target.storedBytes());
   }
 
   /** Since a moment before. */

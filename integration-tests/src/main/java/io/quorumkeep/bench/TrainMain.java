@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorumkeep.bench;
 
+import io.quorumkeep.dev.cluster.AotCacheTraining;
 import io.quorumkeep.dev.cluster.CdsArchive;
 import io.quorumkeep.dev.cluster.ClusterOptions;
 import io.quorumkeep.dev.cluster.LocalCluster;
-import io.quorumkeep.dev.cluster.AotCacheTraining;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -76,7 +76,7 @@ public final class TrainMain implements Callable<Integer> {
   private static List<String> writeFlags(Path cache) {
     List<String> flags = new ArrayList<>(ClusterOptions.FULL_SPEED);
     flags.add("-XX:AOTCacheOutput=" + cache);
-    // No machine code goes into the cache, because another processor may not be able to run it.
+    // No machine code goes into the cache, because another CPU may not be able to run it.
     flags.addAll(List.of("-XX:+UnlockDiagnosticVMOptions", "-XX:-AOTAdapterCaching"));
     return flags;
   }
@@ -97,7 +97,7 @@ public final class TrainMain implements Callable<Integer> {
       if (!leads) {
         return;
       }
-      // With few callers, the work for each entry of the log comes up often enough.
+      // With few callers, the work for each log entry comes up often enough.
       load(target, 1, CALLS / 10);
       for (String name : List.of("encrypt-64", "decrypt-64", "data-key")) {
         target.compute(CryptoWorkload.named(name).get(0), CallMode.UNARY);
@@ -117,7 +117,7 @@ public final class TrainMain implements Callable<Integer> {
     return new ClusterTarget(cluster, to, requests, 1, workload, mode);
   }
 
-  /** It counts answers and not seconds, so that a busy machine makes as good a cache. */
+  /** It counts responses and not seconds, so that a busy machine makes as good a cache. */
   private static void load(LoadTarget target, int concurrency, int answers)
       throws InterruptedException {
     LoadGenerator load = new LoadGenerator(target, concurrency);

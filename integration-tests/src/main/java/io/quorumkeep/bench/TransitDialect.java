@@ -4,7 +4,7 @@ package io.quorumkeep.bench;
 import java.util.Collections;
 import java.util.Map;
 
-/** Vault's transit API. The front and a real Vault get the same requests. */
+/** Vault's transit API. The protocol adapter and a real Vault get the same requests. */
 final class TransitDialect implements HttpApiDialect {
   static final TransitDialect ANYBODY = new TransitDialect("");
 

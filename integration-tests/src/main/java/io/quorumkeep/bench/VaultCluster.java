@@ -32,7 +32,7 @@ final class VaultCluster implements AutoCloseable {
   private static final Duration VALIDITY = Duration.ofDays(1);
   private static final Duration POLL = Duration.ofMillis(200);
 
-  /** Vault writes one line for the request, and one for the answer. */
+  /** Vault writes one line for the request, and one for the response. */
   private static final int LINES_FOR_EACH_CALL = 2;
 
   private final Path directory;

@@ -3,7 +3,7 @@ package io.quorumkeep.bench;
 
 import java.util.Locale;
 
-/** What is asked for. */
+/** The operation that a benchmark measures. */
 enum Workload {
   /** The same messages over the same TLS, answered without the log: what this machine can do. */
   ECHO,

@@ -2,14 +2,14 @@
 package io.quorumkeep.node;
 
 import io.quorumkeep.common.DaemonThreads;
-import io.quorumkeep.node.api.PayloadLimits;
 import io.quorumkeep.node.api.ApiGateway;
+import io.quorumkeep.node.api.PayloadLimits;
 import io.quorumkeep.node.api.auth.LoginVerifier;
 import io.quorumkeep.node.api.jwt.JwtAuthenticator;
 import io.quorumkeep.node.cluster.formation.StartupGate;
 import io.quorumkeep.node.cluster.kubernetes.StatefulSetScaleSource;
-import io.quorumkeep.node.crypto.EscrowSealer;
 import io.quorumkeep.node.crypto.EntropySource;
+import io.quorumkeep.node.crypto.EscrowSealer;
 import io.quorumkeep.node.crypto.SelfTest;
 import io.quorumkeep.node.crypto.SystemEntropy;
 import io.quorumkeep.node.crypto.algorithm.AlgorithmSelfTest;
@@ -29,6 +29,7 @@ import io.quorumkeep.node.server.observability.LogGuard;
 import io.quorumkeep.node.server.observability.Metrics;
 import io.quorumkeep.node.server.observability.OperationsServer;
 import io.quorumkeep.node.server.setup.AuditExportRunner;
+import io.quorumkeep.node.server.setup.AuditTrailSources;
 import io.quorumkeep.node.server.setup.CheckpointExporter;
 import io.quorumkeep.node.server.setup.DataDirectoryId;
 import io.quorumkeep.node.server.setup.HttpApiFactory;
@@ -36,9 +37,8 @@ import io.quorumkeep.node.server.setup.NodeSettings;
 import io.quorumkeep.node.server.setup.ReplicaPorts;
 import io.quorumkeep.node.server.setup.ReplicaSettings;
 import io.quorumkeep.node.server.setup.RootOfTrust;
-import io.quorumkeep.node.server.setup.AuditTrailSources;
-import io.quorumkeep.node.state.commit.BootstrapAdmission;
 import io.quorumkeep.node.state.commit.AuditBacklogLimit;
+import io.quorumkeep.node.state.commit.BootstrapAdmission;
 import io.quorumkeep.node.state.machine.AuditRetention;
 import io.quorumkeep.node.state.query.history.ScanLimits;
 import io.quorumkeep.node.state.store.StateReader;
@@ -153,15 +153,18 @@ public final class Node implements AutoCloseable {
             config.audit(), replica.store(), () -> replica.raft().log().status().isLeader());
     this.calculators = calculators();
     this.traces = TraceExporter.of(System.getenv());
-    ApiGateway gateway = replica.gateway(calculators, new PayloadLimits(config.limits().maxMessageBytes()));
+    ApiGateway gateway =
+        replica.gateway(calculators, new PayloadLimits(config.limits().maxMessageBytes()));
     this.api = apiServer(config, gateway);
     this.jwtAuthenticator = JwtAuthenticator.start(config.issuers());
-    this.http = Optional.ofNullable(config.http().listen()).map(at -> httpPlane(config, at, gateway));
+    this.http =
+        Optional.ofNullable(config.http().listen()).map(at -> httpPlane(config, at, gateway));
     this.openingThread = new ThreadScheduler("opening");
     metrics.watchLog(guard);
     watch(config);
     StartupGate startupGate =
-        new StartupGate(this::openClientPlane, replica.raft().log(), replica.commands(), openingThread);
+        new StartupGate(
+            this::openClientPlane, replica.raft().log(), replica.commands(), openingThread);
     List<HealthCheck> ready = new ArrayList<>(replica.readiness().checks(auditMetrics));
     ready.add(HealthCheck.warning("checkpoints", this::whyNoCheckpoints));
     ready.add(HealthCheck.warning("restore", () -> replica.stateMachine().ancestors().warning()));
@@ -260,7 +263,8 @@ public final class Node implements AutoCloseable {
         new HttpApiServer.Dependencies(
             HttpApiFactory.settings(config, listen),
             HttpApiFactory.all(
-                new LoginVerifier(replica.logins(), jwtAuthenticator::identify, jwtAuthenticator::confirm),
+                new LoginVerifier(
+                    replica.logins(), jwtAuthenticator::identify, jwtAuthenticator::confirm),
                 () -> replica.readiness().problems().isEmpty()),
             gateway,
             metrics.requests(),
@@ -296,8 +300,8 @@ public final class Node implements AutoCloseable {
   }
 
   /**
-   * For public-key cryptography: as many threads as there are processors, and no more. They give
-   * way to all others, if the JVM was started with {@code -XX:ThreadPriorityPolicy=1}.
+   * For public-key cryptography: as many threads as there are CPUs, and no more. They give way to
+   * all others, if the JVM was started with {@code -XX:ThreadPriorityPolicy=1}.
    */
   @SuppressWarnings("ThreadPriorityCheck") // without it others only wait longer
   private static ExecutorService calculators() {
@@ -324,7 +328,9 @@ public final class Node implements AutoCloseable {
         ReplicaSettings.rulesOfThisBuild(),
         NodeSettings.capacity(config.store(), retention),
         NodeSettings.batchSettings(config),
-        facts -> new BootstrapAdmission(facts).and(new AuditBacklogLimit(facts, config.audit().outboxMaxRecords())),
+        facts ->
+            new BootstrapAdmission(facts)
+                .and(new AuditBacklogLimit(facts, config.audit().outboxMaxRecords())),
         ScanLimits.DEFAULT,
         config.erasure().daily(),
         /* signsRegularly= */ true,
@@ -334,7 +340,9 @@ public final class Node implements AutoCloseable {
 
   private static AlgorithmSelfTest selfTest(EpochKeyring keyring, EntropySource entropy) {
     return new AlgorithmSelfTest(
-        SchemeRegistry.all(), entropy, failure -> keyring.lockUntilRestart(failure + " on this node"));
+        SchemeRegistry.all(),
+        entropy,
+        failure -> keyring.lockUntilRestart(failure + " on this node"));
   }
 
   private static void role(

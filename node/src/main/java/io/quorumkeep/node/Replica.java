@@ -1,20 +1,20 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorumkeep.node;
 
-import io.quorumkeep.node.api.OperationDispatcher;
-import io.quorumkeep.node.api.CryptoDispatcher;
-import io.quorumkeep.node.api.PayloadLimits;
 import io.quorumkeep.node.api.ApiGateway;
+import io.quorumkeep.node.api.CryptoDispatcher;
 import io.quorumkeep.node.api.KeyHandleProvider;
+import io.quorumkeep.node.api.OperationDispatcher;
+import io.quorumkeep.node.api.PayloadLimits;
 import io.quorumkeep.node.api.auth.LoginVerifier;
 import io.quorumkeep.node.audit.checkpoint.AuditCheckpointer;
 import io.quorumkeep.node.audit.checkpoint.RollbackDetector;
 import io.quorumkeep.node.cluster.backup.BackupSessions;
 import io.quorumkeep.node.cluster.formation.ClusterBootstrap;
 import io.quorumkeep.node.cluster.formation.FeatureLevelAnnouncer;
+import io.quorumkeep.node.cluster.health.ClockSkewMonitor;
 import io.quorumkeep.node.cluster.health.LeaderMonitor;
 import io.quorumkeep.node.cluster.health.LeaderMonitor.Concern;
-import io.quorumkeep.node.cluster.health.ClockSkewMonitor;
 import io.quorumkeep.node.cluster.health.LeaderStallDetector;
 import io.quorumkeep.node.cluster.membership.ClusterJoin;
 import io.quorumkeep.node.cluster.membership.MembershipCoordinator;
@@ -34,8 +34,8 @@ import io.quorumkeep.node.keys.material.KeyUseSubmitter;
 import io.quorumkeep.node.keys.seal.EpochKeyring;
 import io.quorumkeep.node.keys.unseal.SealCoordinator;
 import io.quorumkeep.node.keys.unseal.UnsealShareCollector;
-import io.quorumkeep.node.runtime.time.ThreadRole;
 import io.quorumkeep.node.runtime.time.Scheduler;
+import io.quorumkeep.node.runtime.time.ThreadRole;
 import io.quorumkeep.node.runtime.time.TimeSource;
 import io.quorumkeep.node.server.observability.ReadinessChecks;
 import io.quorumkeep.node.server.setup.OperationBindings;
@@ -43,9 +43,9 @@ import io.quorumkeep.node.server.setup.PeerRoutes;
 import io.quorumkeep.node.server.setup.ReplicaPorts;
 import io.quorumkeep.node.server.setup.ReplicaSettings;
 import io.quorumkeep.node.state.commit.BatchObserver;
-import io.quorumkeep.node.state.commit.ReadBarrier;
 import io.quorumkeep.node.state.commit.GroupCommit;
 import io.quorumkeep.node.state.commit.InternalCommands;
+import io.quorumkeep.node.state.commit.ReadBarrier;
 import io.quorumkeep.node.state.commit.RequestSubmitter;
 import io.quorumkeep.node.state.machine.BatchOwner;
 import io.quorumkeep.node.state.machine.ClusterStateMachine;
@@ -69,8 +69,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A node without its network servers: its state, its Raft log and the request path. Real nodes, the tests of the API and the simulation all run this
- * class.
+ * A node without its network servers: its state, its Raft log and the request path. Real nodes, the
+ * tests of the API and the simulation all run this class.
  */
 public final class Replica implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(Replica.class);
@@ -110,7 +110,7 @@ public final class Replica implements AutoCloseable {
    * Who is told what a replica does.
    *
    * @param applied after each entry, by the thread that applies
-   * @param removed when this node has left the cluster for good
+   * @param removed when this node has left the cluster permanently
    */
   public record Listeners(
       BatchObserver batches,
@@ -143,12 +143,11 @@ public final class Replica implements AutoCloseable {
     this.backups = newBackups();
     Scheduler reader = thread(ThreadRole.READER);
     Scheduler historian = thread(ThreadRole.HISTORIAN);
-    this.audit =
-        new AuditQueries(
-            store, reader, historian, time, settings.scans().records());
+    this.audit = new AuditQueries(store, reader, historian, time, settings.scans().records());
 
     this.commands =
-        new InternalCommands(RequestSubmitter.ofSelf(commit, time, longest), identity.node(), entropy);
+        new InternalCommands(
+            RequestSubmitter.ofSelf(commit, time, longest), identity.node(), entropy);
     this.members = newMembership(listeners.removed());
     this.clocks =
         new ClockSkewMonitor(
@@ -174,7 +173,9 @@ public final class Replica implements AutoCloseable {
     this.erasure = newErasure();
     StateReader state = new StateReader(store);
     this.checkpointer =
-        new AuditCheckpointer(new AuditCheckpointer.Dependencies(signing, time, entropy, commands, materials, state, witnesses));
+        new AuditCheckpointer(
+            new AuditCheckpointer.Dependencies(
+                signing, time, entropy, commands, materials, state, witnesses));
 
     Runnable applied =
         () -> {
@@ -235,7 +236,7 @@ public final class Replica implements AutoCloseable {
     return new KeyRetriever(submitter, materials);
   }
 
-  /** Behind the door: computes with keys. */
+  /** Behind the gateway: computes with keys. */
   public CryptoDispatcher computations(Executor calculators) {
     return new CryptoDispatcher(
         new KeyUseSubmitter(submitter, materials),
@@ -246,9 +247,10 @@ public final class Replica implements AutoCloseable {
         stateMachine::grants);
   }
 
-  /** Behind the door: all other operations. */
+  /** Behind the gateway: all other operations. */
   public OperationDispatcher api() {
-    EscrowCopyFactory images = new EscrowCopyFactory(materials, new StateReader(store), escrowPorts());
+    EscrowCopyFactory images =
+        new EscrowCopyFactory(materials, new StateReader(store), escrowPorts());
     return new OperationDispatcher(
         new OperationBindings(
                 ports,
@@ -446,9 +448,11 @@ public final class Replica implements AutoCloseable {
   private KeyLifecycleScheduler newLifecycleScheduler() {
     StateReader state = new StateReader(store);
     ThrottledEscrow images =
-        new ThrottledEscrow(materials, state, escrowPorts(), ports.time(), thread(ThreadRole.DUE_IMAGES));
+        new ThrottledEscrow(
+            materials, state, escrowPorts(), ports.time(), thread(ThreadRole.DUE_IMAGES));
     return new KeyLifecycleScheduler(
-        new KeyLifecycleScheduler.Ports(thread(ThreadRole.DUE_WORK), ports.time(), images, witnesses.ownWork()),
+        new KeyLifecycleScheduler.Ports(
+            thread(ThreadRole.DUE_WORK), ports.time(), images, witnesses.ownWork()),
         commands,
         materials,
         state);
@@ -479,8 +483,7 @@ public final class Replica implements AutoCloseable {
             new Concern("clock", clocks::reasonNotToLead),
             new Concern(
                 "self-test", () -> keyring.lock().isUntilRestart() ? keyring.whySealed() : null),
-            new Concern(
-                "progress", new LeaderStallDetector(raft.log(), commit::hasWaiting))));
+            new Concern("progress", new LeaderStallDetector(raft.log(), commit::hasWaiting))));
   }
 
   private EscrowCopyFactory.Ports escrowPorts() {

@@ -68,7 +68,7 @@ class ErasureScheduleTest {
     assertThat(first.startedBy()).startsWith("spiffe://test.local/node/");
     assertThat(first.destroyedVersions()).isEqualTo(1);
 
-    // A leader that did not begin one lately begins as soon as it may.
+    // A leader that did not begin one recently begins as soon as it may.
     moveLeadership();
     replicas.advance(Duration.ofHours(13));
     await().atMost(TIMEOUT).until(() -> erasure().destroyed().total() == 1);

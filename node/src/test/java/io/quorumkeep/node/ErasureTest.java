@@ -11,8 +11,8 @@ import io.quorumkeep.node.domain.KeyVersionName;
 import io.quorumkeep.node.domain.Origin;
 import io.quorumkeep.node.domain.Permission;
 import io.quorumkeep.node.domain.Principal;
-import io.quorumkeep.node.domain.RejectionReason;
 import io.quorumkeep.node.domain.Rejection;
+import io.quorumkeep.node.domain.RejectionReason;
 import io.quorumkeep.node.domain.RequestId;
 import io.quorumkeep.node.domain.batch.CommandBody;
 import io.quorumkeep.node.domain.batch.CommandOutcome;
@@ -178,9 +178,7 @@ class ErasureTest {
     replicas.stop(lost);
     // It made the secret, and offered it, and nobody fetched it.
     String offered = secretOf(lost);
-    await()
-        .atMost(TIMEOUT)
-        .until(() -> replicas.get(other).raft().log().status().leader() != null);
+    await().atMost(TIMEOUT).until(() -> replicas.get(other).raft().log().status().leader() != null);
     startWithOffer(other, new EpochOffer(offered, MEMBERS.get(lost)));
 
     assertThat(run(other).holders()).isEmpty();
@@ -209,7 +207,7 @@ class ErasureTest {
   /** In one entry, so that no leader that lives makes an offer in between. */
   private void startWithOffer(int node, EpochOffer offer) {
     Replica replica = replicas.get(node);
-    // What comes while these are under way is sent together.
+    // What comes while these are in progress is sent together.
     for (int i = 0; i < 20; i++) {
       var unused =
           replica

@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
 
 /** A tlog-witness server on loopback that answers as a given implementation does. */
 final class FakeWitnessServer implements AutoCloseable {
-  /** In place of a status: the connection is closed without an answer. */
+  /** In place of a status: the connection is closed without a response. */
   static final int NO_ANSWER = -1;
 
   /** docs/operations/witnesses.md says how they differ. */

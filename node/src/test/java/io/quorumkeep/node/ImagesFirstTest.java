@@ -26,7 +26,7 @@ import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 
-/** A mirrored key of many versions, and less time than their images take. */
+/** A mirrored key of many versions, and less time than their escrow copies take. */
 class ImagesFirstTest {
   private static final KeyName NAME = new KeyName("pay", "mirrored");
   private static final int VERSIONS = 40;

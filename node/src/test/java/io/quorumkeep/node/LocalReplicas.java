@@ -23,9 +23,9 @@ import io.quorumkeep.node.keys.seal.SwitchedSeal;
 import io.quorumkeep.node.runtime.time.SystemThreads;
 import io.quorumkeep.node.server.setup.ReplicaPorts;
 import io.quorumkeep.node.server.setup.ReplicaSettings;
+import io.quorumkeep.node.state.commit.AuditBacklogLimit;
 import io.quorumkeep.node.state.commit.BatchObserver;
 import io.quorumkeep.node.state.commit.BatchSettings;
-import io.quorumkeep.node.state.commit.AuditBacklogLimit;
 import io.quorumkeep.node.state.machine.ClusterStateMachine;
 import io.quorumkeep.node.state.query.history.ScanLimits;
 import io.quorumkeep.node.state.store.rocksdb.RocksKeyValueStore;
@@ -144,7 +144,9 @@ final class LocalReplicas implements AutoCloseable {
     return vault(directoryOf(index));
   }
 
-  /** To whom what is due seals images, on all replicas; to nobody without any, as at first. */
+  /**
+   * To whom what is due seals escrow copies, on all replicas; to nobody without any, as at first.
+   */
   void recipients(RecoveryFixture... recipients) {
     sealer.to(recipients);
   }

@@ -37,7 +37,7 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Versions of mirrored keys get their image when their time is over, from whoever leads. */
+/** Versions of mirrored keys get their escrow copy when their time is over, from whoever leads. */
 class MirroredDueTest {
   private static final Duration TIMEOUT = Duration.ofSeconds(40);
   private static final Duration DAY = Duration.ofDays(1);
@@ -58,9 +58,7 @@ class MirroredDueTest {
       create(lifecycle, LocalReplicas.ADMIN.uri(), CARD, Duration.ofSeconds(1), true);
 
       for (Replica replica : replicas.all()) {
-        await()
-            .atMost(TIMEOUT)
-            .until(() -> stateOf(replica.store(), CARD) == KeyState.DEACTIVATED);
+        await().atMost(TIMEOUT).until(() -> stateOf(replica.store(), CARD) == KeyState.DEACTIVATED);
         assertImageOpens(replica.store(), CARD);
       }
       await()
@@ -196,7 +194,8 @@ class MirroredDueTest {
   }
 
   /**
-   * The image is the one on record, and its recipient finds in it what the version committed to.
+   * The escrow copy is the one on record, and its recipient finds in it what the version committed
+   * to.
    */
   private static void assertImageOpens(KeyValueStore store, KeyName name) {
     StoredImage stored = Objects.requireNonNull(image(store, name));

@@ -10,7 +10,10 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import picocli.CommandLine;
 
-/** The commands in docs/operations/operations.md that run on the machine of a node exist, with their flags. */
+/**
+ * The commands in docs/operations/operations.md that run on the machine of a node exist, with their
+ * flags.
+ */
 class OperationsPageTest {
   private static final Path PAGE =
       Path.of(System.getProperty("basedir", "."), "../docs/operations/operations.md");

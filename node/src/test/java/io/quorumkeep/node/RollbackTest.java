@@ -9,8 +9,8 @@ import com.google.protobuf.Message;
 import io.quorumkeep.audit.Checkpoint;
 import io.quorumkeep.audit.SignedNote;
 import io.quorumkeep.node.FakeWitnessServer.Maker;
-import io.quorumkeep.node.api.OperationDispatcher;
 import io.quorumkeep.node.api.ApiClient;
+import io.quorumkeep.node.api.OperationDispatcher;
 import io.quorumkeep.node.audit.checkpoint.RollbackDetector;
 import io.quorumkeep.node.domain.KeyName;
 import io.quorumkeep.node.domain.Origin;
@@ -279,16 +279,20 @@ class RollbackTest {
   private String restart(SingleNode node, RowReader rows, FakeWitnessServer witness) {
     RollbackDetector detector = watch(node, rows, witness, 1);
     try {
-      soon().until(() -> detector.check() != RequestFailure.WITNESS_NOT_HEARD || detector.failing() > 0);
+      soon()
+          .until(
+              () -> detector.check() != RequestFailure.WITNESS_NOT_HEARD || detector.failing() > 0);
       return detector.problem();
     } finally {
       detector.stop();
     }
   }
 
-  private RollbackDetector watch(SingleNode node, RowReader rows, FakeWitnessServer witness, int needed) {
+  private RollbackDetector watch(
+      SingleNode node, RowReader rows, FakeWitnessServer witness, int needed) {
     ThreadScheduler thread = open(new ThreadScheduler("witnesses"));
-    RollbackDetector detector = new RollbackDetector(List.of(witness.client()), needed, rows, thread);
+    RollbackDetector detector =
+        new RollbackDetector(List.of(witness.client()), needed, rows, thread);
     detector.start(node.commands(), node.checkpointer());
     return detector;
   }

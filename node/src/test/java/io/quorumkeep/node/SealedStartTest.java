@@ -6,8 +6,8 @@ import static org.awaitility.Awaitility.await;
 
 import io.quorumkeep.node.api.ApiClient;
 import io.quorumkeep.node.api.ApiRequests;
-import io.quorumkeep.node.crypto.algorithm.SchemeRegistry;
 import io.quorumkeep.node.crypto.algorithm.FaultyCipher;
+import io.quorumkeep.node.crypto.algorithm.SchemeRegistry;
 import io.quorumkeep.node.domain.KeyName;
 import io.quorumkeep.node.domain.KeyVersionName;
 import io.quorumkeep.node.domain.Origin;

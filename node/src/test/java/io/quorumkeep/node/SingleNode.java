@@ -3,11 +3,11 @@ package io.quorumkeep.node;
 
 import static org.awaitility.Awaitility.await;
 
-import io.quorumkeep.node.api.OperationDispatcher;
 import io.quorumkeep.node.api.ApiClient;
-import io.quorumkeep.node.api.CryptoDispatcher;
-import io.quorumkeep.node.api.PayloadLimits;
 import io.quorumkeep.node.api.ApiGateway;
+import io.quorumkeep.node.api.CryptoDispatcher;
+import io.quorumkeep.node.api.OperationDispatcher;
+import io.quorumkeep.node.api.PayloadLimits;
 import io.quorumkeep.node.api.auth.LoginVerifier;
 import io.quorumkeep.node.api.operations.OperationRegistry;
 import io.quorumkeep.node.audit.checkpoint.AuditCheckpointer;
@@ -27,12 +27,12 @@ import io.quorumkeep.node.domain.batch.CommandBody;
 import io.quorumkeep.node.domain.erasure.ErasureState;
 import io.quorumkeep.node.keys.material.KeyMaterialService;
 import io.quorumkeep.node.keys.material.KeyRetriever;
-import io.quorumkeep.node.keys.seal.EpochKeyring;
 import io.quorumkeep.node.keys.seal.EmptyEpochStore;
-import io.quorumkeep.node.runtime.time.ThreadRole;
+import io.quorumkeep.node.keys.seal.EpochKeyring;
+import io.quorumkeep.node.runtime.time.ReplicaThreads;
 import io.quorumkeep.node.runtime.time.Scheduler;
 import io.quorumkeep.node.runtime.time.SystemThreads;
-import io.quorumkeep.node.runtime.time.ReplicaThreads;
+import io.quorumkeep.node.runtime.time.ThreadRole;
 import io.quorumkeep.node.server.setup.ReplicaPorts;
 import io.quorumkeep.node.server.setup.ReplicaSettings;
 import io.quorumkeep.node.state.codec.StorageCodec;
@@ -82,7 +82,7 @@ public final class SingleNode implements AutoCloseable {
   /** So small that whoever walks over the trail has to turn pages. */
   private static final ScanLimits SMALL_PAGES = new ScanLimits(100, 3);
 
-  /** Opens the images of all nodes, until they forget it. */
+  /** Opens the escrow copies of all nodes, until they forget it. */
   public static final RecoveryFixture RECOVERY = RecoveryFixture.ec("secp256r1");
 
   private static final BatchSettings USUAL =
@@ -117,7 +117,8 @@ public final class SingleNode implements AutoCloseable {
     this.replica =
         Replica.start(
             new ReplicaPorts(
-                (machine, handlers) -> new StaticRaftNode(new ImmediateLog(self, machine), NO_PEERS),
+                (machine, handlers) ->
+                    new StaticRaftNode(new ImmediateLog(self, machine), NO_PEERS),
                 store,
                 keyring,
                 null,
@@ -125,7 +126,8 @@ public final class SingleNode implements AutoCloseable {
                 sealer,
                 witnesses,
                 PreviousClusterSources.NONE,
-                new SomeThreads(threads, standing == null ? threads.of(ThreadRole.DUE_WORK) : dueTimers),
+                new SomeThreads(
+                    threads, standing == null ? threads.of(ThreadRole.DUE_WORK) : dueTimers),
                 time,
                 entropy),
             new ReplicaSettings(
@@ -234,17 +236,19 @@ public final class SingleNode implements AutoCloseable {
     await(
         submissions()
             .submit(
-                new RequestSubmitter.Request(new Origin(ADMIN, NODE), new RequestId(0, 2), 0, TIMEOUT),
+                new RequestSubmitter.Request(
+                    new Origin(ADMIN, NODE), new RequestId(0, 2), 0, TIMEOUT),
                 new CommandBody.SupportFeatureLevel(NODE, featureLevel, List.of(NODE))));
   }
 
-  /** The door to the API. */
+  /** The gateway to the API. */
   public OperationDispatcher api() {
     return replica.api();
   }
 
   public ApiGateway gateway() {
-    return new ApiGateway(api(), computations(), retrieval(), new SystemEntropy(), PayloadLimits.DEFAULTS);
+    return new ApiGateway(
+        api(), computations(), retrieval(), new SystemEntropy(), PayloadLimits.DEFAULTS);
   }
 
   public LoginVerifier.Dependencies logins() {
@@ -259,7 +263,7 @@ public final class SingleNode implements AutoCloseable {
     return replica.retrieval();
   }
 
-  /** The door to the crypto service. */
+  /** The gateway to the crypto service. */
   public CryptoDispatcher computations() {
     return computations(calculators);
   }
@@ -269,7 +273,7 @@ public final class SingleNode implements AutoCloseable {
     return replica.computations(slow);
   }
 
-  /** Asks without a front. */
+  /** Asks without a protocol adapter. */
   public ApiClient client() {
     return new ApiClient(api());
   }
@@ -295,7 +299,7 @@ public final class SingleNode implements AutoCloseable {
     dueTimers.fire();
   }
 
-  /** From now on, so much time seems to pass while an image is made. */
+  /** From now on, so much time seems to pass while an escrow copy is made. */
   void slowImages(Duration each) {
     sealer.beforeEach(
         () -> {
@@ -377,7 +381,9 @@ public final class SingleNode implements AutoCloseable {
     }
   }
 
-  /** Images are sealed to these from now on; to nobody, and so none are made, without any. */
+  /**
+   * Escrow copies are sealed to these from now on; to nobody, and so none are made, without any.
+   */
   public void recipients(RecoveryFixture... recipients) {
     sealer.to(recipients);
   }

@@ -7,8 +7,8 @@ import static org.awaitility.Awaitility.await;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Message;
-import io.quorumkeep.node.api.OperationDispatcher;
 import io.quorumkeep.node.api.CryptoDispatcher;
+import io.quorumkeep.node.api.OperationDispatcher;
 import io.quorumkeep.node.domain.Origin;
 import io.quorumkeep.node.domain.RequestId;
 import io.quorumkeep.node.state.commit.RequestFailedException;
@@ -47,7 +47,9 @@ class SlowComputationsTest {
             .setAlgorithm(KeyAlgorithm.KEY_ALGORITHM_ED25519)
             .build();
     var unused =
-        node.api().answer(new OperationDispatcher.Caller(admin, new RequestId(1, 1), TIMEOUT), key).join();
+        node.api()
+            .answer(new OperationDispatcher.Caller(admin, new RequestId(1, 1), TIMEOUT), key)
+            .join();
   }
 
   @AfterEach
@@ -62,7 +64,10 @@ class SlowComputationsTest {
             .setMessage(ByteString.copyFromUtf8("4111"))
             .build();
     return node.computations(slow)
-        .answer(admin, List.of(new CryptoDispatcher.IdentifiedRequest(request, new RequestId(2, 2))), timeout)
+        .answer(
+            admin,
+            List.of(new CryptoDispatcher.IdentifiedRequest(request, new RequestId(2, 2))),
+            timeout)
         .thenCompose(answers -> answers.get(0));
   }
 

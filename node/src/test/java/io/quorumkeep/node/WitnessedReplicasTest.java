@@ -23,7 +23,9 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Three replicas with one witness. {@code RollbackIT} does it with processes and a real witness. */
+/**
+ * Three replicas with one witness. {@code RollbackIT} does it with processes and a real witness.
+ */
 class WitnessedReplicasTest {
   private static final Duration TIMEOUT = Duration.ofSeconds(60);
 

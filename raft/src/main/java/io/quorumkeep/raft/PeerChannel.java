@@ -14,8 +14,8 @@ public interface PeerChannel {
    * Asks another node.
    *
    * @param method the name under which the other node registered a {@link Handler}
-   * @return the answer. Fails with {@link PeerCallException}; {@code UNKNOWN} whenever the request
-   *     may have reached the other node.
+   * @return the response. Fails with {@link PeerCallException}; {@code UNKNOWN} whenever the
+   *     request may have reached the other node.
    */
   CompletableFuture<ByteString> call(
       PeerId peer, String method, ByteString request, Duration timeout);
@@ -34,7 +34,7 @@ public interface PeerChannel {
      * Answers one request.
      *
      * @param caller the name in the caller's certificate
-     * @return the answer; a failure reaches the caller as a failure without its text. Must not
+     * @return the response; a failure reaches the caller as a failure without its text. Must not
      *     block.
      */
     CompletableFuture<ByteString> handle(PeerId caller, ByteString request);

@@ -5,7 +5,7 @@ import com.google.protobuf.ByteString;
 import java.nio.file.Path;
 
 /**
- * What the cluster agrees on.
+ * The state machine that the cluster replicates.
  *
  * <p>All methods but {@link #role} and {@link #checkpoint} are called by one thread at a time, in
  * log order, on every node. The adapter never calls {@link #apply} with an index at or below {@link

@@ -2,7 +2,7 @@
 package io.quorumkeep.raft;
 
 /**
- * What a member still has of the past.
+ * The history that a member still retains.
  *
  * @param snapshotIndex its only snapshot holds everything up to this index
  * @param firstLogIndex the first entry that its log files hold

@@ -10,8 +10,8 @@ import java.util.TreeMap;
 /**
  * All that is known about a failure.
  *
- * @param reason the cause, for programs: one of the names in docs/reference/errors.md, or the name of the
- *     code if no node answered
+ * @param reason the cause, for programs: one of the names in docs/reference/errors.md, or the name
+ *     of the code if no node answered
  * @param description the cause, for people; the words may change
  * @param metadata the variables of the description, by name
  * @param requestId the id of the request in the audit trail; empty if the request has none

@@ -2,11 +2,11 @@
 package io.quorumkeep.client;
 
 import io.quorumkeep.client.admin.QuorumkeepAdmin;
+import io.quorumkeep.client.internal.BatchedReEncryption;
 import io.quorumkeep.client.internal.CallContext;
 import io.quorumkeep.client.internal.ClusterConnection;
 import io.quorumkeep.client.internal.CryptoCalls;
 import io.quorumkeep.client.internal.ResultHandoff;
-import io.quorumkeep.client.internal.BatchedReEncryption;
 import io.quorumkeep.client.internal.RetrievalCalls;
 import java.time.Duration;
 import java.util.Iterator;
@@ -47,7 +47,10 @@ public final class QuorumkeepClient implements AutoCloseable {
   private final boolean owner;
 
   private QuorumkeepClient(
-      ClusterConnection connection, CallContext context, Consumer<UseReceipt> receipts, boolean owner) {
+      ClusterConnection connection,
+      CallContext context,
+      Consumer<UseReceipt> receipts,
+      boolean owner) {
     this.receipts = receipts;
     this.connection = connection;
     this.context = context;
@@ -162,7 +165,7 @@ public final class QuorumkeepClient implements AutoCloseable {
   }
 
   /**
-   * Encrypts many ciphertexts anew, with the current version of a key. Nobody sees the plaintext.
+   * Encrypts many ciphertexts again, with the current version of a key. Nobody sees the plaintext.
    *
    * <p>The stream sends some hundred at a time, and gives the results in the order of the items. So
    * a program that was interrupted goes on after the last item whose result it has stored. It
@@ -227,7 +230,7 @@ public final class QuorumkeepClient implements AutoCloseable {
     return new QuorumkeepAdmin(connection, context);
   }
 
-  /** Cancels what is under way and closes the connections. */
+  /** Cancels what is in progress and closes the connections. */
   @Override
   public void close() {
     if (owner) {

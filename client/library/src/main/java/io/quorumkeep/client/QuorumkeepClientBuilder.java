@@ -12,7 +12,7 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.ForkJoinPool;
 import org.jspecify.annotations.Nullable;
 
-/** Builds a {@link QuorumkeepClient}. It needs nodes, an identity and a trusted authority. */
+/** Builds a {@link QuorumkeepClient}. It needs nodes, an identity and a trusted CA. */
 public final class QuorumkeepClientBuilder {
   private List<NodeAddress> nodes = List.of();
   private @Nullable Path certificate;
@@ -47,7 +47,7 @@ public final class QuorumkeepClientBuilder {
     return this;
   }
 
-  /** PEM: the authorities that issue the certificates of the nodes. No others are trusted. */
+  /** PEM: the CAs that issue the certificates of the nodes. No others are trusted. */
   public QuorumkeepClientBuilder trust(Path caFile) {
     authorities = caFile;
     return this;
@@ -102,6 +102,7 @@ public final class QuorumkeepClientBuilder {
           "trust is missing: set the CA that issued the nodes' certificates");
     }
     TlsFiles files = new TlsFiles(certificate, privateKey, authorities);
-    return QuorumkeepClient.over(ClusterConnection.open(nodes, files, maxAttempts, callbacks), context);
+    return QuorumkeepClient.over(
+        ClusterConnection.open(nodes, files, maxAttempts, callbacks), context);
   }
 }

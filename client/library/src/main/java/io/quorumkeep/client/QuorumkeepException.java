@@ -48,7 +48,7 @@ public abstract sealed class QuorumkeepException extends RuntimeException {
     return failure.code();
   }
 
-  /** What programs branch on: UPPER_SNAKE, from the catalogue in docs/reference/errors.md. */
+  /** What programs branch on: UPPER_SNAKE, from the catalog in docs/reference/errors.md. */
   public String reason() {
     return failure.reason();
   }

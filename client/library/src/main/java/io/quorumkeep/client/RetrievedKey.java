@@ -6,7 +6,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import javax.crypto.SecretKey;
 
 /**
- * Key material in the clear, for as short a time as the caller can manage.
+ * Key material in plaintext, for as short a time as the caller can manage.
  *
  * <p>There is no getter: callers borrow the bytes in {@link #useMaterial} or {@link #mapMaterial},
  * so that a review finds every place that sees them. {@link #close()} overwrites them with zeros,
@@ -14,7 +14,7 @@ import javax.crypto.SecretKey;
  * IllegalStateException}.
  *
  * <p>That is the best a JVM can do, and it is not everything: the garbage collector may have copied
- * the array, and the buffers in which the answer arrived are not overwritten.
+ * the array, and the buffers in which the response arrived are not overwritten.
  */
 public final class RetrievedKey implements AutoCloseable {
   private static final int CLOSED = 1 << 30;
@@ -103,7 +103,7 @@ public final class RetrievedKey implements AutoCloseable {
    * A key for {@code javax.crypto.Cipher}, with a copy of the material.
    *
    * <p>The copy outlives {@link #close()}. Its {@code destroy()} overwrites it, but not the copies
-   * that a {@code Cipher} made when it was initialised, nor the arrays that {@code getEncoded()}
+   * that a {@code Cipher} made when it was initialized, nor the arrays that {@code getEncoded()}
    * returned.
    */
   public SecretKey asSecretKey() {

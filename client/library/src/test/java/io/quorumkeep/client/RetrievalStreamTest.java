@@ -5,10 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.Message;
 import io.grpc.Status.Code;
-import io.quorumkeep.client.fake.FakeResponses;
 import io.quorumkeep.client.fake.FakeCluster;
-import io.quorumkeep.client.fake.FakeNode;
 import io.quorumkeep.client.fake.FakeErrors;
+import io.quorumkeep.client.fake.FakeNode;
+import io.quorumkeep.client.fake.FakeResponses;
 import io.quorumkeep.v1.BatchRetrieveKeysRequest;
 import io.quorumkeep.v1.RetrieveKeyRequest;
 import java.nio.file.Path;

@@ -9,10 +9,10 @@ import com.google.protobuf.Message;
 import io.grpc.Status;
 import io.grpc.Status.Code;
 import io.grpc.StatusRuntimeException;
-import io.quorumkeep.client.fake.FakeResponses;
 import io.quorumkeep.client.fake.FakeCluster;
-import io.quorumkeep.client.fake.FakeNode;
 import io.quorumkeep.client.fake.FakeErrors;
+import io.quorumkeep.client.fake.FakeNode;
+import io.quorumkeep.client.fake.FakeResponses;
 import io.quorumkeep.v1.BatchRetrieveKeysRequest;
 import io.quorumkeep.v1.BatchRetrieveKeysResponse;
 import io.quorumkeep.v1.RetrieveKeyRequest;
@@ -118,7 +118,7 @@ class RetryTest {
 
     assertThat(Duration.ofNanos(System.nanoTime() - start)).isLessThan(Duration.ofSeconds(2));
     assertThat(failure).hasMessageContaining("there is no leader");
-    // The deadline may come while the last attempt is under way, and then nobody knows.
+    // The deadline may come while the last attempt is in progress, and then nobody knows.
     boolean lastUnderWay = failure instanceof QuorumkeepException.DeadlineExceeded;
     assertThat(failure.reason()).isEqualTo(lastUnderWay ? "DEADLINE_EXCEEDED" : "NO_LEADER");
     assertThat(failure.outcomeUnknown()).isEqualTo(lastUnderWay);
@@ -162,7 +162,8 @@ class RetryTest {
 
   @Test
   void givenConflict_whenTheNodeDoesNotAdviseIt_thenItIsNotRetried() {
-    cluster.onAll("RetrieveKey", failing(1, FakeErrors.of(Code.ABORTED, "ETAG_MISMATCH", "changed")));
+    cluster.onAll(
+        "RetrieveKey", failing(1, FakeErrors.of(Code.ABORTED, "ETAG_MISMATCH", "changed")));
 
     assertThatThrownBy(() -> client.retrieve(CARD))
         .isInstanceOf(QuorumkeepException.Conflict.class);
@@ -173,7 +174,8 @@ class RetryTest {
   @Test
   void givenConflict_whenTheNodeAdvisesIt_thenItIsRetried() {
     cluster.onAll(
-        "RetrieveKey", failing(1, FakeErrors.retryable(Code.ABORTED, "BUSY", Duration.ofMillis(1))));
+        "RetrieveKey",
+        failing(1, FakeErrors.retryable(Code.ABORTED, "BUSY", Duration.ofMillis(1))));
 
     client.retrieve(CARD).close();
 
@@ -212,7 +214,7 @@ class RetryTest {
   void givenAllNodesFail_whenRetrieved_thenTheCallerHearsOfIt() {
     var bug = FakeErrors.of(Code.INTERNAL, "INTERNAL", "bug");
     cluster.onAll("RetrieveKey", failing(Integer.MAX_VALUE, bug));
-    // The attempts end first. A deadline could come while one of them is under way.
+    // The attempts end first. A deadline could come while one of them is in progress.
     try (QuorumkeepClient few =
         cluster.client().maxAttempts(6).retrieveDeadline(Duration.ofSeconds(20)).build()) {
 

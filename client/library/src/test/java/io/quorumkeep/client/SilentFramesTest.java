@@ -9,8 +9,8 @@ import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.AppenderBase;
 import io.grpc.netty.shaded.io.netty.util.internal.logging.InternalLoggerFactory;
 import io.grpc.netty.shaded.io.netty.util.internal.logging.Slf4JLoggerFactory;
-import io.quorumkeep.client.fake.FakeResponses;
 import io.quorumkeep.client.fake.FakeCluster;
+import io.quorumkeep.client.fake.FakeResponses;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HexFormat;
@@ -32,7 +32,8 @@ class SilentFramesTest {
   private static final String KEY = "namespaces/a/keys/b";
 
   private static final Duration TIMEOUT = Duration.ofSeconds(30);
-  private static final String BEGIN_OF_MATERIAL = HexFormat.of().formatHex(FakeResponses.MATERIAL, 0, 8);
+  private static final String BEGIN_OF_MATERIAL =
+      HexFormat.of().formatHex(FakeResponses.MATERIAL, 0, 8);
 
   /** The fake nodes are in this process too, and say what they send. */
   private static final String SERVER = "NettyServerHandler";
@@ -83,7 +84,9 @@ class SilentFramesTest {
         retrieve(client);
         InternalLoggerFactory.setDefaultFactory(Slf4JLoggerFactory.INSTANCE);
         cluster.node(0).close();
-        cluster.restart(0).on("RetrieveKey", request -> Optional.of(FakeResponses.released(request)));
+        cluster
+            .restart(0)
+            .on("RetrieveKey", request -> Optional.of(FakeResponses.released(request)));
         retrieve(client);
       }
     } finally {

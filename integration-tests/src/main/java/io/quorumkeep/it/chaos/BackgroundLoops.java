@@ -12,7 +12,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicBoolean;
 
-/** Threads that do the same again and again until they are stopped. */
+/** Threads that do the same repeatedly until they are stopped. */
 final class BackgroundLoops {
   private static final Duration END_TIMEOUT = Duration.ofSeconds(90);
 

@@ -3,8 +3,8 @@ package io.quorumkeep.it.chaos;
 
 import io.quorumkeep.client.QuorumkeepClient;
 import io.quorumkeep.dev.cluster.ClusterOptions;
-import io.quorumkeep.dev.cluster.LocalCluster;
 import io.quorumkeep.dev.cluster.CommonRequests;
+import io.quorumkeep.dev.cluster.LocalCluster;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -29,7 +29,8 @@ final class ChaosCluster implements AutoCloseable {
     this.cluster = cluster;
     this.client = cluster.client(LocalCluster.ADMIN, ChaosInvariants.TIMEOUT);
     client.admin().createKey(CommonRequests.createKey(KEY));
-    this.traffic = RetrievalLoad.trickle(List.of(client, client, client, client), List.of(KEY), rest);
+    this.traffic =
+        RetrievalLoad.trickle(List.of(client, client, client, client), List.of(KEY), rest);
     this.creating = KeyCreationLoad.start(client, creatorRest);
   }
 
@@ -48,7 +49,8 @@ final class ChaosCluster implements AutoCloseable {
    *
    * @param creatorRest of the one who creates keys, between two of them
    */
-  static ChaosCluster open(int reserves, Duration rest, Duration creatorRest, ClusterOptions options)
+  static ChaosCluster open(
+      int reserves, Duration rest, Duration creatorRest, ClusterOptions options)
       throws IOException {
     Path directory = Files.createTempDirectory("quorumkeep-chaos-");
     LocalCluster cluster = LocalCluster.create(directory, options).start();
@@ -79,7 +81,8 @@ final class ChaosCluster implements AutoCloseable {
   String prove() {
     creating.stop();
     traffic.stop();
-    ChaosInvariants.require(traffic.refusals().isEmpty(), "callers were refused: " + traffic.refusals());
+    ChaosInvariants.require(
+        traffic.refusals().isEmpty(), "callers were refused: " + traffic.refusals());
     List<String> created = creating.acknowledged();
     ChaosInvariants.everyKeyIsThere(client, created);
     long records = ChaosInvariants.everyReleaseIsRecorded(traffic.releases(), client);

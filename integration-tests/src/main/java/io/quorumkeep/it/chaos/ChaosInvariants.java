@@ -21,9 +21,12 @@ import java.util.NavigableMap;
 import java.util.Set;
 import java.util.TreeMap;
 
-/** What must hold at the end of every story. Whatever does not is an {@link AssertionError}. */
+/**
+ * The invariants that must hold at the end of every trial. Whatever does not is an {@link
+ * AssertionError}.
+ */
 public final class ChaosInvariants {
-  /** How long callers wait for an answer before they call a cluster broken. */
+  /** How long callers wait for a response before they call a cluster broken. */
   public static final Duration TIMEOUT = Duration.ofSeconds(60);
 
   /** A node reads all of its state for that. */
@@ -58,7 +61,8 @@ public final class ChaosInvariants {
    *
    * @return how many records there are
    */
-  static long everyReleaseIsRecorded(Collection<RetrievalLoad.Release> releases, QuorumkeepClient admin) {
+  static long everyReleaseIsRecorded(
+      Collection<RetrievalLoad.Release> releases, QuorumkeepClient admin) {
     Map<Long, RetrievalLoad.Release> missing = new HashMap<>();
     for (RetrievalLoad.Release release : releases) {
       require(missing.put(release.sequence(), release) == null, "two releases share: " + release);

@@ -8,7 +8,12 @@ import picocli.CommandLine.Command;
 @Command(
     name = "chaos",
     mixinStandardHelpOptions = true,
-    subcommands = {SoakTrial.class, FailoverTrials.class, MembershipTrials.class, LargeDatasetTrial.class},
+    subcommands = {
+      SoakTrial.class,
+      FailoverTrials.class,
+      MembershipTrials.class,
+      LargeDatasetTrial.class
+    },
     description = {
       "Runs a cluster on this machine, does harm to its nodes while clients are at work, and checks"
           + " that every promise holds. Nothing else should run on the machine meanwhile.",
@@ -22,7 +27,7 @@ public final class ChaosMain {
     try {
       System.exit(command.setCaseInsensitiveEnumValuesAllowed(true).execute(arguments));
     } catch (AssertionError broken) {
-      // Without this, callers that are still at work would keep the process alive for ever.
+      // Without this, callers that are still at work would keep the process alive forever.
       broken.printStackTrace(command.getErr());
       command.getErr().flush();
       System.exit(1);

@@ -18,7 +18,7 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
-/** How long callers wait for the next answer when the leader is gone. */
+/** How long callers wait for the next response when the leader is gone. */
 @Command(
     name = "failover",
     mixinStandardHelpOptions = true,
@@ -81,7 +81,7 @@ final class FailoverTrials implements Callable<Integer> {
         : 1;
   }
 
-  /** Returns the milliseconds from the fault to the first answer to a request made after it. */
+  /** Returns the milliseconds from the fault to the first response to a request made after it. */
   private static long trial(ChaosCluster chaosCluster, NodeFault fault) {
     NodeProcess leader = chaosCluster.cluster().leader();
     long begun = System.nanoTime();

@@ -22,7 +22,8 @@ public final class KeyCreationLoad implements AutoCloseable {
   private KeyCreationLoad(QuorumkeepClient client, Duration rest) {
     this.client = client;
     this.rest = rest;
-    this.loops = BackgroundLoops.start(1, (thread, turn) -> create("namespaces/pay/keys/made-" + turn));
+    this.loops =
+        BackgroundLoops.start(1, (thread, turn) -> create("namespaces/pay/keys/made-" + turn));
   }
 
   public static KeyCreationLoad start(QuorumkeepClient client) {

@@ -57,7 +57,7 @@ final class LargeDatasetTrial implements Callable<Integer> {
   private static final Duration USUAL_WAIT = Duration.ofSeconds(1);
   private static final Duration JOINING_WAIT = Duration.ofSeconds(3);
 
-  /** Filling is work for all processors, so it says little about waits. */
+  /** Filling is work for all CPUs, so it says little about waits. */
   private static final Duration ANY_WAIT = ChaosInvariants.TIMEOUT;
 
   /** They come in empty, after the first node was filled. */
@@ -132,7 +132,8 @@ final class LargeDatasetTrial implements Callable<Integer> {
     Duration creatorRest = Collections.max(List.of(rest, KeyCreationLoad.USUAL_REST));
     try (ChaosCluster chaosCluster = ChaosCluster.open(RESERVES, rest, creatorRest, options);
         PeakMemoryTracker peaks = PeakMemoryTracker.watch(chaosCluster.cluster())) {
-      TimedSteps steps = new TimedSteps(chaosCluster.traffic(), peaks, waitFactor, spec.commandLine().getErr());
+      TimedSteps steps =
+          new TimedSteps(chaosCluster.traffic(), peaks, waitFactor, spec.commandLine().getErr());
       fill(chaosCluster, steps, bytes);
       change(chaosCluster, steps);
       ask(chaosCluster, steps);
@@ -149,7 +150,7 @@ final class LargeDatasetTrial implements Callable<Integer> {
     }
   }
 
-  /** The first compiler alone would leave out what processors have for encryption and hashes. */
+  /** The first compiler alone would leave out what CPUs have for encryption and hashes. */
   private static CommandRun.Room room(int mebibytes) {
     List<String> flags = new ArrayList<>(ClusterOptions.FULL_SPEED);
     flags.addAll(NodeProcess.compileCommands());
@@ -183,9 +184,11 @@ final class LargeDatasetTrial implements Callable<Integer> {
 
   private static void change(ChaosCluster chaosCluster, TimedSteps steps) throws Exception {
     List<NodeProcess> nodes = chaosCluster.cluster().nodes();
-    MembershipDriver drill = new MembershipDriver(chaosCluster.cluster(), chaosCluster.client().admin(), TIMEOUT);
+    MembershipDriver drill =
+        new MembershipDriver(chaosCluster.cluster(), chaosCluster.client().admin(), TIMEOUT);
     // Without one, others would get the log from its beginning.
-    steps.take("the first snapshot", USUAL_WAIT, () -> awaitSnapshots(chaosCluster, nodes.subList(0, 1)));
+    steps.take(
+        "the first snapshot", USUAL_WAIT, () -> awaitSnapshots(chaosCluster, nodes.subList(0, 1)));
     for (NodeProcess empty : nodes.subList(1, nodes.size())) {
       steps.take(empty + " comes in", JOINING_WAIT, () -> drill.add(empty));
     }
@@ -223,7 +226,8 @@ final class LargeDatasetTrial implements Callable<Integer> {
         USUAL_WAIT,
         () ->
             ChaosInvariants.require(
-                Scans.recipients(admin, ChaosCluster.KEY + "/versions/1", ScanProgress.NONE).size() == 1,
+                Scans.recipients(admin, ChaosCluster.KEY + "/versions/1", ScanProgress.NONE).size()
+                    == 1,
                 "the callers are not among the recipients"));
   }
 
@@ -278,14 +282,16 @@ final class LargeDatasetTrial implements Callable<Integer> {
   private static void awaitSnapshots(ChaosCluster chaosCluster, List<NodeProcess> nodes) {
     Map<NodeProcess, Long> before =
         nodes.stream().collect(Collectors.toMap(node -> node, LargeDatasetTrial::newestSnapshot));
-    try (RetrievalLoad more = RetrievalLoad.start(List.of(chaosCluster.client()), List.of(ChaosCluster.KEY))) {
+    try (RetrievalLoad more =
+        RetrievalLoad.start(List.of(chaosCluster.client()), List.of(ChaosCluster.KEY))) {
       Await.until(
           "each node takes a snapshot",
           TIMEOUT,
           () ->
               nodes.stream()
                   .allMatch(node -> newestSnapshot(node) > before.getOrDefault(node, 0L)));
-      ChaosInvariants.require(more.refusals().isEmpty(), "a caller was refused: " + more.refusals());
+      ChaosInvariants.require(
+          more.refusals().isEmpty(), "a caller was refused: " + more.refusals());
     }
   }
 

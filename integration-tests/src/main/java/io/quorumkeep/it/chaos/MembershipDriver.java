@@ -51,7 +51,7 @@ public final class MembershipDriver {
     awaitGone(old);
   }
 
-  /** A member leaves for good, and its process ends. */
+  /** A member leaves permanently, and its process ends. */
   public void remove(NodeProcess node) {
     admin.removeMember(RemoveMemberRequest.newBuilder().setName(node.name()).build());
     awaitGone(node);

@@ -34,7 +34,7 @@ final class MembershipTrials implements Callable<Integer> {
   private static final int LATEST_TROUBLE_MS = 8_000;
   private static final int LONGEST_TROUBLE_MS = 4_000;
 
-  /** Long, because nodes that start need the processors. */
+  /** Long, because nodes that start need the CPUs. */
   private static final Duration REST = Duration.ofMillis(150);
 
   @Option(
@@ -68,7 +68,8 @@ final class MembershipTrials implements Callable<Integer> {
     long end = System.nanoTime() + Duration.ofMinutes(minutes).toNanos();
     int done = 0;
     try (ChaosCluster chaosCluster = ChaosCluster.open(RESERVES, REST)) {
-      MembershipDriver drill = new MembershipDriver(chaosCluster.cluster(), chaosCluster.client().admin());
+      MembershipDriver drill =
+          new MembershipDriver(chaosCluster.cluster(), chaosCluster.client().admin());
       while (done < trials && System.nanoTime() < end) {
         done++;
         trial(chaosCluster.cluster(), drill, random, done, news);

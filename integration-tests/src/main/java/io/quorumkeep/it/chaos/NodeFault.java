@@ -4,7 +4,7 @@ package io.quorumkeep.it.chaos;
 import io.quorumkeep.dev.cluster.LocalCluster;
 import io.quorumkeep.dev.cluster.NodeProcess;
 
-/** What can happen to a node. */
+/** The faults that can be injected into a node. */
 enum NodeFault {
   /** The process dies at once, and is started again. */
   KILLED {

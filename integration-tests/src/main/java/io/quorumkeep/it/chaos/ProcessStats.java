@@ -12,14 +12,15 @@ import java.util.Objects;
 import java.util.stream.Stream;
 
 /**
- * What a process takes from its machine at a moment.
+ * The resource usage of a process at one point in time.
  *
  * @param heap bytes of the Java heap that were in use after its last collection
  * @param resident bytes of memory, the heap included
  * @param peakResident the most that {@code resident} ever was
  * @param disk bytes of its data directory; a file with several names counts once
  */
-record ProcessStats(long heap, long resident, long peakResident, long threads, long files, long disk) {
+record ProcessStats(
+    long heap, long resident, long peakResident, long threads, long files, long disk) {
   private static final int KIB = 1024;
   private static final String HEAP = "jvm_memory_used_after_last_gc_bytes{area=\"heap\"";
 

@@ -16,7 +16,7 @@ import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedDeque;
 import java.util.concurrent.ConcurrentLinkedQueue;
 
-/** Callers that retrieve keys again and again, and remember what they got. */
+/** Callers that retrieve keys repeatedly, and remember what they got. */
 public final class RetrievalLoad implements AutoCloseable {
   private final List<QuorumkeepClient> clients;
   private final List<String> names;
@@ -35,7 +35,7 @@ public final class RetrievalLoad implements AutoCloseable {
       String name, long startNanos, long endNanos, int version, long sequence, int materialHash) {}
 
   /**
-   * A request that failed for good.
+   * A request that failed permanently.
    *
    * @param failure with the description and the request id, to find it in the log of a node
    */
@@ -54,11 +54,12 @@ public final class RetrievalLoad implements AutoCloseable {
   }
 
   /**
-   * As {@link #start}, but leaves the processors to others most of the time.
+   * As {@link #start}, but leaves the CPUs to others most of the time.
    *
-   * @param rest between the answer to a request and the next request of the same caller
+   * @param rest between the response to a request and the next request of the same caller
    */
-  public static RetrievalLoad trickle(List<QuorumkeepClient> clients, List<String> names, Duration rest) {
+  public static RetrievalLoad trickle(
+      List<QuorumkeepClient> clients, List<String> names, Duration rest) {
     return new RetrievalLoad(clients, names, rest);
   }
 
@@ -82,7 +83,7 @@ public final class RetrievalLoad implements AutoCloseable {
     return first;
   }
 
-  /** The longest that a request took which was under way at any time between two moments. */
+  /** The longest that a request took which was in progress at any time between two moments. */
   Duration longestWait(long fromNanos, long toNanos) {
     long longest = 0;
     for (Release release : releases) {
@@ -104,7 +105,8 @@ public final class RetrievalLoad implements AutoCloseable {
   /** Waits until so many more keys were released. */
   public void awaitMore(int more) {
     int wanted = released() + more;
-    Await.until(more + " more keys are released", ChaosInvariants.TIMEOUT, () -> released() >= wanted);
+    Await.until(
+        more + " more keys are released", ChaosInvariants.TIMEOUT, () -> released() >= wanted);
   }
 
   private void retrieve(int caller, int turn) {

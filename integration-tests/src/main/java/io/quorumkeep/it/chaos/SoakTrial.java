@@ -5,10 +5,10 @@ import io.quorumkeep.client.QuorumkeepClient;
 import io.quorumkeep.client.audit.AuditTopic;
 import io.quorumkeep.dev.cluster.Await;
 import io.quorumkeep.dev.cluster.ClusterOptions;
+import io.quorumkeep.dev.cluster.CommonRequests;
 import io.quorumkeep.dev.cluster.KafkaBroker;
 import io.quorumkeep.dev.cluster.LocalCluster;
 import io.quorumkeep.dev.cluster.NodeProcess;
-import io.quorumkeep.dev.cluster.CommonRequests;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Files;
@@ -27,7 +27,7 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
-/** What hours of life do to a node. */
+/** A soak test: how a node behaves over hours. */
 @Command(
     name = "age",
     mixinStandardHelpOptions = true,
@@ -126,7 +126,9 @@ final class SoakTrial implements Callable<Integer> {
           }
           Await.pause(Duration.ofNanos(Math.max(0, next - System.nanoTime())));
           for (NodeProcess node : residents) {
-            lives.computeIfAbsent(node.name(), name -> new ArrayList<>()).add(ProcessStats.of(node));
+            lives
+                .computeIfAbsent(node.name(), name -> new ArrayList<>())
+                .add(ProcessStats.of(node));
           }
           news.printf(Locale.ROOT, "%d/%d: %d releases%n", sample, SAMPLES, traffic.released());
           news.flush();
@@ -164,7 +166,8 @@ final class SoakTrial implements Callable<Integer> {
     boolean isAtRest = true;
     for (Figure figure : FIGURES) {
       for (Map.Entry<String, List<ProcessStats>> life : lives.entrySet()) {
-        TimeSeries curve = new TimeSeries(life.getValue().stream().map(figure.of()::applyAsLong).toList());
+        TimeSeries curve =
+            new TimeSeries(life.getValue().stream().map(figure.of()::applyAsLong).toList());
         boolean rests = curve.isAtRest(figure.slack());
         isAtRest &= rests;
         spec.commandLine()

@@ -19,10 +19,10 @@ import java.util.List;
 import java.util.stream.IntStream;
 
 /**
- * Requests with the answers that a cluster gave, such as a ciphertext and what it decrypts to.
- * Later builds must give the same answers.
+ * Requests with the responses that a cluster gave, such as a ciphertext and what it decrypts to.
+ * Later builds must give the same responses.
  *
- * <p>In a file, each line has the name of a method, a request and its answer, both in base64.
+ * <p>In a file, each line has the name of a method, a request and its response, both in base64.
  */
 final class RecordedCalls {
   /** Each use has an audit record of its own. */

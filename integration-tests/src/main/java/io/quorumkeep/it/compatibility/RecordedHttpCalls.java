@@ -26,7 +26,7 @@ final class RecordedHttpCalls {
   private final List<String> lines = new ArrayList<>();
 
   /**
-   * A call, and what must stay the same in its answer.
+   * A call, and what must stay the same in its response.
    *
    * @param fields by their JSON pointers
    */
@@ -61,7 +61,7 @@ final class RecordedHttpCalls {
     lines.add(JSON.writeValueAsString(new Exchange(call, OK, Map.of(pointer, field))));
   }
 
-  /** Records a call that must succeed, with these fields of its answer. */
+  /** Records a call that must succeed, with these fields of its response. */
   void keep(Call call, String... pointers) throws IOException {
     JsonNode answer = send(call);
     Map<String, JsonNode> fields = new TreeMap<>();

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 /**
- * What was released stays: the present build is compared with each state under {@code
+ * Backward compatibility: the present build is compared with each state under {@code
  * src/test/resources/released}, and uses what that state wrote. {@code deploy/bin/released add}
  * adds the present state, and nothing here names one.
  */

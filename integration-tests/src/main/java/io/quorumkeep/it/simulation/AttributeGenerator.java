@@ -22,7 +22,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
 
-/** What people want keys and namespaces to be like. */
+/** Generates key attributes and namespace policies. */
 final class AttributeGenerator {
   private static final int MOST_LABELS = 32;
 
@@ -76,7 +76,7 @@ final class AttributeGenerator {
     };
   }
 
-  /** So much text that a few edits, or a single one, are more than a small entry of the log. */
+  /** So much text that a few edits, or a single one, are more than a small log entry. */
   private List<Label> labels() {
     int count = random.chance(300) ? MOST_LABELS : random.between(1, MOST_LABELS);
     return IntStream.range(0, count)
@@ -101,12 +101,14 @@ final class AttributeGenerator {
   private RotationPolicy rotation() {
     Duration period = random.chance(600) ? Duration.ofHours(random.between(12, 200)) : null;
     long operations = random.chance(600) ? random.between(1, 12) : 0;
-    return new RotationPolicy(period, operations, random.chance(300) ? random.between(1, 5_000) : 0);
+    return new RotationPolicy(
+        period, operations, random.chance(300) ? random.between(1, 5_000) : 0);
   }
 
   private UsageBudget budget() {
     return new UsageBudget(
-        random.chance(850) ? random.between(1, 15) : 0, random.chance(300) ? random.between(1, 6_000) : 0);
+        random.chance(850) ? random.between(1, 15) : 0,
+        random.chance(300) ? random.between(1, 6_000) : 0);
   }
 
   NamespacePolicy policy() {

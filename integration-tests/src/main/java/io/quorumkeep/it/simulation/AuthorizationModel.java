@@ -142,7 +142,9 @@ final class AuthorizationModel {
     return revoked != null && revoked.deny() ? Denies.NONE : Denies.WHOLE;
   }
 
-  /** Whether a principal has a permission after record {@code seq}, if conditions suit him. */
+  /**
+   * Whether a principal has a permission after record {@code seq}, if conditions suit the caller.
+   */
   boolean mayI(long seq, String principal, String permission, String resource) {
     return mayI(seq, principal, permission, resource, Denies.WHOLE);
   }

@@ -20,10 +20,10 @@ import io.quorumkeep.node.domain.erasure.ErasureCommand;
 import io.quorumkeep.node.domain.erasure.RewrapItem;
 import io.quorumkeep.node.domain.governance.GovernanceCommand;
 import io.quorumkeep.node.domain.governance.Proposal;
-import io.quorumkeep.node.domain.key.ScheduledActionKind;
 import io.quorumkeep.node.domain.key.Key;
 import io.quorumkeep.node.domain.key.KeyCommand;
 import io.quorumkeep.node.domain.key.KeyState;
+import io.quorumkeep.node.domain.key.ScheduledActionKind;
 import io.quorumkeep.node.domain.key.Usage;
 import io.quorumkeep.node.domain.policy.FieldsMet;
 import io.quorumkeep.node.state.codec.LogCodec;
@@ -226,7 +226,8 @@ final class BugInjector {
           new LossyStore(right, (table, key, value) -> table == Table.NAMESPACES);
       case DESTROYED_MATERIAL_KEPT -> new LossyStore(right, BugInjector::isDestroyedVersion);
       case PROPOSAL_NOT_CONSUMED -> new LossyStore(right, BugInjector::isConsumedProposal);
-      case CANCELLED_DESTRUCTION_STAYS_DUE -> new LossyStore(right, BugInjector::isEndOfDestruction);
+      case CANCELLED_DESTRUCTION_STAYS_DUE ->
+          new LossyStore(right, BugInjector::isEndOfDestruction);
       default -> right;
     };
   }
@@ -292,7 +293,9 @@ final class BugInjector {
   }
 
   private static boolean isEndOfDestruction(Table table, byte[] key, byte @Nullable [] value) {
-    return table == Table.DUE && value == null && RowKeys.deadline(key).kind() == ScheduledActionKind.DESTROY;
+    return table == Table.DUE
+        && value == null
+        && RowKeys.deadline(key).kind() == ScheduledActionKind.DESTROY;
   }
 
   /** How many operations of a retrieval the log is told of. */

@@ -37,7 +37,9 @@ record ConditionsModel(
   record Situation(Instant time, String source, String associatedData, long uses) {
     static Situation of(AuditRecord record, String associatedData) {
       long uses =
-          record.operation().equals("ENCRYPT") ? new AuditRecordDetails(record).number("operations", 1) : 1;
+          record.operation().equals("ENCRYPT")
+              ? new AuditRecordDetails(record).number("operations", 1)
+              : 1;
       return new Situation(
           Instant.ofEpochMilli(record.timeMs()), record.source(), associatedData, uses);
     }

@@ -36,7 +36,7 @@ final class ErasureModel {
   private @Nullable Run run;
   private @Nullable Long lastErasedMs;
 
-  /** The erasure under way. */
+  /** The erasure in progress. */
   private static final class Run {
     final int toEpoch;
     final List<String> members;

@@ -9,7 +9,7 @@ enum Fault {
   RESTART,
   /** A write finds the disk full and the process ends. */
   DISK_FULL,
-  /** Another node becomes leader, while entries are under way. */
+  /** Another node becomes leader, while entries are in progress. */
   LEADER_CHANGE,
   /** The leader's entries get nowhere and nobody says so, until another leads. */
   LEADER_STALLS,
@@ -27,7 +27,7 @@ enum Fault {
   COMMITTED_LATE,
   /** A leader had kept batches that reached the log by another way long ago, and proposes them. */
   BATCHES_AGAIN,
-  /** Entries of the log's own stand between ours. */
+  /** Log entries's own stand between ours. */
   INDEX_GAP,
   /** A node applies much later than others. */
   APPLY_LAG,
@@ -43,7 +43,7 @@ enum Fault {
   PEER_REFUSED,
   /** A call between nodes never arrives. */
   PEER_REQUEST_LOST,
-  /** A call between nodes has its effect, but its answer is lost. */
+  /** A call between nodes has its effect, but its response is lost. */
   PEER_ANSWER_LOST,
   /** A call between nodes arrives twice. */
   PEER_DUPLICATED,
@@ -57,7 +57,7 @@ enum Fault {
   TOPIC_REFUSES,
   /** Records of a call that failed appear in the topic later, unless another writer came. */
   TOPIC_LATE_WRITE,
-  /** The answer to a client is lost. */
+  /** The response to a client is lost. */
   CLIENT_ANSWER_LOST,
   /** A client sends one request to two nodes at once. */
   CLIENT_HEDGES,

@@ -5,7 +5,7 @@ import io.quorumkeep.it.simulation.EventLoop.Scope;
 import java.time.Duration;
 import java.util.List;
 
-/** Does, now and then, one of the faults that are no chance of a single message. */
+/** Injects, from time to time, a fault that is not tied to a single message. */
 final class FaultInjector {
   private static final List<Fault> KINDS =
       List.of(

@@ -8,8 +8,8 @@ import io.quorumkeep.node.domain.RejectionReason;
 import io.quorumkeep.node.domain.RequestId;
 import io.quorumkeep.node.domain.audit.AuditDecision;
 import io.quorumkeep.node.domain.audit.AuditRecord;
-import io.quorumkeep.node.domain.key.KeyDeadline;
 import io.quorumkeep.node.domain.key.Key;
+import io.quorumkeep.node.domain.key.KeyDeadline;
 import io.quorumkeep.node.domain.key.KeyVersion;
 import io.quorumkeep.node.domain.key.WrappedMaterial;
 import io.quorumkeep.node.domain.policy.DailyUses;
@@ -32,9 +32,9 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Judges every record when it is committed, and every answer when it leaves a node. The ids of the
- * promises are those of the project's list: R1 order, R5 definite failures and single effects, A1
- * and A5 records before answers, S1 and S2 rights and revocations.
+ * Evaluates every record when it is committed, and every response when it leaves a node. The ids of
+ * the promises are those of the project's list: R1 order, R5 definite failures and single effects,
+ * A1 and A5 records before answers, S1 and S2 rights and revocations.
  */
 final class InvariantChecker {
 
@@ -130,7 +130,7 @@ final class InvariantChecker {
       journal.violated("R5", "attempt " + record.source() + " is recorded twice: " + record);
     }
     ofId.add(record);
-    // Images that were made for another change stay though that came to nothing.
+    // Escrow copies that were made for another change stay though that came to nothing.
     if (!image) {
       recordedSources.add(record.source());
     }
@@ -248,7 +248,8 @@ final class InvariantChecker {
               return true;
             });
     if (!rows.equals(referenceModel.counts())) {
-      journal.violated("S1", "grants counted " + rows + ", and by the records " + referenceModel.counts());
+      journal.violated(
+          "S1", "grants counted " + rows + ", and by the records " + referenceModel.counts());
     }
   }
 
@@ -307,7 +308,7 @@ final class InvariantChecker {
     }
   }
 
-  /** An answer leaves a node. */
+  /** A response leaves a node. */
   void answered(SimNode node, SimRequest.Attempt attempt, SimResponse reply) {
     answers++;
     journal.note(() -> node + " answers " + attempt.source() + ": " + reply);
@@ -370,8 +371,9 @@ final class InvariantChecker {
             .anyMatch(each -> each.source().equals(attempt.source()) && each.reason().isEmpty());
   }
 
-  /** The committed record that an answer rests on, or null if there is none. */
-  private @Nullable AuditRecord recordOf(SimRequest.Attempt attempt, SimResponse.Decided answer, long upTo) {
+  /** The committed record that a response rests on, or null if there is none. */
+  private @Nullable AuditRecord recordOf(
+      SimRequest.Attempt attempt, SimResponse.Decided answer, long upTo) {
     String reason = answer.reason() == null ? "" : answer.reason().name();
     for (AuditRecord record : records.getOrDefault(attempt.call().id(), List.of())) {
       boolean right =
@@ -397,7 +399,7 @@ final class InvariantChecker {
 
   /** The same request again comes to the same. */
   private void checkRepeated(SimRequest.Attempt attempt, SimResponse.Decided answer) {
-    // A seal is confirmed anew each time, by those nodes that answer then.
+    // A seal is confirmed again each time, by those nodes that answer then.
     if (!attempt.call().operation().isRemembered()
         || attempt.call().operation() == SimOperation.SEAL) {
       return;
@@ -460,8 +462,10 @@ final class InvariantChecker {
     }
   }
 
-  private void checkRead(SimRequest.Attempt attempt, SimResponse.SeenKey key, AuditRecord record, long upTo) {
-    if (!referenceModel.wasSo(record.sequence(), upTo, key.name(), key.state(), key.currentVersion())) {
+  private void checkRead(
+      SimRequest.Attempt attempt, SimResponse.SeenKey key, AuditRecord record, long upTo) {
+    if (!referenceModel.wasSo(
+        record.sequence(), upTo, key.name(), key.state(), key.currentVersion())) {
       journal.violated("R1", attempt.source() + " read a past " + key);
     }
   }

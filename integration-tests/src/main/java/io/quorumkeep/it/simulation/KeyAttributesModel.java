@@ -25,7 +25,8 @@ record KeyAttributesModel(
     boolean mirrored,
     String owner) {
   /** If the request says nothing. */
-  static final KeyAttributesModel USUAL = new KeyAttributesModel(null, null, null, 0, 0, 0, 0, true, true, false, "");
+  static final KeyAttributesModel USUAL =
+      new KeyAttributesModel(null, null, null, 0, 0, 0, 0, true, true, false, "");
 
   private static final long SAFE_OPERATIONS = 1L << 31;
 

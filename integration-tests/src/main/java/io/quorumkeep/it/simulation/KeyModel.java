@@ -178,7 +178,9 @@ record KeyModel(
     return version >= 1 && version <= current() && version(version).archived() != null;
   }
 
-  /** Whether the key, or one version of it, cannot be deactivated for the want of an image. */
+  /**
+   * Whether the key, or one version of it, cannot be deactivated for the want of an escrow copy.
+   */
   boolean lacksImage(int version) {
     List<VersionModel> all = version == 0 ? versions : List.of(version(version));
     return terms.mirrored()
@@ -190,7 +192,7 @@ record KeyModel(
     return isUnfinished() || (terms.deletable() && !lacksImage(version));
   }
 
-  /** Why no image can be made of a version; or "". */
+  /** Why no escrow copy can be made of a version; or "". */
   String archiving(int version) {
     if (version < 1 || version > current()) {
       return "KEY_VERSION_NOT_FOUND";
@@ -198,7 +200,7 @@ record KeyModel(
     return version(version).isDestroyed() ? "KEY_STATE_FORBIDS" : "";
   }
 
-  /** Why the image of a version cannot be removed; or "". */
+  /** Why the escrow copy of a version cannot be removed; or "". */
   String imageRemoval(int version) {
     if (version < 1 || version > current()) {
       return "KEY_VERSION_NOT_FOUND";

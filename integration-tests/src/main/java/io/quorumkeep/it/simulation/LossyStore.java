@@ -7,12 +7,12 @@ import io.quorumkeep.node.state.store.Table;
 import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 
-/** A store that passes over some changes, or makes others of them; only for {@link BugInjector}. */
+/** A store that skips some changes, or makes others of them; only for {@link BugInjector}. */
 final class LossyStore implements KeyValueStore {
   private final KeyValueStore store;
   private final Loss loss;
 
-  /** Which changes are passed over. */
+  /** Which changes are skipped. */
   @FunctionalInterface
   interface Loss {
     /**

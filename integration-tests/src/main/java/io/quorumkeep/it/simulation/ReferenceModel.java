@@ -20,7 +20,7 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A second opinion: keys, grants, proposals, policies and erasures made from the audit records
+ * The reference model: keys, grants, proposals, policies and erasures made from the audit records
  * alone, by rules written down once more and without a thought for speed. It says how each request
  * should have ended, and remembers how everything was after each record.
  */
@@ -95,8 +95,8 @@ final class ReferenceModel {
   }
 
   /**
-   * If the image is missing, the proposal stays valid. If it was exported, the same request may
-   * export it again without another proposal.
+   * If the escrow copy is missing, the proposal stays valid. If it was exported, the same request
+   * may export it again without another proposal.
    */
   private String export(AuditRecord record, boolean may) {
     if (!may) {
@@ -122,9 +122,10 @@ final class ReferenceModel {
     return !ErasureModel.isStart(record) && new AuditRecordDetails(record).has("scheduled");
   }
 
-  /** Whether a record is of an image that a revocation or a destruction needs first. */
+  /** Whether a record is of an escrow copy that a revocation or a destruction needs first. */
   static boolean isNeededImage(AuditRecord record) {
-    return record.operation().equals("ARCHIVE_KEY") && new AuditRecordDetails(record).has("made_for");
+    return record.operation().equals("ARCHIVE_KEY")
+        && new AuditRecordDetails(record).has("made_for");
   }
 
   /** Whatever happens by itself must be due by the time of the log, and happens once. */
@@ -135,7 +136,7 @@ final class ReferenceModel {
     }
     String operation = record.operation();
     // A destruction whose day has come is given up if the key is not deletable any more, and a
-    // version that is to be deactivated may need its image first.
+    // version that is to be deactivated may need its escrow copy first.
     boolean givenUp = operation.equals("CANCEL_DESTRUCTION");
     boolean image = operation.equals("ARCHIVE_KEY");
     String kind = givenUp ? "DESTROY_KEY" : image ? "REVOKE_KEY" : operation;
@@ -207,7 +208,8 @@ final class ReferenceModel {
         String refusal = key.transition(version, state);
         yield state.equals("DEACTIVATED") ? withImages(refusal, key, version) : refusal;
       }
-      case "UPDATE_KEY" -> key.update(new AuditRecordDetails(record).has("scheduled_activation_time"));
+      case "UPDATE_KEY" ->
+          key.update(new AuditRecordDetails(record).has("scheduled_activation_time"));
       case "SCHEDULE_DESTRUCTION" -> {
         String refusal = key.destruction(version);
         yield refusal.isEmpty() && key.isDestructionPlanned(version)
@@ -223,12 +225,13 @@ final class ReferenceModel {
               ? key.imageRemoval(version)
               : withImages(key.destruction(version), key, version);
       case "ARCHIVE_KEY" -> key.archiving(version);
-      case "RECOVER_KEY" -> key.recovery(version, new AuditRecordDetails(record).text("commitment"));
+      case "RECOVER_KEY" ->
+          key.recovery(version, new AuditRecordDetails(record).text("commitment"));
       default -> "no rule for " + record.operation();
     };
   }
 
-  /** What a mirrored key gives up needs images, if nothing else refuses it. */
+  /** What a mirrored key gives up needs escrow copies, if nothing else refuses it. */
   private static String withImages(String refusal, KeyModel key, int version) {
     return refusal.isEmpty() && key.lacksImage(version) ? "ARCHIVE_IMAGE_REQUIRED" : refusal;
   }
@@ -240,7 +243,7 @@ final class ReferenceModel {
     return key.isDestructionPlanned(0) ? "DESTRUCTION_SCHEDULED" : "";
   }
 
-  /** Whether it is only the image that is destroyed. */
+  /** Whether it is only the escrow copy that is destroyed. */
   private static boolean isAboutImage(AuditRecord record) {
     return new AuditRecordDetails(record).text("method").equals("DeleteImage");
   }
@@ -386,7 +389,7 @@ final class ReferenceModel {
    * Whether a version could be released at some moment from record {@code from} to record {@code
    * to}, both included.
    *
-   * @param fromMs log time at record {@code from}; later moments are judged by it as well, which
+   * @param fromMs log time at record {@code from}; later moments are evaluated by it as well, which
    *     forgives a cryptoperiod that ends between the two
    */
   boolean wasReleasable(
@@ -426,7 +429,8 @@ final class ReferenceModel {
   /**
    * Whether a record is about something that is done at most once under one request id. Moving
    * materials is not: what was moved is not moved again, and the record of that says nothing else.
-   * What is due may be two things at once, and a change may need the images of many versions.
+   * What is due may be two things at once, and a change may need the escrow copies of many
+   * versions.
    */
   static boolean isEffect(AuditRecord record) {
     return record.decision() == AuditDecision.ALLOWED

@@ -4,8 +4,8 @@ package io.quorumkeep.it.simulation;
 import com.google.protobuf.ByteString;
 import io.quorumkeep.node.api.operations.OperationRegistry;
 import io.quorumkeep.node.audit.export.AuditChainId;
-import io.quorumkeep.node.audit.export.ExportedRecord;
 import io.quorumkeep.node.audit.export.AuditJsonEncoder;
+import io.quorumkeep.node.audit.export.ExportedRecord;
 import io.quorumkeep.node.domain.KeyName;
 import io.quorumkeep.node.domain.audit.AuditRecord;
 import io.quorumkeep.node.domain.audit.ChainHead;
@@ -31,19 +31,21 @@ import java.util.Map;
 import java.util.function.Consumer;
 
 /**
- * What every node must come to: one replica that never fails and applies each entry the moment it
- * is committed. It knows what was committed, and hence what may have been answered.
+ * The state that every node must reach: one replica that never fails and applies each entry the
+ * moment it is committed. It knows what was committed, and hence what may have been answered.
  */
 final class ReferenceReplica {
   private static final int ENTRIES_BETWEEN_DIGESTS = 64;
 
   /** How far log time may be from the true time, however wrong the clocks of a minority are. */
-  private static final Duration MOST_OFF = SimProcess.MAX_CLOCK_OFFSET.plus(FaultInjector.OFF_AT_MOST);
+  private static final Duration MOST_OFF =
+      SimProcess.MAX_CLOCK_OFFSET.plus(FaultInjector.OFF_AT_MOST);
 
   private final InMemoryKeyValueStore store = new InMemoryKeyValueStore();
   private final ClusterStateMachine machine;
   private final JcaSha256 sha256 = new JcaSha256();
-  private final AuditJsonEncoder json = new AuditJsonEncoder(new AuditChainId(Simulation.CLUSTER, 0));
+  private final AuditJsonEncoder json =
+      new AuditJsonEncoder(new AuditChainId(Simulation.CLUSTER, 0));
   private final SimulationTrace journal;
   private final SimWallClock calendar;
   private final List<AuditRecord> records = new ArrayList<>();

@@ -105,7 +105,8 @@ final class RestoreDrill {
       EpochStore file =
           new SimEpochStore(nodes.get(0), world.journal(), random, SeededBug.NONE, new byte[0]);
       var unused =
-          new SuccessorClusterState(store, file, random::fill, Simulation.rules(OperationRegistry.all()))
+          new SuccessorClusterState(
+                  store, file, random::fill, Simulation.rules(OperationRegistry.all()))
               .begin(cause, trailAfter(store), secrets);
       new RestoreInvariants(world.journal(), world.truth().store(), store, now).check(before);
     } catch (RuntimeException e) {

@@ -4,22 +4,22 @@ package io.quorumkeep.it.simulation;
 import io.quorumkeep.node.domain.KeyName;
 import io.quorumkeep.node.domain.Permission;
 import io.quorumkeep.node.domain.Principal;
-import io.quorumkeep.node.domain.RejectionReason;
 import io.quorumkeep.node.domain.Rejection;
+import io.quorumkeep.node.domain.RejectionReason;
 import io.quorumkeep.node.domain.credential.Credential;
 import io.quorumkeep.node.domain.credential.CredentialKey;
 import io.quorumkeep.node.domain.credential.LoginToken;
-import io.quorumkeep.node.domain.key.KeyDeadline;
-import io.quorumkeep.node.domain.key.ScheduledActionKind;
 import io.quorumkeep.node.domain.key.Key;
+import io.quorumkeep.node.domain.key.KeyDeadline;
 import io.quorumkeep.node.domain.key.KeyState;
-import io.quorumkeep.node.domain.key.KeyVersion;
 import io.quorumkeep.node.domain.key.KeyUseKind;
 import io.quorumkeep.node.domain.key.KeyUseRules;
+import io.quorumkeep.node.domain.key.KeyVersion;
+import io.quorumkeep.node.domain.key.ScheduledActionKind;
 import io.quorumkeep.node.domain.policy.DailyUses;
-import io.quorumkeep.node.domain.policy.KeyUseContext;
 import io.quorumkeep.node.domain.policy.Grant;
 import io.quorumkeep.node.domain.policy.GrantSet;
+import io.quorumkeep.node.domain.policy.KeyUseContext;
 import io.quorumkeep.node.state.codec.StorageCodec;
 import io.quorumkeep.node.state.store.RowReader;
 import io.quorumkeep.node.state.store.StateReader;
@@ -38,7 +38,10 @@ import org.jspecify.annotations.Nullable;
 final class RestoreInvariants {
   private static final Duration TIME_TO_RESCUE = Duration.ofDays(7);
   private static final Set<RejectionReason> RESTRICTIONS =
-      EnumSet.of(RejectionReason.KEY_STATE_FORBIDS, RejectionReason.DESTRUCTION_SCHEDULED, RejectionReason.KEY_NOT_EXPORTABLE);
+      EnumSet.of(
+          RejectionReason.KEY_STATE_FORBIDS,
+          RejectionReason.DESTRUCTION_SCHEDULED,
+          RejectionReason.KEY_NOT_EXPORTABLE);
   private static final List<Permission> USES =
       List.of(
           Permission.RETRIEVE_KEY,
@@ -88,7 +91,8 @@ final class RestoreInvariants {
     }
     for (String source : SOURCES) {
       for (boolean hasFields : new boolean[] {false, true}) {
-        KeyUseContext useContext = new KeyUseContext(1, (field, effect) -> hasFields, id -> DailyUses.NONE);
+        KeyUseContext useContext =
+            new KeyUseContext(1, (field, effect) -> hasFields, id -> DailyUses.NONE);
         GrantSet was = GrantSet.of(before).at(now, source).forUse(useContext);
         GrantSet is = GrantSet.of(after).at(now, source).forUse(useContext);
         principals.forEach(who -> checkGrants(who, was, is));

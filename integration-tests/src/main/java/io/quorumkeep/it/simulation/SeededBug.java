@@ -27,7 +27,7 @@ enum SeededBug {
   AUTHORISATION_AT_EDGE,
   /** Where a request arrives, released replies are remembered and given again. */
   RETRIED_USE_NOT_JUDGED,
-  /** Nodes judge by their own clocks. */
+  /** Nodes evaluate by their own clocks. */
   WALL_CLOCK_IN_APPLY,
   /** A leader gives entries the time of its own clock and asks nobody. */
   TIME_NOT_AGREED,
@@ -39,7 +39,7 @@ enum SeededBug {
   READ_WITHOUT_BARRIER,
   /** The publisher goes on from what it remembers, not from what the topic holds. */
   PUBLISHER_TRUSTS_ITS_MEMORY,
-  /** The publisher takes an append whose fate is unknown for done. */
+  /** The publisher takes an append whose outcome is unknown for done. */
   PUBLISHER_IGNORES_FAILURES,
   /** The topic takes records of a writer that another one has replaced. */
   TOPIC_WITHOUT_FENCE,
@@ -59,7 +59,7 @@ enum SeededBug {
   ROTATION_TWICE,
   /** The row of a destroyed version stays as it was. */
   DESTROYED_MATERIAL_KEPT,
-  /** Whoever approves of a proposal of his own counts as somebody else. */
+  /** Whoever approves of a proposal of their own counts as somebody else. */
   PROPOSER_APPROVES,
   /** A proposal lives as long as any may, whatever was asked for. */
   EXPIRED_PROPOSAL_USABLE,
@@ -81,13 +81,13 @@ enum SeededBug {
   ATTESTED_WITH_OLD_SNAPSHOTS,
   /** An erasure gives versions the material of each other. */
   REWRAPPED_BLOBS_SWAPPED,
-  /** Images never reach the archive, though the records say so. */
+  /** Escrow copies never reach the archive, though the records say so. */
   IMAGE_NOT_STORED,
   /** The policy of a namespace is not stored. */
   POLICY_NOT_STORED,
   /** A node says that it is sealed before it has applied the order. */
   SEAL_CONFIRMED_EARLY,
-  /** A node that starts again begins to count the uses of the day anew. */
+  /** A node that starts again begins to count the uses of the day again. */
   DAILY_USES_LOST_AT_RESTART,
   /** The count of a grant stays in the store when the grant is revoked. */
   DAILY_USES_OUTLIVE_GRANT,

@@ -4,7 +4,10 @@ package io.quorumkeep.it.simulation;
 import java.util.List;
 import java.util.SplittableRandom;
 
-/** All chance of a run. Whoever draws for a purpose of its own takes dice of its own. */
+/**
+ * The source of all randomness in a run. Whoever draws for a purpose of its own takes dice of its
+ * own.
+ */
 final class SeededRandom {
   private static final int PERMILLE = 1000;
 

@@ -4,19 +4,19 @@ package io.quorumkeep.it.simulation;
 import com.google.protobuf.Message;
 import io.quorumkeep.common.CompletionExceptions;
 import io.quorumkeep.node.Replica;
-import io.quorumkeep.node.api.OperationDispatcher;
-import io.quorumkeep.node.api.CryptoDispatcher;
-import io.quorumkeep.node.api.PayloadLimits;
 import io.quorumkeep.node.api.ApiGateway;
+import io.quorumkeep.node.api.CryptoDispatcher;
+import io.quorumkeep.node.api.OperationDispatcher;
+import io.quorumkeep.node.api.PayloadLimits;
 import io.quorumkeep.node.api.auth.Authenticator;
 import io.quorumkeep.node.api.auth.CallerIdentity;
 import io.quorumkeep.node.api.auth.LoginVerifier;
 import io.quorumkeep.node.api.operations.ErrorCatalog;
 import io.quorumkeep.node.api.operations.RequestRejectedException;
-import io.quorumkeep.node.crypto.WrappingContext;
 import io.quorumkeep.node.crypto.KeyMaterialWrapper;
 import io.quorumkeep.node.crypto.SecretBytes;
 import io.quorumkeep.node.crypto.UnwrapException;
+import io.quorumkeep.node.crypto.WrappingContext;
 import io.quorumkeep.node.domain.KeyName;
 import io.quorumkeep.node.domain.KeyVersionName;
 import io.quorumkeep.node.domain.Origin;
@@ -29,8 +29,8 @@ import io.quorumkeep.node.domain.key.KeyVersion;
 import io.quorumkeep.node.domain.key.WrappedMaterial;
 import io.quorumkeep.node.domain.policy.GrantSet;
 import io.quorumkeep.node.keys.material.KeyRetriever;
-import io.quorumkeep.node.keys.material.RetrievalCallback;
 import io.quorumkeep.node.keys.material.KeyUseResult;
+import io.quorumkeep.node.keys.material.RetrievalCallback;
 import io.quorumkeep.node.state.codec.JcaSha256;
 import io.quorumkeep.node.state.commit.RequestFailedException;
 import io.quorumkeep.node.state.commit.RequestFailure;
@@ -102,7 +102,7 @@ final class SimApiEndpoint {
     return logins;
   }
 
-  /** Hands a request to the door, as a front on the HTTP plane would. */
+  /** Hands a request to the gateway, as a protocol adapter on the HTTP plane would. */
   CompletableFuture<String> ask(
       CallerIdentity who,
       String source,
@@ -116,7 +116,7 @@ final class SimApiEndpoint {
     return gateway.answer(origin, timeout, request, reader);
   }
 
-  /** Sends a request through production code. The answer comes once, or never if this ends. */
+  /** Sends a request through production code. The response comes once, or never if this ends. */
   void send(SimRequest.Attempt attempt, Consumer<SimResponse> answered) {
     SimRequest call = attempt.call();
     Message request = call.request();
@@ -139,12 +139,15 @@ final class SimApiEndpoint {
   private void encrypt(SimRequest.Attempt attempt, Message item, Consumer<SimResponse> answered) {
     SimRequest call = attempt.call();
     List<CryptoDispatcher.IdentifiedRequest> items =
-        Collections.nCopies((int) call.uses(), new CryptoDispatcher.IdentifiedRequest(item, call.id()));
+        Collections.nCopies(
+            (int) call.uses(), new CryptoDispatcher.IdentifiedRequest(item, call.id()));
     answer(
         cryptoDispatcher
             .answer(caller(attempt).origin(), items, attempt.timeout())
             .thenCompose(all -> all.get(0)),
-        made -> new SimResponse.Decided(((EncryptResponse) made).getAuditSequence(), null, null, 0, null),
+        made ->
+            new SimResponse.Decided(
+                ((EncryptResponse) made).getAuditSequence(), null, null, 0, null),
         answered);
   }
 
@@ -229,7 +232,8 @@ final class SimApiEndpoint {
         attempt.timeout(),
         (results, material) -> {
           SimResponse reply = replyOf(results.get(0), material);
-          if (bug == SeededBug.RETRIED_USE_NOT_JUDGED && reply instanceof SimResponse.Decided decided) {
+          if (bug == SeededBug.RETRIED_USE_NOT_JUDGED
+              && reply instanceof SimResponse.Decided decided) {
             if (decided.material() != null) {
               remembered.put(call.id(), reply);
             }

@@ -26,7 +26,12 @@ final class SimClient {
   private boolean finished;
   private boolean onWatch;
 
-  SimClient(String name, SimEnvironment world, SimWorkload workload, List<SimNode> nodes, SeededRandom random) {
+  SimClient(
+      String name,
+      SimEnvironment world,
+      SimWorkload workload,
+      List<SimNode> nodes,
+      SeededRandom random) {
     this.name = name;
     this.world = world;
     this.workload = workload;

@@ -9,9 +9,9 @@ import com.google.protobuf.Message;
 import io.quorumkeep.common.CompletionExceptions;
 import io.quorumkeep.it.simulation.EventLoop.Scope;
 import io.quorumkeep.node.api.ApiException;
+import io.quorumkeep.node.api.auth.AuthenticationException;
 import io.quorumkeep.node.api.auth.Authenticator;
 import io.quorumkeep.node.api.auth.CallerIdentity;
-import io.quorumkeep.node.api.auth.AuthenticationException;
 import io.quorumkeep.node.api.operations.ErrorCatalog;
 import io.quorumkeep.node.domain.Login;
 import io.quorumkeep.node.domain.Principal;
@@ -32,8 +32,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A client without a certificate. Again and again it gets a credential and a token, uses them, and
- * has one of them revoked. Each step goes to any node, the moment the one before is acknowledged.
+ * A client without a certificate. Repeatedly it gets a credential and a token, uses them, and has
+ * one of them revoked. Each step goes to any node, the moment the one before is acknowledged.
  */
 final class SimCredentialClient {
   /** What the records of this client have as their source. */
@@ -58,7 +58,7 @@ final class SimCredentialClient {
   private final Scope life = new Scope();
   private int rounds;
 
-  /** How a caller proves who he is. */
+  /** How a caller authenticates. */
   private interface Proof {
     CompletableFuture<CallerIdentity> at(Authenticator node);
   }
@@ -67,7 +67,7 @@ final class SimCredentialClient {
    * How a request was decided.
    *
    * @param refusal null if it was allowed
-   * @param secret that the answer shows, or empty
+   * @param secret that the response shows, or empty
    */
   private record Decided(@Nullable ErrorCatalog refusal, String secret) {
     boolean saysEnded() {
@@ -148,7 +148,7 @@ final class SimCredentialClient {
         });
   }
 
-  /** Goes on with the secret in the answer, or with the next round if the change is refused. */
+  /** Goes on with the secret in the response, or with the next round if the change is refused. */
   private void change(Proof proof, Message request, Consumer<String> next) {
     ask(
         proof,
@@ -188,7 +188,8 @@ final class SimCredentialClient {
       var unused =
           proof
               .at(edge.authentication())
-              .thenCompose(who -> edge.ask(who, SOURCE, TIMEOUT, request, SimCredentialClient::secretOf))
+              .thenCompose(
+                  who -> edge.ask(who, SOURCE, TIMEOUT, request, SimCredentialClient::secretOf))
               .whenComplete((secret, failure) -> take(decided, secret, failure));
     }
     var unused = decided.thenAccept(how -> world.loop().after(0, life, () -> next.accept(how)));

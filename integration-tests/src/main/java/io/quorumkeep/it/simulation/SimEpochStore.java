@@ -30,7 +30,8 @@ final class SimEpochStore implements EpochStore {
    *
    * @param first that secret
    */
-  SimEpochStore(SimNode node, SimulationTrace journal, SeededRandom random, SeededBug bug, byte[] first) {
+  SimEpochStore(
+      SimNode node, SimulationTrace journal, SeededRandom random, SeededBug bug, byte[] first) {
     this.node = node;
     this.journal = journal;
     this.random = random;

@@ -3,9 +3,9 @@ package io.quorumkeep.it.simulation;
 
 import com.google.protobuf.ByteString;
 import io.quorumkeep.it.simulation.EventLoop.Scope;
-import io.quorumkeep.raft.LogPosition;
 import io.quorumkeep.raft.AppendException;
 import io.quorumkeep.raft.AppendException.Outcome;
+import io.quorumkeep.raft.LogPosition;
 import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>There is one true leader, which not everybody knows and which need not be the only one that
  * believes to lead. Its entries are committed in the order in which it took them. When it is
- * replaced, some first part of those under way survives and the rest is gone for ever.
+ * replaced, some first part of those in progress survives and the rest is gone forever.
  */
 final class SimLog {
   /** Of the entry with which a cluster begins. */
@@ -67,7 +67,13 @@ final class SimLog {
     }
   }
 
-  SimLog(EventLoop loop, SimulationTrace journal, SeededRandom random, ReferenceReplica referenceReplica, SimulationPlan plan, SeededBug bug) {
+  SimLog(
+      EventLoop loop,
+      SimulationTrace journal,
+      SeededRandom random,
+      ReferenceReplica referenceReplica,
+      SimulationPlan plan,
+      SeededBug bug) {
     this.loop = loop;
     this.journal = journal;
     this.random = random;
@@ -207,7 +213,8 @@ final class SimLog {
     if (journal.strikes(Fault.PROPOSAL_ANSWER_LOST, 20)) {
       fail(proposal, Outcome.UNKNOWN, random.between(0, 1_000 * MILLISECOND));
     } else {
-      loop.after(random.between(0, 100_000), proposal.life, () -> proposal.answer.complete(position));
+      loop.after(
+          random.between(0, 100_000), proposal.life, () -> proposal.answer.complete(position));
     }
   }
 

@@ -49,7 +49,7 @@ final class SimNetwork {
       return answer;
     }
     if (journal.strikes(Fault.PEER_DUPLICATED, 30)) {
-      // Which of the two an answer would belong to, nobody could say, so there is none.
+      // Which of the two a response would belong to, nobody could say, so there is none.
       deliver(caller, target, message, new CompletableFuture<>());
       deliver(caller, target, message, new CompletableFuture<>());
     } else if (!journal.strikes(Fault.PEER_REQUEST_LOST, 30)) {

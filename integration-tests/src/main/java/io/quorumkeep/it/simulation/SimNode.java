@@ -8,9 +8,9 @@ import io.quorumkeep.node.domain.key.KeyVersion;
 import io.quorumkeep.node.domain.key.WrappedMaterial;
 import io.quorumkeep.node.state.codec.ClusterFacts;
 import io.quorumkeep.node.state.store.InMemoryKeyValueStore;
-import io.quorumkeep.raft.RetainedHistory;
 import io.quorumkeep.raft.LogPosition;
 import io.quorumkeep.raft.PeerId;
+import io.quorumkeep.raft.RetainedHistory;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayDeque;
@@ -149,7 +149,9 @@ final class SimNode {
   }
 
   SeededRandom newEntropy() {
-    return world.bug() == SeededBug.ENTROPY_REPEATS ? new SeededRandom(entropySeed) : random.split();
+    return world.bug() == SeededBug.ENTROPY_REPEATS
+        ? new SeededRandom(entropySeed)
+        : random.split();
   }
 
   void checkpoint() {
@@ -225,7 +227,8 @@ final class SimNode {
               process = new SimProcess(this, world, random.split());
               BugInjector.afterRestart(world.bug(), process);
               process.startFrom(
-                  BugInjector.firstEntry(world.bug(), world.log(), facts().appliedIndex(), believedIndex));
+                  BugInjector.firstEntry(
+                      world.bug(), world.log(), facts().appliedIndex(), believedIndex));
               world.log().greet(this);
               pump();
             });

@@ -55,7 +55,7 @@ enum SimOperation {
     return weight;
   }
 
-  /** Whether images of a mirrored key are made for it. */
+  /** Whether escrow copies of a mirrored key are made for it. */
   boolean needsImages() {
     return this == REVOKE || this == SCHEDULE_DESTRUCTION || this == CARRY_OUT;
   }
@@ -64,7 +64,7 @@ enum SimOperation {
     return this == GET || this == EXPORT;
   }
 
-  /** Whether the same request again acts no second time, and gets the same answer. */
+  /** Whether the same request again acts no second time, and gets the same response. */
   boolean isRemembered() {
     return !isRead() && !isUse();
   }

@@ -3,9 +3,9 @@ package io.quorumkeep.it.simulation;
 
 import com.google.protobuf.ByteString;
 import io.quorumkeep.it.simulation.EventLoop.Scope;
-import io.quorumkeep.node.StaticRaftNode;
 import io.quorumkeep.node.IdleScheduler;
 import io.quorumkeep.node.Replica;
+import io.quorumkeep.node.StaticRaftNode;
 import io.quorumkeep.node.api.operations.OperationRegistry;
 import io.quorumkeep.node.cluster.formation.PreviousClusterSources;
 import io.quorumkeep.node.crypto.EntropySource;
@@ -14,20 +14,19 @@ import io.quorumkeep.node.crypto.KeyMaterialWrapper;
 import io.quorumkeep.node.domain.Principal;
 import io.quorumkeep.node.keys.seal.EpochKeyring;
 import io.quorumkeep.node.keys.unseal.SealCoordinator;
-import io.quorumkeep.node.runtime.time.ThreadRole;
-import io.quorumkeep.node.runtime.time.Scheduler;
 import io.quorumkeep.node.runtime.time.ReplicaThreads;
+import io.quorumkeep.node.runtime.time.Scheduler;
+import io.quorumkeep.node.runtime.time.ThreadRole;
 import io.quorumkeep.node.runtime.time.TimeSource;
 import io.quorumkeep.node.server.setup.ReplicaPorts;
 import io.quorumkeep.node.server.setup.ReplicaSettings;
 import io.quorumkeep.node.state.codec.ClusterFacts;
-import io.quorumkeep.node.state.commit.BatchObserver;
 import io.quorumkeep.node.state.commit.AuditBacklogLimit;
+import io.quorumkeep.node.state.commit.BatchObserver;
 import io.quorumkeep.node.state.machine.AuditRetention;
 import io.quorumkeep.node.state.machine.ClusterStateMachine;
 import io.quorumkeep.node.state.query.history.ScanLimits;
 import io.quorumkeep.node.state.store.StoreException;
-import io.quorumkeep.raft.RetainedHistory;
 import io.quorumkeep.raft.LogPosition;
 import io.quorumkeep.raft.Peer;
 import io.quorumkeep.raft.PeerChannel;
@@ -36,6 +35,7 @@ import io.quorumkeep.raft.RaftStatus;
 import io.quorumkeep.raft.ReplicatedLog;
 import io.quorumkeep.raft.ReplicatedStateMachine;
 import io.quorumkeep.raft.ReplicatedStateMachine.Role;
+import io.quorumkeep.raft.RetainedHistory;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -93,7 +93,8 @@ final class SimProcess {
     this.member = (NodeMember) replica.raft();
     this.publisher = new SimPublisher(node, world, random.split(), life, replica.commands());
     this.edge =
-        new SimApiEndpoint(node, world, replica, new KeyMaterialWrapper(keyring.secrets(), random.split()::fill));
+        new SimApiEndpoint(
+            node, world, replica, new KeyMaterialWrapper(keyring.secrets(), random.split()::fill));
     this.nextEntry = world.log().countUpTo(facts().appliedIndex());
   }
 
@@ -153,7 +154,8 @@ final class SimProcess {
 
   /** Answers another node. */
   CompletableFuture<ByteString> answer(PeerId caller, String method, ByteString request) {
-    if (world.bug() == SeededBug.SEAL_CONFIRMED_EARLY && method.equals(SealCoordinator.CONFIRM_METHOD)) {
+    if (world.bug() == SeededBug.SEAL_CONFIRMED_EARLY
+        && method.equals(SealCoordinator.CONFIRM_METHOD)) {
       return CompletableFuture.completedFuture(ByteString.EMPTY);
     }
     return Objects.requireNonNull(member.handlers.get(method)).handle(caller, request);

@@ -3,10 +3,10 @@ package io.quorumkeep.it.simulation;
 
 import io.quorumkeep.it.simulation.EventLoop.Scope;
 import io.quorumkeep.node.audit.export.AuditChainId;
+import io.quorumkeep.node.audit.export.AuditJsonEncoder;
 import io.quorumkeep.node.audit.export.AuditPublisher;
 import io.quorumkeep.node.audit.export.PublisherListener;
 import io.quorumkeep.node.audit.export.PublisherSettings;
-import io.quorumkeep.node.audit.export.AuditJsonEncoder;
 import io.quorumkeep.node.audit.export.SinkException;
 import io.quorumkeep.node.domain.batch.CommandBody;
 import io.quorumkeep.node.state.codec.JcaSha256;
@@ -32,7 +32,12 @@ final class SimPublisher {
   private final InternalCommands commands;
   private final AuditPublisher publisher;
 
-  SimPublisher(SimNode node, SimEnvironment world, SeededRandom random, Scope life, InternalCommands commands) {
+  SimPublisher(
+      SimNode node,
+      SimEnvironment world,
+      SeededRandom random,
+      Scope life,
+      InternalCommands commands) {
     this.node = node;
     this.world = world;
     this.commands = commands;

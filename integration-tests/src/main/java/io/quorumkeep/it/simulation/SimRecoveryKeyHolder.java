@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorumkeep.it.simulation;
 
-import io.quorumkeep.node.crypto.EscrowSealer;
 import io.quorumkeep.node.crypto.EscrowPayload;
-import io.quorumkeep.node.crypto.WrappingContext;
+import io.quorumkeep.node.crypto.EscrowSealer;
 import io.quorumkeep.node.crypto.SecretBytes;
+import io.quorumkeep.node.crypto.WrappingContext;
 import io.quorumkeep.node.domain.KeyName;
 import io.quorumkeep.node.domain.KeyVersionName;
 import java.nio.charset.StandardCharsets;
@@ -14,8 +14,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * The holder of the recovery key, outside of the cluster. An image is only a number there, and
- * whoever has the number here has the payload; so nothing in the cluster can open one.
+ * The holder of the recovery key, outside of the cluster. An escrow copy is only a number there,
+ * and whoever has the number here has the payload; so nothing in the cluster can open one.
  */
 final class SimRecoveryKeyHolder implements EscrowSealer {
   private static final String IMAGE = "image ";
@@ -47,14 +47,14 @@ final class SimRecoveryKeyHolder implements EscrowSealer {
     return List.of();
   }
 
-  /** The payloads of all images that were ever made of a version, the oldest first. */
+  /** The payloads of all escrow copies that were ever made of a version, the oldest first. */
   List<byte[]> payloadsOf(KeyVersionName name) {
     return numbers.getOrDefault(name, List.of()).stream()
         .map(number -> payloads.get(number - 1))
         .toList();
   }
 
-  /** Whether an image is one of that version. */
+  /** Whether an escrow copy is one of that version. */
   boolean holds(byte[] image, KeyVersionName name) {
     String text = new String(image, StandardCharsets.US_ASCII);
     return text.startsWith(IMAGE)

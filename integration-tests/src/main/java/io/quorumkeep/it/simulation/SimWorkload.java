@@ -77,7 +77,11 @@ final class SimWorkload {
   /** A proposal that somebody was told to make. */
   private record Proposed(String id, GuardedAction action, Principal proposer) {}
 
-  SimWorkload(SimulationPlan plan, SimWallClock calendar, TargetVersionPicker targets, SeededRandom random) {
+  SimWorkload(
+      SimulationPlan plan,
+      SimWallClock calendar,
+      TargetVersionPicker targets,
+      SeededRandom random) {
     this.plan = plan;
     this.targets = targets;
     this.generator = new AttributeGenerator(calendar, random);
@@ -242,7 +246,8 @@ final class SimWorkload {
 
   private SimRequest call(
       SimOperation operation, Principal principal, KeyVersionName name, Message request) {
-    return new SimRequest(operation, principal, new RequestId(random.any(), made), name, 0, 0, request);
+    return new SimRequest(
+        operation, principal, new RequestId(random.any(), made), name, 0, 0, request);
   }
 
   private SimRequest propose() {
@@ -300,10 +305,12 @@ final class SimWorkload {
     return known == null ? new KeyVersionName(key(), random.between(1, 2)) : known;
   }
 
-  private SimRequest escrow(SimOperation operation, KeyVersionName name, String proposal, Principal who) {
-    byte[] payload = operation == SimOperation.RECOVER ? targets.payload(name, random) : new byte[0];
+  private SimRequest escrow(
+      SimOperation operation, KeyVersionName name, String proposal, Principal who) {
+    byte[] payload =
+        operation == SimOperation.RECOVER ? targets.payload(name, random) : new byte[0];
     if (operation == SimOperation.RECOVER && payload.length == 0) {
-      // Without a payload nobody can ask for a recovery, but for an image.
+      // Without a payload nobody can ask for a recovery, but for an escrow copy.
       return call(SimOperation.ARCHIVE, who, name, request(SimOperation.ARCHIVE, name));
     }
     String approved = proposal.isEmpty() ? "" : "proposals/" + proposal;

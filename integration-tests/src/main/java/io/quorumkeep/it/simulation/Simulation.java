@@ -56,7 +56,7 @@ public final class Simulation {
   private final List<SimClient> clients = new ArrayList<>();
   private int events;
 
-  /** What all state machines judge by. */
+  /** What all state machines evaluate by. */
   static ClusterStateMachine.Rules rules(OperationRegistry operations) {
     return new ClusterStateMachine.Rules(
         new JcaSha256(), operations, operations.highestLevel(), RECENT_USES);
@@ -111,7 +111,8 @@ public final class Simulation {
     SimLog log = new SimLog(loop, journal, random.split(), referenceReplica, plan, bug);
     SimNetwork peers = new SimNetwork(loop, journal, random.split(), plan.networkNanos());
     SimTopic topic =
-        new SimTopic(loop, journal, random.split(), referenceReplica, bug != SeededBug.TOPIC_WITHOUT_FENCE);
+        new SimTopic(
+            loop, journal, random.split(), referenceReplica, bug != SeededBug.TOPIC_WITHOUT_FENCE);
     this.world =
         new SimEnvironment(
             loop,
@@ -134,7 +135,8 @@ public final class Simulation {
     log.join(nodes);
     peers.join(nodes);
     checker.join(nodes);
-    this.workload = new SimWorkload(plan, calendar, new TargetVersionPicker(checker, safe), random.split());
+    this.workload =
+        new SimWorkload(plan, calendar, new TargetVersionPicker(checker, safe), random.split());
     for (int i = 1; i <= plan.clients(); i++) {
       clients.add(new SimClient("c" + i, world, workload, nodes, random.split()));
     }

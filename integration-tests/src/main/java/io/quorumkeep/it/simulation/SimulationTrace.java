@@ -26,7 +26,8 @@ final class SimulationTrace {
   private final List<String> violations = new ArrayList<>();
   private boolean healed;
 
-  SimulationTrace(EventLoop loop, Set<Fault> enabled, SeededRandom random, @Nullable Consumer<String> trace) {
+  SimulationTrace(
+      EventLoop loop, Set<Fault> enabled, SeededRandom random, @Nullable Consumer<String> trace) {
     this.loop = loop;
     this.enabled = enabled;
     this.random = random;

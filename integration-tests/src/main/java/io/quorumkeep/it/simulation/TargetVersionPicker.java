@@ -7,12 +7,12 @@ import org.jspecify.annotations.Nullable;
 
 /** What a person looks up before asking for something that most versions are not fit for. */
 record TargetVersionPicker(InvariantChecker checker, SimRecoveryKeyHolder safe) {
-  /** A destroyed version with an image; null if there is none. */
+  /** A destroyed version with an escrow copy; null if there is none. */
   @Nullable KeyVersionName recoverable(SeededRandom random) {
     return any(random, checker.versions(each -> each.isDestroyed() && each.archived() != null));
   }
 
-  /** A version with an image that is not destroyed; null if there is none. */
+  /** A version with an escrow copy that is not destroyed; null if there is none. */
   @Nullable KeyVersionName archived(SeededRandom random) {
     return any(random, checker.versions(each -> !each.isDestroyed() && each.archived() != null));
   }
@@ -28,8 +28,8 @@ record TargetVersionPicker(InvariantChecker checker, SimRecoveryKeyHolder safe) 
   }
 
   /**
-   * What somebody decrypted from an image of a version, the last one mostly; nothing if there is
-   * none. Often it is of another version.
+   * What somebody decrypted from an escrow copy of a version, the last one mostly; nothing if there
+   * is none. Often it is of another version.
    */
   byte[] payload(KeyVersionName name, SeededRandom random) {
     KeyVersionName other = random.chance(500) ? archived(random) : null;

@@ -7,16 +7,17 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A version as the {@link ReferenceModel} sees it, with the periods that its key had when it was activated.
+ * A version as the {@link ReferenceModel} sees it, with the periods that its key had when it was
+ * activated.
  *
  * @param activatedMs null if it never was
  * @param stopMs end of the originator-usage period; null for never
  * @param endMs end of the recipient-usage period; null for never
  * @param destructionMs when it is to be destroyed; null for never
- * @param warned how many warnings of the end of a period were given or passed over
+ * @param warned how many warnings of the end of a period were given or skipped
  * @param used protecting operations
  * @param usedBytes bytes protected
- * @param archived the commitment of its image in the archive; null if there is none
+ * @param archived the commitment of its escrow copy in the archive; null if there is none
  * @param compromised whether it ever was
  */
 record VersionModel(
@@ -64,7 +65,7 @@ record VersionModel(
     return with("DESTROYED", null, warned, archived);
   }
 
-  /** With an image of that commitment, or without one. */
+  /** With an escrow copy of that commitment, or without one. */
   VersionModel archived(@Nullable String commitment) {
     return with(state, destructionMs, warned, commitment);
   }

@@ -109,7 +109,8 @@ final class KeyEncoder {
   }
 
   static SecretBytes ed25519Private(byte[] seed) {
-    return SecretBytes.takeOwnership(join(SchemeLookup.hex("302e020100300506032b657004220420"), seed));
+    return SecretBytes.takeOwnership(
+        join(SchemeLookup.hex("302e020100300506032b657004220420"), seed));
   }
 
   static byte[] ed25519Public(byte[] point) {

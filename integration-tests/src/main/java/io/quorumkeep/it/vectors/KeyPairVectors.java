@@ -6,9 +6,9 @@ import static io.quorumkeep.it.vectors.SchemeLookup.holds;
 import static io.quorumkeep.it.vectors.SchemeLookup.scheme;
 
 import io.quorumkeep.node.crypto.SecretBytes;
-import io.quorumkeep.node.crypto.algorithm.KeyAgreementScheme;
-import io.quorumkeep.node.crypto.algorithm.KemScheme;
 import io.quorumkeep.node.crypto.algorithm.EncryptionScheme;
+import io.quorumkeep.node.crypto.algorithm.KemScheme;
+import io.quorumkeep.node.crypto.algorithm.KeyAgreementScheme;
 import io.quorumkeep.node.crypto.algorithm.KeyKind;
 import io.quorumkeep.node.crypto.algorithm.KeyKindRegistry;
 import io.quorumkeep.node.crypto.algorithm.SignatureScheme;
@@ -20,7 +20,8 @@ final class KeyPairVectors {
   private KeyPairVectors() {}
 
   static boolean verify(String algorithm, byte[] publicKey, byte[] message, byte[] signature) {
-    return VectorResults.accepted(scheme(SignatureScheme.class, algorithm).verify(publicKey, message, signature));
+    return VectorResults.accepted(
+        scheme(SignatureScheme.class, algorithm).verify(publicKey, message, signature));
   }
 
   /** Signs with the random bytes in the file, or with zeros, and compares the signature. */
@@ -37,7 +38,8 @@ final class KeyPairVectors {
 
   static boolean decrypt(
       String algorithm, SecretBytes key, byte[] label, byte[] body, byte[] plaintext) {
-    return Arrays.equals(plaintext, scheme(EncryptionScheme.class, algorithm).decrypt(key, label, body));
+    return Arrays.equals(
+        plaintext, scheme(EncryptionScheme.class, algorithm).decrypt(key, label, body));
   }
 
   /** Opens a ciphertext, and compares the public key, which stands at the end of its structure. */

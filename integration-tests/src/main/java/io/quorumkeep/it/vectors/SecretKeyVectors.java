@@ -9,10 +9,10 @@ import static io.quorumkeep.it.vectors.SchemeLookup.secret;
 
 import io.quorumkeep.node.crypto.EntropySource;
 import io.quorumkeep.node.crypto.SecretBytes;
-import io.quorumkeep.node.crypto.algorithm.KeyDerivationScheme;
 import io.quorumkeep.node.crypto.algorithm.EncryptionScheme;
-import io.quorumkeep.node.crypto.algorithm.MacScheme;
+import io.quorumkeep.node.crypto.algorithm.KeyDerivationScheme;
 import io.quorumkeep.node.crypto.algorithm.KeyWrapScheme;
+import io.quorumkeep.node.crypto.algorithm.MacScheme;
 import java.util.Arrays;
 import java.util.Locale;
 
@@ -49,7 +49,8 @@ final class SecretKeyVectors {
       return opens;
     }
     EntropySource random = fixed(nonce);
-    byte[] given = Arrays.copyOfRange(nonce, nonce.length - EncryptionScheme.NONCE_BYTES, nonce.length);
+    byte[] given =
+        Arrays.copyOfRange(nonce, nonce.length - EncryptionScheme.NONCE_BYTES, nonce.length);
     return opens
         && Arrays.equals(
             body, encryption.encrypt(secret, given, random, associatedData, plaintext));
@@ -66,7 +67,11 @@ final class SecretKeyVectors {
 
   /** Wraps, and unwraps. A case that is not valid is only unwrapped. */
   static boolean wrap(
-      String algorithm, VectorResults.Expected expected, byte[] key, byte[] target, byte[] wrapped) {
+      String algorithm,
+      VectorResults.Expected expected,
+      byte[] key,
+      byte[] target,
+      byte[] wrapped) {
     KeyWrapScheme wrapping = scheme(KeyWrapScheme.class, algorithm);
     SecretBytes secret = aes(key);
     return holds(wrapping.unwrap(secret, wrapped), target)

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorumkeep.it.vectors;
 
-/** A case asks for what the catalogue does not have. The message is the reason in the report. */
+/** A case asks for what the catalog does not have. The message is the reason in the report. */
 final class UnsupportedVectorException extends RuntimeException {
   private static final long serialVersionUID = 1L;
 

@@ -1,14 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorumkeep.it.vectors;
 
-import io.quorumkeep.node.crypto.InvalidMaterialException;
 import io.quorumkeep.node.crypto.InvalidCryptoInputException;
+import io.quorumkeep.node.crypto.InvalidMaterialException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** Judges the cases of one file, and counts them. */
+/** Evaluates the cases of one file, and counts them. */
 final class VectorResults {
   private final Map<String, Integer> unsupported = new TreeMap<>();
   private final List<String> failures = new ArrayList<>();

@@ -27,7 +27,10 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A witness whose key and memory are in another cluster, set up as docs/operations/witnesses.md says. */
+/**
+ * A witness whose key and memory are in another cluster, set up as docs/operations/witnesses.md
+ * says.
+ */
 class ClusterAsWitnessTest {
   private static final String ORIGIN = Checkpoint.originOf("0198f3c0-7f11-7d52-9c1e-1f0f3a5b7c9d");
   private static final String NAMESPACE = "namespaces/witness";
@@ -79,7 +82,8 @@ class ClusterAsWitnessTest {
 
     try (Witness witness = open("second")) {
       String key = admin("witness --print-key --sign-with witness/cosign --directory " + home);
-      SignedNote served = SignedNote.parse(witness.checkpoint(CosignedCheckpoint.hashOf(ORIGIN)).body());
+      SignedNote served =
+          SignedNote.parse(witness.checkpoint(CosignedCheckpoint.hashOf(ORIGIN)).body());
       assertThat(TrustedKeys.parse(watchedKey + "\n" + key).verify(served).size()).isEqualTo(2);
       assertThat(witness.add(first())).isEqualTo(new WitnessResponse(409, "2\n"));
     }

@@ -174,11 +174,13 @@ class EvidenceIT {
     // One that has a version, and one that has details and was denied.
     for (String mark : List.of("\"RETRIEVE_KEY\"", "\"PERMISSION_DENIED\"")) {
       String record = trail.stream().filter(line -> line.contains(mark)).findFirst().orElseThrow();
-      Map<String, String> forgeries = TamperedEvidence.ofFields(record, TamperedEvidence.JSON_FIELD);
+      Map<String, String> forgeries =
+          TamperedEvidence.ofFields(record, TamperedEvidence.JSON_FIELD);
       forgeries.put("a field more", "{\"note\":1," + record.substring(1));
       forgeries.put("a field twice", "{\"status\":\"Unknown\"," + record.substring(1));
       forgeries.put("true for 1", record.replace("\"encoding_id\":1", "\"encoding_id\":true"));
-      forgeries.replaceAll((name, line) -> TamperedEvidence.replaced(trail, trail.indexOf(record), line));
+      forgeries.replaceAll(
+          (name, line) -> TamperedEvidence.replaced(trail, trail.indexOf(record), line));
       refuse(Kind.TRAIL, forgeries, flags);
     }
 
@@ -196,7 +198,11 @@ class EvidenceIT {
       String record = trail.get(i);
       expect(REFUSED, "without " + i, Kind.TRAIL, TamperedEvidence.replaced(trail, i), flags);
       expect(
-          REFUSED, "twice " + i, Kind.TRAIL, TamperedEvidence.replaced(trail, i, record, record), flags);
+          REFUSED,
+          "twice " + i,
+          Kind.TRAIL,
+          TamperedEvidence.replaced(trail, i, record, record),
+          flags);
     }
     String whole = text(trail);
     expect(REFUSED, "ends in a line", Kind.TRAIL, whole.substring(0, whole.length() - 9), flags);
@@ -215,13 +221,19 @@ class EvidenceIT {
   @Test
   void givenRecordThatIsForgedWithItsHash_whenOthersFollow_thenBothRefuseIt() throws Exception {
     byte[] head = RecordProof.parse(proof).head();
-    byte[] otherHead = RecordProof.parse(TamperedEvidence.withOtherText(proof, "/app", "/bob")).head();
+    byte[] otherHead =
+        RecordProof.parse(TamperedEvidence.withOtherText(proof, "/app", "/bob")).head();
     int use = (int) RecordProof.parse(proof).sequence() - 1;
     String forged = trail.get(use).replace("/app", "/bob").replace(hex(head), hex(otherHead));
 
     String ending = TamperedEvidence.replaced(trail.subList(0, use + 1), use, forged);
     expect(GOOD, "only a checkpoint would show it", Kind.TRAIL, ending, List.of());
-    expect(REFUSED, "others follow", Kind.TRAIL, TamperedEvidence.replaced(trail, use, forged), List.of());
+    expect(
+        REFUSED,
+        "others follow",
+        Kind.TRAIL,
+        TamperedEvidence.replaced(trail, use, forged),
+        List.of());
 
     verifiers.assertVerdicts();
   }

@@ -48,7 +48,7 @@ final class JavaSurface {
     return surface.lines;
   }
 
-  /** All classes of the jar or folder that this one comes from; none is initialised. */
+  /** All classes of the jar or folder that this one comes from; none is initialized. */
   static List<Class<?>> classesBeside(Class<?> one) {
     try {
       Path origin = Path.of(one.getProtectionDomain().getCodeSource().getLocation().toURI());

@@ -110,7 +110,8 @@ final class RouteSurface {
   private void addAwsActions() {
     try {
       Constructor<?> actions =
-          Class.forName(AwsKmsAdapter.class.getPackageName() + ".KmsActions").getDeclaredConstructor();
+          Class.forName(AwsKmsAdapter.class.getPackageName() + ".KmsActions")
+              .getDeclaredConstructor();
       actions.setAccessible(true);
       for (var action : ((Map<?, ?>) field(actions.newInstance(), "byTarget")).entrySet()) {
         lines.add("aws " + action.getKey());

@@ -101,7 +101,7 @@ final class Browser implements AutoCloseable {
     return String.valueOf(driver.getCurrentUrl());
   }
 
-  /** Sets the width of the window, and the colours that the system asks for. */
+  /** Sets the width of the window, and the colors that the system asks for. */
   void look(int width, String colours) {
     driver.executeCdpCommand(
         "Emulation.setDeviceMetricsOverride",

@@ -184,7 +184,7 @@ class ConsoleIT {
     }
   }
 
-  /** One node cannot be missing or held by itself, so its answers are changed in the browser. */
+  /** One node cannot be missing or held by itself, so its responses are changed in the browser. */
   @ParameterizedTest
   @CsvSource(
       delimiter = '|',

@@ -8,8 +8,8 @@ import io.quorumkeep.node.audit.export.AuditSink;
 import io.quorumkeep.node.audit.export.AuditTrail;
 import io.quorumkeep.node.audit.export.ExportedRecord;
 import io.quorumkeep.node.audit.export.SinkException;
-import io.quorumkeep.node.audit.export.kafka.KafkaCheckpointSink;
 import io.quorumkeep.node.audit.export.kafka.KafkaAuditSink;
+import io.quorumkeep.node.audit.export.kafka.KafkaCheckpointSink;
 import io.quorumkeep.node.domain.audit.ChainHead;
 import io.quorumkeep.node.state.store.InMemoryKeyValueStore;
 import java.nio.ByteBuffer;
@@ -135,7 +135,8 @@ class KafkaPublishingIT {
   @Test
   void givenTopicForCheckpoints_whenTwoAreWritten_thenItIsCreatedAndHasEachAsAMessage()
       throws Exception {
-    try (KafkaCheckpointSink sink = new KafkaCheckpointSink(BROKER.settings(topic), AuditTrail.CHAIN)) {
+    try (KafkaCheckpointSink sink =
+        new KafkaCheckpointSink(BROKER.settings(topic), AuditTrail.CHAIN)) {
       sink.write("first\n\n— a AAAAAAA=\n");
       sink.write("second\n\n— a AAAAAAA=\n");
     }

@@ -7,10 +7,10 @@ import static org.awaitility.Awaitility.await;
 
 import io.quorumkeep.node.audit.export.AuditSink;
 import io.quorumkeep.node.audit.export.AuditTrail;
-import io.quorumkeep.node.audit.export.SinkException;
 import io.quorumkeep.node.audit.export.ClusterIdFinder;
-import io.quorumkeep.node.audit.export.kafka.KafkaCheckpointSink;
+import io.quorumkeep.node.audit.export.SinkException;
 import io.quorumkeep.node.audit.export.kafka.KafkaAuditSink;
+import io.quorumkeep.node.audit.export.kafka.KafkaCheckpointSink;
 import io.quorumkeep.node.audit.export.kafka.TopicClusterIdFinder;
 import io.quorumkeep.node.state.store.AuditRows;
 import io.quorumkeep.node.state.store.InMemoryKeyValueStore;
@@ -53,7 +53,8 @@ class KafkaTopicIT {
 
   @Test
   void givenTopic_whenEmptyDisksAskWhoseItIs_thenOnlyRecordsOfAClusterNameOne() {
-    TopicClusterIdFinder owner = new TopicClusterIdFinder(BROKER.settings(topic.name()), ClusterIdFinder::ofRecord);
+    TopicClusterIdFinder owner =
+        new TopicClusterIdFinder(BROKER.settings(topic.name()), ClusterIdFinder::ofRecord);
     assertThat(owner.find()).as("no topic").isEmpty();
     topic.create(1, Map.of());
     assertThat(owner.find()).as("an empty topic").isEmpty();
@@ -81,7 +82,9 @@ class KafkaTopicIT {
       sink.write("quorumkeep/restored\n5\n");
     }
 
-    assertThat(new TopicClusterIdFinder(BROKER.settings(topic.name()), ClusterIdFinder::ofCheckpoint).find())
+    assertThat(
+            new TopicClusterIdFinder(BROKER.settings(topic.name()), ClusterIdFinder::ofCheckpoint)
+                .find())
         .contains("restored");
   }
 

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorumkeep.it.kafka;
 
+import io.quorumkeep.node.audit.export.AuditPublisher;
 import io.quorumkeep.node.audit.export.AuditSink;
 import io.quorumkeep.node.audit.export.AuditTrail;
-import io.quorumkeep.node.audit.export.AuditPublisher;
 import io.quorumkeep.node.audit.export.PublisherListener;
 import io.quorumkeep.node.audit.export.PublisherSettings;
 import io.quorumkeep.node.audit.export.SinkException;
@@ -16,7 +16,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 
-/** A publisher as a node runs it: on a thread of its own, by the machine's clock. */
+/** A publisher as a node runs it: on a separate thread, by the machine's clock. */
 final class PublisherThread implements PublisherListener, AutoCloseable {
   private final ScheduledExecutorService thread = Executors.newSingleThreadScheduledExecutor();
   private final AtomicLong published = new AtomicLong();

@@ -23,7 +23,10 @@ import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Runs docs/guides/aws-kms.md, and the clients of AWS KMS. Each test has a namespace and a credential. */
+/**
+ * Runs docs/guides/aws-kms.md, and the clients of AWS KMS. Each test has a namespace and a
+ * credential.
+ */
 @RealClients
 class AwsKmsIT {
   private static final Duration TIMEOUT = Duration.ofSeconds(90);
@@ -91,7 +94,10 @@ class AwsKmsIT {
         Permission.PERMISSION_GENERATE_DATA_KEY);
   }
 
-  /** What the trail says of the uses of the key, all of which must name front and credential. */
+  /**
+   * What the trail says of the uses of the key, all of which must name protocol adapter and
+   * credential.
+   */
   private List<String> uses() {
     List<AuditRecord> records =
         cluster.records("namespaces/" + namespace + "/keys/card").stream()

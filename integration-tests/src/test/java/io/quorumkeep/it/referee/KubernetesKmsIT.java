@@ -54,7 +54,8 @@ class KubernetesKmsIT {
     nodes.addClient(CLIENT);
     startProvider();
     Path example =
-        ThirdPartyClients.PROJECT.resolve("deploy/helm/quorumkeep/files/kubernetes-kms/encryption.yaml");
+        ThirdPartyClients.PROJECT.resolve(
+            "deploy/helm/quorumkeep/files/kubernetes-kms/encryption.yaml");
     Path settings =
         user.write(
             "encryption.yaml",

@@ -24,7 +24,8 @@ class OtherLanguagesIT {
 
   @BeforeEach
   void linkTheBuild(ThirdPartyClients user) throws IOException {
-    Files.createSymbolicLink(user.home().resolve("proto"), ThirdPartyClients.PROJECT.resolve("proto"));
+    Files.createSymbolicLink(
+        user.home().resolve("proto"), ThirdPartyClients.PROJECT.resolve("proto"));
   }
 
   @Test
@@ -61,7 +62,7 @@ class OtherLanguagesIT {
     assertThat(output.lines()).hasSize(2).containsOnly(greeting("go"));
   }
 
-  /** Go fetches its modules as it does for the user of this machine, and into his caches. */
+  /** Go fetches its modules as it does for the user of this machine, and into its caches. */
   private static void lendGo(ThirdPartyClients user) {
     Path home = Path.of(System.getProperty("user.home"));
     user.set("OWN_PATH", System.getenv("PATH"))

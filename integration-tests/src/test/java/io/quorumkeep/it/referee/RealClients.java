@@ -12,8 +12,8 @@ import org.junit.jupiter.api.extension.ExtendWith;
 
 /**
  * Marks tests with real clients. Their methods may take the {@link SharedCluster} and a {@link
- * ThirdPartyClients} as parameters. Each test has a workstation of its own, which its {@code BeforeEach}
- * methods get too.
+ * ThirdPartyClients} as parameters. Each test has a workstation of its own, which its {@code
+ * BeforeEach} methods get too.
  */
 @Alone
 @Tag("clients")

@@ -262,7 +262,7 @@ class VaultClientsIT {
     return app.output().lines().filter("round trip"::equals).count();
   }
 
-  /** One may have been under way, so it takes more to show that the cluster serves. */
+  /** One may have been in progress, so it takes more to show that the cluster serves. */
   private static void awaitMoreRoundTrips(ShellJob app) {
     long enough = roundTrips(app) + 3;
     await().atMost(TIMEOUT).until(() -> !app.isAlive() || roundTrips(app) >= enough);

@@ -9,9 +9,9 @@ import io.quorumkeep.client.audit.AuditChainVerifier;
 import io.quorumkeep.client.audit.AuditFile;
 import io.quorumkeep.client.audit.JsonAuditRecords;
 import io.quorumkeep.dev.cluster.ClusterOptions;
+import io.quorumkeep.dev.cluster.CommonRequests;
 import io.quorumkeep.dev.cluster.LocalCluster;
 import io.quorumkeep.dev.cluster.NodeProcess;
-import io.quorumkeep.dev.cluster.CommonRequests;
 import io.quorumkeep.it.chaos.ChaosInvariants;
 import java.io.IOException;
 import java.io.InputStream;
@@ -74,7 +74,10 @@ class AuditFileIT {
 
   /** The file ends with that record, and verifies from its first line. */
   private static void awaitLast(Path file, long sequence) {
-    await().atMost(ChaosInvariants.TIMEOUT).ignoreExceptions().until(() -> lastVerified(file) >= sequence);
+    await()
+        .atMost(ChaosInvariants.TIMEOUT)
+        .ignoreExceptions()
+        .until(() -> lastVerified(file) >= sequence);
   }
 
   private static long lastVerified(Path file) throws IOException {

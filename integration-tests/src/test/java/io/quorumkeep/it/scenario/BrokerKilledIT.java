@@ -10,10 +10,10 @@ import io.quorumkeep.client.audit.AuditTopic;
 import io.quorumkeep.client.audit.ChainSummary;
 import io.quorumkeep.client.audit.JsonAuditRecords;
 import io.quorumkeep.dev.cluster.ClusterOptions;
+import io.quorumkeep.dev.cluster.CommonRequests;
 import io.quorumkeep.dev.cluster.KafkaBroker;
 import io.quorumkeep.dev.cluster.LocalCluster;
 import io.quorumkeep.dev.cluster.NodeProcess;
-import io.quorumkeep.dev.cluster.CommonRequests;
 import io.quorumkeep.it.chaos.ChaosInvariants;
 import io.quorumkeep.it.chaos.RetrievalLoad;
 import java.nio.file.Path;
@@ -38,7 +38,8 @@ class BrokerKilledIT {
         QuorumkeepClient patient = admin.withDeadline(ChaosInvariants.TIMEOUT);
         patient.admin().createKey(CommonRequests.createKey(KEY));
         List<RetrievalLoad.Release> releases;
-        try (RetrievalLoad traffic = RetrievalLoad.start(List.of(patient, patient, patient), List.of(KEY))) {
+        try (RetrievalLoad traffic =
+            RetrievalLoad.start(List.of(patient, patient, patient), List.of(KEY))) {
           await().atMost(ChaosInvariants.TIMEOUT).until(() -> traffic.released() > 200);
 
           broker.kill();

@@ -6,9 +6,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.quorumkeep.client.QuorumkeepClient;
 import io.quorumkeep.client.QuorumkeepException;
 import io.quorumkeep.dev.cluster.Await;
+import io.quorumkeep.dev.cluster.CommonRequests;
 import io.quorumkeep.dev.cluster.LocalCluster;
 import io.quorumkeep.dev.cluster.NodeProcess;
-import io.quorumkeep.dev.cluster.CommonRequests;
 import io.quorumkeep.it.chaos.ChaosInvariants;
 import io.quorumkeep.v1.AuditRecord;
 import io.quorumkeep.v1.UsageBudget;
@@ -68,7 +68,7 @@ class BudgetIT {
               .filter(record -> record.getResource().equals(KEY) && record.getReason().isEmpty())
               .toList();
       assertThat(recorded).hasSize(BUDGET);
-      // A use whose answer was lost is made again under the same id, and counts twice.
+      // A use whose response was lost is made again under the same id, and counts twice.
       long requests = recorded.stream().map(AuditRecord::getRequestId).distinct().count();
       assertThat(requests).isBetween((long) answered, (long) answered + CALLERS);
       ChaosInvariants.replicasAreEqual(cluster);

@@ -9,9 +9,9 @@ import io.quorumkeep.client.QuorumkeepClient;
 import io.quorumkeep.client.QuorumkeepException;
 import io.quorumkeep.client.RetrievedKey;
 import io.quorumkeep.dev.cluster.ClusterOptions;
+import io.quorumkeep.dev.cluster.CommonRequests;
 import io.quorumkeep.dev.cluster.LocalCluster;
 import io.quorumkeep.dev.cluster.NodeProcess;
-import io.quorumkeep.dev.cluster.CommonRequests;
 import io.quorumkeep.it.chaos.ChaosInvariants;
 import io.quorumkeep.it.chaos.RetrievalLoad;
 import io.quorumkeep.node.crypto.bc.DevelopmentPki;
@@ -30,7 +30,7 @@ import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Both authorities of a cluster, and every certificate, are exchanged while clients work. */
+/** Both CAs of a cluster, and every certificate, are exchanged while clients work. */
 class CertificatesRenewedIT {
   private static final String KEY = "namespaces/pay/keys/card";
   private static final List<String> AUTHORITIES = List.of("client-ca.pem", "cluster-ca.pem");
@@ -40,7 +40,7 @@ class CertificatesRenewedIT {
   /** Another than that of the first certificates, so that metrics tell them apart. */
   private static final Duration NEW_VALIDITY = Duration.ofDays(30);
 
-  /** Short, so that many connections end while a call is under way. */
+  /** Short, so that many connections end while a call is in flight. */
   private static final Duration REST = Duration.ofMillis(20);
 
   @TempDir Path directory;
@@ -59,7 +59,8 @@ class CertificatesRenewedIT {
       admin.withDeadline(ChaosInvariants.TIMEOUT).admin().createKey(CommonRequests.createKey(KEY));
       Map<String, Long> processes = processes(cluster);
 
-      try (RetrievalLoad traffic = RetrievalLoad.trickle(List.of(admin, other), List.of(KEY), REST)) {
+      try (RetrievalLoad traffic =
+          RetrievalLoad.trickle(List.of(admin, other), List.of(KEY), REST)) {
         for (String authority : AUTHORITIES) {
           write(
               pki.resolve(authority),
@@ -85,7 +86,8 @@ class CertificatesRenewedIT {
         traffic.stop();
 
         assertThat(traffic.refusals()).isEmpty();
-        ChaosInvariants.everyReleaseIsRecorded(traffic.releases(), ChaosInvariants.verifiedTrail(admin));
+        ChaosInvariants.everyReleaseIsRecorded(
+            traffic.releases(), ChaosInvariants.verifiedTrail(admin));
       }
       assertThat(processes(cluster)).isEqualTo(processes);
       ChaosInvariants.replicasAreEqual(cluster);

@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.quorumkeep.client.QuorumkeepClient;
+import io.quorumkeep.dev.cluster.CommonRequests;
 import io.quorumkeep.dev.cluster.LocalCluster;
 import io.quorumkeep.dev.cluster.NodeProcess;
-import io.quorumkeep.dev.cluster.CommonRequests;
 import io.quorumkeep.it.chaos.ChaosInvariants;
 import io.quorumkeep.it.chaos.RetrievalLoad;
 import io.quorumkeep.raft.HaltPolicy;
@@ -50,7 +50,8 @@ class DiskFullIT {
     }
   }
 
-  private static void stopsWithoutRoom(LocalCluster cluster, NodeProcess node, RetrievalLoad traffic) {
+  private static void stopsWithoutRoom(
+      LocalCluster cluster, NodeProcess node, RetrievalLoad traffic) {
     node.failWritesBeyond(ROOM_BYTES);
     long failing = System.nanoTime();
     int status = node.awaitExit(ChaosInvariants.TIMEOUT);

@@ -11,9 +11,9 @@ import io.quorumkeep.client.admin.QuorumkeepAdmin;
 import io.quorumkeep.client.recovery.OpenedImage;
 import io.quorumkeep.client.recovery.RecoveryKey;
 import io.quorumkeep.dev.cluster.ClusterOptions;
+import io.quorumkeep.dev.cluster.CommonRequests;
 import io.quorumkeep.dev.cluster.LocalCluster;
 import io.quorumkeep.dev.cluster.NodeProcess;
-import io.quorumkeep.dev.cluster.CommonRequests;
 import io.quorumkeep.it.chaos.ChaosInvariants;
 import io.quorumkeep.node.domain.checkpoint.CheckpointKey;
 import io.quorumkeep.raft.testing.TestCluster;
@@ -68,7 +68,8 @@ class ErasureIT {
       cluster.addClient(APPROVER);
       QuorumkeepClient second = cluster.client(APPROVER, ChaosInvariants.TIMEOUT);
       QuorumkeepAdmin approver = second.admin();
-      admin.createGrant(CommonRequests.allow(APPROVER, "*", Permission.PERMISSION_APPROVE_PROPOSAL));
+      admin.createGrant(
+          CommonRequests.allow(APPROVER, "*", Permission.PERMISSION_APPROVE_PROPOSAL));
       forEach(KEYS, number -> admin.createKey(CommonRequests.createKey(resource(number))));
       Map<Integer, String> doomed = new ConcurrentHashMap<>();
       forEach(
@@ -105,7 +106,8 @@ class ErasureIT {
                     approver,
                     GuardedOperation.GUARDED_OPERATION_DESTROY_KEY,
                     resource(number));
-            Key gone = admin.destroyKey(CommonRequests.destroyKey(resource(number), proposal)).getKey();
+            Key gone =
+                admin.destroyKey(CommonRequests.destroyKey(resource(number), proposal)).getKey();
             assertThat(gone.getState()).isEqualTo(KeyState.KEY_STATE_DESTROYED);
           });
       assertThat(erasure(admin).getDestroyedVersions()).isEqualTo(DESTROYED);
@@ -168,7 +170,7 @@ class ErasureIT {
     return Long.parseLong(name.substring(name.lastIndexOf('-') + 1));
   }
 
-  /** For the first keys, several at a time, so that their requests share entries of the log. */
+  /** For the first keys, several at a time, so that their requests share log entries. */
   private static void forEach(int keys, IntConsumer action) {
     TestCluster.atOnce(
         IntStream.range(0, CALLERS).boxed().toList(),
@@ -187,7 +189,10 @@ class ErasureIT {
       String resource) {
     String id = operation.getNumber() + "-" + resource.replace('/', '.');
     String proposal =
-        admin.createProposal(CommonRequests.propose(id, operation, resource)).getProposal().getName();
+        admin
+            .createProposal(CommonRequests.propose(id, operation, resource))
+            .getProposal()
+            .getName();
     assertThat(approver.approveProposal(CommonRequests.approve(proposal)).getProposal().getState())
         .isEqualTo(ProposalState.PROPOSAL_STATE_APPROVED);
     return proposal;

@@ -8,9 +8,9 @@ import io.quorumkeep.client.QuorumkeepClient;
 import io.quorumkeep.client.RetrievedKey;
 import io.quorumkeep.client.admin.QuorumkeepAdmin;
 import io.quorumkeep.dev.cluster.ClusterOptions;
+import io.quorumkeep.dev.cluster.CommonRequests;
 import io.quorumkeep.dev.cluster.LocalCluster;
 import io.quorumkeep.dev.cluster.NodeProcess;
-import io.quorumkeep.dev.cluster.CommonRequests;
 import io.quorumkeep.it.chaos.ChaosInvariants;
 import io.quorumkeep.it.chaos.RetrievalLoad;
 import io.quorumkeep.raft.testing.TestCluster;
@@ -92,7 +92,8 @@ class FollowerLeftBehindIT {
       try (QuorumkeepClient one = cluster.client(LocalCluster.ADMIN, follower.clientAddress());
           RetrievalLoad traffic =
               RetrievalLoad.start(
-                  Collections.nCopies(CALLERS_OF_FOLLOWER, one.withDeadline(ChaosInvariants.TIMEOUT)),
+                  Collections.nCopies(
+                      CALLERS_OF_FOLLOWER, one.withDeadline(ChaosInvariants.TIMEOUT)),
                   List.of(KEY))) {
         traffic.awaitMore(SNAPSHOT_EVERY);
         follower.pause();
@@ -104,7 +105,8 @@ class FollowerLeftBehindIT {
         traffic.awaitMore(SNAPSHOT_EVERY);
         traffic.stop();
         assertThat(traffic.refusals()).isEmpty();
-        ChaosInvariants.everyReleaseIsRecorded(traffic.releases(), ChaosInvariants.verifiedTrail(admin));
+        ChaosInvariants.everyReleaseIsRecorded(
+            traffic.releases(), ChaosInvariants.verifiedTrail(admin));
       }
       ChaosInvariants.replicasAreEqual(cluster);
     }

@@ -10,9 +10,9 @@ import io.quorumkeep.client.QuorumkeepException;
 import io.quorumkeep.client.RetrievalStream;
 import io.quorumkeep.client.RetrievedKey;
 import io.quorumkeep.dev.cluster.ClusterOptions;
+import io.quorumkeep.dev.cluster.CommonRequests;
 import io.quorumkeep.dev.cluster.LocalCluster;
 import io.quorumkeep.dev.cluster.NodeProcess;
-import io.quorumkeep.dev.cluster.CommonRequests;
 import io.quorumkeep.it.chaos.ChaosInvariants;
 import io.quorumkeep.v1.Key;
 import io.quorumkeep.v1.UpdateKeyRequest;
@@ -37,7 +37,7 @@ class GreedyClientIT {
   private static final int OUTBOX_RECORDS = 10_000;
   private static final int STREAMS = 5;
 
-  /** Together more than an entry of the log may have. */
+  /** Together more than a log entry may have. */
   private static final int LARGE_REQUESTS = 400;
 
   @Test

@@ -6,9 +6,9 @@ import static org.awaitility.Awaitility.await;
 
 import io.quorumkeep.client.QuorumkeepClient;
 import io.quorumkeep.dev.cluster.ClusterOptions;
+import io.quorumkeep.dev.cluster.CommonRequests;
 import io.quorumkeep.dev.cluster.LocalCluster;
 import io.quorumkeep.dev.cluster.NodeProcess;
-import io.quorumkeep.dev.cluster.CommonRequests;
 import io.quorumkeep.it.chaos.ChaosInvariants;
 import io.quorumkeep.it.chaos.KeyCreationLoad;
 import io.quorumkeep.it.chaos.RetrievalLoad;

@@ -33,7 +33,8 @@ final class LocalWitness implements AutoCloseable {
     trust = Files.createFile(directory.resolve("trusted.keys"));
     witness =
         new Witness(
-            new Witness.Dependencies(memory, FileCosigner.in(memory), null, trust, List.of()), line -> {});
+            new Witness.Dependencies(memory, FileCosigner.in(memory), null, trust, List.of()),
+            line -> {});
     server =
         new WitnessServer(
             witness, new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), null);

@@ -8,8 +8,8 @@ import io.quorumkeep.client.QuorumkeepClient;
 import io.quorumkeep.client.QuorumkeepException;
 import io.quorumkeep.client.RetrievedKey;
 import io.quorumkeep.client.admin.QuorumkeepAdmin;
-import io.quorumkeep.dev.cluster.LocalCluster;
 import io.quorumkeep.dev.cluster.CommonRequests;
+import io.quorumkeep.dev.cluster.LocalCluster;
 import io.quorumkeep.it.chaos.ChaosInvariants;
 import io.quorumkeep.v1.AuditRecord;
 import io.quorumkeep.v1.CreateGrantRequest;
@@ -44,7 +44,8 @@ class LockedOutIT {
   void givenDelegateWhoDeniesTheAdministratorAKey_whenTwoAgree_thenTheyEndIt(LocalCluster cluster) {
     cluster.addClient(DELEGATE);
     cluster.addClient(APPROVER);
-    try (QuorumkeepClient administrator = cluster.client(LocalCluster.ADMIN, ChaosInvariants.TIMEOUT);
+    try (QuorumkeepClient administrator =
+            cluster.client(LocalCluster.ADMIN, ChaosInvariants.TIMEOUT);
         QuorumkeepClient delegate = cluster.client(DELEGATE, ChaosInvariants.TIMEOUT);
         QuorumkeepClient approver = cluster.client(APPROVER, ChaosInvariants.TIMEOUT)) {
       QuorumkeepAdmin admin = administrator.admin();
@@ -114,7 +115,8 @@ class LockedOutIT {
     String proposal =
         admin
             .createProposal(
-                CommonRequests.propose("back", GuardedOperation.GUARDED_OPERATION_REVOKE_GRANT, deny))
+                CommonRequests.propose(
+                    "back", GuardedOperation.GUARDED_OPERATION_REVOKE_GRANT, deny))
             .getProposal()
             .getName();
     GetProposalRequest read = GetProposalRequest.newBuilder().setName(proposal).build();

@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorumkeep.client.QuorumkeepClient;
 import io.quorumkeep.dev.cluster.ClusterOptions;
+import io.quorumkeep.dev.cluster.CommonRequests;
 import io.quorumkeep.dev.cluster.LocalCluster;
 import io.quorumkeep.dev.cluster.NodeProcess;
-import io.quorumkeep.dev.cluster.CommonRequests;
 import io.quorumkeep.it.chaos.ChaosInvariants;
 import io.quorumkeep.it.chaos.KeyCreationLoad;
 import io.quorumkeep.it.chaos.MembershipDriver;
@@ -24,7 +24,7 @@ class MembersIT {
   private static final String KEY = "namespaces/pay/keys/card";
   private static final int MORE_NODES = 5;
 
-  /** Long, because nodes that start need the processors. */
+  /** Long, because nodes that start need the CPUs. */
   private static final Duration REST = Duration.ofMillis(200);
 
   @Test
@@ -34,7 +34,8 @@ class MembersIT {
         QuorumkeepClient admin = knowingAll(cluster, one)) {
       MembershipDriver drill = new MembershipDriver(cluster, admin.admin());
       admin.admin().createKey(CommonRequests.createKey(KEY));
-      try (RetrievalLoad traffic = RetrievalLoad.trickle(List.of(admin, admin), List.of(KEY), REST);
+      try (RetrievalLoad traffic =
+              RetrievalLoad.trickle(List.of(admin, admin), List.of(KEY), REST);
           KeyCreationLoad creating = KeyCreationLoad.start(admin, REST)) {
         drill.add(cluster.node("node-2"), cluster.node("node-3"));
         drill.awaitVotes();
@@ -55,7 +56,8 @@ class MembersIT {
         traffic.stop();
         assertThat(traffic.refusals()).isEmpty();
         ChaosInvariants.everyKeyIsThere(admin, creating.acknowledged());
-        ChaosInvariants.everyReleaseIsRecorded(traffic.releases(), ChaosInvariants.verifiedTrail(admin));
+        ChaosInvariants.everyReleaseIsRecorded(
+            traffic.releases(), ChaosInvariants.verifiedTrail(admin));
         ChaosInvariants.replicasAreEqual(cluster);
       }
     }

@@ -10,9 +10,9 @@ import io.quorumkeep.client.RetrievalResult;
 import io.quorumkeep.client.RetrievedKey;
 import io.quorumkeep.client.admin.QuorumkeepAdmin;
 import io.quorumkeep.dev.cluster.ClusterOptions;
+import io.quorumkeep.dev.cluster.CommonRequests;
 import io.quorumkeep.dev.cluster.LocalCluster;
 import io.quorumkeep.dev.cluster.NodeProcess;
-import io.quorumkeep.dev.cluster.CommonRequests;
 import io.quorumkeep.it.chaos.ChaosInvariants;
 import io.quorumkeep.v1.ClusterServiceGrpc;
 import io.quorumkeep.v1.LiftSealRequest;
@@ -32,7 +32,7 @@ class MemoryIT {
 
   /**
    * Of 280 secrets. The cipher of a thread keeps its last key until the next one, BoringSSL the
-   * last request of a connection, and the collector may move an array that is in use.
+   * last request of a connection, and the GC may move an array that is in use.
    */
   private static final int LEFT_AT_MOST = 6;
 
@@ -54,7 +54,10 @@ class MemoryIT {
       List<String> names = new ArrayList<>();
       for (int i = 0; i < KEYS; i++) {
         names.add("namespaces/pay/keys/k" + i);
-        client.withDeadline(ChaosInvariants.TIMEOUT).admin().createKey(CommonRequests.createKey(names.get(i)));
+        client
+            .withDeadline(ChaosInvariants.TIMEOUT)
+            .admin()
+            .createKey(CommonRequests.createKey(names.get(i)));
       }
       List<byte[]> secrets = new ArrayList<>();
       names.forEach(name -> retrieve(client, name, secrets));

@@ -51,7 +51,7 @@ final class PeerTlsProbe {
 
   private static SSLContext context(TlsIdentity identity)
       throws IOException, GeneralSecurityException {
-    // Unlike that of the JDK, it shows its certificate whatever authorities the node names.
+    // Unlike that of the JDK, it shows its certificate whatever CAs the node names.
     AdvancedTlsX509KeyManager keys = new AdvancedTlsX509KeyManager();
     keys.updateIdentityCredentials(
         identity.chain().toArray(new X509Certificate[0]), identity.privateKey());

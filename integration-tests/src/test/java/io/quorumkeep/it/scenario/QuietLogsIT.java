@@ -7,8 +7,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.quorumkeep.client.QuorumkeepClient;
 import io.quorumkeep.client.RetrievedKey;
 import io.quorumkeep.dev.cluster.ClusterOptions;
-import io.quorumkeep.dev.cluster.LocalCluster;
 import io.quorumkeep.dev.cluster.CommonRequests;
+import io.quorumkeep.dev.cluster.LocalCluster;
 import io.quorumkeep.it.chaos.ChaosInvariants;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -41,7 +41,10 @@ class QuietLogsIT {
     try (LocalCluster cluster = LocalCluster.create(directory.resolve("cluster"), twoNodes)) {
       cluster.start().nodes().forEach(node -> outputs.add(node.output()));
       try (QuorumkeepClient admin = cluster.client(LocalCluster.ADMIN)) {
-        admin.withDeadline(ChaosInvariants.TIMEOUT).admin().createKey(CommonRequests.createKey(KEY));
+        admin
+            .withDeadline(ChaosInvariants.TIMEOUT)
+            .admin()
+            .createKey(CommonRequests.createKey(KEY));
 
         runService(cluster, loud, outputs.get(0));
 

@@ -17,10 +17,10 @@ import io.quorumkeep.client.cli.InProcessCli;
 import io.quorumkeep.client.console.ConsoleServer;
 import io.quorumkeep.dev.cluster.ClusterOptions;
 import io.quorumkeep.dev.cluster.CommandRun;
+import io.quorumkeep.dev.cluster.CommonRequests;
 import io.quorumkeep.dev.cluster.KafkaBroker;
 import io.quorumkeep.dev.cluster.LocalCluster;
 import io.quorumkeep.dev.cluster.NodeProcess;
-import io.quorumkeep.dev.cluster.CommonRequests;
 import io.quorumkeep.it.chaos.ChaosInvariants;
 import io.quorumkeep.v1.AuditRecord;
 import io.quorumkeep.v1.CreateCredentialRequest;
@@ -97,7 +97,9 @@ class RestoreIT {
       assertAllIsForbidden();
       witnessed = witness.cosign(admin).sequence();
     }
-    await().atMost(ChaosInvariants.TIMEOUT).until(() -> topic(OLD_TOPIC).lastSequence() >= witnessed);
+    await()
+        .atMost(ChaosInvariants.TIMEOUT)
+        .until(() -> topic(OLD_TOPIC).lastSequence() >= witnessed);
     node.kill();
     node.loseDisk();
     run("backup unlock ~/backup --out ~/unlocked --recovery-key " + cluster.recoveryKey());
@@ -178,7 +180,9 @@ class RestoreIT {
     run("key suspend pay/card");
     try (QuorumkeepClient admin = client(ADMIN)) {
       long last = Collections.max(ChaosInvariants.verifiedTrail(admin).keySet());
-      await().atMost(ChaosInvariants.TIMEOUT).until(() -> topic("audit.restored").lastSequence() >= last);
+      await()
+          .atMost(ChaosInvariants.TIMEOUT)
+          .until(() -> topic("audit.restored").lastSequence() >= last);
     }
     node.stop();
 
@@ -254,7 +258,11 @@ class RestoreIT {
     assertThat(attemptAs(ADMIN, "key create pay/later --if-missing").exitCode()).isNotZero();
 
     int next =
-        admin.admin().rotateKey(CommonRequests.rotateKey(KEYS + "card")).getKey().getCurrentVersion();
+        admin
+            .admin()
+            .rotateKey(CommonRequests.rotateKey(KEYS + "card"))
+            .getKey()
+            .getCurrentVersion();
 
     assertThat(next).isGreaterThan(1_000);
     assertThatThrownBy(() -> admin.decrypt(ofLostVersion, NO_CONTEXT))
@@ -273,7 +281,8 @@ class RestoreIT {
     assertThat(shown.getReplayedRecords()).isEqualTo(lost);
     assertThat(shown.getHeld()).isFalse();
 
-    AuditRecord record = requireNonNull(ChaosInvariants.verifiedTrail(admin).get(shown.getAuditSequence()));
+    AuditRecord record =
+        requireNonNull(ChaosInvariants.verifiedTrail(admin).get(shown.getAuditSequence()));
     assertThat(record.getOperation()).isEqualTo("RESTORE_BACKUP");
     assertThat(record.getTime().getSeconds()).isGreaterThanOrEqualTo(restoredAt.getEpochSecond());
     await()

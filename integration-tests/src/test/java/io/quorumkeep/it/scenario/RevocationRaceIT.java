@@ -6,9 +6,9 @@ import static org.awaitility.Awaitility.await;
 
 import io.quorumkeep.client.QuorumkeepClient;
 import io.quorumkeep.client.admin.QuorumkeepAdmin;
+import io.quorumkeep.dev.cluster.CommonRequests;
 import io.quorumkeep.dev.cluster.LocalCluster;
 import io.quorumkeep.dev.cluster.NodeProcess;
-import io.quorumkeep.dev.cluster.CommonRequests;
 import io.quorumkeep.it.chaos.ChaosInvariants;
 import io.quorumkeep.it.chaos.RetrievalLoad;
 import io.quorumkeep.v1.RevocationReason;
@@ -50,7 +50,8 @@ class RevocationRaceIT {
       if (round % 2 == 0) {
         admin.suspendKey(SuspendKeyRequest.newBuilder().setName(key).build());
       } else {
-        admin.revokeKey(CommonRequests.revokeKey(key, RevocationReason.REVOCATION_REASON_KEY_COMPROMISE));
+        admin.revokeKey(
+            CommonRequests.revokeKey(key, RevocationReason.REVOCATION_REASON_KEY_COMPROMISE));
       }
 
       long acknowledged = System.nanoTime();

@@ -9,9 +9,9 @@ import com.google.protobuf.Message;
 import io.quorumkeep.client.QuorumkeepClient;
 import io.quorumkeep.client.QuorumkeepException;
 import io.quorumkeep.dev.cluster.ClusterOptions;
+import io.quorumkeep.dev.cluster.CommonRequests;
 import io.quorumkeep.dev.cluster.LocalCluster;
 import io.quorumkeep.dev.cluster.NodeProcess;
-import io.quorumkeep.dev.cluster.CommonRequests;
 import io.quorumkeep.it.chaos.ChaosInvariants;
 import io.quorumkeep.it.chaos.KeyCreationLoad;
 import io.quorumkeep.it.chaos.RetrievalLoad;
@@ -29,7 +29,9 @@ import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** An upgrade, as docs/operations/upgrades.md describes it: an older and a newer build side by side. */
+/**
+ * An upgrade, as docs/operations/upgrades.md describes it: an older and a newer build side by side.
+ */
 class TwoBuildsIT {
   /** The last level that the schema names; {@link #something} came with it. */
   private static final int LEVEL = 6;
@@ -40,7 +42,7 @@ class TwoBuildsIT {
   /** With Java 25 and later, no client could connect to the older build without this. */
   private static final String MEMORY_ACCESS = "-Dio.grpc.netty.shaded.io.netty.noUnsafe=false";
 
-  /** Long, because nodes that start need the processors. */
+  /** Long, because nodes that start need the CPUs. */
   private static final Duration REST = Duration.ofMillis(200);
 
   private static final int RELEASES_IN_EACH_STEP = 15;
@@ -59,7 +61,10 @@ class TwoBuildsIT {
       cluster.nodes().forEach(node -> node.install(older));
       cluster.start();
       try (QuorumkeepClient admin = cluster.client(LocalCluster.ADMIN)) {
-        admin.withDeadline(ChaosInvariants.TIMEOUT).admin().createKey(CommonRequests.createKey(KEY));
+        admin
+            .withDeadline(ChaosInvariants.TIMEOUT)
+            .admin()
+            .createKey(CommonRequests.createKey(KEY));
         List<RetrievalLoad.Release> releases;
         List<String> created;
         try (RetrievalLoad traffic = RetrievalLoad.trickle(List.of(admin), List.of(KEY), REST);
@@ -75,7 +80,8 @@ class TwoBuildsIT {
 
         assertThat(created).isNotEmpty();
         ChaosInvariants.everyKeyIsThere(admin, created);
-        assertThat(releases.stream().map(RetrievalLoad.Release::materialHash).distinct()).hasSize(1);
+        assertThat(releases.stream().map(RetrievalLoad.Release::materialHash).distinct())
+            .hasSize(1);
         ChaosInvariants.everyReleaseIsRecorded(releases, ChaosInvariants.verifiedTrail(admin));
         ChaosInvariants.replicasAreEqual(cluster);
       }
@@ -143,7 +149,7 @@ class TwoBuildsIT {
         .raiseFeatureLevel(RaiseFeatureLevelRequest.newBuilder().setLevel(level).build());
   }
 
-  /** The administrator may do everything, so he may do what is new as well. */
+  /** The administrator may do everything, so it may do what is new as well. */
   private static Message something(QuorumkeepClient admin) {
     return admin
         .withDeadline(NO_RETRY)

@@ -13,7 +13,7 @@ final class VerboseLoggingService {
   /**
    * Retrieves the key and says its name.
    *
-   * @param arguments nodes, certificate, private key, authority, name of the key
+   * @param arguments nodes, certificate, private key, CA, name of the key
    */
   public static void main(String[] arguments) {
     try (QuorumkeepClient client =

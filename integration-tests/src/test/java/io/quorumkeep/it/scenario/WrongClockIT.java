@@ -9,9 +9,9 @@ import io.quorumkeep.client.RetrievedKey;
 import io.quorumkeep.client.admin.QuorumkeepAdmin;
 import io.quorumkeep.client.admin.Times;
 import io.quorumkeep.dev.cluster.ClusterOptions;
+import io.quorumkeep.dev.cluster.CommonRequests;
 import io.quorumkeep.dev.cluster.LocalCluster;
 import io.quorumkeep.dev.cluster.NodeProcess;
-import io.quorumkeep.dev.cluster.CommonRequests;
 import io.quorumkeep.it.chaos.ChaosInvariants;
 import io.quorumkeep.v1.Key;
 import io.quorumkeep.v1.KeyState;
@@ -33,7 +33,8 @@ class WrongClockIT {
   void givenLeaderWhoseClockGoesWrong_whenOthersLeadAndAMonthPasses_thenKeysEndOnTheirDay(
       @TempDir Path directory) {
     try (LocalCluster cluster =
-            LocalCluster.create(directory, FakeWallClocks.under(ClusterOptions.threeNodes())).start();
+            LocalCluster.create(directory, FakeWallClocks.under(ClusterOptions.threeNodes()))
+                .start();
         QuorumkeepClient client = cluster.client(LocalCluster.ADMIN)) {
       QuorumkeepClient patient = client.withDeadline(ChaosInvariants.TIMEOUT);
       QuorumkeepAdmin admin = patient.admin();

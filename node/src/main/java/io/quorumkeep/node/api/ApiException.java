@@ -6,7 +6,7 @@ import com.google.rpc.ErrorInfo;
 import com.google.rpc.Status;
 import io.quorumkeep.node.api.operations.ErrorCatalog;
 
-/** Why a request got no answer, in the form that every front tells its callers. */
+/** A failed request, in the form that every protocol adapter reports to its callers. */
 public final class ApiException extends RuntimeException {
   private static final long serialVersionUID = 1L;
 
@@ -22,7 +22,7 @@ public final class ApiException extends RuntimeException {
     return status;
   }
 
-  /** The reason, by which a front chooses the error of its protocol. */
+  /** The reason, by which a protocol adapter chooses the error of its protocol. */
   public ErrorCatalog error() {
     try {
       return ErrorCatalog.valueOf(status.getDetails(0).unpack(ErrorInfo.class).getReason());

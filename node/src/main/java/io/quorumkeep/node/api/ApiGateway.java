@@ -4,8 +4,8 @@ package io.quorumkeep.node.api;
 import com.google.protobuf.Message;
 import io.quorumkeep.http.HttpRefusal;
 import io.quorumkeep.node.api.operations.ErrorCatalog;
-import io.quorumkeep.node.api.operations.PrincipalLengthCheck;
 import io.quorumkeep.node.api.operations.OperationRegistry;
+import io.quorumkeep.node.api.operations.PrincipalLengthCheck;
 import io.quorumkeep.node.api.operations.RequestRejectedException;
 import io.quorumkeep.node.api.operations.SecretFields;
 import io.quorumkeep.node.crypto.EntropySource;
@@ -25,11 +25,11 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The one entry for every request of the public API. A front says who asks and what, and knows
- * nothing else of keys, grants or the audit trail.
+ * The single entry point for all requests of the public API. A protocol adapter says who asks and
+ * what, and knows nothing else of keys, grants or the audit trail.
  *
- * <p>Behind it there are three ways: {@link RetrievalMessages} for keys that leave, {@link CryptoDispatcher}
- * for keys that stay, and {@link OperationDispatcher} for all other operations.
+ * <p>Behind it there are three ways: {@link RetrievalMessages} for keys that leave, {@link
+ * CryptoDispatcher} for keys that stay, and {@link OperationDispatcher} for all other operations.
  */
 public final class ApiGateway {
   private final RequestIdReader ids;
@@ -40,7 +40,11 @@ public final class ApiGateway {
   private final PayloadLimits limits;
 
   public ApiGateway(
-      OperationDispatcher api, CryptoDispatcher cryptoDispatcher, KeyRetriever retrieval, EntropySource entropy, PayloadLimits limits) {
+      OperationDispatcher api,
+      CryptoDispatcher cryptoDispatcher,
+      KeyRetriever retrieval,
+      EntropySource entropy,
+      PayloadLimits limits) {
     this.limits = limits;
     this.ids = new RequestIdReader(entropy);
     this.api = api;
@@ -55,8 +59,8 @@ public final class ApiGateway {
    *
    * @param timeout how long the caller waits
    * @param request its secret fields are overwritten when it is answered
-   * @param reader gets the answer on a thread that others wait for. The secrets in it are on loan:
-   *     they are overwritten when it returns, so it must not keep the message
+   * @param reader gets the response on a thread that others wait for. The secrets in it are on
+   *     loan: they are overwritten when it returns, so it must not keep the message
    */
   public <A extends Message, T> CompletableFuture<T> answer(
       Origin origin, Duration timeout, Message request, Function<A, T> reader) {
@@ -73,7 +77,8 @@ public final class ApiGateway {
       } else {
         reply.id = ids.of(request);
         var unused =
-            send(new OperationDispatcher.Caller(admitted, reply.id, timeout), request).whenComplete(reply::end);
+            send(new OperationDispatcher.Caller(admitted, reply.id, timeout), request)
+                .whenComplete(reply::end);
       }
     } catch (RuntimeException e) {
       reply.fail(e);
@@ -82,14 +87,16 @@ public final class ApiGateway {
     return reply.done;
   }
 
-  private CompletableFuture<? extends Message> send(OperationDispatcher.Caller caller, Message request) {
+  private CompletableFuture<? extends Message> send(
+      OperationDispatcher.Caller caller, Message request) {
     if (request instanceof ComputeRequest many) {
       return items.answer(caller, many);
     }
     if (!cryptoDispatcher.takes(request)) {
       return api.answer(caller, request);
     }
-    List<CryptoDispatcher.IdentifiedRequest> one = List.of(new CryptoDispatcher.IdentifiedRequest(request, caller.id()));
+    List<CryptoDispatcher.IdentifiedRequest> one =
+        List.of(new CryptoDispatcher.IdentifiedRequest(request, caller.id()));
     return cryptoDispatcher
         .answer(caller.origin(), one, caller.timeout())
         .thenCompose(answers -> answers.get(0));
@@ -116,7 +123,7 @@ public final class ApiGateway {
     return new Origin(origin.principal(), origin.source());
   }
 
-  /** The log cannot hold the mark of people yet, so this node judges it. */
+  /** The log cannot hold the mark of people yet, so this node evaluates it. */
   private static Origin withoutSigner(Origin origin, Message request) {
     Login login = origin.login();
     if (login == null) {
@@ -133,7 +140,7 @@ public final class ApiGateway {
         login.signedBy("", "", /* ofPeople= */ false));
   }
 
-  /** The way back to the front. */
+  /** The way back to the protocol adapter. */
   private static final class Response<A extends Message, T> {
     private final CompletableFuture<T> done = new CompletableFuture<>();
     private final Function<A, T> reader;

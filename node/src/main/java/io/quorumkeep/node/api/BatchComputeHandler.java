@@ -27,7 +27,8 @@ final class BatchComputeHandler {
     this.ids = ids;
   }
 
-  CompletableFuture<ComputeResponse> answer(OperationDispatcher.Caller caller, ComputeRequest request) {
+  CompletableFuture<ComputeResponse> answer(
+      OperationDispatcher.Caller caller, ComputeRequest request) {
     List<ComputeItem> items = request.getItemsList();
     if (items.isEmpty() || items.size() > MAX_ITEMS) {
       throw RequestRejectedException.ofField(
@@ -42,7 +43,8 @@ final class BatchComputeHandler {
       Message one = (Message) item.getField(operation);
       operations.add(operation);
       String id = RequestIdReader.textOf(one);
-      asked.add(new CryptoDispatcher.IdentifiedRequest(one, id.isEmpty() ? caller.id() : ids.of(id)));
+      asked.add(
+          new CryptoDispatcher.IdentifiedRequest(one, id.isEmpty() ? caller.id() : ids.of(id)));
     }
     return cryptoDispatcher
         .answer(caller.origin(), asked, caller.timeout())

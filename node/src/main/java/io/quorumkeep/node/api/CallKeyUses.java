@@ -15,8 +15,8 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The uses of keys that one call needs. Items with the same request id that use a key in the same
- * way are one use of the key: they are judged together, and have one audit record, which says how
+ * The key uses that one call needs. Items with the same request id that use a key in the same way
+ * are one use of the key: they are evaluated together, and have one audit record, which says how
  * many they are. So a call of a hundred items costs the log as little as a call of one.
  */
 final class CallKeyUses {
@@ -34,7 +34,7 @@ final class CallKeyUses {
    */
   record Place(int index, int number) {}
 
-  /** Items that differ in what a grant asks of their associated data are judged apart. */
+  /** Items that differ in what a grant asks of their associated data are evaluated apart. */
   private record Same(
       KeyName name, int version, KeyUseKind kind, RequestId id, @Nullable FieldsMet fieldsMet) {}
 

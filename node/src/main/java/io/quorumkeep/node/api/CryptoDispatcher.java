@@ -7,9 +7,9 @@ import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Descriptors.MethodDescriptor;
 import com.google.protobuf.Message;
 import io.quorumkeep.node.api.operations.ErrorCatalog;
+import io.quorumkeep.node.api.operations.MethodSchema;
 import io.quorumkeep.node.api.operations.OperationRegistry;
 import io.quorumkeep.node.api.operations.RequestRejectedException;
-import io.quorumkeep.node.api.operations.MethodSchema;
 import io.quorumkeep.node.crypto.InvalidCryptoInputException;
 import io.quorumkeep.node.domain.Origin;
 import io.quorumkeep.node.domain.Rejection;
@@ -42,9 +42,9 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Serves the crypto service. Each request goes the same way: the log judges the use of each key and
- * makes its audit record durable, then this node computes the answer. If what the caller gave turns
- * out to be forged, that is recorded too, before he is told.
+ * Serves the crypto service. Each request goes the same way: the log evaluates the use of each key
+ * and makes its audit record durable, then this node computes the response. If what the caller gave
+ * turns out to be forged, that is recorded too, before it is told.
  */
 public final class CryptoDispatcher {
   /** Above this size a call has its turn among those that take long. */
@@ -76,7 +76,7 @@ public final class CryptoDispatcher {
    *     waits for them
    * @param featureLevel the rules that are in force here
    * @param grants as this node knows them. They only say what the log must be told of associated
-   *     data: it is the log that judges
+   *     data: it is the log that evaluates
    */
   public CryptoDispatcher(
       KeyUseSubmitter useSubmitter,
@@ -100,8 +100,8 @@ public final class CryptoDispatcher {
    *
    * @param schemes the fields of the request that name schemes, in the order of the uses
    * @param version the field of the request for the version that is to protect, if it has one
-   * @param name the field of the answer that names the version
-   * @param sequence the field of the answer for the number of the audit record
+   * @param name the field of the response that names the version
+   * @param sequence the field of the response for the number of the audit record
    */
   private record Entry<Q extends Message>(
       MethodSchema schema,
@@ -126,7 +126,7 @@ public final class CryptoDispatcher {
         keys.get(i).limitTo((List<?>) request.getField(schemes.get(i)));
       }
       KeyHandle last = keys.get(keys.size() - 1);
-      // At a feature level at which the log cannot judge this.
+      // At a feature level at which the log cannot evaluate this.
       Rejection other = KeyUseRules.unlessCurrent(expectedVersion(request), last.name().version());
       if (other != null) {
         throw RequestRejectedException.of(other);
@@ -232,10 +232,11 @@ public final class CryptoDispatcher {
         Objects.requireNonNull(
             byRequest.get(asked.request().getDescriptorForType()),
             "no operation accepts this request");
-    return new Computing<>(entry, new RequestSubmitter.Request(origin, asked.id(), 0, timeout), asked);
+    return new Computing<>(
+        entry, new RequestSubmitter.Request(origin, asked.id(), 0, timeout), asked);
   }
 
-  /** One attempt to have the requests of a call judged. */
+  /** One attempt to have the requests of a call evaluated. */
   private record Sending(Origin origin, long deadline, boolean isLarge, int attempt) {
     Sending next() {
       return new Sending(origin, deadline, isLarge, attempt + 1);
@@ -289,7 +290,7 @@ public final class CryptoDispatcher {
    * Computes what is still waited for. Some signatures take a second: those that nobody waits for
    * any more would keep the others from theirs.
    *
-   * <p>The log does not judge a use if this node lacked a grant that asks for fields of its
+   * <p>The log does not evaluate a use if this node lacked a grant that asks for fields of its
    * associated data. By now this node has applied that grant, so it sends the request again.
    *
    * @param together so many items are computed while their keys are open: all of them, or one
@@ -317,7 +318,7 @@ public final class CryptoDispatcher {
     }
   }
 
-  /** A request on its way to its answer. */
+  /** A request on its way to its response. */
   private final class Computing<Q extends Message> {
     private final Entry<Q> entry;
     private final RequestSubmitter.Request submission;

@@ -7,8 +7,8 @@ import io.quorumkeep.node.domain.batch.CommandBody;
 import java.util.List;
 
 /**
- * What is special about one operation of the crypto service. All the rest is written once, in
- * {@link CryptoDispatcher}.
+ * The part that is specific to one operation of the crypto service. All the rest is written once,
+ * in {@link CryptoDispatcher}.
  *
  * @param <Q> the request message
  */
@@ -17,18 +17,18 @@ interface CryptoOperation<Q extends Message> {
    * Reads the request, and says which keys it uses.
    *
    * @throws RequestRejectedException if a field is not as it must be
-   * @throws io.quorumkeep.node.crypto.InvalidCryptoInputException if it does not say which key it is
-   *     about
+   * @throws io.quorumkeep.node.crypto.InvalidCryptoInputException if it does not say which key it
+   *     is about
    */
   List<CommandBody.Use> uses(Q request);
 
   /**
-   * Computes the answer, but for the name of the version and the number of the audit record. Every
-   * use was allowed, and its record is durable.
+   * Computes the response, but for the name of the version and the number of the audit record.
+   * Every use was allowed, and its record is durable.
    *
-   * @param keys in the order of the uses; the answer names the last
-   * @throws io.quorumkeep.node.crypto.InvalidCryptoInputException if what the caller gave is not of the
-   *     key
+   * @param keys in the order of the uses; the response names the last
+   * @throws io.quorumkeep.node.crypto.InvalidCryptoInputException if what the caller gave is not of
+   *     the key
    */
   Message.Builder compute(Q request, List<KeyHandle> keys);
 

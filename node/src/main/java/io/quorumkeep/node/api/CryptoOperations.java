@@ -5,18 +5,18 @@ import com.google.protobuf.ByteString;
 import com.google.protobuf.UnsafeByteOperations;
 import io.quorumkeep.node.api.operations.ErrorCatalog;
 import io.quorumkeep.node.api.operations.KeyUsageMessages;
-import io.quorumkeep.node.api.operations.RequestRejectedException;
 import io.quorumkeep.node.api.operations.RequestFieldParser;
+import io.quorumkeep.node.api.operations.RequestRejectedException;
 import io.quorumkeep.node.api.operations.TimeMessages;
 import io.quorumkeep.node.crypto.InvalidCryptoInputException;
 import io.quorumkeep.node.crypto.SecretBytes;
-import io.quorumkeep.node.crypto.algorithm.KeyAgreementScheme;
-import io.quorumkeep.node.crypto.algorithm.KeyDerivationScheme;
 import io.quorumkeep.node.crypto.algorithm.EncapsulatedSecret;
 import io.quorumkeep.node.crypto.algorithm.KemScheme;
+import io.quorumkeep.node.crypto.algorithm.KeyAgreementScheme;
+import io.quorumkeep.node.crypto.algorithm.KeyDerivationScheme;
+import io.quorumkeep.node.crypto.algorithm.KeyWrapScheme;
 import io.quorumkeep.node.crypto.algorithm.MacScheme;
 import io.quorumkeep.node.crypto.algorithm.SignatureScheme;
-import io.quorumkeep.node.crypto.algorithm.KeyWrapScheme;
 import io.quorumkeep.node.domain.KeyVersionName;
 import io.quorumkeep.node.domain.batch.CommandBody;
 import io.quorumkeep.node.domain.key.KeyUseKind;
@@ -99,13 +99,16 @@ final class CryptoOperations {
         DecryptRequest.getDefaultInstance(),
         request ->
             EncryptionOperations.use(
-                KeyUseKind.DECRYPT, undated(request.getName()), request.getCiphertext().toByteArray()),
+                KeyUseKind.DECRYPT,
+                undated(request.getName()),
+                request.getCiphertext().toByteArray()),
         CryptoOperations::decrypt);
     all.add(ReEncryptRequest.getDefaultInstance(), new ReEncryptOperation());
     all.add(
         GenerateDataKeyRequest.getDefaultInstance(),
         request ->
-            protect(KeyUseKind.GENERATE_DATA_KEY, request.getName(), keyLength(request.getLength())),
+            protect(
+                KeyUseKind.GENERATE_DATA_KEY, request.getName(), keyLength(request.getLength())),
         CryptoOperations::dataKey);
   }
 
@@ -133,7 +136,9 @@ final class CryptoOperations {
     GenerateDataKeyResponse.Builder answer =
         GenerateDataKeyResponse.newBuilder()
             .setCiphertext(
-                wrap(EncryptionOperations.encrypt(key, false, bytes(request.getAssociatedData()), fresh)));
+                wrap(
+                    EncryptionOperations.encrypt(
+                        key, false, bytes(request.getAssociatedData()), fresh)));
     if (request.getWithoutPlaintext()) {
       Arrays.fill(fresh, (byte) 0);
     } else {
@@ -163,7 +168,8 @@ final class CryptoOperations {
                             .unwrap(key.material(), bytes(request.getWrappedKey())))));
     all.add(
         DeriveKeyRequest.getDefaultInstance(),
-        request -> protect(KeyUseKind.DERIVE_KEY, request.getName(), keyLength(request.getLength())),
+        request ->
+            protect(KeyUseKind.DERIVE_KEY, request.getName(), keyLength(request.getLength())),
         (request, key) ->
             DeriveKeyResponse.newBuilder()
                 .setDerivedKey(
@@ -307,7 +313,7 @@ final class CryptoOperations {
     return UnsafeByteOperations.unsafeWrap(bytes);
   }
 
-  /** The answer owns the array from now on. It is overwritten when the answer was sent. */
+  /** The response owns the array from now on. It is overwritten when the response was sent. */
   private static ByteString wrap(SecretBytes secret) {
     return secret.lend(Function.<byte[]>identity().andThen(UnsafeByteOperations::unsafeWrap));
   }

@@ -17,9 +17,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Puts on record what a node did without the log, as soon as the log works. It tries for an hour;
- * by then people have found out why no node leads. Each try has the same request id, so there is
- * one record at most.
+ * Audits what a node did while the log was unavailable, as soon as the log is back. It tries for an
+ * hour; by then people have found out why no node leads. Each try has the same request id, so there
+ * is one record at most.
  *
  * <p>Only so many records may wait. Room is taken before anything is done, so nothing is done that
  * could not be recorded.

@@ -2,8 +2,8 @@
 package io.quorumkeep.node.api;
 
 import io.quorumkeep.node.api.operations.ErrorCatalog;
-import io.quorumkeep.node.api.operations.RequestRejectedException;
 import io.quorumkeep.node.api.operations.RequestFieldParser;
+import io.quorumkeep.node.api.operations.RequestRejectedException;
 import io.quorumkeep.node.crypto.InvalidCryptoInputException;
 import io.quorumkeep.node.crypto.algorithm.EncryptionScheme;
 import io.quorumkeep.node.crypto.algorithm.SchemeRegistry;

@@ -20,7 +20,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Makes a status that a program can act on of everything but success.
+ * Maps every failure to a machine-readable status.
  *
  * <p>Clients branch on {@code ErrorInfo.reason}, never on the message, which is for people and may
  * change. What nobody foresaw says only {@code INTERNAL}: its own message might quote a path or a
@@ -42,7 +42,7 @@ public final class ErrorStatusMapper {
     return of(ErrorCatalog.of(failure), requestId);
   }
 
-  /** An error with the catalogue's words. */
+  /** An error with the catalog's words. */
   public static Status of(ErrorCatalog error, @Nullable RequestId requestId) {
     return of(RequestRejectedException.of(error), requestId);
   }

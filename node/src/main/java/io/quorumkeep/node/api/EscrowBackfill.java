@@ -6,8 +6,8 @@ import io.quorumkeep.node.api.operations.CanonicalMessages;
 import io.quorumkeep.node.domain.KeyVersionName;
 import io.quorumkeep.node.domain.Permission;
 import io.quorumkeep.node.domain.batch.CommandBody;
-import io.quorumkeep.node.domain.batch.ParsedRequest;
 import io.quorumkeep.node.domain.batch.CommandOutcome;
+import io.quorumkeep.node.domain.batch.ParsedRequest;
 import io.quorumkeep.node.domain.batch.Settled;
 import io.quorumkeep.node.domain.key.KeyCommand;
 import io.quorumkeep.node.keys.material.EscrowCopyFactory;
@@ -22,12 +22,12 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 
 /**
- * Makes the images that a change of a mirrored key needs before it may happen. The log says that
- * they are missing, so permission is judged first, and a key that is not mirrored costs nothing.
- * The caller's right to the change is the right to the images.
+ * Creates the escrow copies that must exist before a mirrored key may be changed. The log says that
+ * they are missing, so permission is evaluated first, and a key that is not mirrored costs nothing.
+ * The caller's right to the change is the right to the escrow copies.
  */
 final class EscrowBackfill {
-  /** Images of one request on their way through the log at once. */
+  /** Escrow copies of one request on their way through the log at once. */
   private static final int IN_FLIGHT = 16;
 
   private final RequestSubmitter submitter;
@@ -43,7 +43,8 @@ final class EscrowBackfill {
   /** Makes them, and archives them. What fails is for the change to find out. */
   CompletableFuture<Void> make(
       RequestSubmitter.Request request, ParsedRequest.Change change, Permission permission) {
-    if (!(change instanceof ParsedRequest.ChangeKey of) || of.command() instanceof KeyCommand.Archive) {
+    if (!(change instanceof ParsedRequest.ChangeKey of)
+        || of.command() instanceof KeyCommand.Archive) {
       return CompletableFuture.completedFuture(null);
     }
     long deadline = submitter.deadline(submitter.nanos(), request.timeout());

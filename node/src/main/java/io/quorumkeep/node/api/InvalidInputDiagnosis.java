@@ -6,13 +6,13 @@ import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Message;
 import io.quorumkeep.node.api.operations.ErrorCatalog;
 import io.quorumkeep.node.api.operations.RequestRejectedException;
-import io.quorumkeep.node.domain.RejectionReason;
 import io.quorumkeep.node.domain.Rejection;
+import io.quorumkeep.node.domain.RejectionReason;
 import java.util.List;
 
 /**
- * Says of refused input what is wrong with it, if everybody can see that who has the input and no
- * key. So an honest caller learns of his mistake, and nobody learns how to forge.
+ * Explains why input is invalid, but only if that can be seen from the input without the key. So an
+ * honest caller learns of its mistake, and nobody learns how to forge.
  */
 final class InvalidInputDiagnosis {
   /** The fields in which callers give back what a cluster, or the other party, made. */
@@ -42,7 +42,10 @@ final class InvalidInputDiagnosis {
   }
 
   private static RequestRejectedException explained(
-      RequestRejectedException refused, FieldDescriptor field, ByteString given, boolean bySecretKey) {
+      RequestRejectedException refused,
+      FieldDescriptor field,
+      ByteString given,
+      boolean bySecretKey) {
     String what = "the " + field.getName().replace('_', ' ');
     if (given.isEmpty()) {
       return because("EMPTY", what + " is empty");
@@ -62,7 +65,8 @@ final class InvalidInputDiagnosis {
   }
 
   private static RequestRejectedException because(String input, String description) {
-    return RequestRejectedException.of(ErrorCatalog.INPUT_REFUSED, description).with("input", input);
+    return RequestRejectedException.of(ErrorCatalog.INPUT_REFUSED, description)
+        .with("input", input);
   }
 
   /** What a key made looks like noise, so it is not readable by chance. */

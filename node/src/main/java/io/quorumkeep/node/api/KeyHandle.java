@@ -20,8 +20,9 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A version of a key for the items that share one use of it. Its material is opened when it is
- * needed, and zeroized afterwards: to verify a signature, for example, no private key is opened.
+ * A handle to a key version, shared by the items that count as one use of it. Its material is
+ * opened when it is needed, and zeroized afterwards: to verify a signature, for example, no private
+ * key is opened.
  */
 final class KeyHandle implements AutoCloseable {
   private final KeyUseResult.Allowed use;

@@ -20,7 +20,8 @@ public final class KeyHandleProvider {
   private final EntropySource entropy;
   private final Supplier<String> clusterId;
 
-  public KeyHandleProvider(KeyMaterialService materials, EntropySource entropy, Supplier<String> clusterId) {
+  public KeyHandleProvider(
+      KeyMaterialService materials, EntropySource entropy, Supplier<String> clusterId) {
     this.materials = materials;
     this.expanded = new ExpandedKeyCache(materials);
     this.entropy = entropy;

@@ -7,8 +7,8 @@ import io.quorumkeep.common.Hashing;
 import io.quorumkeep.node.api.operations.ErrorCatalog;
 import io.quorumkeep.node.api.operations.KeyMessages;
 import io.quorumkeep.node.api.operations.KeyUsageMessages;
-import io.quorumkeep.node.api.operations.RequestRejectedException;
 import io.quorumkeep.node.api.operations.RequestFieldParser;
+import io.quorumkeep.node.api.operations.RequestRejectedException;
 import io.quorumkeep.node.crypto.InvalidMaterialException;
 import io.quorumkeep.node.crypto.SecretBytes;
 import io.quorumkeep.node.crypto.algorithm.KeyKind;
@@ -25,7 +25,7 @@ import io.quorumkeep.v1.GenerateDataKeyPairRequest;
 import io.quorumkeep.v1.ImportMaterialRequest;
 import io.quorumkeep.v1.ImportMaterialResponse;
 
-/** How key material comes into the cluster and leaves it, always wrapped. */
+/** Imports and exports key material, always wrapped. */
 final class KeyImportExportOperations {
   private KeyImportExportOperations() {}
 

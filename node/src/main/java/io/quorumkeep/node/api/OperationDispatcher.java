@@ -5,19 +5,19 @@ import com.google.protobuf.Message;
 import io.quorumkeep.node.api.operations.CanonicalMessages;
 import io.quorumkeep.node.api.operations.ErrorCatalog;
 import io.quorumkeep.node.api.operations.LocalOperation;
-import io.quorumkeep.node.api.operations.PrincipalLengthCheck;
 import io.quorumkeep.node.api.operations.Operation;
 import io.quorumkeep.node.api.operations.OperationRouter;
 import io.quorumkeep.node.api.operations.OperationRouter.Route;
+import io.quorumkeep.node.api.operations.PrincipalLengthCheck;
 import io.quorumkeep.node.api.operations.RequestRejectedException;
 import io.quorumkeep.node.domain.Login;
 import io.quorumkeep.node.domain.Origin;
-import io.quorumkeep.node.domain.RejectionReason;
 import io.quorumkeep.node.domain.Rejection;
+import io.quorumkeep.node.domain.RejectionReason;
 import io.quorumkeep.node.domain.RequestId;
 import io.quorumkeep.node.domain.batch.CommandBody;
-import io.quorumkeep.node.domain.batch.ParsedRequest;
 import io.quorumkeep.node.domain.batch.CommandOutcome;
+import io.quorumkeep.node.domain.batch.ParsedRequest;
 import io.quorumkeep.node.domain.batch.Settled;
 import io.quorumkeep.node.domain.key.KeyCommand;
 import io.quorumkeep.node.domain.policy.GrantSet;
@@ -38,9 +38,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Serves the operations that are no uses of keys. Each request goes the same way: it is checked,
- * what is random or secret is settled, the log judges it, and the answer is made of what the log
- * says.
+ * Dispatches all operations other than key uses. Each request goes the same way: it is checked,
+ * what is random or secret is settled, the log evaluates it, and the response is made of what the
+ * log says.
  *
  * <p>Requests come here through the {@link ApiGateway}.
  */
@@ -65,8 +65,8 @@ public final class OperationDispatcher {
    *
    * @param featureLevel the rules that are in force here
    * @param grants as this node has them now, for a request of that origin
-   * @param worker where images for the archive are made, since public-key cryptography takes its
-   *     time
+   * @param worker where escrow copies for the archive are made, since public-key cryptography takes
+   *     its time
    */
   public OperationDispatcher(
       OperationRouter operations,
@@ -85,15 +85,15 @@ public final class OperationDispatcher {
   }
 
   /**
-   * Who asks, and how long he waits.
+   * The caller and its timeout.
    *
    * @param id by which a repetition of a change is known; for a question any
    */
   public record Caller(Origin origin, RequestId id, Duration timeout) {}
 
   /**
-   * Answers a request. The future fails with {@link RequestRejectedException} if the request was refused,
-   * and with {@link RequestFailedException} if it got no decision.
+   * Answers a request. The future fails with {@link RequestRejectedException} if the request was
+   * refused, and with {@link RequestFailedException} if it got no decision.
    *
    * @param request its secret fields are overwritten when the future is done
    */
@@ -181,7 +181,10 @@ public final class OperationDispatcher {
               Q logged = route.schema().logged(record);
               lateRecords.add(
                   new RequestSubmitter.Request(
-                      caller.origin(), caller.id(), CanonicalMessages.hashOf(logged), caller.timeout()),
+                      caller.origin(),
+                      caller.id(),
+                      CanonicalMessages.hashOf(logged),
+                      caller.timeout()),
                   new CommandBody.Request(
                       route.schema().number(), CanonicalMessages.bytesOf(logged), Settled.NOTHING),
                   () -> route.schema().since() <= featureLevel.getAsInt(),
@@ -227,7 +230,11 @@ public final class OperationDispatcher {
    * @param deadline after which no costly work is begun for it
    */
   private record PendingCall<Q extends Message, A extends Message>(
-      Route<Q, A, ?> route, RequestSubmitter.Request submission, Q request, Q logged, long deadline) {}
+      Route<Q, A, ?> route,
+      RequestSubmitter.Request submission,
+      Q request,
+      Q logged,
+      long deadline) {}
 
   private <Q extends Message, A extends Message> PendingCall<Q, A> asking(
       Route<Q, A, ?> route, Caller caller, Q request) {
@@ -245,8 +252,8 @@ public final class OperationDispatcher {
   }
 
   /**
-   * Makes no key material for a caller whom the grants refuse. The log still judges and records his
-   * request, in the same steps whether or not the key exists.
+   * Makes no key material for a caller whom the grants refuse. The log still evaluates and records
+   * its request, in the same steps whether or not the key exists.
    */
   private <Q extends Message, A extends Message> CompletableFuture<CommandOutcome> submit(
       PendingCall<Q, A> asking) {
@@ -277,7 +284,7 @@ public final class OperationDispatcher {
                 change.command().name().toString());
   }
 
-  /** Settles, checks and submits, again and again while the log sends the request back. */
+  /** Settles, checks and submits, repeatedly while the log sends the request back. */
   private <Q extends Message, A extends Message> CompletableFuture<CommandOutcome> submit(
       PendingCall<Q, A> asking, @Nullable RejectionReason refused, int attempts) {
     if (attempts == 0) {
@@ -314,12 +321,15 @@ public final class OperationDispatcher {
         .submit(
             asking.submission(),
             new CommandBody.Request(
-                asking.route().schema().number(), CanonicalMessages.bytesOf(asking.logged()), settled))
+                asking.route().schema().number(),
+                CanonicalMessages.bytesOf(asking.logged()),
+                settled))
         .thenCompose(
             outcome -> {
               Rejection rejection = outcome.rejection();
               RejectionReason reason = rejection == null ? null : rejection.reason();
-              if (reason == RejectionReason.VERSION_TAKEN || reason == RejectionReason.EPOCH_STALE) {
+              if (reason == RejectionReason.VERSION_TAKEN
+                  || reason == RejectionReason.EPOCH_STALE) {
                 return submit(asking, reason, attempts - 1);
               }
               return reason == RejectionReason.ARCHIVE_IMAGE_REQUIRED
@@ -328,7 +338,7 @@ public final class OperationDispatcher {
                           asking.submission(), change, asking.route().schema().permissions().get(0))
                       .thenComposeAsync(
                           made -> {
-                            // Only this command makes its image when it is settled.
+                            // Only this command makes its escrow copy when it is settled.
                             if (change instanceof ParsedRequest.ChangeKey of
                                 && of.command() instanceof KeyCommand.Archive) {
                               dropIfLate(asking);

@@ -5,8 +5,8 @@ import com.google.protobuf.ByteString;
 import com.google.protobuf.UnsafeByteOperations;
 import com.google.rpc.Status;
 import io.quorumkeep.node.api.operations.ErrorCatalog;
-import io.quorumkeep.node.api.operations.RequestRejectedException;
 import io.quorumkeep.node.api.operations.RequestFieldParser;
+import io.quorumkeep.node.api.operations.RequestRejectedException;
 import io.quorumkeep.node.domain.KeyVersionName;
 import io.quorumkeep.node.domain.Origin;
 import io.quorumkeep.node.domain.RequestId;
@@ -25,10 +25,10 @@ import java.util.List;
 import java.util.function.Consumer;
 
 /**
- * Retrievals as messages have them.
+ * Retrievals as protobuf messages.
  *
  * <p>Material goes into a message without a copy: the message wraps the array that is on loan. That
- * holds because every answer is read within the callback that lends the material. A message with
+ * holds because every response is read within the callback that lends the material. A message with
  * material must never be kept.
  */
 final class RetrievalMessages {
@@ -134,7 +134,8 @@ final class RetrievalMessages {
     if (operations != 0 || bytes != 0) {
       checkAmounts(name, operations, bytes);
     }
-    return new KeyRetriever.Item(name, id, name.version() == 0 ? Math.max(1, operations) : 0, bytes);
+    return new KeyRetriever.Item(
+        name, id, name.version() == 0 ? Math.max(1, operations) : 0, bytes);
   }
 
   private static void checkAmounts(KeyVersionName name, long operations, long bytes) {

@@ -9,7 +9,7 @@ import javax.crypto.spec.GCMParameterSpec;
 /**
  * AES-256-GCM (NIST SP 800-38D) with a 96-bit nonce and a 128-bit tag, by SunJCE.
  *
- * <p>One cipher per thread, initialised for each operation: creating one costs several times as
+ * <p>One cipher per thread, initialized for each operation: creating one costs several times as
  * much as using it. The caller owns the key array and wipes it; a nonce must never be used twice
  * with one key to seal.
  */

@@ -2,12 +2,12 @@
 package io.quorumkeep.node.crypto;
 
 /**
- * What a guess at a passphrase costs.
+ * The cost parameters of Argon2id.
  *
  * <p>The bounds keep a damaged file from asking for more memory than there is.
  *
  * @param memoryKib memory in KiB, 8 per lane to 1 GiB
- * @param iterations passes over the memory, 1 to 64
+ * @param iterations skips the memory, 1 to 64
  * @param lanes degree of parallelism, 1 to 16
  */
 public record Argon2Cost(int memoryKib, int iterations, int lanes) {

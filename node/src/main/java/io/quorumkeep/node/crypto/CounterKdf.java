@@ -11,7 +11,7 @@ import javax.crypto.spec.SecretKeySpec;
  * The key derivation function of NIST SP 800-108 Rev. 1, section 4.1: counter mode, HMAC-SHA256, a
  * 32-bit counter before the fixed input.
  *
- * <p>One MAC per thread, by SunJCE. After each use it is initialised with a blank key, because an
+ * <p>One MAC per thread, by SunJCE. After each use it is initialized with a blank key, because an
  * HMAC keeps its key XOR a constant for as long as it is keyed.
  */
 public final class CounterKdf {

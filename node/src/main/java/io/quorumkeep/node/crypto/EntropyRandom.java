@@ -5,8 +5,8 @@ import java.security.SecureRandom;
 import java.security.SecureRandomSpi;
 
 /**
- * An {@link EntropySource} in the form that libraries ask for. All that they draw comes from it, so a
- * test or a simulation decides what they draw.
+ * An {@link EntropySource} in the form that libraries ask for. All that they draw comes from it, so
+ * a test or a simulation decides what they draw.
  */
 public final class EntropyRandom extends SecureRandom {
   private static final long serialVersionUID = 1L;

@@ -166,7 +166,7 @@ public final class EpochSecrets implements AutoCloseable {
     return held != null && held.secret.copyTo(target);
   }
 
-  /** What was opened lately with an epoch's secret; null if there is none. */
+  /** What was opened recently with an epoch's secret; null if there is none. */
   @Nullable KeyMaterialCache memory(int epoch, EntropySource entropy) {
     Held held = secrets.get(epoch);
     return held == null ? null : held.memory(entropy);

@@ -8,8 +8,8 @@ import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 
 /**
- * What an image of the archive holds once it is opened: the material of one version, and the name
- * of that version, so that it cannot be recovered as another one.
+ * What an escrow copy holds once it is opened: the material of one version, and the name of that
+ * version, so that it cannot be recovered as another one.
  *
  * <pre>
  *   u32 0x514b4149 ("QKAI"), u8 format, now 1
@@ -23,7 +23,8 @@ import java.util.Arrays;
  *
  * <p>Integers are big-endian. Every field has its length, so that no two payloads share an
  * encoding. The {@link #commitment} to a payload is its SHA-256: it names the material without
- * telling anything of it, since 32 of the bytes are random and known to nobody without the image.
+ * telling anything of it, since 32 of the bytes are random and known to nobody without the escrow
+ * copy.
  */
 public final class EscrowPayload implements AutoCloseable {
   /** The length of a commitment, in bytes. */
@@ -46,7 +47,8 @@ public final class EscrowPayload implements AutoCloseable {
   }
 
   /** Encodes {@code material}, which stays open and the caller's, with a salt of its own. */
-  public static SecretBytes encode(WrappingContext context, EntropySource entropy, SecretBytes material) {
+  public static SecretBytes encode(
+      WrappingContext context, EntropySource entropy, SecretBytes material) {
     byte[] cluster = text(context.clusterId());
     byte[] namespace = text(context.namespace());
     byte[] key = text(context.key());

@@ -4,8 +4,9 @@ package io.quorumkeep.node.crypto;
 import java.util.List;
 
 /**
- * Seals payloads of images to recovery recipients: a port. The private keys of recipients are kept
- * outside the cluster, so a node can make images and look at their envelopes, and open none.
+ * Seals payloads of escrow copies to recovery recipients: a port. The private keys of recipients
+ * are kept outside the cluster, so a node can make escrow copies and look at their envelopes, and
+ * open none.
  *
  * <p>Safe from any thread.
  */
@@ -14,30 +15,30 @@ public interface EscrowSealer {
   boolean isConfigured();
 
   /**
-   * Makes an image that each of the recipients can open alone. The payload stays open and the
+   * Makes an escrow copy that each of the recipients can open alone. The payload stays open and the
    * caller's.
    *
-   * @return CMS AuthEnvelopedData (RFC 5083), DER; two images of one payload differ
+   * @return CMS AuthEnvelopedData (RFC 5083), DER; two escrow copies of one payload differ
    * @throws IllegalStateException if there is no recipient
    * @throws CryptoException if a primitive fails
    */
   byte[] seal(SecretBytes payload);
 
   /**
-   * To whom an image is sealed, and to whom it would be sealed now: those of the image first, then
-   * the configured ones that it leaves out.
+   * To whom an escrow copy is sealed, and to whom it would be sealed now: those of the escrow copy
+   * first, then the configured ones that it leaves out.
    *
-   * @throws MalformedEscrowException if it is no image
+   * @throws MalformedEscrowException if it is no escrow copy
    */
   List<Recipient> recipients(byte[] image);
 
   /**
-   * One recipient, by what an image names it by.
+   * One recipient, by what an escrow copy names it by.
    *
    * @param issuer of its certificate, as RFC 4514 writes names
    * @param serialNumber of its certificate, in lower-case hexadecimal
-   * @param inImage whether the image is sealed to it
-   * @param configured whether new images are
+   * @param inImage whether the escrow copy is sealed to it
+   * @param configured whether new escrow copies are
    */
   record Recipient(String issuer, String serialNumber, boolean inImage, boolean configured) {}
 }

@@ -11,7 +11,7 @@ import javax.crypto.Cipher;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Material of one epoch that was opened lately, encrypted again with a key that only this process
+ * Material of one epoch that was opened recently, encrypted again with a key that only this process
  * knows. To open it from here takes one decryption, and no derivation of a key.
  *
  * <p>The encrypted material is beside the heap, and the key is on it: none of them helps without
@@ -31,7 +31,7 @@ final class KeyMaterialCache implements AutoCloseable {
 
   private final @Nullable Place[] places;
 
-  /** The hashes of blobs that were opened lately, each in the place that follows from it. */
+  /** The hashes of blobs that were opened recently, each in the place that follows from it. */
   private final int[] opened;
 
   private final Map<WrappingContext, Place> byContext = new ConcurrentHashMap<>();

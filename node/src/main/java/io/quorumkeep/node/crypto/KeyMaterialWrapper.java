@@ -108,7 +108,7 @@ public final class KeyMaterialWrapper {
 
   /**
    * As {@link #unwrap}, for material that is probably needed again soon: what was opened twice
-   * lately opens faster from then on.
+   * recently opens faster from then on.
    */
   public SecretBytes unwrapForUse(WrappingContext context, int epoch, byte[] blob) {
     KeyMaterialCache cache = secrets.memory(epoch, entropy);

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorumkeep.node.crypto;
 
-/** Bytes are no image of the archive, or no payload of one. Quotes none of them. */
+/** Bytes are no escrow copy of the archive, or no payload of one. Quotes none of them. */
 public final class MalformedEscrowException extends RuntimeException {
   private static final long serialVersionUID = 1L;
 

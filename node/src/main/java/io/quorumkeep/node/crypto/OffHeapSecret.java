@@ -6,8 +6,8 @@ import java.util.Arrays;
 import java.util.function.Function;
 
 /**
- * A secret that lives as long as the process: kept in a direct buffer, where the collector neither
- * moves nor copies it, and zeroized on {@link #close()}.
+ * A secret that lives as long as the process: kept in a direct buffer, where the GC neither moves
+ * nor copies it, and zeroized on {@link #close()}.
  *
  * <p>Each use puts the bytes on the heap for the length of one call and zeroizes that copy. The
  * pages are not locked: Java 17 has no call for it, so swap must be off on the host.

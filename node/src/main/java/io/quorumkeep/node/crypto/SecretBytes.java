@@ -5,12 +5,12 @@ import java.util.Arrays;
 import java.util.function.Function;
 
 /**
- * Key material in the clear, held for one operation and zeroized on {@link #close()}.
+ * Key material in plaintext, held for one operation and zeroized on {@link #close()}.
  *
  * <p>Never put this in a record, an event, a log line or a collection. There is no getter: callers
  * borrow the bytes, so that a review can find every place that sees them by searching for {@code
- * lend}. The collector may have copied the array before it is zeroized; nothing on the heap can
- * promise more.
+ * lend}. The GC may have copied the array before it is zeroized; nothing on the heap can promise
+ * more.
  *
  * <p>For one thread at a time.
  */

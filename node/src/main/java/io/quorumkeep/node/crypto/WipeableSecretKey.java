@@ -8,10 +8,10 @@ import javax.crypto.SecretKey;
 
 /**
  * A JCA key for one operation that can be wiped, which {@code SecretKeySpec} of JDK 17 cannot: its
- * copy stays until the collector takes it.
+ * copy stays until the GC takes it.
  *
  * <p>{@link #destroy()} wipes the copies that a provider was given as well. Providers expand a key
- * when they are initialised and only compare such a copy later, so wiping after the operation is
+ * when they are initialized and only compare such a copy later, so wiping after the operation is
  * safe. The expanded key stays in the thread's cipher until its next operation.
  *
  * <p>The array given stays the caller's, to be wiped by the caller.

@@ -6,8 +6,8 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * The clusters that came before this one: it began with the state of the last of them, from a
- * backup or from the disk of a member.
+ * The predecessors of this cluster: it began with the state of the last of them, from a backup or
+ * from the disk of a member.
  *
  * @param clusterIds the oldest first; empty for a cluster that began with nothing
  * @param firstSequence of the audit record by which this cluster began; those before it were
@@ -27,8 +27,9 @@ public record Ancestors(List<String> clusterIds, long firstSequence, List<Restor
   }
 
   /**
-   * The cluster to whose id the material of keys is bound, and that of images in the archive. That
-   * stays the same for all clusters that follow, so that nothing has to be encrypted anew.
+   * The cluster to whose id the material of keys is bound, and that of escrow copies in the
+   * archive. That stays the same for all clusters that follow, so that nothing has to be
+   * re-encrypted.
    *
    * @param clusterId of the cluster that has these ancestors
    */
@@ -44,7 +45,7 @@ public record Ancestors(List<String> clusterIds, long firstSequence, List<Restor
         Stream.concat(restores.stream(), Stream.of(restore)).toList());
   }
 
-  /** Whether uses of keys are refused, because a loss was not accepted yet. */
+  /** Whether key uses are refused, because a loss was not accepted yet. */
   public boolean isHeld() {
     for (Restore restore : restores) {
       if (restore.held()) {

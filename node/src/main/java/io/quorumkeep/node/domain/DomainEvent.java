@@ -4,7 +4,7 @@ package io.quorumkeep.node.domain;
 import java.time.Instant;
 import java.util.Locale;
 
-/** Something that happened, and that is stored for ever. */
+/** Something that happened, and that is stored forever. */
 public interface DomainEvent {
   /** Log time. */
   Instant occurredAt();

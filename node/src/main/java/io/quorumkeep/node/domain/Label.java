@@ -2,7 +2,7 @@
 package io.quorumkeep.node.domain;
 
 /**
- * Something that a user noted on a key.
+ * A user-defined label on a key.
  *
  * @param name a {@link ResourceId}
  * @param value at most 128 characters, none of them a control character

@@ -5,8 +5,8 @@ import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a caller has proved his identity with. The node that takes the request checks the proof, and
- * the log judges whether it still holds.
+ * How a caller authenticated. The node that takes the request checks the proof, and the log
+ * evaluates whether it still holds.
  *
  * @param credential {@code credentials/{credential}} or {@code issuers/{issuer}}; empty for a
  *     certificate. With a token: what that was got with

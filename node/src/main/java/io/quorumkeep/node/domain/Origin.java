@@ -8,9 +8,9 @@ import org.jspecify.annotations.Nullable;
  *
  * @param principal who asks, authenticated by the node that took the request
  * @param source address and port of the caller, for the audit record; at most 64 characters
- * @param front the protocol in which he asks, such as {@code vault}; empty for gRPC
- * @param keyExchange what TLS negotiated for his connection; empty if that is not known
- * @param login how he proved who he is; in the log mostly null if by a certificate
+ * @param front the protocol of the request, such as {@code vault}; empty for gRPC
+ * @param keyExchange what TLS negotiated for the caller's connection; empty if that is not known
+ * @param login how the caller authenticated; in the log mostly null if by a certificate
  */
 public record Origin(
     Principal principal, String source, String front, String keyExchange, @Nullable Login login) {

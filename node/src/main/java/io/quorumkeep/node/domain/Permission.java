@@ -42,11 +42,11 @@ public enum Permission {
   READ_HISTORY(50),
   /** Who received a version. */
   READ_RECIPIENTS(51),
-  /** Images of versions are put into the archive. */
+  /** Escrow copies of versions are put into the archive. */
   ARCHIVE_KEY(22),
-  /** What is in the archive: a list, and checks; no image. */
+  /** What is in the archive: a list, and checks; no escrow copy. */
   READ_ARCHIVE(23),
-  /** Export of an image. */
+  /** Export of an escrow copy. */
   EXPORT_ARCHIVE(24),
   RECOVER_KEY(25),
   /** Erasure of the material of all versions destroyed so far. */

@@ -2,8 +2,8 @@
 package io.quorumkeep.node.domain;
 
 /**
- * Why a request was not carried out. A closed catalogue: programs branch on these names, so one
- * that was released keeps its meaning. docs/reference/errors.md explains each.
+ * Why a request was rejected. A closed catalog: programs branch on these names, so one that was
+ * released keeps its meaning. docs/reference/errors.md explains each.
  */
 public enum RejectionReason {
   /** No grant allows it, or one denies it. Decided before the resource is looked at. */
@@ -25,7 +25,7 @@ public enum RejectionReason {
   GRANT_ALREADY_EXISTS,
   /** The cluster holds as many grants as it may. */
   TOO_MANY_GRANTS,
-  /** Without it nobody could mend the grants any more, neither alone nor with others. */
+  /** Without it nobody could repair the grants any more, neither alone nor with others. */
   LAST_ADMINISTRATOR,
   /** The key has as many versions as it may. */
   TOO_MANY_VERSIONS,
@@ -80,7 +80,7 @@ public enum RejectionReason {
   PROPOSAL_CLOSED,
   /** The cluster holds as many open proposals as it may. */
   TOO_MANY_PROPOSALS,
-  /** Nobody approves of a proposal of his own. */
+  /** Nobody approves of a proposal of its own. */
   SELF_APPROVAL,
   /** Nobody approves twice. */
   ALREADY_APPROVED,
@@ -89,15 +89,15 @@ public enum RejectionReason {
   /** The algorithm is weaker than the policy of the namespace asks for. */
   STRENGTH_TOO_LOW,
   /**
-   * A version has to have an image in the archive first. The node that proposed it makes one and
-   * tries again; no caller sees this.
+   * A version has to have an escrow copy in the archive first. The node that proposed it makes one
+   * and tries again; no caller sees this.
    */
   ARCHIVE_IMAGE_REQUIRED,
-  /** The version has no image in the archive. */
+  /** The version has no escrow copy in the archive. */
   IMAGE_NOT_FOUND,
   /** What was given to recover a version is not what was archived of it. */
   RECOVERY_MISMATCH,
-  /** An erasure is under way; there is one at a time. */
+  /** An erasure is in progress; there is one at a time. */
   ERASURE_RUNNING,
   /**
    * New material was wrapped under an epoch that is not the current one. The node that proposed it

@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  *     a trail nor a witness could tell
  * @param replayedRecords how many of them were read, and had their restrictions repeated
  * @param skippedVersions how many numbers the next rotation of each restored key leaves out
- * @param held whether uses of keys are refused until an administrator accepts the loss
+ * @param held whether key uses are refused until an administrator accepts the loss
  * @param acceptedIn the audit record of that acceptance, or 0
  */
 public record Restore(

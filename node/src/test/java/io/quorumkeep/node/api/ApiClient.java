@@ -15,7 +15,10 @@ import java.time.Instant;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
-/** Asks for changes as a front of the API would, and hears what became of them in the log. */
+/**
+ * Asks for changes as a protocol adapter of the API would, and hears what became of them in the
+ * log.
+ */
 public final class ApiClient {
   private final OperationDispatcher api;
 
@@ -53,16 +56,19 @@ public final class ApiClient {
     return change(request, new KeyCommand.Rotate(name, 1, new WrappedMaterial(1, new byte[1]), ""));
   }
 
-  public CompletableFuture<CommandOutcome> archive(RequestSubmitter.Request request, KeyVersionName name) {
+  public CompletableFuture<CommandOutcome> archive(
+      RequestSubmitter.Request request, KeyVersionName name) {
     return change(request, new KeyCommand.Archive(name.key(), name.version(), null));
   }
 
-  public CompletableFuture<CommandOutcome> change(RequestSubmitter.Request request, KeyCommand command) {
+  public CompletableFuture<CommandOutcome> change(
+      RequestSubmitter.Request request, KeyCommand command) {
     return ask(request, ApiRequests.message(command));
   }
 
   /** Asks for anything. */
   public CompletableFuture<CommandOutcome> ask(RequestSubmitter.Request request, Message message) {
-    return api.submit(new OperationDispatcher.Caller(request.origin(), request.id(), request.timeout()), message);
+    return api.submit(
+        new OperationDispatcher.Caller(request.origin(), request.id(), request.timeout()), message);
   }
 }

@@ -80,7 +80,9 @@ public final class ApiRequests {
   private static <Q extends Message> CommandBody.Request logged(
       OperationRegistry.Entry<Q, ?> entry, Message request, Settled settled) {
     return new CommandBody.Request(
-        entry.schema().number(), CanonicalMessages.bytesOf(entry.schema().logged(request)), settled);
+        entry.schema().number(),
+        CanonicalMessages.bytesOf(entry.schema().logged(request)),
+        settled);
   }
 
   private static Settled settled(KeyCommand command) {

@@ -3,16 +3,16 @@ package io.quorumkeep.node.api;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorumkeep.node.crypto.algorithm.KeyAgreementScheme;
-import io.quorumkeep.node.crypto.algorithm.KemScheme;
 import io.quorumkeep.node.crypto.algorithm.EncryptionScheme;
+import io.quorumkeep.node.crypto.algorithm.KemScheme;
+import io.quorumkeep.node.crypto.algorithm.KeyAgreementScheme;
 import io.quorumkeep.node.crypto.algorithm.KeyKind;
 import io.quorumkeep.node.crypto.algorithm.KeyKindRegistry;
+import io.quorumkeep.node.crypto.algorithm.KeyWrapScheme;
 import io.quorumkeep.node.crypto.algorithm.MacScheme;
 import io.quorumkeep.node.crypto.algorithm.Scheme;
 import io.quorumkeep.node.crypto.algorithm.SchemeRegistry;
 import io.quorumkeep.node.crypto.algorithm.SignatureScheme;
-import io.quorumkeep.node.crypto.algorithm.KeyWrapScheme;
 import io.quorumkeep.node.domain.key.KeyAlgorithm;
 import io.quorumkeep.node.domain.key.KeyUsages.Purpose;
 import java.util.List;
@@ -21,12 +21,13 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** The rules of keys, the schema, and the catalogue of algorithms speak of the same. */
+/** The rules of keys, the schema, and the catalog of algorithms speak of the same. */
 class KeyAlgorithmsTest {
   @Test
   void givenCatalogue_whenComparedWithTheRules_thenBothHaveTheSameKinds() {
     assertThat(Stream.of(KeyAlgorithm.values()).map(KeyAlgorithm::label))
-        .containsExactlyInAnyOrderElementsOf(KeyKindRegistry.all().stream().map(KeyKind::label).toList());
+        .containsExactlyInAnyOrderElementsOf(
+            KeyKindRegistry.all().stream().map(KeyKind::label).toList());
     for (KeyAlgorithm algorithm : KeyAlgorithm.values()) {
       assertThat(io.quorumkeep.v1.KeyAlgorithm.forNumber(algorithm.number()))
           .hasToString("KEY_ALGORITHM_" + algorithm);

@@ -5,10 +5,10 @@ import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Descriptors.MethodDescriptor;
 import com.google.protobuf.FieldMask;
 import io.grpc.protobuf.ProtoMethodDescriptorSupplier;
-import io.quorumkeep.node.api.operations.UpdateKeyParser;
 import io.quorumkeep.node.api.operations.CreateKeyParser;
 import io.quorumkeep.node.api.operations.OperationRegistry;
 import io.quorumkeep.node.api.operations.RequestRejectedException;
+import io.quorumkeep.node.api.operations.UpdateKeyParser;
 import io.quorumkeep.node.domain.Permission;
 import io.quorumkeep.node.domain.Rejection;
 import io.quorumkeep.node.domain.key.KeyAttributes;
@@ -20,11 +20,11 @@ import io.quorumkeep.node.domain.key.KeyEvolution;
 import io.quorumkeep.node.domain.key.KeyFixtures;
 import io.quorumkeep.node.domain.key.KeyState;
 import io.quorumkeep.node.domain.key.KeyUsages;
+import io.quorumkeep.node.domain.key.KeyUseKind;
+import io.quorumkeep.node.domain.key.KeyUseRules;
 import io.quorumkeep.node.domain.key.KeyVersion;
 import io.quorumkeep.node.domain.key.RevocationReason;
 import io.quorumkeep.node.domain.key.UsageBudget;
-import io.quorumkeep.node.domain.key.KeyUseKind;
-import io.quorumkeep.node.domain.key.KeyUseRules;
 import io.quorumkeep.node.transport.grpc.ApiMethods;
 import io.quorumkeep.v1.CreateKeyRequest;
 import io.quorumkeep.v1.Key;
@@ -41,8 +41,8 @@ import java.util.StringJoiner;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Fills the tables of docs/reference/key-states.md. Each cell is an answer of the code: a state and a command
- * are put together and decided, an attribute is edited, a version is asked for.
+ * Fills the tables of docs/reference/key-states.md. Each cell is a response of the code: a state
+ * and a command are put together and decided, an attribute is edited, a version is asked for.
  */
 final class KeyStatesDocument {
   private static final int OLD = 1;

@@ -9,7 +9,10 @@ import java.nio.file.Path;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-/** The tables of docs/reference/key-states.md stand between markers; the text around them is written. */
+/**
+ * The tables of docs/reference/key-states.md stand between markers; the text around them is
+ * written.
+ */
 class KeyStatesDocumentTest {
   private static final Path PAGE = Path.of("..", "docs", "reference/key-states.md");
 

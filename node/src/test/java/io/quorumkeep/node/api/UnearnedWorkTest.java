@@ -54,7 +54,9 @@ class UnearnedWorkTest {
         long before = node.auditSequence();
         CommandOutcome outcome = ask(node, GUEST, request);
 
-        assertThat(outcome.rejection()).extracting("reason").isEqualTo(RejectionReason.PERMISSION_DENIED);
+        assertThat(outcome.rejection())
+            .extracting("reason")
+            .isEqualTo(RejectionReason.PERMISSION_DENIED);
         assertThat(outcome.sequence()).isEqualTo(before + 1);
       }
     }
@@ -88,7 +90,8 @@ class UnearnedWorkTest {
   void givenDeadlineThatHasPassed_whenAKeyPairHasItsTurn_thenItIsDropped() {
     try (SingleNode node = SingleNode.start()) {
       node.seal();
-      OperationDispatcher.Caller gone = new OperationDispatcher.Caller(ADMIN, nextId(), Duration.ZERO);
+      OperationDispatcher.Caller gone =
+          new OperationDispatcher.Caller(ADMIN, nextId(), Duration.ZERO);
 
       assertThatThrownBy(() -> node.api().submit(gone, create("pair")).join())
           .cause()
@@ -111,7 +114,10 @@ class UnearnedWorkTest {
         Message share = UnsealRequest.newBuilder().setShare(ByteString.copyFromUtf8("x")).build();
 
         assertThatThrownBy(
-                () -> node.api().answer(new OperationDispatcher.Caller(origin, nextId(), TIMEOUT), share).join())
+                () ->
+                    node.api()
+                        .answer(new OperationDispatcher.Caller(origin, nextId(), TIMEOUT), share)
+                        .join())
             .cause()
             .isInstanceOfSatisfying(
                 RequestRejectedException.class,
@@ -121,7 +127,9 @@ class UnearnedWorkTest {
   }
 
   private CommandOutcome ask(SingleNode node, Origin origin, Message request) {
-    return node.api().submit(new OperationDispatcher.Caller(origin, nextId(), TIMEOUT), request).join();
+    return node.api()
+        .submit(new OperationDispatcher.Caller(origin, nextId(), TIMEOUT), request)
+        .join();
   }
 
   private RequestId nextId() {

@@ -168,7 +168,11 @@ record ArchitectureRules(String root) {
   /** Requests are read by the same code where they arrive and where the log is applied. */
   private DescribedPredicate<JavaClass> areReplicated() {
     return resideInAnyPackage(
-        root + ".domain..", root + ".state.codec..", root + ".state.machine..", root + ".api", root + ".api.operations..");
+        root + ".domain..",
+        root + ".state.codec..",
+        root + ".state.machine..",
+        root + ".api",
+        root + ".api.operations..");
   }
 
   private void addForms(List<ArchitectureRule> rules) {

@@ -34,16 +34,46 @@ record Layers(String root) {
 
   static {
     MAY_USE.put("transport.grpc", List.of("api", "api.auth", "transport.netty", "domain"));
-    MAY_USE.put("transport.http", List.of("api", "api.auth", "transport.netty", "state.commit", "runtime.time", "domain"));
+    MAY_USE.put(
+        "transport.http",
+        List.of("api", "api.auth", "transport.netty", "state.commit", "runtime.time", "domain"));
     MAY_USE.put("transport.netty", List.of());
-    MAY_USE.put("api", List.of("state.commit", "keys.material", "state.query", CONTROLLERS, "cluster.backup", "domain", "crypto"));
+    MAY_USE.put(
+        "api",
+        List.of(
+            "state.commit",
+            "keys.material",
+            "state.query",
+            CONTROLLERS,
+            "cluster.backup",
+            "domain",
+            "crypto"));
     MAY_USE.put("api.auth", List.of("keys.material", "domain", "crypto"));
     MAY_USE.put(
-        CONTROLLERS, List.of("state.commit", "keys.material", "runtime.time", "domain", "state.codec", "state.store", "keys.seal", "crypto"));
+        CONTROLLERS,
+        List.of(
+            "state.commit",
+            "keys.material",
+            "runtime.time",
+            "domain",
+            "state.codec",
+            "state.store",
+            "keys.seal",
+            "crypto"));
     MAY_USE.put(
         "cluster.backup",
-        List.of("state.machine", "state.commit", "runtime.time", "domain", "state.codec", "state.store", "keys.seal", "crypto"));
-    MAY_USE.put("state.query", List.of("state.commit", "runtime.time", "domain", "state.codec", "state.store", "crypto"));
+        List.of(
+            "state.machine",
+            "state.commit",
+            "runtime.time",
+            "domain",
+            "state.codec",
+            "state.store",
+            "keys.seal",
+            "crypto"));
+    MAY_USE.put(
+        "state.query",
+        List.of("state.commit", "runtime.time", "domain", "state.codec", "state.store", "crypto"));
     MAY_USE.put("keys.material", List.of("state.commit", "domain", "state.store", "crypto"));
     MAY_USE.put("state.commit", List.of("runtime.time", "domain", "state.codec", "crypto"));
     MAY_USE.put("runtime.time", List.of());
@@ -59,7 +89,14 @@ record Layers(String root) {
     MAY_USE.put(
         "server.observability",
         List.of(
-            "state.commit", CONTROLLERS, "state.codec", "domain", "audit.export", "transport.netty", "state.machine", "state.store"));
+            "state.commit",
+            CONTROLLERS,
+            "state.codec",
+            "domain",
+            "audit.export",
+            "transport.netty",
+            "state.machine",
+            "state.store"));
   }
 
   /** One rule for each layer, found broken by the class Part of that layer among the violators. */

@@ -20,14 +20,28 @@ record Libraries(String root) {
 
   List<ArchitectureRule> rules() {
     return List.of(
-        only("io.grpc..", "transport.grpc..", "transport.http..", "transport.netty..", "server.observability.."),
-        only("io.quorumkeep.v1..", "api", "api.operations..", "transport.grpc..", "transport.http.."),
+        only(
+            "io.grpc..",
+            "transport.grpc..",
+            "transport.http..",
+            "transport.netty..",
+            "server.observability.."),
+        only(
+            "io.quorumkeep.v1..",
+            "api",
+            "api.operations..",
+            "transport.grpc..",
+            "transport.http.."),
         only("org.rocksdb..", "state.store.rocksdb.."),
         only("org.bouncycastle..", "crypto.bc.."),
         only("org.apache.kafka..", "audit.export.kafka.."),
         only("io.quorumkeep.log.v1..", "state.codec.."),
         only("io.micrometer..", "server.observability.."),
-        only("com.fasterxml.jackson..", "runtime.config..", "audit.export..", "cluster.kubernetes.."),
+        only(
+            "com.fasterxml.jackson..",
+            "runtime.config..",
+            "audit.export..",
+            "cluster.kubernetes.."),
         only("picocli.."),
         only("org.apache.ratis.."),
         only(

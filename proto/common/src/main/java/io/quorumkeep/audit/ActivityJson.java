@@ -9,9 +9,9 @@ import java.util.UUID;
  *
  * <p>Nothing but the covered fields, the chain and the chain's name goes into it, so whoever builds
  * it, and whenever, gets the same bytes: a lost topic or file can be made again, and one that was
- * changed is found. docs/operations/audit.md describes every field, docs/audit-record.schema.json is the
- * schema. The members of every object stand in the order of their names, which is why this reads
- * the way it does.
+ * changed is found. docs/operations/audit.md describes every field, docs/audit-record.schema.json
+ * is the schema. The members of every object stand in the order of their names, which is why this
+ * reads the way it does.
  *
  * <p>Writes some hundred thousand records a second, and one thread at a time.
  */

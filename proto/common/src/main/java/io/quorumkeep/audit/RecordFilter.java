@@ -5,7 +5,7 @@ import io.quorumkeep.v1.Decision;
 import io.quorumkeep.v1.ListAuditRecordsRequest;
 
 /**
- * Which audit records a request asks for, apart from their times and numbers. Nodes judge by it,
+ * Which audit records a request asks for, apart from their times and numbers. Nodes evaluate by it,
  * and so do clients of a cluster that is too old to do that.
  */
 public record RecordFilter(ListAuditRecordsRequest request) {

@@ -84,7 +84,7 @@ public record BackupFiles(Folder folder) {
 
   /**
    * Compares all files with the manifest. This shows damage. Only the recovery key shows that
-   * nobody made the files anew.
+   * nobody made the files again.
    *
    * @param progress is told how many bytes were read
    * @throws BackupException naming the first file that is missing or was changed
@@ -113,7 +113,7 @@ public record BackupFiles(Folder folder) {
     return small(KEYS);
   }
 
-  /** The state in the clear. The caller closes it. */
+  /** The state in plaintext. The caller closes it. */
   public InputStream open(BackupParts.Cipher cipher) {
     try {
       return new BackupParts(new BufferedInputStream(folder.read(STATE), READ_BYTES), cipher);

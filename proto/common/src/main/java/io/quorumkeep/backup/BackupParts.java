@@ -10,14 +10,14 @@ import java.nio.ByteBuffer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The parts of a backup as one stream in the clear.
+ * The parts of a backup as one stream in plaintext.
  *
  * <p>Each part is encrypted with AES-256-GCM under the key of the backup. Its nonce is its number
  * and whether it is the last, and its associated data the digest of the description. So no part can
  * be changed, moved, left out or taken from another backup, and none can be missing at the end.
  */
 public final class BackupParts extends PieceStream {
-  /** How much a part holds in the clear, in bytes. The last holds less, or nothing. */
+  /** How much a part holds in plaintext, in bytes. The last holds less, or nothing. */
   public static final int PART_BYTES = 1 << 20;
 
   private static final int TAG_BYTES = 16;

@@ -19,7 +19,7 @@ public interface Folder {
    */
   void create() throws IOException;
 
-  /** Writes a new file. It is there for good when this returns, and not at all if this fails. */
+  /** Writes a new file. It is there permanently when this returns, and not at all if this fails. */
   void write(String file, Content content) throws IOException;
 
   /**

@@ -39,7 +39,7 @@ public final class JsonOutput {
     return name(name).textValue(text);
   }
 
-  /** A text that is a secret. The caller overwrites his array. */
+  /** A text that is a secret. The caller overwrites its array. */
   public JsonOutput utf8(String name, byte[] text) {
     return name(name).quote(text);
   }

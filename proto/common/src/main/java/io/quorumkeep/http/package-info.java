@@ -4,8 +4,8 @@
  * which code an error has. All of it follows from the schema.
  *
  * <p>Start at {@link io.quorumkeep.http.Routes}. No server, no connection and no rule about who may
- * do what enters here, so that every front can use it. A module that reads or writes JSON brings
- * Jackson's core itself: services that only use keys do not need it.
+ * do what enters here, so that every protocol adapter can use it. A module that reads or writes
+ * JSON brings Jackson's core itself: services that only use keys do not need it.
  */
 @NullMarked
 package io.quorumkeep.http;

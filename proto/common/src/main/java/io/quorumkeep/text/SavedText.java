@@ -88,7 +88,7 @@ public final class SavedText {
     }
 
     /**
-     * Waits for an answer. Java takes a compressed file for complete if nothing is available after
+     * Waits for a response. Java takes a compressed file for complete if nothing is available after
      * one of its parts, though a pipe may only be slow.
      */
     @Override

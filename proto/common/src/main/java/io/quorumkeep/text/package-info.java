@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 /**
- * Text files as people, their editors, mail programs and shells leave them. Whatever reads a file
- * of text begins here, so that all of it takes the same files.
+ * Reads text files as editors, mail programs and shells leave them. Whatever reads a file of text
+ * begins here, so that all of it takes the same files.
  */
 @NullMarked
 package io.quorumkeep.text;

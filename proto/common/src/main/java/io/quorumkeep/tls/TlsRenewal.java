@@ -71,7 +71,7 @@ public final class TlsRenewal implements AutoCloseable {
     try {
       look(user);
     } catch (RuntimeException e) {
-      // Thrown on, it would end the looking for good.
+      // Thrown on, it would end the looking permanently.
       LOG.error("{}: cannot check the certificates; retrying soon", plane, e);
     }
   }
@@ -111,7 +111,7 @@ public final class TlsRenewal implements AutoCloseable {
         problem.getMessage());
   }
 
-  /** Whether this is seen for the second time in a row, and was not yet judged. */
+  /** Whether this is seen for the second time in a row, and was not yet evaluated. */
   private boolean isNews(String visibility) {
     boolean settled = visibility.equals(seen);
     seen = visibility;

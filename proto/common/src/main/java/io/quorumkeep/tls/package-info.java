@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 /**
- * Who a process is in TLS, read from PEM files, and read again when they change.
+ * The TLS identity of a process, read from PEM files and reloaded when they change.
  *
  * <p>Nodes use it on both of their planes, and the client uses it too, so that a certificate is
  * renewed everywhere in the same way. It is made of the JDK alone: each plane has a gRPC library of
@@ -9,7 +9,7 @@
  * <p><b>A resumed TLS session proves nothing new.</b> It shows the certificate with which it began,
  * and nobody checks that again. So peers and the Java client resume none, a node forgets those of
  * its clients when its certificate files change, and the peer plane checks the certificate of every
- * connection against the authorities of the moment.
+ * connection against the CAs of the moment.
  */
 @NullMarked
 package io.quorumkeep.tls;

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The JSON that all fronts read and write. */
+/** The JSON that all protocol adapters read and write. */
 class JsonValueTest {
   @Test
   void givenAllKindsOfValues_whenWrittenAndRead_thenTheyAreTheSame() {

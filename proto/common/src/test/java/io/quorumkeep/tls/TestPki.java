@@ -29,7 +29,7 @@ import org.bouncycastle.operator.OperatorCreationException;
 import org.bouncycastle.operator.jcajce.JcaContentSignerBuilder;
 import org.jspecify.annotations.Nullable;
 
-/** An authority made for one test, and the PEM files of those it vouches for. */
+/** A CA made for one test, and the PEM files of those it vouches for. */
 public final class TestPki {
   private final Path directory;
   private final KeyPair caKeys;
@@ -42,7 +42,7 @@ public final class TestPki {
     this.caName = new X500Name("CN=" + name);
   }
 
-  /** Makes an authority whose files are named after it. */
+  /** Makes a CA whose files are named after it. */
   public static TestPki create(Path directory, String name) {
     TestPki pki = new TestPki(directory, name, newKeys());
     X509Certificate certificate = pki.sign(pki.caName, pki.caKeys, null);
@@ -56,7 +56,7 @@ public final class TestPki {
     return this;
   }
 
-  /** The authority's certificate. */
+  /** The CA's certificate. */
   public Path authority() {
     return directory.resolve("ca.crt");
   }

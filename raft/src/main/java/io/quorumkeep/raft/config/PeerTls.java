@@ -11,7 +11,7 @@ import java.util.regex.Pattern;
  * @param certificateChain PEM; its first certificate has exactly one URI in its subject alternative
  *     names, {@code spiffe://<trustDomain>/node/<name of the node>}
  * @param privateKey PEM, PKCS#8, unencrypted
- * @param clusterCa PEM; the authority of this plane alone
+ * @param clusterCa PEM; the CA of this plane alone
  * @param trustDomain the authority part of the members' SPIFFE ids
  */
 public record PeerTls(Path certificateChain, Path privateKey, Path clusterCa, String trustDomain) {

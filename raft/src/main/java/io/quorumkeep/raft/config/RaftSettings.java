@@ -10,7 +10,7 @@ import java.util.Set;
 import java.util.UUID;
 
 /**
- * All that a member of the cluster is told at start.
+ * The startup settings of a cluster member.
  *
  * @param clusterId the same on every member, for the life of the cluster
  * @param initialPeers the members of a new cluster, the same list on each of them. A node that is

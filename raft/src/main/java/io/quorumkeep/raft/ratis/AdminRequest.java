@@ -28,8 +28,7 @@ interface AdminRequest {
           Throwable cause = failure == null ? answer.getException() : failure;
           if (cause != null) {
             throw new CompletionException(
-                new AppendException(
-                    AppendException.Outcome.UNKNOWN, "the request failed", cause));
+                new AppendException(AppendException.Outcome.UNKNOWN, "the request failed", cause));
           }
           return null;
         });

@@ -60,7 +60,7 @@ final class EagerCommitAppender extends GrpcLogAppender {
 
   /**
    * With nothing to send, waits until a heartbeat is due. Ratis 3.3.0 does not wait at all while it
-   * has no connection, and keeps a processor busy for as long as a follower is down.
+   * has no connection, and keeps a CPU busy for as long as a follower is down.
    */
   @Override
   public long getWaitTimeMs() {

@@ -18,7 +18,9 @@ import org.apache.ratis.server.leader.LogAppender;
 import org.apache.ratis.thirdparty.io.grpc.ManagedChannel;
 import org.apache.ratis.thirdparty.io.netty.handler.ssl.SslContext;
 
-/** The gRPC transport of Ratis with {@link EagerCommitAppender}. Ratis makes it by its class name. */
+/**
+ * The gRPC transport of Ratis with {@link EagerCommitAppender}. Ratis makes it by its class name.
+ */
 final class EagerCommitRpc implements RpcType {
   private static final String PARTS = "quorumkeep.parts";
 

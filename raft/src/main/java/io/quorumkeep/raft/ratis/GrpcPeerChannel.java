@@ -86,7 +86,7 @@ final class GrpcPeerChannel implements PeerChannel, AutoCloseable {
     return answer.future;
   }
 
-  /** Lets the next calls make connections of their own. Calls under way end where they are. */
+  /** Lets the next calls make connections of their own. Calls in flight end where they are. */
   void reconnect() {
     List.copyOf(connections.keySet()).forEach(this::reconnect);
   }

@@ -19,7 +19,7 @@ import java.util.Set;
  * the leader left of others is of no use: a leader always sends everything.
  *
  * <p>Files are digested and forced to disk while others still arrive, so little is left to do when
- * the last one is there, and the leader waits for an answer. Not safe for threads.
+ * the last one is there, and the leader waits for a response. Not safe for threads.
  */
 final class IncomingSnapshots {
   private static final String PREFIX = "snapshot-";
@@ -45,7 +45,7 @@ final class IncomingSnapshots {
     return directory.resolve(OWN);
   }
 
-  /** Removes everything: a leader begins anew after a start. */
+  /** Removes everything: a leader begins again after a start. */
   void clear() throws IOException {
     new SnapshotDirectory(own()).delete();
     for (Path transfer : transfers()) {

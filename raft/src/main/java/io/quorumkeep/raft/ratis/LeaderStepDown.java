@@ -19,7 +19,7 @@ import org.apache.ratis.server.RaftServer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Ends the leadership of this member.
+ * Makes this member step down as leader.
  *
  * <p>Ratis takes no entries while it waits for a successor, and it asks that successor only once. A
  * member that has just got its vote lets the request pass, and one that is down never hears it. So
@@ -35,7 +35,8 @@ final class LeaderStepDown {
   private final ElectionTimeouts timeouts;
   private final Executor afterPause;
 
-  LeaderStepDown(RaftServer.Division division, RatisLog.Requests requests, ElectionTimeouts timeouts) {
+  LeaderStepDown(
+      RaftServer.Division division, RatisLog.Requests requests, ElectionTimeouts timeouts) {
     this.division = division;
     this.requests = requests;
     this.timeouts = timeouts;

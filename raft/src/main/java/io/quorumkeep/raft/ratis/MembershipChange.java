@@ -51,7 +51,8 @@ record MembershipChange(List<Peer> before, List<Peer> after) {
   private static List<RaftPeer> those(List<Peer> peers, boolean voters, int priority) {
     return peers.stream()
         .filter(peer -> peer.voter() == voters)
-        .map(peer -> RaftPeer.newBuilder(RaftMembership.toRatis(peer)).setPriority(priority).build())
+        .map(
+            peer -> RaftPeer.newBuilder(RaftMembership.toRatis(peer)).setPriority(priority).build())
         .toList();
   }
 }

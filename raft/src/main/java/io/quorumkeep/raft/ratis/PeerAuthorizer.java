@@ -37,7 +37,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Decides who may call what on the peer plane.
+ * Authorizes calls on the peer plane.
  *
  * <p>Ratis registers its client and admin services on the same port, where any certificate that TLS
  * accepts could append entries and change the membership. So only two services pass; the caller
@@ -49,7 +49,8 @@ final class PeerAuthorizer extends ServerTransportFilter implements ServerInterc
   static final Context.Key<PeerId> CALLER = Context.key("peer");
 
   private static final Logger LOG = LoggerFactory.getLogger(PeerAuthorizer.class);
-  private static final Attributes.Key<PeerCertificateVerifier.Caller> PEER = Attributes.Key.create("peer");
+  private static final Attributes.Key<PeerCertificateVerifier.Caller> PEER =
+      Attributes.Key.create("peer");
   private static final Set<String> OPEN_SERVICES =
       Set.of(RaftServerProtocolServiceGrpc.SERVICE_NAME, PeerService.NAME);
 

@@ -27,13 +27,14 @@ final class PeerCertificateVerifier extends X509ExtendedTrustManager {
   private final String prefix;
   private final RaftMembership members;
 
-  PeerCertificateVerifier(X509ExtendedTrustManager clusterCa, String trustDomain, RaftMembership members) {
+  PeerCertificateVerifier(
+      X509ExtendedTrustManager clusterCa, String trustDomain, RaftMembership members) {
     this.clusterCa = clusterCa;
     this.prefix = "spiffe://" + trustDomain + "/node/";
     this.members = members;
   }
 
-  /** Believes other authorities from now on, also of peers that are connected already. */
+  /** Believes other CAs from now on, also of peers that are connected already. */
   void trust(X509ExtendedTrustManager authorities) {
     clusterCa = authorities;
   }
@@ -128,7 +129,7 @@ final class PeerCertificateVerifier extends X509ExtendedTrustManager {
     return uris;
   }
 
-  /** A peer that is connected. Connections last for months, and authorities may end before them. */
+  /** A peer that is connected. Connections last for months, and CAs may end before them. */
   final class Caller {
     private final PeerId id;
     private final X509Certificate[] chain;
@@ -149,7 +150,7 @@ final class PeerCertificateVerifier extends X509ExtendedTrustManager {
     }
 
     /**
-     * Whether its authority is trusted now. A certificate that ends stays good for its connections:
+     * Whether its CA is trusted now. A certificate that ends stays good for its connections:
      * members often have theirs from the same day, and would all lose each other in one moment.
      */
     boolean isTrusted() {

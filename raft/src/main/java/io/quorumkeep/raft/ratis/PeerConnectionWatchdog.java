@@ -55,7 +55,8 @@ final class PeerConnectionWatchdog implements Runnable {
   /** Those that got a new connection and did not answer yet. */
   private final Set<RaftPeerId> reconnected = new HashSet<>();
 
-  PeerConnectionWatchdog(RaftServer.Division division, GrpcPeerChannel channel, ElectionTimeouts timeouts) {
+  PeerConnectionWatchdog(
+      RaftServer.Division division, GrpcPeerChannel channel, ElectionTimeouts timeouts) {
     this.division = division;
     this.channel = channel;
     this.silenceMillis = timeouts.max().toMillis();
@@ -108,7 +109,7 @@ final class PeerConnectionWatchdog implements Runnable {
 
   private void reconnect(RaftPeerId member) throws IOException {
     if (division.getRaftServer().getServerRpc() instanceof RaftServerRpcWithProxy<?, ?> rpc) {
-      // Ratis would first wait for calls under way, which nobody answers.
+      // Ratis would first wait for calls in flight, which nobody answers.
       Object old = rpc.getProxies().getProxy(member);
       ((ManagedChannel) CHANNEL.get(old)).shutdownNow();
       ((ManagedChannel) HEARTBEATS.get(old)).shutdownNow();

@@ -26,7 +26,7 @@ import org.apache.ratis.thirdparty.io.netty.handler.ssl.SslContextBuilder;
 import org.apache.ratis.thirdparty.io.netty.handler.ssl.SslProvider;
 
 /**
- * Who this node is on the peer plane, and whom it believes, in both directions: TLS 1.3 with
+ * This node's identity on the peer plane, and whom it trusts, in both directions: TLS 1.3 with
  * certificates on both sides. Files that change are used for the connections made from then on.
  */
 final class PeerCredentials implements AutoCloseable {
@@ -117,7 +117,7 @@ final class PeerCredentials implements AutoCloseable {
     requireWelcome(current(), trusting(current().authorities()));
   }
 
-  /** The own list of authorities is the best guess at those that the others trust. */
+  /** The own list of CAs is the best guess at those that the others trust. */
   private void requireWelcome(TlsIdentity identity, X509ExtendedTrustManager authorities) {
     try {
       authorities.checkClientTrusted(

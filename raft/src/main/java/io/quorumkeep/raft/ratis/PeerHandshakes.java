@@ -17,7 +17,8 @@ import org.apache.ratis.thirdparty.io.netty.util.AsciiString;
 
 /**
  * Secures the connections that other nodes make, and counts them by their key exchange. The Netty
- * inside of Ratis does not tell which one it chose, so this reads it from the {@link TlsServerHello}.
+ * inside of Ratis does not tell which one it chose, so this reads it from the {@link
+ * TlsServerHello}.
  */
 final class PeerHandshakes implements ProtocolNegotiator {
   private final ProtocolNegotiator tls;

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorumkeep.raft.ratis;
 
-import io.quorumkeep.raft.LogPosition;
 import io.quorumkeep.raft.AppendException;
 import io.quorumkeep.raft.AppendException.Outcome;
+import io.quorumkeep.raft.LogPosition;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.apache.ratis.protocol.Message;
@@ -12,8 +12,8 @@ import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One entry on its way through the leader: the message that Ratis appends, and the answer to the
- * proposer.
+ * One entry in flight on the leader: the message that Ratis appends, and the response to the
+ * submitter.
  *
  * <p>Ratis says "not the leader" both before it appended an entry and when the leader steps down
  * with the entry in its log. Only the first is definite, so the entry notes that it is about to be
@@ -55,7 +55,7 @@ final class PendingAppend implements Message {
     }
   }
 
-  /** Takes the answer of Ratis, which comes after {@link #applied} if all went well. */
+  /** Takes the response of Ratis, which comes after {@link #applied} if all went well. */
   void answered(@Nullable RaftClientReply reply, @Nullable Throwable failure) {
     if (result.isDone()) {
       return;

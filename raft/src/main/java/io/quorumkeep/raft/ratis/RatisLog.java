@@ -2,9 +2,9 @@
 package io.quorumkeep.raft.ratis;
 
 import com.google.protobuf.ByteString;
-import io.quorumkeep.raft.LogPosition;
 import io.quorumkeep.raft.AppendException;
 import io.quorumkeep.raft.AppendException.Outcome;
+import io.quorumkeep.raft.LogPosition;
 import io.quorumkeep.raft.RaftStatus;
 import io.quorumkeep.raft.ReplicatedLog;
 import io.quorumkeep.raft.config.LogLimits;

@@ -4,7 +4,6 @@ package io.quorumkeep.raft.ratis;
 import com.google.protobuf.ByteString;
 import io.quorumkeep.common.DaemonThreads;
 import io.quorumkeep.raft.HaltPolicy;
-import io.quorumkeep.raft.RetainedHistory;
 import io.quorumkeep.raft.LogPosition;
 import io.quorumkeep.raft.Peer;
 import io.quorumkeep.raft.PeerChannel;
@@ -13,6 +12,7 @@ import io.quorumkeep.raft.RaftNode;
 import io.quorumkeep.raft.RaftStatus;
 import io.quorumkeep.raft.ReplicatedLog;
 import io.quorumkeep.raft.ReplicatedStateMachine;
+import io.quorumkeep.raft.RetainedHistory;
 import io.quorumkeep.raft.StartRefusedException;
 import io.quorumkeep.raft.config.RaftSettings;
 import io.quorumkeep.raft.storage.DurableDirectories;
@@ -157,7 +157,8 @@ public final class RatisNode implements RaftNode {
     RaftServer server = null;
     try {
       mark = openMark(settings);
-      RatisStorageDirectory current = new RatisStorageDirectory(groupDirectory(settings), force, haltPolicy);
+      RatisStorageDirectory current =
+          new RatisStorageDirectory(groupDirectory(settings), force, haltPolicy);
       Assembly parts = Assembly.of(settings, stateMachine, mark, current, haltPolicy);
       server = parts.newServer(settings, handlers);
       server.start();
@@ -277,7 +278,7 @@ public final class RatisNode implements RaftNode {
 
   /**
    * Makes the connections to the others again, one member after another, so that a quorum is always
-   * connected. Or they would outlive the certificate, and with it the authority, that they show.
+   * connected. Or they would outlive the certificate, and with it the CA, that they show.
    */
   private void reconnect() {
     channel.reconnect();
@@ -383,7 +384,8 @@ public final class RatisNode implements RaftNode {
       SnapshotStore snapshotStore = new SnapshotStore(settings.clusterId(), group);
       new StartupRecovery(group, stateMachine, snapshotStore).run(mark);
       // Last, because a member that is refused must not lose its vote.
-      VoteGuard ballot = VoteGuard.open(settings.directory(), Files.exists(group.resolve("current")));
+      VoteGuard ballot =
+          VoteGuard.open(settings.directory(), Files.exists(group.resolve("current")));
       return new Assembly(
           members,
           new PeerCredentials(settings.tls(), settings.self().id(), members),

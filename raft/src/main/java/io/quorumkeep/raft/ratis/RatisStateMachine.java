@@ -100,7 +100,7 @@ final class RatisStateMachine extends BaseStateMachine {
       throws IOException {
     super.initialize(server, groupId, storage);
     current.open(storage);
-    // Installing a snapshot and adding members hang for ever unless it is RUNNING.
+    // Installing a snapshot and adding members hang forever unless it is RUNNING.
     getLifeCycle().transition(LifeCycle.State.STARTING);
     getLifeCycle().transition(LifeCycle.State.RUNNING);
   }

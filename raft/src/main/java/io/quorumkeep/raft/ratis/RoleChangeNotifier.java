@@ -11,7 +11,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Tells the state machine what this node is, once per change and in order.
+ * Notifies the state machine of this node's Raft role, once per change and in order.
  *
  * <p>Ratis's callbacks come from several threads and may overtake each other: "ready to lead" can
  * arrive after "no longer the leader". So a callback is only a reason to look.

@@ -7,7 +7,7 @@ import java.util.function.Supplier;
 
 /**
  * After which entries a member takes a snapshot: each after others, so that one is at work and the
- * rest have their processors and disks for the callers. Used by the thread that applies.
+ * rest have their CPUs and disks for the callers. Used by the thread that applies.
  */
 final class SnapshotSchedule {
   private final String self;

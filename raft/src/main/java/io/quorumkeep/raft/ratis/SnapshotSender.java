@@ -24,7 +24,7 @@ import org.slf4j.LoggerFactory;
  *
  * <p>It has a thread and a connection of its own, so heartbeats go on beside it, however slow the
  * network is. Ratis 3.3.0 would send it between heartbeats, keep all that it sent in the last half
- * minute in memory, and wait for the last answer for ever.
+ * minute in memory, and wait for the last response forever.
  */
 final class SnapshotSender {
   private static final Logger LOG = LoggerFactory.getLogger(SnapshotSender.class);
@@ -107,7 +107,7 @@ final class SnapshotSender {
     private final Semaphore room = new Semaphore(MAX_UNANSWERED_CHUNKS);
     private volatile @Nullable Throwable failure;
 
-    /** The follower has the state already, such as from a call that ended before its answer. */
+    /** The follower has the state already, such as from a call that ended before its response. */
     private volatile boolean hasAll;
 
     /**

@@ -2,8 +2,8 @@
 package io.quorumkeep.raft.ratis;
 
 import io.quorumkeep.common.DaemonThreads;
-import io.quorumkeep.raft.RetainedHistory;
 import io.quorumkeep.raft.ReplicatedStateMachine;
+import io.quorumkeep.raft.RetainedHistory;
 import io.quorumkeep.raft.ratis.SnapshotStore.Checkpoint;
 import io.quorumkeep.raft.snapshot.SnapshotDamagedException;
 import io.quorumkeep.raft.snapshot.SnapshotManifest.FileDigest;
@@ -26,13 +26,13 @@ import org.slf4j.LoggerFactory;
 /**
  * Takes the snapshots of this node, and drops the log that they replace and older snapshots.
  *
- * <p>All of that reads and removes much, so it has a thread of its own: nobody waits for it. A
+ * <p>All of that reads and removes much, so it has a separate thread: nobody waits for it. A
  * failure halts the node, which could not drop its log any more.
  */
 final class Snapshotter implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(Snapshotter.class);
 
-  /** A table has 64 MiB at most, so this costs a hundredth of a processor. */
+  /** A table has 64 MiB at most, so this costs a hundredth of a CPU. */
   private static final long SECONDS_FOR_A_FILE = 10;
 
   private static final long LONGEST_STEP_SECONDS = 60;
@@ -116,7 +116,7 @@ final class Snapshotter implements AutoCloseable {
     }
   }
 
-  /** Begins a snapshot, unless one is under way. */
+  /** Begins a snapshot, unless one is in progress. */
   void begin() {
     if (underWay.compareAndSet(false, true)) {
       CompletableFuture<Long> unused = take().whenComplete((index, failure) -> underWay.set(false));
@@ -175,7 +175,7 @@ final class Snapshotter implements AutoCloseable {
     }
   }
 
-  /** Ends what is under way, and waits until it has. */
+  /** Ends what is in progress, and waits until it has. */
   @Override
   public void close() {
     closed = true;

@@ -46,7 +46,8 @@ final class StartupRecovery {
     requireSameCluster(mark);
     snapshotStore.open();
     restoreIfBehind(snapshotStore.latest());
-    LogSegmentInspector log = LogSegmentInspector.in(group.resolve("current")).withoutGap(snapshotIndex());
+    LogSegmentInspector log =
+        LogSegmentInspector.in(group.resolve("current")).withoutGap(snapshotIndex());
     LogPosition last = log.last();
     requireMark(mark, log, last);
     requireState(last);

@@ -17,7 +17,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Finds out when a member with a new disk may vote. Looks every half of the shorter election
- * timeout, until the answer is known.
+ * timeout, until the response is known.
  *
  * <p>If there is a cluster already, it is also kept from being a candidate until then. Ratis leaves
  * such a candidate as it is until it hears from a leader, so that must not be done while a cluster
@@ -87,7 +87,7 @@ final class VoteEligibilityCheck implements Runnable {
 
   /**
    * Ratis takes a node for a voter as soon as it reads in the log that it was one before. If it
-   * only listens now, it would give up for good in the next election.
+   * only listens now, it would give up permanently in the next election.
    */
   private boolean votes() {
     return division.getRaftConf().getPeer(division.getId(), RaftPeerRole.FOLLOWER) != null;

@@ -19,8 +19,8 @@ import org.slf4j.LoggerFactory;
  * be elected that lacks what was acknowledged.
  *
  * <p>It may vote as soon as it has everything that a leader had committed, in later terms than that
- * one. Where all first members are new there is nothing to forget, and all may vote. The answer is
- * on disk, so a restart does not change it.
+ * one. Where all first members are new there is nothing to forget, and all may vote. The response
+ * is on disk, so a restart does not change it.
  */
 final class VoteGuard {
   private static final Logger LOG = LoggerFactory.getLogger(VoteGuard.class);

@@ -5,9 +5,9 @@
  * <p>{@link io.quorumkeep.raft.ratis.RatisNode} starts a member. What it is made of: {@code
  * Recovery} looks at the disk before anything can vote; {@code RatisStateMachine} feeds committed
  * entries to the {@link io.quorumkeep.raft.ReplicatedStateMachine}; {@code RatisLog} proposes in
- * process, without a client; {@code PeerServerCustomizer} decides who may speak to this node, and carries
- * {@link io.quorumkeep.raft.PeerChannel} on Ratis's own gRPC server. {@code RatisProperties} are
- * the settings that correctness rests on.
+ * process, without a client; {@code PeerServerCustomizer} decides who may speak to this node, and
+ * carries {@link io.quorumkeep.raft.PeerChannel} on Ratis's own gRPC server. {@code
+ * RatisProperties} are the settings that correctness rests on.
  *
  * <p>Ratis brings its own copies of gRPC and protobuf; they do not leave this package.
  *
@@ -15,22 +15,22 @@
  * with an fsync on each node. That is off. Followers learn of a commit with the next entry, or at
  * once by a heartbeat if other nodes wait ({@code EagerCommitAppender}).
  *
- * <p><b>A snapshot holds nobody up.</b> A thread of its own takes it while entries are applied
+ * <p><b>A snapshot holds nobody up.</b> A separate thread takes it while entries are applied
  * ({@code Snapshotter}), reads only files that the last one did not have, and drops the log
  * afterwards. Members take turns. A member that needs a snapshot gets it on a connection of its
  * own, in small pieces ({@code SnapshotSender}), because Ratis would keep most of it in memory.
  *
- * <p><b>Files of the store are read again, round after round</b> ({@code SnapshotScrubber}). Damage on the
- * disk is found while other members still have sound copies.
+ * <p><b>Files of the store are read again, round after round</b> ({@code SnapshotScrubber}). Damage
+ * on the disk is found while other members still have sound copies.
  *
- * <p><b>A member with a new disk does not vote</b> ({@code VoteGuard}). It may have forgotten a vote,
- * or entries that only one other member has. It votes when it has what a leader had committed.
- * Where all first members are new, there is nothing to forget.
+ * <p><b>A member with a new disk does not vote</b> ({@code VoteGuard}). It may have forgotten a
+ * vote, or entries that only one other member has. It votes when it has what a leader had
+ * committed. Where all first members are new, there is nothing to forget.
  *
- * <p><b>What a node says is on its disk first</b> ({@code RatisStorageDirectory}). Ratis forces files,
- * but no directory, so a power cut could take back a vote, a term or the name of a log file. The
- * node stands in for Ratis where a vote is written, and forces the directory before a vote or an
- * entry counts. That works on every file system. A node refuses to start only where nothing is
+ * <p><b>What a node says is on its disk first</b> ({@code RatisStorageDirectory}). Ratis forces
+ * files, but no directory, so a power cut could take back a vote, a term or the name of a log file.
+ * The node stands in for Ratis where a vote is written, and forces the directory before a vote or
+ * an entry counts. That works on every file system. A node refuses to start only where nothing is
  * durable, such as in memory.
  */
 @NullMarked

@@ -26,7 +26,7 @@ import java.util.UUID;
  * sha256 60303a…c1                      of all that is above
  * </pre>
  *
- * @param position at or after {@code applied}: entries of the log's own follow it
+ * @param position at or after {@code applied}: log entries's own follow it
  * @param files in the order of their names
  */
 public record SnapshotManifest(

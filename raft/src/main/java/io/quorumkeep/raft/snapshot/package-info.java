@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 /**
- * What a snapshot is on disk, and how it is known to be whole.
+ * The on-disk format of a snapshot, and how its integrity is checked.
  *
  * <p>A snapshot is a directory with the files of a checkpoint in {@code state} and a {@link
  * io.quorumkeep.raft.snapshot.SnapshotManifest} that has the SHA-256 of each. {@link

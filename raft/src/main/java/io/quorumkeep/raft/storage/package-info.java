@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 /**
- * What a member must not forget in a power cut, and how it makes sure.
+ * Durable storage for what a member must not lose in a power failure.
  *
  * <p>{@link io.quorumkeep.raft.storage.HighWaterMark} remembers how far this node knows the log to
  * be committed, apart from the log, so that a log that lost its tail is noticed before it votes.

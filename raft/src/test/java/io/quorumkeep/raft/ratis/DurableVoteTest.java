@@ -109,7 +109,7 @@ class DurableVoteTest {
     }
   }
 
-  /** Asks n1 in a later term, and looks for an answer while its disk takes its time. */
+  /** Asks n1 in a later term, and looks for a response while its disk takes its time. */
   private <A> A answerOfSlowDisk(Function<ManagedChannel, A> question) {
     cluster.stop(List.of("n1", "n2", "n3"));
     CountDownLatch waiting = new CountDownLatch(1);

@@ -4,9 +4,9 @@ package io.quorumkeep.raft.ratis;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
+import io.quorumkeep.raft.AppendException;
 import io.quorumkeep.raft.LogPosition;
 import io.quorumkeep.raft.PeerId;
-import io.quorumkeep.raft.AppendException;
 import io.quorumkeep.raft.ReplicatedStateMachine.Role;
 import io.quorumkeep.raft.config.LogLimits;
 import io.quorumkeep.raft.testing.TestCluster;

@@ -55,7 +55,9 @@ class RatisWorkaroundsTest {
     }
   }
 
-  /** {@link LeaderStepDown} matches two of these in exception messages. Review it if they change. */
+  /**
+   * {@link LeaderStepDown} matches two of these in exception messages. Review it if they change.
+   */
   @Test
   void givenRatis_whenItsTransferResultsAreListed_thenAllAreKnown() throws ClassNotFoundException {
     Class<?> type = Class.forName("org.apache.ratis.server.impl.TransferLeadership$Result$Type");

@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.protobuf.ByteString;
+import io.quorumkeep.raft.AppendException;
 import io.quorumkeep.raft.LogPosition;
 import io.quorumkeep.raft.PeerId;
-import io.quorumkeep.raft.AppendException;
 import io.quorumkeep.raft.RaftStatus;
 import io.quorumkeep.raft.ReplicatedStateMachine.Role;
 import io.quorumkeep.raft.config.LogLimits;

@@ -2,12 +2,12 @@
 package io.quorumkeep.raft.testing;
 
 import com.google.protobuf.ByteString;
+import io.quorumkeep.raft.AppendException;
 import io.quorumkeep.raft.HaltPolicy;
 import io.quorumkeep.raft.LogPosition;
 import io.quorumkeep.raft.Peer;
 import io.quorumkeep.raft.PeerChannel;
 import io.quorumkeep.raft.PeerId;
-import io.quorumkeep.raft.AppendException;
 import io.quorumkeep.raft.RaftNode;
 import io.quorumkeep.raft.config.ElectionTimeouts;
 import io.quorumkeep.raft.config.LogLimits;
@@ -174,7 +174,7 @@ public final class TestCluster implements AutoCloseable {
     atOnce(nodes, this::stop);
   }
 
-  /** Does something that mostly waits to each member, on a thread of its own, and waits for all. */
+  /** Does something that mostly waits to each member, on a separate thread, and waits for all. */
   public static <T> void atOnce(List<T> members, Consumer<T> action) {
     members.stream()
         .map(

@@ -40,8 +40,8 @@ import org.bouncycastle.operator.OperatorCreationException;
 import org.bouncycastle.operator.jcajce.JcaContentSignerBuilder;
 
 /**
- * A certificate authority for tests: EC P-256, PEM files, PKCS#8 keys, valid for a day around now.
- * Every certificate is good for 127.0.0.1 and localhost, as a server and as a client.
+ * A CA for tests: EC P-256, PEM files, PKCS#8 keys, valid for a day around now. Every certificate
+ * is good for 127.0.0.1 and localhost, as a server and as a client.
  */
 public final class TestPki {
   private static final Duration VALIDITY = Duration.ofDays(1);
@@ -72,12 +72,12 @@ public final class TestPki {
     }
   }
 
-  /** Makes an authority whose files are in {@code directory}, which may not exist yet. */
+  /** Makes a CA whose files are in {@code directory}, which may not exist yet. */
   public static TestPki create(Path directory, String trustDomain) {
     return new TestPki(directory, trustDomain);
   }
 
-  /** The certificate of the authority, PEM. */
+  /** The certificate of the CA, PEM. */
   public Path caFile() {
     return caFile;
   }

@@ -4,7 +4,7 @@
  *
  * <p>{@link io.quorumkeep.raft.testing.TestPki} makes certificates, {@link
  * io.quorumkeep.raft.testing.TestCluster} runs members in this process with real sockets, TLS and
- * files. Not for production: keys lie around in the clear.
+ * files. Not for production: keys lie around in plaintext.
  */
 @NullMarked
 package io.quorumkeep.raft.testing;

@@ -26,8 +26,8 @@ import org.bouncycastle.pkcs.PKCS10CertificationRequest;
 import org.bouncycastle.pkcs.PKCS10CertificationRequestBuilder;
 
 /**
- * Asks an authority for a certificate of a key pair whose private key never leaves the cluster.
- * Needs Bouncy Castle.
+ * Asks a CA for a certificate of a key pair whose private key never leaves the cluster. Needs
+ * Bouncy Castle.
  */
 public final class CertificateRequests {
   private CertificateRequests() {}

@@ -38,7 +38,7 @@ import org.jspecify.annotations.Nullable;
  * }</pre>
  *
  * <p>It belongs to one version. After a rotation it signs no longer, because nobody could verify
- * its signatures with the public key that he has; ask for the pair again.
+ * its signatures with the public key that it has; ask for the pair again.
  */
 public sealed class RemotePrivateKey implements PrivateKey {
   private static final long serialVersionUID = 1;

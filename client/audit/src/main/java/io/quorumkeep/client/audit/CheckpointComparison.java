@@ -17,7 +17,7 @@ import java.util.TreeSet;
 
 /**
  * Holds an audit trail against checkpoints. The chain alone cannot show that a trail was cut short,
- * or written anew from some record on. Not safe for use by many threads.
+ * or rewritten from some record on. Not safe for use by many threads.
  */
 public final class CheckpointComparison {
   /** Those that the trail has not reached yet, the earliest first. */

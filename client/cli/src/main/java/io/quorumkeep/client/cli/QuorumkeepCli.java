@@ -17,14 +17,14 @@ import io.quorumkeep.client.cli.backup.BackupCommands;
 import io.quorumkeep.client.cli.cluster.ClusterCommands;
 import io.quorumkeep.client.cli.cluster.ErasureCommands;
 import io.quorumkeep.client.cli.command.CliCommand;
-import io.quorumkeep.client.cli.command.ErrorPrinter;
 import io.quorumkeep.client.cli.command.CommandContext;
+import io.quorumkeep.client.cli.command.ErrorPrinter;
 import io.quorumkeep.client.cli.command.GlobalOptions;
 import io.quorumkeep.client.cli.crypto.CryptoCommands;
 import io.quorumkeep.client.cli.crypto.FileCommands;
-import io.quorumkeep.client.cli.io.OutputTarget;
 import io.quorumkeep.client.cli.io.ExitCode;
 import io.quorumkeep.client.cli.io.OutputPrinter;
+import io.quorumkeep.client.cli.io.OutputTarget;
 import io.quorumkeep.client.cli.io.Terminal;
 import io.quorumkeep.client.cli.io.TerminalDetection;
 import io.quorumkeep.client.cli.key.KeyCommands;
@@ -250,7 +250,8 @@ public final class QuorumkeepCli {
     CliCommand command = (CliCommand) last(all).commandSpec().userObject();
     try {
       GlobalOptions settings = GlobalOptions.load(terminal, flag -> common(all, flag));
-      OutputPrinter output = new OutputPrinter(terminal.out(), settings.isJson(), !isCommon(all, "--no-headers"));
+      OutputPrinter output =
+          new OutputPrinter(terminal.out(), settings.isJson(), !isCommon(all, "--no-headers"));
       try (CommandContext invocation = new CommandContext(command, last(all), settings, output)) {
         return errors.watch(invocation, isCommon(all, "--debug"));
       }

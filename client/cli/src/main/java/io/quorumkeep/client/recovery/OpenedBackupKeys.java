@@ -14,7 +14,7 @@ import javax.crypto.spec.GCMParameterSpec;
 import javax.crypto.spec.SecretKeySpec;
 
 /**
- * The key of the parts of one backup, and the epoch secrets of its cluster, in the clear until this
+ * The key of the parts of one backup, and the epoch secrets of its cluster, in plaintext until this
  * is closed. The payload as a whole goes to the node that restores the backup.
  */
 public final class OpenedBackupKeys implements AutoCloseable {

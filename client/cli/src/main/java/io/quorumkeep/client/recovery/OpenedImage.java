@@ -10,8 +10,8 @@ import java.util.HexFormat;
 import java.util.function.Function;
 
 /**
- * What an image holds: the material of a version, in the clear, until this is closed. Shows which
- * version it is, and never the material; the payload as a whole goes back to a cluster.
+ * What an escrow copy holds: the material of a version, in plaintext, until this is closed. Shows
+ * which version it is, and never the material; the payload as a whole goes back to a cluster.
  */
 public final class OpenedImage implements AutoCloseable {
   private static final int MAGIC = 0x514b4149; // "QKAI"
@@ -113,7 +113,7 @@ public final class OpenedImage implements AutoCloseable {
     return "OpenedImage(" + name + ", redacted)";
   }
 
-  /** SHA-256 of public bytes, such as an image, in lower-case hexadecimal. */
+  /** SHA-256 of public bytes, such as an escrow copy, in lower-case hexadecimal. */
   public static String digestOf(byte[] bytes) {
     return HexFormat.of().formatHex(Hashing.sha256(bytes));
   }

@@ -60,7 +60,7 @@ public final class RecoveryKey {
   }
 
   /**
-   * The same, for a caller who reads files in his own way.
+   * The same, for a caller that reads files in its own way.
    *
    * @param reader gives what a file holds, which is wiped
    */
@@ -130,7 +130,7 @@ public final class RecoveryKey {
   }
 
   /**
-   * The same, for a caller who reads files in his own way.
+   * The same, for a caller that reads files in its own way.
    *
    * @param files each with one share or more
    * @param reader gives what a file holds, which is wiped
@@ -183,11 +183,11 @@ public final class RecoveryKey {
   }
 
   /**
-   * Opens an image.
+   * Opens an escrow copy.
    *
    * @param image CMS AuthEnvelopedData, DER or BER
    * @return what it holds, which the caller closes
-   * @throws RecoveryException if it is no image, is sealed to others, or was changed
+   * @throws RecoveryException if it is no escrow copy, is sealed to others, or was changed
    */
   public OpenedImage open(byte[] image) {
     return OpenedImage.of(decrypt(image, "escrow copy"));

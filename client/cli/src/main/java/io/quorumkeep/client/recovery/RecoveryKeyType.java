@@ -9,7 +9,7 @@ import java.security.spec.ECGenParameterSpec;
 import java.security.spec.RSAKeyGenParameterSpec;
 import org.bouncycastle.asn1.x509.KeyUsage;
 
-/** Kinds of recovery keys that nodes seal images to. */
+/** Kinds of recovery keys that nodes seal escrow copies to. */
 public enum RecoveryKeyType {
   EC_P256("secp256r1", "SHA256withECDSA"),
   EC_P384("secp384r1", "SHA384withECDSA"),

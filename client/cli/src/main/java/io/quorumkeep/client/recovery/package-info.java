@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 /**
- * Recovery keys, and opening images of the archive with them, on the operator's own machine.
+ * Recovery keys, and opening escrow copies with them, on the operator's own machine.
  *
  * <p>Start at {@link io.quorumkeep.client.recovery.RecoveryKey}, which comes from a file or from
  * shares, and {@link io.quorumkeep.client.recovery.OpenedImage}, which it opens. The only package

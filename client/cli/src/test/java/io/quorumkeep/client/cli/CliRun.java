@@ -70,7 +70,7 @@ public final class CliRun {
   }
 
   /**
-   * Runs a command as a process of its own, for what only the system can do.
+   * Runs a command as a separate process, for what only the system can do.
    *
    * @param script of bash, in which {@code "$@"} is the command
    * @return all that it printed, and its exit code in the last line

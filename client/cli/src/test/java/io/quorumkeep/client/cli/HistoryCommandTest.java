@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.Message;
 import com.google.protobuf.Timestamp;
-import io.quorumkeep.client.fake.FakeResponses;
 import io.quorumkeep.client.fake.FakeCluster;
+import io.quorumkeep.client.fake.FakeResponses;
 import io.quorumkeep.v1.AuditDetail;
 import io.quorumkeep.v1.Decision;
 import io.quorumkeep.v1.DryRunExample;

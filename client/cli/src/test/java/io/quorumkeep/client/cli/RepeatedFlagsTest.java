@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Message;
-import io.quorumkeep.client.fake.FakeResponses;
 import io.quorumkeep.client.fake.FakeCluster;
+import io.quorumkeep.client.fake.FakeResponses;
 import io.quorumkeep.v1.CreateGrantRequest;
 import io.quorumkeep.v1.CreateGrantResponse;
 import io.quorumkeep.v1.CreateKeyRequest;

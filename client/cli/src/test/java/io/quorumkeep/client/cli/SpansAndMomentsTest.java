@@ -8,8 +8,8 @@ import com.google.protobuf.Message;
 import io.quorumkeep.client.cli.args.DurationFormat;
 import io.quorumkeep.client.cli.args.PointInTimeParser;
 import io.quorumkeep.client.cli.args.UsageException;
-import io.quorumkeep.client.fake.FakeResponses;
 import io.quorumkeep.client.fake.FakeCluster;
+import io.quorumkeep.client.fake.FakeResponses;
 import io.quorumkeep.v1.CreateKeyRequest;
 import io.quorumkeep.v1.CreateKeyResponse;
 import java.nio.file.Path;
@@ -131,7 +131,8 @@ class SpansAndMomentsTest {
         .isInstanceOf(UsageException.class)
         .hasMessageContaining("record:" + text)
         .hasMessageContaining("2026-03-01T12:00:00Z");
-    assertThat(PointInTimeParser.parse("record:" + text).getSequence()).isEqualTo(Long.parseLong(text));
+    assertThat(PointInTimeParser.parse("record:" + text).getSequence())
+        .isEqualTo(Long.parseLong(text));
   }
 
   @ParameterizedTest

@@ -27,9 +27,11 @@ import org.bouncycastle.jce.provider.BouncyCastleProvider;
 import org.bouncycastle.operator.OutputAEADEncryptor;
 import org.bouncycastle.operator.jcajce.JcaAlgorithmParametersConverter;
 
-/** Images as a node makes them, written down here once more from docs/internals/formats.md. */
+/**
+ * Escrow copies as a node makes them, written down here once more from docs/internals/formats.md.
+ */
 public final class EscrowCopyFixture {
-  /** The material in every image made here. */
+  /** The material in every escrow copy made here. */
   public static final byte[] MATERIAL = "0123456789abcdef".getBytes(StandardCharsets.US_ASCII);
 
   private static final BouncyCastleProvider PROVIDER = new BouncyCastleProvider();

@@ -131,7 +131,8 @@ class RecoveryKeyTest {
     NewRecoveryKey other = newKey(RecoveryKeyType.EC_P384);
     NewRecoveryKey rsa = newKey(RecoveryKeyType.RSA_3072);
     byte[] image =
-        EscrowCopyFixture.seal(EscrowCopyFixture.payload(3), other.certificatePem(), rsa.certificatePem());
+        EscrowCopyFixture.seal(
+            EscrowCopyFixture.payload(3), other.certificatePem(), rsa.certificatePem());
 
     assertThatThrownBy(() -> key.open(image))
         .isInstanceOf(RecoveryException.class)

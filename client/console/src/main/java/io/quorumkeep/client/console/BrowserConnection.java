@@ -68,7 +68,7 @@ final class BrowserConnection extends SimpleChannelInboundHandler<HttpObject> {
   /** Why it will be refused. The rest of its body is read and dropped. */
   private @Nullable HttpRefusal refusal;
 
-  /** From the end of a request until its answer is written. */
+  /** From the end of a request until its response is written. */
   private boolean isAnswering;
 
   /** What closes a connection that keeps us waiting, or else the work on its request. */
@@ -77,7 +77,7 @@ final class BrowserConnection extends SimpleChannelInboundHandler<HttpObject> {
   /**
    * Makes the handler of a new connection.
    *
-   * @param timeout how long the browser has to take an answer and to send its next request
+   * @param timeout how long the browser has to take a response and to send its next request
    */
   BrowserConnection(
       SessionGuard guard, ConsoleRouter site, ExecutorService workers, Duration timeout) {
@@ -108,7 +108,7 @@ final class BrowserConnection extends SimpleChannelInboundHandler<HttpObject> {
   @Override
   protected void channelRead0(ChannelHandlerContext context, HttpObject part) {
     if (isAnswering) {
-      // No browser sends a request before it has the last answer, and we keep no queue.
+      // No browser sends a request before it has the last response, and we keep no queue.
       var unused = context.close();
       return;
     }

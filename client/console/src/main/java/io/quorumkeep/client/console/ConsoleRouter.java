@@ -20,7 +20,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Function;
 
-/** What the console answers under each path. */
+/** Routes the console's HTTP requests by path. */
 final class ConsoleRouter {
   private static final String API = "/v1";
   private static final String OWN = "/console/";
@@ -29,7 +29,7 @@ final class ConsoleRouter {
   private final Routes routes = new Routes();
   private final StaticAssets files = new StaticAssets();
 
-  /** What pages can GET beside the API. An answer may block, and may call the cluster. */
+  /** What pages can GET beside the API. A response may block, and may call the cluster. */
   private final Map<String, Function<BrowserRequest, ResponseBody>> ownRoutes;
 
   ConsoleRouter(QuorumkeepAdmin admin, String principal) {

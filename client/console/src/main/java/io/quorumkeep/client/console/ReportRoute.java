@@ -3,12 +3,12 @@ package io.quorumkeep.client.console;
 
 import com.google.rpc.Code;
 import io.quorumkeep.client.admin.QuorumkeepAdmin;
+import io.quorumkeep.client.report.ComplianceStandard;
 import io.quorumkeep.client.report.ReportException;
 import io.quorumkeep.client.report.ReportFormat;
+import io.quorumkeep.client.report.ReportGenerator;
 import io.quorumkeep.client.report.ReportPeriod;
 import io.quorumkeep.client.report.ReportScope;
-import io.quorumkeep.client.report.ReportGenerator;
-import io.quorumkeep.client.report.ComplianceStandard;
 import io.quorumkeep.http.HttpRefusal;
 import java.util.List;
 import java.util.Map;

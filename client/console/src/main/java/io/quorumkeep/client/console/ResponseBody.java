@@ -2,7 +2,7 @@
 package io.quorumkeep.client.console;
 
 /**
- * The body of an answer.
+ * The body of a response.
  *
  * @param type its media type
  */

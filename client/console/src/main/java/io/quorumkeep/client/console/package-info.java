@@ -5,7 +5,7 @@
  *
  * <p>Start at {@link io.quorumkeep.client.console.ConsoleServer}. The pages are the resources of
  * this package. No key material and no plaintext enters here, and nothing here decides what a
- * principal may do: the cluster judges and records every request.
+ * principal may do: the cluster evaluates and records every request.
  */
 @NullMarked
 package io.quorumkeep.client.console;

@@ -9,9 +9,9 @@ import com.google.gson.JsonParser;
 import com.google.protobuf.Message;
 import io.grpc.Status.Code;
 import io.quorumkeep.client.QuorumkeepClient;
-import io.quorumkeep.client.fake.FakeResponses;
 import io.quorumkeep.client.fake.FakeCluster;
 import io.quorumkeep.client.fake.FakeErrors;
+import io.quorumkeep.client.fake.FakeResponses;
 import io.quorumkeep.http.HttpRefusal;
 import io.quorumkeep.http.Route;
 import io.quorumkeep.http.Routes;
@@ -70,7 +70,9 @@ class ConsoleServerTest {
 
   @Test
   void givenTheSecret_whenAPageAsks_thenItGetsJsonUnderAStrictPolicy() throws IOException {
-    cluster.node(0).answer("GetKey", GetKeyResponse.newBuilder().setKey(FakeResponses.key(KEY)).build());
+    cluster
+        .node(0)
+        .answer("GetKey", GetKeyResponse.newBuilder().setKey(FakeResponses.key(KEY)).build());
 
     assertThat(ask("GET /v1/" + KEY, ""))
         .startsWith("HTTP/1.1 200")
@@ -228,8 +230,7 @@ class ConsoleServerTest {
   }
 
   @Test
-  void givenARequestThatNeverEnds_whenTimeoutIsOver_thenItsConnectionIsClosed()
-      throws IOException {
+  void givenARequestThatNeverEnds_whenTimeoutIsOver_thenItsConnectionIsClosed() throws IOException {
     server.close();
     server =
         new ConsoleServer(new ConsoleRouter(client.admin(), PRINCIPAL), 0, Duration.ofMillis(300));

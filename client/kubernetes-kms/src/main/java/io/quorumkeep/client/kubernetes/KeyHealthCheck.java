@@ -11,8 +11,9 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds out whether the key can be used, by encrypting and decrypting with it. So the answer
- * follows from all that the cluster judges: the state of the key, the grants and their conditions.
+ * Finds out whether the key can be used, by encrypting and decrypting with it. So the response
+ * follows from all that the cluster evaluates: the state of the key, the grants and their
+ * conditions.
  *
  * <p>An API server goes on writing with its seed as long as it is told the id of that seed's key,
  * even by a provider that calls itself unhealthy. So the id is withheld once the cluster has

@@ -31,7 +31,7 @@ final class KmsService extends KeyManagementServiceGrpc.KeyManagementServiceImpl
   static final int THREADS = 8;
   static final int MAX_WAITING = 128;
 
-  /** For a caller that would wait longer, or for ever. */
+  /** For a caller that would wait longer, or forever. */
   private static final Duration LONGEST = Duration.ofSeconds(30);
 
   private final DekSeedCipher cipher;
@@ -94,7 +94,7 @@ final class KmsService extends KeyManagementServiceGrpc.KeyManagementServiceImpl
             });
   }
 
-  /** Ends a tenth earlier than the caller's, so that he still learns what was wrong. */
+  /** Ends a tenth earlier than the caller's, so that it still learns what was wrong. */
   private static Deadline ownDeadline(@Nullable Deadline ofCaller) {
     long nanos = LONGEST.toNanos();
     if (ofCaller != null) {

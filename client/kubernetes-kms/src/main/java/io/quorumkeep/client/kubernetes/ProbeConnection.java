@@ -23,7 +23,8 @@ final class ProbeConnection extends SingleRequestConnection {
       case "GET /livez" -> reply(channel, 200, PLAIN_TEXT, "ok\n");
       case "GET /readyz" -> {
         String health = check.last().getHealthz();
-        reply(channel, health.equals(KeyHealthCheck.HEALTHY) ? 200 : 503, PLAIN_TEXT, health + "\n");
+        reply(
+            channel, health.equals(KeyHealthCheck.HEALTHY) ? 200 : 503, PLAIN_TEXT, health + "\n");
       }
       case "GET /metrics" -> reply(channel, 200, KmsMetrics.CONTENT_TYPE, metrics.scrape());
       default ->

@@ -79,7 +79,7 @@ final class UnixSocketServer implements AutoCloseable {
         .build();
   }
 
-  /** Calls that are under way get a moment to end. */
+  /** Calls that are in flight get a moment to end. */
   @Override
   public void close() {
     try {

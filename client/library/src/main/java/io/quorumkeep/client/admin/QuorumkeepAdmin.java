@@ -454,7 +454,7 @@ public final class QuorumkeepAdmin implements CredentialAdmin {
     return call(ClusterServiceGrpc.getAddMemberMethod(), request);
   }
 
-  /** Has a member leave for good. */
+  /** Has a member leave permanently. */
   public RemoveMemberResponse removeMember(RemoveMemberRequest request) {
     return call(ClusterServiceGrpc.getRemoveMemberMethod(), request);
   }

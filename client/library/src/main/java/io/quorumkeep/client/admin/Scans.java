@@ -11,8 +11,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Questions whose answer needs a walk over the audit trail. A node looks at 200,000 records for
- * each page of the answer; the methods here fetch all pages and add them up.
+ * Questions whose response needs a walk over the audit trail. A node looks at 200,000 records for
+ * each page of the response; the methods here fetch all pages and add them up.
  */
 public final class Scans {
   private static final int MAX_RECIPIENTS = 100_000;
@@ -63,7 +63,7 @@ public final class Scans {
   /**
    * What a change of the grants would have meant for the uses on record. Changes nothing.
    *
-   * @param request without a page token; {@code max_examples} is for the whole answer
+   * @param request without a page token; {@code max_examples} is for the whole response
    */
   public static DryRunGrantResponse dryRun(
       QuorumkeepAdmin admin, DryRunGrantRequest request, ScanProgress progress) {

@@ -17,8 +17,8 @@ import javax.crypto.spec.SecretKeySpec;
  * number of the segment and whether it is the last. So segments cannot be exchanged, left out or
  * repeated, and a file cannot be cut short. The key is that of one file, so no nonce comes twice.
  *
- * <p>Segments are short because Java uses the AES instructions of the processor only in methods
- * that were called often. With segments of 1 MiB, the first gigabyte takes ten times as long.
+ * <p>Segments are short because Java uses the AES instructions of the CPU only in methods that were
+ * called often. With segments of 1 MiB, the first gigabyte takes ten times as long.
  */
 final class SegmentCipher {
   static final int SEGMENT_BYTES = 16 << 10;
@@ -59,7 +59,8 @@ final class SegmentCipher {
    * @param progress is told how many bytes were read, by one thread at a time
    */
   void convert(InputStream in, OutputStream out, LongConsumer progress) throws IOException {
-    new ParallelBlockProcessor(in, out, SEGMENTS_IN_A_BLOCK * segmentBytes(), progress).convert(Converter::new);
+    new ParallelBlockProcessor(in, out, SEGMENTS_IN_A_BLOCK * segmentBytes(), progress)
+        .convert(Converter::new);
   }
 
   private int segmentBytes() {
@@ -81,7 +82,8 @@ final class SegmentCipher {
 
     /** An empty file has one empty segment. */
     @Override
-    public ByteBuffer convert(ParallelBlockProcessor.Read block, byte[] in) throws DamagedFileException {
+    public ByteBuffer convert(ParallelBlockProcessor.Read block, byte[] in)
+        throws DamagedFileException {
       long number = block.number() * SEGMENTS_IN_A_BLOCK;
       int read = 0;
       int made = 0;

@@ -27,7 +27,7 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Re-encrypts a sequence of any length. A few calls are under way at a time, each with many
+ * Re-encrypts a sequence of any length. A few calls are in flight at a time, each with many
  * ciphertexts, and the results come in the order of the items. For one thread.
  */
 public final class BatchedReEncryption<T> implements Iterator<ReEncryptionResult<T>> {
@@ -177,7 +177,8 @@ public final class BatchedReEncryption<T> implements Iterator<ReEncryptionResult
       for (int i = 0; i < places.size(); i++) {
         ComputeResult result = answer.getResults(i);
         int place = places.get(i);
-        Failure refusal = result.hasError() ? ExceptionTranslator.decode(result.getError(), "") : null;
+        Failure refusal =
+            result.hasError() ? ExceptionTranslator.decode(result.getError(), "") : null;
         if (refusal != null && refusal.retryable() && attempt < connection.maxAttempts()) {
           again.add(place);
           wait = Math.max(wait, connection.backoffNanos(attempt, refusal));

@@ -6,7 +6,7 @@ import java.util.Optional;
 import java.util.UUID;
 
 /**
- * What a caller chose for the calls to come.
+ * The options that a caller set for subsequent calls.
  *
  * @param retrieveDeadline for the release of material, all attempts together
  * @param adminDeadline for everything else

@@ -152,7 +152,7 @@ public final class ClusterConnection implements AutoCloseable {
 
   /**
    * Cancels all calls and closes the connections. Calls that wait for their next attempt still make
-   * it. It fails at once, so that nobody waits for ever.
+   * it. It fails at once, so that nobody waits forever.
    */
   @Override
   public void close() {

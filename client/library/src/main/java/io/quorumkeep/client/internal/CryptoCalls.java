@@ -28,13 +28,14 @@ import io.quorumkeep.v1.VerifyRequest;
 import java.time.Instant;
 import java.util.function.Consumer;
 
-/** Has the cluster compute, for services that know no messages. */
+/** Calls the crypto service with plain Java types instead of protobuf messages. */
 public final class CryptoCalls {
   private final ClusterConnection connection;
   private final CallContext context;
   private final Consumer<UseReceipt> receipts;
 
-  public CryptoCalls(ClusterConnection connection, CallContext context, Consumer<UseReceipt> receipts) {
+  public CryptoCalls(
+      ClusterConnection connection, CallContext context, Consumer<UseReceipt> receipts) {
     this.connection = connection;
     this.context = context;
     this.receipts = receipts;

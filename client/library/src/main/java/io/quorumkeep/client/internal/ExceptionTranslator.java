@@ -23,7 +23,7 @@ import javax.net.ssl.SSLException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Translates what came back instead of an answer.
+ * Translates failed calls into the client's exceptions.
  *
  * <p>The reason is that of {@code google.rpc.ErrorInfo}; nodes send one with every error. A failure
  * without it did not come from a node's code but from the transport, and then nobody knows whether
@@ -56,7 +56,7 @@ final class ExceptionTranslator {
     return QuorumkeepException.of(ofTransport(status, requestId), thrown);
   }
 
-  /** What a node said instead of an answer. */
+  /** What a node said instead of a response. */
   static Failure decode(com.google.rpc.Status details, String requestId) {
     ErrorCode code = codeOf(Status.fromCodeValue(details.getCode()).getCode());
     ErrorInfo info = errorInfo(details);

@@ -58,7 +58,7 @@ public record NodeAddress(String host, int port) {
     return host.startsWith("[") && host.endsWith("]") ? host.substring(1, host.length() - 1) : host;
   }
 
-  /** As the host is written in an authority: IPv6 in brackets, no port. */
+  /** As the host is written in a CA: IPv6 in brackets, no port. */
   String authority() {
     return host.indexOf(':') >= 0 ? "[" + host + "]" : host;
   }

@@ -90,7 +90,8 @@ final class NodeListResolverProvider extends NameResolverProvider {
 
     @Override
     public void refresh() {
-      FrameLogSuppressor.install(); // The application may have replaced it since the last connection.
+      FrameLogSuppressor
+          .install(); // The application may have replaced it since the last connection.
       Listener2 told = listener;
       if (told != null) {
         lookups.execute(() -> told.onResult(lookUpAll()));

@@ -13,7 +13,7 @@ import io.quorumkeep.v1.RetrieveKeyResponse;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
-/** Calls {@code quorumkeep.v1.RetrievalService}, and translates its answers into plain types. */
+/** Calls {@code quorumkeep.v1.RetrievalService}, and translates its responses into plain types. */
 public final class RetrievalCalls {
   /** How many keys one batch may name. */
   static final int MAX_BATCH = 256;

@@ -18,8 +18,8 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Sends one request until a node answers or refuses it, or the time is over. All attempts have the
- * same request id, and each goes to the next node.
+ * Retries one request until a node responds or rejects it, or the deadline passes. All attempts
+ * have the same request id, and each goes to the next node.
  *
  * <p>If a node does not answer at all, the client gives it up after half of the time that is left.
  * So a node that hangs does not use up the deadline. This happens only once. The next attempt may
@@ -128,7 +128,7 @@ final class RetryingCall<Q, A> {
     }
   }
 
-  /** Whether a node judged the request itself, so that its outcome is certain. */
+  /** Whether a node evaluated the request itself, so that its outcome is certain. */
   private static boolean decides(QuorumkeepException failure) {
     return switch (failure.code()) {
       case NOT_FOUND, ALREADY_EXISTS, PERMISSION_DENIED, FAILED_PRECONDITION, INVALID_ARGUMENT ->
@@ -180,7 +180,7 @@ final class RetryingCall<Q, A> {
     }
   }
 
-  /** Takes the answer of one attempt, on a thread of the transport. */
+  /** Takes the response of one attempt, on a thread of the transport. */
   private final class Answer implements StreamObserver<A> {
     private final ClientCall<Q, A> call;
 

@@ -20,7 +20,7 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Retrieves in batches. While few batches are under way, a request leaves at once. Otherwise it
+ * Retrieves in batches. While few batches are in flight, a request leaves at once. Otherwise it
  * waits until one of them is answered, and then leaves together with all others that wait. So the
  * batches grow with the load. A node dispenses more than twice as many keys in this way as over a
  * gRPC stream with one message for each key.
@@ -108,7 +108,7 @@ final class StreamedRetrieval implements RetrievalStream {
     send();
   }
 
-  /** A request that has no answer yet. */
+  /** A request that has no response yet. */
   private record Pending(RetrieveKeyRequest request, CompletableFuture<RetrievedKey> result) {
 
     void settle(RetrievalResult outcome) {

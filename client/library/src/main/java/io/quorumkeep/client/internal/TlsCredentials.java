@@ -19,8 +19,8 @@ import javax.net.ssl.SSLException;
 import javax.net.ssl.SSLSessionContext;
 
 /**
- * Who the client is, and whose word it takes for who the nodes are: mutual TLS 1.3, nothing older.
- * Files that change are used for the connections made from then on.
+ * The client's certificate and the CAs it trusts: mutual TLS 1.3, nothing older. Files that change
+ * are used for the connections made from then on.
  */
 final class TlsCredentials implements AutoCloseable {
   private final AdvancedTlsX509KeyManager identity = new AdvancedTlsX509KeyManager();

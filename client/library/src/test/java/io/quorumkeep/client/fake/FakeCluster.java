@@ -14,7 +14,7 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
-/** Some {@link FakeNode}s with one authority, and the files a client needs to reach them. */
+/** Some {@link FakeNode}s with one CA, and the files a client needs to reach them. */
 public final class FakeCluster implements AutoCloseable {
   private static final int WARM_UP_CALLS = 5_000;
 
@@ -94,7 +94,7 @@ public final class FakeCluster implements AutoCloseable {
     return caller;
   }
 
-  /** The certificate of the authority. */
+  /** The certificate of the CA. */
   public Path authority() {
     return pki.authority();
   }

@@ -45,8 +45,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 
 /**
- * A server of the whole protocol whose answers a test writes, by the bare name of the method
- * ({@code "RetrieveKey"}). A handler gives the answer, throws the refusal, or gives nothing to
+ * A server of the whole protocol whose responses a test writes, by the bare name of the method
+ * ({@code "RetrieveKey"}). A handler gives the response, throws the refusal, or gives nothing to
  * leave the caller waiting.
  */
 public final class FakeNode implements AutoCloseable {

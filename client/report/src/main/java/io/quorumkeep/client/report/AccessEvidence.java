@@ -127,7 +127,8 @@ final class AccessEvidence {
         permissions(grant),
         conditions(grant),
         ReportTextFormatter.time(grant.getCreateTime(), ""),
-        last.map(AuditRecordView::when).orElse(allows ? "UNUSED in the records of the period" : ""));
+        last.map(AuditRecordView::when)
+            .orElse(allows ? "UNUSED in the records of the period" : ""));
   }
 
   private static String permissions(Grant grant) {

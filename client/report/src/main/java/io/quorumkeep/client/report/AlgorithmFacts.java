@@ -9,7 +9,7 @@ final class AlgorithmFacts {
 
   private AlgorithmFacts() {}
 
-  /** In bits, as the policies of namespaces count it. */
+  /** In bits, as the namespace policies count it. */
   static String strength(KeyAlgorithm algorithm) {
     return switch (ReportTextFormatter.constant(algorithm, "KEY_ALGORITHM_")) {
       case "RSA_2048", "RSA_2048_PKCS1" -> "112";

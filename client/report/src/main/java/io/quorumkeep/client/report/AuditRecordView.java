@@ -12,7 +12,7 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An audit record, with the questions that reports ask of it.
+ * An audit record, with the accessors that reports need.
  *
  * @param resumed of a {@linkplain #isBackdated backdated} restore, the time of the next record
  */

@@ -88,7 +88,8 @@ final class AuditTrailScanner {
   /** A backdated restore waits for the next record, which tells by when it was done. */
   private void show(AuditRecordView fact, Consumer<AuditRecordView> reader) {
     if (undated != null) {
-      reader.accept(fact.isBackdated() ? undated : new AuditRecordView(undated.record(), fact.time()));
+      reader.accept(
+          fact.isBackdated() ? undated : new AuditRecordView(undated.record(), fact.time()));
     }
     undated = fact.isBackdated() ? fact : null;
     if (undated == null) {

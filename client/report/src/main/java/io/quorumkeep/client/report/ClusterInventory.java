@@ -223,7 +223,7 @@ final class ClusterInventory {
                 .forEach(page -> page.getCertificatesList().forEach(reader)));
   }
 
-  /** Shows a reader the records that are kept for ever, the oldest first; false if it cannot. */
+  /** Shows a reader the records that are kept forever, the oldest first; false if it cannot. */
   boolean keptRecords(Consumer<AuditRecordView> reader) {
     ListKeptRecordsRequest.Builder request = ListKeptRecordsRequest.newBuilder().setPageSize(PAGE);
     return unlessDenied(
@@ -232,7 +232,9 @@ final class ClusterInventory {
             Pages.of(
                     token -> admin.listKeptRecords(request.setPageToken(token).build()),
                     ListKeptRecordsResponse::getNextPageToken)
-                .forEach(page -> page.getRecordsList().stream().map(AuditRecordView::new).forEach(reader)));
+                .forEach(
+                    page ->
+                        page.getRecordsList().stream().map(AuditRecordView::new).forEach(reader)));
   }
 
   /** Whether the principal or the resource of a grant means this one. */
@@ -316,7 +318,12 @@ final class ClusterInventory {
       if (grant.getEffect() == Effect.EFFECT_DENY
           && grant.getPermissionsList().contains(permission)
           && covers(grant.getPrincipal(), principal)) {
-        hidden(what + ReportTextFormatter.name(grant.getResource()) + " while " + grant.getName() + " counts");
+        hidden(
+            what
+                + ReportTextFormatter.name(grant.getResource())
+                + " while "
+                + grant.getName()
+                + " counts");
         any = true;
       }
     }

@@ -14,7 +14,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 
-/** The sections that rest on the records which are kept for ever: root keys, custodians, drills. */
+/** The sections that rest on the records which are kept forever: root keys, custodians, drills. */
 final class CustodyEvidence {
   private CustodyEvidence() {}
 

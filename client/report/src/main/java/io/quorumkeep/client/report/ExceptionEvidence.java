@@ -68,7 +68,8 @@ final class ExceptionEvidence {
     List<Report.Line> lines = new ArrayList<>();
     for (RestoreHistory.Cut cutoff : trail.restores().cuts()) {
       lines.add(
-          Report.Line.of(cutoff.records(), "Restore", cutoff.text() + " " + cutoff.relationTo(period)));
+          Report.Line.of(
+              cutoff.records(), "Restore", cutoff.text() + " " + cutoff.relationTo(period)));
     }
     addLeftOut(lines, "Restore", trail.restores().leftOut());
     trail
@@ -140,7 +141,10 @@ final class ExceptionEvidence {
   }
 
   private static <T> void add(
-      List<Report.Line> lines, String kind, TruncatedList<T> items, Function<T, Report.Line> sentence) {
+      List<Report.Line> lines,
+      String kind,
+      TruncatedList<T> items,
+      Function<T, Report.Line> sentence) {
     items.kept().stream()
         .map(sentence)
         .forEach(line -> lines.add(Report.Line.of(line.records(), kind, line.cells().get(0))));

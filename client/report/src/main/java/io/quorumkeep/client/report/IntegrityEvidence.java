@@ -22,7 +22,8 @@ final class IntegrityEvidence {
                 || fact.record().getReason().equals("KEY_ALREADY_EXISTS"));
   }
 
-  static void completeness(SectionBuilder section, ClusterInventory inventory, AuditTrailScanner trail) {
+  static void completeness(
+      SectionBuilder section, ClusterInventory inventory, AuditTrailScanner trail) {
     GetClusterStatusResponse status = inventory.status();
     section.note("The table is about all namespaces.");
     section.summary(
@@ -49,7 +50,10 @@ final class IntegrityEvidence {
         count.records(),
         what,
         count.total()
-            + count.first().map(first -> ", from " + ReportTextFormatter.time(first.time())).orElse("")
+            + count
+                .first()
+                .map(first -> ", from " + ReportTextFormatter.time(first.time()))
+                .orElse("")
             + count.last().map(last -> " to " + last.when()).orElse(""));
   }
 
@@ -77,7 +81,9 @@ final class IntegrityEvidence {
             "Signed checkpoint",
             trail
                 .checkpoint()
-                .map(signed -> "that of " + ReportTextFormatter.time(signed.time()) + " has the same hash")
+                .map(
+                    signed ->
+                        "that of " + ReportTextFormatter.time(signed.time()) + " has the same hash")
                 .orElse("not compared, because this report is not signed")));
   }
 

@@ -97,7 +97,8 @@ final class KeyEvidence {
       return "the key is " + ReportTextFormatter.constant(key.getState(), "KEY_STATE_");
     }
     if (key.hasScheduledDestructionTime()) {
-      return "to be destroyed at " + ReportTextFormatter.time(key.getScheduledDestructionTime(), "");
+      return "to be destroyed at "
+          + ReportTextFormatter.time(key.getScheduledDestructionTime(), "");
     }
     if (version.hasProtectStopTime() && !Times.instant(version.getProtectStopTime()).isAfter(now)) {
       return "OVERDUE: its period is over, and no version follows";
@@ -156,7 +157,10 @@ final class KeyEvidence {
     Map<String, RecordCount> created = new HashMap<>();
     section.watch(
         fact -> fact.did("CREATE_KEY"),
-        fact -> created.computeIfAbsent(fact.detail("algorithm"), unused -> new RecordCount()).add(fact));
+        fact ->
+            created
+                .computeIfAbsent(fact.detail("algorithm"), unused -> new RecordCount())
+                .add(fact));
     section.note("A line names the first and the last creation of such a key.");
     section.summary(
         "Keys that were not destroyed when the report was made, by algorithm",
@@ -188,7 +192,10 @@ final class KeyEvidence {
 
   private static String date(Optional<KeyVersion> version, Function<KeyVersion, Timestamp> field) {
     return version
-        .map(known -> ReportTextFormatter.time(field.apply(known), known.hasActivationTime() ? "no end" : ""))
+        .map(
+            known ->
+                ReportTextFormatter.time(
+                    field.apply(known), known.hasActivationTime() ? "no end" : ""))
         .orElse(HIDDEN);
   }
 

@@ -112,7 +112,9 @@ public record Report(
   /** What stands at the top, by its label. */
   public Map<String, String> about() {
     Map<String, String> about = new LinkedHashMap<>();
-    about.put("Period", "from " + ReportTextFormatter.time(from) + " until " + ReportTextFormatter.time(to));
+    about.put(
+        "Period",
+        "from " + ReportTextFormatter.time(from) + " until " + ReportTextFormatter.time(to));
     about.put("Cluster", cluster);
     about.put("Made", ReportTextFormatter.time(made) + " by " + madeBy);
     return about;

@@ -132,7 +132,8 @@ public final class ReportGenerator {
       this.trail = new AuditTrailScanner(admin, period);
       this.exceptions = new ExceptionEvidence(scope, period, holdings);
       Map<String, EvidenceTopic> topics =
-          Stream.of(EvidenceTopic.values()).collect(Collectors.toMap(EvidenceTopic::id, topic -> topic));
+          Stream.of(EvidenceTopic.values())
+              .collect(Collectors.toMap(EvidenceTopic::id, topic -> topic));
       scope.requirements().stream()
           .flatMap(requirement -> requirement.sections().stream())
           .distinct()

@@ -158,7 +158,9 @@ public final class RestoreHistory {
           + " cut the trail"
           + (sequence == 0 ? "" : " before record " + sequence)
           + ": the cluster went back to "
-          + (stateTime == null ? "an earlier state" : "its state of " + ReportTextFormatter.time(stateTime))
+          + (stateTime == null
+              ? "an earlier state"
+              : "its state of " + ReportTextFormatter.time(stateTime))
           + Optional.ofNullable(resumed)
               .map(at -> ", and went on at " + ReportTextFormatter.time(at))
               .orElse("")

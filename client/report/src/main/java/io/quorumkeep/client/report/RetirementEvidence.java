@@ -85,7 +85,8 @@ final class RetirementEvidence {
 
   private static Report.Line line(AuditRecordView revoked, KeyHistoryIndex pasts) {
     int version = revoked.record().getVersion();
-    TruncatedList<KeyHistoryIndex.Release> recipients = pasts.recipients(revoked.resource(), version);
+    TruncatedList<KeyHistoryIndex.Release> recipients =
+        pasts.recipients(revoked.resource(), version);
     Optional<KeyHistoryIndex.Rotation> successor =
         pasts.lastRotation(revoked.resource()).filter(to -> version > 0 && to.version() > version);
     List<Long> records = new ArrayList<>(List.of(revoked.sequence()));

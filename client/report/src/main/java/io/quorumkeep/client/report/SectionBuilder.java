@@ -14,8 +14,9 @@ import java.util.function.Supplier;
 import java.util.function.ToLongFunction;
 
 /**
- * A section while the trail is read. It says which records it wants to see, and how its tables are
- * made at the end. No table holds more lines than the report may have.
+ * A report section that is built up while the audit trail is read. It says which records it wants
+ * to see, and how its tables are made at the end. No table holds more lines than the report may
+ * have.
  */
 final class SectionBuilder {
   private final ReportScope scope;
@@ -74,7 +75,8 @@ final class SectionBuilder {
    *
    * @param columns separated by commas
    */
-  <T> void table(String title, String columns, TruncatedList<T> items, Function<T, Report.Line> line) {
+  <T> void table(
+      String title, String columns, TruncatedList<T> items, Function<T, Report.Line> line) {
     tables.add(
         () ->
             new Report.Table(
@@ -106,7 +108,10 @@ final class SectionBuilder {
 
   /** A table with a line for each such record of the period. The line is made at once. */
   void each(
-      String title, String columns, Predicate<AuditRecordView> wanted, Function<AuditRecordView, Report.Line> line) {
+      String title,
+      String columns,
+      Predicate<AuditRecordView> wanted,
+      Function<AuditRecordView, Report.Line> line) {
     TruncatedList<Report.Line> lines = sample();
     watchPeriod(wanted, fact -> lines.add(() -> line.apply(fact)));
     table(title, columns, lines, Function.identity());
@@ -142,7 +147,10 @@ final class SectionBuilder {
 
   /** The same, by other columns. */
   void tally(
-      String title, String columns, Predicate<AuditRecordView> wanted, Function<AuditRecordView, List<String>> grouping) {
+      String title,
+      String columns,
+      Predicate<AuditRecordView> wanted,
+      Function<AuditRecordView, List<String>> grouping) {
     Map<List<String>, RecordCount> counts = new HashMap<>();
     TruncatedList<RecordCount> lines = sample();
     watchPeriod(
@@ -162,7 +170,8 @@ final class SectionBuilder {
     table(title, columns + ", Requests, First, Last", lines, count -> counted(count, grouping));
   }
 
-  private static Report.Line counted(RecordCount count, Function<AuditRecordView, List<String>> grouping) {
+  private static Report.Line counted(
+      RecordCount count, Function<AuditRecordView, List<String>> grouping) {
     AuditRecordView first = count.first().orElseThrow();
     List<String> cells = new ArrayList<>(grouping.apply(first));
     cells.addAll(

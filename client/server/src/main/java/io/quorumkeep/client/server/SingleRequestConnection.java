@@ -68,7 +68,7 @@ public abstract class SingleRequestConnection extends SimpleChannelInboundHandle
     }
   }
 
-  /** Sends the answer, and closes the connection. */
+  /** Sends the response, and closes the connection. */
   protected static void reply(Channel channel, int status, String contentType, String body) {
     FullHttpResponse response =
         new DefaultFullHttpResponse(

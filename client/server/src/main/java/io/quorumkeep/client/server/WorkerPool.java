@@ -10,8 +10,8 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Threads for work that blocks. They refuse a task only if every thread has one and all places to
- * wait are taken. A bounded queue cannot promise that, because it also holds the tasks of idle
+ * Pooled threads for blocking work. They refuse a task only if every thread has one and all places
+ * to wait are taken. A bounded queue cannot promise that, because it also holds the tasks of idle
  * threads until these wake up.
  */
 public final class WorkerPool extends ThreadPoolExecutor {

@@ -7,7 +7,7 @@ import io.quorumkeep.client.Signature;
 import io.quorumkeep.client.VersionedPublicKey;
 import java.io.IOException;
 
-/** A key in another cluster, which therefore has a record of each countersignature. */
+/** A key in another cluster, which therefore has a record of each cosignature. */
 public final class ClusterCosigner implements Cosigner {
   private final QuorumkeepClient cluster;
   private final String key;

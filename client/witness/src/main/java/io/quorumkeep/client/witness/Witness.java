@@ -23,10 +23,10 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides which checkpoints are countersigned, and remembers the last one of each cluster.
+ * Decides which checkpoints are cosigned, and remembers the last one of each cluster.
  *
  * <p>It keeps each in its directory and in all further memories before it answers. Of what they
- * hold, the largest counts. So the witness is set back only if all of them are.
+ * hold, the largest counts. So the witness is rolled back only if all of them are.
  */
 public final class Witness implements Closeable {
   private static final String OLD = "old ";
@@ -124,7 +124,8 @@ public final class Witness implements Closeable {
         .filter(known -> nameHash.equals(names.get(known.originHash())))
         .max(Comparator.comparing(known -> known.checkpoint().time()))
         .map(known -> new WitnessResponse(WitnessResponse.OK, known.note().toString()))
-        .orElse(new WitnessResponse(WitnessResponse.UNKNOWN, "no cluster has registered this name\n"));
+        .orElse(
+            new WitnessResponse(WitnessResponse.UNKNOWN, "no cluster has registered this name\n"));
   }
 
   /** Answers a request of a cluster that does not tell its name. */
@@ -153,7 +154,8 @@ public final class Witness implements Closeable {
       return refuse(WitnessResponse.UNSIGNED, String.valueOf(e.getMessage()));
     }
     if (offer.oldSize() > checkpoint.size()) {
-      return refuse(WitnessResponse.MALFORMED, "the old size is larger than that of the checkpoint");
+      return refuse(
+          WitnessResponse.MALFORMED, "the old size is larger than that of the checkpoint");
     }
     try {
       if (isInDoubt) {
@@ -174,7 +176,9 @@ public final class Witness implements Closeable {
     long size = known == null ? 0 : known.checkpoint().size();
     if (offer.oldSize() != size) {
       if (checkpoint.size() < size) {
-        warn(WitnessResponse.OTHER_SIZE, describe(checkpoint) + " is older than one that was signed");
+        warn(
+            WitnessResponse.OTHER_SIZE,
+            describe(checkpoint) + " is older than one that was signed");
       }
       return new WitnessResponse(WitnessResponse.OTHER_SIZE, size + "\n");
     }

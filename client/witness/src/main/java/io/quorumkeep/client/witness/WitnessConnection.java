@@ -72,7 +72,8 @@ final class WitnessConnection extends SingleRequestConnection {
                   });
     } catch (RejectedExecutionException e) {
       reply(
-          channel, new WitnessResponse(WitnessResponse.UNAVAILABLE, "the witness is busy; try again\n"));
+          channel,
+          new WitnessResponse(WitnessResponse.UNAVAILABLE, "the witness is busy; try again\n"));
     }
   }
 

@@ -47,7 +47,8 @@ class WitnessServerTest {
     Path trust = Files.writeString(home.resolve("trust"), cluster.keys());
     witness =
         new Witness(
-            new Witness.Dependencies(home, FileCosigner.in(home), "example.org/w", trust, List.of()),
+            new Witness.Dependencies(
+                home, FileCosigner.in(home), "example.org/w", trust, List.of()),
             line -> {});
   }
 

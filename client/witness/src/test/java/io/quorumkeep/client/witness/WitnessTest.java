@@ -33,7 +33,7 @@ class WitnessTest {
   private Path trust;
   private Witness witness;
 
-  /** Its answers can get lost. */
+  /** Its responses can get lost. */
   private static final class FarMemory implements CheckpointStore {
     final Map<String, CosignedCheckpoint> kept = new HashMap<>();
     boolean losesAnswers;
@@ -165,7 +165,8 @@ class WitnessTest {
   }
 
   @Test
-  void givenOneMemoryThatWasRolledBack_whenStarted_thenTheOtherCountsAndItSaysSo() throws IOException {
+  void givenOneMemoryThatWasRolledBack_whenStarted_thenTheOtherCountsAndItSaysSo()
+      throws IOException {
     assertThat(add(cluster.offer(0, 3))).isEqualTo(200);
     String old = Files.readString(checkpointFile());
     assertThat(add(cluster.offer(3, 11))).isEqualTo(200);
@@ -202,7 +203,8 @@ class WitnessTest {
     assertThat(add(cluster.offer(0, 11))).isEqualTo(503);
     far.losesAnswers = false;
 
-    assertThat(witness.add(cluster.forked().offer(0, 5))).isEqualTo(new WitnessResponse(409, "11\n"));
+    assertThat(witness.add(cluster.forked().offer(0, 5)))
+        .isEqualTo(new WitnessResponse(409, "11\n"));
     assertThat(add(cluster.offer(11, 12))).isEqualTo(200);
   }
 

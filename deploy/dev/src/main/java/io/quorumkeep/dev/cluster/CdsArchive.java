@@ -22,7 +22,7 @@ import org.rocksdb.util.Environment;
 
 /**
  * The classes of this build as Java has them in memory, so that a node starts with less work. The
- * first process that needs the archive makes it, and others wait for it; it is made anew after each
+ * first process that needs the archive makes it, and others wait for it; it is recreated after each
  * build. If {@code deploy/bin/train} has made a cache, nodes get that instead.
  *
  * <p>Both files lie beside the jars of this module. The launcher of the server finds them there by

@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 
 /**
- * A command that ran as a process of its own, to its end.
+ * A command that ran as a separate process, to its end.
  *
  * @param output what it wrote, errors among it
  */
@@ -69,7 +69,8 @@ public record CommandRun(int exitCode, String output) {
     return run(SERVER, quota, List.of(arguments));
   }
 
-  private static CommandRun run(String main, Room quota, List<String> arguments) throws IOException {
+  private static CommandRun run(String main, Room quota, List<String> arguments)
+      throws IOException {
     List<String> command = new ArrayList<>();
     command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
     command.addAll(List.of("-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC"));

@@ -29,8 +29,8 @@ import org.apache.kafka.common.Uuid;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A real Kafka broker as a process of its own, on loopback, with its own controller. It can be
- * killed and started again on the same ports and data. It does not outlive this JVM, unless that is
+ * A real Kafka broker as a separate process, on loopback, with its own controller. It can be killed
+ * and started again on the same ports and data. It does not outlive this JVM, unless that is
  * killed.
  */
 public final class KafkaBroker implements AutoCloseable {

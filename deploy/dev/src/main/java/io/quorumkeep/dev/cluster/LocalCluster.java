@@ -245,7 +245,7 @@ public final class LocalCluster implements AutoCloseable {
     return pkiDirectory().resolve("client-ca.pem");
   }
 
-  /** The file that opens images of the archive. No node has it. */
+  /** The file that opens escrow copies. No node has it. */
   public Path recoveryKey() {
     return pkiDirectory().resolve("recovery.key");
   }
@@ -265,7 +265,7 @@ public final class LocalCluster implements AutoCloseable {
     return client(name, addresses());
   }
 
-  /** A client of all nodes that waits so long for an answer. */
+  /** A client of all nodes that waits so long for a response. */
   public QuorumkeepClient client(String name, Duration deadline) {
     return builder(name, addresses()).retrieveDeadline(deadline).adminDeadline(deadline).build();
   }

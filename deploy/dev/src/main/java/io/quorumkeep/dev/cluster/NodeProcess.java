@@ -32,7 +32,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** One node of a local cluster, as a process of its own. */
+/** One node of a local cluster, as a separate process. */
 public final class NodeProcess {
   /**
    * What every node gets, wherever it runs, with a heap for a small machine, and with one compiler:
@@ -312,7 +312,7 @@ public final class NodeProcess {
     return answer == null ? "" : answer.body();
   }
 
-  /** The body of a page of its operations plane, or null if the answer is not 200. */
+  /** The body of a page of its operations plane, or null if the response is not 200. */
   public @Nullable String get(String page) {
     return get(page, PROBE_TIMEOUT);
   }

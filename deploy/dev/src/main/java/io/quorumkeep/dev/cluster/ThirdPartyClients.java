@@ -17,10 +17,10 @@ import java.util.TreeMap;
 /**
  * A user who runs the programs that {@code deploy/bin/clients} has installed.
  *
- * <p>He has a home of his own, and nothing of the environment of this process. His settings file is
- * the one that {@code quorumkeep dev} writes, so {@code quorumkeep} speaks with the cluster as its
- * administrator. Proxies and the usual endpoints lead to a port that refuses, so a program reaches
- * only what it is told to reach on loopback.
+ * <p>The user has a separate home directory, and nothing of the environment of this process. The
+ * settings file is the one that {@code quorumkeep dev} writes, so {@code quorumkeep} speaks with
+ * the cluster as its administrator. Proxies and the usual endpoints lead to a port that refuses, so
+ * a program reaches only what it is told to reach on loopback.
  */
 public final class ThirdPartyClients implements AutoCloseable {
   /** The directory of this project. */

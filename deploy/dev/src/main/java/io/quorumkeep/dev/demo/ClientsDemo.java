@@ -2,11 +2,11 @@
 package io.quorumkeep.dev.demo;
 
 import io.quorumkeep.client.admin.QuorumkeepAdmin;
+import io.quorumkeep.dev.cluster.CommonRequests;
 import io.quorumkeep.dev.cluster.LocalCluster;
 import io.quorumkeep.dev.cluster.NodeProcess;
-import io.quorumkeep.dev.cluster.CommonRequests;
-import io.quorumkeep.dev.cluster.VerifiedAuditTrail;
 import io.quorumkeep.dev.cluster.ThirdPartyClients;
+import io.quorumkeep.dev.cluster.VerifiedAuditTrail;
 import io.quorumkeep.v1.AuditDetail;
 import io.quorumkeep.v1.AuditRecord;
 import io.quorumkeep.v1.CreateCredentialRequest;

@@ -99,7 +99,8 @@ final class CryptoDemo {
   }
 
   private void create(String name, KeyAlgorithm algorithm) {
-    admin.createKey(CommonRequests.newKey(name).setAlgorithm(algorithm).setExportable(false).build());
+    admin.createKey(
+        CommonRequests.newKey(name).setAlgorithm(algorithm).setExportable(false).build());
   }
 
   private void encrypt() {
@@ -201,7 +202,8 @@ final class CryptoDemo {
   }
 
   private void grant(String id, String client, String key, Permission permission) {
-    admin.createGrant(CommonRequests.allow(client, key, permission).toBuilder().setGrantId(id).build());
+    admin.createGrant(
+        CommonRequests.allow(client, key, permission).toBuilder().setGrantId(id).build());
   }
 
   private static void open(QuorumkeepClient client, Path sent, Path received) {

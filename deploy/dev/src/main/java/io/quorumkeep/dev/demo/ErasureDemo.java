@@ -9,8 +9,8 @@ import io.quorumkeep.client.admin.Times;
 import io.quorumkeep.client.recovery.OpenedImage;
 import io.quorumkeep.client.recovery.RecoveryKey;
 import io.quorumkeep.common.Hashing;
-import io.quorumkeep.dev.cluster.LocalCluster;
 import io.quorumkeep.dev.cluster.CommonRequests;
+import io.quorumkeep.dev.cluster.LocalCluster;
 import io.quorumkeep.v1.ArchiveImage;
 import io.quorumkeep.v1.Attestation;
 import io.quorumkeep.v1.Erasure;
@@ -36,7 +36,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.locks.LockSupport;
 
-/** What comes after a destruction: it is made final, and undone by those who have the image. */
+/**
+ * What comes after a destruction: it is made final, and undone by those who have the escrow copy.
+ */
 final class ErasureDemo {
   private static final String NAMESPACE = LifecycleDemo.NAMESPACE;
   private static final String VAULT = NAMESPACE + "/keys/vault";
@@ -58,7 +60,7 @@ final class ErasureDemo {
   /**
    * Makes the demonstration.
    *
-   * @param recoveryKey the file that opens images, which no node has
+   * @param recoveryKey the file that opens escrow copies, which no node has
    */
   ErasureDemo(
       DemoSteps steps,

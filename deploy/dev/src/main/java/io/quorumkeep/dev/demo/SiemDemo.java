@@ -4,8 +4,8 @@ package io.quorumkeep.dev.demo;
 import io.quorumkeep.client.QuorumkeepClient;
 import io.quorumkeep.client.admin.QuorumkeepAdmin;
 import io.quorumkeep.dev.cluster.Checkout;
-import io.quorumkeep.dev.cluster.KafkaBroker;
 import io.quorumkeep.dev.cluster.CommonRequests;
+import io.quorumkeep.dev.cluster.KafkaBroker;
 import io.quorumkeep.v1.Permission;
 import io.quorumkeep.v1.RevocationReason;
 import java.io.IOException;
@@ -37,7 +37,8 @@ final class SiemDemo {
     admin.createGrant(CommonRequests.allow(SERVICE, KEY, Permission.PERMISSION_RETRIEVE_KEY));
     service.retrieve(KEY).close();
     steps.show(SERVICE + " retrieved " + KEY);
-    admin.revokeKey(CommonRequests.revokeKey(KEY, RevocationReason.REVOCATION_REASON_KEY_COMPROMISE));
+    admin.revokeKey(
+        CommonRequests.revokeKey(KEY, RevocationReason.REVOCATION_REASON_KEY_COMPROMISE));
     String reason = DemoSteps.reasonOf(() -> service.retrieve(KEY));
     steps.expect(reason.equals("KEY_STATE_FORBIDS"), "after the revocation: " + reason);
   }

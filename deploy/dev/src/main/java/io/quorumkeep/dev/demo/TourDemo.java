@@ -4,9 +4,9 @@ package io.quorumkeep.dev.demo;
 import io.quorumkeep.client.QuorumkeepClient;
 import io.quorumkeep.client.RetrievedKey;
 import io.quorumkeep.client.admin.QuorumkeepAdmin;
+import io.quorumkeep.dev.cluster.CommonRequests;
 import io.quorumkeep.dev.cluster.LocalCluster;
 import io.quorumkeep.dev.cluster.NodeProcess;
-import io.quorumkeep.dev.cluster.CommonRequests;
 import io.quorumkeep.v1.CreateProposalRequest;
 import io.quorumkeep.v1.GuardedOperation;
 import io.quorumkeep.v1.Key;
@@ -128,7 +128,8 @@ final class TourDemo {
 
   private void revoke() {
     steps.step("revoke the key: once that is acknowledged, no node releases it");
-    admin.revokeKey(CommonRequests.revokeKey(KEY, RevocationReason.REVOCATION_REASON_KEY_COMPROMISE));
+    admin.revokeKey(
+        CommonRequests.revokeKey(KEY, RevocationReason.REVOCATION_REASON_KEY_COMPROMISE));
     for (NodeProcess node : cluster.nodes()) {
       try (QuorumkeepClient one = cluster.client(PAYMENTS, node.clientAddress())) {
         String reason = DemoSteps.reasonOf(() -> one.withDeadline(TIMEOUT).retrieve(KEY));

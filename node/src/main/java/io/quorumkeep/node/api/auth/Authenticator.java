@@ -5,9 +5,10 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Predicate;
 
 /**
- * Finds out who a caller without a certificate is. No method blocks. For every proof that is wrong,
- * old or malformed, the future fails with {@link AuthenticationException}. That gives no hint about a
- * forgery. Each {@code caller}, an address, may have only so many checks waiting at one time.
+ * Authenticates callers that have no client certificate. No method blocks. For every proof that is
+ * wrong, old or malformed, the future fails with {@link AuthenticationException}. That gives no
+ * hint about a forgery. Each {@code caller}, an address, may have only so many checks waiting at
+ * one time.
  */
 public interface Authenticator {
   /** The holder of a credential, who shows its secret. */
@@ -18,7 +19,8 @@ public interface Authenticator {
    *
    * @param isMadeWith is lent each secret that the credential has now
    */
-  CompletableFuture<CallerIdentity> ofSignature(String id, Predicate<byte[]> isMadeWith, String caller);
+  CompletableFuture<CallerIdentity> ofSignature(
+      String id, Predicate<byte[]> isMadeWith, String caller);
 
   /** The holder of a token of this cluster. */
   CompletableFuture<CallerIdentity> ofToken(String token, String caller);

@@ -5,5 +5,5 @@ import io.quorumkeep.node.domain.Login;
 import io.quorumkeep.node.domain.Principal;
 import org.jspecify.annotations.Nullable;
 
-/** Who a caller has proved to be, and with what. */
+/** The authenticated identity of a caller, and how it was proved. */
 public record CallerIdentity(Principal principal, @Nullable Login login) {}

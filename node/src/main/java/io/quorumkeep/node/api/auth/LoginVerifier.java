@@ -23,7 +23,7 @@ import java.util.regex.Pattern;
 
 /**
  * Checks the secrets and tokens of callers against the state of this node. That only keeps
- * strangers out of the log: whether a login still holds is judged there, with each request.
+ * strangers out of the log: whether a login still holds is evaluated there, with each request.
  *
  * <p>This node may not have heard yet of a secret or a token that another one has just given out.
  * So it catches up before it refuses one, and then looks again.
@@ -146,7 +146,9 @@ public final class LoginVerifier implements Authenticator {
     return deps.known().get().holds(login, deps.logTime().get());
   }
 
-  /** The search throws {@link AuthenticationException} if the state of this node refuses the proof. */
+  /**
+   * The search throws {@link AuthenticationException} if the state of this node refuses the proof.
+   */
   private CompletableFuture<CallerIdentity> find(
       Supplier<CompletableFuture<CallerIdentity>> search, String caller) {
     try {

@@ -40,7 +40,7 @@ public final class SpiffeIdExtractor {
   }
 
   /**
-   * Who is at the other end of a connection, and when his certificate ends.
+   * Who is at the other end of a connection, and when its certificate ends.
    *
    * @throws AuthenticationException if there is no certificate or it names nobody
    */
@@ -77,7 +77,8 @@ public final class SpiffeIdExtractor {
     try {
       List<String> purposes = leaf.getExtendedKeyUsage();
       if (purposes == null || !purposes.contains(CLIENT_AUTH)) {
-        throw new AuthenticationException("the certificate is not a client certificate (clientAuth)");
+        throw new AuthenticationException(
+            "the certificate is not a client certificate (clientAuth)");
       }
       return principal(uris(leaf));
     } catch (CertificateParsingException e) {

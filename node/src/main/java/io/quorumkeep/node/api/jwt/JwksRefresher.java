@@ -16,7 +16,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Keeps the keys of one issuer up to date. It reads them on its thread, one reading at a time, and
+ * Keeps the JWKS of one issuer up to date. It reads them on its thread, one reading at a time, and
  * whatever callers send, a pause lies between two readings that they cause.
  */
 final class JwksRefresher {
@@ -49,7 +49,7 @@ final class JwksRefresher {
     this.lastSuccess = time.nanos();
   }
 
-  /** Reads now, and then again and again until the thread ends. */
+  /** Reads now, and then repeatedly until the thread ends. */
   synchronized void start() {
     beginReading();
     thread.after(INTERVAL, this::start);
@@ -61,7 +61,7 @@ final class JwksRefresher {
   }
 
   /**
-   * The key of a token; empty if the issuer has none for it.
+   * The key of a JWT; empty if the issuer has none for it.
    *
    * @return fails with 503 if nobody can tell, because the keys cannot be read
    */

@@ -72,7 +72,7 @@ public final class JwksSource {
     Path tokenFile = place.tokenFile();
     if (tokenFile != null) {
       String token = text(tokenFile).strip();
-      // The client would name the token in its own complaint.
+      // The client would name the JWT in its own complaint.
       if (!token.matches("[!-~]+")) {
         throw new IOException(tokenFile + " does not contain exactly one bearer token");
       }

@@ -7,14 +7,14 @@ import com.nimbusds.jose.JOSEObjectType;
 import com.nimbusds.jose.JWSHeader;
 import com.nimbusds.jwt.JWTClaimsSet;
 import com.nimbusds.jwt.SignedJWT;
-import io.quorumkeep.node.api.auth.Fingerprint;
-import io.quorumkeep.node.api.auth.CallerIdentity;
 import io.quorumkeep.node.api.auth.AuthenticationException;
+import io.quorumkeep.node.api.auth.CallerIdentity;
+import io.quorumkeep.node.api.auth.Fingerprint;
 import io.quorumkeep.node.domain.Login;
 import io.quorumkeep.node.domain.Principal;
 import io.quorumkeep.node.domain.credential.LoginToken;
-import io.quorumkeep.node.runtime.config.JwtClaimRule;
 import io.quorumkeep.node.runtime.config.IssuerSettings;
+import io.quorumkeep.node.runtime.config.JwtClaimRule;
 import io.quorumkeep.node.runtime.time.Scheduler;
 import io.quorumkeep.node.runtime.time.SystemTime;
 import io.quorumkeep.node.runtime.time.ThreadScheduler;
@@ -38,7 +38,7 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds the principal of a token of the configured issuers.
+ * Authenticates a JWT of one of the configured issuers, and maps it to a principal.
  *
  * <p>Until its signature holds, every fault of a token gets the same words. After that, its holder
  * is told what is wrong with it.
@@ -52,7 +52,8 @@ public final class JwtAuthenticator implements AutoCloseable {
   /** The clock of an issuer may be so much ahead. */
   private static final Duration LEEWAY = Duration.ofMinutes(1);
 
-  private record Issuer(IssuerSettings settings, JwksRefresher keys, Map<JwtClaimRule, String> rules) {
+  private record Issuer(
+      IssuerSettings settings, JwksRefresher keys, Map<JwtClaimRule, String> rules) {
     String name() {
       return Login.ISSUERS + settings.name();
     }
@@ -76,7 +77,7 @@ public final class JwtAuthenticator implements AutoCloseable {
     this.time = time;
   }
 
-  /** Begins to read the keys of each issuer, on a thread of its own, and does not wait for them. */
+  /** Begins to read the keys of each issuer, on a separate thread, and does not wait for them. */
   public static JwtAuthenticator start(List<IssuerSettings> all) {
     ThreadScheduler checking = new ThreadScheduler("token-signatures");
     JwtAuthenticator jwtAuthenticator = new JwtAuthenticator(new SystemTime(), checking);
@@ -117,8 +118,8 @@ public final class JwtAuthenticator implements AutoCloseable {
   /**
    * Who holds this token. It does not block.
    *
-   * @return fails with {@link AuthenticationException}, with 503 while the keys cannot be read, or with
-   *     429
+   * @return fails with {@link AuthenticationException}, with 503 while the keys cannot be read, or
+   *     with 429
    */
   public CompletableFuture<CallerIdentity> identify(String text, String caller) {
     if (text.length() > MAX_LENGTH) {

@@ -16,8 +16,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 
 /**
- * Checks the signatures of tokens on one thread. Anybody can ask for a check, and it takes up to
- * milliseconds. So only some may wait, and a token that has passed one needs no other.
+ * Checks the signatures of JWTs on one thread. Anybody can ask for a check, and it takes up to
+ * milliseconds. So only some may wait, and a JWT that has passed one needs no other.
  */
 final class JwtSignatureVerifier {
   static final String NOT_SIGNED = "this is not a JWT signed by a configured issuer";
@@ -30,7 +30,7 @@ final class JwtSignatureVerifier {
   private final Executor thread;
   private final PayloadBudget room = new PayloadBudget(MAX_WAITING, Long.MAX_VALUE);
 
-  /** The key that signed each token, by the token's digest; the one that was used last is last. */
+  /** The key that signed each JWT, by the JWT's digest; the one that was used last is last. */
   private final Map<String, JWK> passed = new LinkedHashMap<>(16, 0.75f, /* accessOrder= */ true);
 
   JwtSignatureVerifier(Executor thread) {
@@ -38,7 +38,7 @@ final class JwtSignatureVerifier {
   }
 
   /**
-   * Whether the key has signed the token.
+   * Whether the key has signed the JWT.
    *
    * @return fails with {@code OVERLOADED} if too many checks of this caller wait
    */

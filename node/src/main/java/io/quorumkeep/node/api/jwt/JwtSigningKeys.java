@@ -21,7 +21,7 @@ import java.util.Set;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Those keys of a JWK set that may sign tokens. */
+/** Those keys of a JWK set that may sign JWTs. */
 public final class JwtSigningKeys {
   /** Those that a JWT-SVID may have. None has a secret that the verifier knows too. */
   static final Set<JWSAlgorithm> ALGORITHMS =
@@ -40,7 +40,7 @@ public final class JwtSigningKeys {
 
   private static final Set<Curve> CURVES = Set.of(Curve.P_256, Curve.P_384, Curve.P_521);
 
-  /** A bundle of SPIFFE has the second, and its authorities of certificates have another one. */
+  /** A bundle of SPIFFE has the second, and its CAs have another one. */
   private static final Set<String> USES = Set.of("sig", "jwt-svid");
 
   private static final Logger LOG = LoggerFactory.getLogger(JwtSigningKeys.class);
@@ -101,7 +101,7 @@ public final class JwtSigningKeys {
     return entries.size();
   }
 
-  /** The one key that a header means. So a token never costs more than one verification. */
+  /** The one key that a header means. So a JWT never costs more than one verification. */
   Optional<Entry> find(JWSHeader header) {
     List<Entry> fitting = entries.stream().filter(entry -> entry.fits(header)).toList();
     boolean isClear = header.getKeyID() == null ? fitting.size() == 1 : !fitting.isEmpty();

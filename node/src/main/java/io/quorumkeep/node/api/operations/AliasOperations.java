@@ -5,8 +5,8 @@ import com.google.protobuf.Message;
 import io.quorumkeep.node.domain.AliasName;
 import io.quorumkeep.node.domain.KeyName;
 import io.quorumkeep.node.domain.Permission;
-import io.quorumkeep.node.domain.batch.ParsedRequest;
 import io.quorumkeep.node.domain.batch.CommandOutcome;
+import io.quorumkeep.node.domain.batch.ParsedRequest;
 import io.quorumkeep.node.domain.batch.Settled;
 import io.quorumkeep.node.domain.key.AliasChange;
 import io.quorumkeep.node.state.query.StateQueries;
@@ -72,7 +72,8 @@ public final class AliasOperations {
           }
 
           @Override
-          public CompletableFuture<A> answer(Q asked, CommandOutcome outcome, StateQueries queries) {
+          public CompletableFuture<A> answer(
+              Q asked, CommandOutcome outcome, StateQueries queries) {
             return CompletableFuture.completedFuture(answer);
           }
         });
@@ -106,7 +107,8 @@ public final class AliasOperations {
               .filter(each -> wanted.isEmpty() || each.getKeyId().equals(wanted))
               .filter(
                   each ->
-                      visibility.sees(Permission.READ_ALIASES, new KeyName(namespace, each.getKeyId())))
+                      visibility.sees(
+                          Permission.READ_ALIASES, new KeyName(namespace, each.getKeyId())))
               .limit(asked.size() + 1L)
               .toList();
       Page<Alias, Alias> page = asked.of(found, each -> each);

@@ -10,7 +10,7 @@ import io.quorumkeep.v1.ArchiveImage;
 import io.quorumkeep.v1.ArchiveRecipient;
 import io.quorumkeep.v1.VerifyImageResponse;
 
-/** Images as messages have them, and fields of requests about them. */
+/** Escrow copies as protobuf messages, and fields of requests about them. */
 final class ArchiveMessages {
   private ArchiveMessages() {}
 

@@ -6,8 +6,8 @@ import io.quorumkeep.node.domain.KeyName;
 import io.quorumkeep.node.domain.KeyVersionName;
 import io.quorumkeep.node.domain.Permission;
 import io.quorumkeep.node.domain.RejectionReason;
-import io.quorumkeep.node.domain.batch.ParsedRequest;
 import io.quorumkeep.node.domain.batch.CommandOutcome;
+import io.quorumkeep.node.domain.batch.ParsedRequest;
 import io.quorumkeep.node.domain.batch.Settled;
 import io.quorumkeep.node.domain.key.KeyCommand;
 import io.quorumkeep.node.domain.key.StoredImage;
@@ -40,7 +40,10 @@ public final class ArchiveOperations {
 
   /** What these operations use on the node that takes the request. */
   public record Dependencies(
-      KeyMaterialService materials, EscrowCopyFactory images, StateQueries queries, ArchiveQueries archive) {}
+      KeyMaterialService materials,
+      EscrowCopyFactory images,
+      StateQueries queries,
+      ArchiveQueries archive) {}
 
   public static OperationGroup<Dependencies> group() {
     OperationGroup<Dependencies> to = new OperationGroup<>();
@@ -70,7 +73,8 @@ public final class ArchiveOperations {
         request -> {
           KeyVersionName name = RequestFieldParser.version(request.getName());
           return (visibility, deps) ->
-              ArchiveMessages.verified(RequestRejectedException.valueOf(deps.archive().verify(name)));
+              ArchiveMessages.verified(
+                  RequestRejectedException.valueOf(deps.archive().verify(name)));
         });
     to.question(
         ListImagesRequest.getDefaultInstance(),
@@ -126,7 +130,7 @@ public final class ArchiveOperations {
     }
   }
 
-  /** Makes the image only after the log has said that it may be made. */
+  /** Makes the escrow copy only after the log has said that it may be made. */
   private static final class ArchiveKeyVersion
       implements Operation<ArchiveKeyVersionRequest, ArchiveKeyVersionResponse, Dependencies> {
     @Override

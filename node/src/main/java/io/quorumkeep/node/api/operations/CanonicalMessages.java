@@ -11,7 +11,7 @@ import java.nio.ByteBuffer;
 import java.security.MessageDigest;
 import java.util.List;
 
-/** Messages in the one form that the same fields always have, whoever wrote them. */
+/** Canonicalizes messages, so that equal fields give the same form whoever encoded them. */
 public final class CanonicalMessages {
   private static final List<String> OF_A_PAGE =
       List.of("request_id", "page_token", "page_size", "max_examples");

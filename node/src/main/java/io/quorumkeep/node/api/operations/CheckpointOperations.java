@@ -52,7 +52,8 @@ public final class CheckpointOperations {
     to.longQuestion(
         ListCheckpointKeysRequest.getDefaultInstance(),
         ListCheckpointKeysResponse.getDefaultInstance(),
-        request -> (visibility, deps) -> deps.proofs().admit(visibility.principal(), () -> keys(deps)));
+        request ->
+            (visibility, deps) -> deps.proofs().admit(visibility.principal(), () -> keys(deps)));
     to.longQuestion(
         ProveAuditRecordsRequest.getDefaultInstance(),
         ProveAuditRecordsResponse.getDefaultInstance(),
@@ -67,7 +68,8 @@ public final class CheckpointOperations {
           require(request.getTreeSize() >= 0, "tree_size", "a size must not be negative");
           return (visibility, deps) ->
               deps.proofs()
-                  .admit(visibility.principal(), () -> prove(sequences, request.getTreeSize(), deps));
+                  .admit(
+                      visibility.principal(), () -> prove(sequences, request.getTreeSize(), deps));
         });
     to.longQuestion(
         ProveUseRequest.getDefaultInstance(),
@@ -130,7 +132,8 @@ public final class CheckpointOperations {
                   proofs
                       .paths(List.of(sequence), size(note))
                       .get(0)
-                      .orElseThrow(() -> RequestRejectedException.of(ErrorCatalog.RECORD_NOT_FOUND));
+                      .orElseThrow(
+                          () -> RequestRejectedException.of(ErrorCatalog.RECORD_NOT_FOUND));
               RecordProof proof = RecordProof.of(message(path).build(), SignedNote.parse(note));
               return ProveUseResponse.newBuilder().setProof(proof.toString()).build();
             });

@@ -10,7 +10,7 @@ import io.quorumkeep.v1.Erasure;
 import io.quorumkeep.v1.ErasureMember;
 import java.time.Instant;
 
-/** Erasures as messages have them. */
+/** Erasures as protobuf messages. */
 final class ErasureMessages {
   private ErasureMessages() {}
 

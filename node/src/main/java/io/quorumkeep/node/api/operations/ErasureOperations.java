@@ -2,8 +2,8 @@
 package io.quorumkeep.node.api.operations;
 
 import io.quorumkeep.node.domain.RejectionReason;
-import io.quorumkeep.node.domain.batch.ParsedRequest;
 import io.quorumkeep.node.domain.batch.CommandOutcome;
+import io.quorumkeep.node.domain.batch.ParsedRequest;
 import io.quorumkeep.node.domain.batch.Settled;
 import io.quorumkeep.node.domain.erasure.ErasureCertificate;
 import io.quorumkeep.node.domain.erasure.ErasureCommand;

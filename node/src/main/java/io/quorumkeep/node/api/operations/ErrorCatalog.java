@@ -265,7 +265,8 @@ public enum ErrorCatalog {
       Duration.ofSeconds(1),
       "Too many audit records are waiting to be published to the audit topic or file. The"
           + " cluster refuses requests until the backlog shrinks.",
-      "Retry later. Operators: see [When publishing stops](../operations/audit.md#when-publishing-stops)."),
+      "Retry later. Operators: see"
+          + " [When publishing stops](../operations/audit.md#when-publishing-stops)."),
   SEALED(
       Code.UNAVAILABLE,
       Duration.ofSeconds(1),

@@ -3,8 +3,8 @@ package io.quorumkeep.node.api.operations;
 
 import com.google.protobuf.Message;
 import io.quorumkeep.node.domain.audit.AuditRecord;
-import io.quorumkeep.node.domain.batch.ParsedRequest;
 import io.quorumkeep.node.domain.batch.CommandOutcome;
+import io.quorumkeep.node.domain.batch.ParsedRequest;
 import io.quorumkeep.node.domain.batch.Settled;
 import io.quorumkeep.node.keys.unseal.UnsealShareCollector;
 import io.quorumkeep.node.state.query.StateQueries;
@@ -104,7 +104,8 @@ public final class EvidenceOperations {
       throw RequestRejectedException.ofField(
           ErrorCatalog.INVALID_ARGUMENT, "duration", "a duration must not be negative");
     }
-    var unusedParticipants = RequestFieldParser.text("participants", request.getParticipants(), LINE);
+    var unusedParticipants =
+        RequestFieldParser.text("participants", request.getParticipants(), LINE);
     var unusedFindings = RequestFieldParser.text("findings", request.getFindings(), PARAGRAPH);
     return ParsedRequest.Testify.KEPT;
   }
@@ -115,7 +116,9 @@ public final class EvidenceOperations {
     long after = page.afterNumbers()[0];
     return (visibility, deps) -> {
       Page<AuditRecord, io.quorumkeep.v1.AuditRecord> found =
-          page.of(deps.queries().keptRecords(after, page.size() + 1), ListAuditRecordsOperation::unchained);
+          page.of(
+              deps.queries().keptRecords(after, page.size() + 1),
+              ListAuditRecordsOperation::unchained);
       return ListKeptRecordsResponse.newBuilder()
           .addAllRecords(found.messages())
           .setNextPageToken(found.next(last -> last.sequence() + "-0"))
@@ -145,7 +148,7 @@ public final class EvidenceOperations {
                     deps.queries().keptRecords(outcome.sequence() - 1, 1).get(0)));
   }
 
-  /** Something that the caller says. The answer is the record of it, which is kept. */
+  /** Something that the caller says. The response is the record of it, which is kept. */
   private record Statement<Q extends Message, A extends Message>(
       Function<Q, ParsedRequest.Change> check, Function<io.quorumkeep.v1.AuditRecord, A> showing)
       implements Operation<Q, A, Dependencies> {

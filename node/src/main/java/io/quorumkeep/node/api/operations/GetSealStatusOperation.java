@@ -14,7 +14,9 @@ final class GetSealStatusOperation
       GetSealStatusRequest request, SealOperations.Dependencies deps) {
     return CompletableFuture.completedFuture(
         new Done<>(
-            GetSealStatusResponse.newBuilder().setStatus(UnsealOperation.status(deps.shares())).build(),
+            GetSealStatusResponse.newBuilder()
+                .setStatus(UnsealOperation.status(deps.shares()))
+                .build(),
             null));
   }
 }

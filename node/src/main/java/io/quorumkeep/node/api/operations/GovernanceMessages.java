@@ -18,7 +18,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** Policies of namespaces and proposals as messages have them. */
+/** Namespace policies and proposals as protobuf messages. */
 public final class GovernanceMessages {
   private GovernanceMessages() {}
 
@@ -53,7 +53,8 @@ public final class GovernanceMessages {
     int strength = policy.getMinimumStrengthBits();
     Duration lifetime =
         policy.hasProposalLifetime()
-            ? RequestFieldParser.duration(field + ".proposal_lifetime", policy.getProposalLifetime())
+            ? RequestFieldParser.duration(
+                field + ".proposal_lifetime", policy.getProposalLifetime())
             : NamespacePolicy.DEFAULT_LIFETIME;
     try {
       return new NamespacePolicy(

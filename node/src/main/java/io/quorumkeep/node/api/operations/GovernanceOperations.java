@@ -110,7 +110,8 @@ public final class GovernanceOperations {
     Proposal.Status wanted = GovernanceMessages.status(request.getStateValue());
     return (visibility, queries) -> {
       Predicate<ProposalAnswer> isShown =
-          answer -> visibility.sees(answer.proposal()) && (wanted == null || answer.status() == wanted);
+          answer ->
+              visibility.sees(answer.proposal()) && (wanted == null || answer.status() == wanted);
       Page<ProposalAnswer, io.quorumkeep.v1.Proposal> found =
           page.of(queries.proposals(isShown, after, page.size() + 1), GovernanceMessages::proposal);
       return ListProposalsResponse.newBuilder()

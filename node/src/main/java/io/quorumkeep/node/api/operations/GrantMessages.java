@@ -4,8 +4,8 @@ package io.quorumkeep.node.api.operations;
 import io.quorumkeep.node.domain.Permission;
 import io.quorumkeep.node.domain.policy.AssociatedField;
 import io.quorumkeep.node.domain.policy.Conditions;
-import io.quorumkeep.node.domain.policy.GrantEffect;
 import io.quorumkeep.node.domain.policy.Grant;
+import io.quorumkeep.node.domain.policy.GrantEffect;
 import io.quorumkeep.node.domain.policy.Network;
 import io.quorumkeep.node.domain.policy.PolicyCommand;
 import io.quorumkeep.node.domain.policy.PrincipalPattern;
@@ -17,7 +17,7 @@ import java.time.Instant;
 import java.util.EnumSet;
 import java.util.List;
 
-/** Grants as messages have them. */
+/** Grants as protobuf messages. */
 final class GrantMessages {
   private GrantMessages() {}
 

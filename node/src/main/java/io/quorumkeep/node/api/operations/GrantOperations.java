@@ -38,7 +38,8 @@ public final class GrantOperations {
           return (visibility, unused) -> {
             Page<Grant, io.quorumkeep.v1.Grant> found =
                 page.of(
-                    visibility.grants().list(after, page.size() + 1, visibility::sees), GrantMessages::grant);
+                    visibility.grants().list(after, page.size() + 1, visibility::sees),
+                    GrantMessages::grant);
             return ListGrantsResponse.newBuilder()
                 .addAllGrants(found.messages())
                 .setNextPageToken(found.next(Grant::id))

@@ -6,12 +6,12 @@ import io.quorumkeep.node.domain.KeyVersionName;
 import io.quorumkeep.node.domain.history.AccessQuery;
 import io.quorumkeep.node.domain.policy.PolicyCommand;
 import io.quorumkeep.node.state.query.StateQueries;
+import io.quorumkeep.node.state.query.history.AuditScanPage;
 import io.quorumkeep.node.state.query.history.HistoryQueries;
 import io.quorumkeep.node.state.query.history.HistoryQueries.Past;
 import io.quorumkeep.node.state.query.history.HistoryQueries.Range;
 import io.quorumkeep.node.state.query.history.KeyEventHistory;
 import io.quorumkeep.node.state.query.history.PointInTime;
-import io.quorumkeep.node.state.query.history.AuditScanPage;
 import io.quorumkeep.v1.CheckAccessRequest;
 import io.quorumkeep.v1.CheckAccessResponse;
 import io.quorumkeep.v1.DryRunGrantRequest;
@@ -54,7 +54,8 @@ public final class HistoryOperations {
               history
                   .events(name, after, page.size() + 1)
                   .thenApply(
-                      found -> HistoryMessages.events(page, RequestRejectedException.valueOf(found)));
+                      found ->
+                          HistoryMessages.events(page, RequestRejectedException.valueOf(found)));
         });
     to.longQuestion(
         CheckAccessRequest.getDefaultInstance(),
@@ -131,7 +132,7 @@ public final class HistoryOperations {
   }
 
   /**
-   * The value of an answer.
+   * The value of a response.
    *
    * @param field which field is to blame if the question makes no sense
    */
@@ -139,7 +140,8 @@ public final class HistoryOperations {
     Past<T> past = RequestRejectedException.valueOf(answer);
     T value = past.value();
     if (value == null) {
-      throw RequestRejectedException.ofField(ErrorCatalog.INVALID_ARGUMENT, field, past.complaint());
+      throw RequestRejectedException.ofField(
+          ErrorCatalog.INVALID_ARGUMENT, field, past.complaint());
     }
     return value;
   }

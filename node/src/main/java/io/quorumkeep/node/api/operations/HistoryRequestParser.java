@@ -18,8 +18,8 @@ import io.quorumkeep.v1.Grant;
 import java.util.List;
 
 /**
- * Reads requests about the past. Each method throws {@link RequestRejectedException}, naming the field, if
- * it is not as it must be.
+ * Reads requests about the past. Each method throws {@link RequestRejectedException}, naming the
+ * field, if it is not as it must be.
  */
 final class HistoryRequestParser {
   static final int MAX_EXAMPLES = 100;
@@ -97,7 +97,8 @@ final class HistoryRequestParser {
   }
 
   private static PolicyCommand create(Grant grant, String otherwise) {
-    String id = grant.getName().isEmpty() ? otherwise : RequestFieldParser.grantName(grant.getName());
+    String id =
+        grant.getName().isEmpty() ? otherwise : RequestFieldParser.grantName(grant.getName());
     return GrantMessages.create(
         CreateGrantRequest.newBuilder()
             .setGrantId(id)

@@ -20,7 +20,7 @@ import java.time.Duration;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** Keys as messages have them. None of these holds material. */
+/** Keys as protobuf messages. None of these holds material. */
 public final class KeyMessages {
   private KeyMessages() {}
 

@@ -5,8 +5,8 @@ import com.google.protobuf.ByteString;
 import io.quorumkeep.node.domain.KeyName;
 import io.quorumkeep.node.domain.KeyVersionName;
 import io.quorumkeep.node.domain.RejectionReason;
-import io.quorumkeep.node.domain.batch.ParsedRequest;
 import io.quorumkeep.node.domain.batch.CommandOutcome;
+import io.quorumkeep.node.domain.batch.ParsedRequest;
 import io.quorumkeep.node.domain.batch.Settled;
 import io.quorumkeep.node.domain.key.Key;
 import io.quorumkeep.node.domain.key.KeyAlgorithm;
@@ -118,14 +118,15 @@ public final class KeyOperations {
               String reason = RequestFieldParser.reason(request.getReason());
               return new KeyCommand.Destroy(name.key(), name.version(), proposal, reason);
             }));
-    // An answer that may lag is allowed to be up to date.
+    // A response that may lag is allowed to be up to date.
     to.question(
         GetKeyRequest.getDefaultInstance(),
         GetKeyResponse.getDefaultInstance(),
         request -> {
           KeyVersionName name = RequestFieldParser.keyVersionName(request.getName());
           return (visibility, deps) -> {
-            StateQueries.KeyAnswer found = RequestRejectedException.valueOf(deps.queries().key(name));
+            StateQueries.KeyAnswer found =
+                RequestRejectedException.valueOf(deps.queries().key(name));
             return GetKeyResponse.newBuilder()
                 .setKey(KeyMessages.key(found.key()))
                 .setVersion(KeyMessages.version(found))
@@ -231,7 +232,8 @@ public final class KeyOperations {
     }
 
     @Override
-    public Settled settle(CreateKeyRequest request, Dependencies deps, @Nullable RejectionReason refused) {
+    public Settled settle(
+        CreateKeyRequest request, Dependencies deps, @Nullable RejectionReason refused) {
       KeyName name = CreateKeyParser.name(request);
       KeyAlgorithm algorithm = KeyMessages.algorithm("algorithm", request.getAlgorithmValue());
       KeyUsages usages = KeyUsageMessages.usages(request);
@@ -277,11 +279,12 @@ public final class KeyOperations {
     }
 
     @Override
-    public Settled settle(RotateKeyRequest request, Dependencies deps, @Nullable RejectionReason refused) {
+    public Settled settle(
+        RotateKeyRequest request, Dependencies deps, @Nullable RejectionReason refused) {
       KeyName name = RequestFieldParser.keyName(request.getName());
       Key key = deps.queries().stored(name);
       int next = key == null ? 1 : deps.queries().nextVersion(key);
-      // If there is no such key, the log says so, after it has judged the permission.
+      // If there is no such key, the log says so, after it has evaluated the permission.
       return key == null
           ? Settled.ofMaterial(
               deps.materials().generate(name, 1, KeyAlgorithm.AES_256, KeyUsages.DATA_ENCRYPTION),

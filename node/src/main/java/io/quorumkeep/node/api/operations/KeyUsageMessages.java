@@ -11,7 +11,7 @@ import io.quorumkeep.v1.KeyUsage;
 import java.util.ArrayList;
 import java.util.List;
 
-/** What a key is for and how much, as messages have it. */
+/** What a key is for and how much, as protobuf messages. */
 public final class KeyUsageMessages {
   private KeyUsageMessages() {}
 
@@ -19,7 +19,8 @@ public final class KeyUsageMessages {
    * The usages that a request to create a key names; those of the first purpose of the algorithm if
    * it names none.
    *
-   * @throws RequestRejectedException if one is not known, or they do not go together or with the algorithm
+   * @throws RequestRejectedException if one is not known, or they do not go together or with the
+   *     algorithm
    */
   public static KeyUsages usages(CreateKeyRequest request) {
     return usages(

@@ -25,7 +25,9 @@ record KeyUsePager(PageRequest page, KeyName key, Instant since, @Nullable Insta
             ? RequestFieldParser.timestamp("start_time", request.getStartTime())
             : Instant.EPOCH;
     Instant until =
-        request.hasEndTime() ? RequestFieldParser.timestamp("end_time", request.getEndTime()) : null;
+        request.hasEndTime()
+            ? RequestFieldParser.timestamp("end_time", request.getEndTime())
+            : null;
     if (until != null && until.isBefore(since)) {
       throw RequestRejectedException.ofField(
           ErrorCatalog.INVALID_ARGUMENT, "end_time", "the period ends before it starts");

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorumkeep.node.api.operations;
 
-import io.quorumkeep.node.domain.batch.ParsedRequest;
 import io.quorumkeep.node.domain.batch.CommandOutcome;
+import io.quorumkeep.node.domain.batch.ParsedRequest;
 import io.quorumkeep.node.domain.batch.Settled;
 import io.quorumkeep.v1.LiftSealRequest;
 import io.quorumkeep.v1.LiftSealResponse;
@@ -23,6 +23,9 @@ final class LiftSealOperation
     return deps.seals()
         .settled()
         .thenApply(
-            done -> LiftSealResponse.newBuilder().setStatus(UnsealOperation.status(deps.shares())).build());
+            done ->
+                LiftSealResponse.newBuilder()
+                    .setStatus(UnsealOperation.status(deps.shares()))
+                    .build());
   }
 }

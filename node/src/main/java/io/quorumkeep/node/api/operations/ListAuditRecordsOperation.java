@@ -6,8 +6,8 @@ import io.quorumkeep.audit.RecordFilter;
 import io.quorumkeep.node.domain.Principal;
 import io.quorumkeep.node.domain.audit.AuditRecord;
 import io.quorumkeep.node.domain.audit.AuditRecordEncoding;
-import io.quorumkeep.node.domain.batch.ParsedRequest;
 import io.quorumkeep.node.domain.batch.CommandOutcome;
+import io.quorumkeep.node.domain.batch.ParsedRequest;
 import io.quorumkeep.node.domain.batch.Settled;
 import io.quorumkeep.node.state.query.AuditPage;
 import io.quorumkeep.node.state.query.AuditQueries;
@@ -60,7 +60,9 @@ final class ListAuditRecordsOperation
             ? RequestFieldParser.timestamp("start_time", request.getStartTime())
             : null;
     Instant end =
-        request.hasEndTime() ? RequestFieldParser.timestamp("end_time", request.getEndTime()) : null;
+        request.hasEndTime()
+            ? RequestFieldParser.timestamp("end_time", request.getEndTime())
+            : null;
     if (start != null && end != null && end.isBefore(start)) {
       throw invalid("end_time", "end_time is before start_time");
     }

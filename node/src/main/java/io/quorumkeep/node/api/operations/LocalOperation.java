@@ -2,15 +2,15 @@
 package io.quorumkeep.node.api.operations;
 
 import com.google.protobuf.Message;
-import io.quorumkeep.node.domain.batch.ParsedRequest;
 import io.quorumkeep.node.domain.batch.CommandOutcome;
+import io.quorumkeep.node.domain.batch.ParsedRequest;
 import io.quorumkeep.node.domain.batch.Settled;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /**
  * An operation that must work while no node leads, so a node answers it alone. The log only records
- * that it happened, and judges nothing.
+ * that it happened, and evaluates nothing.
  */
 public interface LocalOperation<Q extends Message, A extends Message, D>
     extends Operation<Q, A, D> {
@@ -26,7 +26,9 @@ public interface LocalOperation<Q extends Message, A extends Message, D>
     return false;
   }
 
-  /** Carries a request out. The future fails with {@link RequestRejectedException} if it is refused. */
+  /**
+   * Carries a request out. The future fails with {@link RequestRejectedException} if it is refused.
+   */
   CompletableFuture<Done<Q, A>> answerHere(Q request, D dependencies);
 
   @Override

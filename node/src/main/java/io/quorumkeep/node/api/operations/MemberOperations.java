@@ -4,8 +4,8 @@ package io.quorumkeep.node.api.operations;
 import com.google.protobuf.Message;
 import io.quorumkeep.node.cluster.membership.MembershipAdmin;
 import io.quorumkeep.node.domain.RejectionReason;
-import io.quorumkeep.node.domain.batch.ParsedRequest;
 import io.quorumkeep.node.domain.batch.CommandOutcome;
+import io.quorumkeep.node.domain.batch.ParsedRequest;
 import io.quorumkeep.node.domain.batch.Settled;
 import io.quorumkeep.node.domain.member.Member;
 import io.quorumkeep.node.state.query.ClusterView;
@@ -81,7 +81,7 @@ public final class MemberOperations {
         .build();
   }
 
-  /** A change of the members, which is judged by who they are when it is asked for. */
+  /** A change of the members, which is evaluated by who they are when it is asked for. */
   private record Change<Q extends Message, A extends Message>(
       A answer, BiFunction<Q, List<String>, ParsedRequest.Change> read)
       implements Operation<Q, A, Dependencies> {

@@ -15,7 +15,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** What the schema says of one method: its number, its permissions, and what it is about. */
+/** The schema options of one method: its number, its permissions and its resource. */
 public final class MethodSchema {
   private static final String REQUEST_ID = "request_id";
 

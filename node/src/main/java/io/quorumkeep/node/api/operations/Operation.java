@@ -3,19 +3,19 @@ package io.quorumkeep.node.api.operations;
 
 import com.google.protobuf.Message;
 import io.quorumkeep.node.domain.RejectionReason;
-import io.quorumkeep.node.domain.batch.ParsedRequest;
 import io.quorumkeep.node.domain.batch.CommandOutcome;
+import io.quorumkeep.node.domain.batch.ParsedRequest;
 import io.quorumkeep.node.domain.batch.Settled;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What is special about one operation of the public API. All the rest is the same for every
+ * The part that is specific to one operation of the public API. All the rest is the same for every
  * operation and written once: {@code Api} on the node that takes the request, and {@code
  * RequestHandler} where the log is applied.
  *
  * @param <Q> the request message
- * @param <A> the answer
+ * @param <A> the response
  * @param <D> what it uses on the node that takes the request; {@link #read} has no access to it
  */
 public interface Operation<Q extends Message, A extends Message, D> {
@@ -67,6 +67,6 @@ public interface Operation<Q extends Message, A extends Message, D> {
     return false;
   }
 
-  /** Makes the answer to a request that was accepted. */
+  /** Makes the response to a request that was accepted. */
   CompletableFuture<A> answer(Q request, CommandOutcome outcome, D dependencies);
 }

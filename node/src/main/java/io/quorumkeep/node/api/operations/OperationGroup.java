@@ -2,8 +2,8 @@
 package io.quorumkeep.node.api.operations;
 
 import com.google.protobuf.Message;
-import io.quorumkeep.node.domain.batch.ParsedRequest;
 import io.quorumkeep.node.domain.batch.CommandOutcome;
+import io.quorumkeep.node.domain.batch.ParsedRequest;
 import io.quorumkeep.node.domain.batch.Settled;
 import io.quorumkeep.node.domain.governance.Visibility;
 import java.util.ArrayList;
@@ -39,14 +39,14 @@ public final class OperationGroup<D> {
    * Declares an operation.
    *
    * @param request the default instance of its request message
-   * @param answer the default instance of its answer
+   * @param answer the default instance of its response
    */
   <Q extends Message, A extends Message> void add(
       Q request, A answer, Operation<Q, A, D> operation) {
     declarations.add(new Declaration<>(request, answer, operation));
   }
 
-  /** Declares a change whose answer shows what was changed. */
+  /** Declares a change whose response shows what was changed. */
   <Q extends Message, A extends Message> void change(
       Q request, A answer, Function<Q, ParsedRequest.Change> read) {
     add(request, answer, new Change<>(answer, read));
@@ -75,7 +75,7 @@ public final class OperationGroup<D> {
     add(request, answer, new Question<>(read, false));
   }
 
-  /** Answers a question of somebody who was authorised. */
+  /** Answers a question of somebody who was authorized. */
   @FunctionalInterface
   interface Reply<A, D> {
     A to(Visibility visibility, D dependencies);

@@ -11,13 +11,13 @@ import io.quorumkeep.node.domain.Digest;
 import io.quorumkeep.node.domain.Origin;
 import io.quorumkeep.node.domain.Permission;
 import io.quorumkeep.node.domain.Principal;
-import io.quorumkeep.node.domain.RejectionReason;
 import io.quorumkeep.node.domain.Rejection;
+import io.quorumkeep.node.domain.RejectionReason;
 import io.quorumkeep.node.domain.Resource;
 import io.quorumkeep.node.domain.audit.AuditRecord.Detail;
 import io.quorumkeep.node.domain.batch.CommandBody;
-import io.quorumkeep.node.domain.batch.ParsedRequest;
 import io.quorumkeep.node.domain.batch.CommandOutcome;
+import io.quorumkeep.node.domain.batch.ParsedRequest;
 import io.quorumkeep.node.domain.batch.RequestReader;
 import io.quorumkeep.node.domain.batch.Settled;
 import io.quorumkeep.node.domain.key.KeyImage;
@@ -32,8 +32,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The catalogue of the public API: every operation with what the schema says of it. Each service
- * declares its operations in a class of its own, such as {@link KeyOperations}.
+ * The registry of all public API operations, each with its schema options. Each service declares
+ * its operations in a class of its own, such as {@link KeyOperations}.
  */
 public final class OperationRegistry implements RequestReader {
   /** From this feature level on, items of a call that process with a key share a record too. */
@@ -117,7 +117,7 @@ public final class OperationRegistry implements RequestReader {
     throw new IllegalArgumentException("no method takes a " + request.getFullName());
   }
 
-  /** The answer that shows what was changed, in its only field of that type. */
+  /** The response that shows what was changed, in its only field of that type. */
   static <A extends Message> A showing(A answer, CommandOutcome outcome) {
     Resource resource = outcome.resource();
     if (resource == null) {
@@ -199,7 +199,9 @@ public final class OperationRegistry implements RequestReader {
       return new ParsedRequest(subject, entry.operation().read(message, request.settled()));
     } catch (RequestRejectedException e) {
       return new ParsedRequest(
-          subject, new ParsedRequest.Unreadable(new Rejection(RejectionReason.INVALID_ARGUMENT, e.description())));
+          subject,
+          new ParsedRequest.Unreadable(
+              new Rejection(RejectionReason.INVALID_ARGUMENT, e.description())));
     }
   }
 

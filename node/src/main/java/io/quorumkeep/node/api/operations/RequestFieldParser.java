@@ -20,14 +20,14 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads fields of requests. Each method throws {@link RequestRejectedException}, naming the field, if it is
- * not as it must be; what it returns can go into the log.
+ * Reads fields of requests. Each method throws {@link RequestRejectedException}, naming the field,
+ * if it is not as it must be; what it returns can go into the log.
  *
  * <p><b>These checks are part of the log.</b> The node that takes a request does them, and so does
  * every node that applies it, today or when it reads its log again. So whoever changes a limit here
- * changes how entries are judged that are there already, and needs a new feature level (see {@link
- * FeatureGate}). {@code JudgedRequestsTest} refuses the change without one. What only the node at
- * the edge does is elsewhere, such as the size of a page in {@link PageRequest}.
+ * changes how entries are evaluated that are there already, and needs a new feature level (see
+ * {@link FeatureGate}). {@code JudgedRequestsTest} refuses the change without one. What only the
+ * node at the edge does is elsewhere, such as the size of a page in {@link PageRequest}.
  */
 public final class RequestFieldParser {
   private static final int MAX_LABELS = 32;
@@ -185,7 +185,7 @@ public final class RequestFieldParser {
     }
   }
 
-  /** A span of time, to the millisecond. */
+  /** A duration, to the millisecond. */
   static java.time.Duration duration(String field, Duration duration) {
     long seconds = duration.getSeconds();
     int nanos = duration.getNanos();
@@ -230,7 +230,8 @@ public final class RequestFieldParser {
   /** What must have been settled before the request was read. */
   static <T> T settled(@Nullable T value) {
     if (value == null) {
-      throw RequestRejectedException.of(ErrorCatalog.INVALID_ARGUMENT, "the node settled nothing for this");
+      throw RequestRejectedException.of(
+          ErrorCatalog.INVALID_ARGUMENT, "the node settled nothing for this");
     }
     return value;
   }
@@ -266,7 +267,8 @@ public final class RequestFieldParser {
 
   /** A field holds the number of an enum that must be given. */
   static RequestRejectedException unset(String field) {
-    return RequestRejectedException.ofField(ErrorCatalog.INVALID_ARGUMENT, field, field + " is required");
+    return RequestRejectedException.ofField(
+        ErrorCatalog.INVALID_ARGUMENT, field, field + " is required");
   }
 
   /** A field holds the number of an enum that this server does not know. */

@@ -10,7 +10,7 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A request is not carried out, for a reason that the caller is told. It has no stack trace,
+ * A request was rejected, for a reason that is reported to the caller. It has no stack trace,
  * because it is a value.
  */
 public final class RequestRejectedException extends RuntimeException {
@@ -28,7 +28,7 @@ public final class RequestRejectedException extends RuntimeException {
     this.field = field;
   }
 
-  /** In the words of the catalogue. */
+  /** In the words of the catalog. */
   public static RequestRejectedException of(ErrorCatalog error) {
     return of(error, error.meaning());
   }
@@ -43,7 +43,7 @@ public final class RequestRejectedException extends RuntimeException {
     return of(error, rejection.detail().isEmpty() ? error.meaning() : rejection.detail());
   }
 
-  /** The value of an answer, which is thrown as a refusal if it has none. */
+  /** The value of a response, which is thrown as a refusal if it has none. */
   static <T> T valueOf(StateQueries.Answer<T> answer) {
     Rejection rejection = answer.rejection();
     if (rejection != null) {
@@ -53,12 +53,14 @@ public final class RequestRejectedException extends RuntimeException {
   }
 
   /** A field is wrong. */
-  public static RequestRejectedException ofField(ErrorCatalog error, String field, String description) {
+  public static RequestRejectedException ofField(
+      ErrorCatalog error, String field, String description) {
     return new RequestRejectedException(error, description, field);
   }
 
   /** A value type refused what a field says. */
-  public static RequestRejectedException ofField(ErrorCatalog error, String field, RuntimeException cause) {
+  public static RequestRejectedException ofField(
+      ErrorCatalog error, String field, RuntimeException cause) {
     return ofField(error, field, String.valueOf(cause.getMessage()));
   }
 

@@ -10,7 +10,7 @@ import io.quorumkeep.node.domain.governance.Proposal;
 import io.quorumkeep.node.domain.key.Key;
 import io.quorumkeep.node.domain.policy.Grant;
 
-/** What requests change, as messages have it. */
+/** Converts the resources that requests change to protobuf messages. */
 final class ResourceMessages {
   private ResourceMessages() {}
 

@@ -2,8 +2,8 @@
 package io.quorumkeep.node.api.operations;
 
 import io.quorumkeep.node.domain.Ancestors;
-import io.quorumkeep.node.domain.batch.ParsedRequest;
 import io.quorumkeep.node.domain.batch.CommandOutcome;
+import io.quorumkeep.node.domain.batch.ParsedRequest;
 import io.quorumkeep.node.domain.batch.Settled;
 import io.quorumkeep.v1.AcceptLossRequest;
 import io.quorumkeep.v1.AcceptLossResponse;

@@ -24,7 +24,10 @@ public final class SealOperations {
 
   public static OperationGroup<Dependencies> group() {
     OperationGroup<Dependencies> to = new OperationGroup<>();
-    to.add(SealRequest.getDefaultInstance(), SealResponse.getDefaultInstance(), new SealClusterOperation());
+    to.add(
+        SealRequest.getDefaultInstance(),
+        SealResponse.getDefaultInstance(),
+        new SealClusterOperation());
     to.add(
         LiftSealRequest.getDefaultInstance(),
         LiftSealResponse.getDefaultInstance(),
@@ -36,7 +39,10 @@ public final class SealOperations {
           var unused = RequestFieldParser.reason(request.getReason());
           return (visibility, deps) -> rotateRootKeys(deps);
         });
-    to.add(UnsealRequest.getDefaultInstance(), UnsealResponse.getDefaultInstance(), new UnsealOperation());
+    to.add(
+        UnsealRequest.getDefaultInstance(),
+        UnsealResponse.getDefaultInstance(),
+        new UnsealOperation());
     to.add(
         GetSealStatusRequest.getDefaultInstance(),
         GetSealStatusResponse.getDefaultInstance(),

@@ -17,7 +17,7 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * Fields that hold key material or random bytes in the clear. They are overwritten in the message
+ * Fields that hold key material or random bytes in plaintext. They are overwritten in the message
  * itself, once nobody reads it again. The transport overwrites its own copies.
  */
 public final class SecretFields {
@@ -26,7 +26,7 @@ public final class SecretFields {
 
   private SecretFields() {}
 
-  /** Overwrites the secret fields of an answer that was sent, also those of messages within it. */
+  /** Overwrites the secret fields of a response that was sent, also those of messages within it. */
   public static void wipeAll(Message message) {
     for (FieldDescriptor field :
         KNOWN.computeIfAbsent(message.getDescriptorForType(), SecretFields::withSecrets)) {
@@ -38,7 +38,7 @@ public final class SecretFields {
     }
   }
 
-  /** No answer of the API holds a message of its own type, so this ends. */
+  /** No response of the API holds a message of its own type, so this ends. */
   private static List<FieldDescriptor> withSecrets(Descriptor type) {
     return type.getFields().stream()
         .filter(

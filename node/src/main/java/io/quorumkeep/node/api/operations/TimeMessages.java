@@ -7,7 +7,7 @@ import java.time.Instant;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** Times as messages have them. */
+/** Times as protobuf messages. */
 public final class TimeMessages {
   private TimeMessages() {}
 

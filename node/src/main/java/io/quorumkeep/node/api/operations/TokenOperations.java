@@ -6,8 +6,8 @@ import io.quorumkeep.node.crypto.LoginSecrets;
 import io.quorumkeep.node.crypto.SecretBytes;
 import io.quorumkeep.node.domain.Digest;
 import io.quorumkeep.node.domain.RejectionReason;
-import io.quorumkeep.node.domain.batch.ParsedRequest;
 import io.quorumkeep.node.domain.batch.CommandOutcome;
+import io.quorumkeep.node.domain.batch.ParsedRequest;
 import io.quorumkeep.node.domain.batch.Settled;
 import io.quorumkeep.node.domain.credential.LoginToken;
 import io.quorumkeep.node.domain.credential.RevokedTokens;
@@ -67,7 +67,8 @@ public final class TokenOperations {
     to.change(
         RevokeTokenRequest.getDefaultInstance(),
         RevokeTokenResponse.getDefaultInstance(),
-        request -> new ParsedRequest.ChangeToken(new TokenCommand.Revoke(id(request.getTokenId()))));
+        request ->
+            new ParsedRequest.ChangeToken(new TokenCommand.Revoke(id(request.getTokenId()))));
     to.question(
         ListTokensRequest.getDefaultInstance(),
         ListTokensResponse.getDefaultInstance(),
@@ -155,7 +156,8 @@ public final class TokenOperations {
     }
 
     @Override
-    public Settled settle(CreateTokenRequest request, Dependencies deps, @Nullable RejectionReason refused) {
+    public Settled settle(
+        CreateTokenRequest request, Dependencies deps, @Nullable RejectionReason refused) {
       try (SecretBytes token = SecretBytes.takeOwnership(request.getSecret().toByteArray())) {
         return Settled.ofNonce(new Digest(token.lend(LoginSecrets::digest)), null);
       }

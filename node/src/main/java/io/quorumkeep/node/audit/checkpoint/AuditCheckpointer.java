@@ -28,9 +28,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Has checkpoints signed: by the leader when one is due, and by any node whose caller waits for a
- * proof. The log says what is to be signed, this node signs it, the witnesses cosign it, and the
- * log keeps it. One is under way at a time, and all who wait share the next.
+ * Coordinates the signing of checkpoints: by the leader when one is due, and by any node whose
+ * caller waits for a proof. The log says what is to be signed, this node signs it, the witnesses
+ * cosign it, and the log keeps it. One is in progress at a time, and all who wait share the next.
  */
 public final class AuditCheckpointer {
   private static final Logger LOG = LoggerFactory.getLogger(AuditCheckpointer.class);
@@ -88,7 +88,7 @@ public final class AuditCheckpointer {
   }
 
   /**
-   * Sees to it that the last checkpoint covers a record that this node has applied.
+   * Ensures that the last checkpoint covers a record that this node has applied.
    *
    * @return the outcome of signing, which may be a rejection
    */
@@ -205,7 +205,7 @@ public final class AuditCheckpointer {
               SignedNote cosigned = note;
               for (CompletableFuture<WitnessSession.Offer> offer : offers) {
                 if (offer.join().isOvertaken()) {
-                  // Another node was faster, or the cluster was set back while it ran.
+                  // Another node was faster, or the cluster was rolled back while it ran.
                   witnesses.askSoon();
                   if (attempts > 1) {
                     return attempt(attempts - 1);

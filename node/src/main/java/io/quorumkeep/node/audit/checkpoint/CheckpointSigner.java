@@ -59,7 +59,8 @@ public final class CheckpointSigner {
     String text = checkpoint.text();
     List<SignedNote.Line> lines = new ArrayList<>();
     for (CheckpointToSign.Signer signer : signers) {
-      SignatureScheme scheme = SchemeRegistry.forKey(SignatureScheme.class, signer.kind().algorithm().label()).get(0);
+      SignatureScheme scheme =
+          SchemeRegistry.forKey(SignatureScheme.class, signer.kind().algorithm().label()).get(0);
       byte[] signature = lend(signer, key -> scheme.sign(key, entropy, text.getBytes(UTF_8)));
       int id = verifierKey(checkpoint.origin(), signer).id();
       lines.add(new SignedNote.Line(checkpoint.origin(), id, signature));

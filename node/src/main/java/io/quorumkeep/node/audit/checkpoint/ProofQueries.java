@@ -3,15 +3,15 @@ package io.quorumkeep.node.audit.checkpoint;
 
 import io.quorumkeep.node.domain.Principal;
 import io.quorumkeep.node.domain.audit.AuditRecord;
-import io.quorumkeep.node.domain.audit.ChainHead;
 import io.quorumkeep.node.domain.audit.AuditRecordEncoding;
+import io.quorumkeep.node.domain.audit.ChainHead;
 import io.quorumkeep.node.domain.checkpoint.AuditTree;
 import io.quorumkeep.node.state.codec.JcaSha256;
 import io.quorumkeep.node.state.commit.PayloadBudget;
 import io.quorumkeep.node.state.store.AuditRows;
+import io.quorumkeep.node.state.store.MerkleProofReader;
 import io.quorumkeep.node.state.store.RowReader;
 import io.quorumkeep.node.state.store.StateReader;
-import io.quorumkeep.node.state.store.MerkleProofReader;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Reads checkpoints, and the paths that lead from audit records to their roots. */
 public final class ProofQueries {
-  /** An answer takes no more records when they have so many bytes. */
+  /** A response takes no more records when they have so many bytes. */
   private static final int MAX_BYTES = 512 << 10;
 
   /** Calls that wait for a checkpoint or a proof at one time. One caller gets half of them. */
@@ -53,7 +53,7 @@ public final class ProofQueries {
     this.reader = reader;
   }
 
-  /** Lets a call work, if its caller has not too many under way. */
+  /** Lets a call work, if its caller has not too many in progress. */
   public <T> CompletableFuture<T> admit(Principal caller, Supplier<CompletableFuture<T>> work) {
     return room.during(caller, work);
   }

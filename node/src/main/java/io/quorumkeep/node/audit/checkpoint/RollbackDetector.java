@@ -19,8 +19,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Finds out whether the cluster was set back as a whole, which no member can see by itself. Each
- * node asks the witnesses at its start and once a minute. A cluster that was set back would release
+ * Detects a rollback of the whole cluster, which no member can detect on its own. Each node asks
+ * the witnesses at its start and once a minute. A cluster that was rolled back would release
  * revoked keys and repeat nonces, so it serves nobody.
  */
 public final class RollbackDetector implements AdmissionControl {
@@ -42,7 +42,8 @@ public final class RollbackDetector implements AdmissionControl {
    *
    * @param needed so many witnesses must have answered before the node serves
    */
-  public RollbackDetector(List<WitnessClient> witnesses, int needed, RowReader rows, Scheduler scheduler) {
+  public RollbackDetector(
+      List<WitnessClient> witnesses, int needed, RowReader rows, Scheduler scheduler) {
     this.links =
         witnesses.stream()
             .map(each -> new WitnessSession(each, rows, scheduler, this::rolledBack))
@@ -54,7 +55,7 @@ public final class RollbackDetector implements AdmissionControl {
     this.refusal = links.isEmpty() ? null : RequestFailure.WITNESS_NOT_HEARD;
   }
 
-  /** Begins to ask. The notary signs a checkpoint if there is none to ask with. */
+  /** Begins to ask. The checkpointer signs a checkpoint if there is none to ask with. */
   public void start(InternalCommands commands, AuditCheckpointer checkpointer) {
     if (!links.isEmpty()) {
       loop.start(() -> poll(commands, checkpointer));

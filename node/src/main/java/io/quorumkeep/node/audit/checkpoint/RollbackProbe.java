@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Asks one witness, once, whether the cluster was rolled back. What a witness publishes may be
- * stale or absent, so it can only prove a rollback. Agreement takes its answer to an offer.
+ * stale or absent, so it can only prove a rollback. Agreement takes its response to an offer.
  *
  * <p>Each step completes with what the trail lacks, which is empty if the witness agrees, or fails
  * if there was no clear answer.
@@ -140,7 +140,9 @@ final class RollbackProbe {
         .barrier()
         .thenComposeAsync(
             current ->
-                sizeOf(link.ownCheckpoint()) < size ? checkpointer.signNow() : completedFuture(current),
+                sizeOf(link.ownCheckpoint()) < size
+                    ? checkpointer.signNow()
+                    : completedFuture(current),
             scheduler)
         .thenComposeAsync(signed -> ask(), scheduler);
   }

@@ -11,9 +11,9 @@ import io.quorumkeep.node.domain.checkpoint.AuditTree;
 import io.quorumkeep.node.runtime.time.Scheduler;
 import io.quorumkeep.node.state.codec.JcaSha256;
 import io.quorumkeep.node.state.commit.InternalCommands;
+import io.quorumkeep.node.state.store.MerkleProofReader;
 import io.quorumkeep.node.state.store.RowReader;
 import io.quorumkeep.node.state.store.StateReader;
-import io.quorumkeep.node.state.store.MerkleProofReader;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
@@ -23,7 +23,10 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** What a node knows of one witness, and how it speaks with it. It runs on one scheduler. */
+/**
+ * A node's communication with one witness, and what it knows of that witness. It runs on one
+ * scheduler.
+ */
 final class WitnessSession {
   private static final Logger LOG = LoggerFactory.getLogger(WitnessSession.class);
   private static final String OTHER_RECORDS =
@@ -43,7 +46,8 @@ final class WitnessSession {
   /** The size of the last checkpoint that this node offered. */
   private long offered;
 
-  WitnessSession(WitnessClient witness, RowReader rows, Scheduler scheduler, Runnable whenRolledBack) {
+  WitnessSession(
+      WitnessClient witness, RowReader rows, Scheduler scheduler, Runnable whenRolledBack) {
     this.whenRolledBack = whenRolledBack;
     this.witness = witness;
     this.rows = rows;
@@ -129,7 +133,8 @@ final class WitnessSession {
 
   /** The consistency proof between two sizes; null if its records were deleted. */
   @Nullable List<byte[]> consistency(long oldSize, long newSize) {
-    MerkleProofReader reader = new MerkleProofReader(rows, new JcaSha256(), Objects.requireNonNull(state.tree()));
+    MerkleProofReader reader =
+        new MerkleProofReader(rows, new JcaSha256(), Objects.requireNonNull(state.tree()));
     return oldSize == 0 || reader.reaches(oldSize - 1)
         ? reader.consistency(oldSize, newSize)
         : null;

@@ -18,7 +18,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * An open file that is only ever added to, by this process alone.
+ * An append-only file that only this process writes.
  *
  * <p>What is written goes to the end that the file has at that moment. So a file that somebody
  * empties meanwhile has no hole of zeros at its beginning.

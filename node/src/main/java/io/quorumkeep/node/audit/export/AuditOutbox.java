@@ -21,7 +21,8 @@ final class AuditOutbox {
   private final int batchRecords;
   private final int batchBytes;
 
-  AuditOutbox(KeyValueStore store, Sha256 sha256, AuditJsonEncoder json, int batchRecords, int batchBytes) {
+  AuditOutbox(
+      KeyValueStore store, Sha256 sha256, AuditJsonEncoder json, int batchRecords, int batchBytes) {
     this.store = store;
     this.sha256 = sha256;
     this.json = json;
@@ -36,7 +37,7 @@ final class AuditOutbox {
    * those that are published.
    *
    * @param forgotten how many records may have expired in the sink. If they are fewer than were
-   *     published, the sink was made anew, and they expired before it had them all
+   *     published, the sink was recreated, and they expired before it had them all
    * @param capacity how many records the sink keeps
    * @throws SinkException fatal, if the sink holds another history
    */

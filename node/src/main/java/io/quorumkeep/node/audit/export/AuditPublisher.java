@@ -16,7 +16,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Carries audit records from the store to one sink: each once, in order, without a gap.
+ * Publishes audit records from the store to one sink: exactly once, in order, without gaps.
  *
  * <p>It remembers nothing across a failure. Whenever anything went wrong it opens the sink again,
  * which shuts out every other writer, and goes on after what the sink then holds; so neither a lost
@@ -24,7 +24,7 @@ import org.slf4j.LoggerFactory;
  * goes on it compares the sink's end with the store's chain, and adds nothing while they differ.
  *
  * <p>It never gives up. What only a person can put right is looked at again from time to time, so
- * that nobody has to start a node anew afterwards.
+ * that nobody has to start a node again afterwards.
  *
  * <p>All work happens in steps on {@code executor}, which must run one task at a time and in order;
  * a step blocks as long as the sink does. The public methods may be called from any thread and
@@ -59,7 +59,11 @@ public final class AuditPublisher {
 
   /** Creates a publisher that does nothing until it is started. */
   public AuditPublisher(
-      Source source, AuditSink sink, Drive drive, ExportCursorListener cursor, PublisherListener listener) {
+      Source source,
+      AuditSink sink,
+      Drive drive,
+      ExportCursorListener cursor,
+      PublisherListener listener) {
     this.settings = drive.settings();
     this.outbox =
         new AuditOutbox(

@@ -14,7 +14,7 @@ public interface AuditSink extends AutoCloseable {
    * Becomes the only writer, and then says what the sink holds.
    *
    * <p>The order matters: once this returns, no writer that opened earlier can add anything, so the
-   * answer stays true until this writer appends. May be called again at any time.
+   * response stays true until this writer appends. May be called again at any time.
    *
    * @return sequence and chain head of the last record held; {@link ChainHead#start()} if none
    * @throws SinkException if it cannot be opened, or holds anything but records of this chain

@@ -4,9 +4,9 @@ package io.quorumkeep.node.audit.export;
 import java.util.function.LongSupplier;
 
 /**
- * Thins out the reports to a {@link ExportCursorListener}: every one costs a log entry, and the next replaces
- * it. One that came to nothing is made again, since at the bound of the outbox no record follows
- * that would bring another. Belongs to the publisher's thread.
+ * Thins out the reports to a {@link ExportCursorListener}: every one costs a log entry, and the
+ * next replaces it. One that came to nothing is made again, since at the bound of the outbox no
+ * record follows that would bring another. Belongs to the publisher's thread.
  */
 final class CursorReportThrottle {
   private final ExportCursorListener cursor;
@@ -21,7 +21,8 @@ final class CursorReportThrottle {
    *
    * @param known how far the cluster knows the sink to be
    */
-  CursorReportThrottle(ExportCursorListener cursor, AuditPublisher.Drive drive, LongSupplier known) {
+  CursorReportThrottle(
+      ExportCursorListener cursor, AuditPublisher.Drive drive, LongSupplier known) {
     this.cursor = cursor;
     this.drive = drive;
     this.known = known;

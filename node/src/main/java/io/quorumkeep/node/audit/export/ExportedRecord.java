@@ -6,7 +6,8 @@ import io.quorumkeep.node.domain.audit.ChainHead;
 import java.util.List;
 
 /**
- * A record on its way out. Whoever gets one may keep the arrays and not change them.
+ * An audit record that is ready for export. Whoever gets one may keep the arrays and not change
+ * them.
  *
  * @param head the chain head after the record
  * @param json what {@link AuditJsonEncoder} makes of it, without a line end

@@ -16,10 +16,10 @@ import org.slf4j.LoggerFactory;
 /**
  * Writes records to a file, one line each, forced to disk with every append.
  *
- * <p>The file ends when it is large, or with the day, as {@link FileRotationLimits} says, and another one
- * goes on. It belongs to others too, who may rotate it themselves. So before each append the sink
- * looks whether the file is as it left it. One that was moved away is whole, so a new one goes on
- * after it. One that was emptied goes on after a {@link ResumePoint}.
+ * <p>The file ends when it is large, or with the day, as {@link FileRotationLimits} says, and
+ * another one goes on. It belongs to others too, who may rotate it themselves. So before each
+ * append the sink looks whether the file is as it left it. One that was moved away is whole, so a
+ * new one goes on after it. One that was emptied goes on after a {@link ResumePoint}.
  *
  * <p>A line without an end is what a crash left of an append that nobody was told about; it is cut
  * off when the file is opened. A file that ends with anything else that is no record of this chain
@@ -259,7 +259,7 @@ public final class FileAuditSink implements AuditSink {
     }
   }
 
-  /** Writes in pieces that the caches of a processor hold, and returns how many bytes it wrote. */
+  /** Writes in pieces that the caches of a CPU hold, and returns how many bytes it wrote. */
   private long writeLines(FileChannel end, List<ExportedRecord> records) throws IOException {
     long size = 0;
     piece.clear();
@@ -299,6 +299,6 @@ public final class FileAuditSink implements AuditSink {
     }
   }
 
-  /** An append whose fate is unknown: in this file, nothing after {@code length} counts. */
+  /** An append whose outcome is unknown: in this file, nothing after {@code length} counts. */
   private record Doubt(Object identity, long length) {}
 }

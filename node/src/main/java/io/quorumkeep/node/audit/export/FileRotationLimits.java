@@ -2,7 +2,7 @@
 package io.quorumkeep.node.audit.export;
 
 /**
- * When a file of records ends, and how many ended files stay.
+ * When an audit file is rotated, and how many rotated files are kept.
  *
  * @param bytes a file ends after so many, and with the day (UTC); 0 if somebody else sees to that
  * @param files so many ended files stay; the oldest are deleted. 0 for all

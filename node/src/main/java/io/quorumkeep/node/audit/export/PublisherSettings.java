@@ -15,8 +15,8 @@ import java.time.Duration;
  * @param cursorRecords how many records may wait for their report
  * @param backOffMin wait after the first failure
  * @param backOffMax longest wait after a failure; every wait is half fixed, half random
- * @param aheadTimeout how long the sink may be ahead of the store, as it is after a start until
- *     the log has been replayed, before that counts as a fork
+ * @param aheadTimeout how long the sink may be ahead of the store, as it is after a start until the
+ *     log has been replayed, before that counts as a fork
  */
 public record PublisherSettings(
     int batchRecords,

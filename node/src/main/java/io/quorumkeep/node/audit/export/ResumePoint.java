@@ -22,7 +22,7 @@ import org.slf4j.LoggerFactory;
  * found empty: rotation must not bring back the whole trail.
  *
  * <p>The record is some seconds older than the last one. Who empties a file after copying it loses
- * what was written in between, and nobody can know when he began to copy; so the emptied file
+ * what was written in between, and nobody can know when the copying began; so the emptied file
  * begins with what may have been lost. A record that is in two files does no harm, one that is in
  * none looks like a forgery.
  */

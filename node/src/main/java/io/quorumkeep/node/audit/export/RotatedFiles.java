@@ -14,7 +14,7 @@ import java.util.regex.Pattern;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The files of records before the one that is written. Their names say where they end. */
+/** The audit files that have been rotated out. Their names say where they end. */
 record RotatedFiles(Path file, FileRotationLimits limits) {
   private static final Logger LOG = LoggerFactory.getLogger(RotatedFiles.class);
   private static final String UNTIL = ".until-";

@@ -3,7 +3,7 @@ package io.quorumkeep.node.audit.export;
 
 import org.jspecify.annotations.Nullable;
 
-/** A sink did not do what it was asked, or nobody knows whether it did. */
+/** A sink operation failed, or its outcome is unknown. */
 public final class SinkException extends RuntimeException {
   private static final long serialVersionUID = 1L;
 
@@ -18,7 +18,7 @@ public final class SinkException extends RuntimeException {
     return kind;
   }
 
-  /** What to do next. In each case the sink has to be opened anew before it takes anything. */
+  /** What to do next. In each case the sink has to be reopened before it takes anything. */
   public enum Kind {
     /** Try again later. The records given last may be in the sink: only its tail knows. */
     RETRYABLE,

@@ -3,7 +3,7 @@ package io.quorumkeep.node.audit.export;
 
 import java.time.Duration;
 
-/** Runs things later: the port to a clock that a simulation can hold in its hand. */
+/** Schedules delayed tasks: a port, so that a simulation can control the clock. */
 @FunctionalInterface
 public interface Timer {
   /** Runs {@code task} once, on any thread, not before {@code delay} has passed. */

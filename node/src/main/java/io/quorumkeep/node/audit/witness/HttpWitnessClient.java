@@ -46,7 +46,7 @@ public final class HttpWitnessClient implements WitnessClient {
   /**
    * Makes the client of one witness.
    *
-   * @param ca PEM: the authority of its certificate; null for those that Java trusts
+   * @param ca PEM: the CA of its certificate; null for those that Java trusts
    * @param cluster the name of the cluster with its trust domain; the witness gets only its hash
    */
   public HttpWitnessClient(String url, VerifierKey key, @Nullable Path ca, String cluster) {

@@ -8,8 +8,9 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * Somebody outside the cluster who remembers its last checkpoint. Its answers are not believed
- * until their signature was verified. A future fails if there is no usable answer in a few seconds.
+ * A client of a witness: an external service that remembers the cluster's last checkpoint. Its
+ * responses are not believed until their signature was verified. A future fails if there is no
+ * usable answer in a few seconds.
  */
 public interface WitnessClient {
   /** The key of its cosignatures. It also has its name. */

@@ -7,7 +7,7 @@ import io.quorumkeep.node.crypto.BackupKey;
 import io.quorumkeep.node.state.store.KeyValueStore;
 import org.jspecify.annotations.Nullable;
 
-/** A backup that somebody reads, part by part. Confined to one thread. */
+/** A backup that a client is reading in parts. Confined to one thread. */
 final class BackupSession implements AutoCloseable {
   private final BackupDescription description;
   private final KeyValueStore.View view;

@@ -4,10 +4,10 @@ package io.quorumkeep.node.cluster.backup;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.UnsafeByteOperations;
 import io.quorumkeep.backup.BackupDescription;
-import io.quorumkeep.node.crypto.EscrowSealer;
 import io.quorumkeep.node.crypto.BackupKey;
 import io.quorumkeep.node.crypto.EntropySource;
 import io.quorumkeep.node.crypto.EpochSecrets;
+import io.quorumkeep.node.crypto.EscrowSealer;
 import io.quorumkeep.node.crypto.SecretBytes;
 import io.quorumkeep.node.domain.erasure.ErasureState;
 import io.quorumkeep.node.runtime.time.Scheduler;
@@ -31,8 +31,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The backups that are read from this node. Each holds a view of the store, so there are few, and
- * one that nobody reads any more is closed after a minute.
+ * The backups that clients are currently reading from this node. Each holds a view of the store, so
+ * there are few, and one that nobody reads any more is closed after a minute.
  *
  * <p>Parts can be asked for at any node, which fetches them from the one that has the view. So a
  * client needs no way to one certain node.

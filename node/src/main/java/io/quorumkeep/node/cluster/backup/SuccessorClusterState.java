@@ -26,11 +26,11 @@ import java.util.TreeMap;
 import java.util.UUID;
 
 /**
- * Turns the state of one cluster into the beginning of the next, which has an id of its own.
+ * Converts the state of one cluster into the initial state of its successor, which has a new id.
  *
  * <p>Keys, grants, a seal and the audit trail go on, the members do not, and {@link RestoreEntry}
  * makes up for what was lost. The new cluster begins with the epoch secrets of the old one, and
- * with an erasure under way that leads to a secret of its own.
+ * with an erasure in progress that leads to a secret of its own.
  *
  * <p>Nonces are made of the end of the cluster's id and of audit sequences. Both clusters may give
  * the same sequence from now on, so the end of the new id must be one that no ancestor had.
@@ -50,7 +50,10 @@ public final class SuccessorClusterState {
    * @param epochs is empty
    */
   public SuccessorClusterState(
-      KeyValueStore store, EpochStore epochs, EntropySource entropy, ClusterStateMachine.Rules rules) {
+      KeyValueStore store,
+      EpochStore epochs,
+      EntropySource entropy,
+      ClusterStateMachine.Rules rules) {
     this.store = store;
     this.epochs = epochs;
     this.entropy = entropy;
@@ -76,7 +79,8 @@ public final class SuccessorClusterState {
         .epochs()
         .forEach(epoch -> fingerprints.put(epoch, secrets.fingerprint(epoch, clusterId)));
     RestoreEntry.Result result =
-        new RestoreEntry(store, rules, cause, lost, InternalCommands.newId(entropy)).write(clusterId);
+        new RestoreEntry(store, rules, cause, lost, InternalCommands.newId(entropy))
+            .write(clusterId);
     ErasureState inherited = state.erasure().inherited(fingerprints);
     ErasureEvent erasure =
         new ErasureEvent.Started(
@@ -86,7 +90,8 @@ public final class SuccessorClusterState {
             cause.operation(),
             List.of(cause.node()));
     try (KeyValueStore.Batch batch = store.begin()) {
-      batch.put(Table.CLUSTER, RowKeys.membership(), StorageCodec.MEMBERSHIP.encode(Membership.EMPTY));
+      batch.put(
+          Table.CLUSTER, RowKeys.membership(), StorageCodec.MEMBERSHIP.encode(Membership.EMPTY));
       // The Merkle tree goes on, so earlier records keep their proofs. It is signed under a new
       // name.
       batch.delete(Table.CLUSTER, RowKeys.checkpoint());

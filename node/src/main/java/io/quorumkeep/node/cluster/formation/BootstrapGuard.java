@@ -82,7 +82,7 @@ final class BootstrapGuard {
       this.doubt = source.name() + " has not responded yet";
     }
 
-    /** Asks, or takes the answer. Returns whether the source is clear. */
+    /** Asks, or takes the response. Returns whether the source is clear. */
     boolean advance() {
       if (pending == null && checksToSkip-- <= 0) {
         pending = source.lastCluster().get();

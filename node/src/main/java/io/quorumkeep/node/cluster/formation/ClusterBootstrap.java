@@ -33,7 +33,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Makes a cluster of nodes that have nothing.
+ * Bootstraps a cluster from empty nodes.
  *
  * <p>A leader draws the cluster's id and first epoch secret, gives the secret to the others, and
  * bootstraps only after a majority has it on disk: before that there can be no key, so none is ever
@@ -66,7 +66,7 @@ public final class ClusterBootstrap {
   private static final Duration TIMEOUT = Duration.ofSeconds(3);
   private static final Duration BOOTSTRAP_TIMEOUT = Duration.ofSeconds(10);
 
-  /** Begins the answer to an offer that the member's guard refuses. No fingerprint begins so. */
+  /** Begins the response to an offer that the member's guard refuses. No fingerprint begins so. */
   private static final String VETO = "veto: ";
 
   private final Identity identity;

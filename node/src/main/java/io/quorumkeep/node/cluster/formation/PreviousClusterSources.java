@@ -18,7 +18,8 @@ import java.util.function.Supplier;
 public record PreviousClusterSources(
     List<Source> sources, Set<String> abandoned, boolean needsAllMembers) {
   /** Nothing is asked. */
-  public static final PreviousClusterSources NONE = new PreviousClusterSources(List.of(), Set.of(), false);
+  public static final PreviousClusterSources NONE =
+      new PreviousClusterSources(List.of(), Set.of(), false);
 
   public PreviousClusterSources {
     sources = List.copyOf(sources);

@@ -9,7 +9,7 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Judges the wall clock of a node by those of the other members. Each member has one vote, and so
+ * Checks a node's wall clock against those of the other members. Each member has one vote, and so
  * has the node itself: as long as most clocks are right, none that is wrong by more than {@code
  * bound} finds a majority.
  *

@@ -40,10 +40,10 @@ public final class ClockSkewMonitor implements LogClock {
   /** While there is no agreement, requests wait for it. */
   private static final Duration SHORT_PAUSE = Duration.ofMillis(200);
 
-  /** An answer that takes longer says too little about the moment when the clock was read. */
+  /** A response that takes longer says too little about the moment when the clock was read. */
   private static final Duration LONGEST_CALL = Duration.ofSeconds(1);
 
-  /** The first look may rest on what the others said before all clocks were set anew. */
+  /** The first look may rest on what the others said before all clocks were set again. */
   private static final int POLLS_UNTIL_CERTAIN = 2;
 
   private static final Duration KEPT = Duration.ofMinutes(1);
@@ -85,7 +85,7 @@ public final class ClockSkewMonitor implements LogClock {
         ByteBuffer.allocate(Long.BYTES).putLong(shown.toEpochMilli()).flip());
   }
 
-  /** What is judged is what is given: the clock may jump at any time. */
+  /** What is evaluated is what is given: the clock may jump at any time. */
   @Override
   public @Nullable Instant stamp() {
     long nanos = time.nanos();

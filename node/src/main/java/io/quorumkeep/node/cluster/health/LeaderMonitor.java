@@ -13,11 +13,11 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Makes a leader hand over that should not lead, although the others hear from it and would keep
- * it.
+ * Makes an unhealthy leader transfer leadership, even though its heartbeats still reach the
+ * followers.
  *
- * <p>It looks a few times a second, on a thread of its own, since the threads that do the work may
- * be what is stuck. A leader that is elected again with the same problem hands over again, after a
+ * <p>It looks a few times a second, on a separate thread, since the threads that do the work may be
+ * what is stuck. A leader that is elected again with the same problem hands over again, after a
  * pause in which the others can serve.
  */
 public final class LeaderMonitor {

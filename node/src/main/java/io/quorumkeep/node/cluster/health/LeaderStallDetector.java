@@ -9,8 +9,8 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Notices a leader that has work and applies nothing: its heartbeats keep it the leader, and nobody
- * is served.
+ * Detects a leader that has pending work but applies nothing: its heartbeats keep it the leader,
+ * and nobody is served.
  *
  * <p>It counts the looks at which work waited since the last entry was applied. So neither a pause
  * of the whole process nor a single request that gave up at once looks like a stall. A majority

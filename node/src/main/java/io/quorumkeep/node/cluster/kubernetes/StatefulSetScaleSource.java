@@ -23,7 +23,8 @@ public final class StatefulSetScaleSource implements Supplier<List<ScaleTarget>>
    *
    * @param environment that of the process
    */
-  public static StatefulSetScaleSource of(NodeConfig.Kubernetes kubernetes, Map<String, String> environment) {
+  public static StatefulSetScaleSource of(
+      NodeConfig.Kubernetes kubernetes, Map<String, String> environment) {
     List<Series> all = new ArrayList<>();
     if (kubernetes.statefulSet() != null) {
       all.add(series(kubernetes.statefulSet(), /* listeners= */ false, environment));

@@ -28,7 +28,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Knows how many pods a StatefulSet is to have. It asks every few seconds, and keeps the last
- * answer while there is no other.
+ * response while there is no other.
  */
 public final class StatefulSetWatcher implements IntSupplier, AutoCloseable {
   /** Where Kubernetes puts the credentials of a pod. */
@@ -60,7 +60,8 @@ public final class StatefulSetWatcher implements IntSupplier, AutoCloseable {
    * @param environment that of the process
    * @throws IllegalStateException if this process does not run in a pod with credentials
    */
-  public static StatefulSetWatcher start(String name, Map<String, String> environment, Path account) {
+  public static StatefulSetWatcher start(
+      String name, Map<String, String> environment, Path account) {
     String host = environment.get("KUBERNETES_SERVICE_HOST");
     String port = environment.getOrDefault("KUBERNETES_SERVICE_PORT", "443");
     if (host == null) {
@@ -86,7 +87,7 @@ public final class StatefulSetWatcher implements IntSupplier, AutoCloseable {
     return watch;
   }
 
-  /** How many there are to be; negative before the first answer. */
+  /** How many there are to be; negative before the first response. */
   @Override
   public int getAsInt() {
     return replicas;

@@ -1,5 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
-/** What a node asks of the Kubernetes that runs it. It knows nothing of keys or of the log. */
+/**
+ * Queries the Kubernetes API of the cluster that runs the node. It knows nothing of keys or of the
+ * log.
+ */
 @NullMarked
 package io.quorumkeep.node.cluster.kubernetes;
 

@@ -3,8 +3,8 @@ package io.quorumkeep.node.cluster.membership;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
-import io.quorumkeep.node.domain.RejectionReason;
 import io.quorumkeep.node.domain.Rejection;
+import io.quorumkeep.node.domain.RejectionReason;
 import io.quorumkeep.node.domain.batch.CommandBody;
 import io.quorumkeep.node.domain.batch.CommandOutcome;
 import io.quorumkeep.node.domain.feature.Features;
@@ -33,14 +33,14 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Brings this node into its cluster, and others that ask here.
+ * Joins this node to its cluster, and handles the join requests of other nodes.
  *
  * <p>A member tells the log how it is reached, whenever the log has it otherwise. A node that is no
  * member yet, or that knows no leader, asks the members that it knows: one of them tells the log,
  * and this node learns who belongs to the cluster by now.
  */
 public final class ClusterJoin {
-  /** The name under which a node asks to come in. Open to all nodes of the cluster's authority. */
+  /** The name under which a node asks to come in. Open to all nodes of the cluster's CA. */
   public static final String METHOD = "EnterCluster";
 
   /** The feature level with which the cluster knows members by name. */
@@ -48,7 +48,7 @@ public final class ClusterJoin {
 
   private static final Logger LOG = LoggerFactory.getLogger(ClusterJoin.class);
 
-  /** So many calls without an answer are not just a start of all nodes. */
+  /** So many calls without a response are not just a start of all nodes. */
   private static final int SILENCE = 10;
 
   private static final Duration TICK = Duration.ofSeconds(1);
@@ -155,8 +155,7 @@ public final class ClusterJoin {
     if (change.rejection() != null || change.after().equals(before)) {
       return CompletableFuture.completedFuture(change.rejection());
     }
-    return deps
-        .commands()
+    return deps.commands()
         .submit(new CommandBody.EnterCluster(name.value(), contact, isMember), PROPOSAL_TIMEOUT)
         .thenApply(CommandOutcome::rejection);
   }

@@ -3,7 +3,7 @@ package io.quorumkeep.node.cluster.membership;
 
 import java.util.concurrent.CompletableFuture;
 
-/** What administrators can ask of whoever sees to it that members come, go and lead. */
+/** The administrative operations on membership and leadership. */
 @FunctionalInterface
 public interface MembershipAdmin {
   /**

@@ -8,9 +8,9 @@ import io.quorumkeep.node.domain.member.LeaderView;
 import io.quorumkeep.node.domain.member.Member;
 import io.quorumkeep.node.domain.member.MemberState;
 import io.quorumkeep.node.domain.member.Membership;
+import io.quorumkeep.node.domain.member.RaftPeerSlot;
 import io.quorumkeep.node.domain.member.ReconfigurationStep;
 import io.quorumkeep.node.domain.member.ScaleTarget;
-import io.quorumkeep.node.domain.member.RaftPeerSlot;
 import io.quorumkeep.node.runtime.time.PollingLoop;
 import io.quorumkeep.node.runtime.time.Scheduler;
 import io.quorumkeep.node.runtime.time.TimeSource;
@@ -31,8 +31,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * On the leader, makes the configuration of the log follow what administrators decided about
- * members. It remembers nothing that matters, so another leader goes on where this one stopped.
+ * On the leader, makes the Raft configuration follow what administrators decided about members. It
+ * remembers nothing that matters, so another leader goes on where this one stopped.
  */
 public final class MembershipCoordinator implements MembershipAdmin {
   /** Asks the leader to hand over. */
@@ -60,7 +60,7 @@ public final class MembershipCoordinator implements MembershipAdmin {
    * @param sealed whether this node lacks secrets
    * @param scales how many members there are to be, of each series for which somebody else decides
    *     that
-   * @param admission no member changes while it refuses: a removal retires a disk for good
+   * @param admission no member changes while it refuses: a removal retires a disk permanently
    */
   public record Dependencies(
       Scheduler scheduler,
@@ -118,8 +118,7 @@ public final class MembershipCoordinator implements MembershipAdmin {
     }
     return known
         .channel()
-        .call(
-            leader, TRANSFER_METHOD, ByteString.copyFromUtf8(to), TRANSFER_TIMEOUT.plusSeconds(1))
+        .call(leader, TRANSFER_METHOD, ByteString.copyFromUtf8(to), TRANSFER_TIMEOUT.plusSeconds(1))
         .thenApply(done -> null);
   }
 
@@ -184,7 +183,8 @@ public final class MembershipCoordinator implements MembershipAdmin {
     }
   }
 
-  private void reconfigure(RaftNode known, List<Peer> before, ReconfigurationStep.Reconfigure change) {
+  private void reconfigure(
+      RaftNode known, List<Peer> before, ReconfigurationStep.Reconfigure change) {
     List<Peer> after = change.seats().stream().map(MembershipCoordinator::peer).toList();
     if (after.size() > before.size() && !deps.mayAdd().getAsBoolean()) {
       waiting = "an erasure is in progress, and nodes can join only after it completes";
@@ -212,7 +212,8 @@ public final class MembershipCoordinator implements MembershipAdmin {
   }
 
   private static RaftPeerSlot seat(Peer peer) {
-    return new RaftPeerSlot(peer.id().value(), peer.peerAddress(), peer.clientAddress(), peer.voter());
+    return new RaftPeerSlot(
+        peer.id().value(), peer.peerAddress(), peer.clientAddress(), peer.voter());
   }
 
   private static Peer peer(RaftPeerSlot slot) {

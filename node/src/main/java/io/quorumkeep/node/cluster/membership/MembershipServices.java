@@ -11,14 +11,15 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
-/** What a replica has to do with who belongs to the cluster, itself and others. */
+/** The parts of a replica that deal with cluster membership. */
 public final class MembershipServices {
   private final PeerId self;
   private final MembershipCoordinator coordinator;
   private final ClusterJoin clusterJoin;
   private volatile @Nullable RaftNode raft;
 
-  public MembershipServices(MembershipCoordinator.Dependencies leading, ClusterJoin.Dependencies arriving) {
+  public MembershipServices(
+      MembershipCoordinator.Dependencies leading, ClusterJoin.Dependencies arriving) {
     this.self = arriving.self();
     this.coordinator = new MembershipCoordinator(leading);
     this.clusterJoin = new ClusterJoin(arriving);

@@ -15,8 +15,8 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * What a leader knows of how far the others are. Those that do not vote are asked; of those that
- * do, the log itself tells whether they answer. Confined to one scheduler.
+ * The replication progress of the other members, as the leader sees it. Those that do not vote are
+ * asked; of those that do, the log itself tells whether they answer. Confined to one scheduler.
  */
 public final class ReplicationProgress {
   /** The name under which a node tells how far it is. */
@@ -41,7 +41,7 @@ public final class ReplicationProgress {
     this.time = time;
   }
 
-  /** Asks a node that does not vote. Its answer counts at a later look. */
+  /** Asks a node that does not vote. Its response counts at a later look. */
   void ask(RaftNode raft, String name, boolean sealed) {
     long commitIndex = raft.log().status().commitIndex();
     PeerChannel channel = raft.channel();

@@ -35,7 +35,11 @@ record AeadEncryption(
 
   @Override
   public byte[] encrypt(
-      SecretBytes key, byte[] nonce, EntropySource entropy, byte[] associatedData, byte[] plaintext) {
+      SecretBytes key,
+      byte[] nonce,
+      EntropySource entropy,
+      byte[] associatedData,
+      byte[] plaintext) {
     if (nonce.length != NONCE_BYTES) {
       throw new IllegalArgumentException("a nonce of " + nonce.length + " bytes");
     }

@@ -12,7 +12,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Tries every scheme of the catalogue once in the life of a process: known answers for those of
+ * Tries every scheme of the catalog once in the life of a process: known answers for those of
  * secret keys, and pairs of operations that must fit together for those of key pairs.
  *
  * <p>A thread in the background tries one scheme after the other, and whoever needs a kind of keys

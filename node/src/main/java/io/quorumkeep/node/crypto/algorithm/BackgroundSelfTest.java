@@ -9,8 +9,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Tries all quick algorithms after the start of a node, one after the other. It rests nine times as
- * long as it works, because a node that starts has better things to do with its processors. Nobody
- * needs to wait for it: what is used earlier, or slow, is tried when it is used.
+ * long as it works, because a node that starts has better things to do with its CPUs. Nobody needs
+ * to wait for it: what is used earlier, or slow, is tried when it is used.
  */
 public final class BackgroundSelfTest implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(BackgroundSelfTest.class);
@@ -24,7 +24,7 @@ public final class BackgroundSelfTest implements AutoCloseable {
     this.algorithms = algorithms;
   }
 
-  /** Begins on a thread of its own. */
+  /** Begins on a separate thread. */
   public static BackgroundSelfTest start(AlgorithmSelfTest algorithms) {
     BackgroundSelfTest test = new BackgroundSelfTest(algorithms);
     DaemonThreads.create("self-test", test::run).start();

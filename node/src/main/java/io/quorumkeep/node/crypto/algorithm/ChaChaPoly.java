@@ -2,8 +2,8 @@
 package io.quorumkeep.node.crypto.algorithm;
 
 import io.quorumkeep.node.crypto.CryptoException;
-import io.quorumkeep.node.crypto.WipeableSecretKey;
 import io.quorumkeep.node.crypto.UnwrapException;
+import io.quorumkeep.node.crypto.WipeableSecretKey;
 import java.security.GeneralSecurityException;
 import javax.crypto.AEADBadTagException;
 import javax.crypto.Cipher;

@@ -15,11 +15,15 @@ public interface EncryptionScheme extends Scheme {
    *
    * @param nonce {@link #NONCE_BYTES} bytes that never come twice with one key. If the scheme is
    *     {@link #deterministic} and equal plaintexts are to give equal bodies, always zeros
-   * @throws io.quorumkeep.node.crypto.InvalidCryptoInputException if the plaintext is longer than {@link
-   *     #maxPlaintextBytes}
+   * @throws io.quorumkeep.node.crypto.InvalidCryptoInputException if the plaintext is longer than
+   *     {@link #maxPlaintextBytes}
    */
   byte[] encrypt(
-      SecretBytes key, byte[] nonce, EntropySource entropy, byte[] associatedData, byte[] plaintext);
+      SecretBytes key,
+      byte[] nonce,
+      EntropySource entropy,
+      byte[] associatedData,
+      byte[] plaintext);
 
   /**
    * Decrypts a body that {@link #encrypt} made.

@@ -9,7 +9,11 @@ import io.quorumkeep.node.crypto.bc.Hpke;
 record HpkeEncryption(SchemeId id, Hpke hpke) implements PublicKeyEncryption {
   @Override
   public byte[] encrypt(
-      SecretBytes key, byte[] nonce, EntropySource entropy, byte[] associatedData, byte[] plaintext) {
+      SecretBytes key,
+      byte[] nonce,
+      EntropySource entropy,
+      byte[] associatedData,
+      byte[] plaintext) {
     return encryptFor(key.lend(hpke::publicKey), entropy, associatedData, plaintext);
   }
 

@@ -18,7 +18,7 @@ final class JcaCiphers {
 
   private JcaCiphers() {}
 
-  /** The cipher of this thread. Initialise it for each operation. */
+  /** The cipher of this thread. Initialize it for each operation. */
   static Cipher get(String transformation) {
     return CIPHERS.get().computeIfAbsent(transformation, JcaCiphers::create);
   }

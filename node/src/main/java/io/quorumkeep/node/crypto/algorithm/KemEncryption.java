@@ -21,7 +21,11 @@ record KemEncryption(SchemeId id, Kem kem, int split) implements PublicKeyEncryp
 
   @Override
   public byte[] encrypt(
-      SecretBytes key, byte[] nonce, EntropySource entropy, byte[] associatedData, byte[] plaintext) {
+      SecretBytes key,
+      byte[] nonce,
+      EntropySource entropy,
+      byte[] associatedData,
+      byte[] plaintext) {
     return encryptFor(key.lend(kem::publicKey), entropy, associatedData, plaintext);
   }
 

@@ -9,8 +9,8 @@ public interface KeyDerivationScheme extends Scheme {
    * Derives {@code length} bytes.
    *
    * @param info what the derived key is for
-   * @throws io.quorumkeep.node.crypto.InvalidCryptoInputException if this scheme cannot give that many
-   *     bytes, or takes no salt and there is one
+   * @throws io.quorumkeep.node.crypto.InvalidCryptoInputException if this scheme cannot give that
+   *     many bytes, or takes no salt and there is one
    */
   SecretBytes derive(SecretBytes key, byte[] salt, byte[] info, int length);
 }

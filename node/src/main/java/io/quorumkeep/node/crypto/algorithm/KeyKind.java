@@ -35,8 +35,8 @@ public interface KeyKind {
   }
 
   /**
-   * The same material in a longer form that takes less time to use, for {@link SignatureScheme} and {@link
-   * KemScheme}. Null if there is no such form.
+   * The same material in a longer form that takes less time to use, for {@link SignatureScheme} and
+   * {@link KemScheme}. Null if there is no such form.
    */
   default @Nullable SecretBytes expand(SecretBytes material) {
     return null;

@@ -68,7 +68,8 @@ public final class KeyTransport {
       if (aes.length() != AES_BYTES) {
         throw new InvalidCryptoInputException();
       }
-      return SchemeRegistry.wrapping(AES).unwrap(aes, Arrays.copyOfRange(wrapped, head, wrapped.length));
+      return SchemeRegistry.wrapping(AES)
+          .unwrap(aes, Arrays.copyOfRange(wrapped, head, wrapped.length));
     }
   }
 

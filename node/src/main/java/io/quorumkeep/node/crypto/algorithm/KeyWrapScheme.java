@@ -8,15 +8,16 @@ public interface KeyWrapScheme extends Scheme {
   /**
    * Wraps the material of a key, which stays open and the caller's.
    *
-   * @throws io.quorumkeep.node.crypto.InvalidCryptoInputException if this scheme cannot wrap material of
-   *     this length
+   * @throws io.quorumkeep.node.crypto.InvalidCryptoInputException if this scheme cannot wrap
+   *     material of this length
    */
   byte[] wrap(SecretBytes key, SecretBytes target);
 
   /**
    * Unwraps what {@link #wrap} made.
    *
-   * @throws io.quorumkeep.node.crypto.InvalidCryptoInputException for everything else, without a reason
+   * @throws io.quorumkeep.node.crypto.InvalidCryptoInputException for everything else, without a
+   *     reason
    */
   SecretBytes unwrap(SecretBytes key, byte[] wrapped);
 }

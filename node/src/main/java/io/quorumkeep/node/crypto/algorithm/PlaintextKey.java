@@ -6,7 +6,7 @@ import io.quorumkeep.node.crypto.SecretBytes;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A key in the clear, for one computation. Closing it zeroizes its material.
+ * A key in plaintext, for one computation. Closing it zeroizes its material.
  *
  * @param label the kind of the key
  * @param entropy for schemes that need random bytes

@@ -12,5 +12,6 @@ public interface PublicKeyEncryption extends EncryptionScheme {
    * @throws io.quorumkeep.node.crypto.InvalidCryptoInputException if this is no public key for this
    *     scheme, or if the plaintext is too long
    */
-  byte[] encryptFor(byte[] publicKeyDer, EntropySource entropy, byte[] associatedData, byte[] plaintext);
+  byte[] encryptFor(
+      byte[] publicKeyDer, EntropySource entropy, byte[] associatedData, byte[] plaintext);
 }

@@ -2,8 +2,8 @@
 package io.quorumkeep.node.crypto.algorithm;
 
 import io.quorumkeep.node.crypto.CryptoException;
-import io.quorumkeep.node.crypto.EntropySource;
 import io.quorumkeep.node.crypto.EntropyRandom;
+import io.quorumkeep.node.crypto.EntropySource;
 import io.quorumkeep.node.crypto.InvalidMaterialException;
 import io.quorumkeep.node.crypto.SecretBytes;
 import java.math.BigInteger;

@@ -42,7 +42,8 @@ final class RsaKeys {
   /**
    * Reads a public key of anybody.
    *
-   * @throws InvalidCryptoInputException if it is malformed, of another kind, too short or long, or even
+   * @throws InvalidCryptoInputException if it is malformed, of another kind, too short or long, or
+   *     even
    */
   static RSAPublicKey readPublic(byte[] subjectPublicKeyInfo) {
     try {

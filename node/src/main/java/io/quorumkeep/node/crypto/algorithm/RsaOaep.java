@@ -2,8 +2,8 @@
 package io.quorumkeep.node.crypto.algorithm;
 
 import io.quorumkeep.node.crypto.CryptoException;
-import io.quorumkeep.node.crypto.EntropySource;
 import io.quorumkeep.node.crypto.EntropyRandom;
+import io.quorumkeep.node.crypto.EntropySource;
 import io.quorumkeep.node.crypto.InvalidCryptoInputException;
 import io.quorumkeep.node.crypto.SecretBytes;
 import java.security.GeneralSecurityException;
@@ -25,7 +25,11 @@ record RsaOaep(SchemeId id) implements PublicKeyEncryption {
 
   @Override
   public byte[] encrypt(
-      SecretBytes key, byte[] nonce, EntropySource entropy, byte[] associatedData, byte[] plaintext) {
+      SecretBytes key,
+      byte[] nonce,
+      EntropySource entropy,
+      byte[] associatedData,
+      byte[] plaintext) {
     RSAPublicKey open = key.lend(pkcs8 -> RsaKeys.publicOf(RsaKeys.readPrivate(pkcs8)));
     return encrypt(open, entropy, associatedData, plaintext);
   }

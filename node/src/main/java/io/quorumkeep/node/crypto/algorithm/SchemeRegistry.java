@@ -11,12 +11,12 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * All that can be done with keys. Numbers are permanent, because ciphertexts hold them. Rows are
- * only added.
+ * The registry of all cryptographic schemes. Numbers are permanent, because ciphertexts hold them.
+ * Rows are only added.
  *
  * <p>For each use there is one method that finds a scheme by its number, and one that gives the
- * default for a kind of keys. The first throws a {@link InvalidCryptoInputException} for a number that is
- * none of that use, because numbers come from outside. The second throws an {@link
+ * default for a kind of keys. The first throws a {@link InvalidCryptoInputException} for a number
+ * that is none of that use, because numbers come from outside. The second throws an {@link
  * IllegalArgumentException} if keys of that kind have no such use: see {@link #forKey}.
  */
 public final class SchemeRegistry {
@@ -37,7 +37,7 @@ public final class SchemeRegistry {
 
   /**
    * The schemes of one use that work with keys of a kind. The first is the default: the one that
-   * names this kind first, or else stands first in the catalogue.
+   * names this kind first, or else stands first in the catalog.
    */
   @SuppressWarnings("unchecked") // what is found for a use is of that use
   public static <T extends Scheme> List<T> forKey(Class<T> use, String keyLabel) {

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorumkeep.node.crypto.bc;
 
-import io.quorumkeep.node.crypto.EscrowSealer;
 import io.quorumkeep.node.crypto.CryptoException;
+import io.quorumkeep.node.crypto.EscrowSealer;
 import io.quorumkeep.node.crypto.MalformedEscrowException;
 import io.quorumkeep.node.crypto.SecretBytes;
 import java.io.IOException;
@@ -23,17 +23,17 @@ import org.bouncycastle.jce.provider.BouncyCastleProvider;
 import org.bouncycastle.operator.OutputAEADEncryptor;
 
 /**
- * Images as CMS AuthEnvelopedData: the content under AES-256-GCM (RFC 5084), its key for each
- * recipient by RSA-OAEP with SHA-256 (RFC 8017), or by ephemeral ECDH and AES-256 key wrap (RFC
- * 5753). Any tool that knows CMS opens them.
+ * Escrow copies as CMS AuthEnvelopedData: the content under AES-256-GCM (RFC 5084), its key for
+ * each recipient by RSA-OAEP with SHA-256 (RFC 8017), or by ephemeral ECDH and AES-256 key wrap
+ * (RFC 5753). Any tool that knows CMS opens them.
  *
  * <p>The key of the content is in the collector's hands after use: the library has no way to wipe
- * it. It opens this one image, whose material was on the same heap.
+ * it. It opens this one escrow copy, whose material was on the same heap.
  */
 public final class CmsEscrowSealer implements EscrowSealer {
   private final List<RecoveryRecipient> recipients;
 
-  /** Made for the first image: it takes a fifth of a second, and most nodes seal none. */
+  /** Made for the first escrow copy: it takes a fifth of a second, and most nodes seal none. */
   private static final class Library {
     static final BouncyCastleProvider PROVIDER = new BouncyCastleProvider();
   }

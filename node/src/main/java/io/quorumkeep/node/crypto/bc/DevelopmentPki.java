@@ -37,10 +37,10 @@ import org.bouncycastle.util.IPAddress;
 /**
  * Makes the certificates of a cluster for trying it out: EC P-256, signed with ECDSA and SHA-256.
  *
- * <p>There are two authorities. The cluster CA certifies the peer plane alone. The client CA
- * certifies clients, and the servers they talk to; the extended key usage keeps the two apart, so a
- * client cannot pose as a server. Production brings certificates of its own; nothing in the server
- * depends on this class.
+ * <p>There are two CAs. The cluster CA certifies the peer plane alone. The client CA certifies
+ * clients, and the servers they talk to; the extended key usage keeps the two apart, so a client
+ * cannot pose as a server. Production brings certificates of its own; nothing in the server depends
+ * on this class.
  */
 public final class DevelopmentPki {
   private static final Duration CLOCK_SKEW = Duration.ofMinutes(5);
@@ -54,7 +54,7 @@ public final class DevelopmentPki {
   /**
    * Makes certificates that are valid from now, less five minutes for clocks that disagree.
    *
-   * @param caValidity how long an authority is valid
+   * @param caValidity how long a CA is valid
    * @param leafValidity how long a node's or client's certificate is valid
    */
   public DevelopmentPki(Clock clock, Duration caValidity, Duration leafValidity) {
@@ -64,7 +64,7 @@ public final class DevelopmentPki {
     this.leafValidity = leafValidity;
   }
 
-  /** A new authority that certifies leaves only and signs itself. */
+  /** A new CA that certifies leaves only and signs itself. */
   public CertifiedKey authority(String trustDomain, String commonName) {
     KeyPair keys = newKeys();
     X500Name name = name(trustDomain, commonName);
@@ -217,7 +217,7 @@ public final class DevelopmentPki {
     return new GeneralName(GeneralName.uniformResourceIdentifier, uri);
   }
 
-  /** The trust domain that an authority was made for: the organisation in its subject. */
+  /** The trust domain that a CA was made for: the organisation in its subject. */
   static String trustDomainOf(CertifiedKey authority) {
     X500Name subject =
         X500Name.getInstance(authority.certificate().getSubjectX500Principal().getEncoded());

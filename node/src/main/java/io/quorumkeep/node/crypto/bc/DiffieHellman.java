@@ -33,8 +33,8 @@ public final class DiffieHellman {
   /**
    * The common secret.
    *
-   * @throws InvalidCryptoInputException if the public key is malformed, of another kind, or one with
-   *     which everybody comes to the same secret
+   * @throws InvalidCryptoInputException if the public key is malformed, of another kind, or one
+   *     with which everybody comes to the same secret
    */
   public SecretBytes agree(byte[] pkcs8, byte[] peerPublicKeyDer) {
     AsymmetricKeyParameter peer = format.readPublic(peerPublicKeyDer);

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorumkeep.node.crypto.bc;
 
-import io.quorumkeep.node.crypto.EntropySource;
 import io.quorumkeep.node.crypto.EntropyRandom;
+import io.quorumkeep.node.crypto.EntropySource;
 import io.quorumkeep.node.crypto.InvalidCryptoInputException;
 import io.quorumkeep.node.crypto.SecretBytes;
 import java.security.SecureRandom;
@@ -66,7 +66,8 @@ public final class Kem {
   public <R> R encapsulate(byte[] publicKeyDer, EntropySource entropy, Receiver<R> receiver) {
     AsymmetricKeyParameter key = format.readPublic(publicKeyDer);
     SecretWithEncapsulation made =
-        UntrustedInputGuard.read(() -> generator.apply(new EntropyRandom(entropy)).generateEncapsulated(key));
+        UntrustedInputGuard.read(
+            () -> generator.apply(new EntropyRandom(entropy)).generateEncapsulated(key));
     return receiver.receive(SecretBytes.takeOwnership(made.getSecret()), made.getEncapsulation());
   }
 
@@ -80,6 +81,7 @@ public final class Kem {
     if (ciphertext.length != opener.getEncapsulationLength()) {
       throw new InvalidCryptoInputException();
     }
-    return SecretBytes.takeOwnership(UntrustedInputGuard.read(() -> opener.extractSecret(ciphertext)));
+    return SecretBytes.takeOwnership(
+        UntrustedInputGuard.read(() -> opener.extractSecret(ciphertext)));
   }
 }

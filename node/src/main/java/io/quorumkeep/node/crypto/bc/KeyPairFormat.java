@@ -2,10 +2,10 @@
 package io.quorumkeep.node.crypto.bc;
 
 import io.quorumkeep.node.crypto.CryptoException;
-import io.quorumkeep.node.crypto.EntropySource;
 import io.quorumkeep.node.crypto.EntropyRandom;
-import io.quorumkeep.node.crypto.InvalidMaterialException;
+import io.quorumkeep.node.crypto.EntropySource;
 import io.quorumkeep.node.crypto.InvalidCryptoInputException;
+import io.quorumkeep.node.crypto.InvalidMaterialException;
 import java.io.IOException;
 import java.security.SecureRandom;
 import java.util.function.Function;

@@ -2,8 +2,8 @@
 package io.quorumkeep.node.crypto.bc;
 
 import io.quorumkeep.node.crypto.CryptoException;
-import io.quorumkeep.node.crypto.EntropySource;
 import io.quorumkeep.node.crypto.EntropyRandom;
+import io.quorumkeep.node.crypto.EntropySource;
 import io.quorumkeep.node.crypto.InvalidCryptoInputException;
 import java.util.Arrays;
 import org.bouncycastle.asn1.ASN1OctetString;
@@ -14,9 +14,12 @@ import org.bouncycastle.crypto.signers.mldsa.MLDSAEngine;
 
 /** ML-DSA (FIPS 204), hedged, over messages and with an empty context. */
 public final class MlDsa {
-  public static final MlDsa ML_DSA_44 = new MlDsa(KeyPairFormats.ML_DSA_44, MLDSAParameters.ml_dsa_44);
-  public static final MlDsa ML_DSA_65 = new MlDsa(KeyPairFormats.ML_DSA_65, MLDSAParameters.ml_dsa_65);
-  public static final MlDsa ML_DSA_87 = new MlDsa(KeyPairFormats.ML_DSA_87, MLDSAParameters.ml_dsa_87);
+  public static final MlDsa ML_DSA_44 =
+      new MlDsa(KeyPairFormats.ML_DSA_44, MLDSAParameters.ml_dsa_44);
+  public static final MlDsa ML_DSA_65 =
+      new MlDsa(KeyPairFormats.ML_DSA_65, MLDSAParameters.ml_dsa_65);
+  public static final MlDsa ML_DSA_87 =
+      new MlDsa(KeyPairFormats.ML_DSA_87, MLDSAParameters.ml_dsa_87);
 
   private static final byte[] NO_CONTEXT = {};
 

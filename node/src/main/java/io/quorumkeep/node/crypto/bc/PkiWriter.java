@@ -19,9 +19,9 @@ import java.util.List;
  *   recovery.pem, recovery.key          a recovery recipient of the archive
  * </pre>
  *
- * <p>Nodes and clients can be added later, as long as the authorities' keys are there; take those
- * away when no more are to be made. Nothing that exists is overwritten: everything is checked
- * before anything is written.
+ * <p>Nodes and clients can be added later, as long as the CAs' keys are there; take those away when
+ * no more are to be made. Nothing that exists is overwritten: everything is checked before anything
+ * is written.
  */
 public final class PkiWriter {
   private final Path directory;
@@ -34,7 +34,7 @@ public final class PkiWriter {
   }
 
   /**
-   * Makes both authorities of a new cluster.
+   * Makes both CAs of a new cluster.
    *
    * @throws PkiException if one exists, or a file cannot be written
    */
@@ -45,13 +45,13 @@ public final class PkiWriter {
     PemFiles.write(clientCa(), pki.authority(trustDomain, "Quorumkeep client CA"));
   }
 
-  /** Whether the authorities are here, with their keys. */
+  /** Whether the CAs are here, with their keys. */
   public boolean hasCas() {
     return Files.exists(PemFiles.keyFile(clusterCa()))
         && Files.exists(PemFiles.keyFile(clientCa()));
   }
 
-  /** The trust domain for which the authorities were made. */
+  /** The trust domain for which the CAs were made. */
   public String trustDomain() {
     return DevelopmentPki.trustDomainOf(PemFiles.read(clientCa()));
   }
@@ -61,7 +61,7 @@ public final class PkiWriter {
    *
    * @param name the node's name for life: 1 to 63 of a-z, 0-9 and "-"
    * @param hosts by which it is reached, beside localhost and 127.0.0.1
-   * @throws PkiException if the authorities are missing, or as {@link #createCas}
+   * @throws PkiException if the CAs are missing, or as {@link #createCas}
    */
   public void addNode(String name, String... hosts) {
     NodeIdentity node = new NodeIdentity(trustDomain(), name, List.of(hosts));
@@ -76,8 +76,8 @@ public final class PkiWriter {
    * Makes a client's certificate.
    *
    * @param name of its files, and the path of its SPIFFE id: 1 to 63 of a-z, 0-9 and "-"
-   * @return the SPIFFE id, in the trust domain of the authorities
-   * @throws PkiException if the authorities are missing, or as {@link #createCas}
+   * @return the SPIFFE id, in the trust domain of the CAs
+   * @throws PkiException if the CAs are missing, or as {@link #createCas}
    */
   public String addClient(String name) {
     NodeIdentity.requireName(name);

@@ -2,8 +2,8 @@
 package io.quorumkeep.node.crypto.bc;
 
 import io.quorumkeep.node.crypto.CryptoException;
-import io.quorumkeep.node.crypto.EntropySource;
 import io.quorumkeep.node.crypto.EntropyRandom;
+import io.quorumkeep.node.crypto.EntropySource;
 import java.math.BigInteger;
 import java.util.Arrays;
 import java.util.function.Supplier;

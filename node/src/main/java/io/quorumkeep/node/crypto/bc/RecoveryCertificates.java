@@ -17,8 +17,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Reads the certificates of recovery recipients, and refuses those that would make images nobody
- * should rely on.
+ * Reads the certificates of recovery recipients, and refuses those that would make escrow copies
+ * nobody should rely on.
  */
 public final class RecoveryCertificates {
   private static final Logger LOG = LoggerFactory.getLogger(RecoveryCertificates.class);
@@ -36,10 +36,10 @@ public final class RecoveryCertificates {
   /**
    * Reads one certificate of each file, in their order.
    *
-   * <p>One that has expired is taken too, with a warning. Its date says until when an authority
-   * vouched for the owner; the private key opens images as before. To refuse it would keep a whole
-   * cluster from starting on one day, and to leave it out could make images that nobody opens, or
-   * none, without which mirrored keys cannot be deactivated.
+   * <p>One that has expired is taken too, with a warning. Its date says until when a CA vouched for
+   * the owner; the private key opens escrow copies as before. To refuse it would keep a whole
+   * cluster from starting on one day, and to leave it out could make escrow copies that nobody
+   * opens, or none, without which mirrored keys cannot be deactivated.
    *
    * @param files PEM
    * @param now what the dates of the certificates are compared with

@@ -24,7 +24,7 @@ import org.bouncycastle.cms.jcajce.JceKeyTransRecipientInfoGenerator;
 import org.bouncycastle.jce.provider.BouncyCastleProvider;
 import org.bouncycastle.operator.jcajce.JcaAlgorithmParametersConverter;
 
-/** One certificate that images are sealed to. */
+/** One certificate that escrow copies are sealed to. */
 final class RecoveryRecipient {
   private static final int BITS_OF_P256 = 256;
   private static final int BITS_OF_P384 = 384;
@@ -76,7 +76,7 @@ final class RecoveryRecipient {
     return new JceKeyTransRecipientInfoGenerator(certificate, oaep).setProvider(provider);
   }
 
-  /** With a key pair for this image alone, so that one that leaks opens no other. */
+  /** With a key pair for this escrow copy alone, so that one that leaks opens no other. */
   private RecipientInfoGenerator keyAgreement(ECPublicKey key, BouncyCastleProvider provider)
       throws GeneralSecurityException {
     KeyPairGenerator generator = KeyPairGenerator.getInstance("EC", provider);

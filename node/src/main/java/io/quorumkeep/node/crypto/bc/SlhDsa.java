@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorumkeep.node.crypto.bc;
 
-import io.quorumkeep.node.crypto.EntropySource;
 import io.quorumkeep.node.crypto.EntropyRandom;
+import io.quorumkeep.node.crypto.EntropySource;
 import io.quorumkeep.node.crypto.InvalidCryptoInputException;
 import org.bouncycastle.crypto.params.ParametersWithRandom;
 import org.bouncycastle.crypto.signers.SLHDSASigner;

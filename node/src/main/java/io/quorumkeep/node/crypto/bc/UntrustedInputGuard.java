@@ -5,8 +5,8 @@ import io.quorumkeep.node.crypto.InvalidCryptoInputException;
 import java.io.IOException;
 
 /**
- * Runs what reads the bytes of strangers. Bouncy Castle reports malformed ones by exceptions of
- * many types; a caller gets one.
+ * Runs code that parses untrusted input. Bouncy Castle reports malformed ones by exceptions of many
+ * types; a caller gets one.
  */
 final class UntrustedInputGuard {
   private UntrustedInputGuard() {}

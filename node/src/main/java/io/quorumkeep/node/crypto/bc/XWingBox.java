@@ -2,8 +2,8 @@
 package io.quorumkeep.node.crypto.bc;
 
 import io.quorumkeep.node.crypto.AesGcm;
-import io.quorumkeep.node.crypto.SecretBytes;
 import io.quorumkeep.node.crypto.SealedBox;
+import io.quorumkeep.node.crypto.SecretBytes;
 import io.quorumkeep.node.crypto.UnwrapException;
 import java.security.SecureRandom;
 import java.util.Arrays;

@@ -4,8 +4,8 @@
  * and CMS. The only package that imports it.
  *
  * <p>{@link io.quorumkeep.node.crypto.bc.KeyPairFormats} has all kinds of key pairs. Around it are
- * functions over bytes, which the catalogue in {@code crypto.algorithm} names in its rows. They
- * know nothing of that catalogue.
+ * functions over bytes, which the catalog in {@code crypto.algorithm} names in its rows. They know
+ * nothing of that catalog.
  *
  * <p>{@link io.quorumkeep.node.crypto.bc.Argon2Kdf} and {@link
  * io.quorumkeep.node.crypto.bc.CmsEscrowSealer} implement ports of {@code crypto}. {@link

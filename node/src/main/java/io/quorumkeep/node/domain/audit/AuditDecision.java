@@ -1,14 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorumkeep.node.domain.audit;
 
-import io.quorumkeep.node.domain.RejectionReason;
 import io.quorumkeep.node.domain.Rejection;
+import io.quorumkeep.node.domain.RejectionReason;
 import org.jspecify.annotations.Nullable;
 
 /** How a request ended. The number stands in every record and is permanent. */
 public enum AuditDecision {
   ALLOWED(1),
-  /** The principal lacks the permission, or his login has ended. */
+  /** The principal lacks the permission, or its login has ended. */
   DENIED(2),
   /** Permitted, but impossible. */
   REJECTED(3);
@@ -25,7 +25,9 @@ public enum AuditDecision {
       return ALLOWED;
     }
     RejectionReason reason = rejection.reason();
-    return reason == RejectionReason.PERMISSION_DENIED || reason == RejectionReason.LOGIN_ENDED ? DENIED : REJECTED;
+    return reason == RejectionReason.PERMISSION_DENIED || reason == RejectionReason.LOGIN_ENDED
+        ? DENIED
+        : REJECTED;
   }
 
   public int number() {

@@ -6,14 +6,14 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 
 /**
- * Which batches of one process the log has had. A batch whose fate is unknown to its node is
- * proposed again, so it can be there twice, and must act once.
+ * The batches of one process that have already been applied. A batch whose outcome is unknown to
+ * its node is proposed again, so it can be there twice, and must act once.
  *
  * <p>This stays small, since each batch says below which number its node proposes none any more.
  *
  * @param firstIndex the log index of the first one
  * @param settledBelow all below this number were applied, or never will be
- * @param applied those from there on that were applied; a process may have several under way, and
+ * @param applied those from there on that were applied; a process may have several in progress, and
  *     they can arrive in any order
  */
 public record AppliedBatches(long firstIndex, long settledBelow, SortedSet<Long> applied) {

@@ -6,8 +6,8 @@ import io.quorumkeep.node.domain.Principal;
 import io.quorumkeep.node.domain.checkpoint.KeptCheckpoint;
 import io.quorumkeep.node.domain.erasure.EpochOffer;
 import io.quorumkeep.node.domain.erasure.ErasureCommand;
-import io.quorumkeep.node.domain.key.ScheduledActionDecider;
 import io.quorumkeep.node.domain.key.KeyUseKind;
+import io.quorumkeep.node.domain.key.ScheduledActionDecider;
 import io.quorumkeep.node.domain.key.WrappedMaterial;
 import io.quorumkeep.node.domain.member.Contact;
 import io.quorumkeep.node.domain.member.MemberState;
@@ -21,7 +21,7 @@ public sealed interface CommandBody {
   <R> R match(Cases<R> cases);
 
   /**
-   * The use of a key by a caller. Each one that arrives is judged and recorded anew.
+   * The use of a key by a caller. Each one that arrives is evaluated and recorded again.
    *
    * @param version 0 for the current one, which is the only one that protects; only a release for
    *     processing always names its version. A computation that protects may name the one that it

@@ -8,13 +8,13 @@ import io.quorumkeep.node.domain.key.KeyVersion;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What became of a command, at its log position. Made only on the node that took the request.
+ * The outcome of a command at its log position. Made only on the node that took the request.
  *
  * @param sequence the audit record; 0 if the command leaves none
  * @param rejection why not, or null if it was carried out
  * @param resource what was changed or used, as it was then; null if the command concerns nothing
  * @param version the version of the key that is used, where the command is a use
- * @param visibility what the caller sees of what he may read, where the command is a read
+ * @param visibility what the caller sees of what the caller may read, where the command is a read
  */
 public record CommandOutcome(
     long sequence,

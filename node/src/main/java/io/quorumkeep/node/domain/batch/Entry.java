@@ -5,7 +5,7 @@ import java.time.Instant;
 import java.util.List;
 
 /**
- * What one entry of the log holds.
+ * What one log entry holds.
  *
  * @param proposedAt the leader's clock when it proposed the entry
  */

@@ -45,7 +45,7 @@ public record ParsedRequest(Subject subject, Change change) {
     }
   }
 
-  /** What a request wants, by the rules that judge it. */
+  /** What a request wants, by the rules that evaluate it. */
   public sealed interface Change {
     <R> R match(Cases<R> cases);
   }
@@ -71,7 +71,7 @@ public record ParsedRequest(Subject subject, Change change) {
     }
   }
 
-  /** About policies of namespaces and proposals. */
+  /** About namespace policies and proposals. */
   public record Govern(GovernanceCommand command) implements Change {
     @Override
     public <R> R match(Cases<R> cases) {
@@ -181,7 +181,7 @@ public record ParsedRequest(Subject subject, Change change) {
   }
 
   /**
-   * Changes nothing. The request is authorised and recorded at its place in the log, and answered
+   * Changes nothing. The request is authorized and recorded at its place in the log, and answered
    * afterwards from a state at or past that place, so it sees whatever was acknowledged before.
    *
    * @param proposal the approved proposal for a read that needs one; else empty
@@ -210,11 +210,11 @@ public record ParsedRequest(Subject subject, Change change) {
   /**
    * Somebody who must be permitted puts something on record. The audit record is all that happens.
    *
-   * @param kept whether a copy of the record is kept for ever
+   * @param kept whether a copy of the record is kept forever
    * @param ends the record of the custodian's acceptance that this one ends; 0 for none
    */
   public record Testify(boolean kept, long ends) implements Change {
-    /** Kept for ever, and about no other record. */
+    /** Kept forever, and about no other record. */
     public static final Testify KEPT = new Testify(true, 0);
 
     @Override

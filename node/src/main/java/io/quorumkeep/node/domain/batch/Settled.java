@@ -9,14 +9,14 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the node that took a request settled before the log could: whatever is random or secret, and
- * what only a node knows.
+ * The values that the receiving node resolves before a request enters the log: whatever is random
+ * or secret, and what only a node knows.
  *
  * @param material new key material, or null
  * @param newVersion the version that the material is bound to, where the request names none; else 0
- * @param image an image of the version for the archive, or null
- * @param imageFor the permission of the change that the image is made for, or null if it is made
- *     for its own sake
+ * @param image an escrow copy of the version for the archive, or null
+ * @param imageFor the permission of the change that the escrow copy is made for, or null if it is
+ *     made for its own sake
  * @param commitment SHA-256 of the payload that a version is recovered from, or null
  * @param members the members of the cluster, where they matter
  * @param nonce the salt of the secret of a credential, or SHA-256 of a token; else null

@@ -2,17 +2,17 @@
 package io.quorumkeep.node.domain.checkpoint;
 
 import io.quorumkeep.node.domain.KeyName;
-import io.quorumkeep.node.domain.RejectionReason;
 import io.quorumkeep.node.domain.Rejection;
+import io.quorumkeep.node.domain.RejectionReason;
 import io.quorumkeep.node.domain.key.Key;
 import io.quorumkeep.node.domain.key.KeyAlgorithm;
 import io.quorumkeep.node.domain.key.KeyAttributes;
 import io.quorumkeep.node.domain.key.KeyCommand;
 import io.quorumkeep.node.domain.key.KeyUsages;
+import io.quorumkeep.node.domain.key.KeyUseKind;
 import io.quorumkeep.node.domain.key.RotationPolicy;
 import io.quorumkeep.node.domain.key.UsageBudget;
 import io.quorumkeep.node.domain.key.UsagePeriods;
-import io.quorumkeep.node.domain.key.KeyUseKind;
 import io.quorumkeep.node.domain.key.WrappedMaterial;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -44,7 +44,9 @@ public enum CheckpointKey {
 
   /** Whether the use of a key is refused to every caller. */
   public static boolean forbids(KeyName name, KeyUseKind use, int featureLevel) {
-    return isOne(name, featureLevel) && use != KeyUseKind.GET_PUBLIC_KEY && use != KeyUseKind.VERIFY;
+    return isOne(name, featureLevel)
+        && use != KeyUseKind.GET_PUBLIC_KEY
+        && use != KeyUseKind.VERIFY;
   }
 
   /**

@@ -9,7 +9,8 @@ import java.time.Instant;
 import java.util.List;
 
 /**
- * What the log lets a node sign. The record that allows it is the last leaf of the tree.
+ * The checkpoint that the log authorizes a node to sign. The record that allows it is the last leaf
+ * of the tree.
  *
  * @param time log time
  */

@@ -7,7 +7,7 @@ import io.quorumkeep.node.domain.key.WrappedMaterial;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
-/** A request to change a credential, not yet judged. */
+/** A request to change a credential, not yet evaluated. */
 public sealed interface CredentialCommand {
   /** The lifetime if a request names none. */
   Duration USUAL_LIFETIME = Duration.ofDays(365);

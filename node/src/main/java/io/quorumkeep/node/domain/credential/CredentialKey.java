@@ -2,8 +2,8 @@
 package io.quorumkeep.node.domain.credential;
 
 import io.quorumkeep.node.domain.KeyName;
-import io.quorumkeep.node.domain.RejectionReason;
 import io.quorumkeep.node.domain.Rejection;
+import io.quorumkeep.node.domain.RejectionReason;
 import io.quorumkeep.node.domain.key.Key;
 import io.quorumkeep.node.domain.key.KeyAlgorithm;
 import io.quorumkeep.node.domain.key.KeyAttributes;

@@ -3,8 +3,8 @@ package io.quorumkeep.node.domain.credential;
 
 import io.quorumkeep.node.domain.CorruptLogException;
 import io.quorumkeep.node.domain.Principal;
-import io.quorumkeep.node.domain.RejectionReason;
 import io.quorumkeep.node.domain.Rejection;
+import io.quorumkeep.node.domain.RejectionReason;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
@@ -34,7 +34,7 @@ public final class CredentialRules {
     record Rejected(Rejection rejection) implements Decision {}
   }
 
-  /** Decides a command that was authorised. */
+  /** Decides a command that was authorized. */
   public static Decision decide(Situation at, CredentialCommand command, Principal asking) {
     if (command instanceof CredentialCommand.Create create) {
       return create(at, create, asking);

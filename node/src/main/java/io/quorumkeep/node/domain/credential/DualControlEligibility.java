@@ -3,11 +3,14 @@ package io.quorumkeep.node.domain.credential;
 
 import io.quorumkeep.node.domain.Login;
 import io.quorumkeep.node.domain.Permission;
-import io.quorumkeep.node.domain.RejectionReason;
 import io.quorumkeep.node.domain.Rejection;
+import io.quorumkeep.node.domain.RejectionReason;
 import org.jspecify.annotations.Nullable;
 
-/** Whoever can create a service account or a repository must not thereby be a second person. */
+/**
+ * Ensures that the ability to create a service account or a repository does not provide a second
+ * approver.
+ */
 public final class DualControlEligibility {
   public static final Rejection NO_PERSON =
       new Rejection(

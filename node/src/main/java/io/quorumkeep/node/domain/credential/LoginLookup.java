@@ -2,8 +2,8 @@
 package io.quorumkeep.node.domain.credential;
 
 import io.quorumkeep.node.domain.Login;
-import io.quorumkeep.node.domain.RejectionReason;
 import io.quorumkeep.node.domain.Rejection;
+import io.quorumkeep.node.domain.RejectionReason;
 import java.time.Instant;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -12,7 +12,8 @@ import org.jspecify.annotations.Nullable;
 public interface LoginLookup {
   /** Why a request is refused whose login does not hold. */
   Rejection ENDED =
-      new Rejection(RejectionReason.LOGIN_ENDED, "the credential or token was revoked, or has expired");
+      new Rejection(
+          RejectionReason.LOGIN_ENDED, "the credential or token was revoked, or has expired");
 
   @Nullable Credential credential(String id);
 

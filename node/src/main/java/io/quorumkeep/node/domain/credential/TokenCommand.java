@@ -4,7 +4,7 @@ package io.quorumkeep.node.domain.credential;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
-/** A request about a token, not yet judged. Unless it names one, it means the caller's own. */
+/** A request about a token, not yet evaluated. Unless it names one, it means the caller's own. */
 public sealed interface TokenCommand {
   record Create(String id, Duration lifetime) implements TokenCommand {}
 

@@ -7,7 +7,7 @@
  * with a salt of its own, and that one key is all that epochs and backups must know of. A token is
  * sent as it is, so its digest is enough.
  *
- * <p><b>A credential has events, and a token has none.</b> Events are kept for ever, and some
+ * <p><b>A credential has events, and a token has none.</b> Events are kept forever, and some
  * clients log in for each call.
  */
 @NullMarked

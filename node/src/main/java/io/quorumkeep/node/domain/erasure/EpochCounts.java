@@ -6,7 +6,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * How many there are of something, by epoch; epochs without any are left out.
+ * Counts by epoch; epochs with a count of zero are omitted.
  *
  * @param byEpoch not copied: nobody changes it
  */

@@ -5,8 +5,8 @@ import java.time.Instant;
 import java.util.List;
 
 /**
- * What is kept of an erasure for ever: that every member has overwritten the secret of an epoch,
- * and so that no material of it can be opened any more.
+ * What is kept of an erasure forever: that every member has overwritten the secret of an epoch, and
+ * so that no material of it can be opened any more.
  *
  * @param number from 1, without gaps
  * @param epoch whose secret is gone, as are those of all epochs before it

@@ -3,7 +3,7 @@ package io.quorumkeep.node.domain.erasure;
 
 import java.util.List;
 
-/** A step of an erasure, not yet judged. All but {@link Start} are asked by nodes only. */
+/** A step of an erasure, not yet evaluated. All but {@link Start} are asked by nodes only. */
 public sealed interface ErasureCommand {
   <R> R match(Cases<R> cases);
 

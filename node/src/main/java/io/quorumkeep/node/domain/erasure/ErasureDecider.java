@@ -3,8 +3,8 @@ package io.quorumkeep.node.domain.erasure;
 
 import io.quorumkeep.node.domain.KeyName;
 import io.quorumkeep.node.domain.Principal;
-import io.quorumkeep.node.domain.RejectionReason;
 import io.quorumkeep.node.domain.Rejection;
+import io.quorumkeep.node.domain.RejectionReason;
 import io.quorumkeep.node.domain.key.WrappedMaterial;
 import java.time.Duration;
 import java.time.Instant;
@@ -30,7 +30,7 @@ public final class ErasureDecider {
   private ErasureDecider() {}
 
   /**
-   * Where a step is judged.
+   * Where a step is evaluated.
    *
    * @param now log time
    * @param index of the log entry
@@ -38,9 +38,12 @@ public final class ErasureDecider {
    */
   public record Position(Instant now, long index, Principal principal) {}
 
-  /** Decides a step that was authorised. */
+  /** Decides a step that was authorized. */
   public static ErasureDecision decide(
-      ErasureState state, ErasureCommand command, VersionMaterialLookup versions, Position position) {
+      ErasureState state,
+      ErasureCommand command,
+      VersionMaterialLookup versions,
+      Position position) {
     return command.match(new Steps(state, state.run(), versions, position));
   }
 
@@ -52,7 +55,7 @@ public final class ErasureDecider {
         && (last == null || !now.isBefore(last.plus(SCHEDULED_PAUSE)));
   }
 
-  /** What it means for an erasure under way that a member has left the cluster. */
+  /** What it means for an erasure in progress that a member has left the cluster. */
   public static List<ErasureEvent> left(ErasureState state, String member, Position position) {
     ErasureRun run = state.run();
     if (run == null || !run.members().contains(member)) {
@@ -71,7 +74,10 @@ public final class ErasureDecider {
   }
 
   private record Steps(
-      ErasureState state, @Nullable ErasureRun run, VersionMaterialLookup versions, Position position)
+      ErasureState state,
+      @Nullable ErasureRun run,
+      VersionMaterialLookup versions,
+      Position position)
       implements ErasureCommand.Cases<ErasureDecision> {
     @Override
     public ErasureDecision start(ErasureCommand.Start command) {

@@ -4,7 +4,7 @@ package io.quorumkeep.node.domain.erasure;
 import io.quorumkeep.node.domain.Rejection;
 import java.util.List;
 
-/** What would come of a step. */
+/** The result of deciding an erasure step. */
 public sealed interface ErasureDecision {
   /**
    * It happens.

@@ -18,7 +18,8 @@ public final class ErasureEvolution {
    * @param versions as they were before it
    * @throws CorruptLogException if the event cannot follow
    */
-  public static ErasureState evolve(ErasureState before, ErasureEvent event, VersionMaterialLookup versions) {
+  public static ErasureState evolve(
+      ErasureState before, ErasureEvent event, VersionMaterialLookup versions) {
     return event.match(new Fold(before, before.run(), versions));
   }
 

@@ -7,7 +7,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An erasure under way.
+ * An erasure in progress.
  *
  * @param toEpoch the epoch that what lives is moved to
  * @param startedAt log time

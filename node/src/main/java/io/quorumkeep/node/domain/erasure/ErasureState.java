@@ -9,8 +9,8 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The epochs of a cluster: which is current, how much material each holds, and the erasure under
- * way.
+ * The epochs of a cluster: which is current, how much material each holds, and the erasure in
+ * progress.
  *
  * @param epoch under which new material is wrapped, from 1
  * @param secrets the fingerprints of the secrets of all epochs that are not erased; empty before
@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  *     erasure knows its end without looking at every row
  * @param destroyed versions destroyed and not yet covered by a certificate, by the epoch that was
  *     current then: a copy of their material may be in that epoch or in one before
- * @param run the erasure under way, or null
+ * @param run the erasure in progress, or null
  * @param certificates how many erasures were completed
  * @param lastErasedAt log time of the last, or null
  * @param unfinished keys that are destroyed while versions of them still have their material. The
@@ -62,7 +62,7 @@ public record ErasureState(
 
   /**
    * The state of a cluster that begins with this one, and with the secrets of these fingerprints.
-   * An erasure that was under way is not: the members who took part in it are others.
+   * An erasure that was in progress is not: the members who took part in it are others.
    */
   public ErasureState inherited(SortedMap<Integer, String> fingerprints) {
     return new ErasureState(

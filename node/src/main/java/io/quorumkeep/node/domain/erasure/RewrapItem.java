@@ -6,7 +6,7 @@ import io.quorumkeep.node.domain.key.WrappedMaterial;
 import java.util.Arrays;
 
 /**
- * Material of one version, wrapped anew.
+ * Material of one version, rewrapped.
  *
  * @param version from 1
  * @param oldEpoch the epoch of the material that it is to replace

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorumkeep.node.domain.feature;
 
-import io.quorumkeep.node.domain.RejectionReason;
 import io.quorumkeep.node.domain.Rejection;
+import io.quorumkeep.node.domain.RejectionReason;
 import io.quorumkeep.node.domain.Resource;
 import java.util.Collections;
 import java.util.List;
@@ -13,9 +13,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * The feature level of the cluster, and what its members support.
  *
- * <p>An entry is judged by the level at its place in the log, never by what the build that applies
- * it could do. The level rises when an administrator asks for it, and only to what every member
- * supports. It never falls.
+ * <p>An entry is evaluated by the level at its place in the log, never by what the build that
+ * applies it could do. The level rises when an administrator asks for it, and only to what every
+ * member supports. It never falls.
  *
  * @param level 0 until every member has said for the first time what it supports; the rules are
  *     those of the first level then
@@ -31,7 +31,7 @@ public record Features(int level, SortedMap<String, Integer> supported) implemen
     supported = Collections.unmodifiableSortedMap(new TreeMap<>(supported));
   }
 
-  /** The level by which requests are judged. */
+  /** The level by which requests are evaluated. */
   public int rules() {
     return Math.max(FIRST, level);
   }
@@ -60,7 +60,8 @@ public record Features(int level, SortedMap<String, Integer> supported) implemen
   public @Nullable Rejection refusal(int next, List<String> members) {
     if (next <= level) {
       return new Rejection(
-          RejectionReason.FEATURE_LEVEL_NOT_HIGHER, "the cluster is already at feature level " + level + "");
+          RejectionReason.FEATURE_LEVEL_NOT_HIGHER,
+          "the cluster is already at feature level " + level + "");
     }
     for (String name : members) {
       int highest = supported.getOrDefault(name, 0);

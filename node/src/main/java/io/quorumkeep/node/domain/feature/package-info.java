@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 /**
- * The feature level: by which rules the entries of the log are judged, so that an older and a newer
+ * The feature level: by which rules the log entries are evaluated, so that an older and a newer
  * build can work side by side.
  */
 @NullMarked

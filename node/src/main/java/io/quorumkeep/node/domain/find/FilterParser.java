@@ -12,7 +12,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/** Makes terms of tokens. */
+/** Parses the lexer's output into filter terms. */
 final class FilterParser {
   static final int MAX_TERMS = 16;
 

@@ -6,7 +6,7 @@ import io.quorumkeep.node.domain.key.KeyAlgorithm;
 import io.quorumkeep.node.domain.key.KeyState;
 import java.time.Instant;
 
-/** One thing that a filter asks of a key. */
+/** One condition of a key filter. */
 sealed interface FilterTerm {
   boolean matches(Key key);
 

@@ -4,5 +4,5 @@ package io.quorumkeep.node.domain.governance;
 import io.quorumkeep.node.domain.Principal;
 import java.time.Instant;
 
-/** One who agreed, and when by log time. */
+/** An approver, and the log time of the approval. */
 public record Approval(Principal principal, Instant at) {}

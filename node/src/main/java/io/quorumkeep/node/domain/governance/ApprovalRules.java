@@ -2,8 +2,8 @@
 package io.quorumkeep.node.domain.governance;
 
 import io.quorumkeep.node.domain.Principal;
-import io.quorumkeep.node.domain.RejectionReason;
 import io.quorumkeep.node.domain.Rejection;
+import io.quorumkeep.node.domain.RejectionReason;
 import java.time.Instant;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
@@ -13,7 +13,7 @@ public final class ApprovalRules {
   private ApprovalRules() {}
 
   /**
-   * Judges an operation that was authorised.
+   * Evaluates an operation that was authorized.
    *
    * @param needed approvals by the policy in force
    * @param proposalId what the operation names; empty if nothing
@@ -38,7 +38,8 @@ public final class ApprovalRules {
       return refused(RejectionReason.PROPOSAL_NOT_FOUND, "no proposal has this name");
     }
     if (!proposal.proposer().equals(principal)) {
-      return refused(RejectionReason.PROPOSAL_MISMATCH, "the proposal was made by another principal");
+      return refused(
+          RejectionReason.PROPOSAL_MISMATCH, "the proposal was made by another principal");
     }
     if (!proposal.action().equals(action)) {
       return refused(
@@ -77,7 +78,8 @@ public final class ApprovalRules {
           "the proposal was " + (closing.consumed() ? "executed" : "withdrawn"));
     }
     return proposal.isExpiredAt(now)
-        ? new Rejection(RejectionReason.PROPOSAL_EXPIRED, "the proposal expired at " + proposal.expiresAt())
+        ? new Rejection(
+            RejectionReason.PROPOSAL_EXPIRED, "the proposal expired at " + proposal.expiresAt())
         : null;
   }
 

@@ -5,7 +5,7 @@ import io.quorumkeep.node.domain.ResourceId;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
-/** A request about policies of namespaces and proposals, not yet judged. */
+/** A request about namespace policies and proposals, not yet evaluated. */
 public sealed interface GovernanceCommand {
   /** Why, in the words of who asks; may be empty. */
   String reason();

@@ -7,7 +7,7 @@ import java.time.Instant;
 
 /**
  * Something that happened to a policy of a namespace or to a proposal. That a proposal expires is
- * no event: it is judged by log time.
+ * no event: it is evaluated by log time.
  */
 public sealed interface GovernanceEvent extends DomainEvent {
   /**

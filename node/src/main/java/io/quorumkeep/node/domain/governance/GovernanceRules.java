@@ -3,8 +3,8 @@ package io.quorumkeep.node.domain.governance;
 
 import io.quorumkeep.node.domain.CorruptLogException;
 import io.quorumkeep.node.domain.Principal;
-import io.quorumkeep.node.domain.RejectionReason;
 import io.quorumkeep.node.domain.Rejection;
+import io.quorumkeep.node.domain.RejectionReason;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -28,7 +28,7 @@ public final class GovernanceRules {
   }
 
   /**
-   * What a command is judged by.
+   * What a command is evaluated by.
    *
    * @param policy the one in force for what the command is about
    * @param proposal the proposal that the command names, or null if there is none
@@ -38,7 +38,7 @@ public final class GovernanceRules {
   public record Situation(
       NamespacePolicy policy, @Nullable Proposal proposal, int openProposals, int openOfCaller) {}
 
-  /** Decides a command that was authorised, at log time {@code now}. */
+  /** Decides a command that was authorized, at log time {@code now}. */
   public static Decision decide(
       Situation situation, GovernanceCommand command, Instant now, Principal principal) {
     return command.match(new Cases(situation, now, principal));
@@ -57,15 +57,18 @@ public final class GovernanceRules {
     public Decision createProposal(GovernanceCommand.CreateProposal command) {
       if (situation.proposal() != null) {
         return rejected(
-            RejectionReason.PROPOSAL_ALREADY_EXISTS, "a proposal with this name exists or once existed");
+            RejectionReason.PROPOSAL_ALREADY_EXISTS,
+            "a proposal with this name exists or once existed");
       }
       if (situation.openProposals() >= MAX_OPEN_PROPOSALS) {
         return rejected(
-            RejectionReason.TOO_MANY_PROPOSALS, MAX_OPEN_PROPOSALS + " proposals of the cluster are open");
+            RejectionReason.TOO_MANY_PROPOSALS,
+            MAX_OPEN_PROPOSALS + " proposals of the cluster are open");
       }
       if (situation.openOfCaller() >= MAX_OPEN_OF_ONE) {
         return rejected(
-            RejectionReason.TOO_MANY_PROPOSALS, MAX_OPEN_OF_ONE + " proposals of this principal are open");
+            RejectionReason.TOO_MANY_PROPOSALS,
+            MAX_OPEN_OF_ONE + " proposals of this principal are open");
       }
       NamespacePolicy policy = situation.policy();
       Duration longest = policy.proposalLifetime();

@@ -4,8 +4,8 @@ package io.quorumkeep.node.domain.governance;
 import io.quorumkeep.node.domain.KeyName;
 import io.quorumkeep.node.domain.KeyVersionName;
 import io.quorumkeep.node.domain.ResourceId;
-import io.quorumkeep.node.domain.policy.GrantEffect;
 import io.quorumkeep.node.domain.policy.Grant;
+import io.quorumkeep.node.domain.policy.GrantEffect;
 import io.quorumkeep.node.domain.policy.GrantSet;
 import org.jspecify.annotations.Nullable;
 

@@ -12,9 +12,9 @@ public enum GuardedOperation {
   REVOKE_GRANT(13, false),
   /** Destroying a key, or a version, at once. */
   DESTROY_KEY(20, true),
-  /** Handing out encrypted images of keys. */
+  /** Handing out encrypted escrow copies of keys. */
   EXPORT_ARCHIVE(24, true),
-  /** Making a destroyed key again from its image. */
+  /** Making a destroyed key again from its escrow copy. */
   RECOVER_KEY(25, true),
   /** Lowering what the policy of a namespace asks for. */
   SET_NAMESPACE_POLICY(30, true);

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorumkeep.node.domain.governance;
 
-import io.quorumkeep.node.domain.RejectionReason;
 import io.quorumkeep.node.domain.Rejection;
+import io.quorumkeep.node.domain.RejectionReason;
 import io.quorumkeep.node.domain.Resource;
 import io.quorumkeep.node.domain.key.KeyAlgorithm;
 import java.time.Duration;
@@ -113,7 +113,8 @@ public record NamespacePolicy(
   public @Nullable Rejection refusal(KeyAlgorithm algorithm) {
     if (!allows(algorithm)) {
       return new Rejection(
-          RejectionReason.ALGORITHM_FORBIDDEN, "the namespace policy does not allow " + algorithm + " keys");
+          RejectionReason.ALGORITHM_FORBIDDEN,
+          "the namespace policy does not allow " + algorithm + " keys");
     }
     int strength = algorithm.strengthBits();
     return strength >= minimumStrengthBits

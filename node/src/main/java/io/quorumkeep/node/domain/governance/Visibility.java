@@ -4,27 +4,27 @@ package io.quorumkeep.node.domain.governance;
 import io.quorumkeep.node.domain.KeyName;
 import io.quorumkeep.node.domain.Permission;
 import io.quorumkeep.node.domain.Principal;
-import io.quorumkeep.node.domain.policy.GrantEffect;
 import io.quorumkeep.node.domain.policy.Grant;
+import io.quorumkeep.node.domain.policy.GrantEffect;
 import io.quorumkeep.node.domain.policy.GrantSet;
 import io.quorumkeep.node.domain.policy.ResourcePattern;
 
 /**
- * What somebody sees of what he may read. A deny of one key does not refuse him the list that the
- * key is in; the key is missing from the list.
+ * Which of the results of a permitted read a caller may see. A deny of one key does not refuse the
+ * caller the list that the key is in; the key is missing from the list.
  *
  * <p>Denies, and proposals to take one back, cannot be hidden by a deny: else nobody could find out
- * what stands in his way, or agree to its end.
+ * what stands in the caller's way, or agree to its end.
  *
- * @param grants as they were when he asked
+ * @param grants as they were when the caller asked
  */
 public record Visibility(GrantSet grants, Principal principal) {
   private static final String EVERYTHING = ResourcePattern.EVERYTHING.text();
 
-  /** Whether he may read, and be it only what cannot be hidden from him. */
+  /** Whether the caller may read, even if only the parts that cannot be hidden. */
   public boolean mayRead(Permission permission, String resource) {
     if (permission == Permission.LIST_KEYS && resource.equals(EVERYTHING)) {
-      // That is the list of namespaces, which shows only those whose keys he may list.
+      // That is the list of namespaces, which shows only those whose keys it may list.
       return !grants.allowedPatterns(principal, permission).isEmpty();
     }
     return (permission == Permission.LIST_GRANTS || permission == Permission.LIST_PROPOSALS)
@@ -32,12 +32,17 @@ public record Visibility(GrantSet grants, Principal principal) {
         : grants.allow(principal, permission, resource);
   }
 
-  /** Whether he sees a key, or what belongs to it, where {@code permission} gives him a list. */
+  /**
+   * Whether the caller sees a key, or what belongs to it, where {@code permission} gives the caller
+   * a list.
+   */
   public boolean sees(Permission permission, KeyName key) {
     return grants.allow(principal, permission, key.toString());
   }
 
-  /** Whether a list of keys shows him this key, or any of those that begin as a pattern does. */
+  /**
+   * Whether a list of keys shows the caller this key, or any of those that begin as a pattern does.
+   */
   public boolean lists(ResourcePattern keys) {
     return grants.allow(principal, Permission.LIST_KEYS, keys.text());
   }

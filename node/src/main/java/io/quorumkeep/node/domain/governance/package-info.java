@@ -5,8 +5,8 @@
  *
  * <p>{@link io.quorumkeep.node.domain.governance.GovernanceRules} decides about policies and
  * proposals, and folds what happened. {@link io.quorumkeep.node.domain.governance.ApprovalRules}
- * says whether an operation may use a proposal. Who may ask at all is not judged here, but by the
- * grants.
+ * says whether an operation may use a proposal. Who may ask at all is not evaluated here, but by
+ * the grants.
  *
  * <p><b>An approval is used up where the operation happens.</b> The proposal is consumed under the
  * same audit record and in the same write as the operation, so no failure can leave one without the

@@ -3,17 +3,17 @@ package io.quorumkeep.node.domain.history;
 
 import io.quorumkeep.node.domain.Permission;
 import io.quorumkeep.node.domain.Principal;
-import io.quorumkeep.node.domain.RejectionReason;
 import io.quorumkeep.node.domain.Rejection;
+import io.quorumkeep.node.domain.RejectionReason;
 import io.quorumkeep.node.domain.key.Key;
 import io.quorumkeep.node.domain.key.KeyState;
-import io.quorumkeep.node.domain.key.KeyVersion;
 import io.quorumkeep.node.domain.key.KeyUseKind;
 import io.quorumkeep.node.domain.key.KeyUseRules;
-import io.quorumkeep.node.domain.policy.KeyUseContext;
+import io.quorumkeep.node.domain.key.KeyVersion;
 import io.quorumkeep.node.domain.policy.Denial;
 import io.quorumkeep.node.domain.policy.Grant;
 import io.quorumkeep.node.domain.policy.GrantSet;
+import io.quorumkeep.node.domain.policy.KeyUseContext;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
@@ -25,10 +25,15 @@ import org.jspecify.annotations.Nullable;
  * @param demand what else is known of it, if it is the use of a key
  */
 public record AccessQuery(
-    Principal principal, Permission permission, String resource, String source, KeyUseContext demand) {
-  private static final Rejection NOT_PERMITTED = new Rejection(RejectionReason.PERMISSION_DENIED, "");
+    Principal principal,
+    Permission permission,
+    String resource,
+    String source,
+    KeyUseContext demand) {
+  private static final Rejection NOT_PERMITTED =
+      new Rejection(RejectionReason.PERMISSION_DENIED, "");
 
-  /** Whether it asks for the use of a key: then the key itself is judged too. */
+  /** Whether it asks for the use of a key: then the key itself is evaluated too. */
   public boolean isUse() {
     return KeyUseKind.of(permission) != null;
   }
@@ -65,7 +70,8 @@ public record AccessQuery(
     return all.at(now, source).forUse(demand);
   }
 
-  private @Nullable Rejection evaluateUse(KeyUseKind kind, GrantSet grants, HistoricalKey past, Instant now) {
+  private @Nullable Rejection evaluateUse(
+      KeyUseKind kind, GrantSet grants, HistoricalKey past, Instant now) {
     Key key = past.key();
     KeyVersion version = past.version();
     boolean mayUseCompromised =

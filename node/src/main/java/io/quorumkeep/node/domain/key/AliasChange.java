@@ -3,8 +3,8 @@ package io.quorumkeep.node.domain.key;
 
 import io.quorumkeep.node.domain.AliasName;
 import io.quorumkeep.node.domain.KeyName;
-import io.quorumkeep.node.domain.RejectionReason;
 import io.quorumkeep.node.domain.Rejection;
+import io.quorumkeep.node.domain.RejectionReason;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -17,12 +17,13 @@ public record AliasChange(AliasName name, boolean exists, @Nullable KeyName key)
   public static final int MAX_IN_NAMESPACE = 10_000;
   public static final Rejection TOO_MANY =
       new Rejection(
-          RejectionReason.TOO_MANY_ALIASES, "a namespace holds at most " + MAX_IN_NAMESPACE + " aliases");
+          RejectionReason.TOO_MANY_ALIASES,
+          "a namespace holds at most " + MAX_IN_NAMESPACE + " aliases");
   public static final Rejection NOT_FOUND =
       new Rejection(RejectionReason.ALIAS_NOT_FOUND, "no alias has this name");
 
   /**
-   * Why this cannot be, or null if it can. Who may ask is judged before.
+   * Why this cannot be, or null if it can. Who may ask is evaluated before.
    *
    * @param before the key that the alias names now; null if there is no such alias
    * @param after the key of this change as it is; null if there is none
@@ -31,7 +32,8 @@ public record AliasChange(AliasName name, boolean exists, @Nullable KeyName key)
     if (exists != (before != null)) {
       return exists
           ? NOT_FOUND
-          : new Rejection(RejectionReason.ALIAS_ALREADY_EXISTS, "an alias with this name already exists");
+          : new Rejection(
+              RejectionReason.ALIAS_ALREADY_EXISTS, "an alias with this name already exists");
     }
     if (key == null) {
       return null;
@@ -40,7 +42,8 @@ public record AliasChange(AliasName name, boolean exists, @Nullable KeyName key)
       return new Rejection(RejectionReason.KEY_NOT_FOUND, "no key has this name");
     }
     if (after.state() == KeyState.DESTROYED) {
-      return new Rejection(RejectionReason.KEY_STATE_FORBIDS, "key is DESTROYED and cannot have an alias");
+      return new Rejection(
+          RejectionReason.KEY_STATE_FORBIDS, "key is DESTROYED and cannot have an alias");
     }
     if (after.schedule().destruction() != null) {
       return new Rejection(

@@ -5,10 +5,10 @@ import io.quorumkeep.node.domain.Digest;
 import java.time.Instant;
 
 /**
- * What a version knows of its image in the archive. The image itself is stored apart.
+ * What a version knows of its escrow copy in the archive. The escrow copy itself is stored apart.
  *
- * @param commitment SHA-256 of what is in the image: only that is accepted as the version's
+ * @param commitment SHA-256 of what is in the escrow copy: only that is accepted as the version's
  *     material should it be recovered
- * @param image SHA-256 of the image
+ * @param image SHA-256 of the escrow copy
  */
 public record Archive(Digest commitment, Digest image, Instant archivedAt) {}

@@ -8,13 +8,14 @@ import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides what concerns images: whether one must be there, when one may be made or removed, and
- * what brings a destroyed version back.
+ * Decides what concerns escrow copies: whether one must be there, when one may be made or removed,
+ * and what brings a destroyed version back.
  */
 final class EscrowDecider {
   private static final KeyDecision IMAGE_REQUIRED =
       KeyDecider.rejected(
-          RejectionReason.ARCHIVE_IMAGE_REQUIRED, "a version has no escrow copy in the archive yet");
+          RejectionReason.ARCHIVE_IMAGE_REQUIRED,
+          "a version has no escrow copy in the archive yet");
   private static final KeyDecision KEY_NOT_FOUND =
       KeyDecider.rejected(RejectionReason.KEY_NOT_FOUND, "no key has this name");
   private static final KeyDecision VERSION_NOT_FOUND =
@@ -24,7 +25,8 @@ final class EscrowDecider {
           RejectionReason.KEY_STATE_FORBIDS,
           "other versions of the key are still being destroyed; retry in a minute");
   private static final KeyDecision IMAGE_NOT_FOUND =
-      KeyDecider.rejected(RejectionReason.IMAGE_NOT_FOUND, "the version has no escrow copy in the archive");
+      KeyDecider.rejected(
+          RejectionReason.IMAGE_NOT_FOUND, "the version has no escrow copy in the archive");
   private static final KeyDecision MISMATCH =
       KeyDecider.rejected(
           RejectionReason.RECOVERY_MISMATCH,
@@ -33,8 +35,8 @@ final class EscrowDecider {
   private EscrowDecider() {}
 
   /**
-   * Returns the refusal of a deactivation or a destruction for the want of an image, or null if
-   * none is missing.
+   * Returns the refusal of a deactivation or a destruction for the want of an escrow copy, or null
+   * if none is missing.
    *
    * @param version the version that it is about; null for the key with all of them
    */

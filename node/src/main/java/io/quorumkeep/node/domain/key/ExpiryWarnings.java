@@ -31,7 +31,7 @@ public final class ExpiryWarnings {
     return version.warnings() < all.size() ? all.get(version.warnings()).at() : null;
   }
 
-  /** All warnings for a version in the order of their times; the order is for ever. */
+  /** All warnings for a version in the order of their times; the order is forever. */
   static List<Warning> of(KeyVersion version) {
     Cryptoperiod period = version.cryptoperiod();
     if (period == null) {

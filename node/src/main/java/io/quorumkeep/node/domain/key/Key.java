@@ -15,10 +15,10 @@ import org.jspecify.annotations.Nullable;
  * @param currentVersion from 1; the highest number. A restore leaves gaps below it
  * @param creator the principal that created it
  * @param revision counts the changes of the key, from 1
- * @param coveredVersions how many versions have an image in the archive, were destroyed without
- *     one, or were left out by a restore: the others need one before the key is deactivated or
- *     destroyed, should it be mirrored. Of a destroyed key: how many versions, the first ones, have
- *     given up their material
+ * @param coveredVersions how many versions have an escrow copy in the archive, were destroyed
+ *     without one, or were left out by a restore: the others need one before the key is deactivated
+ *     or destroyed, should it be mirrored. Of a destroyed key: how many versions, the first ones,
+ *     have given up their material
  */
 public record Key(
     KeyName name,
@@ -187,7 +187,7 @@ public record Key(
     return withSchedule(schedule);
   }
 
-  /** The key after a change of a version that {@code more} images cover. */
+  /** The key after a change of a version that {@code more} escrow copies cover. */
   Key withCovered(int more) {
     return withCovered(state, more);
   }

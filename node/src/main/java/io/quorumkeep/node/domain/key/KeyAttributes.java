@@ -13,8 +13,8 @@ import java.util.List;
  * @param description for people, may be empty
  * @param deletable whether versions of it, or all of it, may be destroyed
  * @param exportable whether its material may leave the cluster
- * @param mirrored whether a version must have an image in the archive before it is deactivated or
- *     destroyed
+ * @param mirrored whether a version must have an escrow copy in the archive before it is
+ *     deactivated or destroyed
  */
 public record KeyAttributes(
     UsagePeriods usagePeriods,

@@ -10,8 +10,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A request to change a key, not yet judged. Whatever is uncertain (material, times) was settled by
- * the node that proposed it.
+ * A request to change a key, not yet evaluated. Whatever is uncertain (material, times) was settled
+ * by the node that proposed it.
  */
 public sealed interface KeyCommand {
   KeyName name();
@@ -228,7 +228,7 @@ public sealed interface KeyCommand {
   }
 
   /**
-   * Puts an image of a version into the archive, in the place of one that is there.
+   * Puts an escrow copy of a version into the archive, in the place of one that is there.
    *
    * @param image null to ask whether it may be made, before anybody makes it
    * @param permission the right under which it is made: that to another change if it is made for
@@ -271,7 +271,7 @@ public sealed interface KeyCommand {
     }
   }
 
-  /** Takes the image of a destroyed version out of the archive, which makes that final. */
+  /** Takes the escrow copy of a destroyed version out of the archive, which makes that final. */
   record DeleteImage(KeyName name, int version, String proposal, String reason)
       implements KeyCommand {
     public DeleteImage {

@@ -8,8 +8,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Something that is to happen to a key by itself. Each follows from the state alone, so the index
- * of them can be made again from it.
+ * A scheduled action on a key. Each follows from the state alone, so the index of them can be made
+ * again from it.
  *
  * @param at log time
  * @param version 0 for the key as a whole
@@ -25,14 +25,17 @@ public record KeyDeadline(ScheduledActionKind kind, Instant at, KeyName key, int
     List<KeyDeadline> deadlines = new ArrayList<>(2);
     KeySchedule schedule = key.schedule();
     if (schedule.destruction() != null) {
-      deadlines.add(new KeyDeadline(ScheduledActionKind.DESTROY, schedule.destruction(), key.name(), 0));
+      deadlines.add(
+          new KeyDeadline(ScheduledActionKind.DESTROY, schedule.destruction(), key.name(), 0));
       return deadlines;
     }
     if (key.state() == KeyState.PRE_ACTIVE && schedule.activation() != null) {
-      deadlines.add(new KeyDeadline(ScheduledActionKind.ACTIVATE, schedule.activation(), key.name(), 0));
+      deadlines.add(
+          new KeyDeadline(ScheduledActionKind.ACTIVATE, schedule.activation(), key.name(), 0));
     }
     if (key.state() == KeyState.ACTIVE && schedule.rotation() != null) {
-      deadlines.add(new KeyDeadline(ScheduledActionKind.ROTATE, schedule.rotation(), key.name(), 0));
+      deadlines.add(
+          new KeyDeadline(ScheduledActionKind.ROTATE, schedule.rotation(), key.name(), 0));
     }
     return deadlines;
   }
@@ -44,7 +47,9 @@ public record KeyDeadline(ScheduledActionKind kind, Instant at, KeyName key, int
     }
     List<KeyDeadline> deadlines = new ArrayList<>(2);
     if (version.destruction() != null) {
-      deadlines.add(new KeyDeadline(ScheduledActionKind.DESTROY, version.destruction(), key, version.number()));
+      deadlines.add(
+          new KeyDeadline(
+              ScheduledActionKind.DESTROY, version.destruction(), key, version.number()));
     }
     Cryptoperiod period = version.cryptoperiod();
     if (period != null && isInUse(version.state())) {
@@ -53,7 +58,8 @@ public record KeyDeadline(ScheduledActionKind kind, Instant at, KeyName key, int
         deadlines.add(new KeyDeadline(ScheduledActionKind.WARN, warning, key, version.number()));
       } else if (!period.deactivation().equals(Instant.MAX)) {
         deadlines.add(
-            new KeyDeadline(ScheduledActionKind.DEACTIVATE, period.deactivation(), key, version.number()));
+            new KeyDeadline(
+                ScheduledActionKind.DEACTIVATE, period.deactivation(), key, version.number()));
       }
     }
     return deadlines;

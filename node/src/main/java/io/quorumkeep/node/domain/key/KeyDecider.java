@@ -10,8 +10,8 @@ import static io.quorumkeep.node.domain.key.KeyState.SUSPENDED;
 
 import io.quorumkeep.node.domain.KeyName;
 import io.quorumkeep.node.domain.Principal;
-import io.quorumkeep.node.domain.RejectionReason;
 import io.quorumkeep.node.domain.Rejection;
+import io.quorumkeep.node.domain.RejectionReason;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -32,7 +32,7 @@ public final class KeyDecider {
   private KeyDecider() {}
 
   /**
-   * Decides a command that was authorised.
+   * Decides a command that was authorized.
    *
    * @param key the key as it is, or null if there is none
    * @param version the version that the command names, else null
@@ -70,7 +70,8 @@ public final class KeyDecider {
     @Override
     public KeyDecision create(KeyCommand.Create command) {
       if (key != null) {
-        return rejected(RejectionReason.KEY_ALREADY_EXISTS, "a key with this name exists or once existed");
+        return rejected(
+            RejectionReason.KEY_ALREADY_EXISTS, "a key with this name exists or once existed");
       }
       Instant activation = command.activation();
       boolean later = activation != null && activation.isAfter(now);
@@ -141,7 +142,8 @@ public final class KeyDecider {
       KeyState state = stateOf(command);
       if (state == PRE_ACTIVE) {
         return rejected(
-            RejectionReason.KEY_STATE_FORBIDS, "key is PRE_ACTIVE: activate it, there is nothing to undo");
+            RejectionReason.KEY_STATE_FORBIDS,
+            "key is PRE_ACTIVE: activate it, there is nothing to undo");
       }
       Cryptoperiod period = version == null ? null : version.cryptoperiod();
       boolean revoked = state == DEACTIVATED || state == SUSPENDED;
@@ -182,7 +184,7 @@ public final class KeyDecider {
           : unlessImageIsMissing(deactivated);
     }
 
-    /** Of a mirrored key, what takes a version out of use leaves an image of it behind. */
+    /** Of a mirrored key, what takes a version out of use leaves an escrow copy of it behind. */
     private KeyDecision unlessImageIsMissing(KeyEvent event) {
       KeyDecision missing = key == null ? null : EscrowDecider.missingImage(key, version);
       return missing == null ? accepted(event) : missing;
@@ -195,12 +197,14 @@ public final class KeyDecider {
         return keyNotFound();
       }
       if (key.state() == DESTROYED) {
-        return rejected(RejectionReason.KEY_STATE_FORBIDS, "key is DESTROYED; its attributes are read-only");
+        return rejected(
+            RejectionReason.KEY_STATE_FORBIDS, "key is DESTROYED; its attributes are read-only");
       }
       long expected = command.expectedRevision();
       if (expected != 0 && expected != key.revision()) {
         return rejected(
-            RejectionReason.ETAG_MISMATCH, "key is at etag " + key.revision() + ", not " + expected);
+            RejectionReason.ETAG_MISMATCH,
+            "key is at etag " + key.revision() + ", not " + expected);
       }
       KeyEdit.Activation activation = command.edit().activation();
       if (activation != null && key.state() != PRE_ACTIVE) {
@@ -309,7 +313,8 @@ public final class KeyDecider {
       }
       if (!key.attributes().deletable()) {
         return rejected(
-            RejectionReason.KEY_NOT_DELETABLE, "the key is not deletable; set deletable to true first");
+            RejectionReason.KEY_NOT_DELETABLE,
+            "the key is not deletable; set deletable to true first");
       }
       if (command.version() == key.currentVersion()) {
         return rejected(
@@ -337,7 +342,8 @@ public final class KeyDecider {
       // Activation needs its version PRE_ACTIVE: until then a version changes with its key only.
       if (command.version() != 0 && key.state() == PRE_ACTIVE) {
         return rejected(
-            RejectionReason.KEY_STATE_FORBIDS, "key is PRE_ACTIVE; its version changes with the key");
+            RejectionReason.KEY_STATE_FORBIDS,
+            "key is PRE_ACTIVE; its version changes with the key");
       }
       if (!state.mayBecome(next)) {
         return forbidden(command.version() == 0 ? "key" : "version", state, next);
@@ -416,7 +422,8 @@ public final class KeyDecider {
   }
 
   private static KeyDecision forbidden(String what, KeyState state, KeyState next) {
-    return rejected(RejectionReason.KEY_STATE_FORBIDS, what + " is " + state + " and cannot become " + next);
+    return rejected(
+        RejectionReason.KEY_STATE_FORBIDS, what + " is " + state + " and cannot become " + next);
   }
 
   static KeyDecision accepted(KeyEvent event) {

@@ -4,7 +4,7 @@ package io.quorumkeep.node.domain.key;
 import io.quorumkeep.node.domain.Rejection;
 import java.util.List;
 
-/** What would come of a command. */
+/** The result of deciding a key command. */
 public sealed interface KeyDecision {
   /** It happens. The events are never empty. */
   record Accepted(List<KeyEvent> events) implements KeyDecision {

@@ -211,7 +211,7 @@ public sealed interface KeyEvent extends DomainEvent {
    * A period of a version ends soon.
    *
    * @param days how many days before the end the warning was due
-   * @param warnings how many were given or passed over by now
+   * @param warnings how many were given or skipped by now
    */
   record ExpiryWarned(
       KeyName name, Instant occurredAt, int version, PeriodEnd end, int days, int warnings)
@@ -270,10 +270,10 @@ public sealed interface KeyEvent extends DomainEvent {
   }
 
   /**
-   * There is an image of the version in the archive, in the place of one that was there.
+   * There is an escrow copy of the version in the archive, in the place of one that was there.
    *
-   * @param commitment SHA-256 of what is in the image
-   * @param image SHA-256 of the image
+   * @param commitment SHA-256 of what is in the escrow copy
+   * @param image SHA-256 of the escrow copy
    */
   record Archived(KeyName name, Instant occurredAt, int version, Digest commitment, Digest image)
       implements KeyEvent {
@@ -298,12 +298,12 @@ public sealed interface KeyEvent extends DomainEvent {
    *
    * @param principal who gave it
    * @param proposal by which; may be empty
-   * @param image SHA-256 of the image that was on record
+   * @param image SHA-256 of the escrow copy that was on record
    * @param reason why, in the words of who did it; may be empty
    */
   record Recovery(String principal, String proposal, Digest image, String reason) {}
 
-  /** The image of the version is no longer in the archive. */
+  /** The escrow copy of the version is no longer in the archive. */
   record ImageDeleted(KeyName name, Instant occurredAt, int version, String reason)
       implements KeyEvent {
     @Override

@@ -32,7 +32,7 @@ public final class KeyEvolution {
     return event.match(new KeyFold(before, versionBefore));
   }
 
-  /** As {@link #evolve(Key, KeyVersion, KeyEvent)}, of a version that has no image. */
+  /** As {@link #evolve(Key, KeyVersion, KeyEvent)}, of a version that has no escrow copy. */
   static Key evolve(@Nullable Key before, KeyEvent event) {
     return evolve(before, null, event);
   }

@@ -5,14 +5,14 @@ import io.quorumkeep.node.domain.Digest;
 import java.util.Arrays;
 
 /**
- * An image of a version's material, sealed to recovery keys that the cluster does not hold.
+ * An escrow copy of a version's material, sealed to recovery keys that the cluster does not hold.
  *
  * @param content CMS AuthEnvelopedData, opaque here. Not copied: nobody changes it
  * @param digest SHA-256 of {@code content}
  * @param commitment SHA-256 of what is in it
  */
 public record KeyImage(byte[] content, Digest digest, Digest commitment) {
-  /** The longest image, in bytes: the largest material and nine recipients. */
+  /** The longest escrow copy, in bytes: the largest material and nine recipients. */
   public static final int MAX_BYTES = 64 * 1024;
 
   public KeyImage {

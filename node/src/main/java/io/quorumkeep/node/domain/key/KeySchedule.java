@@ -5,7 +5,7 @@ import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What is to happen to a key by itself, and when, in log time.
+ * The scheduled actions of a key, and when they are due in log time.
  *
  * @param activation of a PRE_ACTIVE key, or null
  * @param rotation the next one, or null

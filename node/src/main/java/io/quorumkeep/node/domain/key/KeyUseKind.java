@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 public enum KeyUseKind {
   /** The caller gets the material of the current version, to protect data with it. */
   RETRIEVE(0, Permission.RETRIEVE_KEY, Role.PROTECT, 0),
-  /** The caller gets the material of the version that he names, to process what it protected. */
+  /** The caller gets the material of the version that it names, to process what it protected. */
   RETRIEVE_VERSION(1, Permission.RETRIEVE_KEY_VERSION, Role.PROCESS, 0),
   ENCRYPT(2, Permission.ENCRYPT, Role.PROTECT, KeyUsages.ENCRYPT),
   DECRYPT(3, Permission.DECRYPT, Role.PROCESS, KeyUsages.DECRYPT),

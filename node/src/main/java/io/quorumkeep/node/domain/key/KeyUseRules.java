@@ -1,14 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorumkeep.node.domain.key;
 
-import io.quorumkeep.node.domain.RejectionReason;
 import io.quorumkeep.node.domain.Rejection;
+import io.quorumkeep.node.domain.RejectionReason;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Judges the use of a key against its attributes, and the state and the dates of a version. Who may
- * ask is judged before.
+ * Evaluates the use of a key against its attributes, and the state and the dates of a version. Who
+ * may ask is evaluated before.
  *
  * <p>Only the current version protects, and only while it is ACTIVE. A version processes while it
  * is ACTIVE or DEACTIVATED, and COMPROMISED with the right to it. SUSPENDED, PRE_ACTIVE and
@@ -23,7 +23,8 @@ public final class KeyUseRules {
   private static final Rejection NOT_EXPORTABLE =
       new Rejection(RejectionReason.KEY_NOT_EXPORTABLE, "the key is not exportable");
   private static final Rejection USAGE_FORBIDS =
-      new Rejection(RejectionReason.KEY_USAGE_FORBIDS, "the key's usages do not allow this operation");
+      new Rejection(
+          RejectionReason.KEY_USAGE_FORBIDS, "the key's usages do not allow this operation");
   private static final Rejection TO_BE_DESTROYED =
       new Rejection(
           RejectionReason.DESTRUCTION_SCHEDULED,
@@ -71,7 +72,8 @@ public final class KeyUseRules {
               + " and cannot be used");
     }
     if (kind.protects() ? !period.allowsProtectionAt(now) : !period.allowsProcessingAt(now)) {
-      return new Rejection(RejectionReason.OUTSIDE_CRYPTOPERIOD, outside(period, kind.protects(), now));
+      return new Rejection(
+          RejectionReason.OUTSIDE_CRYPTOPERIOD, outside(period, kind.protects(), now));
     }
     return null;
   }
@@ -95,7 +97,7 @@ public final class KeyUseRules {
   }
 
   /**
-   * Refuses a caller who wants another version than the current one to protect his data.
+   * Refuses a caller who wants another version than the current one to protect its data.
    *
    * @param expected 0 for whichever is current
    */

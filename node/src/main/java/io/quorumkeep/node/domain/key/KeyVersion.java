@@ -11,8 +11,8 @@ import org.jspecify.annotations.Nullable;
  * @param cryptoperiod null until it is activated
  * @param material null once it is destroyed
  * @param destruction when it is to be destroyed, or null
- * @param warnings how many of the warnings of {@link ExpiryWarnings} were given or passed over
- * @param archive what is known of its image in the archive; null if there is none
+ * @param warnings how many of the warnings of {@link ExpiryWarnings} were given or skipped
+ * @param archive what is known of its escrow copy in the archive; null if there is none
  */
 public record KeyVersion(
     int number,
@@ -44,7 +44,7 @@ public record KeyVersion(
     this(number, state, createdAt, cryptoperiod, revocation, material, null, 0, null);
   }
 
-  /** The version with the same material, wrapped anew. */
+  /** The version with the same material, rewrapped. */
   public KeyVersion withMaterial(WrappedMaterial next) {
     return new KeyVersion(
         number, state, createdAt, cryptoperiod, revocation, next, destruction, warnings, archive);

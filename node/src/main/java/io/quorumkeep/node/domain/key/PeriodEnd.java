@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorumkeep.node.domain.key;
 
-/** The end of which period of a version. */
+/** Identifies which period of a version ends. */
 public enum PeriodEnd {
   /** From then on it only processes. */
   ORIGINATOR_USAGE(1),

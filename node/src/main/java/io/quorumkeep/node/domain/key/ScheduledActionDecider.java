@@ -1,19 +1,20 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorumkeep.node.domain.key;
 
-import io.quorumkeep.node.domain.RejectionReason;
 import io.quorumkeep.node.domain.Rejection;
+import io.quorumkeep.node.domain.RejectionReason;
 import java.time.Instant;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides what happens to a key by itself. A leader that is late, or was deposed, may ask for it
- * too early or twice; then it is {@link RejectionReason#NOT_DUE}, and nothing happens.
+ * Decides the scheduled actions of a key. A leader that is late, or was deposed, may ask for it too
+ * early or twice; then it is {@link RejectionReason#NOT_DUE}, and nothing happens.
  */
 public final class ScheduledActionDecider {
   private static final KeyDecision NOT_DUE =
-      new KeyDecision.Rejected(new Rejection(RejectionReason.NOT_DUE, "it is not due, or is already done"));
+      new KeyDecision.Rejected(
+          new Rejection(RejectionReason.NOT_DUE, "it is not due, or is already done"));
 
   private ScheduledActionDecider() {}
 
@@ -51,7 +52,7 @@ public final class ScheduledActionDecider {
 
   /**
    * Whoever made the key not deletable after it was planned wants it kept, and whoever made it
-   * mirrored wants images.
+   * mirrored wants escrow copies.
    */
   private static KeyDecision destroy(
       Key key, @Nullable KeyVersion version, int number, Instant now) {
@@ -97,13 +98,14 @@ public final class ScheduledActionDecider {
       }
     }
 
-    /** Without an image. */
-    public Due(ScheduledActionKind kind, int version, int newVersion, @Nullable WrappedMaterial material) {
+    /** Without an escrow copy. */
+    public Due(
+        ScheduledActionKind kind, int version, int newVersion, @Nullable WrappedMaterial material) {
       this(kind, version, newVersion, material, null);
     }
   }
 
-  /** Whether a version that is there needs an image before it may be deactivated. */
+  /** Whether a version that is there needs an escrow copy before it may be deactivated. */
   public static boolean needsImage(Key key, KeyVersion version) {
     return EscrowDecider.missingImage(key, version) != null;
   }
@@ -120,9 +122,9 @@ public final class ScheduledActionDecider {
   }
 
   /**
-   * Its dates forbid its use in any case; without an image it keeps its state in name. The image
-   * that was brought counts only if one is needed still: one that came first stays, and so does a
-   * key without images that is not mirrored any more.
+   * Its dates forbid its use in any case; without an escrow copy it keeps its state in name. The
+   * escrow copy that was brought counts only if one is needed still: one that came first stays, and
+   * so does a key without escrow copies that is not mirrored any more.
    */
   private static KeyDecision deactivate(
       Key key, @Nullable KeyVersion version, Due due, Instant now) {

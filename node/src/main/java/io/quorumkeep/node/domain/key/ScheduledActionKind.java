@@ -3,7 +3,7 @@ package io.quorumkeep.node.domain.key;
 
 import io.quorumkeep.node.domain.Permission;
 
-/** What happens to a key by itself when its time has come. */
+/** The kinds of scheduled action on a key. */
 public enum ScheduledActionKind {
   ACTIVATE(1, Permission.ACTIVATE_KEY.name()),
   ROTATE(2, Permission.ROTATE_KEY.name()),

@@ -2,7 +2,7 @@
 package io.quorumkeep.node.domain.member;
 
 /**
- * What a node says of itself.
+ * The contact details that a node reports about itself.
  *
  * @param disk by which its data directory is known; drawn when that was made
  * @param peerAddress host:port of its peer plane

@@ -11,7 +11,7 @@ import java.util.TreeSet;
  * What a leader sees of the cluster.
  *
  * @param self the leader
- * @param seats the configuration of the log
+ * @param seats the Raft configuration
  * @param present who answers at the moment; the leader too
  * @param ready who has had all that the leader has for a while; the leader too
  */

@@ -19,7 +19,7 @@ public record Member(MemberState state, boolean listener, String replaces, Conta
     return new Member(next, listener, replaces, contact);
   }
 
-  /** One that was replaced may come in anew. It must not have to leave again then. */
+  /** One that was replaced may come in again. It must not have to leave again then. */
   Member without(String replaced) {
     return replaces.equals(replaced) ? new Member(state, listener, "", contact) : this;
   }

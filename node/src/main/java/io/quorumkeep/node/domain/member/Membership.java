@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorumkeep.node.domain.member;
 
-import io.quorumkeep.node.domain.RejectionReason;
 import io.quorumkeep.node.domain.Rejection;
+import io.quorumkeep.node.domain.RejectionReason;
 import java.util.Collections;
 import java.util.List;
 import java.util.SortedMap;
@@ -53,7 +53,8 @@ public record Membership(SortedMap<String, Member> members, SortedMap<Long, Stri
     }
     if (Math.max(members.size(), current.size()) >= MAX_MEMBERS) {
       return refused(
-          RejectionReason.TOO_MANY_MEMBERS, "a cluster may have at most " + MAX_MEMBERS + " members");
+          RejectionReason.TOO_MANY_MEMBERS,
+          "a cluster may have at most " + MAX_MEMBERS + " members");
     }
     Change invited =
         accepted(name, new Member(MemberState.INVITED, listener, replaces, Contact.NONE));
@@ -88,7 +89,8 @@ public record Membership(SortedMap<String, Member> members, SortedMap<Long, Stri
     Member known = members.get(name);
     if (retired.containsValue(contact.disk())) {
       return refused(
-          RejectionReason.MEMBER_REMOVED, "the data directory belongs to a node that left the cluster");
+          RejectionReason.MEMBER_REMOVED,
+          "the data directory belongs to a node that left the cluster");
     }
     if (known == null && isMember) {
       return accepted(name, NEVER_HEARD.at(contact));
@@ -102,7 +104,8 @@ public record Membership(SortedMap<String, Member> members, SortedMap<Long, Stri
     boolean isSame = before.isEmpty() || before.equals(contact.disk());
     if (known.state() == MemberState.LEAVING && !isSame) {
       return refused(
-          RejectionReason.MEMBER_NOT_INVITED, name + " is leaving the cluster, and can rejoin afterward");
+          RejectionReason.MEMBER_NOT_INVITED,
+          name + " is leaving the cluster, and can rejoin afterward");
     }
     Member heard = known.at(contact);
     Change entered =
@@ -123,7 +126,8 @@ public record Membership(SortedMap<String, Member> members, SortedMap<Long, Stri
       return accepted(name, NEVER_HEARD.in(reached));
     }
     if (known == null || known.state().number() >= reached.number()) {
-      return refused(RejectionReason.MEMBER_NOT_FOUND, name + " is not transitioning to that state");
+      return refused(
+          RejectionReason.MEMBER_NOT_FOUND, name + " is not transitioning to that state");
     }
     if (reached != MemberState.REMOVED) {
       return accepted(name, known.in(reached));

@@ -2,7 +2,7 @@
 package io.quorumkeep.node.domain.member;
 
 /**
- * A place in the configuration of the log.
+ * A node's slot in the Raft configuration.
  *
  * @param votes whether the node counts for quorums
  */

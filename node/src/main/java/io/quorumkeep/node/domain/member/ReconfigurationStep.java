@@ -6,8 +6,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * What a leader does next so that the configuration of the log follows the decisions about members.
- * One thing at a time.
+ * What a leader does next so that the Raft configuration follows the decisions about members. One
+ * thing at a time.
  */
 public sealed interface ReconfigurationStep {
   /** There is nothing to do. */
@@ -20,7 +20,7 @@ public sealed interface ReconfigurationStep {
    */
   record Wait(String why) implements ReconfigurationStep {}
 
-  /** The configuration of the log is to change. */
+  /** The Raft configuration is to change. */
   record Reconfigure(List<RaftPeerSlot> seats) implements ReconfigurationStep {
     public Reconfigure {
       seats = List.copyOf(seats);
@@ -56,7 +56,8 @@ public sealed interface ReconfigurationStep {
         .orElseGet(Nothing::new);
   }
 
-  private static ReconfigurationStep of(String name, Member member, Membership membership, LeaderView visibility) {
+  private static ReconfigurationStep of(
+      String name, Member member, Membership membership, LeaderView visibility) {
     return switch (member.state()) {
       case INVITED, REMOVED -> new Nothing();
       case JOINING -> joining(name, member, visibility);
@@ -83,7 +84,9 @@ public sealed interface ReconfigurationStep {
     if (hasMoved(name, member, visibility)) {
       return visibility.change(visibility.with(seat(name, member, votes)));
     }
-    if (!votes && visibility.isReadyToVote(name, member) && isWanted(member, membership, visibility)) {
+    if (!votes
+        && visibility.isReadyToVote(name, member)
+        && isWanted(member, membership, visibility)) {
       return visibility.change(visibility.with(seat(name, member, true)));
     }
     boolean isSettled = votes || member.listener();
@@ -129,7 +132,9 @@ public sealed interface ReconfigurationStep {
     if (!visibility.has(name)) {
       return new Settle(name, MemberState.REMOVED);
     }
-    return name.equals(visibility.self()) ? new HandOver() : visibility.change(visibility.without(name));
+    return name.equals(visibility.self())
+        ? new HandOver()
+        : visibility.change(visibility.without(name));
   }
 
   private static RaftPeerSlot seat(String name, Member member, boolean votes) {

@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  * @param hours the request comes within one of them
  * @param networks the request comes from one of them
  * @param associatedData the associated data of the request has all of these fields
- * @param usesPerDay how many uses of keys the grant allows on one day of UTC; 0 for any number
+ * @param usesPerDay how many key uses the grant allows on one day of UTC; 0 for any number
  */
 public record Conditions(
     @Nullable Instant expiresAt,
@@ -32,7 +32,7 @@ public record Conditions(
 
   /**
    * These decide what others may do, so they have no conditions. Otherwise their holder could give
-   * himself a grant without conditions, and the last administrator could expire.
+   * itself a grant without conditions, and the last administrator could expire.
    */
   private static final Set<Permission> UNCONDITIONAL =
       EnumSet.of(

@@ -7,7 +7,7 @@ import java.util.stream.Stream;
 
 /**
  * Why the grants refuse a request. It is for those who read the audit trail or the past. The caller
- * does not hear it, because he may not know the grants.
+ * does not hear it, because it may not know the grants.
  *
  * @param deny the name of a grant that denies the request; empty if there is none
  * @param missing what a grant would have to allow; empty if one does

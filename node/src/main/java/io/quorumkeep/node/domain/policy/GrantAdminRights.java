@@ -9,18 +9,21 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What somebody may do about a grant.
+ * A caller's right to administer a grant.
  *
  * <p>A new allow gives something away, and so does the end of a deny. Nobody may do either for a
- * pattern if a key of that pattern is denied to him: he could hand out that key. Whoever takes
- * something away is refused only if all of it is denied to him.
+ * pattern if a key of that pattern is denied to the caller: the caller could hand out that key.
+ * Whoever takes something away is refused only if all of it is denied to the caller.
  */
 public enum GrantAdminRights {
-  /** He may not do it. */
+  /** The caller may not do it. */
   NONE,
-  /** He may do it under a proposal that others approved: only a deny stands in his way. */
+  /**
+   * The caller may do it under a proposal that others approved: only a deny stands in the caller's
+   * way.
+   */
   WITH_OTHERS,
-  /** He may do it, as far as the grants have a say. */
+  /** The caller may do it, as far as the grants have a say. */
   ALONE;
 
   /**
@@ -66,10 +69,11 @@ public enum GrantAdminRights {
   }
 
   /**
-   * Why somebody may not issue a credential, by which he could act as another; null if he may.
+   * Why somebody may not issue a credential, by which the caller could act as another; null if the
+   * caller may.
    *
-   * <p>He must be able to give away all that the other has or will have. And no deny may be for him
-   * that is not for the other too: he would get around it.
+   * <p>The caller must be able to give away all that the other has or will have. And no deny may be
+   * for the caller that is not for the other too: the caller would get around it.
    */
   public static @Nullable Denial denialToActAs(GrantSet grants, Principal issuer, Principal other) {
     String all = ResourcePattern.EVERYTHING.text();

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorumkeep.node.domain.policy;
 
-/** What a grant does to whoever it matches. */
+/** Whether a grant allows or denies. */
 public enum GrantEffect {
   ALLOW(1),
   /** Wins over every allow. */

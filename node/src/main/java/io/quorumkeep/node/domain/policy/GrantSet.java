@@ -102,7 +102,9 @@ public final class GrantSet {
     }
     List<Grant> grants = naming(principal, permission);
     grants.removeIf(grant -> !allows(grant, key));
-    return !grants.isEmpty() && grants.stream().allMatch(GrantSet::isBounded) ? grants.get(0) : null;
+    return !grants.isEmpty() && grants.stream().allMatch(GrantSet::isBounded)
+        ? grants.get(0)
+        : null;
   }
 
   private static boolean asksForFields(Grant grant) {
@@ -211,7 +213,8 @@ public final class GrantSet {
     }
     String unmet =
         grants.stream()
-            .filter(grant -> grant.effect() == GrantEffect.ALLOW && grant.resource().covers(resource))
+            .filter(
+                grant -> grant.effect() == GrantEffect.ALLOW && grant.resource().covers(resource))
             .sorted(Comparator.comparing(grant -> !Conditions.USES_PER_DAY.equals(unmet(grant))))
             .findFirst()
             .map(grant -> unmet(grant) + " of grants/" + grant.id())

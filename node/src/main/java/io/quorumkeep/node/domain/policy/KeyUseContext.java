@@ -13,7 +13,9 @@ import java.util.function.Function;
  * @param counts what each grant has allowed so far, by its id
  */
 public record KeyUseContext(
-    long uses, BiPredicate<AssociatedField, GrantEffect> hasField, Function<String, DailyUses> counts) {
+    long uses,
+    BiPredicate<AssociatedField, GrantEffect> hasField,
+    Function<String, DailyUses> counts) {
   /** The detail in which the record of a use says how many operations it is for, if not one. */
   public static final String OPERATIONS = "operations";
 

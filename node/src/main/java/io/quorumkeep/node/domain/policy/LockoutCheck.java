@@ -6,8 +6,8 @@ import io.quorumkeep.node.domain.Principal;
 import java.util.List;
 
 /**
- * Whether the grants can still be mended from within: somebody may create grants about everything,
- * or two persons can take a deny back together. A cluster in which neither holds would have to be
+ * Checks that administrators are not locked out: somebody may create grants about everything, or
+ * two persons can take a deny back together. A cluster in which neither holds would have to be
  * given up, so no change of the grants may lead there.
  */
 final class LockoutCheck {

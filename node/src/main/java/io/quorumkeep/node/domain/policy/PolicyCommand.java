@@ -5,7 +5,7 @@ import io.quorumkeep.node.domain.Permission;
 import io.quorumkeep.node.domain.ResourceId;
 import java.util.List;
 
-/** A request to change who may do what, not yet judged. */
+/** A request to change who may do what, not yet evaluated. */
 public sealed interface PolicyCommand {
   String grantId();
 

@@ -3,8 +3,8 @@ package io.quorumkeep.node.domain.policy;
 
 import io.quorumkeep.node.domain.CorruptLogException;
 import io.quorumkeep.node.domain.Principal;
-import io.quorumkeep.node.domain.RejectionReason;
 import io.quorumkeep.node.domain.Rejection;
+import io.quorumkeep.node.domain.RejectionReason;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.Objects;
@@ -30,7 +30,7 @@ public final class PolicyRules {
   }
 
   /**
-   * Decides a command that was authorised.
+   * Decides a command that was authorized.
    *
    * @param now log time
    * @param sequence of its audit record
@@ -67,7 +67,8 @@ public final class PolicyRules {
       long sequence,
       Principal principal) {
     if (grants.find(command.grantId()) != null) {
-      return rejected(RejectionReason.GRANT_ALREADY_EXISTS, "a grant with this name already exists");
+      return rejected(
+          RejectionReason.GRANT_ALREADY_EXISTS, "a grant with this name already exists");
     }
     if (grants.size() >= GrantSet.MAX_GRANTS) {
       return rejected(
@@ -76,7 +77,8 @@ public final class PolicyRules {
     }
     if (command.conditions().haveExpiredAt(now)) {
       return rejected(
-          RejectionReason.INVALID_ARGUMENT, "the grant would already have expired: it is now " + now);
+          RejectionReason.INVALID_ARGUMENT,
+          "the grant would already have expired: it is now " + now);
     }
     Grant grant =
         new Grant(

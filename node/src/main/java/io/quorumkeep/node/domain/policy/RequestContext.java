@@ -4,7 +4,7 @@ package io.quorumkeep.node.domain.policy;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
-/** When and from where a request comes. Any thread may ask. */
+/** The time and source address of a request. Any thread may ask. */
 final class RequestContext {
   private final Instant time;
   private final String source;
@@ -29,7 +29,7 @@ final class RequestContext {
 
   /**
    * Null if it is not known. It is read only when a grant asks for it, because that takes several
-   * times as long as all the rest of the judgement.
+   * times as long as all the rest of the verdict.
    */
   @Nullable Network address() {
     Network known = address;

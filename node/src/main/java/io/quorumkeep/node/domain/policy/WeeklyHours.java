@@ -15,7 +15,7 @@ import java.util.stream.IntStream;
  * The same hours on some days of each week.
  *
  * <p>It has a fixed offset and no time zone. The rules of zones change with the JDK, so two nodes
- * could judge one request differently.
+ * could evaluate one request differently.
  *
  * @param firstDay 0 for Monday
  * @param lastDay may be before the first, as in {@code Fri-Mon}

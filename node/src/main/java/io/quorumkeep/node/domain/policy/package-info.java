@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 /**
- * Who may do what: grants, and how they are judged.
+ * Access control: grants, and how they are evaluated.
  *
  * <p>Without a grant nothing is allowed, and a deny wins over every allow. {@link
  * io.quorumkeep.node.domain.policy.GrantSet} is all of the policy at one log position.

@@ -17,10 +17,10 @@ import io.quorumkeep.node.domain.erasure.RewrapItem;
 import io.quorumkeep.node.keys.seal.EpochFileException;
 import io.quorumkeep.node.keys.seal.EpochTransferException;
 import io.quorumkeep.node.runtime.time.PollingLoop;
-import io.quorumkeep.raft.RetainedHistory;
 import io.quorumkeep.raft.PeerChannel;
 import io.quorumkeep.raft.PeerId;
 import io.quorumkeep.raft.ReplicatedLog;
+import io.quorumkeep.raft.RetainedHistory;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -62,10 +62,10 @@ public final class ErasureCoordinator {
   /** Looks that are left out when the epoch file cannot be written: about ten seconds. */
   private static final int FILE_REST_TICKS = 40;
 
-  /** Rewrap commands under way: enough for a full round of the log. */
+  /** Rewrap commands in flight: enough for a full round of the log. */
   private static final int WINDOW = 8;
 
-  /** Requests of others under way from which on there is one at a time. */
+  /** Requests of others in progress from which on there is one at a time. */
   private static final int BUSY = 32;
 
   private final Identity identity;
@@ -109,7 +109,7 @@ public final class ErasureCoordinator {
     loop.start(this::tick);
   }
 
-  /** Ends. What is under way comes to nothing here, and goes on elsewhere or after a restart. */
+  /** Ends. What is in progress comes to nothing here, and goes on elsewhere or after a restart. */
   public void stop() {
     loop.stop();
   }
@@ -403,8 +403,7 @@ public final class ErasureCoordinator {
         submit(new ErasureCommand.RewrapMaterials(run.toEpoch(), items))
             .whenComplete(
                 (outcome, failure) ->
-                    deps
-                        .scheduler()
+                    deps.scheduler()
                         .execute(
                             () -> {
                               rewrapsInFlight--;
@@ -441,8 +440,7 @@ public final class ErasureCoordinator {
     var unused =
         future.whenComplete(
             (value, failure) ->
-                deps
-                    .scheduler()
+                deps.scheduler()
                     .execute(
                         () -> {
                           busy = false;

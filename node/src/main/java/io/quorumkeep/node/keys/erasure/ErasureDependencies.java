@@ -19,7 +19,7 @@ import java.util.function.Supplier;
  * @param scheduler one thread, for all that is decided there
  * @param facts as of the last entry applied
  * @param epochs as of the last entry applied
- * @param load how many requests of callers this node has under way
+ * @param load how many requests of callers this node has in progress
  * @param admission whether this node may erase now
  */
 public record ErasureDependencies(

@@ -19,7 +19,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Goes through all versions in the order of their names and wraps material of older epochs anew, a
+ * Goes through all versions in the order of their names and wraps material of older epochs again, a
  * piece at a time, so that it takes the same memory for any number of keys. Confined to one thread.
  */
 final class KeyRewrapper {

@@ -5,12 +5,12 @@ import io.quorumkeep.node.domain.KeyName;
 import io.quorumkeep.node.domain.KeyVersionName;
 import io.quorumkeep.node.domain.batch.CommandBody;
 import io.quorumkeep.node.domain.batch.CommandOutcome;
-import io.quorumkeep.node.domain.key.KeyDeadline;
-import io.quorumkeep.node.domain.key.ScheduledActionDecider;
-import io.quorumkeep.node.domain.key.ScheduledActionKind;
 import io.quorumkeep.node.domain.key.Key;
+import io.quorumkeep.node.domain.key.KeyDeadline;
 import io.quorumkeep.node.domain.key.KeyImage;
 import io.quorumkeep.node.domain.key.KeyVersion;
+import io.quorumkeep.node.domain.key.ScheduledActionDecider;
+import io.quorumkeep.node.domain.key.ScheduledActionKind;
 import io.quorumkeep.node.domain.key.WrappedMaterial;
 import io.quorumkeep.node.keys.material.KeyMaterialService;
 import io.quorumkeep.node.runtime.time.PollingLoop;
@@ -35,8 +35,8 @@ import org.slf4j.LoggerFactory;
  * destructions. It reads the index of deadlines up to now and nothing else, so that a million keys
  * of which none is due cost one look a second.
  *
- * <p>Nothing rests on it being in time: whether a key may be used is judged by log time when it is
- * used. Two leaders that ask for the same get it once.
+ * <p>Nothing rests on it being in time: whether a key may be used is evaluated by log time when it
+ * is used. Two leaders that ask for the same get it once.
  */
 public final class KeyLifecycleScheduler {
   private static final Logger LOG = LoggerFactory.getLogger(KeyLifecycleScheduler.class);
@@ -61,10 +61,12 @@ public final class KeyLifecycleScheduler {
    * @param images makes those that deactivations need
    * @param admission asked at each look: a rolled-back cluster would carry out cancelled plans
    */
-  public record Ports(Scheduler scheduler, TimeSource time, ScheduledEscrow images, AdmissionControl admission) {}
+  public record Ports(
+      Scheduler scheduler, TimeSource time, ScheduledEscrow images, AdmissionControl admission) {}
 
   /** Makes it; it does nothing until it is started. */
-  public KeyLifecycleScheduler(Ports ports, InternalCommands commands, KeyMaterialService materials, StateReader state) {
+  public KeyLifecycleScheduler(
+      Ports ports, InternalCommands commands, KeyMaterialService materials, StateReader state) {
     this.loop = new PollingLoop(ports.scheduler(), INTERVAL);
     this.time = ports.time();
     this.commands = commands;
@@ -128,10 +130,12 @@ public final class KeyLifecycleScheduler {
     }
     int next = state.nextVersion(key);
     WrappedMaterial material = materials.generateNext(key, next);
-    return submit(deadline.key(), new ScheduledActionDecider.Due(ScheduledActionKind.ROTATE, 0, next, material));
+    return submit(
+        deadline.key(),
+        new ScheduledActionDecider.Due(ScheduledActionKind.ROTATE, 0, next, material));
   }
 
-  /** Without an image that is needed it would be refused, so it is not asked for. */
+  /** Without an escrow copy that is needed it would be refused, so it is not asked for. */
   private CompletableFuture<?> deactivate(KeyDeadline deadline) {
     Key key = state.key(deadline.key());
     KeyVersion version = state.version(deadline.key(), deadline.version());
@@ -149,11 +153,12 @@ public final class KeyLifecycleScheduler {
 
   private CompletableFuture<CommandOutcome> submit(KeyDeadline deadline, @Nullable KeyImage image) {
     return submit(
-        deadline.key(), new ScheduledActionDecider.Due(deadline.kind(), deadline.version(), 0, null, image));
+        deadline.key(),
+        new ScheduledActionDecider.Due(deadline.kind(), deadline.version(), 0, null, image));
   }
 
   private CompletableFuture<CommandOutcome> submit(KeyName key, ScheduledActionDecider.Due due) {
-    // An image takes time, so the look may be long ago.
+    // An escrow copy takes time, so the look may be long ago.
     RequestFailure refusal = admission.check();
     return refusal != null
         ? CompletableFuture.failedFuture(new RequestFailedException(refusal))

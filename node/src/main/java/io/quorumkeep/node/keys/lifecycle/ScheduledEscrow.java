@@ -6,12 +6,12 @@ import io.quorumkeep.node.domain.key.KeyImage;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
-/** Makes the images that versions of mirrored keys need when their time is over: a port. */
+/** Makes the escrow copies that versions of mirrored keys need when their time is over: a port. */
 public interface ScheduledEscrow {
 
   /**
-   * The image of a version that is there and lacks one, or null if none can be made for the time
-   * being; then it is asked for again.
+   * The escrow copy of a version that is there and lacks one, or null if none can be made for the
+   * time being; then it is asked for again.
    */
   CompletableFuture<@Nullable KeyImage> of(KeyVersionName name);
 }

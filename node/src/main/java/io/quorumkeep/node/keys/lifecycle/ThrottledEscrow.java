@@ -20,14 +20,14 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Makes images for what is due, on a thread that may take its time. A version of which none can be
- * made is put off, because what is due is looked at each second: what is wrong is said once, and
- * tried again after a while.
+ * Creates the escrow copies for scheduled actions, on a thread that may block. A version of which
+ * none can be made is put off, because what is due is looked at each second: what is wrong is said
+ * once, and tried again after a while.
  */
 public final class ThrottledEscrow implements ScheduledEscrow {
   private static final Logger LOG = LoggerFactory.getLogger(ThrottledEscrow.class);
 
-  /** How long versions of which no image could be made are put off. */
+  /** How long versions of which no escrow copy could be made are put off. */
   public static final Duration PAUSE = Duration.ofMinutes(1);
 
   /** How long nothing is said of recipients that lack after it was said. */
@@ -49,10 +49,14 @@ public final class ThrottledEscrow implements ScheduledEscrow {
   /**
    * Makes it.
    *
-   * @param worker where images are made, since public-key cryptography takes its time
+   * @param worker where escrow copies are made, since public-key cryptography takes its time
    */
   public ThrottledEscrow(
-      KeyMaterialService materials, StateReader state, EscrowCopyFactory.Ports ports, TimeSource time, Executor worker) {
+      KeyMaterialService materials,
+      StateReader state,
+      EscrowCopyFactory.Ports ports,
+      TimeSource time,
+      Executor worker) {
     this.escrowCopies = new EscrowCopyFactory(materials, state, ports);
     this.state = state;
     this.time = time;

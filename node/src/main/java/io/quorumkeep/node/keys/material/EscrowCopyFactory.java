@@ -2,9 +2,9 @@
 package io.quorumkeep.node.keys.material;
 
 import io.quorumkeep.common.Hashing;
-import io.quorumkeep.node.crypto.EscrowSealer;
 import io.quorumkeep.node.crypto.EntropySource;
 import io.quorumkeep.node.crypto.EscrowPayload;
+import io.quorumkeep.node.crypto.EscrowSealer;
 import io.quorumkeep.node.crypto.SecretBytes;
 import io.quorumkeep.node.crypto.UnwrapException;
 import io.quorumkeep.node.domain.Digest;
@@ -20,14 +20,14 @@ import io.quorumkeep.node.state.store.StateReader;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Makes images of versions, from what this node holds of them. */
+/** Makes escrow copies of versions, from what this node holds of them. */
 public final class EscrowCopyFactory {
   private final KeyMaterialService materials;
   private final StateReader state;
   private final EscrowSealer sealer;
   private final EntropySource entropy;
 
-  /** What images are made with. */
+  /** What escrow copies are made with. */
   public record Ports(EscrowSealer sealer, EntropySource entropy) {}
 
   public EscrowCopyFactory(KeyMaterialService materials, StateReader state, Ports ports) {
@@ -38,8 +38,8 @@ public final class EscrowCopyFactory {
   }
 
   /**
-   * Makes the image of a version that is known to be there. This takes public-key cryptography's
-   * time.
+   * Makes the escrow copy of a version that is known to be there. This takes public-key
+   * cryptography's time.
    *
    * @throws RequestFailedException if there is no recipient, the node is sealed, or the material
    *     does not open here, as that of a version which was destroyed meanwhile
@@ -68,7 +68,7 @@ public final class EscrowCopyFactory {
   }
 
   /**
-   * Versions that have material and no image in the archive, in their order.
+   * Versions that have material and no escrow copy in the archive, in their order.
    *
    * @param only the version to look at; 0 for all from {@code from} on
    */

@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Private keys are wrapped here as they are in the store, under the secret of the same epoch. So
  * this memory helps nobody who could not open the store as well, and it opens no longer when that
- * secret is forgotten. It decides nothing: each use was judged by the log before.
+ * secret is forgotten. It decides nothing: each use was evaluated by the log before.
  */
 public final class ExpandedKeyCache {
   private static final int MAX_VERSIONS = 10_000;
@@ -83,7 +83,8 @@ public final class ExpandedKeyCache {
    *
    * @param material opens the material, if it is needed
    */
-  public @Nullable SecretBytes privateKey(KeyUseResult.Allowed use, Supplier<SecretBytes> material) {
+  public @Nullable SecretBytes privateKey(
+      KeyUseResult.Allowed use, Supplier<SecretBytes> material) {
     Known found = find(use);
     if (found != null && found.expanded() != null) {
       SecretBytes open = materials.openExpandedOrNull(use, found.expanded());

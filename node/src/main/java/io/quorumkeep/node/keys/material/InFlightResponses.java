@@ -5,7 +5,7 @@ import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Counts the answers that are being made with open material, so that a seal can wait for the last
+ * Counts the responses that are being made with open material, so that a seal can wait for the last
  * of them. Safe from any thread.
  */
 final class InFlightResponses {

@@ -5,11 +5,11 @@ import io.quorumkeep.node.crypto.CryptoException;
 import io.quorumkeep.node.crypto.EntropySource;
 import io.quorumkeep.node.crypto.EpochSecrets;
 import io.quorumkeep.node.crypto.EscrowPayload;
-import io.quorumkeep.node.crypto.MalformedEscrowException;
-import io.quorumkeep.node.crypto.WrappingContext;
 import io.quorumkeep.node.crypto.KeyMaterialWrapper;
+import io.quorumkeep.node.crypto.MalformedEscrowException;
 import io.quorumkeep.node.crypto.SecretBytes;
 import io.quorumkeep.node.crypto.UnwrapException;
+import io.quorumkeep.node.crypto.WrappingContext;
 import io.quorumkeep.node.crypto.algorithm.KeyKindRegistry;
 import io.quorumkeep.node.domain.Digest;
 import io.quorumkeep.node.domain.KeyName;
@@ -34,7 +34,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Makes, wraps and opens the material of keys, each bound to the one version it belongs to. */
+/** Generates, wraps and unwraps key material, each bound to its key version. */
 public final class KeyMaterialService {
   private static final Logger LOG = LoggerFactory.getLogger(KeyMaterialService.class);
 
@@ -115,7 +115,7 @@ public final class KeyMaterialService {
   }
 
   /**
-   * Makes an answer with material that it opens. A seal waits for its end.
+   * Makes a response with material that it opens. A seal waits for its end.
    *
    * @param answer opens the material itself, and closes it
    */
@@ -128,7 +128,7 @@ public final class KeyMaterialService {
     }
   }
 
-  /** Done as soon as no answer is made with open material. */
+  /** Done as soon as no response is made with open material. */
   public CompletableFuture<Void> unused() {
     return open.none();
   }
@@ -145,7 +145,7 @@ public final class KeyMaterialService {
   /**
    * Why the material of a version that may be used does not open. An erasure may have ended between
    * the decision and now, and taken the epoch's secret with it; or this node was late and has not
-   * the new one yet. Then the next answer comes from the row as it is then, or from another node.
+   * the new one yet. Then the next response comes from the row as it is then, or from another node.
    */
   public RequestFailure unopened(KeyVersion version) {
     WrappedMaterial material = version.material();
@@ -156,7 +156,7 @@ public final class KeyMaterialService {
 
   /**
    * Opens the material of a version that may be used. Null if it does not open: one damaged row
-   * must not keep the others of a call from their answer.
+   * must not keep the others of a call from their response.
    */
   public @Nullable SecretBytes openOrNull(KeyUseResult.Allowed use) {
     try {
@@ -287,7 +287,7 @@ public final class KeyMaterialService {
   }
 
   /**
-   * What an image of a version holds: its material, with its name.
+   * What an escrow copy of a version holds: its material, with its name.
    *
    * @throws UnwrapException if the material does not open here, or was destroyed
    */
@@ -299,11 +299,11 @@ public final class KeyMaterialService {
   }
 
   /**
-   * Takes what an operator decrypted from an image, and wraps the material in it for its version
-   * again. If the payload is of another version, only its commitment is left.
+   * Takes what an operator decrypted from an escrow copy, and wraps the material in it for its
+   * version again. If the payload is of another version, only its commitment is left.
    *
    * @param bytes are overwritten
-   * @throws IllegalArgumentException if they are not the payload of an image
+   * @throws IllegalArgumentException if they are not the payload of an escrow copy
    */
   public Settled recover(KeyVersionName name, byte[] bytes) {
     try (SecretBytes secret = SecretBytes.takeOwnership(bytes);

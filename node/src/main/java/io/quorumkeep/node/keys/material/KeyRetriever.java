@@ -14,8 +14,8 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Dispenses key material. It is opened in memory only after the use of it was committed by a quorum
- * and applied here.
+ * Retrieves key material for callers. It is opened in memory only after the use of it was committed
+ * by a quorum and applied here.
  */
 public final class KeyRetriever {
   private final KeyUseSubmitter useSubmitter;

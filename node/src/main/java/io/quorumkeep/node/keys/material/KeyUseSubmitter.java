@@ -20,8 +20,8 @@ import java.util.function.Consumer;
 import java.util.stream.IntStream;
 
 /**
- * Sends uses of keys through the log. Only when a quorum has made their audit records durable, and
- * this node has applied them, is anything done with a key.
+ * Submits key uses to the log. Only when a quorum has made their audit records durable, and this
+ * node has applied them, is anything done with a key.
  */
 public final class KeyUseSubmitter {
   private final RequestSubmitter submitter;

@@ -3,7 +3,9 @@ package io.quorumkeep.node.keys.material;
 
 import java.util.List;
 
-/** Takes the answer to a call that retrieves keys. Called once, on a thread that must not block. */
+/**
+ * Takes the response to a call that retrieves keys. Called once, on a thread that must not block.
+ */
 @FunctionalInterface
 public interface RetrievalCallback {
   /**
@@ -14,7 +16,7 @@ public interface RetrievalCallback {
    */
   void answer(List<KeyUseResult> results, OpenMaterial material);
 
-  /** Material in the clear, on loan. */
+  /** Material in plaintext, on loan. */
   @FunctionalInterface
   interface OpenMaterial {
     /** The material of the result at {@code index}, which must have been released. */

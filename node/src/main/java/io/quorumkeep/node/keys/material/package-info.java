@@ -4,8 +4,8 @@
  *
  * <p>{@link io.quorumkeep.node.keys.material.KeyUseSubmitter} sends uses through the log. {@link
  * io.quorumkeep.node.keys.material.KeyMaterialService} makes, wraps and opens material, and {@link
- * io.quorumkeep.node.keys.material.KeyRetriever} hands it out. Nothing here decides who may use a key.
- * ARCHITECTURE.md lists the caches on this way.
+ * io.quorumkeep.node.keys.material.KeyRetriever} hands it out. Nothing here decides who may use a
+ * key. ARCHITECTURE.md lists the caches on this way.
  *
  * <p><b>New material is bound to its version before the log gives out the number.</b> If another
  * rotation comes first, the node wraps new material and tries again. Such a lost race leaves no

@@ -133,7 +133,8 @@ public final class EpochFile implements EpochStore {
   private void overwrite(String clusterId, EpochSecrets secrets, int without) {
     EpochFileSlot before = latest;
     long generation = before == null ? 1 : before.generation() + 1;
-    EpochFileSlot next = new EpochFileSlot(generation, clusterId, sealAll(clusterId, secrets, without));
+    EpochFileSlot next =
+        new EpochFileSlot(generation, clusterId, sealAll(clusterId, secrets, without));
     byte[] bytes = next.encode();
     int first = firstSlotOf(next);
     try {
@@ -189,7 +190,8 @@ public final class EpochFile implements EpochStore {
     return Arrays.equals(slot, new byte[EpochFileSlot.BYTES]);
   }
 
-  private static @Nullable EpochFileSlot newer(@Nullable EpochFileSlot one, @Nullable EpochFileSlot other) {
+  private static @Nullable EpochFileSlot newer(
+      @Nullable EpochFileSlot one, @Nullable EpochFileSlot other) {
     if (one == null || other == null) {
       return one == null ? other : one;
     }
@@ -199,7 +201,8 @@ public final class EpochFile implements EpochStore {
   private byte[] sealAll(String clusterId, EpochSecrets secrets, int without) {
     try {
       seal.prepare();
-      try (SecretBytes secret = SecretBytes.takeOwnership(EpochSecretsCodec.encode(secrets, without))) {
+      try (SecretBytes secret =
+          SecretBytes.takeOwnership(EpochSecretsCodec.encode(secrets, without))) {
         return seal.seal(secret, associatedData(clusterId));
       }
     } catch (UnsealException e) {

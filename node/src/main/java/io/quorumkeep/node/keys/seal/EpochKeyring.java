@@ -16,7 +16,7 @@ import org.slf4j.LoggerFactory;
  * The epoch secrets of this node: in memory while it runs, and sealed in its own file. What is in
  * memory is on disk: a change that cannot be stored is not made.
  *
- * <p>A vault is sealed for as long as no provider opens the root key. Then it has no secrets, and
+ * <p>A keyring is sealed for as long as no provider opens the root key. Then it has no secrets, and
  * changes nothing on disk, with one exception: {@link #add} replaces the file when another member
  * gives all secrets that this one needs.
  *
@@ -39,10 +39,10 @@ public final class EpochKeyring implements AutoCloseable {
 
   private boolean rehearsed;
 
-  /** Empty if the vault is open. */
+  /** Empty if the keyring is open. */
   private volatile String whySealed = "the root key has not been requested yet";
 
-  /** Takes over what is in {@code store}. The vault is sealed if that does not open now. */
+  /** Takes over what is in {@code store}. The keyring is sealed if that does not open now. */
   public EpochKeyring(EpochStore store, EntropySource entropy) {
     this.store = store;
     this.entropy = entropy;
@@ -63,7 +63,7 @@ public final class EpochKeyring implements AutoCloseable {
   }
 
   /**
-   * Tries to open the vault, if it is sealed.
+   * Tries to open the keyring, if it is sealed.
    *
    * @return whether it is open now
    */
@@ -82,7 +82,7 @@ public final class EpochKeyring implements AutoCloseable {
     return !isSealed();
   }
 
-  /** Keeps the vault sealed by order. */
+  /** Keeps the keyring sealed by order. */
   public KeyringLock lock() {
     return lock;
   }
@@ -105,7 +105,7 @@ public final class EpochKeyring implements AutoCloseable {
     }
   }
 
-  /** Lets providers open the vault again, unless a later order than {@code lifted} locked it. */
+  /** Lets providers open the keyring again, unless a later order than {@code lifted} locked it. */
   public synchronized void unlock(long lifted) {
     settle();
     lock.open(lifted);
@@ -115,13 +115,13 @@ public final class EpochKeyring implements AutoCloseable {
     return !whySealed().isEmpty();
   }
 
-  /** What keeps the vault from opening; empty if it is open. */
+  /** What keeps the keyring from opening; empty if it is open. */
   public String whySealed() {
     String locked = lock.reason();
     return locked.isEmpty() ? whySealed : locked;
   }
 
-  /** None while the vault is sealed. */
+  /** None while the keyring is sealed. */
   public EpochSecrets secrets() {
     return secrets;
   }
@@ -265,7 +265,7 @@ public final class EpochKeyring implements AutoCloseable {
   /**
    * Makes a secret for a later epoch, in place of any other of the same.
    *
-   * @throws EpochFileException if it cannot be stored, or the vault is sealed
+   * @throws EpochFileException if it cannot be stored, or the keyring is sealed
    */
   public synchronized void create(int epoch) {
     if (isSealed()) {
@@ -328,13 +328,14 @@ public final class EpochKeyring implements AutoCloseable {
 
   /**
    * Takes those secrets of what another node gave that are {@code wanted}, in place of others of
-   * the same epochs, and wipes it. A sealed vault takes all that are wanted or none, because they
+   * the same epochs, and wipes it. A sealed keyring takes all that are wanted or none, because they
    * replace what it cannot open.
    *
    * @param cluster this node's
    * @param wanted fingerprints by epoch
    * @return whether there were any that this node lacked
-   * @throws EpochTransferException if it is not from that cluster, or this node has secrets of another
+   * @throws EpochTransferException if it is not from that cluster, or this node has secrets of
+   *     another
    */
   public synchronized boolean add(byte[] answer, String cluster, Map<Integer, String> wanted) {
     try (EpochSecrets given = EpochSecretTransfer.accept(answer, cluster, handoverKey);

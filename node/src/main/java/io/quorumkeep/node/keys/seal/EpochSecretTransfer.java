@@ -23,16 +23,16 @@ import org.jspecify.annotations.Nullable;
  * Gives epoch secrets to other members, over the peer plane.
  *
  * <p>The bytes are the messages of {@code quorumkeep.peer.v1}. Answers and offers are encrypted
- * with a {@link EpochTransferKey} of the member that takes them. That only members get them is the work
- * of the transport. Every copy in the clear that is made here is wiped here.
+ * with a {@link EpochTransferKey} of the member that takes them. That only members get them is the
+ * work of the transport. Every copy in plaintext that is made here is wiped here.
  */
 public final class EpochSecretTransfer {
   private EpochSecretTransfer() {}
 
   /**
    * Gives a blank secret away and takes it back, in all ways that there are. Java loads hundreds of
-   * classes for the first delivery. The collector runs while it does, and would leave copies of a
-   * real secret on the heap.
+   * classes for the first delivery. The GC runs while it does, and would leave copies of a real
+   * secret on the heap.
    */
   static void rehearse(EntropySource entropy) {
     String nowhere = "";
@@ -53,7 +53,7 @@ public final class EpochSecretTransfer {
    *
    * @param lastSeal the last seal of the cluster that this member has applied; 0 for none
    * @param fingerprints of those
-   * @param answerKey for the answer; empty for one in the clear
+   * @param answerKey for the response; empty for one in plaintext
    */
   static byte[] request(
       String clusterId, long lastSeal, Collection<String> fingerprints, byte[] answerKey) {
@@ -67,15 +67,19 @@ public final class EpochSecretTransfer {
   }
 
   /**
-   * The answer of a node of {@code clusterId} that holds {@code secrets}: those of them that are
+   * The response of a node of {@code clusterId} that holds {@code secrets}: those of them that are
    * asked for, maybe none.
    *
    * @param lastSeal the last seal of the cluster that this node has applied; 0 for none
-   * @throws EpochTransferException if the request is for another cluster or not a request, or the other
-   *     has applied a later seal
+   * @throws EpochTransferException if the request is for another cluster or not a request, or the
+   *     other has applied a later seal
    */
   static byte[] answer(
-      byte[] request, String clusterId, long lastSeal, EpochSecrets secrets, EntropySource entropy) {
+      byte[] request,
+      String clusterId,
+      long lastSeal,
+      EpochSecrets secrets,
+      EntropySource entropy) {
     EpochSecretRequest asked = parse(request, EpochSecretRequest.parser());
     if (!asked.getClusterId().equals(clusterId)) {
       throw new EpochTransferException(
@@ -123,11 +127,11 @@ public final class EpochSecretTransfer {
   }
 
   /**
-   * The secrets of an answer, which is wiped; the caller closes them.
+   * The secrets of a response, which is wiped; the caller closes them.
    *
    * @param clusterId the cluster this node belongs to
    * @param key that of the request, or null if it had none
-   * @throws EpochTransferException if another cluster answered, or the bytes are not an answer
+   * @throws EpochTransferException if another cluster answered, or the bytes are not a response
    */
   static EpochSecrets accept(byte[] answer, String clusterId, @Nullable EpochTransferKey key) {
     try {

@@ -5,8 +5,8 @@ import io.quorumkeep.node.crypto.EpochSecrets;
 import java.util.List;
 
 /**
- * Where a node keeps its epoch secrets while it is down: a port of {@link EpochKeyring}, which calls
- * it from one thread at a time.
+ * Where a node keeps its epoch secrets while it is down: a port of {@link EpochKeyring}, which
+ * calls it from one thread at a time.
  *
  * <p>A change is durable when its method returns. If that throws {@link EpochFileException} the
  * change is there as a whole or not at all, and nobody knows which.
@@ -48,12 +48,12 @@ public interface EpochStore {
   void forgetRootKey();
 
   /**
-   * Keeps on disk that the vault is locked.
+   * Keeps on disk that the keyring is locked.
    *
    * @param order by which it is; 0 if it is not locked any more
    */
   void lock(long order);
 
-  /** The order by which the vault was locked last, as it is on disk; 0 if it is not locked. */
+  /** The order by which the keyring was locked last, as it is on disk; 0 if it is not locked. */
   long lockedBy();
 }

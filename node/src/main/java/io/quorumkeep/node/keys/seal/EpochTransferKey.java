@@ -57,7 +57,8 @@ final class EpochTransferKey implements AutoCloseable {
     try {
       return SCHEME.decrypt(key.material(), NO_DATA, sealed);
     } catch (InvalidCryptoInputException | IllegalStateException e) {
-      throw new EpochTransferException("the epoch secrets were for another member, or arrived too late");
+      throw new EpochTransferException(
+          "the epoch secrets were for another member, or arrived too late");
     }
   }
 

@@ -10,15 +10,15 @@ import javax.crypto.SecretKey;
 import javax.crypto.spec.GCMParameterSpec;
 
 /**
- * One thing that a token is to do: encrypt or decrypt a few bytes with its key.
+ * One request to an HSM: encrypt or decrypt a few bytes with its key.
  *
- * @param encrypts whether to encrypt. That makes the key if the token has none with its label
+ * @param encrypts whether to encrypt. That makes the key if the HSM has none with its label
  */
 record HsmRequest(HsmSettings settings, boolean encrypts, byte[] nonce, byte[] associatedData) {
   /**
    * Logs in, and has it done.
    *
-   * @throws Pkcs11Session.WrongPinException if the token refuses the PIN
+   * @throws Pkcs11Session.WrongPinException if the HSM refuses the PIN
    * @throws UnsealException if it cannot do it
    */
   byte[] run(byte[] input) {

@@ -9,12 +9,13 @@ import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The seal of a hardware security module: AES-256-GCM with a key that never leaves a PKCS#11 token.
+ * The seal of a hardware security module: AES-256-GCM with a key that never leaves an HSM
+ * (PKCS#11).
  *
- * <p>The first sealing makes the key if the token has none with that label. Unsealing never does,
+ * <p>The first sealing makes the key if the HSM has none with that label. Unsealing never does,
  * because a new key opens nothing.
  *
- * <p>Each use logs in anew, but none does after a wrong PIN.
+ * <p>Each use logs in again, but none does after a wrong PIN.
  */
 public final class HsmSeal implements Seal {
   private static final byte FORMAT = 1;
@@ -25,7 +26,7 @@ public final class HsmSeal implements Seal {
   private final Worker worker;
   private Pkcs11Session.@Nullable WrongPinException wrongPin;
 
-  /** Does not ask the token for anything yet. */
+  /** Does not ask the HSM for anything yet. */
   public HsmSeal(HsmSettings settings, EntropySource entropy) {
     this(settings, entropy, HsmSubprocess::run);
   }
@@ -36,7 +37,7 @@ public final class HsmSeal implements Seal {
     this.worker = worker;
   }
 
-  /** Where the work of a token is done. */
+  /** Where the work of an HSM is done. */
   interface Worker {
     byte[] run(HsmRequest request, byte[] input);
   }
@@ -75,7 +76,7 @@ public final class HsmSeal implements Seal {
     }
   }
 
-  /** There is nothing to forget: the key is in the token, and nobody stays logged in. */
+  /** There is nothing to forget: the key is in the HSM, and nobody stays logged in. */
   @Override
   public void close() {}
 

@@ -6,8 +6,8 @@ import java.nio.file.Path;
 /**
  * A key in a hardware security module or another PKCS#11 token.
  *
- * @param library what the maker of the token ships to reach it
- * @param slot the number of the slot that the token is in
+ * @param library what the maker of the HSM ships to reach it
+ * @param slot the number of the slot that the HSM is in
  * @param key the label of the key
  * @param pinFile the PIN of the user, in a file that only its owner can read
  */

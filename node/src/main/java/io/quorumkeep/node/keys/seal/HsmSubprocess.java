@@ -17,12 +17,12 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Does each work of a token in a process of its own, which ends with it.
+ * Runs each HSM request in a separate, short-lived process.
  *
- * <p>Many libraries of tokens look for them only when a process first uses the library, and Java
- * can neither load a library anew nor end the threads that wait for a token. So a process that once
- * did not find a token may never find it. A new one does, and a library that hangs or crashes does
- * not take the node with it.
+ * <p>Many libraries of HSMs look for them only when a process first uses the library, and Java can
+ * neither load a library again nor end the threads that wait for an HSM. So a process that once did
+ * not find an HSM may never find it. A new one does, and a library that hangs or crashes does not
+ * take the node with it.
  *
  * <p>Both sides say one thing, over a socket in a directory that only this user can enter.
  */
@@ -32,7 +32,7 @@ public final class HsmSubprocess {
   private static final List<String> JAVA_OPTIONS =
       List.of("JAVA_TOOL_OPTIONS", "JDK_JAVA_OPTIONS", "_JAVA_OPTIONS");
 
-  /** How an answer begins. */
+  /** How a response begins. */
   private static final byte DONE = 0;
 
   private static final byte REFUSED = 1;
@@ -42,7 +42,7 @@ public final class HsmSubprocess {
 
   /** Does the same as {@link HsmRequest#run}. */
   static byte[] run(HsmRequest request, byte[] input) {
-    // Off the heap, where the collector leaves no copy.
+    // Off the heap, where the GC leaves no copy.
     ByteBuffer message = ByteBuffer.allocateDirect(MESSAGE_BYTES);
     try {
       write(request, input, message);
@@ -110,7 +110,7 @@ public final class HsmSubprocess {
     }
   }
 
-  /** The process of the token begins here. It needs the name of the socket. */
+  /** The process of the HSM begins here. It needs the name of the socket. */
   public static void main(String[] arguments) throws IOException {
     try (SocketChannel node = SocketChannel.open(UnixDomainSocketAddress.of(arguments[0]))) {
       ByteBuffer message = ByteBuffer.allocate(MESSAGE_BYTES);
@@ -124,7 +124,8 @@ public final class HsmSubprocess {
     HsmSettings settings =
         new HsmSettings(
             Path.of(text(message)), message.getLong(), text(message), Path.of(text(message)));
-    HsmRequest request = new HsmRequest(settings, message.get() != 0, bytes(message), bytes(message));
+    HsmRequest request =
+        new HsmRequest(settings, message.get() != 0, bytes(message), bytes(message));
     byte[] input = bytes(message);
     byte status = DONE;
     byte[] answer;
@@ -155,7 +156,9 @@ public final class HsmSubprocess {
       return bytes(message);
     }
     String reason = text(message);
-    throw status == WRONG_PIN ? new Pkcs11Session.WrongPinException(reason) : new UnsealException(reason);
+    throw status == WRONG_PIN
+        ? new Pkcs11Session.WrongPinException(reason)
+        : new UnsealException(reason);
   }
 
   private static ByteBuffer put(ByteBuffer message, String text) {

@@ -6,7 +6,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Keeps the secrets of a vault out of memory by order, whatever its providers could open.
+ * Keeps a keyring's secrets out of memory while it is sealed by command, even if a provider could
+ * unseal it.
  *
  * <p>It closes at once, also while a provider takes its time: nothing slow is done under its
  * monitor. What takes longer is left to {@link EpochKeyring#settle}.
@@ -23,7 +24,7 @@ public final class KeyringLock {
   private String reason;
   private long lastSeal;
 
-  /** The last order that was carried out in full. Guarded by the vault. */
+  /** The last order that was carried out in full. Guarded by the keyring. */
   private long settled;
 
   /** Is closed from the start if {@code store} says so. */
@@ -96,7 +97,7 @@ public final class KeyringLock {
   }
 
   /**
-   * Does what is left to do after {@link #close}: overwrites the root key, and has the vault stay
+   * Does what is left to do after {@link #close}: overwrites the root key, and has the keyring stay
    * closed after a restart.
    *
    * @return whether there was anything

@@ -38,7 +38,7 @@ final class PassphraseFile {
   }
 
   /**
-   * Reads the PIN of a token, which locks itself after a few wrong ones, so a short PIN will do.
+   * Reads the PIN of an HSM, which locks itself after a few wrong ones, so a short PIN will do.
    *
    * @throws UnsealException if the file is missing, open to others, too short or too long
    */

@@ -26,7 +26,7 @@ import javax.security.auth.login.LoginException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A login at a PKCS#11 token, by way of the JDK, and the key in it.
+ * An authenticated PKCS#11 session with an HSM, through the JDK, and the key in it.
  *
  * <p>The key never is in this process: what is here as a {@link SecretKey} is a handle. For one
  * thread at a time.
@@ -45,8 +45,8 @@ final class Pkcs11Session implements AutoCloseable {
   /**
    * Logs in.
    *
-   * @throws WrongPinException if the token refuses the PIN
-   * @throws UnsealException if the token cannot be reached
+   * @throws WrongPinException if the HSM refuses the PIN
+   * @throws UnsealException if the HSM cannot be reached
    */
   static Pkcs11Session open(HsmSettings settings) {
     char[] pin = pin(settings);
@@ -71,7 +71,7 @@ final class Pkcs11Session implements AutoCloseable {
     }
   }
 
-  /** The token counts wrong PINs and locks itself, so nobody may try the same again. */
+  /** The HSM counts wrong PINs and locks itself, so nobody may try the same again. */
   static final class WrongPinException extends UnsealException {
     private static final long serialVersionUID = 1L;
 
@@ -90,7 +90,7 @@ final class Pkcs11Session implements AutoCloseable {
     return key instanceof SecretKey secret ? secret : null;
   }
 
-  /** Makes an AES key in the token, which never gives it away. */
+  /** Makes an AES key in the HSM, which never gives it away. */
   SecretKey create(String label) throws GeneralSecurityException {
     KeyGenerator generator = KeyGenerator.getInstance("AES", provider);
     generator.init(KEY_BITS);

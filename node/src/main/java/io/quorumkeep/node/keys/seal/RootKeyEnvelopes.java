@@ -11,8 +11,8 @@ import java.util.Map;
 
 /**
  * What stands before everything that a root key protects: the fingerprint of the key, and the key
- * itself in one envelope for each provider, by the name of the provider. {@code docs/internals/formats.md}
- * has the bytes.
+ * itself in one envelope for each provider, by the name of the provider. {@code
+ * docs/internals/formats.md} has the bytes.
  */
 final class RootKeyEnvelopes {
   /** What an envelope is sealed for. */

@@ -198,7 +198,8 @@ public final class RootSeal implements Seal {
       for (Provider provider : providers) {
         provider.seal().prepare();
         try (SecretBytes copy = key.copy()) {
-          byProvider.put(provider.name(), provider.seal().seal(copy, RootKeyEnvelopes.ASSOCIATED_DATA));
+          byProvider.put(
+              provider.name(), provider.seal().seal(copy, RootKeyEnvelopes.ASSOCIATED_DATA));
         }
       }
       Root fresh = new Root(key, new RootKeyEnvelopes(key.fingerprint(), byProvider));

@@ -16,8 +16,8 @@ public interface Seal extends AutoCloseable {
   int MAX_OVERHEAD_BYTES = 3584;
 
   /**
-   * Does what takes long before it can seal. Call it before the plaintext is in memory: the
-   * collector may leave copies of what lies on the heap for long.
+   * Does what takes long before it can seal. Call it before the plaintext is in memory: the GC may
+   * leave copies of what lies on the heap for long.
    *
    * @throws UnsealException if the root key cannot be had
    */
@@ -46,7 +46,7 @@ public interface Seal extends AutoCloseable {
   }
 
   /**
-   * Uses another root key for all that is sealed from now on, and reads files anew that its owner
+   * Uses another root key for all that is sealed from now on, and reads files again that its owner
    * may have replaced.
    *
    * @throws UnsealException if that cannot be done now; the root key stays then
@@ -64,7 +64,7 @@ public interface Seal extends AutoCloseable {
     return List.of();
   }
 
-  /** Forgets the root key for good. */
+  /** Forgets the root key permanently. */
   @Override
   void close();
 }

@@ -83,7 +83,7 @@ public final class ShamirSeal implements Seal {
   }
 
   /**
-   * Divides the same key anew, after enough shares were entered.
+   * Divides the same key again, after enough shares were entered.
    *
    * @param receiver is lent the text of each new share, in their order; it is wiped afterwards
    * @throws UnsealException if there are too few shares

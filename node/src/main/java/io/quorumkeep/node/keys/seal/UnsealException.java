@@ -2,8 +2,8 @@
 package io.quorumkeep.node.keys.seal;
 
 /**
- * The root key cannot be had, or does not open what was sealed. The message says what an operator
- * can check and holds no secret. The node stays sealed.
+ * The root key is unavailable, or does not decrypt the sealed data. The message says what an
+ * operator can check and holds no secret. The node stays sealed.
  */
 public class UnsealException extends RuntimeException {
   private static final long serialVersionUID = 1L;

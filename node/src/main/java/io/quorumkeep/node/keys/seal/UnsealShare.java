@@ -3,8 +3,8 @@ package io.quorumkeep.node.keys.seal;
 
 import io.quorumkeep.common.Hashing;
 import io.quorumkeep.node.crypto.OffHeapSecret;
-import io.quorumkeep.node.crypto.SecretBytes;
 import io.quorumkeep.node.crypto.SealedBox;
+import io.quorumkeep.node.crypto.SecretBytes;
 import java.nio.ByteBuffer;
 import java.security.MessageDigest;
 import java.util.Arrays;

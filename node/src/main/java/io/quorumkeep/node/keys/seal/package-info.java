@@ -2,21 +2,21 @@
 /**
  * The root key and what it protects: the epoch secrets of this node.
  *
- * <p>{@link io.quorumkeep.node.keys.seal.Seal} is the port to whatever encrypts a few secrets. A node
- * uses {@link io.quorumkeep.node.keys.seal.RootSeal}: a random root key that any one of its providers
- * opens, and each provider is a seal too. {@link io.quorumkeep.node.keys.seal.HsmSeal} is the one for
- * hardware security modules, and {@link io.quorumkeep.node.keys.seal.PassphraseSeal} the one for
- * development.
+ * <p>{@link io.quorumkeep.node.keys.seal.Seal} is the port to whatever encrypts a few secrets. A
+ * node uses {@link io.quorumkeep.node.keys.seal.RootSeal}: a random root key that any one of its
+ * providers opens, and each provider is a seal too. {@link io.quorumkeep.node.keys.seal.HsmSeal} is
+ * the one for hardware security modules, and {@link io.quorumkeep.node.keys.seal.PassphraseSeal}
+ * the one for development.
  *
- * <p>{@link io.quorumkeep.node.keys.seal.EpochFile} keeps the epoch secrets outside the log, the store,
- * snapshots and backups, which is what makes erasure provable. {@link
+ * <p>{@link io.quorumkeep.node.keys.seal.EpochFile} keeps the epoch secrets outside the log, the
+ * store, snapshots and backups, which is what makes erasure provable. {@link
  * io.quorumkeep.node.keys.seal.EpochSecretTransfer} gives them to a node that joins.
  *
  * <p>Depends on {@code crypto} only. Nothing here keeps material in a field.
  *
  * <p><b>What is encrypted carries its root key with it</b>, in one envelope for each provider that
- * can open it (docs/operations/root-of-trust.md). So the epoch file and the list of who can open it change in
- * one write, and a provider that was taken away opens nothing new.
+ * can open it (docs/operations/root-of-trust.md). So the epoch file and the list of who can open it
+ * change in one write, and a provider that was taken away opens nothing new.
  *
  * <p><b>A node needs no root key to start.</b> Without one it applies the log and answers what
  * needs no secret ({@code EpochKeyring}). It replaces what it cannot open only when another member

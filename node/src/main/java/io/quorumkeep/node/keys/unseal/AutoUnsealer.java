@@ -9,10 +9,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Opens the vault of this node as soon as a provider of its root key allows it, such as a token
+ * Opens the keyring of this node as soon as a provider of its root key allows it, such as an HSM
  * that was out of reach when the node started.
  *
- * <p>Has a thread of its own, because a token may take its time.
+ * <p>Has a separate thread, because an HSM may take its time.
  */
 final class AutoUnsealer {
   private static final Logger LOG = LoggerFactory.getLogger(AutoUnsealer.class);
@@ -28,7 +28,7 @@ final class AutoUnsealer {
     this.scheduler = scheduler;
   }
 
-  /** Begins to try, if the vault is sealed. To be called on the scheduler. */
+  /** Begins to try, if the keyring is sealed. To be called on the scheduler. */
   void start() {
     if (!trying) {
       tryAfter(FIRST_PAUSE);

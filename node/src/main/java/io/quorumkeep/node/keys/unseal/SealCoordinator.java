@@ -18,8 +18,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Locks and unlocks the vault of this node as the log says, and asks the other members whether they
- * have done so too.
+ * Locks and unlocks the keyring of this node as the log says, and asks the other members whether
+ * they have done so too.
  *
  * <p>The secrets go at once, on the thread that applies the order. What takes longer is done on a
  * scheduler.
@@ -49,7 +49,7 @@ public final class SealCoordinator {
    *
    * @param self the name of this node
    * @param seal as of the last entry applied here
-   * @param opened is told when the vault is open again after a seal
+   * @param opened is told when the keyring is open again after a seal
    */
   public record Dependencies(
       String self,
@@ -62,7 +62,7 @@ public final class SealCoordinator {
   /** Which members say that they have done what was asked, and which did not say so in time. */
   public record Report(List<String> done, List<String> unconfirmed) {}
 
-  /** Locks the vault if the cluster is sealed as far as this node knows. */
+  /** Locks the keyring if the cluster is sealed as far as this node knows. */
   public SealCoordinator(Dependencies deps) {
     this.deps = deps;
     this.unsealer = new AutoUnsealer(deps.vault(), deps.scheduler());
@@ -73,7 +73,7 @@ public final class SealCoordinator {
     }
   }
 
-  /** Begins to open the vault, or to keep it shut. */
+  /** Begins to open the keyring, or to keep it shut. */
   public void start(PeerChannel peers, Supplier<List<PeerId>> members) {
     channel = peers;
     others = members;
@@ -202,7 +202,7 @@ public final class SealCoordinator {
         deps.scheduler());
   }
 
-  /** Done when the secrets are overwritten, also on disk, and no answer is made with a key. */
+  /** Done when the secrets are overwritten, also on disk, and no response is made with a key. */
   private CompletableFuture<Void> carriedOut(long order) {
     CompletableFuture<Void> done = new CompletableFuture<>();
     deps.scheduler().execute(() -> poll(order, MAX_LOOKS, done));

@@ -45,11 +45,12 @@ public final class UnsealShareCollector {
   private record Dependencies(EpochKeyring vault, ShamirSeal shares, Scheduler scheduler) {}
 
   /**
-   * Takes shares for a vault.
+   * Takes shares for a keyring.
    *
    * @param shares null if the node has no unseal key
    */
-  public UnsealShareCollector(EpochKeyring vault, @Nullable ShamirSeal shares, Scheduler scheduler) {
+  public UnsealShareCollector(
+      EpochKeyring vault, @Nullable ShamirSeal shares, Scheduler scheduler) {
     this.vault = vault;
     this.deps = shares == null ? null : new Dependencies(vault, shares, scheduler);
   }
@@ -91,8 +92,7 @@ public final class UnsealShareCollector {
   /** Begins to pass shares on. */
   public void start(PeerChannel peers, Supplier<List<PeerId>> members) {
     if (deps != null) {
-      deps
-          .scheduler()
+      deps.scheduler()
           .execute(
               () -> {
                 channel = peers;
@@ -175,7 +175,7 @@ public final class UnsealShareCollector {
     return new Entered(number, seal);
   }
 
-  /** The vault is open after a seal, so the shares are not needed any more. */
+  /** The keyring is open after a seal, so the shares are not needed any more. */
   public void opened() {
     if (deps != null) {
       deps.shares().forget();

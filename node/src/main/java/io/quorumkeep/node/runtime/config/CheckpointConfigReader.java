@@ -12,7 +12,8 @@ final class CheckpointConfigReader {
 
   private CheckpointConfigReader() {}
 
-  static NodeConfig.Evidence evidence(ConfigSection audit, Path data, NodeConfig.@Nullable Kafka kafka) {
+  static NodeConfig.Evidence evidence(
+      ConfigSection audit, Path data, NodeConfig.@Nullable Kafka kafka) {
     String standard = data.resolve("checkpoints").toString();
     Path file = audit.path("checkpointFile", "<dataDirectory>/checkpoints", standard);
     String topic = audit.optionalText("checkpointTopic", TextPattern.TOPIC);

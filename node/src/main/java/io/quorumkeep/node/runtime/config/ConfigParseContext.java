@@ -45,7 +45,8 @@ final class ConfigParseContext {
     this(directory, environment, new LinkedHashMap<>());
   }
 
-  private ConfigParseContext(Path directory, Map<String, String> environment, Map<String, String> keys) {
+  private ConfigParseContext(
+      Path directory, Map<String, String> environment, Map<String, String> keys) {
     this.directory = directory;
     this.environment = environment;
     this.keys = keys;
@@ -165,7 +166,8 @@ final class ConfigParseContext {
               && !OF_A_SERVICE.matcher(name).matches()
               && !known.containsValue(name)
               && !environment.getOrDefault(name, "").isBlank();
-      String meant = ours ? SpellingSuggester.closest(letters(name), known.keySet(), MAX_TYPOS) : null;
+      String meant =
+          ours ? SpellingSuggester.closest(letters(name), known.keySet(), MAX_TYPOS) : null;
       if (meant != null) {
         problem(name, "unknown variable; did you mean " + known.get(meant) + "?");
       }

@@ -55,7 +55,8 @@ public final class ConfigReader {
 
   static NodeConfig read(Path file, ConfigParseContext source) {
     NodeConfig config;
-    try (ConfigSection root = new ConfigSection(source, "", tree(file, source), ConfigSection.Origin.FILE)) {
+    try (ConfigSection root =
+        new ConfigSection(source, "", tree(file, source), ConfigSection.Origin.FILE)) {
       config = nodeConfig(root);
       Rules.check(config, source);
     }
@@ -147,7 +148,8 @@ public final class ConfigReader {
         section.address("clientAddress"));
   }
 
-  private static NodeConfig.ClientPlane clientPlane(ConfigSection section, Optional<HostAndPort> own) {
+  private static NodeConfig.ClientPlane clientPlane(
+      ConfigSection section, Optional<HostAndPort> own) {
     HostAndPort address = address(section, "this member's clientAddress", own);
     return new NodeConfig.ClientPlane(
         address,

@@ -48,7 +48,8 @@ final class ConfigSection implements AutoCloseable {
     VARIABLE
   }
 
-  ConfigSection(ConfigParseContext source, String path, @Nullable MappingNode mapping, Origin origin) {
+  ConfigSection(
+      ConfigParseContext source, String path, @Nullable MappingNode mapping, Origin origin) {
     this.source = source;
     this.path = path;
     this.entries = mapping == null ? Map.of() : source.entries(path, mapping, origin);
@@ -211,7 +212,8 @@ final class ConfigSection implements AutoCloseable {
     return value == null ? List.of() : sections(key, value, reader);
   }
 
-  private <T> List<T> sections(String key, @Nullable Node value, Function<ConfigSection, T> reader) {
+  private <T> List<T> sections(
+      String key, @Nullable Node value, Function<ConfigSection, T> reader) {
     List<T> items = new ArrayList<>();
     if (!(value instanceof SequenceNode list)) {
       problem(

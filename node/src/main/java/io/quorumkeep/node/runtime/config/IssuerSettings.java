@@ -8,7 +8,7 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Somebody whose tokens say who is calling.
+ * The settings of a trusted JWT issuer.
  *
  * @param name what audit records and metrics call it
  * @param issuer the claim {@code iss} of its tokens; empty if they have none
@@ -37,7 +37,7 @@ public record IssuerSettings(
   /**
    * Where its public keys are. Without a file and an address, OIDC discovery finds them.
    *
-   * @param ca PEM: the authority of its certificate; null for those that Java trusts
+   * @param ca PEM: the CA of its certificate; null for those that Java trusts
    * @param tokenFile a token that is shown at {@code url}
    */
   public record JwksLocation(

@@ -14,13 +14,14 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Which tokens of an issuer are which principal.
+ * Maps an issuer's JWTs to a principal.
  *
  * <p>In the pattern of a claim, {@code {name}} takes one word, and {@code {name...}} takes the rest
  * of a path. A claim can be read in only one way, and what it gives fills whole segments of the
- * principal. So whoever chooses the value of a claim stays in the place that the rule gives him.
+ * principal. So whoever chooses the value of a claim stays in the place that the rule gives the
+ * caller.
  *
- * @param claims the pattern of each claim that a token must have
+ * @param claims the pattern of each claim that a JWT must have
  */
 public record JwtClaimRule(Map<String, String> claims, String principal) {
   private static final Pattern PLACE = Pattern.compile("\\{([a-zA-Z][a-zA-Z0-9]*)(\\.\\.\\.)?}");
@@ -31,7 +32,7 @@ public record JwtClaimRule(Map<String, String> claims, String principal) {
     claims = Collections.unmodifiableMap(new TreeMap<>(claims));
   }
 
-  /** The principal of a token with these claims; empty if one of them does not fit. */
+  /** The principal of a JWT with these claims; empty if one of them does not fit. */
   public Optional<String> principalOf(Map<String, Object> given) {
     Map<String, String> taken = new HashMap<>();
     for (Map.Entry<String, String> claim : claims.entrySet()) {
@@ -101,7 +102,8 @@ public record JwtClaimRule(Map<String, String> claims, String principal) {
     }
   }
 
-  private static void checkClaim(ConfigSection section, String key, String pattern, Set<String> places) {
+  private static void checkClaim(
+      ConfigSection section, String key, String pattern, Set<String> places) {
     if (PLACE.matcher(pattern).replaceAll("").matches("(?s).*[{}*].*")) {
       section.problem(key, "expected {name} for any word, and {name...} for the rest of a path");
     }

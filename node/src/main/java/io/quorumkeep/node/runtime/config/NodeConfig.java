@@ -147,7 +147,7 @@ public record NodeConfig(
    * A witness of checkpoints.
    *
    * @param key the verifier key of its cosignatures
-   * @param ca PEM: the authority of its certificate; null for those that Java trusts
+   * @param ca PEM: the CA of its certificate; null for those that Java trusts
    */
   public record WitnessAddress(String url, String key, @Nullable Path ca) {}
 
@@ -227,8 +227,8 @@ public record NodeConfig(
   /**
    * The memory of the store.
    *
-   * @param blockCacheBytes blocks of its files that are kept, beside the Java heap
-   * @param rowCacheBytes rows of keys, versions and use counts that are kept, beside the Java heap
+   * @param blockCacheBytes blocks of its files that are kept, outside the Java heap
+   * @param rowCacheBytes rows of keys, versions and use counts that are kept, outside the Java heap
    * @param cachedKeys keys, versions and use counts that are kept as objects, of each so many
    */
   public record Store(long blockCacheBytes, long rowCacheBytes, int cachedKeys) {}
@@ -245,7 +245,7 @@ public record NodeConfig(
   /**
    * The archive of key versions.
    *
-   * @param recipients PEM certificates that images are sealed to; empty for no archive
+   * @param recipients PEM certificates that escrow copies are sealed to; empty for no archive
    */
   public record Archive(List<Path> recipients) {
     public Archive {

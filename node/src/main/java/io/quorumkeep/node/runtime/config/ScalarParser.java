@@ -4,7 +4,7 @@ package io.quorumkeep.node.runtime.config;
 import java.math.BigDecimal;
 import java.util.Locale;
 
-/** Numbers and flags in all the forms in which people, and the programs that write YAML, do. */
+/** Parses numbers and booleans in all the forms that people and YAML generators write. */
 final class ScalarParser {
   private ScalarParser() {}
 

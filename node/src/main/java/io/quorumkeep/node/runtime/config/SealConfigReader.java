@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorumkeep.node.runtime.config;
 
-/** Reads who can open the root key of a node. */
+/** Reads the configuration of a node's root key providers. */
 final class SealConfigReader {
   private static final int MAX_TOKENS = 4;
 
@@ -16,8 +16,7 @@ final class SealConfigReader {
     if (seal.passphraseFile() == null && seal.unsealKey() == null && seal.tokens().isEmpty()) {
       section.problem("tokens", "missing; expected tokens, unsealKey or passphraseFile");
     }
-    if (seal.tokens().stream().map(NodeConfig.Hsm::key).distinct().count()
-        < seal.tokens().size()) {
+    if (seal.tokens().stream().map(NodeConfig.Hsm::key).distinct().count() < seal.tokens().size()) {
       section.problem("tokens", "expected a different key for each");
     }
     if (seal.tokens().size() > MAX_TOKENS) {

@@ -5,7 +5,7 @@ import java.util.Collection;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
-/** Finds what somebody meant to write. */
+/** Suggests a correction for a misspelled word. */
 final class SpellingSuggester {
   private SpellingSuggester() {}
 

@@ -3,7 +3,7 @@ package io.quorumkeep.node.runtime.config;
 
 import java.util.regex.Pattern;
 
-/** What a text must look like, and how to say so. */
+/** A pattern that a value must match, with its description for error messages. */
 enum TextPattern {
   NODE_NAME("1 to 63 characters of a-z, 0-9 and \"-\"", "[a-z0-9][a-z0-9-]{0,62}"),
   CLUSTER_NAME("1 to 63 characters of a-z, 0-9, \".\" and \"-\"", "[a-z0-9][a-z0-9.-]{0,62}"),

@@ -22,7 +22,7 @@ import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManager;
 import org.jspecify.annotations.Nullable;
 
-/** A client of HTTP whose answers are bounded in time and length. It follows no redirection. */
+/** A client of HTTP whose responses are bounded in time and length. It follows no redirection. */
 public final class BoundedHttpClient {
   private final HttpClient client;
   private final Duration timeout;
@@ -32,7 +32,7 @@ public final class BoundedHttpClient {
    * Makes a client.
    *
    * @param server what it is, for messages, such as "a witness"
-   * @param ca PEM: the authority of its certificate; null for those that Java trusts
+   * @param ca PEM: the CA of its certificate; null for those that Java trusts
    */
   public BoundedHttpClient(String server, @Nullable Path ca, Duration timeout, int maxBytes) {
     this.timeout = timeout;
@@ -59,7 +59,7 @@ public final class BoundedHttpClient {
     }
   }
 
-  /** The time-out of a request ends with the headers of the answer, so the whole has another. */
+  /** The time-out of a request ends with the headers of the response, so the whole has another. */
   public CompletableFuture<HttpResponse<String>> send(HttpRequest.Builder request) {
     CompletableFuture<HttpResponse<String>> call =
         client.sendAsync(request.build(), headers -> new BoundedText(maxBytes));

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-/** How a node asks servers outside the cluster. Nothing of the state may enter here. */
+/** The HTTP client for servers outside the cluster. Nothing of the state may enter here. */
 @NullMarked
 package io.quorumkeep.node.runtime.http;
 

@@ -7,10 +7,7 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Looks again and again whether there is something to do. The next look comes whatever this one
- * throws. All looks run on one scheduler.
- */
+/** Polls for work. The next look comes whatever this one throws. All looks run on one scheduler. */
 public final class PollingLoop {
   private final Scheduler scheduler;
   private final Supplier<Duration> interval;

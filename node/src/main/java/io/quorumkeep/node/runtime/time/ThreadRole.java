@@ -2,12 +2,13 @@
 package io.quorumkeep.node.runtime.time;
 
 /**
- * What a replica has a thread for. A job has its own, so that it can block without stopping others.
+ * The roles of a replica's threads. A job has its own, so that it can block without stopping
+ * others.
  */
 public enum ThreadRole {
   /** Collects requests into entries. */
   GROUP_COMMIT,
-  /** Makes the answers after their entry was applied. */
+  /** Makes the responses after their entry was applied. */
   RESPONDER,
   /** Waits for the log before a secret or a token is refused. */
   CATCH_UP,
@@ -15,7 +16,7 @@ public enum ThreadRole {
   READER,
   /** Answers questions about the past. */
   HISTORIAN,
-  /** Does the slow work of a change before it goes into the log, such as making images. */
+  /** Does the slow work of a change before it goes into the log, such as making escrow copies. */
   ARCHIVE,
   /** Gives out backups. */
   BACKUP,
@@ -25,7 +26,7 @@ public enum ThreadRole {
   MEMBERS,
   /** Compares clocks, and looks whether this node should lead. */
   LEADER_FITNESS,
-  /** Locks and opens the vault. */
+  /** Locks and opens the keyring. */
   UNSEALING,
   /** Fetches and forgets epoch secrets. */
   ERASURE,
@@ -33,6 +34,6 @@ public enum ThreadRole {
   CHECKPOINTS,
   /** Does what has fallen due. */
   DUE_WORK,
-  /** Makes the images that due work needs. */
+  /** Makes the escrow copies that due work needs. */
   DUE_IMAGES
 }

@@ -3,8 +3,8 @@ package io.quorumkeep.node.server.command;
 
 import io.quorumkeep.audit.Checkpoint;
 import io.quorumkeep.audit.SignedNote;
-import io.quorumkeep.node.audit.export.PublishedRecord;
 import io.quorumkeep.node.audit.export.AuditFileReader;
+import io.quorumkeep.node.audit.export.PublishedRecord;
 import io.quorumkeep.node.audit.export.SinkException;
 import io.quorumkeep.node.audit.export.kafka.AuditTopicReader;
 import io.quorumkeep.node.audit.witness.WitnessClient;

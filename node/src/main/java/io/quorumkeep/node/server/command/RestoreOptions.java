@@ -124,7 +124,8 @@ final class RestoreOptions {
     if (secrets == null) {
       new DataLossReport(
               lost,
-              SuccessorClusterState.plan(cluster.store(), ReplicaSettings.rulesOfThisBuild(), cause, lost),
+              SuccessorClusterState.plan(
+                  cluster.store(), ReplicaSettings.rulesOfThisBuild(), cause, lost),
               this::say)
           .print();
       return;

@@ -104,7 +104,8 @@ final class SuccessorDataDirectory implements AutoCloseable {
   }
 
   /** Begins the cluster with what the store holds. */
-  SuccessorClusterState.Begun begin(RestoreEntry.Cause cause, LostAuditRecords lost, EpochSecrets secrets) {
+  SuccessorClusterState.Begun begin(
+      RestoreEntry.Cause cause, LostAuditRecords lost, EpochSecrets secrets) {
     try (RootSeal seal = RootOfTrust.open(config.seal(), entropy).seal()) {
       SuccessorClusterState.Begun made =
           new SuccessorClusterState(

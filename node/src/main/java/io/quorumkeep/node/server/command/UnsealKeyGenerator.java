@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * An unseal key that is to be made: its public half goes to a file, and its shares to people.
  *
- * @param old a key that is to be divided anew, with enough of its shares; null to make another one
+ * @param old a key that is to be divided again, with enough of its shares; null to make another one
  */
 record UnsealKeyGenerator(int threshold, int shares, @Nullable ShamirSeal old) {
   static final String POSSIBLE =

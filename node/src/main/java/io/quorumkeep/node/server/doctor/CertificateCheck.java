@@ -55,7 +55,8 @@ record CertificateCheck(NodeConfig config, Instant now) implements Doctor.Check 
               plane,
               "CA " + authority.getSubjectX500Principal(),
               authority,
-              "add its successor to the file first; see docs/operations/operations.md#certificates"));
+              "add its successor to the file first;"
+                  + " see docs/operations/operations.md#certificates"));
     }
     if (!names(identity.certificate(), host)) {
       findings.add(

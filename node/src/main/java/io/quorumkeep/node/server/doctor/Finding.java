@@ -4,7 +4,7 @@ package io.quorumkeep.node.server.doctor;
 import java.util.Locale;
 
 /**
- * One thing that was looked at.
+ * The result of one check.
  *
  * @param subject what it is about, in a word or two
  * @param repair what to do; empty if there is nothing to do

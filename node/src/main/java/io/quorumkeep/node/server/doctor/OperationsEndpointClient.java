@@ -23,7 +23,7 @@ final class OperationsEndpointClient {
         ANY.contains(listen.host()) ? new HostAndPort("127.0.0.1", listen.port()) : listen;
   }
 
-  /** The text of the page, whatever its status; empty if there is no answer. */
+  /** The text of the page, whatever its status; empty if there is no response. */
   String read(String path) {
     HttpRequest request =
         HttpRequest.newBuilder(URI.create("http://" + address + path)).timeout(TIMEOUT).build();

@@ -18,7 +18,7 @@ import java.util.List;
 import java.util.concurrent.CompletionException;
 
 /**
- * Calls every other member as this node would, and asks for its time. So an answer says that the
+ * Calls every other member as this node would, and asks for its time. So a response says that the
  * name, the network, the port and the certificates of both are right, and how the clocks compare.
  */
 record PeerConnectivityCheck(NodeConfig config, boolean running) implements Doctor.Check {
@@ -35,7 +35,8 @@ record PeerConnectivityCheck(NodeConfig config, boolean running) implements Doct
             config.cluster().trustDomain());
     List<Peer> members = config.members().stream().map(PeerConnectivityCheck::peer).toList();
     List<Finding> findings = new ArrayList<>();
-    try (PeerDiagnosticClient client = new PeerDiagnosticClient(tls, new PeerId(config.node()), members)) {
+    try (PeerDiagnosticClient client =
+        new PeerDiagnosticClient(tls, new PeerId(config.node()), members)) {
       for (NodeConfig.Member member : config.members()) {
         if (!member.node().equals(config.node())) {
           findings.add(examine(member, client));

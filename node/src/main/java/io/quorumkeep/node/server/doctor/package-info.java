@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 /**
- * Looks for what is wrong with a node, whether it runs or not, and says how to repair it.
+ * Diagnoses a running or stopped node, and says how to repair it.
  *
  * <p>It knows the configuration, the machine and the other members. It opens neither the store nor
  * the log, since the node may be using them, and it reads no secret but the private keys of the

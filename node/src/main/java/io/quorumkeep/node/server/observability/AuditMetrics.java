@@ -99,7 +99,7 @@ public final class AuditMetrics implements PublisherListener {
    * A warning if records are not published. It never makes the node unready, even when requests are
    * refused because of it: all nodes would be unready together, so no other could take the
    * requests, and a rolling restart that brings the right address of the brokers would wait for the
-   * first node for ever.
+   * first node forever.
    */
   public HealthCheck health() {
     return HealthCheck.warning("audit", this::problem);

@@ -4,8 +4,8 @@ package io.quorumkeep.node.server.observability;
 import java.util.function.Supplier;
 
 /**
- * One condition of being alive or ready. It is asked at each probe and must answer at once: it
- * reads what others have found out and never waits for a disk, a lock or another node.
+ * One liveness or readiness condition. It is asked at each probe and must answer at once: it reads
+ * what others have found out and never waits for a disk, a lock or another node.
  *
  * @param name short, for the verbose answer
  * @param problem says, for an operator, what is the matter; empty if all is well

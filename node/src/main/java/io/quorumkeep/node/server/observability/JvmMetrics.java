@@ -9,7 +9,7 @@ import io.micrometer.core.instrument.binder.system.FileDescriptorMetrics;
 import io.micrometer.core.instrument.binder.system.ProcessorMetrics;
 import io.micrometer.core.instrument.binder.system.UptimeMetrics;
 
-/** Memory, collections, threads, processor time and open files of the process. */
+/** Memory, collections, threads, CPU time and open files of the process. */
 final class JvmMetrics implements AutoCloseable {
   private final JvmGcMetrics collections = new JvmGcMetrics();
 

@@ -19,7 +19,7 @@ import org.slf4j.Marker;
 import org.slf4j.bridge.SLF4JBridgeHandler;
 
 /**
- * Stands before everything that this process logs, whatever configuration it logs with.
+ * Filters everything that this process logs, whatever the logging configuration.
  *
  * <p>It lets no frame of a connection into a log. Netty writes them in hexadecimal before TLS
  * encrypts them: keys, and between nodes the secrets above the keys.
@@ -75,7 +75,7 @@ public final class LogGuard extends TurboFilter {
     return guard;
   }
 
-  /** Begins, and begins again whenever the configuration is read anew. */
+  /** Begins, and begins again whenever the configuration is read again. */
   void stand(LoggerContext context) {
     start();
     context.addTurboFilter(this);

@@ -4,7 +4,7 @@ package io.quorumkeep.node.server.observability;
 import ch.qos.logback.core.PropertyDefinerBase;
 import ch.qos.logback.core.util.OptionHelper;
 
-/** A variable of the environment for logback.xml, which takes an empty one for a value. */
+/** An environment variable for logback.xml, which takes an empty one for a value. */
 public final class LogSetting extends PropertyDefinerBase {
   private String variable = "";
   private String standard = "";

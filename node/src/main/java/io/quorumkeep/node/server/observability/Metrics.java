@@ -133,7 +133,7 @@ public final class Metrics implements AutoCloseable {
         () -> epochs.get().destroyed().total());
   }
 
-  /** Of the erasure under way; 0 if there is none. */
+  /** Of the erasure in progress; 0 if there is none. */
   private void erasureGauge(
       Supplier<ErasureState> epochs,
       String name,
@@ -209,8 +209,8 @@ public final class Metrics implements AutoCloseable {
   }
 
   /**
-   * Shows when the certificates of a plane end, and those of its authorities: of each, the first to
-   * end counts. They are those in use, which a renewal changes. To be called once for each plane.
+   * Shows when the certificates of a plane end, and those of its CAs: of each, the first to end
+   * counts. They are those in use, which a renewal changes. To be called once for each plane.
    */
   public void watchIdentity(String plane, Supplier<TlsIdentity> identity) {
     watchEnd(plane, () -> identity.get().end().getEpochSecond());

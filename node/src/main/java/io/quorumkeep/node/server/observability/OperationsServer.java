@@ -97,7 +97,8 @@ public final class OperationsServer implements AutoCloseable {
 
   private static PageResponse health(String name, List<HealthCheck> checks, boolean verbose) {
     HealthReport report = HealthReport.of(name, checks, verbose);
-    return PageResponse.text(report.healthy() ? PageResponse.OK : PageResponse.UNAVAILABLE, report.text());
+    return PageResponse.text(
+        report.healthy() ? PageResponse.OK : PageResponse.UNAVAILABLE, report.text());
   }
 
   private PageResponse scrape() {
@@ -129,7 +130,9 @@ public final class OperationsServer implements AutoCloseable {
 
   private PageResponse digest() {
     Supplier<String> source = digest;
-    return source == null ? PageResponse.notFound() : PageResponse.text(PageResponse.OK, source.get());
+    return source == null
+        ? PageResponse.notFound()
+        : PageResponse.text(PageResponse.OK, source.get());
   }
 
   private static HealthCheck noDeadlock() {

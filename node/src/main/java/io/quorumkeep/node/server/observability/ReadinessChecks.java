@@ -2,8 +2,8 @@
 package io.quorumkeep.node.server.observability;
 
 import io.quorumkeep.node.audit.checkpoint.RollbackDetector;
-import io.quorumkeep.node.cluster.health.LeaderMonitor;
 import io.quorumkeep.node.cluster.health.ClockSkewMonitor;
+import io.quorumkeep.node.cluster.health.LeaderMonitor;
 import io.quorumkeep.raft.RaftStatus;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,14 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorumkeep.node.server.setup;
 
-import io.quorumkeep.node.audit.export.AuditSink;
 import io.quorumkeep.node.audit.export.AuditChainId;
+import io.quorumkeep.node.audit.export.AuditJsonEncoder;
+import io.quorumkeep.node.audit.export.AuditPublisher;
+import io.quorumkeep.node.audit.export.AuditSink;
 import io.quorumkeep.node.audit.export.FileAuditSink;
 import io.quorumkeep.node.audit.export.FileRotationLimits;
-import io.quorumkeep.node.audit.export.AuditPublisher;
 import io.quorumkeep.node.audit.export.PublisherListener;
 import io.quorumkeep.node.audit.export.PublisherSettings;
-import io.quorumkeep.node.audit.export.AuditJsonEncoder;
 import io.quorumkeep.node.audit.export.kafka.KafkaAuditSink;
 import io.quorumkeep.node.audit.export.kafka.KafkaSinkSettings;
 import io.quorumkeep.node.domain.batch.CommandBody;

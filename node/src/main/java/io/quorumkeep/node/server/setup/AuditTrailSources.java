@@ -40,7 +40,8 @@ public final class AuditTrailSources {
     } else {
       sources.add(topic(kafka, kafka.topic(), Content.RECORDS, ClusterIdFinder::ofRecord));
       if (evidence.topic() != null) {
-        sources.add(topic(kafka, evidence.topic(), Content.CHECKPOINTS, ClusterIdFinder::ofCheckpoint));
+        sources.add(
+            topic(kafka, evidence.topic(), Content.CHECKPOINTS, ClusterIdFinder::ofCheckpoint));
       }
     }
     sources.add(
@@ -60,7 +61,8 @@ public final class AuditTrailSources {
       String topic,
       Content content,
       Function<String, Optional<String>> owner) {
-    TopicClusterIdFinder search = new TopicClusterIdFinder(AuditExportRunner.settings(kafka, topic), owner);
+    TopicClusterIdFinder search =
+        new TopicClusterIdFinder(AuditExportRunner.settings(kafka, topic), owner);
     return new Source(
         "the topic " + topic + " at " + kafka.bootstrapServers(),
         content,
@@ -77,7 +79,8 @@ public final class AuditTrailSources {
         () ->
             witness
                 .lastOfThisName()
-                .thenApply(note -> note.flatMap(found -> ClusterIdFinder.ofCheckpoint(found.text())))
+                .thenApply(
+                    note -> note.flatMap(found -> ClusterIdFinder.ofCheckpoint(found.text())))
                 .exceptionallyCompose(
                     failure -> {
                       if (!isOptional) {

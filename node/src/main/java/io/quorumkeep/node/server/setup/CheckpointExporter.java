@@ -59,7 +59,8 @@ public final class CheckpointExporter implements AutoCloseable {
     String topic = audit.evidence().topic();
     if (kafka != null && topic != null) {
       KafkaSinkSettings settings = AuditExportRunner.settings(kafka, topic);
-      streams.add(new CheckpointExporter(rows, chain -> new KafkaCheckpointSink(settings, chain), leads));
+      streams.add(
+          new CheckpointExporter(rows, chain -> new KafkaCheckpointSink(settings, chain), leads));
     }
     for (CheckpointExporter stream : streams) {
       long millis = INTERVAL.toMillis();

@@ -120,7 +120,8 @@ public final class NodeSettings {
   }
 
   static HttpWitnessClient witness(NodeConfig.WitnessAddress address, String cluster) {
-    return new HttpWitnessClient(address.url(), VerifierKey.parse(address.key()), address.ca(), cluster);
+    return new HttpWitnessClient(
+        address.url(), VerifierKey.parse(address.key()), address.ca(), cluster);
   }
 
   public static Principal nodePrincipal(NodeConfig config) {

@@ -28,8 +28,8 @@ import io.quorumkeep.node.keys.material.EscrowCopyFactory;
 import io.quorumkeep.node.keys.material.KeyMaterialService;
 import io.quorumkeep.node.keys.unseal.SealCoordinator;
 import io.quorumkeep.node.keys.unseal.UnsealShareCollector;
-import io.quorumkeep.node.runtime.time.ThreadRole;
 import io.quorumkeep.node.runtime.time.Scheduler;
+import io.quorumkeep.node.runtime.time.ThreadRole;
 import io.quorumkeep.node.state.machine.ClusterStateMachine;
 import io.quorumkeep.node.state.query.ArchiveQueries;
 import io.quorumkeep.node.state.query.AuditQueries;
@@ -62,7 +62,8 @@ public record OperationBindings(
     ArchiveQueries archive = new ArchiveQueries(store, ports.sealer());
     HistoryQueries history = new HistoryQueries(store, scans, settings.scans());
     ProofQueries proofs = new ProofQueries(store, scans);
-    CredentialSecretDeriver secrets = new CredentialSecretDeriver(materials, new StateReader(store));
+    CredentialSecretDeriver secrets =
+        new CredentialSecretDeriver(materials, new StateReader(store));
     return new OperationRouter(reader)
         .bind(KeyOperations.group(), new KeyOperations.Dependencies(materials, queries))
         .bind(AliasOperations.group(), queries)
@@ -83,7 +84,9 @@ public record OperationBindings(
         .bind(
             MemberOperations.group(), new MemberOperations.Dependencies(cluster, roster.changes()))
         .bind(BackupOperations.group(), backups)
-        .bind(CheckpointOperations.group(), new CheckpointOperations.Dependencies(proofs, checkpointer))
+        .bind(
+            CheckpointOperations.group(),
+            new CheckpointOperations.Dependencies(proofs, checkpointer))
         .bind(EvidenceOperations.group(), new EvidenceOperations.Dependencies(queries, shares))
         .requireComplete();
   }

@@ -8,10 +8,10 @@ import io.quorumkeep.node.cluster.membership.MembershipServices;
 import io.quorumkeep.node.keys.erasure.ErasureCoordinator;
 import io.quorumkeep.node.keys.unseal.SealCoordinator;
 import io.quorumkeep.node.keys.unseal.UnsealShareCollector;
-import io.quorumkeep.node.runtime.time.ThreadRole;
 import io.quorumkeep.node.runtime.time.ReplicaThreads;
-import io.quorumkeep.node.state.commit.ReadBarrier;
+import io.quorumkeep.node.runtime.time.ThreadRole;
 import io.quorumkeep.node.state.commit.GroupCommit;
+import io.quorumkeep.node.state.commit.ReadBarrier;
 import io.quorumkeep.raft.PeerChannel;
 import io.quorumkeep.raft.RaftNode;
 import java.util.LinkedHashMap;
@@ -19,7 +19,7 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 
-/** All that one member can ask of another, and which part of a replica answers it. */
+/** Maps each peer RPC to the part of a replica that handles it. */
 public record PeerRoutes(
     GroupCommit commit,
     ClockSkewMonitor clocks,
@@ -35,11 +35,13 @@ public record PeerRoutes(
    *
    * @param raft is asked only later, because it is started with the handlers
    */
-  public Map<String, PeerChannel.Handler> handlers(ReplicaThreads threads, Supplier<RaftNode> raft) {
+  public Map<String, PeerChannel.Handler> handlers(
+      ReplicaThreads threads, Supplier<RaftNode> raft) {
     Map<String, PeerChannel.Handler> handlers = new LinkedHashMap<>();
     handlers.put(GroupCommit.forwardingMethod(), (caller, batch) -> commit.accept(batch));
     handlers.put(
-        ClockSkewMonitor.METHOD, (caller, request) -> CompletableFuture.completedFuture(clocks.read()));
+        ClockSkewMonitor.METHOD,
+        (caller, request) -> CompletableFuture.completedFuture(clocks.read()));
     handlers.put(
         ErasureCoordinator.REQUEST_METHOD,
         (caller, request) ->
@@ -59,7 +61,8 @@ public record PeerRoutes(
         ClusterBootstrap.OFFER_METHOD,
         (caller, offer) ->
             CompletableFuture.supplyAsync(
-                () -> formation.onOffer(offer, raft.get().log()), threads.of(ThreadRole.FORMATION)));
+                () -> formation.onOffer(offer, raft.get().log()),
+                threads.of(ThreadRole.FORMATION)));
     return handlers;
   }
 }

@@ -3,8 +3,8 @@ package io.quorumkeep.node.server.setup;
 
 import io.quorumkeep.node.audit.witness.WitnessClient;
 import io.quorumkeep.node.cluster.formation.PreviousClusterSources;
-import io.quorumkeep.node.crypto.EscrowSealer;
 import io.quorumkeep.node.crypto.EntropySource;
+import io.quorumkeep.node.crypto.EscrowSealer;
 import io.quorumkeep.node.keys.seal.EpochKeyring;
 import io.quorumkeep.node.keys.seal.ShamirSeal;
 import io.quorumkeep.node.runtime.time.ReplicaThreads;
@@ -19,10 +19,10 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * All that a replica uses of the world outside. A node gives it the real things, and tests and the
- * simulation give it their own. The replica closes the log, the store, the vault and the threads.
+ * The external dependencies of a replica. A node gives it the real things, and tests and the
+ * simulation give it their own. The replica closes the log, the store, the keyring and the threads.
  *
- * @param shares takes the shares of people who open the vault; null if there is no unseal key
+ * @param shares takes the shares of people who open the keyring; null if there is no unseal key
  * @param algorithms says whether a kind of keys, by its label, passes the self-test of this node
  */
 public record ReplicaPorts(

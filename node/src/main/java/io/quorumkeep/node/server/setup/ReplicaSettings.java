@@ -19,7 +19,7 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 
 /**
- * What a replica is told.
+ * The settings of a replica.
  *
  * @param admission makes what decides, by the latest facts, whether requests of callers are taken
  * @param erasesDaily whether to begin an erasure each day that versions were destroyed
@@ -55,7 +55,7 @@ public record ReplicaSettings(
       List<Peer> known,
       Supplier<List<ScaleTarget>> scales) {}
 
-  /** What this build judges by. */
+  /** What this build evaluates by. */
   public static ClusterStateMachine.Rules rulesOfThisBuild() {
     OperationRegistry operations = OperationRegistry.all();
     return new ClusterStateMachine.Rules(new JcaSha256(), operations, operations.highestLevel());

@@ -6,11 +6,11 @@ import io.quorumkeep.node.crypto.EntropySource;
 import io.quorumkeep.node.crypto.bc.Argon2Kdf;
 import io.quorumkeep.node.crypto.bc.ShamirSharing;
 import io.quorumkeep.node.crypto.bc.XWingBox;
+import io.quorumkeep.node.keys.seal.HsmSeal;
+import io.quorumkeep.node.keys.seal.HsmSettings;
 import io.quorumkeep.node.keys.seal.PassphraseSeal;
 import io.quorumkeep.node.keys.seal.RootSeal;
 import io.quorumkeep.node.keys.seal.ShamirSeal;
-import io.quorumkeep.node.keys.seal.HsmSeal;
-import io.quorumkeep.node.keys.seal.HsmSettings;
 import io.quorumkeep.node.keys.seal.UnsealKey;
 import io.quorumkeep.node.runtime.config.NodeConfig;
 import java.nio.file.Path;
@@ -32,8 +32,7 @@ public record RootOfTrust(RootSeal seal, @Nullable ShamirSeal shares) {
           new RootSeal.Provider(
               "token " + hsm.key(),
               new HsmSeal(
-                  new HsmSettings(hsm.library(), hsm.slot(), hsm.key(), hsm.pinFile()),
-                  entropy)));
+                  new HsmSettings(hsm.library(), hsm.slot(), hsm.key(), hsm.pinFile()), entropy)));
     }
     Path passphrase = settings.passphraseFile();
     if (passphrase != null) {

@@ -5,7 +5,7 @@ import io.quorumkeep.node.domain.audit.ChainHead;
 import java.time.Instant;
 
 /**
- * What is known of the cluster, not of any namespace, at one log position.
+ * Cluster-wide state, independent of any namespace, at one log position.
  *
  * @param clusterId a UUID; empty before the first entry
  * @param logTime never runs backwards

@@ -14,7 +14,7 @@ import java.util.Map;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** How the values of one type are written as the content of a field, and read. */
+/** Encodes and decodes values of one type as the content of a protobuf field. */
 record FieldCodec(Writer writer, Reader reader) {
   private static final FieldCodec INT =
       new FieldCodec((value, out) -> out.varint((Integer) value), CodedInputStream::readInt32);
@@ -23,9 +23,11 @@ record FieldCodec(Writer writer, Reader reader) {
   private static final FieldCodec FIXED =
       new FieldCodec((value, out) -> out.fixed64((Long) value), CodedInputStream::readFixed64);
   private static final FieldCodec BOOLEAN =
-      new FieldCodec((value, out) -> out.varint((Boolean) value ? 1 : 0), CodedInputStream::readBool);
+      new FieldCodec(
+          (value, out) -> out.varint((Boolean) value ? 1 : 0), CodedInputStream::readBool);
   private static final FieldCodec BYTES =
-      new FieldCodec((value, out) -> writeBytes((byte[]) value, out), CodedInputStream::readByteArray);
+      new FieldCodec(
+          (value, out) -> writeBytes((byte[]) value, out), CodedInputStream::readByteArray);
   private static final FieldCodec STRING =
       new FieldCodec(
           (value, out) -> writeBytes(((String) value).getBytes(StandardCharsets.UTF_8), out),

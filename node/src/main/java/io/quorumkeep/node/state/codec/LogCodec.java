@@ -22,8 +22,10 @@ import java.util.List;
 public final class LogCodec {
   static final StorageCodec<LogMessages.Batch> BATCH = new StorageCodec<>(LogMessages.Batch.class);
   static final StorageCodec<Origin> ORIGIN = new StorageCodec<>(Origin.class);
-  private static final StorageCodec<LogMessages.Entry> ENTRY = new StorageCodec<>(LogMessages.Entry.class);
-  private static final StorageCodec<LogMessages.Command> COMMAND = new StorageCodec<>(LogMessages.Command.class);
+  private static final StorageCodec<LogMessages.Entry> ENTRY =
+      new StorageCodec<>(LogMessages.Entry.class);
+  private static final StorageCodec<LogMessages.Command> COMMAND =
+      new StorageCodec<>(LogMessages.Command.class);
 
   /** The most bytes that an entry has besides its batches. */
   private static final int MAX_ENTRY_HEAD_BYTES = 11;
@@ -34,7 +36,8 @@ public final class LogCodec {
   public static ByteString encodeCommand(Command command) {
     RequestId id = command.requestId();
     return COMMAND
-        .write(new LogMessages.Command(0, id.high(), id.low(), command.requestHash(), command.body()))
+        .write(
+            new LogMessages.Command(0, id.high(), id.low(), command.requestHash(), command.body()))
         .toByteString();
   }
 

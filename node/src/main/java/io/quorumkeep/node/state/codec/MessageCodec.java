@@ -27,7 +27,7 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How the values of one type are written as messages, and read. The rules are in {@code log.proto}.
+ * Encodes and decodes values of one type as protobuf messages. The rules are in {@code log.proto}.
  */
 final class MessageCodec {
   private final Descriptor message;
@@ -55,7 +55,8 @@ final class MessageCodec {
    * @param part the position of the part that it holds
    * @param hasPresence whether it is written even if it holds nothing but zeros
    */
-  private record Field(int tag, int part, FieldCodec form, boolean isRepeated, boolean hasPresence) {}
+  private record Field(
+      int tag, int part, FieldCodec form, boolean isRepeated, boolean hasPresence) {}
 
   private MessageCodec(
       Descriptor message, Function<Object, Object[]> apart, Function<Object[], Object> make) {

@@ -28,7 +28,7 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Takes the records of one class apart, and makes them of their components. */
+/** Reads the components of a record class, and constructs records from them, by reflection. */
 public final class RecordReflection {
   private static final ClassValue<RecordReflection> TYPES =
       new ClassValue<>() {

@@ -5,8 +5,8 @@ import java.time.Duration;
 import java.time.Instant;
 
 /**
- * The clock by which requests are forgotten. Log time will not do: a leader whose wall clock is
- * years ahead for a moment would make the cluster forget every request, and one that comes again
+ * The clock by which stored request results expire. Log time will not do: a leader whose wall clock
+ * is years ahead for a moment would make the cluster forget every request, and one that comes again
  * would take effect twice. So this clock goes by the steps of the leaders' clocks from entry to
  * entry, where none counts for less than nothing or for more than a minute. It may be slow, which
  * only keeps more; it is fast by at most a minute for each jump.

@@ -6,7 +6,7 @@ import io.quorumkeep.node.domain.Resource;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a request came to, kept so that the same request again comes to the same.
+ * The result of a request, stored so that retries are idempotent.
  *
  * @param requestHash of what was asked
  * @param sequence the audit record
@@ -15,4 +15,7 @@ import org.jspecify.annotations.Nullable;
  * @param resource what it changed, as it was in the reply; null if the reply shows nothing
  */
 public record RequestResult(
-    long requestHash, long sequence, @Nullable RejectionReason reason, @Nullable Resource resource) {}
+    long requestHash,
+    long sequence,
+    @Nullable RejectionReason reason,
+    @Nullable Resource resource) {}

@@ -27,10 +27,14 @@ import io.quorumkeep.node.domain.policy.DailyUses;
 import io.quorumkeep.node.domain.policy.Grant;
 import java.io.IOException;
 
-/** Everything that is stored: each is the message of the same name in {@code log.proto}. */
+/**
+ * The codecs for everything that is stored: each is the message of the same name in {@code
+ * log.proto}.
+ */
 public final class StorageCodec<T> {
   public static final StorageCodec<Ancestors> ANCESTORS = new StorageCodec<>(Ancestors.class);
-  public static final StorageCodec<AppliedBatches> BATCHES = new StorageCodec<>(AppliedBatches.class);
+  public static final StorageCodec<AppliedBatches> BATCHES =
+      new StorageCodec<>(AppliedBatches.class);
   public static final StorageCodec<ClusterFacts> CLUSTER = new StorageCodec<>(ClusterFacts.class);
   public static final StorageCodec<Credential> CREDENTIAL = new StorageCodec<>(Credential.class);
   public static final StorageCodec<DailyUses> DAILY_USES = new StorageCodec<>(DailyUses.class);
@@ -51,7 +55,8 @@ public final class StorageCodec<T> {
   public static final StorageCodec<Membership> MEMBERSHIP = new StorageCodec<>(Membership.class);
   public static final StorageCodec<LoginToken> TOKEN = new StorageCodec<>(LoginToken.class);
   public static final StorageCodec<AuditTree> TREE = new StorageCodec<>(AuditTree.class);
-  public static final StorageCodec<KeptCheckpoint> CHECKPOINT = new StorageCodec<>(KeptCheckpoint.class);
+  public static final StorageCodec<KeptCheckpoint> CHECKPOINT =
+      new StorageCodec<>(KeptCheckpoint.class);
   public static final StorageCodec<Usage> USAGE = new StorageCodec<>(Usage.class);
 
   private final Class<T> type;

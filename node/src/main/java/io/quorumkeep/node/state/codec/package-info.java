@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 /**
- * Between the domain and its stored form, {@code quorumkeep.log.v1}: commands in the log, rows and
- * events in the store.
+ * Converts between the domain and its stored form, {@code quorumkeep.log.v1}: commands in the log,
+ * rows and events in the store.
  *
  * <p>Whatever is read here was written by this cluster, so anything unknown or out of range is
- * damage: {@link io.quorumkeep.node.domain.CorruptLogException}. Nothing here judges.
+ * damage: {@link io.quorumkeep.node.domain.CorruptLogException}. Nothing here evaluates.
  */
 @NullMarked
 package io.quorumkeep.node.state.codec;

@@ -3,7 +3,7 @@ package io.quorumkeep.node.state.commit;
 
 import org.jspecify.annotations.Nullable;
 
-/** Says whether a node may take requests now. Asked for each; must be cheap. */
+/** Decides whether a node may accept requests now. Asked for each; must be cheap. */
 @FunctionalInterface
 public interface AdmissionControl {
   /** Returns why not, or null. */

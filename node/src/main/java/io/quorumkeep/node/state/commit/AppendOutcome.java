@@ -5,7 +5,7 @@ import io.quorumkeep.common.CompletionExceptions;
 import io.quorumkeep.raft.AppendException;
 import org.jspecify.annotations.Nullable;
 
-/** What became of a batch that was given to the log, or to the leader. */
+/** The outcome of appending a batch to the log, or of forwarding it to the leader. */
 enum AppendOutcome {
   /** The leader has applied it. */
   APPLIED,

@@ -6,11 +6,12 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Takes no requests of callers while as many audit records wait for the sink as may.
+ * Rejects client requests while the backlog of unexported audit records is at its limit.
  *
  * @param facts as of the last entry applied
  */
-public record AuditBacklogLimit(Supplier<ClusterFacts> facts, long maxRecords) implements AdmissionControl {
+public record AuditBacklogLimit(Supplier<ClusterFacts> facts, long maxRecords)
+    implements AdmissionControl {
   @Override
   public @Nullable RequestFailure check() {
     ClusterFacts now = facts.get();

@@ -6,7 +6,8 @@ import io.quorumkeep.node.runtime.time.TimeSource;
 import java.time.Duration;
 
 /**
- * Says whether the next batch is worth a moment of waiting. Confined to one thread.
+ * Decides whether to delay the next batch briefly so that more requests can join it. Confined to
+ * one thread.
  *
  * <p>Callers who were answered together soon ask again. Without the moment, the next batch leaves
  * with those who asked meanwhile, the others miss it, and the log needs two rounds for all of them

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorumkeep.node.state.commit;
 
-/** Is told of each batch that a node proposes. */
+/** Is notified of each batch that a node submits. */
 @FunctionalInterface
 public interface BatchObserver {
   BatchObserver NONE = (commands, waitNanos) -> {};

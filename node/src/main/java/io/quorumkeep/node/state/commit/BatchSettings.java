@@ -10,7 +10,7 @@ import java.time.Duration;
  *
  * @param maxCommands commands in one batch
  * @param maxEntryBytes the largest entry that the log takes
- * @param maxInFlight entries or forwarded batches that a node has under way
+ * @param maxInFlight entries or forwarded batches that a node has in progress
  * @param maxPending requests that a node holds; more are refused
  * @param requestTimeout how long a request may take that brings no deadline of its own
  */

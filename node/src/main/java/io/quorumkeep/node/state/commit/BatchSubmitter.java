@@ -23,10 +23,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Gets batches on their way: as the leader it joins those of this node and of others to entries and
- * proposes them, else it sends this node's to the leader. Confined to one thread.
+ * Submits batches: as the leader it joins those of this node and of others to entries and proposes
+ * them, else it sends this node's to the leader. Confined to one thread.
  *
- * <p>What is under way is a set, and not a count, so that each ends once, whoever says so first:
+ * <p>What is in progress is a set, and not a count, so that each ends once, whoever says so first:
  * the log, the leader, an exception, or the next leader's election.
  */
 final class BatchSubmitter {
@@ -95,11 +95,11 @@ final class BatchSubmitter {
   }
 
   /**
-   * Sends off what waits, as much as may be under way.
+   * Sends off what waits, as much as may be in progress.
    *
    * @param held how many requests this node holds
-   * @param isBehind whether it is behind with its answers. Then its requests wait, unless an entry
-   *     leaves anyway for those of other nodes
+   * @param isBehind whether it is behind with its responses. Then its requests wait, unless an
+   *     entry leaves anyway for those of other nodes
    */
   void propose(int held, boolean isBehind) {
     linger.holds(held);
@@ -112,7 +112,7 @@ final class BatchSubmitter {
     }
   }
 
-  /** Whether nothing more can be proposed until something that is under way has ended. */
+  /** Whether nothing more can be proposed until something that is in progress has ended. */
   boolean isFull() {
     return underWay.size() >= settings.maxInFlight();
   }
@@ -187,7 +187,9 @@ final class BatchSubmitter {
         sent,
         () -> {
           addOwn(sent, settings.maxEntryBytes());
-          return sent.bytes.isEmpty() ? null : LeaderForwarding.send(channel, leader, sent.bytes.get(0));
+          return sent.bytes.isEmpty()
+              ? null
+              : LeaderForwarding.send(channel, leader, sent.bytes.get(0));
         });
   }
 
@@ -243,7 +245,10 @@ final class BatchSubmitter {
     goOn.run();
     Dependencies known = deps;
     boolean anotherFollowed = underWay.size() >= before;
-    if (known != null && appendOutcome == AppendOutcome.APPLIED && !what.others.isEmpty() && !anotherFollowed) {
+    if (known != null
+        && appendOutcome == AppendOutcome.APPLIED
+        && !what.others.isEmpty()
+        && !anotherFollowed) {
       known.log().announceCommit();
     }
   }

@@ -7,8 +7,8 @@ import java.util.Deque;
 import java.util.function.Predicate;
 
 /**
- * Requests that are in no batch yet. Their callers take turns, so that a long queue of one is in
- * nobody else's way; those of one caller stay in their order. Confined to one thread.
+ * Queues the requests that are not in a batch yet. Their callers take turns, so that a long queue
+ * of one is in nobody else's way; those of one caller stay in their order. Confined to one thread.
  */
 final class FairQueue {
   /** A larger request costs further turns, one for each so many bytes. */

@@ -8,7 +8,7 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How many requests, of how many bytes, may be held at once, and whose they are.
+ * Limits the number and total size of pending requests, and tracks each caller's share.
  *
  * <p>A caller gets at most half of the room that the others leave. So one alone gets a half, two
  * get a third each, and there is always something left for whoever comes next, without any setting.

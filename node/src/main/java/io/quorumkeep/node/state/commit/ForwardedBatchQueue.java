@@ -27,9 +27,9 @@ final class ForwardedBatchQueue {
   private final AtomicInteger held = new AtomicInteger();
   private final AtomicLong heldBytes = new AtomicLong();
 
-  /** A batch, and where its sender waits for its fate. */
+  /** A batch, and where its sender waits for its outcome. */
   record PeerBatch(ByteString bytes, CompletableFuture<ByteString> answer) {
-    /** Only the first answer counts. */
+    /** Only the first response counts. */
     void answer(AppendOutcome appendOutcome) {
       answer.complete(LeaderForwarding.answer(appendOutcome));
     }
@@ -39,7 +39,7 @@ final class ForwardedBatchQueue {
     this.settings = settings;
   }
 
-  /** Takes a batch, or refuses it. The answer is for {@link LeaderForwarding} to read. */
+  /** Takes a batch, or refuses it. The response is for {@link LeaderForwarding} to read. */
   CompletableFuture<ByteString> accept(ByteString bytes) {
     PeerBatch batch = new PeerBatch(bytes, new CompletableFuture<>());
     if (bytes.size() > LogCodec.maxBatchBytes(settings.maxEntryBytes()) || !isReadable(bytes)) {

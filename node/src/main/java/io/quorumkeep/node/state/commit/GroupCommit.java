@@ -21,13 +21,13 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Takes requests of all kinds, puts them into batches, and tells their callers how they ended.
+ * Batches requests of all kinds, and reports each outcome to its caller.
  *
- * <p>A batch stays open while as many as may be are under way, so it grows with the load and waits
- * for nothing when there is none. The {@link BatchSubmitter} gets it into the log. Each node answers from
- * its own copy of the state, after it applied the entry.
+ * <p>A batch stays open while as many as may be are in progress, so it grows with the load and
+ * waits for nothing when there is none. The {@link BatchSubmitter} gets it into the log. Each node
+ * answers from its own copy of the state, after it applied the entry.
  *
- * <p>A batch whose fate is unknown is proposed again: every command carries a request id, so a
+ * <p>A batch whose outcome is unknown is proposed again: every command carries a request id, so a
  * second application has no second effect.
  *
  * <p>All state is confined to one scheduler; other threads only add to queues and wake it.
@@ -40,7 +40,7 @@ public final class GroupCommit implements BatchListener {
   private static final int MAX_OF_SELF = 1_024;
 
   /**
-   * A node is behind when it answers one batch and a second waits for its answers. A third would
+   * A node is behind when it answers one batch and a second waits for its responses. A third would
    * only wait too, so it stays open and grows.
    */
   private static final int MOST_ANSWERING = 2;
@@ -64,7 +64,7 @@ public final class GroupCommit implements BatchListener {
 
   /**
    * While this is set, a new request could only wait, so it need not wake the scheduler. That runs
-   * anyway when what is under way or being answered ends, and at each sweep.
+   * anyway when what is in progress or being answered ends, and at each sweep.
    */
   private volatile boolean isFull;
 
@@ -76,9 +76,9 @@ public final class GroupCommit implements BatchListener {
   /**
    * Makes a group commit that waits for {@link #start}.
    *
-   * @param incarnation drawn anew for each process
+   * @param incarnation drawn again for each process
    * @param scheduler one thread, for all that is decided here
-   * @param responder where requests are told how they ended: making an answer takes time
+   * @param responder where requests are told how they ended: making a response takes time
    * @param admission asked before a request of a caller is taken
    */
   public GroupCommit(
@@ -171,7 +171,9 @@ public final class GroupCommit implements BatchListener {
     }
   }
 
-  /** Takes a batch of another node, as leader. Completes with what {@link LeaderForwarding} reads. */
+  /**
+   * Takes a batch of another node, as leader. Completes with what {@link LeaderForwarding} reads.
+   */
   public CompletableFuture<ByteString> accept(ByteString batch) {
     CompletableFuture<ByteString> answer = others.accept(batch);
     wake();
@@ -263,7 +265,7 @@ public final class GroupCommit implements BatchListener {
     }
   }
 
-  /** An answer that fails must not keep the others of the batch from theirs. */
+  /** A response that fails must not keep the others of the batch from theirs. */
   private static void tell(PendingRequest pending, Runnable how) {
     try {
       how.run();

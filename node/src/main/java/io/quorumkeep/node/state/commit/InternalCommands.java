@@ -12,8 +12,8 @@ import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * The door to the log for what a node asks for by itself. These commands have room of their own,
- * because one of them may be what frees the room of the callers.
+ * Submits the commands that a node issues on its own to the log. These commands have room of their
+ * own, because one of them may be what frees the room of the callers.
  */
 public final class InternalCommands {
   /** Changes nothing. A node that has applied it has applied all that was committed before. */
@@ -24,7 +24,7 @@ public final class InternalCommands {
   private final EntropySource entropy;
 
   /**
-   * Makes the door of one node.
+   * Makes the gateway of one node.
    *
    * @param submitter from {@link RequestSubmitter#ofSelf}
    * @param node the principal that audit records name

@@ -8,9 +8,7 @@ import io.quorumkeep.raft.PeerId;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 
-/**
- * How a follower hands a batch to the leader: the answer is one byte that says what became of it.
- */
+/** Forwards a batch from a follower to the leader; the response is one byte with the outcome. */
 final class LeaderForwarding {
   /** The name of the request on the peer plane. */
   static final String METHOD = "Propose";
@@ -24,7 +22,8 @@ final class LeaderForwarding {
   private LeaderForwarding() {}
 
   /** Completes with what became of the batch, and never fails. */
-  static CompletableFuture<AppendOutcome> send(PeerChannel channel, PeerId leader, ByteString batch) {
+  static CompletableFuture<AppendOutcome> send(
+      PeerChannel channel, PeerId leader, ByteString batch) {
     return channel
         .call(leader, METHOD, batch, TIMEOUT)
         .handle((answer, failure) -> failure == null ? read(answer) : read(failure));

@@ -5,7 +5,7 @@ import com.google.protobuf.ByteString;
 import java.util.ArrayList;
 import java.util.List;
 
-/** A closed batch of this node: what it is called in the log, its bytes, and who waits for it. */
+/** A closed batch of this node: its id in the log, its bytes, and its pending requests. */
 record LocalBatch(long number, ByteString bytes, List<PendingRequest> commands) {
   /** Whether it may have been appended somewhere, as a whole. */
   boolean isProposed() {

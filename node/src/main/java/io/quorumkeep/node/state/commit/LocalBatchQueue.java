@@ -13,8 +13,8 @@ import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The requests of this node that wait: in the open batch, in batches under way, and in batches to
- * be proposed again because their fate is unknown or they were refused. Confined to one thread.
+ * The requests of this node that wait: in the open batch, in batches in flight, and in batches to
+ * be proposed again because their outcome is unknown or they were refused. Confined to one thread.
  */
 final class LocalBatchQueue {
   private final String node;
@@ -126,7 +126,7 @@ final class LocalBatchQueue {
     return batch;
   }
 
-  /** The batch is in no log, or its fate is unknown: it goes again, unless it was applied. */
+  /** The batch is in no log, or its outcome is unknown: it goes again, unless it was applied. */
   void failed(LocalBatch batch, AppendOutcome appendOutcome, long nowNanos) {
     if (appendOutcome == AppendOutcome.UNKNOWN) {
       batch.markProposed();
@@ -202,7 +202,7 @@ final class LocalBatchQueue {
     }
   }
 
-  /** A batch that waits for its next try, and was never under way unnoticed, had no effect. */
+  /** A batch that waits for its next try, and was never in progress unnoticed, had no effect. */
   private RequestFailure lateFailure(LocalBatch batch, PendingRequest pending) {
     return again.contains(batch) && !pending.isProposed()
         ? RequestFailure.NO_LEADER

@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * How much may wait on this node beside what the log has in hand, such as data that is to be
- * encrypted when the log has judged the use. It has a bound of its own, fair to all callers.
+ * encrypted when the log has evaluated the use. It has a bound of its own, fair to all callers.
  */
 public final class PayloadBudget {
   private static final int MAX_CALLS = 16_384;

@@ -10,7 +10,10 @@ import io.quorumkeep.node.state.commit.FairQuota.Share;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** A request on its way through the log, and who waits for it. Told exactly once how it ended. */
+/**
+ * A request in flight through the log, and the caller that waits for it. Told exactly once how it
+ * ended.
+ */
 public abstract class PendingRequest {
   private final Origin origin;
   private final ByteString command;

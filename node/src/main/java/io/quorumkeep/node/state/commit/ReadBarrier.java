@@ -76,7 +76,7 @@ public final class ReadBarrier {
         ByteString.copyFrom(ByteBuffer.allocate(Long.BYTES).putLong(status.commitIndex()).flip()));
   }
 
-  /** Who comes from now on waits for the next round: the answer to this one may be too old. */
+  /** Who comes from now on waits for the next round: the response to this one may be too old. */
   private synchronized @Nullable CompletableFuture<Void> takeRound() {
     CompletableFuture<Void> round = next;
     isBusy = waiting > 0;

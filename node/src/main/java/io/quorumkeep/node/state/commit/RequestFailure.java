@@ -2,7 +2,7 @@
 package io.quorumkeep.node.state.commit;
 
 /**
- * Why a request got no decision. With the reasons of a rejection these are the catalogue that
+ * Why a request got no decision. With the reasons of a rejection these are the catalog that
  * programs branch on (docs/reference/errors.md).
  */
 public enum RequestFailure {
@@ -13,7 +13,7 @@ public enum RequestFailure {
    * after a pause.
    */
   OVERLOADED(false),
-  /** The request is larger than an entry of the log may be. It had no effect. */
+  /** The request is larger than a log entry may be. It had no effect. */
   MESSAGE_TOO_LARGE(false),
   /** The leader does not know what is asked, as one of an earlier version. It had no effect. */
   REFUSED_BY_LEADER(false),
@@ -23,7 +23,7 @@ public enum RequestFailure {
   AUDIT_OUTBOX_FULL(false),
   /** This node has no epoch secret yet, so it cannot open key material. */
   SEALED(false),
-  /** Too few witnesses have told this node yet that the cluster was not set back. */
+  /** Too few witnesses have told this node yet that the cluster was not rolled back. */
   WITNESS_NOT_HEARD(false),
 
   /** A witness holds a checkpoint of audit records that the cluster does not have. */
@@ -36,16 +36,16 @@ public enum RequestFailure {
   SHUTTING_DOWN(false),
   /** The request may take effect or not: ask again under the same request_id. */
   OUTCOME_UNKNOWN(true),
-  /** Rotations of the key or new grants came first, again and again. It had no effect. */
+  /** Rotations of the key or new grants came first, repeatedly. It had no effect. */
   TOO_MUCH_CONTENTION(false),
   /**
    * The release was decided and recorded, but this node's copy of the material does not open, so
    * nothing left the node.
    */
   MATERIAL_UNREADABLE(false),
-  /** This node knows no recovery recipient to seal an image to. It had no effect. */
+  /** This node knows no recovery recipient to seal an escrow copy to. It had no effect. */
   ARCHIVE_NOT_CONFIGURED(false),
-  /** Time ran out while images were made that must be there first. Those made stay. */
+  /** Time ran out while escrow copies were made that must be there first. Those made stay. */
   IMAGES_INCOMPLETE(false);
 
   private final boolean outcomeUnknown;

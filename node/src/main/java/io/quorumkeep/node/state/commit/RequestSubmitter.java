@@ -18,7 +18,8 @@ public final class RequestSubmitter {
   private final TimeSource time;
   private final Duration longest;
 
-  private RequestSubmitter(Consumer<PendingRequest> entrance, GroupCommit commit, TimeSource time, Duration longest) {
+  private RequestSubmitter(
+      Consumer<PendingRequest> entrance, GroupCommit commit, TimeSource time, Duration longest) {
     this.entrance = entrance;
     this.largest = commit.maxCommandBytes();
     this.time = time;
@@ -65,7 +66,7 @@ public final class RequestSubmitter {
     return longest;
   }
 
-  /** Sends a request that hears of its outcome without a future, as uses of keys do. */
+  /** Sends a request that hears of its outcome without a future, as key uses do. */
   public void submit(PendingRequest pending) {
     entrance.accept(pending);
   }

@@ -60,10 +60,11 @@ final class ApprovalChecker {
   }
 
   /**
-   * Whether a read may go on; most need nobody's approval. If the image that is to be exported is
-   * missing, the proposal stays valid.
+   * Whether a read may go on; most need nobody's approval. If the escrow copy that is to be
+   * exported is missing, the proposal stays valid.
    */
-  ApprovalStatus clear(ParsedRequest.Read read, ParsedRequest.Subject subject, Principal principal) {
+  ApprovalStatus clear(
+      ParsedRequest.Read read, ParsedRequest.Subject subject, Principal principal) {
     if (subject.permission() != Permission.EXPORT_ARCHIVE) {
       return ApprovalStatus.Cleared.FREE;
     }
@@ -75,13 +76,15 @@ final class ApprovalChecker {
             principal);
     KeyVersion version = state.version(new VersionId(key, subject.version()));
     boolean exported = version != null && version.archive() != null;
-    return exported || approvalStatus instanceof ApprovalStatus.Refused ? approvalStatus : ApprovalStatus.Cleared.FREE;
+    return exported || approvalStatus instanceof ApprovalStatus.Refused
+        ? approvalStatus
+        : ApprovalStatus.Cleared.FREE;
   }
 
   /**
    * Whether somebody whom the grants let make this change has the approvals for it. Whoever could
    * take away those who approve could do the rest alone, so that needs another's approval; and so
-   * does the end of a deny that another deny forbids him to revoke.
+   * does the end of a deny that another deny forbids the caller to revoke.
    */
   ApprovalStatus clear(PolicyCommand command, GrantAdminRights authority, Principal principal) {
     Grant grant = state.grants().find(command.grantId());
@@ -170,7 +173,8 @@ final class ApprovalChecker {
     }
   }
 
-  private static GovernanceEvent.@Nullable ProposalConsumed consumption(ApprovalStatus approvalStatus) {
+  private static GovernanceEvent.@Nullable ProposalConsumed consumption(
+      ApprovalStatus approvalStatus) {
     return approvalStatus instanceof ApprovalStatus.Cleared cleared ? cleared.consumption() : null;
   }
 }

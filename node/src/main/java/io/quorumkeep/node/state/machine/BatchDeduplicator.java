@@ -16,10 +16,10 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * Remembers which batches were applied, so that one that the log has twice acts once. Used by the
- * thread that applies only.
+ * Tracks applied batches, so that a batch that appears twice in the log takes effect once. Used by
+ * the thread that applies only.
  *
- * <p>Of each node the latest processes are remembered. A copy of a batch can be under way for
+ * <p>Of each node the latest processes are remembered. A copy of a batch can be in progress for
  * seconds, and no node starts so often meanwhile.
  */
 final class BatchDeduplicator {

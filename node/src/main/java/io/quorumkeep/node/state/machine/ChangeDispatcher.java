@@ -5,8 +5,8 @@ import io.quorumkeep.node.domain.ClusterSeal;
 import io.quorumkeep.node.domain.KeyName;
 import io.quorumkeep.node.domain.Permission;
 import io.quorumkeep.node.domain.Principal;
-import io.quorumkeep.node.domain.RejectionReason;
 import io.quorumkeep.node.domain.Rejection;
+import io.quorumkeep.node.domain.RejectionReason;
 import io.quorumkeep.node.domain.Restore;
 import io.quorumkeep.node.domain.audit.AuditRecord;
 import io.quorumkeep.node.domain.audit.AuditRecord.Detail;
@@ -40,8 +40,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Judges what requests want, each kind by its own rules: may the principal, did others approve, and
- * what would happen. Nothing happens here.
+ * Dispatches each requested change to the rules for its kind: authorization, approvals and effect.
+ * Nothing happens here.
  *
  * @param grants as they hold for this request
  * @param isRepeated whether the same request was allowed before, and used its proposal up then
@@ -57,11 +57,13 @@ record ChangeDispatcher(
     boolean isRepeated)
     implements ParsedRequest.Cases<Verdict> {
   static final Rejection EPOCH_STALE =
-      new Rejection(RejectionReason.EPOCH_STALE, "the epoch changed while the material was being wrapped");
+      new Rejection(
+          RejectionReason.EPOCH_STALE, "the epoch changed while the material was being wrapped");
 
   private static final int AWS_FREEZE_SINCE = 11;
   private static final Rejection PENDING_DELETION =
-      new Rejection(RejectionReason.DESTRUCTION_SCHEDULED, "the key is pending deletion; cancel that first");
+      new Rejection(
+          RejectionReason.DESTRUCTION_SCHEDULED, "the key is pending deletion; cancel that first");
   private static final Rejection NAME_LOST =
       new Rejection(
           RejectionReason.KEY_ALREADY_EXISTS,
@@ -125,7 +127,7 @@ record ChangeDispatcher(
   }
 
   private List<Permission> permissions(KeyCommand asked) {
-    // An image that another change needs is made under the right to that change.
+    // An escrow copy that another change needs is made under the right to that change.
     Permission permission =
         asked instanceof KeyCommand.Archive archive ? archive.permission() : subject.permission();
     return Stream.concat(Stream.of(permission), asked.furtherPermissions().stream()).toList();
@@ -272,7 +274,8 @@ record ChangeDispatcher(
             ApprovalStatus.Cleared.FREE,
             List.of(new Detail("from", Integer.toString(features.level()))),
             sequence -> {
-              int events = new FeatureLevelHandler(state, work).change(sequence, features.at(level));
+              int events =
+                  new FeatureLevelHandler(state, work).change(sequence, features.at(level));
               return new Verdict.Left(events, null);
             });
   }
@@ -312,7 +315,8 @@ record ChangeDispatcher(
     List<Restore> restores = state.ancestors().restores();
     if (restores.isEmpty()) {
       return Verdict.refused(
-          new Rejection(RejectionReason.INVALID_ARGUMENT, "the cluster has no loss on record to accept"));
+          new Rejection(
+              RejectionReason.INVALID_ARGUMENT, "the cluster has no loss on record to accept"));
     }
     return Verdict.accepted(
         ApprovalStatus.Cleared.FREE,

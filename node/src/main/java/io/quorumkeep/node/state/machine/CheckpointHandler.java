@@ -4,8 +4,8 @@ package io.quorumkeep.node.state.machine;
 import io.quorumkeep.node.domain.KeyName;
 import io.quorumkeep.node.domain.KeyVersionName;
 import io.quorumkeep.node.domain.Permission;
-import io.quorumkeep.node.domain.RejectionReason;
 import io.quorumkeep.node.domain.Rejection;
+import io.quorumkeep.node.domain.RejectionReason;
 import io.quorumkeep.node.domain.audit.AuditRecord.Detail;
 import io.quorumkeep.node.domain.batch.Command;
 import io.quorumkeep.node.domain.batch.CommandBody;
@@ -16,9 +16,9 @@ import io.quorumkeep.node.domain.checkpoint.CheckpointToSign;
 import io.quorumkeep.node.domain.key.Key;
 import io.quorumkeep.node.domain.key.KeyDecider;
 import io.quorumkeep.node.domain.key.KeyDecision;
-import io.quorumkeep.node.domain.key.KeyVersion;
 import io.quorumkeep.node.domain.key.KeyUseKind;
 import io.quorumkeep.node.domain.key.KeyUseRules;
+import io.quorumkeep.node.domain.key.KeyVersion;
 import io.quorumkeep.node.domain.key.WrappedMaterial;
 import java.util.ArrayList;
 import java.util.List;
@@ -40,7 +40,7 @@ final class CheckpointHandler {
     this.records = records;
   }
 
-  /** A refusal leaves no record: the node asks again and again. */
+  /** A refusal leaves no record: the node asks repeatedly. */
   CommandOutcome evaluate(Command command, CommandBody.SignCheckpoint sign) {
     if (state.features().rules() < AuditTree.SINCE) {
       return CommandOutcome.rejected(0, TOO_EARLY);
@@ -56,7 +56,8 @@ final class CheckpointHandler {
       Key key = state.key(kind.keyName());
       KeyVersion version = key == null ? null : state.versionOf(key, key.currentVersion());
       Rejection rejection =
-          KeyUseRules.check(key, version, KeyUseKind.SIGN, /* mayUseCompromised= */ false, writes.now());
+          KeyUseRules.check(
+              key, version, KeyUseKind.SIGN, /* mayUseCompromised= */ false, writes.now());
       if (rejection != null || key == null || version == null) {
         return CommandOutcome.rejected(0, Objects.requireNonNull(rejection));
       }
@@ -65,7 +66,8 @@ final class CheckpointHandler {
     }
     long sequence = records.write(command, "SIGN_CHECKPOINT", "*", 0, null, details);
     return CommandOutcome.done(
-        sequence, new CheckpointToSign(writes.tree().current(), writes.head(), writes.now(), signers));
+        sequence,
+        new CheckpointToSign(writes.tree().current(), writes.head(), writes.now(), signers));
   }
 
   /** Nothing happens if another node was faster, or if the epoch has turned. */
@@ -81,10 +83,12 @@ final class CheckpointHandler {
             kind.creation(material),
             writes.now(),
             command.origin().principal());
-    if (decision instanceof KeyDecision.Accepted made && writes.keys().isOfThisEpoch(made.events())) {
+    if (decision instanceof KeyDecision.Accepted made
+        && writes.keys().isOfThisEpoch(made.events())) {
       List<Detail> details = List.of(new Detail("algorithm", kind.algorithm().name()));
       String operation = Permission.CREATE_KEY.name();
-      writes.keys()
+      writes
+          .keys()
           .evolve(
               records.write(command, operation, name.toString(), 1, null, details), made.events());
     }

@@ -47,10 +47,12 @@ final class ClusterRows {
       batch.put(Table.CLUSTER, RowKeys.seal(), StorageCodec.SEAL.encode(state.seal()));
     }
     if (!state.membership().equals(membershipBefore)) {
-      batch.put(Table.CLUSTER, RowKeys.membership(), StorageCodec.MEMBERSHIP.encode(state.membership()));
+      batch.put(
+          Table.CLUSTER, RowKeys.membership(), StorageCodec.MEMBERSHIP.encode(state.membership()));
     }
     if (!state.ancestors().equals(ancestorsBefore)) {
-      batch.put(Table.CLUSTER, RowKeys.ancestors(), StorageCodec.ANCESTORS.encode(state.ancestors()));
+      batch.put(
+          Table.CLUSTER, RowKeys.ancestors(), StorageCodec.ANCESTORS.encode(state.ancestors()));
     }
   }
 }

@@ -8,8 +8,8 @@ import io.quorumkeep.node.domain.KeyName;
 import io.quorumkeep.node.domain.Sha256;
 import io.quorumkeep.node.domain.batch.Batch;
 import io.quorumkeep.node.domain.batch.Command;
-import io.quorumkeep.node.domain.batch.Entry;
 import io.quorumkeep.node.domain.batch.CommandOutcome;
+import io.quorumkeep.node.domain.batch.Entry;
 import io.quorumkeep.node.domain.batch.RequestReader;
 import io.quorumkeep.node.domain.credential.LoginLookup;
 import io.quorumkeep.node.domain.erasure.ErasureState;
@@ -29,7 +29,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Applies entries to the store: decode, judge, fold, save, and tell those who wait.
+ * Applies entries to the store: decode, evaluate, fold, save, and tell those who wait.
  *
  * <p>Log time is the greater of the last one and the leader's clock in the entry. Whatever is
  * thrown here stops the node.
@@ -70,7 +70,7 @@ public final class ClusterStateMachine implements ReplicatedStateMachine {
   }
 
   /**
-   * What this build judges by. It is the same on every node.
+   * What this build evaluates by. It is the same on every node.
    *
    * @param requests reads requests of the public API
    * @param featureLevel the highest that this build supports
@@ -234,7 +234,8 @@ public final class ClusterStateMachine implements ReplicatedStateMachine {
     }
     AuditRecordWriter records = new AuditRecordWriter(writes, batch.node());
     RequestHandler requests = new RequestHandler(state, writes, rules.requests(), hashes, records);
-    CommandDispatcher dispatcher = new CommandDispatcher(state, writes, requests, records, commands.get(0));
+    CommandDispatcher dispatcher =
+        new CommandDispatcher(state, writes, requests, records, commands.get(0));
     if (!owner.owns(batch)) {
       commands.forEach(dispatcher::evaluate);
       return;

@@ -2,8 +2,8 @@
 package io.quorumkeep.node.state.machine;
 
 import io.quorumkeep.node.domain.Permission;
-import io.quorumkeep.node.domain.RejectionReason;
 import io.quorumkeep.node.domain.Rejection;
+import io.quorumkeep.node.domain.RejectionReason;
 import io.quorumkeep.node.domain.audit.AuditRecord.Detail;
 import io.quorumkeep.node.domain.batch.Command;
 import io.quorumkeep.node.domain.batch.CommandBody;
@@ -12,8 +12,8 @@ import io.quorumkeep.node.domain.credential.LoginLookup;
 import io.quorumkeep.node.domain.feature.Features;
 import io.quorumkeep.node.domain.member.MemberState;
 import io.quorumkeep.node.domain.member.Membership;
-import io.quorumkeep.node.domain.policy.GrantEffect;
 import io.quorumkeep.node.domain.policy.Grant;
+import io.quorumkeep.node.domain.policy.GrantEffect;
 import io.quorumkeep.node.domain.policy.PolicyEvent;
 import io.quorumkeep.node.domain.policy.PrincipalPattern;
 import io.quorumkeep.node.domain.policy.ResourcePattern;
@@ -21,13 +21,14 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Judges the commands of one batch, one after the other. What callers ask for goes to {@link
+ * Evaluates the commands of one batch, one after the other. What callers ask for goes to {@link
  * KeyUseHandler} or {@link RequestHandler}; the rest is what nodes ask for by themselves.
  */
 final class CommandDispatcher implements CommandBody.Cases<CommandOutcome> {
   private static final String FIRST_GRANT = "bootstrap-admin";
   private static final Rejection ANOTHER_LEADER =
-      new Rejection(RejectionReason.ERASURE_STEP_REFUSED, "another leader is bootstrapping the cluster");
+      new Rejection(
+          RejectionReason.ERASURE_STEP_REFUSED, "another leader is bootstrapping the cluster");
 
   private final WorkingState state;
   private final EntryWriteSet writes;
@@ -44,7 +45,11 @@ final class CommandDispatcher implements CommandBody.Cases<CommandOutcome> {
    * @param first the first command of the batch
    */
   CommandDispatcher(
-      WorkingState state, EntryWriteSet writes, RequestHandler requests, AuditRecordWriter records, Command first) {
+      WorkingState state,
+      EntryWriteSet writes,
+      RequestHandler requests,
+      AuditRecordWriter records,
+      Command first) {
     this.state = state;
     this.writes = writes;
     this.records = records;
@@ -101,7 +106,8 @@ final class CommandDispatcher implements CommandBody.Cases<CommandOutcome> {
   public CommandOutcome bootstrap(CommandBody.Bootstrap bootstrap) {
     if (!writes.clusterId().isEmpty()) {
       Rejection rejection =
-          new Rejection(RejectionReason.ALREADY_BOOTSTRAPPED, "the cluster already has an administrator");
+          new Rejection(
+              RejectionReason.ALREADY_BOOTSTRAPPED, "the cluster already has an administrator");
       return CommandOutcome.rejected(0, rejection);
     }
     if (bootstrap.term() != writes.position().term()) {
@@ -173,12 +179,14 @@ final class CommandDispatcher implements CommandBody.Cases<CommandOutcome> {
     long sequence =
         records.write(command, operation, ResourcePattern.EVERYTHING.text(), 0, refusal, details);
     writes.cluster().put(change.after());
-    return refusal == null ? CommandOutcome.done(sequence, null) : CommandOutcome.rejected(sequence, refusal);
+    return refusal == null
+        ? CommandOutcome.done(sequence, null)
+        : CommandOutcome.rejected(sequence, refusal);
   }
 
   /**
    * Leaves no record, which the sink would have to be told of again. As a barrier for a caller, it
-   * says whether his login still holds.
+   * says whether its login still holds.
    */
   @Override
   public CommandOutcome advanceCursor(CommandBody.AdvanceCursor advance) {

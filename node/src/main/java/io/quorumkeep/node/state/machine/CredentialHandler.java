@@ -23,11 +23,12 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Judges requests about credentials.
+ * Evaluates requests about credentials.
  *
  * @param grants as they hold for this request
  */
-record CredentialHandler(WorkingState state, EntryWriteSet work, GrantSet grants, Principal principal) {
+record CredentialHandler(
+    WorkingState state, EntryWriteSet work, GrantSet grants, Principal principal) {
   private static final String EVERYTHING = ResourcePattern.EVERYTHING.text();
 
   Verdict evaluate(CredentialCommand command) {

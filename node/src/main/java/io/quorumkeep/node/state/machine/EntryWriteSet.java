@@ -3,8 +3,8 @@ package io.quorumkeep.node.state.machine;
 
 import io.quorumkeep.node.domain.Sha256;
 import io.quorumkeep.node.domain.audit.AuditRecord;
-import io.quorumkeep.node.domain.audit.ChainHead;
 import io.quorumkeep.node.domain.audit.AuditRecordEncoding;
+import io.quorumkeep.node.domain.audit.ChainHead;
 import io.quorumkeep.node.domain.key.Usage;
 import io.quorumkeep.node.state.codec.ClusterFacts;
 import io.quorumkeep.node.state.codec.RequestClock;
@@ -164,7 +164,10 @@ final class EntryWriteSet {
 
   /** Writes everything, with the log position, in one batch. */
   void commit(
-      KeyValueStore store, IdempotencyExpiry expiry, BatchDeduplicator seen, AuditRetention retention) {
+      KeyValueStore store,
+      IdempotencyExpiry expiry,
+      BatchDeduplicator seen,
+      AuditRetention retention) {
     ClusterFacts facts =
         new ClusterFacts(
             clusterId,

@@ -10,7 +10,7 @@ import io.quorumkeep.node.domain.policy.ResourcePattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Judges steps of an erasure. Only nodes ask for those after the first, and each has its effect
+ * Evaluates steps of an erasure. Only nodes ask for those after the first, and each has its effect
  * once whatever its request id: the state says whether it was taken. So the log need not remember
  * the request.
  */
@@ -39,6 +39,11 @@ final class ErasureHandler {
 
   private long record(Command command, ErasureCommand step, @Nullable Rejection rejection) {
     return records.write(
-        command, ErasureAuditDetails.operation(step), EVERYTHING, 0, rejection, ErasureAuditDetails.of(step));
+        command,
+        ErasureAuditDetails.operation(step),
+        EVERYTHING,
+        0,
+        rejection,
+        ErasureAuditDetails.of(step));
   }
 }

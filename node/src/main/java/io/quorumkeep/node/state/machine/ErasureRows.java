@@ -31,7 +31,8 @@ final class ErasureRows {
   private final List<ErasureCertificate> certificates = new ArrayList<>();
   private final ErasureState erasureBefore;
 
-  ErasureRows(WorkingState state, EventRows events, KeyRows keys, LogPosition position, Instant now) {
+  ErasureRows(
+      WorkingState state, EventRows events, KeyRows keys, LogPosition position, Instant now) {
     this.state = state;
     this.events = events;
     this.keys = keys;
@@ -67,7 +68,7 @@ final class ErasureRows {
     }
   }
 
-  /** An erasure under way does not wait for a member that has left. */
+  /** An erasure in progress does not wait for a member that has left. */
   void left(long sequence, String member, Principal principal) {
     evolve(
         sequence,

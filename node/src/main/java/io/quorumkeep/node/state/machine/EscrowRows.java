@@ -14,8 +14,8 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * How one entry changes the archive. Images come from commands and not from events: an event is for
- * ever, and whoever removes an image means it.
+ * How one entry changes the archive. Escrow copies come from commands and not from events: an event
+ * is forever, and whoever removes an escrow copy means it.
  */
 final class EscrowRows {
   // Nothing where a row is removed.
@@ -31,7 +31,7 @@ final class EscrowRows {
     }
   }
 
-  /** Notes an image that goes into the archive. */
+  /** Notes an escrow copy that goes into the archive. */
   void archived(VersionId id, KeyImage image, Instant now) {
     rows.put(id, Optional.of(new StoredImage(id.key(), id.version(), image, now)));
   }

@@ -3,8 +3,8 @@ package io.quorumkeep.node.state.machine;
 
 import io.quorumkeep.node.domain.Permission;
 import io.quorumkeep.node.domain.feature.Features;
-import io.quorumkeep.node.domain.policy.GrantEffect;
 import io.quorumkeep.node.domain.policy.Grant;
+import io.quorumkeep.node.domain.policy.GrantEffect;
 import io.quorumkeep.node.domain.policy.PolicyEvent;
 import io.quorumkeep.node.domain.policy.ResourcePattern;
 
@@ -44,9 +44,12 @@ final class FeatureLevelHandler {
     int events = 0;
     for (Grant grant : state.grants().all()) {
       if (isOfEverything(grant, before.rules())) {
-        writes.grants()
+        writes
+            .grants()
             .evolve(sequence, events++, new PolicyEvent.GrantRevoked(grant.id(), writes.now()));
-        writes.grants().evolve(sequence, events++, new PolicyEvent.GrantCreated(extended(grant, next)));
+        writes
+            .grants()
+            .evolve(sequence, events++, new PolicyEvent.GrantCreated(extended(grant, next)));
       }
     }
     return events;

@@ -15,8 +15,9 @@ import io.quorumkeep.node.domain.governance.Proposal;
 import io.quorumkeep.node.domain.policy.ResourcePattern;
 import java.util.List;
 
-/** Judges requests about policies of namespaces and about proposals. */
-record GovernanceHandler(WorkingState state, EntryWriteSet work, ApprovalChecker approvals, Principal principal)
+/** Evaluates requests about namespace policies and about proposals. */
+record GovernanceHandler(
+    WorkingState state, EntryWriteSet work, ApprovalChecker approvals, Principal principal)
     implements GovernanceCommand.Cases<Verdict> {
 
   Verdict evaluate(GovernanceCommand command) {
@@ -60,7 +61,10 @@ record GovernanceHandler(WorkingState state, EntryWriteSet work, ApprovalChecker
     return existing("approve", command, command.id(), Permission.APPROVE_PROPOSAL, true);
   }
 
-  /** Who is denied his part in approvals must not be able to end the proposals of others. */
+  /**
+   * A principal that is denied its part in approvals must not be able to end the proposals of
+   * others.
+   */
   @Override
   public Verdict withdrawProposal(GovernanceCommand.WithdrawProposal command) {
     Proposal proposal = state.proposal(command.id());
@@ -104,7 +108,10 @@ record GovernanceHandler(WorkingState state, EntryWriteSet work, ApprovalChecker
   }
 
   private Verdict decide(
-      GovernanceCommand command, Situation situation, ApprovalStatus approvalStatus, List<Detail> details) {
+      GovernanceCommand command,
+      Situation situation,
+      ApprovalStatus approvalStatus,
+      List<Detail> details) {
     GovernanceRules.Decision decision =
         GovernanceRules.decide(situation, command, work.now(), principal);
     if (decision instanceof GovernanceRules.Decision.Rejected rejected) {

@@ -56,6 +56,7 @@ final class GovernanceRows {
                 StorageCodec.NAMESPACE_POLICY.encode(policy)));
     proposals.forEach(
         (id, proposal) ->
-            batch.put(Table.PROPOSALS, RowKeys.proposal(id), StorageCodec.PROPOSAL.encode(proposal)));
+            batch.put(
+                Table.PROPOSALS, RowKeys.proposal(id), StorageCodec.PROPOSAL.encode(proposal)));
   }
 }

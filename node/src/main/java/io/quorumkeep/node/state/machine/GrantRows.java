@@ -52,6 +52,7 @@ final class GrantRows {
     state.grantCounts().write(batch);
     grantsRevoked.forEach(id -> batch.delete(Table.GRANTS, RowKeys.grant(id)));
     grantsMade.forEach(
-        (id, grant) -> batch.put(Table.GRANTS, RowKeys.grant(id), StorageCodec.GRANT.encode(grant)));
+        (id, grant) ->
+            batch.put(Table.GRANTS, RowKeys.grant(id), StorageCodec.GRANT.encode(grant)));
   }
 }

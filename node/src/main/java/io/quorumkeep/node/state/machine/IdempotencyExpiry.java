@@ -17,8 +17,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Forgets results of requests a day after they were made, by a clock that {@link
- * io.quorumkeep.node.state.codec.RequestClock} keeps: with each entry the rows of at most two old ones,
- * so that the work is spread and the same on every node.
+ * io.quorumkeep.node.state.codec.RequestClock} keeps: with each entry the rows of at most two old
+ * ones, so that the work is spread and the same on every node.
  */
 final class IdempotencyExpiry {
   /** How long the same request id is known. */
@@ -39,7 +39,10 @@ final class IdempotencyExpiry {
 
   /** Writes the results of the requests of one entry, and the row by which they expire. */
   static void keep(
-      KeyValueStore.Batch batch, Map<IdempotencyKey, RequestResult> results, Duration age, long index) {
+      KeyValueStore.Batch batch,
+      Map<IdempotencyKey, RequestResult> results,
+      Duration age,
+      long index) {
     if (results.isEmpty()) {
       return;
     }

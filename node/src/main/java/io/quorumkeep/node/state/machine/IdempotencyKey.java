@@ -8,7 +8,8 @@ import java.nio.ByteBuffer;
  * The key under which the result of a request is kept: eight bytes of a hash of the principal, so
  * that nobody meets another's requests, and the request id.
  */
-record IdempotencyKey(long principalHash, long high, long low) implements Comparable<IdempotencyKey> {
+record IdempotencyKey(long principalHash, long high, long low)
+    implements Comparable<IdempotencyKey> {
   static final int BYTES = 24;
 
   static IdempotencyKey of(long principalHash, RequestId id) {

@@ -2,9 +2,9 @@
 package io.quorumkeep.node.state.machine;
 
 import io.quorumkeep.node.domain.KeyName;
-import io.quorumkeep.node.domain.key.KeyDeadline;
 import io.quorumkeep.node.domain.key.Key;
 import io.quorumkeep.node.domain.key.KeyCommand;
+import io.quorumkeep.node.domain.key.KeyDeadline;
 import io.quorumkeep.node.domain.key.KeyEvent;
 import io.quorumkeep.node.domain.key.KeyEvolution;
 import io.quorumkeep.node.domain.key.KeyImage;
@@ -109,7 +109,7 @@ final class KeyRows {
     images.accepted(command, now);
   }
 
-  /** An image that came with what was due, and was needed. */
+  /** An escrow copy that came with what was due, and was needed. */
   void archived(VersionId version, KeyImage image) {
     images.archived(version, image, now);
   }

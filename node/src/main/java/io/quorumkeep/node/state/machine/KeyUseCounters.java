@@ -22,9 +22,10 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How each version was used. The audit trail holds every use already, so a use changes only a count
- * in memory. The row of a version is written when the oldest use that it lacks is {@code recent}
- * audit records old. So a version that is used all the time costs one row for very many uses.
+ * The usage counters of each key version. The audit trail holds every use already, so a use changes
+ * only a count in memory. The row of a version is written when the oldest use that it lacks is
+ * {@code recent} audit records old. So a version that is used all the time costs one row for very
+ * many uses.
  *
  * <p>After a start, the recent audit records are read once more. A row knows the last record that
  * it counted, so no use is counted twice. Which rows an entry writes follows from the log alone,
@@ -119,7 +120,8 @@ final class KeyUseCounters {
         first != null && first.sequence() <= due;
         first = oldest.peek()) {
       VersionId id = oldest.remove().version();
-      batch.put(Table.USAGE, RowKeys.version(id.key(), id.version()), StorageCodec.USAGE.encode(get(id)));
+      batch.put(
+          Table.USAGE, RowKeys.version(id.key(), id.version()), StorageCodec.USAGE.encode(get(id)));
       saved.add(id);
     }
   }

@@ -4,8 +4,8 @@ package io.quorumkeep.node.state.machine;
 import io.quorumkeep.node.domain.KeyName;
 import io.quorumkeep.node.domain.Permission;
 import io.quorumkeep.node.domain.Principal;
-import io.quorumkeep.node.domain.RejectionReason;
 import io.quorumkeep.node.domain.Rejection;
+import io.quorumkeep.node.domain.RejectionReason;
 import io.quorumkeep.node.domain.audit.AuditRecord.Detail;
 import io.quorumkeep.node.domain.batch.Command;
 import io.quorumkeep.node.domain.batch.CommandBody;
@@ -16,21 +16,21 @@ import io.quorumkeep.node.domain.credential.LoginLookup;
 import io.quorumkeep.node.domain.key.Key;
 import io.quorumkeep.node.domain.key.KeyDecider;
 import io.quorumkeep.node.domain.key.KeyState;
+import io.quorumkeep.node.domain.key.KeyUseRules;
 import io.quorumkeep.node.domain.key.KeyVersion;
 import io.quorumkeep.node.domain.key.Usage;
-import io.quorumkeep.node.domain.key.KeyUseRules;
-import io.quorumkeep.node.domain.policy.KeyUseContext;
 import io.quorumkeep.node.domain.policy.FieldsMet;
 import io.quorumkeep.node.domain.policy.Grant;
 import io.quorumkeep.node.domain.policy.GrantSet;
+import io.quorumkeep.node.domain.policy.KeyUseContext;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Judges and counts uses of keys. Each use that arrives is judged and recorded anew, also if its
- * request id came before: after a revocation was acknowledged nothing leaves any more.
+ * Authorizes and counts key uses. Each use that arrives is evaluated and recorded again, also if
+ * its request id came before: after a revocation was acknowledged nothing leaves any more.
  */
 final class KeyUseHandler {
   /** Of a use that failed: the audit record by which it was allowed. */
@@ -41,7 +41,8 @@ final class KeyUseHandler {
           RejectionReason.INPUT_REFUSED,
           "the input does not belong to this key and version, or was changed");
 
-  static final Rejection SEALED = new Rejection(RejectionReason.SEALED, "the cluster was sealed by command");
+  static final Rejection SEALED =
+      new Rejection(RejectionReason.SEALED, "the cluster was sealed by command");
 
   private static final Rejection HELD =
       new Rejection(
@@ -162,7 +163,8 @@ final class KeyUseHandler {
             && version != null
             && version.state().orStricter(key.state()) == KeyState.COMPROMISED
             && grants.allow(principal, Permission.RETRIEVE_COMPROMISED_KEY, use.name().toString());
-    Rejection rejection = KeyUseRules.check(key, version, use.kind(), mayUseCompromised, writes.now());
+    Rejection rejection =
+        KeyUseRules.check(key, version, use.kind(), mayUseCompromised, writes.now());
     if (rejection != null || key == null || version == null || !use.kind().protects()) {
       return rejection;
     }

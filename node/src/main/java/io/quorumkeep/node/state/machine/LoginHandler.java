@@ -5,8 +5,8 @@ import io.quorumkeep.node.domain.Login;
 import io.quorumkeep.node.domain.Origin;
 import io.quorumkeep.node.domain.Permission;
 import io.quorumkeep.node.domain.Principal;
-import io.quorumkeep.node.domain.RejectionReason;
 import io.quorumkeep.node.domain.Rejection;
+import io.quorumkeep.node.domain.RejectionReason;
 import io.quorumkeep.node.domain.Resource;
 import io.quorumkeep.node.domain.audit.AuditRecord.Detail;
 import io.quorumkeep.node.domain.batch.ParsedRequest;
@@ -26,7 +26,7 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Judges the login that a request comes with, and requests about tokens.
+ * Evaluates the login that a request comes with, and requests about tokens.
  *
  * @param grants as they hold for this request
  */
@@ -36,8 +36,9 @@ record LoginHandler(WorkingState state, EntryWriteSet work, GrantSet grants, Ori
   private static final int FAIR_EVICTION_SINCE = 11;
 
   /**
-   * Whoever issues a credential can act as its principal. With one of these he could be two persons
-   * under dual control, speak for another, or keep a way in after the credential is revoked.
+   * Whoever issues a credential can act as its principal. With one of these the caller could be two
+   * persons under dual control, speak for another, or keep a way in after the credential is
+   * revoked.
    */
   private static final List<Permission> NOT_BY_CREDENTIAL =
       List.of(
@@ -57,7 +58,7 @@ record LoginHandler(WorkingState state, EntryWriteSet work, GrantSet grants, Ori
   private static final Rejection NO_TOKEN =
       new Rejection(RejectionReason.TOKEN_NOT_FOUND, "there is no such token");
 
-  /** Why the login does not let a request be judged, or null if it does. */
+  /** Why the login does not let a request be evaluated, or null if it does. */
   @Nullable Rejection refusal(ParsedRequest asked) {
     Login login = origin.login();
     if (login == null || hasHappened(asked.change())) {
@@ -166,7 +167,7 @@ record LoginHandler(WorkingState state, EntryWriteSet work, GrantSet grants, Ori
             () -> state.logins().remove(token));
   }
 
-  /** Tokens come and go too often for events, which are kept for ever. */
+  /** Tokens come and go too often for events, which are kept forever. */
   private static Verdict accepted(Resource shown, List<Detail> details, Runnable effect) {
     return Verdict.accepted(
         ApprovalStatus.Cleared.FREE,

@@ -33,7 +33,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>A login is never refused for lack of room: another token gives way. That is one of the same
  * principal, or, if the cluster is full, of the principal who has the most, first among those
- * without a grant. So a client that logs in again and again harms only its own principal.
+ * without a grant. So a client that logs in repeatedly harms only its own principal.
  */
 final class LoginIndex implements LoginLookup {
   static final int MAX_TOKENS = 20_000;

@@ -19,8 +19,8 @@ import io.quorumkeep.node.domain.key.KeyAlgorithm;
 import io.quorumkeep.node.domain.policy.AssociatedField;
 import io.quorumkeep.node.domain.policy.Conditions;
 import io.quorumkeep.node.domain.policy.DailyUses;
-import io.quorumkeep.node.domain.policy.GrantEffect;
 import io.quorumkeep.node.domain.policy.Grant;
+import io.quorumkeep.node.domain.policy.GrantEffect;
 import io.quorumkeep.node.domain.policy.Network;
 import io.quorumkeep.node.domain.policy.PolicyCommand;
 import io.quorumkeep.node.domain.policy.PolicyRules;
@@ -36,7 +36,7 @@ import java.util.Objects;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** Repeats for a restore what was lost of grants, logins, policies, proposals and the seal. */
+/** Replays, during a restore, lost changes to grants, logins, policies, proposals and the seal. */
 final class LostAccessChangeReplayer {
   private static final String WHY = "repeated by a restore";
 
@@ -53,7 +53,10 @@ final class LostAccessChangeReplayer {
   private final Map<String, Instant> expiries = new TreeMap<>();
 
   LostAccessChangeReplayer(
-      WorkingState state, EntryWriteSet writes, RestoreEntry.Recorder recorder, Principal principal) {
+      WorkingState state,
+      EntryWriteSet writes,
+      RestoreEntry.Recorder recorder,
+      Principal principal) {
     this.state = state;
     this.writes = writes;
     this.recorder = recorder;
@@ -64,7 +67,9 @@ final class LostAccessChangeReplayer {
   LostChangeOutcome repeat(Permission operation, LostChange change) {
     return switch (operation) {
       case CREATE_GRANT ->
-          change.detail("effect").equals(GrantEffect.DENY.name()) ? deny(change) : LostChangeOutcome.LOST;
+          change.detail("effect").equals(GrantEffect.DENY.name())
+              ? deny(change)
+              : LostChangeOutcome.LOST;
       case REVOKE_GRANT -> revokeGrant(change);
       case SET_NAMESPACE_POLICY -> tightenPolicy(change);
       case CREATE_PROPOSAL, APPROVE_PROPOSAL ->
@@ -135,11 +140,14 @@ final class LostAccessChangeReplayer {
   }
 
   private LostChangeOutcome change(LostChange change, PolicyCommand command) {
-    if (!(PolicyRules.decide(state.grants(), command, writes.now(), writes.nextSequence(), principal)
+    if (!(PolicyRules.decide(
+            state.grants(), command, writes.now(), writes.nextSequence(), principal)
         instanceof PolicyRules.Decision.Accepted accepted)) {
       return LostChangeOutcome.FAILED;
     }
-    writes.grants().evolve(recorder.repeat(change.record().operation(), change), 0, accepted.event());
+    writes
+        .grants()
+        .evolve(recorder.repeat(change.record().operation(), change), 0, accepted.event());
     return LostChangeOutcome.REPEATED;
   }
 
@@ -161,7 +169,8 @@ final class LostAccessChangeReplayer {
     if (before.isLoweredBy(after)) {
       return after.isLoweredBy(before) ? LostChangeOutcome.FAILED : LostChangeOutcome.LOST;
     }
-    writes.governance()
+    writes
+        .governance()
         .evolve(
             recorder.repeat(change.record().operation(), change),
             0,
@@ -179,7 +188,8 @@ final class LostAccessChangeReplayer {
     }
     List<Detail> details = new ArrayList<>(AuditDetails.of("withdraw", proposal));
     details.add(RestoreEntry.repeats(change));
-    writes.governance()
+    writes
+        .governance()
         .evolve(
             recorder.write(Permission.APPROVE_PROPOSAL.name(), "proposals/" + id, 0, details),
             0,
@@ -193,7 +203,8 @@ final class LostAccessChangeReplayer {
     if (credential == null || (previousOnly && credential.previous() == null)) {
       return LostChangeOutcome.NEEDLESS;
     }
-    writes.credentials()
+    writes
+        .credentials()
         .evolve(
             recorder.repeat(Permission.REVOKE_CREDENTIAL.name(), change),
             0,
@@ -215,7 +226,8 @@ final class LostAccessChangeReplayer {
     if (end.equals(credential.expiresAt())) {
       return LostChangeOutcome.LOST;
     }
-    writes.credentials()
+    writes
+        .credentials()
         .evolve(
             recorder.repeat(change.record().operation(), change),
             0,
@@ -273,10 +285,13 @@ final class LostAccessChangeReplayer {
     if (state.seal().inForce()) {
       return LostChangeOutcome.NEEDLESS;
     }
-    writes.cluster()
+    writes
+        .cluster()
         .put(
             new ClusterSeal(
-                recorder.repeat(Permission.SEAL.name(), change), /* inForce= */ true, writes.now()));
+                recorder.repeat(Permission.SEAL.name(), change),
+                /* inForce= */ true,
+                writes.now()));
     return LostChangeOutcome.REPEATED;
   }
 

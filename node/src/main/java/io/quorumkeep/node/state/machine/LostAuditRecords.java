@@ -6,12 +6,12 @@ import io.quorumkeep.node.domain.Permission;
 import io.quorumkeep.node.domain.Sha256;
 import io.quorumkeep.node.domain.audit.AuditDecision;
 import io.quorumkeep.node.domain.audit.AuditRecord;
+import io.quorumkeep.node.domain.audit.AuditRecordEncoding;
 import io.quorumkeep.node.domain.audit.ChainHead;
 import io.quorumkeep.node.domain.audit.LostChange;
-import io.quorumkeep.node.domain.audit.AuditRecordEncoding;
 import io.quorumkeep.node.domain.key.Key;
-import io.quorumkeep.node.domain.key.Usage;
 import io.quorumkeep.node.domain.key.KeyUseKind;
+import io.quorumkeep.node.domain.key.Usage;
 import io.quorumkeep.node.domain.policy.DailyUses;
 import io.quorumkeep.node.domain.policy.KeyUseContext;
 import io.quorumkeep.node.state.store.RowReader;
@@ -124,7 +124,8 @@ public final class LostAuditRecords {
     long sequence = record.sequence();
     boolean isNext = sequence == replayed.sequence() + 1 && changes.size() < MAX_CHANGES;
     if (isNext || sequence == replayed.sequence()) {
-      ChainHead head = isNext ? replayed.next(AuditRecordEncoding.encode(record), sha256) : replayed;
+      ChainHead head =
+          isNext ? replayed.next(AuditRecordEncoding.encode(record), sha256) : replayed;
       if (!head.equals(after)) {
         throw new IllegalArgumentException(
             "record " + sequence + " does not continue the audit chain of the restored state");
@@ -239,7 +240,8 @@ public final class LostAuditRecords {
     DailyUses before = dailyUses.getOrDefault(grant, DailyUses.NONE);
     if (!grant.isEmpty() && before.day() <= DailyUses.dayOf(change.time())) {
       KeyUseKind kind = KeyUseKind.of(Permission.valueOf(change.record().operation()));
-      long uses = KeyUseContext.uses(Objects.requireNonNull(kind), change.number(KeyUseContext.OPERATIONS));
+      long uses =
+          KeyUseContext.uses(Objects.requireNonNull(kind), change.number(KeyUseContext.OPERATIONS));
       dailyUses.put(grant, before.plus(uses, change.time()));
     }
   }

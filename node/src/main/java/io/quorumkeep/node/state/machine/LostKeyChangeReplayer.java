@@ -5,11 +5,10 @@ import io.quorumkeep.node.domain.Permission;
 import io.quorumkeep.node.domain.Principal;
 import io.quorumkeep.node.domain.audit.AuditRecord.Detail;
 import io.quorumkeep.node.domain.audit.LostChange;
-import io.quorumkeep.node.domain.key.KeyDeadline;
-import io.quorumkeep.node.domain.key.ScheduledActionKind;
 import io.quorumkeep.node.domain.key.Key;
 import io.quorumkeep.node.domain.key.KeyAttributes;
 import io.quorumkeep.node.domain.key.KeyCommand;
+import io.quorumkeep.node.domain.key.KeyDeadline;
 import io.quorumkeep.node.domain.key.KeyDecider;
 import io.quorumkeep.node.domain.key.KeyDecision;
 import io.quorumkeep.node.domain.key.KeyEdit;
@@ -18,6 +17,7 @@ import io.quorumkeep.node.domain.key.KeyState;
 import io.quorumkeep.node.domain.key.KeyVersion;
 import io.quorumkeep.node.domain.key.RevocationReason;
 import io.quorumkeep.node.domain.key.RotationPolicy;
+import io.quorumkeep.node.domain.key.ScheduledActionKind;
 import io.quorumkeep.node.domain.key.UsageBudget;
 import io.quorumkeep.node.domain.key.UsagePeriods;
 import io.quorumkeep.node.state.store.StateReader;
@@ -47,7 +47,10 @@ final class LostKeyChangeReplayer {
   private final Set<String> standIns = new TreeSet<>();
 
   LostKeyChangeReplayer(
-      WorkingState state, EntryWriteSet writes, RestoreEntry.Recorder recorder, Principal principal) {
+      WorkingState state,
+      EntryWriteSet writes,
+      RestoreEntry.Recorder recorder,
+      Principal principal) {
     this.state = state;
     this.writes = writes;
     this.recorder = recorder;
@@ -92,7 +95,8 @@ final class LostKeyChangeReplayer {
             List.of(
                 new Detail("after", Duration.between(now, at).toString()),
                 new Detail("postponed_from", due.at().toString())));
-    writes.keys()
+    writes
+        .keys()
         .evolve(
             sequence,
             List.of(
@@ -176,7 +180,7 @@ final class LostKeyChangeReplayer {
     }
     String given = change.detail("compromise_time");
     Instant since = given.isEmpty() ? change.time() : Instant.parse(given);
-    // A mirrored key is not deactivated without an image, which may be lost too.
+    // A mirrored key is not deactivated without an escrow copy, which may be lost too.
     return first(
         change,
         new KeyCommand.Revoke(

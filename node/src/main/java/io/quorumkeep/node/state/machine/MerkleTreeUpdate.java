@@ -8,9 +8,9 @@ import io.quorumkeep.node.domain.checkpoint.AuditTree;
 import io.quorumkeep.node.domain.checkpoint.KeptCheckpoint;
 import io.quorumkeep.node.state.codec.StorageCodec;
 import io.quorumkeep.node.state.store.KeyValueStore;
+import io.quorumkeep.node.state.store.MerkleProofReader;
 import io.quorumkeep.node.state.store.RowKeys;
 import io.quorumkeep.node.state.store.Table;
-import io.quorumkeep.node.state.store.MerkleProofReader;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -60,7 +60,8 @@ final class MerkleTreeUpdate {
   void keep(KeptCheckpoint checkpoint) {
     if (state.tree() != null && checkpoint.sequence() > state.checkpoint().sequence()) {
       state.put(checkpoint);
-      rows.add(new KeyValueStore.Row(RowKeys.checkpoint(), StorageCodec.CHECKPOINT.encode(checkpoint)));
+      rows.add(
+          new KeyValueStore.Row(RowKeys.checkpoint(), StorageCodec.CHECKPOINT.encode(checkpoint)));
     }
   }
 

@@ -6,7 +6,7 @@ import io.quorumkeep.raft.LogPosition;
 import io.quorumkeep.raft.ReplicatedStateMachine;
 import java.nio.file.Path;
 
-/** A state machine that says after each entry that there is something new. */
+/** A state machine that notifies a listener after each entry. */
 public record NotifyingStateMachine(ReplicatedStateMachine inner, Runnable listener)
     implements ReplicatedStateMachine {
   @Override

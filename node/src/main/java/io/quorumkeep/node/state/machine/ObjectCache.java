@@ -10,10 +10,10 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Values that were asked for lately, up to a number; those not asked for longest go first, but only
- * when told: what an entry changed is nowhere else until it is committed. What does not exist is
- * remembered until then too, and no longer: else callers could displace values with names that they
- * made up.
+ * Values that were asked for recently, up to a number; those not asked for longest go first, but
+ * only when told: what an entry changed is nowhere else until it is committed. What does not exist
+ * is remembered until then too, and no longer: else callers could displace values with names that
+ * they made up.
  */
 final class ObjectCache<K, V> {
   private static final int INITIAL_CAPACITY = 1024;

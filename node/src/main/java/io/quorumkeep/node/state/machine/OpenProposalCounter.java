@@ -10,8 +10,8 @@ import java.util.TreeSet;
 
 /**
  * How many proposals are open, in all and of each proposer. Which they are follows from the rows
- * and log time alone, so it is the same on a node that was started anew. As many as there may be
- * open at a time are held.
+ * and log time alone, so it is the same on a node that was restarted. As many as there may be open
+ * at a time are held.
  */
 final class OpenProposalCounter {
   private final Map<String, Open> byId = new LinkedHashMap<>();

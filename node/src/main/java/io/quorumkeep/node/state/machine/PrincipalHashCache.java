@@ -7,7 +7,7 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.Objects;
 
-/** The first eight bytes of SHA-256 of each principal seen lately. */
+/** The first eight bytes of SHA-256 of each principal seen recently. */
 final class PrincipalHashCache {
   private static final int CAPACITY = 10_000;
   private static final byte[] NOTHING = new byte[0];

@@ -3,13 +3,13 @@ package io.quorumkeep.node.state.machine;
 
 import io.quorumkeep.node.domain.Permission;
 import io.quorumkeep.node.domain.Principal;
-import io.quorumkeep.node.domain.RejectionReason;
 import io.quorumkeep.node.domain.Rejection;
+import io.quorumkeep.node.domain.RejectionReason;
 import io.quorumkeep.node.domain.audit.AuditRecord.Detail;
 import io.quorumkeep.node.domain.batch.Command;
 import io.quorumkeep.node.domain.batch.CommandBody;
-import io.quorumkeep.node.domain.batch.ParsedRequest;
 import io.quorumkeep.node.domain.batch.CommandOutcome;
+import io.quorumkeep.node.domain.batch.ParsedRequest;
 import io.quorumkeep.node.domain.batch.RequestReader;
 import io.quorumkeep.node.domain.credential.Credential;
 import io.quorumkeep.node.domain.governance.Visibility;
@@ -19,14 +19,15 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Judges requests of the public API. The steps are the same for every request: was it seen before,
- * what does it ask for, may the principal, did others approve, can it be. What differs is in {@link
- * ChangeDispatcher}. Whatever the answer, the request leaves one audit record.
+ * Evaluates requests of the public API. The steps are the same for every request: was it seen
+ * before, what does it ask for, may the principal, did others approve, can it be. What differs is
+ * in {@link ChangeDispatcher}. Whatever the response, the request leaves one audit record.
  */
 final class RequestHandler {
   private static final Rejection REUSED =
       new Rejection(
-          RejectionReason.REQUEST_ID_REUSED, "this request_id was already used for another request");
+          RejectionReason.REQUEST_ID_REUSED,
+          "this request_id was already used for another request");
 
   private final WorkingState state;
   private final EntryWriteSet writes;
@@ -62,10 +63,12 @@ final class RequestHandler {
     // This is not remembered: the same request may come again with a login that holds.
     Rejection barred = logins.refusal(asked);
     if (barred != null) {
-      return CommandOutcome.rejected(record(command, asked.subject(), Verdict.refused(barred)), barred);
+      return CommandOutcome.rejected(
+          record(command, asked.subject(), Verdict.refused(barred)), barred);
     }
     if (earlier != null && earlier.requestHash() != command.requestHash()) {
-      return CommandOutcome.rejected(record(command, asked.subject(), Verdict.refused(REUSED)), REUSED);
+      return CommandOutcome.rejected(
+          record(command, asked.subject(), Verdict.refused(REUSED)), REUSED);
     }
     boolean isRead = asked.change() instanceof ParsedRequest.Read;
     if (earlier != null && !isRead) {
@@ -104,7 +107,9 @@ final class RequestHandler {
     return new CommandOutcome(sequence, rejection, left.resource(), null, visibility);
   }
 
-  /** The same request again, because its answer was lost: the same reply, and no second effect. */
+  /**
+   * The same request again, because its response was lost: the same reply, and no second effect.
+   */
   private static CommandOutcome again(RequestResult earlier) {
     RejectionReason reason = earlier.reason();
     return reason == null
@@ -112,7 +117,9 @@ final class RequestHandler {
         : CommandOutcome.rejected(earlier.sequence(), new Rejection(reason, ""));
   }
 
-  /** The answer has a secret, so a repetition is judged and recorded, though it has no effect. */
+  /**
+   * The response has a secret, so a repetition is evaluated and recorded, though it has no effect.
+   */
   private CommandOutcome showAgain(
       Command command, ParsedRequest.Subject subject, GrantSet grants, Credential issued) {
     Verdict verdict =

@@ -12,8 +12,8 @@ import io.quorumkeep.node.domain.audit.AuditRecord.Detail;
 import io.quorumkeep.node.domain.audit.LostChange;
 import io.quorumkeep.node.domain.batch.Command;
 import io.quorumkeep.node.domain.batch.CommandBody;
-import io.quorumkeep.node.domain.key.KeyDeadline;
 import io.quorumkeep.node.domain.key.KeyCommand;
+import io.quorumkeep.node.domain.key.KeyDeadline;
 import io.quorumkeep.node.domain.key.Usage;
 import io.quorumkeep.node.state.codec.ClusterFacts;
 import io.quorumkeep.node.state.codec.StorageCodec;
@@ -60,7 +60,7 @@ public final class RestoreEntry {
    * @param node the name of the first member
    * @param principal that of the first member
    * @param details for the audit record
-   * @param hold whether to refuse uses of keys, even if no restriction is known to be missing
+   * @param hold whether to refuse key uses, even if no restriction is known to be missing
    */
   public record Cause(
       String operation,
@@ -150,7 +150,8 @@ public final class RestoreEntry {
     EntryWriteSet writes = work(state);
     Result result = run(state, writes, clusterId, planned);
     writes.setClusterId(clusterId);
-    writes.commit(store, new IdempotencyExpiry(store), new BatchDeduplicator(store), AuditRetention.FOREVER);
+    writes.commit(
+        store, new IdempotencyExpiry(store), new BatchDeduplicator(store), AuditRetention.FOREVER);
     try (KeyValueStore.Batch batch = store.begin()) {
       lost.keys().forEach(name -> batch.put(Table.CLUSTER, RowKeys.lostKey(name), new byte[] {1}));
       lost.protections().forEach((id, more) -> spend(batch, id, more));
@@ -171,7 +172,8 @@ public final class RestoreEntry {
               had.bytes() + more.bytes(),
               had.lastUsedAt(),
               had.lastSequence());
-      batch.put(Table.USAGE, RowKeys.version(id.key(), id.version()), StorageCodec.USAGE.encode(sum));
+      batch.put(
+          Table.USAGE, RowKeys.version(id.key(), id.version()), StorageCodec.USAGE.encode(sum));
     }
   }
 
@@ -190,7 +192,8 @@ public final class RestoreEntry {
         rules.sha256());
   }
 
-  private Result run(WorkingState state, EntryWriteSet writes, String clusterId, @Nullable Result planned) {
+  private Result run(
+      WorkingState state, EntryWriteSet writes, String clusterId, @Nullable Result planned) {
     Command command =
         new Command(
             new Origin(cause.principal(), ""), requestId, 0, new CommandBody.AdvanceCursor(0));
@@ -212,8 +215,10 @@ public final class RestoreEntry {
               recorder.write(Permission.RAISE_FEATURE_LEVEL.name(), "*", 0, levels),
               state.features().at(Ancestors.LOSS_SINCE));
     }
-    LostKeyChangeReplayer keys = new LostKeyChangeReplayer(state, writes, recorder, cause.principal());
-    LostAccessChangeReplayer access = new LostAccessChangeReplayer(state, writes, recorder, cause.principal());
+    LostKeyChangeReplayer keys =
+        new LostKeyChangeReplayer(state, writes, recorder, cause.principal());
+    LostAccessChangeReplayer access =
+        new LostAccessChangeReplayer(state, writes, recorder, cause.principal());
     SortedMap<LostChangeOutcome, List<LostChange>> changes = new TreeMap<>();
     for (LostChange change : lost.changes()) {
       changes.computeIfAbsent(repeat(change, keys, access), kind -> new ArrayList<>()).add(change);
@@ -248,7 +253,8 @@ public final class RestoreEntry {
     return Math.toIntExact(MARGIN + byAge + (known > MARGIN / 2 ? known : 0));
   }
 
-  private static LostChangeOutcome repeat(LostChange change, LostKeyChangeReplayer keys, LostAccessChangeReplayer access) {
+  private static LostChangeOutcome repeat(
+      LostChange change, LostKeyChangeReplayer keys, LostAccessChangeReplayer access) {
     Permission operation = Permission.valueOf(change.record().operation());
     String proposal = change.detail("proposal");
     if (!proposal.isEmpty()) {

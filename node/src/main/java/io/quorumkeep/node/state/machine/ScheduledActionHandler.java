@@ -2,30 +2,32 @@
 package io.quorumkeep.node.state.machine;
 
 import io.quorumkeep.node.domain.Permission;
-import io.quorumkeep.node.domain.RejectionReason;
 import io.quorumkeep.node.domain.Rejection;
+import io.quorumkeep.node.domain.RejectionReason;
 import io.quorumkeep.node.domain.batch.Command;
 import io.quorumkeep.node.domain.batch.CommandBody;
 import io.quorumkeep.node.domain.batch.CommandOutcome;
-import io.quorumkeep.node.domain.key.ScheduledActionDecider;
-import io.quorumkeep.node.domain.key.ScheduledActionKind;
 import io.quorumkeep.node.domain.key.Key;
 import io.quorumkeep.node.domain.key.KeyDecision;
 import io.quorumkeep.node.domain.key.KeyEvent;
 import io.quorumkeep.node.domain.key.KeyImage;
 import io.quorumkeep.node.domain.key.KeyVersion;
+import io.quorumkeep.node.domain.key.ScheduledActionDecider;
+import io.quorumkeep.node.domain.key.ScheduledActionKind;
 import java.util.List;
 
 /**
- * Judges what is due by itself. If it is not due any more nothing is recorded: another leader saw
- * to it, or somebody changed the key meanwhile.
+ * Handles scheduled actions that are due. If it is not due any more nothing is recorded: another
+ * leader saw to it, or somebody changed the key meanwhile.
  */
 final class ScheduledActionHandler {
   private static final Rejection LATER =
-      new Rejection(RejectionReason.NOT_DUE, "the entry has reached its limit of destructions; retry");
+      new Rejection(
+          RejectionReason.NOT_DUE, "the entry has reached its limit of destructions; retry");
 
   private static final Rejection HELD =
-      new Rejection(RejectionReason.NOT_DUE, "the records that a restore lost may have canceled it");
+      new Rejection(
+          RejectionReason.NOT_DUE, "the records that a restore lost may have canceled it");
 
   private final WorkingState state;
   private final EntryWriteSet writes;
@@ -83,7 +85,7 @@ final class ScheduledActionHandler {
 
   /**
    * A destruction that is due, but forbidden meanwhile, is cancelled instead; a deactivation may
-   * need an image first.
+   * need an escrow copy first.
    */
   private static String operation(ScheduledActionDecider.Due due, KeyEvent event) {
     if (event instanceof KeyEvent.Archived) {

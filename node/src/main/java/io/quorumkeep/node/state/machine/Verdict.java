@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorumkeep.node.state.machine;
 
-import io.quorumkeep.node.domain.RejectionReason;
 import io.quorumkeep.node.domain.Rejection;
+import io.quorumkeep.node.domain.RejectionReason;
 import io.quorumkeep.node.domain.Resource;
 import io.quorumkeep.node.domain.audit.AuditRecord.Detail;
 import io.quorumkeep.node.domain.governance.ApprovalStatus;
@@ -12,7 +12,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a request comes to. Nothing has happened yet.
+ * The result of evaluating a request. Nothing has happened yet.
  *
  * @param rejection why it is refused, or null
  * @param details what the audit record shows beside the request itself
@@ -46,7 +46,7 @@ record Verdict(
    * What an effect left behind.
    *
    * @param events how many there were
-   * @param resource what was changed, as it is now, if an answer shows it
+   * @param resource what was changed, as it is now, if a response shows it
    */
   record Left(int events, @Nullable Resource resource) {}
 
@@ -76,8 +76,8 @@ record Verdict(
 
   /**
    * Whether the node that took the request repairs it and asks again under the same request id: its
-   * new material came too late for its version number or its epoch, or an image is missing. Then
-   * nothing is recorded, because the request goes on.
+   * new material came too late for its version number or its epoch, or an escrow copy is missing.
+   * Then nothing is recorded, because the request goes on.
    */
   boolean isToBeRepaired() {
     return rejection != null

@@ -35,8 +35,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The state as it is while an entry is applied: what the store holds, what this entry did already,
- * and the values asked for lately kept as objects, since reading one from the store costs a hundred
- * times as much. Used by the thread that applies only.
+ * and the values asked for recently kept as objects, since reading one from the store costs a
+ * hundred times as much. Used by the thread that applies only.
  */
 final class WorkingState {
   private final CachedRows rows;
@@ -67,7 +67,8 @@ final class WorkingState {
    * @param rows of the store
    * @param capacity how many keys and versions are kept as objects between entries
    */
-  WorkingState(KeyValueStore store, CachedRows rows, ClusterStateMachine.Rules rules, int capacity) {
+  WorkingState(
+      KeyValueStore store, CachedRows rows, ClusterStateMachine.Rules rules, int capacity) {
     this.rows = rows;
     this.reader = new StateReader(rows);
     this.keys = new ObjectCache<>(capacity, reader::key);
@@ -120,7 +121,7 @@ final class WorkingState {
   }
 
   /**
-   * The version as requests are judged by it: with its key it is destroyed.
+   * The version as requests are evaluated by it: with its key it is destroyed.
    *
    * @param key the key as it is, or null if there is none
    */
@@ -178,7 +179,7 @@ final class WorkingState {
     return key != null && key.isUnfinished();
   }
 
-  /** The feature level, by which everything is judged. */
+  /** The feature level, by which everything is evaluated. */
   Features features() {
     return features;
   }

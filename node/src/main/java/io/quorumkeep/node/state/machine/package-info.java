@@ -3,11 +3,11 @@
  * The shell around the domain: the state machine that every node runs.
  *
  * <p>{@link io.quorumkeep.node.state.machine.ClusterStateMachine} takes a committed entry, {@link
- * io.quorumkeep.node.state.machine.CommandDispatcher} judges its commands one by one against {@link
- * io.quorumkeep.node.state.machine.WorkingState}, and {@link io.quorumkeep.node.state.machine.EntryWriteSet}
- * gathers what they did into one batch of the store. This is the only code that both reads and
- * writes the state, and it must do the same on every node: no clock, no randomness, no unordered
- * iteration.
+ * io.quorumkeep.node.state.machine.CommandDispatcher} evaluates its commands one by one against
+ * {@link io.quorumkeep.node.state.machine.WorkingState}, and {@link
+ * io.quorumkeep.node.state.machine.EntryWriteSet} gathers what they did into one batch of the
+ * store. This is the only code that both reads and writes the state, and it must do the same on
+ * every node: no clock, no randomness, no unordered iteration.
  *
  * <p><b>Nothing that a build happens to know may decide.</b> Names of enum constants, all constants
  * of an enum, the wording of messages and the hash of a record's text differ between builds. The

@@ -8,8 +8,8 @@ import io.quorumkeep.node.domain.Digest;
 import io.quorumkeep.node.domain.KeyName;
 import io.quorumkeep.node.domain.KeyVersionName;
 import io.quorumkeep.node.domain.Permission;
-import io.quorumkeep.node.domain.RejectionReason;
 import io.quorumkeep.node.domain.Rejection;
+import io.quorumkeep.node.domain.RejectionReason;
 import io.quorumkeep.node.domain.governance.Visibility;
 import io.quorumkeep.node.domain.key.Archive;
 import io.quorumkeep.node.domain.key.KeyVersion;
@@ -21,10 +21,11 @@ import io.quorumkeep.node.state.store.StateReader;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Reads of the archive, of whoever was authorised before. */
+/** Reads of the archive, of whoever was authorized before. */
 public final class ArchiveQueries {
   private static final Rejection NO_IMAGE =
-      new Rejection(RejectionReason.IMAGE_NOT_FOUND, "the version has no escrow copy in the archive");
+      new Rejection(
+          RejectionReason.IMAGE_NOT_FOUND, "the version has no escrow copy in the archive");
 
   private final StateReader state;
   private final EscrowReader images;
@@ -37,10 +38,10 @@ public final class ArchiveQueries {
   }
 
   /**
-   * What came of looking at an image.
+   * What came of looking at an escrow copy.
    *
-   * @param intact whether the image has the digest on record and is an envelope
-   * @param recipients those of the image, if it is an envelope, and those that it leaves out
+   * @param intact whether the escrow copy has the digest on record and is an envelope
+   * @param recipients those of the escrow copy, if it is an envelope, and those that it leaves out
    */
   public record Verification(StoredImage image, boolean intact, List<Recipient> recipients) {
     public Verification {
@@ -52,7 +53,7 @@ public final class ArchiveQueries {
   public record Recipient(
       String issuer, String serialNumber, boolean inImage, boolean configured) {}
 
-  /** Checks an image as this node has it. */
+  /** Checks an escrow copy as this node has it. */
   public Answer<Verification> verify(KeyVersionName name) {
     Answer<StoredImage> found = image(name);
     StoredImage image = found.value();
@@ -63,7 +64,7 @@ public final class ArchiveQueries {
   }
 
   /**
-   * Images of a namespace, or of one key in it, by key and version.
+   * Escrow copies of a namespace, or of one key in it, by key and version.
    *
    * @param key null for all keys of the namespace
    * @param after the version after which to begin; null for the first
@@ -80,7 +81,7 @@ public final class ArchiveQueries {
         name -> visibility.sees(Permission.READ_ARCHIVE, name));
   }
 
-  /** The image of a version. */
+  /** The escrow copy of a version. */
   public Answer<StoredImage> image(KeyVersionName name) {
     StoredImage image = images.image(name.key(), name.version());
     if (image != null) {

@@ -6,7 +6,7 @@ import io.quorumkeep.node.domain.audit.ChainHead;
 import java.util.List;
 
 /**
- * What one look into the audit trail found, in the order of the search.
+ * One page of audit search results, in search order.
  *
  * @param nextSequence where the search goes on; backwards, 0 says that it is over
  * @param lastSequence the last record there is, or the last before the end time of the search

@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
  * Reads the audit trail, and waits for what is new in it.
  *
  * <p>Those who wait look ten times a second. So applying the log does nothing for them, and a busy
- * cluster sends them few long answers instead of many short ones.
+ * cluster sends them few long responses instead of many short ones.
  */
 public final class AuditQueries {
   private static final Duration POLL_INTERVAL = Duration.ofMillis(100);
@@ -75,7 +75,7 @@ public final class AuditQueries {
 
   /**
    * One page, as soon as the search finds news, or else when the time is over. That somebody read
-   * the trail is no news, or two who follow it would wake each other for ever.
+   * the trail is no news, or two who follow it would wake each other forever.
    *
    * @param search forwards, and without an end
    * @param own the record of the request that waits
@@ -91,7 +91,7 @@ public final class AuditQueries {
         });
   }
 
-  /** Lets all who wait have their answers, so that they do not hold up a node that stops. */
+  /** Lets all who wait have their responses, so that they do not hold up a node that stops. */
   public void endWaits() {
     isStopping = true;
   }
@@ -154,7 +154,7 @@ public final class AuditQueries {
 
     private AuditPage page(RowReader rows, long last) {
       long from = firstWanted == 0 ? next : firstWanted;
-      // Without the right he gets nothing, and his next request is refused on record.
+      // Without the right the caller gets nothing, and its next request is refused on record.
       return last == own || mayStillRead(rows, AuditRows.find(rows, own))
           ? search.at(from).in(rows, maxLooks)
           : new AuditPage(List.of(), search.from(), own);
@@ -166,7 +166,7 @@ public final class AuditQueries {
         && record.operation().equals(Permission.READ_AUDIT.name());
   }
 
-  /** A grant may have been revoked, or have ended, since the log judged the request. */
+  /** A grant may have been revoked, or have ended, since the log evaluated the request. */
   private static boolean mayStillRead(RowReader rows, @Nullable AuditRecord request) {
     StateReader state = new StateReader(rows);
     return request != null

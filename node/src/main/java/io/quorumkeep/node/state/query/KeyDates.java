@@ -26,7 +26,7 @@ public record KeyDates(@Nullable Instant lastUse, @Nullable Instant dueAt, Strin
   /**
    * What a list asks of the dates of its keys.
    *
-   * @param shown whether the answer has them
+   * @param shown whether the response has them
    */
   public record Wanted(boolean shown, @Nullable Instant dueBefore, @Nullable Instant unusedSince) {
     public static final Wanted NOTHING = new Wanted(false, null, null);

@@ -34,7 +34,7 @@ public record KeySearch(
    *
    * @param dates one for each key; they say nothing unless they were wanted
    * @param resumeAfter where to go on, if there was no time for the rest; empty if the keys or the
-   *     limit were reached. The caller can read it, so it is no name that is hidden from him
+   *     limit were reached. The caller can read it, so it is no name that is hidden from the caller
    */
   public record Found(List<Key> keys, List<KeyDates> dates, String resumeAfter) {
     public Found {
@@ -49,7 +49,8 @@ public record KeySearch(
    * @param limit how many, at most
    * @param visible which of them the caller may know of
    */
-  Found in(RowReader rows, StateQueries.UseCounter uses, int limit, Predicate<ResourcePattern> visible) {
+  Found in(
+      RowReader rows, StateQueries.UseCounter uses, int limit, Predicate<ResourcePattern> visible) {
     byte[] range = RowKeys.keysFrom(namespace, filter.prefix());
     StateReader state = new StateReader(rows);
     Walk walk = new Walk(range, limit, visible, key -> KeyDates.read(key, state, uses));

@@ -18,8 +18,8 @@ import org.jspecify.annotations.Nullable;
  * policy.
  *
  * <p>It jumps from one namespace to the next, so the number of keys does not matter. Nor does the
- * number of namespaces that he may not see: he sees all but those that a deny names, or else only
- * those that his grants name.
+ * number of namespaces that it may not see: the caller sees all but those that a deny names, or
+ * else only those that its grants name.
  */
 record NamespaceSearch(RowReader rows, Visibility visibility) {
   /** Sorts before every character of a name, and after the zero that ends one in a row. */
@@ -44,7 +44,9 @@ record NamespaceSearch(RowReader rows, Visibility visibility) {
                 .distinct()
                 .filter(name -> name.equals(firstFrom(name)));
     return candidates
-        .filter(name -> visibility.mayRead(Permission.LIST_KEYS, ResourcePattern.allKeysOf(name).text()))
+        .filter(
+            name ->
+                visibility.mayRead(Permission.LIST_KEYS, ResourcePattern.allKeysOf(name).text()))
         .limit(limit)
         .toList();
   }

@@ -4,8 +4,8 @@ package io.quorumkeep.node.state.query;
 import io.quorumkeep.node.domain.AliasName;
 import io.quorumkeep.node.domain.KeyName;
 import io.quorumkeep.node.domain.KeyVersionName;
-import io.quorumkeep.node.domain.RejectionReason;
 import io.quorumkeep.node.domain.Rejection;
+import io.quorumkeep.node.domain.RejectionReason;
 import io.quorumkeep.node.domain.audit.AuditRecord;
 import io.quorumkeep.node.domain.credential.Credential;
 import io.quorumkeep.node.domain.credential.LoginToken;
@@ -34,8 +34,8 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads of the state, as of the last entry applied here. Whoever asks was authorised and recorded
- * by an entry of the log before, so he sees everything that was acknowledged before he asked.
+ * Reads of the state, as of the last entry applied here. Whoever asks was authorized and recorded
+ * by a log entry before, so it sees everything that was acknowledged before the caller asked.
  */
 public final class StateQueries {
   private final KeyValueStore store;
@@ -154,7 +154,7 @@ public final class StateQueries {
     return state.aliases(namespace, after, limit);
   }
 
-  /** The audit records that are kept for ever, from the one after a sequence on. */
+  /** The audit records that are kept forever, from the one after a sequence on. */
   public List<AuditRecord> keptRecords(long after, int limit) {
     return state.keptRecords(after, limit);
   }
@@ -181,7 +181,7 @@ public final class StateQueries {
     return state.namespacePolicy(namespace);
   }
 
-  /** The epochs, and the erasure under way. */
+  /** The epochs, and the erasure in progress. */
   public ErasureState erasure() {
     return state.erasure();
   }
@@ -196,7 +196,7 @@ public final class StateQueries {
   }
 
   /**
-   * A proposal and what it is judged by.
+   * A proposal and what it is evaluated by.
    *
    * @param now log time
    * @param needed approvals by the policy in force
@@ -211,7 +211,8 @@ public final class StateQueries {
   public Answer<ProposalAnswer> proposal(String id, Visibility visibility) {
     Proposal proposal = state.proposal(id);
     return proposal == null || !visibility.sees(proposal)
-        ? Answer.refused(new Rejection(RejectionReason.PROPOSAL_NOT_FOUND, "no proposal has this name"))
+        ? Answer.refused(
+            new Rejection(RejectionReason.PROPOSAL_NOT_FOUND, "no proposal has this name"))
         : Answer.of(judged(proposal, state.cluster().logTime()));
   }
 

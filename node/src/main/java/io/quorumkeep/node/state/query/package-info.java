@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 /**
- * Reads of the state, for callers whom the log has authorised before. Nothing here writes.
+ * Reads of the state, for callers whom the log has authorized before. Nothing here writes.
  *
  * <p>Read {@link io.quorumkeep.node.state.query.StateQueries} first.
  *

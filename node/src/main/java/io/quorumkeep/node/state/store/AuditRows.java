@@ -4,9 +4,9 @@ package io.quorumkeep.node.state.store;
 import io.quorumkeep.node.domain.CorruptLogException;
 import io.quorumkeep.node.domain.Sha256;
 import io.quorumkeep.node.domain.audit.AuditRecord;
-import io.quorumkeep.node.domain.audit.ChainHead;
 import io.quorumkeep.node.domain.audit.AuditRecordBlock;
 import io.quorumkeep.node.domain.audit.AuditRecordEncoding;
+import io.quorumkeep.node.domain.audit.ChainHead;
 import io.quorumkeep.node.state.store.KeyValueStore.Row;
 import java.io.ByteArrayOutputStream;
 import java.nio.ByteBuffer;
@@ -19,10 +19,11 @@ import org.jspecify.annotations.Nullable;
  * The rows of {@link Table#AUDIT}: one for each log entry that wrote records.
  *
  * <p>The key is the sequence of the first record, 8 bytes big-endian. The value is u8 format, the
- * 32-byte chain head before the first record, and the records: in format 2 a {@link AuditRecordBlock},
- * and in format 1, which older builds read, a u32 length and the canonical bytes of each. The head
- * stands in every row so that reading may begin anywhere; reading checks that rows and records
- * follow each other without a gap and that each row continues the chain of the one before it.
+ * 32-byte chain head before the first record, and the records: in format 2 a {@link
+ * AuditRecordBlock}, and in format 1, which older builds read, a u32 length and the canonical bytes
+ * of each. The head stands in every row so that reading may begin anywhere; reading checks that
+ * rows and records follow each other without a gap and that each row continues the chain of the one
+ * before it.
  */
 public final class AuditRows {
   /** The first feature level at which rows have format 2. */

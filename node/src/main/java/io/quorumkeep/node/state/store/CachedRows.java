@@ -13,8 +13,7 @@ import org.jspecify.annotations.Nullable;
  * once leaves in memory what is in use.
  *
  * <p>RocksDB's own row cache, or a block cache of the same size, does not replace it: with a
- * million keys in use, to apply a use took 1.6 to 2.4 times as much processor time with either of
- * them.
+ * million keys in use, to apply a use took 1.6 to 2.4 times as much CPU time with either of them.
  */
 public final class CachedRows implements RowReader {
   /** Stands for a row that does not exist: none of these tables has empty rows. */

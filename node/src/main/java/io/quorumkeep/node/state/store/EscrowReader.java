@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/** Reads images of the archive. As current, and as safe for threads, as the rows beneath. */
+/** Reads escrow copies. As current, and as safe for threads, as the rows beneath. */
 public final class EscrowReader {
   private final RowReader rows;
 
@@ -26,7 +26,7 @@ public final class EscrowReader {
   }
 
   /**
-   * The images of a namespace, or of one key in it.
+   * The escrow copies of a namespace, or of one key in it.
    *
    * @param key the id of the key; empty for all
    * @param after the version after which to begin; null for the first
@@ -34,7 +34,7 @@ public final class EscrowReader {
   public record Range(String namespace, String key, @Nullable KeyVersionName after) {}
 
   /**
-   * Images by key and version.
+   * Escrow copies by key and version.
    *
    * @param visible of which keys
    */

@@ -12,7 +12,8 @@ import java.util.Arrays;
 
 /**
  * The keys of rows. Integers are big-endian, so that rows of a table are in the order of their
- * numbers; names never hold the zero byte that ends them. docs/internals/formats.md lists the layouts.
+ * numbers; names never hold the zero byte that ends them. docs/internals/formats.md lists the
+ * layouts.
  */
 public final class RowKeys {
   private static final byte[] SINGLE = {0};

@@ -5,7 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Rows that can be read. */
+/** Read access to the rows of a store. */
 public interface RowReader {
   /** Returns the value, or null if there is no such row. */
   byte @Nullable [] get(Table table, byte[] key);

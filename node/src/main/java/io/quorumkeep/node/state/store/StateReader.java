@@ -19,8 +19,8 @@ import io.quorumkeep.node.domain.erasure.ErasureState;
 import io.quorumkeep.node.domain.feature.Features;
 import io.quorumkeep.node.domain.governance.NamespacePolicy;
 import io.quorumkeep.node.domain.governance.Proposal;
-import io.quorumkeep.node.domain.key.KeyDeadline;
 import io.quorumkeep.node.domain.key.Key;
+import io.quorumkeep.node.domain.key.KeyDeadline;
 import io.quorumkeep.node.domain.key.KeyVersion;
 import io.quorumkeep.node.domain.key.Usage;
 import io.quorumkeep.node.domain.member.Membership;
@@ -251,7 +251,8 @@ public final class StateReader implements LoginLookup {
   }
 
   /** The rows of {@link Table#CLUSTER} after a key that begin with the same byte. */
-  private <T> List<T> following(byte[] after, StorageCodec<T> form, Predicate<T> wanted, int limit) {
+  private <T> List<T> following(
+      byte[] after, StorageCodec<T> form, Predicate<T> wanted, int limit) {
     List<T> found = new ArrayList<>();
     rows.scan(
         Table.CLUSTER,
@@ -269,14 +270,14 @@ public final class StateReader implements LoginLookup {
     return found;
   }
 
-  /** An audit record that is kept for ever; null if this one is not. */
+  /** An audit record that is kept forever; null if this one is not. */
   public @Nullable AuditRecord keptRecord(long sequence) {
     byte[] row = rows.get(Table.CLUSTER, RowKeys.keptRecord(sequence));
     return row == null ? null : AuditRecordEncoding.decode(row);
   }
 
   /**
-   * The audit records that are kept for ever, the oldest first.
+   * The audit records that are kept forever, the oldest first.
    *
    * @param after the sequence after which to begin
    */

@@ -29,15 +29,15 @@ public enum Table {
   REQUEST_EXPIRY(9),
   /** What is to happen to keys by itself, by time; follows from {@link #KEYS} and VERSIONS. */
   DUE(10),
-  /** Policies of namespaces by namespace. */
+  /** Namespace policies by namespace. */
   NAMESPACES(13),
   /** Proposals by id. */
   PROPOSALS(14),
   /** Which rows of {@link #EVENTS} are about a key, or about grants. */
   KEY_HISTORY(12),
-  /** Images of the archive by namespace, key and number. */
+  /** Escrow copies by namespace, key and number. */
   IMAGES(11),
-  /** One row: epochs, how much material each holds, and the erasure under way. */
+  /** One row: epochs, how much material each holds, and the erasure in progress. */
   ERASURE(15),
   /** Certificates of erasure by number. */
   CERTIFICATES(16),

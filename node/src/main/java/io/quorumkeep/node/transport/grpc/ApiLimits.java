@@ -5,12 +5,12 @@ import io.quorumkeep.node.api.PayloadLimits;
 import java.time.Duration;
 
 /**
- * What the client plane takes from one client, and from all. Whatever is beyond is refused, or the
+ * The per-client and total limits of the client plane. Whatever is beyond is refused, or the
  * connection is closed.
  *
  * @param maxMessageBytes of one request; the crypto service has the {@link PayloadLimits} instead
  * @param maxMetadataBytes of the headers of one call
- * @param maxCallsPerConnection calls that a connection may have under way
+ * @param maxCallsPerConnection calls that a connection may have in progress
  * @param maxConnectionsPerPrincipal connections of one principal
  * @param maxConnections connections of all
  * @param maxResetsPerWindow streams that a connection may reset within {@code resetWindow}; whoever

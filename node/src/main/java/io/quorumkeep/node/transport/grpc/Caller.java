@@ -18,7 +18,8 @@ record Caller(@Nullable Origin origin, String complaint) {
       Attributes.Key.create("io.quorumkeep.node.transport.grpc.Caller");
 
   /** Where a call keeps its origin. */
-  static final Context.Key<Origin> ORIGIN_OF_CALL = Context.key("io.quorumkeep.node.transport.grpc.Origin");
+  static final Context.Key<Origin> ORIGIN_OF_CALL =
+      Context.key("io.quorumkeep.node.transport.grpc.Origin");
 
   static Caller known(Origin origin) {
     return new Caller(origin, "");

@@ -6,9 +6,9 @@ import io.grpc.Grpc;
 import io.grpc.ServerTransportFilter;
 import io.grpc.netty.shaded.io.netty.handler.codec.http2.Http2Error;
 import io.grpc.netty.shaded.io.netty.handler.codec.http2.Http2Exception;
-import io.quorumkeep.node.api.auth.ClientCaBinding;
-import io.quorumkeep.node.api.auth.CallerIdentity;
 import io.quorumkeep.node.api.auth.AuthenticationException;
+import io.quorumkeep.node.api.auth.CallerIdentity;
+import io.quorumkeep.node.api.auth.ClientCaBinding;
 import io.quorumkeep.node.api.auth.SpiffeIdExtractor;
 import io.quorumkeep.node.domain.Origin;
 import io.quorumkeep.node.domain.Principal;
@@ -23,7 +23,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Says who a new connection is, and closes those that are too many.
+ * Identifies the caller of a new connection, and closes connections over the limit.
  *
  * <p>A certificate that names nobody leaves the connection open, so that each call on it can be
  * told what is wrong; it counts like any other.
@@ -44,7 +44,10 @@ final class ConnectionFilter extends ServerTransportFilter {
   private int refused;
 
   ConnectionFilter(
-      SpiffeIdExtractor identity, ReloadingSslContext tls, ApiLimits limits, CallObserver observer) {
+      SpiffeIdExtractor identity,
+      ReloadingSslContext tls,
+      ApiLimits limits,
+      CallObserver observer) {
     this.tls = tls;
     this.identity = identity;
     this.observer = observer;
@@ -88,7 +91,8 @@ final class ConnectionFilter extends ServerTransportFilter {
     }
     String keyExchange = tls.established(session).label();
     try {
-      CallerIdentity who = identity.of(session, new ClientCaBinding(() -> tls.identity().authorities()));
+      CallerIdentity who =
+          identity.of(session, new ClientCaBinding(() -> tls.identity().authorities()));
       return Caller.known(new Origin(who.principal(), source, "", keyExchange, who.login()));
     } catch (AuthenticationException e) {
       log.warn("certificate of {} identifies no principal: {}", source, e.getMessage());

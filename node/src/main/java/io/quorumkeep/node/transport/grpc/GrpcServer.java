@@ -169,7 +169,7 @@ public final class GrpcServer implements AutoCloseable {
   }
 
   /**
-   * Stops: says so to the health service and to every connection, waits for the calls under way as
+   * Stops: says so to the health service and to every connection, waits for the calls in flight as
    * long as the grace lasts, and cuts off the rest. May be called twice.
    */
   @Override

@@ -12,7 +12,7 @@ import java.util.List;
  *
  * @param address where to listen; port 0 for any that is free
  * @param trustDomain of the SPIFFE ids of clients, such as {@code example.org}
- * @param tls this node's certificate, and the authorities that certify clients
+ * @param tls this node's certificate, and the CAs that certify clients
  * @param eventLoops threads that serve connections. One is best on small machines: more of them
  *     take turns on the same work
  * @param maxConnectionAge after which clients are asked to connect again, so that new nodes get

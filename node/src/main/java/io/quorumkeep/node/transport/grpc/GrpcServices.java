@@ -19,7 +19,9 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 
-/** The services of {@code quorumkeep.v1} over gRPC. Each method hands its request to the door. */
+/**
+ * The services of {@code quorumkeep.v1} over gRPC. Each method hands its request to the gateway.
+ */
 public final class GrpcServices {
   private GrpcServices() {}
 
@@ -30,7 +32,9 @@ public final class GrpcServices {
    */
   public static List<ServerServiceDefinition> of(ApiGateway gateway, Duration longestCall) {
     CallDeadlines deadlines = new CallDeadlines(longestCall);
-    return Routes.SERVICES.stream().map(service -> definition(service, gateway, deadlines)).toList();
+    return Routes.SERVICES.stream()
+        .map(service -> definition(service, gateway, deadlines))
+        .toList();
   }
 
   private static ServerServiceDefinition definition(
@@ -61,7 +65,7 @@ public final class GrpcServices {
                 answer((Message) request, observer, gateway, deadlines)));
   }
 
-  /** Answers a call exactly once. gRPC has written an answer out when {@code onNext} returns. */
+  /** Answers a call exactly once. gRPC has written a response out when {@code onNext} returns. */
   @SuppressWarnings("unchecked") // the gateway returns the response of the method that was called
   private static <A> void answer(
       Message request, StreamObserver<A> observer, ApiGateway gateway, CallDeadlines deadlines) {
@@ -75,7 +79,8 @@ public final class GrpcServices {
       return;
     }
     var unused =
-        gateway.answer(
+        gateway
+            .answer(
                 Caller.current(),
                 timeout,
                 request,

@@ -5,8 +5,8 @@ import io.quorumkeep.node.api.operations.RequestRejectedException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What came as a message: one of the method's, or why it is none. A parser that throws would make
- * gRPC end the call by itself, with a status that no program can act on.
+ * A received message: either the parsed request, or the reason why it is invalid. A parser that
+ * throws would make gRPC end the call by itself, with a status that no program can act on.
  *
  * @param message null if there is a problem
  * @param problem null if there is a message

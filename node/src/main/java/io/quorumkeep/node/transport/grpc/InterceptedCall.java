@@ -19,7 +19,8 @@ final class InterceptedCall<ReqT, RespT> extends ServerCall<ReqT, RespT> {
   private final long startedNanos = System.nanoTime();
   private boolean ended;
 
-  InterceptedCall(ServerCall<InboundMessage<ReqT>, RespT> call, InterceptedMethod<ReqT, RespT> method) {
+  InterceptedCall(
+      ServerCall<InboundMessage<ReqT>, RespT> call, InterceptedMethod<ReqT, RespT> method) {
     this.call = call;
     this.method = method;
   }

@@ -10,7 +10,7 @@ import java.util.Objects;
 
 /**
  * Hands an endpoint what a call brings, in the context that knows the caller, and turns whatever
- * the endpoint throws into an answer. Called by one thread at a time.
+ * the endpoint throws into a response. Called by one thread at a time.
  */
 final class InterceptedCallListener<ReqT> extends ServerCall.Listener<InboundMessage<ReqT>> {
   private final ServerCall.Listener<ReqT> endpoint;
@@ -20,7 +20,8 @@ final class InterceptedCallListener<ReqT> extends ServerCall.Listener<InboundMes
   private boolean received;
   private boolean refused;
 
-  InterceptedCallListener(ServerCall.Listener<ReqT> endpoint, InterceptedCall<ReqT, ?> call, Context context) {
+  InterceptedCallListener(
+      ServerCall.Listener<ReqT> endpoint, InterceptedCall<ReqT, ?> call, Context context) {
     this.endpoint = endpoint;
     this.call = call;
     this.context = context;

@@ -15,7 +15,8 @@ import io.quorumkeep.node.domain.Origin;
 import io.quorumkeep.node.transport.netty.CallObserver;
 
 /** A method of a service with the guard around it. */
-final class InterceptedMethod<ReqT, RespT> implements ServerCallHandler<InboundMessage<ReqT>, RespT> {
+final class InterceptedMethod<ReqT, RespT>
+    implements ServerCallHandler<InboundMessage<ReqT>, RespT> {
   private final MethodDescriptor<ReqT, RespT> descriptor;
   private final ServerCallHandler<ReqT, RespT> endpoint;
   private final CallObserver observer;
@@ -57,7 +58,8 @@ final class InterceptedMethod<ReqT, RespT> implements ServerCallHandler<InboundM
     if (origin == null) {
       String complaint = caller == null ? "the connection was not admitted" : caller.complaint();
       guarded.close(
-          ErrorStatusMapper.of(RequestRejectedException.of(ErrorCatalog.INVALID_IDENTITY, complaint), null));
+          ErrorStatusMapper.of(
+              RequestRejectedException.of(ErrorCatalog.INVALID_IDENTITY, complaint), null));
       return new ServerCall.Listener<>() {};
     }
     Context context = Context.current().withValue(Caller.ORIGIN_OF_CALL, origin);

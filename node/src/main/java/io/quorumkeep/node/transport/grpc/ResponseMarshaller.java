@@ -11,7 +11,7 @@ import java.io.InputStream;
 import java.io.OutputStream;
 import java.util.Arrays;
 
-/** Writes answers, and overwrites the bytes once the transport has taken them. */
+/** Writes responses, and overwrites the bytes once the transport has taken them. */
 final class ResponseMarshaller<T> implements Marshaller<T> {
   @Override
   public InputStream stream(T value) {

@@ -21,8 +21,8 @@ import org.jspecify.annotations.Nullable;
  * from others, in any order.
  *
  * <p>Flow control does the limiting: no more than {@link #MAX_UNANSWERED} requests are ever read
- * beyond those answered, and none while the client does not take its answers. A client that goes on
- * sending fills its own window and waits.
+ * beyond those answered, and none while the client does not take its responses. A client that goes
+ * on sending fills its own window and waits.
  */
 final class RetrievalStreamCall implements StreamObserver<StreamRetrieveKeysRequest> {
   /** Requests that were read and not answered. */
@@ -54,7 +54,9 @@ final class RetrievalStreamCall implements StreamObserver<StreamRetrieveKeysRequ
 
   /** Lets the requests of the call come that this thread is handling. */
   static RetrievalStreamCall begin(
-      StreamObserver<StreamRetrieveKeysResponse> observer, ApiGateway gateway, CallDeadlines deadlines) {
+      StreamObserver<StreamRetrieveKeysResponse> observer,
+      ApiGateway gateway,
+      CallDeadlines deadlines) {
     var answers = (ServerCallStreamObserver<StreamRetrieveKeysResponse>) observer;
     RetrievalStreamCall call = new RetrievalStreamCall(answers, gateway, deadlines);
     answers.disableAutoRequest();
@@ -78,7 +80,8 @@ final class RetrievalStreamCall implements StreamObserver<StreamRetrieveKeysRequ
       return;
     }
     var unused =
-        gateway.answer(
+        gateway
+            .answer(
                 origin,
                 timeout,
                 request.getRequest(),
@@ -95,7 +98,8 @@ final class RetrievalStreamCall implements StreamObserver<StreamRetrieveKeysRequ
   }
 
   private void refuse(long tag, Throwable failure) {
-    answer(tag, RetrieveKeyResult.newBuilder().setError(ErrorStatusMapper.of(failure, null)).build());
+    answer(
+        tag, RetrieveKeyResult.newBuilder().setError(ErrorStatusMapper.of(failure, null)).build());
   }
 
   private synchronized void answer(long tag, RetrieveKeyResult result) {

@@ -4,7 +4,7 @@ package io.quorumkeep.node.transport.http;
 import java.util.Map;
 
 /**
- * What a front answers. The plane adds the headers that all answers have.
+ * The response of a protocol adapter. The plane adds the headers that all answers have.
  *
  * @param body is overwritten when it was sent, so it must be of this answer alone
  */

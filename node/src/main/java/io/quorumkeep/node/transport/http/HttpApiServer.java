@@ -45,7 +45,11 @@ public final class HttpApiServer implements AutoCloseable {
    * @param adapters in the order in which they are asked; the last one gets what no other takes
    */
   public record Dependencies(
-      HttpSettings settings, List<ProtocolAdapter> adapters, ApiGateway gateway, CallObserver observer, TimeSource time) {}
+      HttpSettings settings,
+      List<ProtocolAdapter> adapters,
+      ApiGateway gateway,
+      CallObserver observer,
+      TimeSource time) {}
 
   /**
    * Makes a plane that waits for {@link #start}.
@@ -92,7 +96,7 @@ public final class HttpApiServer implements AutoCloseable {
     return tls.handshakes();
   }
 
-  /** Takes no more requests, and waits for those under way as long as one may take. */
+  /** Takes no more requests, and waits for those in progress as long as one may take. */
   @Override
   public void close() {
     Channel open = listener;

@@ -7,9 +7,9 @@ import io.grpc.netty.shaded.io.netty.handler.codec.http.QueryStringDecoder;
 import io.quorumkeep.http.HttpRefusal;
 import io.quorumkeep.http.PercentEscapes;
 import io.quorumkeep.node.api.ApiGateway;
+import io.quorumkeep.node.api.auth.AuthenticationException;
 import io.quorumkeep.node.api.auth.Authenticator;
 import io.quorumkeep.node.api.auth.CallerIdentity;
-import io.quorumkeep.node.api.auth.AuthenticationException;
 import io.quorumkeep.node.domain.Origin;
 import java.util.List;
 import java.util.Map;
@@ -18,7 +18,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** One request on the HTTP plane, and the way from it to the door. */
+/** One request on the HTTP plane, and the way from it to the gateway. */
 public final class HttpCall {
   private static final byte[] NO_BODY = {};
 
@@ -80,7 +80,7 @@ public final class HttpCall {
     return head.headers().getAll(name);
   }
 
-  /** The body. It is overwritten when the answer is there. */
+  /** The body. It is overwritten when the response is there. */
   public byte[] body() {
     return body;
   }
@@ -103,7 +103,9 @@ public final class HttpCall {
     return authentication.ofToken(token, caller()).thenApply(peer.cas()::confirm);
   }
 
-  /** For the node's log, if a front refuses a login with an error of its own protocol. */
+  /**
+   * For the node's log, if a protocol adapter refuses a login with an error of its own protocol.
+   */
   public void loginFailed(String reason) {
     failedLogin = new AuthenticationException(reason);
   }
@@ -122,7 +124,7 @@ public final class HttpCall {
     return peer.caller();
   }
 
-  /** Hands a request to the door, as {@link ApiGateway#answer} says. */
+  /** Hands a request to the gateway, as {@link ApiGateway#answer} says. */
   public <A extends Message, T> CompletableFuture<T> ask(
       CallerIdentity who, Message request, Function<A, T> reader) {
     asked = request.getDescriptorForType().getName();
@@ -140,7 +142,7 @@ public final class HttpCall {
     return !header("Origin").isEmpty() || !(site.isEmpty() || site.equals("none"));
   }
 
-  /** The first front that takes it, or else the last one. */
+  /** The first protocol adapter that takes it, or else the last one. */
   ProtocolAdapter front() {
     return adapter;
   }

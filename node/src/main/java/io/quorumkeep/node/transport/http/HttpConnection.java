@@ -40,7 +40,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * One connection of the HTTP plane. It has one request at a time: what comes meanwhile waits, and
- * no more is read until the caller has taken his answer.
+ * no more is read until the caller has taken its response.
  */
 final class HttpConnection extends ChannelInboundHandlerAdapter {
   private static final Logger log = LoggerFactory.getLogger(HttpConnection.class);
@@ -53,7 +53,7 @@ final class HttpConnection extends ChannelInboundHandlerAdapter {
     RECEIVING,
     ANSWERING,
     SENDING,
-    /** A request was refused before its end. Closing at once would lose the answer on its way. */
+    /** A request was refused before its end. Closing at once would lose the response on its way. */
     DISCARDING
   }
 
@@ -70,7 +70,7 @@ final class HttpConnection extends ChannelInboundHandlerAdapter {
   private Step step = Step.IDLE;
   private long stepBegan;
 
-  /** A request until its answer is there. */
+  /** A request until its response is there. */
   private record Exchange(HttpCall call, RequestBody body, boolean keepsAlive, long began) {}
 
   HttpConnection(
@@ -105,7 +105,7 @@ final class HttpConnection extends ChannelInboundHandlerAdapter {
     return step == Step.ANSWERING;
   }
 
-  /** Whether it waits for its caller longer than he may take. The door bounds its own time. */
+  /** Whether it waits for its caller longer than it may take. The gateway bounds its own time. */
   boolean isOverdue() {
     Duration timeout = isIdle() ? IDLE : deps.settings().requestTimeout();
     return !isAnswering() && deps.time().nanos() - stepBegan > timeout.toNanos();
@@ -302,9 +302,7 @@ final class HttpConnection extends ChannelInboundHandlerAdapter {
   private void count(HttpCall call, @Nullable HttpRefusal refusal, long began) {
     Status.Code code =
         Status.fromCodeValue(refusal == null ? 0 : refusal.status().getCode()).getCode();
-    deps
-        .observer()
-        .finished(call.front().name(), call.method(), code, deps.time().nanos() - began);
+    deps.observer().finished(call.front().name(), call.method(), code, deps.time().nanos() - began);
   }
 
   private void go(Step next) {
@@ -323,7 +321,7 @@ final class HttpConnection extends ChannelInboundHandlerAdapter {
   public void channelInactive(ChannelHandlerContext context) {
     waiting.forEach(ReferenceCountUtil::release);
     waiting.clear();
-    // A front may still read the body of a request that it is answering.
+    // A protocol adapter may still read the body of a request that it is answering.
     if (!isAnswering()) {
       endExchange();
       go(Step.DISCARDING);

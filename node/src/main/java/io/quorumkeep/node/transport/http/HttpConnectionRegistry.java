@@ -19,8 +19,8 @@ import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The open connections of the HTTP plane, and the room for their bodies. Of the plane's thread
- * only.
+ * The open connections of the HTTP plane, and the memory budget for their request bodies. Of the
+ * plane's thread only.
  *
  * <p>Anybody can connect, so callers are told apart by their addresses. When all places are taken,
  * the address that holds the most gives one up. So nobody can keep others out by holding places.
@@ -110,10 +110,11 @@ final class HttpConnectionRegistry {
   /**
    * Takes room for a body. Null if there is none.
    *
-   * @param isTrusted whether it is an answer, or comes with a client certificate. Those have room
+   * @param isTrusted whether it is a response, or comes with a client certificate. Those have room
    *     of their own, which strangers cannot fill
    */
-  PayloadBudget.@Nullable Reservation room(HttpConnection connection, boolean isTrusted, int bytes) {
+  PayloadBudget.@Nullable Reservation room(
+      HttpConnection connection, boolean isTrusted, int bytes) {
     PayloadBudget bodies = isTrusted ? trusted : untrusted;
     return bytes <= SMALL_BODY ? () -> {} : bodies.take(connection.caller(), bytes);
   }
@@ -129,7 +130,7 @@ final class HttpConnectionRegistry {
     return date;
   }
 
-  /** Closes idle connections now, and the others after their answers. */
+  /** Closes idle connections now, and the others after their responses. */
   void drain() {
     draining = true;
     all().stream().filter(HttpConnection::isIdle).forEach(HttpConnection::close);

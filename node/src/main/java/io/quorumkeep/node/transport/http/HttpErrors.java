@@ -13,13 +13,13 @@ import io.quorumkeep.node.api.operations.ErrorCatalog;
 import io.quorumkeep.node.api.operations.RequestRejectedException;
 import java.util.Map;
 
-/** Makes a status with a code of HTTP of everything but success. */
+/** Maps every failure to a status with an HTTP code. */
 public final class HttpErrors {
   private static final String PROOF = "proof";
 
   private HttpErrors() {}
 
-  /** Whatever a front threw or failed with. */
+  /** Whatever a protocol adapter threw or failed with. */
   static HttpRefusal of(Throwable thrown) {
     Throwable cause = CompletionExceptions.unwrap(thrown);
     if (cause instanceof HttpRefusal refusal) {
@@ -27,9 +27,11 @@ public final class HttpErrors {
     }
     if (cause instanceof AuthenticationException failed) {
       RequestRejectedException refused =
-          RequestRejectedException.of(ErrorCatalog.INVALID_IDENTITY, String.valueOf(cause.getMessage()));
+          RequestRejectedException.of(
+              ErrorCatalog.INVALID_IDENTITY, String.valueOf(cause.getMessage()));
       return new HttpRefusal(
-          401, ErrorStatusMapper.of(failed.isProved() ? refused.with(PROOF, "VALID") : refused, null));
+          401,
+          ErrorStatusMapper.of(failed.isProved() ? refused.with(PROOF, "VALID") : refused, null));
     }
     ApiException error = new ApiException(ErrorStatusMapper.of(cause, null));
     return error.error() == ErrorCatalog.MESSAGE_TOO_LARGE
@@ -75,6 +77,7 @@ public final class HttpErrors {
   }
 
   private static HttpRefusal of(int httpCode, ErrorCatalog error, String message) {
-    return new HttpRefusal(httpCode, ErrorStatusMapper.of(RequestRejectedException.of(error, message), null));
+    return new HttpRefusal(
+        httpCode, ErrorStatusMapper.of(RequestRejectedException.of(error, message), null));
   }
 }

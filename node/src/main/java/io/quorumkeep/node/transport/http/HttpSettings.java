@@ -10,13 +10,13 @@ import java.time.Duration;
  *
  * @param address where to listen; port 0 for any that is free
  * @param trustDomain of the SPIFFE ids in the certificates of clients
- * @param tls this node's certificate, and the authorities that certify clients
+ * @param tls this node's certificate, and the CAs that certify clients
  * @param maxBodyBytes of one request
  * @param maxConnections of all callers
  * @param handshakeTimeout from the connection to the end of its TLS handshake
  * @param requestTimeout for each of three steps: the body arrives, the cluster answers, and the
- *     caller takes the answer
- * @param maxConnectionAge after which the next answer ends a connection, so that new nodes get
+ *     caller takes the response
+ * @param maxConnectionAge after which the next response ends a connection, so that new nodes get
  *     their share and expired certificates go
  */
 public record HttpSettings(

@@ -7,9 +7,9 @@ import io.quorumkeep.http.HttpRefusal;
 import io.quorumkeep.http.JsonMessages;
 import io.quorumkeep.http.OpenApi;
 import io.quorumkeep.http.Routes;
+import io.quorumkeep.node.api.auth.AuthenticationException;
 import io.quorumkeep.node.api.auth.Authenticator;
 import io.quorumkeep.node.api.auth.CallerIdentity;
-import io.quorumkeep.node.api.auth.AuthenticationException;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -61,7 +61,8 @@ public final class JsonApiAdapter implements ProtocolAdapter {
                 call.ask(
                     who,
                     JsonMessages.read(match, call.query(), call.body()),
-                    (Message answer) -> new HttpApiResponse(200, HEADERS, JsonMessages.write(answer))));
+                    (Message answer) ->
+                        new HttpApiResponse(200, HEADERS, JsonMessages.write(answer))));
   }
 
   @Override
@@ -91,7 +92,7 @@ public final class JsonApiAdapter implements ProtocolAdapter {
     }
   }
 
-  /** Who shows a token is judged by it alone, even if he has a certificate too. */
+  /** Who shows a token is evaluated by it alone, even if it has a certificate too. */
   private CompletableFuture<CallerIdentity> identity(HttpCall call) {
     List<String> proofs = call.headers("Authorization");
     if (proofs.isEmpty()) {

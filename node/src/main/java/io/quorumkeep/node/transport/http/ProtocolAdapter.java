@@ -4,7 +4,10 @@ package io.quorumkeep.node.transport.http;
 import io.quorumkeep.http.HttpRefusal;
 import java.util.concurrent.CompletableFuture;
 
-/** A protocol on the HTTP plane. The thread of all connections calls it, so it never blocks. */
+/**
+ * Adapts one HTTP protocol to the API gateway. The thread of all connections calls it, so it never
+ * blocks.
+ */
 public interface ProtocolAdapter {
   /** What audit records and metrics call it. */
   String name();

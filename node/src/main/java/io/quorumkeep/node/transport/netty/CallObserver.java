@@ -4,7 +4,7 @@ package io.quorumkeep.node.transport.netty;
 import io.grpc.Status;
 
 /**
- * Is told of each call that ended, and of each connection refused. Called on busy threads: must be
+ * Is notified of each completed call and each rejected connection. Called on busy threads: must be
  * cheap and must not throw.
  */
 @FunctionalInterface
@@ -16,7 +16,7 @@ public interface CallObserver {
    *
    * @param service its full name, as {@code quorumkeep.v1.KeyService}
    * @param method its bare name
-   * @param nanos from its first byte to its last answer
+   * @param nanos from its first byte to its last response
    */
   void finished(String service, String method, Status.Code code, long nanos);
 
@@ -25,7 +25,7 @@ public interface CallObserver {
 
   /**
    * A connection ended before its TLS and HTTP/2 handshakes did, such as that of a client without a
-   * certificate of the authority.
+   * certificate of the CA.
    */
   default void handshakeFailed() {}
 }

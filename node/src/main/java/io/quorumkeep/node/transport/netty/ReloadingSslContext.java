@@ -33,9 +33,9 @@ import org.slf4j.LoggerFactory;
  * from then on.
  *
  * <p>Managers of keys and trust that change inside of one context would not do. BoringSSL fixes the
- * list of authorities that a server asks for with the context, and a client of Go or Java whose new
+ * list of CAs that a server asks for with the context, and a client of Go or Java whose new
  * certificate comes from none of the list sends no certificate at all. And no session that was made
- * under an old authority can be taken up again in a new context.
+ * under an old CA can be taken up again in a new context.
  */
 public final class ReloadingSslContext extends SslContext implements AutoCloseable {
   private static final Logger log = LoggerFactory.getLogger(ReloadingSslContext.class);

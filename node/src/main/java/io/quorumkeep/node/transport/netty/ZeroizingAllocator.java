@@ -13,7 +13,7 @@ import java.nio.ByteBuffer;
 
 /**
  * Buffers for the connections of clients. Each is overwritten when it is given back, because keys
- * pass through them in the clear on their way to TLS. Without that, they would stay in the memory
+ * pass through them in plaintext on their way to TLS. Without that, they would stay in the memory
  * of the node until another message needs the same place.
  */
 public final class ZeroizingAllocator extends AbstractByteBufAllocator {

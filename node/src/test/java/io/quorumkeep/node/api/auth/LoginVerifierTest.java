@@ -8,8 +8,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Message;
 import io.quorumkeep.node.SingleNode;
-import io.quorumkeep.node.api.ApiGateway;
 import io.quorumkeep.node.api.ApiException;
+import io.quorumkeep.node.api.ApiGateway;
 import io.quorumkeep.node.api.operations.ErrorCatalog;
 import io.quorumkeep.node.domain.Login;
 import io.quorumkeep.node.domain.Origin;
@@ -68,7 +68,10 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Credentials and tokens, as a front uses them: through {@link LoginVerifier} and the door. */
+/**
+ * Credentials and tokens, as a protocol adapter uses them: through {@link LoginVerifier} and the
+ * gateway.
+ */
 class LoginVerifierTest {
   private static final Instant START = Instant.parse("2030-01-01T00:00:00Z");
   private static final Duration TIMEOUT = Duration.ofSeconds(10);
@@ -86,7 +89,8 @@ class LoginVerifierTest {
           node.logins(),
           (jwt, caller) -> new LoginVerifier(node.logins()).ofJwt(jwt, caller),
           token ->
-              CompletableFuture.completedFuture(new CallerIdentity(token.principal(), token.login())));
+              CompletableFuture.completedFuture(
+                  new CallerIdentity(token.principal(), token.login())));
   private String secret = "";
 
   @BeforeEach
@@ -278,7 +282,8 @@ class LoginVerifierTest {
     Instant end = START.plusSeconds(90);
     CallerIdentity jwt = new CallerIdentity(APP, Login.ofIssuer("ci", end));
     List<CallerIdentity> bearers =
-        List.of(bearer(token(jwt)), bearer(token(new CallerIdentity(APP, Login.ofCertificate(end)))));
+        List.of(
+            bearer(token(jwt)), bearer(token(new CallerIdentity(APP, Login.ofCertificate(end)))));
     bearers.forEach(who -> ask(who, RenewTokenRequest.getDefaultInstance()));
     assertThat(bearers)
         .extracting(who -> tokenOf(who).getCredential())
@@ -313,7 +318,8 @@ class LoginVerifierTest {
     Principal job = new Principal(APP.uri() + "/job");
     String ofJob = login(new CallerIdentity(job, ci));
     String atCi = login(new CallerIdentity(APP, ci));
-    String elsewhere = login(new CallerIdentity(APP, Login.ofIssuer("ci-2", START.plusSeconds(900))));
+    String elsewhere =
+        login(new CallerIdentity(APP, Login.ofIssuer("ci-2", START.plusSeconds(900))));
     CallerIdentity bySecret = bearer(token(holder(secret)));
     assertThat(listed("", "")).hasSize(4).isSorted();
     assertThat(listed("issuers/ci", "")).containsExactlyInAnyOrder(ofJob, atCi);
@@ -392,11 +398,13 @@ class LoginVerifierTest {
 
     Login job = Login.ofIssuer("ci", START.plusSeconds(90));
     Message another = ((CreateProposalRequest) propose).toBuilder().setProposalId("next").build();
-    for (CallerIdentity who : List.of(new CallerIdentity(APP, job), bearer(token(new CallerIdentity(APP, job))))) {
+    for (CallerIdentity who :
+        List.of(new CallerIdentity(APP, job), bearer(token(new CallerIdentity(APP, job))))) {
       Stream.of(another, approve, accept)
           .forEach(request -> assertRefused(who, request, ErrorCatalog.PERMISSION_DENIED));
     }
-    CallerIdentity human = new CallerIdentity(APP, job.signedBy("key", "rule", /* ofPeople= */ true));
+    CallerIdentity human =
+        new CallerIdentity(APP, job.signedBy("key", "rule", /* ofPeople= */ true));
     ask(human, another);
     ask(bearer(token(human)), accept);
   }
@@ -511,7 +519,8 @@ class LoginVerifierTest {
     var unused = send(who, request, Message::getSerializedSize);
   }
 
-  private <A extends Message, T> T send(CallerIdentity who, Message request, Function<A, T> reader) {
+  private <A extends Message, T> T send(
+      CallerIdentity who, Message request, Function<A, T> reader) {
     Origin origin = new Origin(who.principal(), "127.0.0.1:1", "json", "", who.login());
     return gateway.answer(origin, TIMEOUT, request, reader).join();
   }

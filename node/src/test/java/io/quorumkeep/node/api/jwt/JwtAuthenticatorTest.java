@@ -25,14 +25,14 @@ import com.nimbusds.jose.jwk.gen.ECKeyGenerator;
 import com.nimbusds.jose.jwk.gen.RSAKeyGenerator;
 import com.nimbusds.jose.util.Base64URL;
 import io.quorumkeep.http.HttpRefusal;
-import io.quorumkeep.node.api.auth.CallerIdentity;
 import io.quorumkeep.node.api.auth.AuthenticationException;
+import io.quorumkeep.node.api.auth.CallerIdentity;
 import io.quorumkeep.node.domain.Login;
 import io.quorumkeep.node.domain.credential.LoginToken;
 import io.quorumkeep.node.domain.credential.TokenCommand;
-import io.quorumkeep.node.runtime.config.JwtClaimRule;
 import io.quorumkeep.node.runtime.config.IssuerSettings;
 import io.quorumkeep.node.runtime.config.IssuerSettings.JwksLocation;
+import io.quorumkeep.node.runtime.config.JwtClaimRule;
 import io.quorumkeep.node.runtime.time.ManualScheduler;
 import io.quorumkeep.node.state.commit.RequestFailedException;
 import io.quorumkeep.node.state.commit.RequestFailure;
@@ -226,7 +226,8 @@ class JwtAuthenticatorTest {
         .isInstanceOfSatisfying(
             RequestFailedException.class,
             e -> assertThat(e.failure()).isEqualTo(RequestFailure.OVERLOADED));
-    CompletableFuture<CallerIdentity> other = jwtAuthenticator.identify(token(key, "sub", "job:other"), "other");
+    CompletableFuture<CallerIdentity> other =
+        jwtAuthenticator.identify(token(key, "sub", "job:other"), "other");
     thread.runFor(Duration.ofSeconds(1));
     assertThat(other.join().principal().uri()).endsWith("/ci/other");
     assertThat(principal(token(key, "sub", "job:new"))).endsWith("/ci/new");

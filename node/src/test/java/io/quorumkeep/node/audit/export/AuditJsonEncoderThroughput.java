@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorumkeep.node.audit.export;
 
-import io.quorumkeep.node.domain.audit.ChainHead;
 import io.quorumkeep.node.domain.audit.AuditRecordEncoding;
+import io.quorumkeep.node.domain.audit.ChainHead;
 import io.quorumkeep.node.state.codec.JcaSha256;
 import java.lang.management.ManagementFactory;
 import java.lang.management.ThreadMXBean;
@@ -11,8 +11,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Measures how many records one thread makes ready for a sink in a second of its processor time:
- * run its {@code main}. The figures have to stay above the rate at which a cluster writes records.
+ * Measures how many records one thread makes ready for a sink in a second of its CPU time: run its
+ * {@code main}. The figures have to stay above the rate at which a cluster writes records.
  */
 final class AuditJsonEncoderThroughput {
   private static final Logger LOGGER = LoggerFactory.getLogger(AuditJsonEncoderThroughput.class);
@@ -32,7 +32,11 @@ final class AuditJsonEncoderThroughput {
     AuditJsonEncoder json = new AuditJsonEncoder(AuditTrail.CHAIN);
     AuditOutbox outbox =
         new AuditOutbox(
-            trail.store(), new JcaSha256(), new AuditJsonEncoder(AuditTrail.CHAIN), RECORDS, 1 << 30);
+            trail.store(),
+            new JcaSha256(),
+            new AuditJsonEncoder(AuditTrail.CHAIN),
+            RECORDS,
+            1 << 30);
     for (int round = 1; round <= ROUNDS; round++) {
       long bytes = 0;
       long start = CPU.getCurrentThreadCpuTime();

@@ -378,7 +378,11 @@ class FileAuditSinkTest extends AuditSinkContract {
 
   private AuditSink newSink(FileAuditSink.Disk disk) {
     return new FileAuditSink(
-        file(), directory.resolve("audit.position"), AuditTrail.CHAIN, FileRotationLimits.NONE, disk);
+        file(),
+        directory.resolve("audit.position"),
+        AuditTrail.CHAIN,
+        FileRotationLimits.NONE,
+        disk);
   }
 
   private AuditSink newSink(FileRotationLimits limits) {

@@ -48,7 +48,8 @@ class HttpWitnessClientTest {
     server.start();
     try {
       WitnessClient witness =
-          new HttpWitnessClient("http://127.0.0.1:" + server.getAddress().getPort(), KEY, null, "test");
+          new HttpWitnessClient(
+              "http://127.0.0.1:" + server.getAddress().getPort(), KEY, null, "test");
       assertThatThrownBy(() -> witness.last("any").get(30, TimeUnit.SECONDS))
           .isInstanceOf(ExecutionException.class)
           .hasMessageContaining(words);

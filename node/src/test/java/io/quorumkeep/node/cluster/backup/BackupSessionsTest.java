@@ -61,7 +61,8 @@ class BackupSessionsTest {
     put(
         Table.ERASURE,
         RowKeys.single(),
-        StorageCodec.ERASURE.encode(ErasureState.start().founded(secrets.fingerprint(1, CLUSTER_ID))));
+        StorageCodec.ERASURE.encode(
+            ErasureState.start().founded(secrets.fingerprint(1, CLUSTER_ID))));
   }
 
   @AfterEach
@@ -227,7 +228,7 @@ class BackupSessionsTest {
     boolean last = false;
     while (!last) {
       BackupSessions.Chunk piece = Objects.requireNonNull(from.read(name, parts.size()).join());
-      // Whoever lost an answer asks again.
+      // Whoever lost a response asks again.
       assertThat(from.read(name, parts.size()).join()).isEqualTo(piece);
       parts.add(piece.content().toByteArray());
       last = piece.last();
@@ -258,7 +259,8 @@ class BackupSessionsTest {
     return files;
   }
 
-  private static EpochSecrets restore(BackupFiles files, BackupSessions.Started begun, KeyValueStore into) {
+  private static EpochSecrets restore(
+      BackupFiles files, BackupSessions.Started begun, KeyValueStore into) {
     return restore(files, RECOVERY.open(begun.sealedKeys()).orElseThrow(), into);
   }
 

@@ -10,7 +10,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.stream.Collectors;
 
-/** Makes the tables of docs/reference/algorithms.md from the catalogue. */
+/** Makes the tables of docs/reference/algorithms.md from the catalog. */
 final class AlgorithmDocument {
   private static final Map<Class<? extends Scheme>, String> USES = new LinkedHashMap<>();
 

@@ -8,7 +8,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 
-/** The tables of docs/reference/algorithms.md stand between markers; the text around them is written. */
+/**
+ * The tables of docs/reference/algorithms.md stand between markers; the text around them is
+ * written.
+ */
 class AlgorithmDocumentTest {
   private static final Path PAGE = Path.of("..", "docs", "reference/algorithms.md");
 

@@ -26,7 +26,8 @@ class AlgorithmSelfTestTest {
       tried++;
     }
 
-    long slow = SchemeRegistry.all().stream().filter(one -> one.name().startsWith("SLH-DSA")).count();
+    long slow =
+        SchemeRegistry.all().stream().filter(one -> one.name().startsWith("SLH-DSA")).count();
     assertThat(tried).isEqualTo(SchemeRegistry.all().size() - slow).isPositive();
     assertThat(broken).isEmpty();
     assertThat(KeyKindRegistry.all()).allMatch(kind -> test.passes(kind.label()));
@@ -41,7 +42,10 @@ class AlgorithmSelfTestTest {
             .findFirst()
             .orElseThrow();
     AlgorithmSelfTest test =
-        test(List.of(new FaultyCipher((EncryptionScheme) right), SchemeRegistry.encryption("CHACHA20", false)));
+        test(
+            List.of(
+                new FaultyCipher((EncryptionScheme) right),
+                SchemeRegistry.encryption("CHACHA20", false)));
 
     assertThat(test.passes(right.keyLabels().iterator().next())).isFalse();
     assertThat(test.passes(right.keyLabels().iterator().next())).isFalse();

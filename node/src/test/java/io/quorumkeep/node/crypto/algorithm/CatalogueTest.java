@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.quorumkeep.node.crypto.EntropySource;
-import io.quorumkeep.node.crypto.InvalidMaterialException;
 import io.quorumkeep.node.crypto.InvalidCryptoInputException;
+import io.quorumkeep.node.crypto.InvalidMaterialException;
 import io.quorumkeep.node.crypto.SecretBytes;
 import io.quorumkeep.node.crypto.SystemEntropy;
 import java.util.Arrays;
@@ -24,7 +24,8 @@ class CatalogueTest {
   private static final EntropySource ENTROPY = new SystemEntropy();
 
   static Stream<KeyKind> quickKinds() {
-    return KeyKindRegistry.all().stream().filter(kind -> !kind.label().matches("RSA_4096|SLH.*[^8]S"));
+    return KeyKindRegistry.all().stream()
+        .filter(kind -> !kind.label().matches("RSA_4096|SLH.*[^8]S"));
   }
 
   @Test
@@ -61,8 +62,10 @@ class CatalogueTest {
 
   @Test
   void givenNumberOfAnotherUse_whenAsked_thenItIsRefused() {
-    assertThatThrownBy(() -> SchemeRegistry.encryption(59)).isInstanceOf(InvalidCryptoInputException.class);
-    assertThatThrownBy(() -> SchemeRegistry.signing(200)).isInstanceOf(InvalidCryptoInputException.class);
+    assertThatThrownBy(() -> SchemeRegistry.encryption(59))
+        .isInstanceOf(InvalidCryptoInputException.class);
+    assertThatThrownBy(() -> SchemeRegistry.signing(200))
+        .isInstanceOf(InvalidCryptoInputException.class);
     assertThatThrownBy(() -> SchemeRegistry.signing("AES_256"))
         .isInstanceOf(IllegalArgumentException.class);
   }

@@ -4,7 +4,7 @@ package io.quorumkeep.node.crypto.algorithm;
 import io.quorumkeep.node.crypto.EntropySource;
 import io.quorumkeep.node.crypto.SecretBytes;
 
-/** A cipher as of a processor that miscalculates: one bit of what it encrypts is wrong. */
+/** A cipher as of a CPU that miscalculates: one bit of what it encrypts is wrong. */
 public record FaultyCipher(EncryptionScheme right) implements EncryptionScheme {
   @Override
   public SchemeId id() {
@@ -13,7 +13,11 @@ public record FaultyCipher(EncryptionScheme right) implements EncryptionScheme {
 
   @Override
   public byte[] encrypt(
-      SecretBytes key, byte[] nonce, EntropySource entropy, byte[] associatedData, byte[] plaintext) {
+      SecretBytes key,
+      byte[] nonce,
+      EntropySource entropy,
+      byte[] associatedData,
+      byte[] plaintext) {
     byte[] body = right.encrypt(key, nonce, entropy, associatedData, plaintext);
     body[body.length - 1] ^= 1;
     return body;

@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.fail;
 
 import io.quorumkeep.node.crypto.EntropySource;
-import io.quorumkeep.node.crypto.InvalidMaterialException;
 import io.quorumkeep.node.crypto.InvalidCryptoInputException;
+import io.quorumkeep.node.crypto.InvalidMaterialException;
 import io.quorumkeep.node.crypto.SecretBytes;
 import io.quorumkeep.node.crypto.SystemEntropy;
 import java.util.Arrays;
@@ -41,7 +41,8 @@ class MalformedInputTest {
   @MethodSource("quickSchemes")
   void givenChangedInput_whenUsed_thenItIsRefusedInOneWay(Scheme scheme) {
     KeyKind kind = KeyKindRegistry.of(scheme.keyLabels().iterator().next());
-    SecretBytes key = kind instanceof RsaKeyKind ? RsaSelfTestKey.material() : kind.generate(ENTROPY);
+    SecretBytes key =
+        kind instanceof RsaKeyKind ? RsaSelfTestKey.material() : kind.generate(ENTROPY);
     byte[] publicKey = kind.publicKey(key);
     if (scheme instanceof EncryptionScheme encryption) {
       byte[] nonce = ENTROPY.bytes(EncryptionScheme.NONCE_BYTES);

@@ -144,8 +144,7 @@ class PkiWriterTest {
   }
 
   @Test
-  void givenCasOnDisk_whenANodeIsAddedLater_thenTheSameCaCertifiesIt()
-      throws Exception {
+  void givenCasOnDisk_whenANodeIsAddedLater_thenTheSameCaCertifiesIt() throws Exception {
     writer(Clock.systemUTC()).addNode("node-2");
 
     read("nodes/node-2/peer").certificate().verify(read("cluster-ca").certificate().getPublicKey());

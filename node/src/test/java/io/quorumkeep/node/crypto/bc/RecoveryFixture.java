@@ -30,7 +30,7 @@ import org.bouncycastle.jce.provider.BouncyCastleProvider;
 import org.bouncycastle.operator.OperatorCreationException;
 import org.bouncycastle.operator.jcajce.JcaContentSignerBuilder;
 
-/** A recovery recipient of a test, who can open images. */
+/** A recovery recipient of a test, who can open escrow copies. */
 public final class RecoveryFixture {
   private static final BouncyCastleProvider PROVIDER = new BouncyCastleProvider();
 
@@ -125,7 +125,7 @@ public final class RecoveryFixture {
     }
   }
 
-  /** What an image holds, if it opens. */
+  /** What an escrow copy holds, if it opens. */
   public Optional<byte[]> open(byte[] image) {
     CMSAuthEnvelopedData envelope;
     try {

@@ -20,7 +20,7 @@ public final class TestSealer implements EscrowSealer {
     sealer = sealer(recipients);
   }
 
-  /** From now on, this happens before each image. */
+  /** From now on, this happens before each escrow copy. */
   public void beforeEach(Runnable action) {
     beforeEach = action;
   }

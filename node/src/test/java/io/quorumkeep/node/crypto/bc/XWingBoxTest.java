@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.quorumkeep.node.crypto.AesGcm;
-import io.quorumkeep.node.crypto.SecretBytes;
 import io.quorumkeep.node.crypto.SealedBox;
+import io.quorumkeep.node.crypto.SecretBytes;
 import io.quorumkeep.node.crypto.SystemEntropy;
 import io.quorumkeep.node.crypto.UnwrapException;
 import java.security.MessageDigest;

@@ -66,9 +66,11 @@ class AuditRecordBlockTest {
       long first = random.nextLong(1L << 40);
       List<AuditRecord> records = new ArrayList<>();
       for (int j = random.nextInt(20); j >= 0; j--) {
-        records.add(ofOneEntry(AuditRecordEncodingTest.randomRecord(random), first + records.size()));
+        records.add(
+            ofOneEntry(AuditRecordEncodingTest.randomRecord(random), first + records.size()));
       }
-      assertThat(AuditRecordBlock.decode(AuditRecordBlock.encode(records), 0, first)).isEqualTo(records);
+      assertThat(AuditRecordBlock.decode(AuditRecordBlock.encode(records), 0, first))
+          .isEqualTo(records);
     }
   }
 

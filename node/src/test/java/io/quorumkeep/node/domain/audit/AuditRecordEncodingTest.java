@@ -165,7 +165,8 @@ class AuditRecordEncodingTest {
   }
 
   private static void assertCorrupt(byte[] bytes) {
-    assertThatThrownBy(() -> AuditRecordEncoding.decode(bytes)).isInstanceOf(CorruptLogException.class);
+    assertThatThrownBy(() -> AuditRecordEncoding.decode(bytes))
+        .isInstanceOf(CorruptLogException.class);
   }
 
   private static byte[] changed(UnaryOperator<byte[]> change) {

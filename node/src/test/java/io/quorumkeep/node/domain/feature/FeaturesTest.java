@@ -3,8 +3,8 @@ package io.quorumkeep.node.domain.feature;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorumkeep.node.domain.RejectionReason;
 import io.quorumkeep.node.domain.Rejection;
+import io.quorumkeep.node.domain.RejectionReason;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 

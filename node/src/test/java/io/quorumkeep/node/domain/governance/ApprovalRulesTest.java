@@ -15,8 +15,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorumkeep.node.domain.KeyName;
 import io.quorumkeep.node.domain.Principal;
-import io.quorumkeep.node.domain.RejectionReason;
 import io.quorumkeep.node.domain.Rejection;
+import io.quorumkeep.node.domain.RejectionReason;
 import java.time.Instant;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -35,7 +35,9 @@ class ApprovalRulesTest {
   }
 
   private static @Nullable RejectionReason reason(ApprovalStatus approvalStatus) {
-    return approvalStatus instanceof ApprovalStatus.Refused refused ? refused.rejection().reason() : null;
+    return approvalStatus instanceof ApprovalStatus.Refused refused
+        ? refused.rejection().reason()
+        : null;
   }
 
   @Test
@@ -57,7 +59,8 @@ class ApprovalRulesTest {
   @Test
   void givenApprovedProposal_whenCarriedOut_thenItIsToBeUsedUp() {
     assertThat(check(DESTROY, 1, proposal(1, BOB), SOON, ALICE))
-        .isEqualTo(new ApprovalStatus.Cleared(new GovernanceEvent.ProposalConsumed("p", SOON, ALICE)));
+        .isEqualTo(
+            new ApprovalStatus.Cleared(new GovernanceEvent.ProposalConsumed("p", SOON, ALICE)));
   }
 
   static Stream<Arguments> states() {
@@ -72,7 +75,8 @@ class ApprovalRulesTest {
         Arguments.of("last moment", proposal(1, BOB), NOON.plus(DAY).minusMillis(1), null),
         Arguments.of("withdrawn", closed(false), SOON, RejectionReason.PROPOSAL_CLOSED),
         Arguments.of("consumed", closed(true), SOON, RejectionReason.PROPOSAL_CLOSED),
-        Arguments.of("consumed, expired", closed(true), NOON.plus(DAY), RejectionReason.PROPOSAL_CLOSED));
+        Arguments.of(
+            "consumed, expired", closed(true), NOON.plus(DAY), RejectionReason.PROPOSAL_CLOSED));
   }
 
   @ParameterizedTest(name = "{0}")
@@ -88,11 +92,13 @@ class ApprovalRulesTest {
     assertThat(check(DESTROY, 3, proposal(1, BOB, CAROL), SOON, ALICE))
         .isEqualTo(
             new ApprovalStatus.Refused(
-                new Rejection(RejectionReason.APPROVALS_MISSING, "the proposal has 2 of 3 approvals")));
+                new Rejection(
+                    RejectionReason.APPROVALS_MISSING, "the proposal has 2 of 3 approvals")));
     assertThat(check(DESTROY, 0, proposal(3, BOB, CAROL), SOON, ALICE))
         .isEqualTo(
             new ApprovalStatus.Refused(
-                new Rejection(RejectionReason.APPROVALS_MISSING, "the proposal has 2 of 3 approvals")));
+                new Rejection(
+                    RejectionReason.APPROVALS_MISSING, "the proposal has 2 of 3 approvals")));
   }
 
   @Test

@@ -50,10 +50,22 @@ class GovernanceRulesTest {
                 .mapToObj(i -> new Principal("spiffe://example.org/people/p" + i))
                 .toArray(Principal[]::new));
     return Stream.of(
-        row("none", null, SOON, null, RejectionReason.PROPOSAL_NOT_FOUND, RejectionReason.PROPOSAL_NOT_FOUND),
+        row(
+            "none",
+            null,
+            SOON,
+            null,
+            RejectionReason.PROPOSAL_NOT_FOUND,
+            RejectionReason.PROPOSAL_NOT_FOUND),
         row("pending", pending, SOON, RejectionReason.PROPOSAL_ALREADY_EXISTS, null, null),
         row("approved", approved, SOON, RejectionReason.PROPOSAL_ALREADY_EXISTS, null, null),
-        row("full", full, SOON, RejectionReason.PROPOSAL_ALREADY_EXISTS, RejectionReason.PROPOSAL_CLOSED, null),
+        row(
+            "full",
+            full,
+            SOON,
+            RejectionReason.PROPOSAL_ALREADY_EXISTS,
+            RejectionReason.PROPOSAL_CLOSED,
+            null),
         row("last moment", pending, TOMORROW.minusMillis(1), exists(), null, null),
         row("expired", pending, TOMORROW, exists(), expired(), expired()),
         row("approved, expired", approved, TOMORROW, exists(), expired(), expired()),
@@ -119,7 +131,8 @@ class GovernanceRulesTest {
 
   @Test
   void givenApproval_whenTheSameApprovesAgain_thenAlreadyApproved() {
-    assertThat(reason(proposal(2, BOB), APPROVE, SOON, BOB)).isEqualTo(RejectionReason.ALREADY_APPROVED);
+    assertThat(reason(proposal(2, BOB), APPROVE, SOON, BOB))
+        .isEqualTo(RejectionReason.ALREADY_APPROVED);
     assertThat(reason(proposal(2, BOB), APPROVE, SOON, CAROL)).isNull();
   }
 

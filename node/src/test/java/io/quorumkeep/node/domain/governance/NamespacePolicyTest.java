@@ -10,8 +10,8 @@ import static io.quorumkeep.node.domain.key.KeyAlgorithm.AES_256;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.quorumkeep.node.domain.RejectionReason;
 import io.quorumkeep.node.domain.Rejection;
+import io.quorumkeep.node.domain.RejectionReason;
 import io.quorumkeep.node.domain.key.KeyAlgorithm;
 import java.time.Duration;
 import java.util.List;
@@ -40,11 +40,15 @@ class NamespacePolicyTest {
     for (KeyAlgorithm algorithm : KeyAlgorithm.values()) {
       Rejection refusal = DEFAULT.refusal(algorithm);
       if (algorithm.isLegacy()) {
-        assertThat(refusal).extracting(Rejection::reason).isEqualTo(RejectionReason.ALGORITHM_FORBIDDEN);
+        assertThat(refusal)
+            .extracting(Rejection::reason)
+            .isEqualTo(RejectionReason.ALGORITHM_FORBIDDEN);
       } else if (algorithm.strengthBits() >= 128) {
         assertThat(refusal).isNull();
       } else {
-        assertThat(refusal).extracting(Rejection::reason).isEqualTo(RejectionReason.STRENGTH_TOO_LOW);
+        assertThat(refusal)
+            .extracting(Rejection::reason)
+            .isEqualTo(RejectionReason.STRENGTH_TOO_LOW);
       }
     }
     assertThat(policy(List.of(), 112, Map.of()).refusal(KeyAlgorithm.RSA_2048)).isNull();

@@ -41,7 +41,8 @@ class ActivationEditTest {
     Key after = folded(key, edit(NOON.minusSeconds(secondsAgo)));
 
     assertThat(KeyDeadline.of(after)).containsExactly(activationAt(NOON));
-    ScheduledActionDecider.Due due = new ScheduledActionDecider.Due(ScheduledActionKind.ACTIVATE, 0, 0, null);
+    ScheduledActionDecider.Due due =
+        new ScheduledActionDecider.Due(ScheduledActionKind.ACTIVATE, 0, 0, null);
     assertThat(ScheduledActionDecider.decide(after, null, due, NOON))
         .isEqualTo(KeyDecider.accepted(KeyDecider.activation(NAME, NOON, ATTRIBUTES)));
   }
@@ -87,7 +88,8 @@ class ActivationEditTest {
           .isInstanceOfSatisfying(
               KeyDecision.Rejected.class,
               rejected -> {
-                assertThat(rejected.rejection().reason()).isEqualTo(RejectionReason.KEY_STATE_FORBIDS);
+                assertThat(rejected.rejection().reason())
+                    .isEqualTo(RejectionReason.KEY_STATE_FORBIDS);
                 assertThat(rejected.rejection().detail()).contains(state.name());
               });
     }
@@ -104,7 +106,9 @@ class ActivationEditTest {
     Key moved = folded(planned, edit(TOMORROW));
     Key kept = folded(moved, new KeyCommand.CancelDestruction(NAME, 0, ""));
 
-    assertThat(KeyDeadline.of(moved)).extracting(KeyDeadline::kind).containsExactly(ScheduledActionKind.DESTROY);
+    assertThat(KeyDeadline.of(moved))
+        .extracting(KeyDeadline::kind)
+        .containsExactly(ScheduledActionKind.DESTROY);
     assertThat(KeyDeadline.of(kept)).containsExactly(activationAt(TOMORROW));
   }
 

@@ -23,7 +23,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.EnumSource.Mode;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** When an image must be there, may be made, may go, and brings a version back. */
+/** When an escrow copy must be there, may be made, may go, and brings a version back. */
 class ArchiveRulesTest {
   private static final Digest COMMITMENT = digest(1);
   private static final Digest IMAGE = digest(2);
@@ -50,7 +50,8 @@ class ArchiveRulesTest {
     KeyCommand revoke = revoke(0, RevocationReason.SUPERSEDED);
 
     assertThat(reason(key, null, revoke)).isEqualTo(RejectionReason.ARCHIVE_IMAGE_REQUIRED);
-    assertThat(reason(key.withCovered(2), null, revoke)).isEqualTo(RejectionReason.ARCHIVE_IMAGE_REQUIRED);
+    assertThat(reason(key.withCovered(2), null, revoke))
+        .isEqualTo(RejectionReason.ARCHIVE_IMAGE_REQUIRED);
     assertThat(reason(key.withCovered(3), null, revoke)).isNull();
   }
 

@@ -264,7 +264,8 @@ class KeyDeciderTest {
     assertThat(decision)
         .isInstanceOfSatisfying(
             Rejected.class,
-            rejected -> assertThat(rejected.rejection().reason()).isEqualTo(RejectionReason.ETAG_MISMATCH));
+            rejected ->
+                assertThat(rejected.rejection().reason()).isEqualTo(RejectionReason.ETAG_MISMATCH));
   }
 
   @ParameterizedTest

@@ -24,7 +24,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Random commands on one key, in the order in which they are judged: whatever is accepted can
+ * Random commands on one key, in the order in which they are evaluated: whatever is accepted can
  * follow, so no sequence of requests stops a node.
  */
 class KeyHistoryTest {
@@ -113,7 +113,8 @@ class KeyHistoryTest {
           deadline.kind() == ScheduledActionKind.ROTATE
               ? new ScheduledActionDecider.Due(deadline.kind(), 0, next, material(next))
               : new ScheduledActionDecider.Due(deadline.kind(), deadline.version(), 0, null);
-      KeyDecision decision = ScheduledActionDecider.decide(key, versions.get(deadline.version()), due, now);
+      KeyDecision decision =
+          ScheduledActionDecider.decide(key, versions.get(deadline.version()), due, now);
       if (decision instanceof KeyDecision.Accepted accepted) {
         accepted.events().forEach(this::fold);
       }

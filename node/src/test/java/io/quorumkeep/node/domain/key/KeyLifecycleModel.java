@@ -10,8 +10,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * One key as the documents describe it (NIST SP 800-57 Part 1 Rev. 5, section 7;
- * docs/reference/key-states.md), in numbers and words. Written without a look at how the code does it, and as
- * plain as can be: it is what the code is compared with.
+ * docs/reference/key-states.md), in numbers and words. Written without a look at how the code does
+ * it, and as plain as can be: it is what the code is compared with.
  */
 public final class KeyLifecycleModel {
   /** Accepted. */

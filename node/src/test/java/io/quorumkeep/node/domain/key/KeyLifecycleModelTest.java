@@ -22,9 +22,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * More than a million random commands, each judged by the code and by {@link KeyLifecycleModel}: the answer
- * is the same to the reason, and afterwards every state, date, count and deadline is. A failure
- * names its seed and all steps.
+ * More than a million random commands, each evaluated by the code and by {@link KeyLifecycleModel}:
+ * the answer is the same to the reason, and afterwards every state, date, count and deadline is. A
+ * failure names its seed and all steps.
  */
 class KeyLifecycleModelTest {
   private static final int LIVES = 2_200;
@@ -183,7 +183,8 @@ class KeyLifecycleModelTest {
       versions
           .values()
           .forEach(
-              version -> KeyDeadline.of(NAME, version).forEach(deadline -> all.add(text(deadline))));
+              version ->
+                  KeyDeadline.of(NAME, version).forEach(deadline -> all.add(text(deadline))));
       return all;
     }
 

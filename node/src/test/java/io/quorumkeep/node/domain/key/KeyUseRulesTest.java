@@ -8,8 +8,8 @@ import static io.quorumkeep.node.domain.key.KeyState.ACTIVE;
 import static io.quorumkeep.node.domain.key.KeyState.PRE_ACTIVE;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorumkeep.node.domain.RejectionReason;
 import io.quorumkeep.node.domain.Rejection;
+import io.quorumkeep.node.domain.RejectionReason;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.EnumMap;
@@ -131,9 +131,15 @@ class KeyUseRulesTest {
 
     Rejection rejection =
         KeyUseRules.check(
-            keyThatIs(ACTIVE), neverActive, KeyUseKind.RETRIEVE_VERSION, true, CREATED.plusSeconds(1));
+            keyThatIs(ACTIVE),
+            neverActive,
+            KeyUseKind.RETRIEVE_VERSION,
+            true,
+            CREATED.plusSeconds(1));
 
-    assertThat(rejection).extracting(Rejection::reason).isEqualTo(RejectionReason.KEY_STATE_FORBIDS);
+    assertThat(rejection)
+        .extracting(Rejection::reason)
+        .isEqualTo(RejectionReason.KEY_STATE_FORBIDS);
   }
 
   @Test
@@ -155,8 +161,10 @@ class KeyUseRulesTest {
             KeyFixtures.material(1));
     Instant far = Instant.parse("9999-12-31T23:59:59Z");
 
-    assertThat(KeyUseRules.check(keyThatIs(ACTIVE), version, KeyUseKind.RETRIEVE, false, far)).isNull();
-    assertThat(KeyUseRules.check(keyThatIs(ACTIVE), version, KeyUseKind.RETRIEVE_VERSION, false, far))
+    assertThat(KeyUseRules.check(keyThatIs(ACTIVE), version, KeyUseKind.RETRIEVE, false, far))
+        .isNull();
+    assertThat(
+            KeyUseRules.check(keyThatIs(ACTIVE), version, KeyUseKind.RETRIEVE_VERSION, false, far))
         .isNull();
   }
 
@@ -172,7 +180,8 @@ class KeyUseRulesTest {
   }
 
   private static @Nullable RejectionReason reason(@Nullable Key key, @Nullable KeyVersion version) {
-    Rejection rejection = KeyUseRules.check(key, version, KeyUseKind.RETRIEVE_VERSION, true, CREATED);
+    Rejection rejection =
+        KeyUseRules.check(key, version, KeyUseKind.RETRIEVE_VERSION, true, CREATED);
     return rejection == null ? null : rejection.reason();
   }
 

@@ -7,8 +7,8 @@ import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Something that is tried with a key, in plain numbers and words, so that a model can judge it that
- * shares nothing with the code.
+ * Something that is tried with a key, in plain numbers and words, so that a model can evaluate it
+ * that shares nothing with the code.
  *
  * @param op what
  * @param version of which version; 0 for the key, or for the current one
@@ -181,7 +181,8 @@ public record LifecycleStep(
   public ScheduledActionDecider.Due due() {
     ScheduledActionKind kind = ScheduledActionKind.valueOf(op.name().substring("DUE_".length()));
     return kind == ScheduledActionKind.ROTATE
-        ? new ScheduledActionDecider.Due(kind, version, (int) number, KeyFixtures.material((int) number))
+        ? new ScheduledActionDecider.Due(
+            kind, version, (int) number, KeyFixtures.material((int) number))
         : new ScheduledActionDecider.Due(kind, version, 0, null);
   }
 

@@ -107,7 +107,8 @@ public final class RandomLifecycle {
     long seen = random.nextInt(3) == 0 ? Math.max(1, model.revision() - random.nextInt(2)) : 0;
     boolean waits = model.state().equals("PRE_ACTIVE");
     if (random.nextInt(waits ? 2 : 8) > 0) {
-      return new LifecycleStep(Op.UPDATE, 0, seen, 0, traits(), 1 + random.nextInt(LifecycleStep.ALL));
+      return new LifecycleStep(
+          Op.UPDATE, 0, seen, 0, traits(), 1 + random.nextInt(LifecycleStep.ALL));
     }
     int mask = LifecycleStep.ACTIVATION | random.nextInt(1 + LifecycleStep.ALL);
     return new LifecycleStep(Op.UPDATE, 0, seen, activation(now), traits(), mask);

@@ -87,7 +87,8 @@ class ScheduledActionDeciderTest {
     assertThat(decision)
         .isInstanceOfSatisfying(
             KeyDecision.Rejected.class,
-            rejected -> assertThat(rejected.rejection().reason()).isEqualTo(RejectionReason.NOT_DUE));
+            rejected ->
+                assertThat(rejected.rejection().reason()).isEqualTo(RejectionReason.NOT_DUE));
   }
 
   @Test
@@ -96,7 +97,8 @@ class ScheduledActionDeciderTest {
     Instant due = NOON.plus(DAY.multipliedBy(10));
 
     assertNotDue(ScheduledActionDecider.decide(key, null, rotation(2), due.minusMillis(1)));
-    Key rotated = fold(key, ScheduledActionDecider.decide(key, null, rotation(2), due.plusSeconds(5)));
+    Key rotated =
+        fold(key, ScheduledActionDecider.decide(key, null, rotation(2), due.plusSeconds(5)));
 
     assertThat(rotated.currentVersion()).isEqualTo(2);
     assertThat(rotated.schedule().rotation()).isEqualTo(due.plus(DAY.multipliedBy(10)));
@@ -129,7 +131,8 @@ class ScheduledActionDeciderTest {
     Key triggered = KeyEvolution.evolve(key, new KeyEvent.RotationTriggered(NAME, NOON));
 
     assertThat(triggered.isRotationDue(NOON)).isTrue();
-    Key rotated = fold(triggered, ScheduledActionDecider.decide(triggered, null, rotation(2), NOON));
+    Key rotated =
+        fold(triggered, ScheduledActionDecider.decide(triggered, null, rotation(2), NOON));
     assertThat(rotated.schedule().rotation()).isNull();
     assertThat(key.attributes().rotation().isReachedBy(new Usage(1, 4, 0, NOON, 1))).isFalse();
     assertThat(key.attributes().rotation().isReachedBy(new Usage(1, 5, 0, NOON, 1))).isTrue();
@@ -148,8 +151,13 @@ class ScheduledActionDeciderTest {
     Key key = created(false, date, KeyFixtures.ATTRIBUTES);
 
     assertThat(key.state()).isEqualTo(KeyState.PRE_ACTIVE);
-    assertNotDue(ScheduledActionDecider.decide(key, null, due(ScheduledActionKind.ACTIVATE, 0), date.minusMillis(1)));
-    Key active = fold(key, ScheduledActionDecider.decide(key, null, due(ScheduledActionKind.ACTIVATE, 0), date));
+    assertNotDue(
+        ScheduledActionDecider.decide(
+            key, null, due(ScheduledActionKind.ACTIVATE, 0), date.minusMillis(1)));
+    Key active =
+        fold(
+            key,
+            ScheduledActionDecider.decide(key, null, due(ScheduledActionKind.ACTIVATE, 0), date));
     assertThat(active.state()).isEqualTo(KeyState.ACTIVE);
     assertThat(active.schedule().activation()).isNull();
   }
@@ -180,7 +188,8 @@ class ScheduledActionDeciderTest {
     Key key = key(RotationPolicy.MANUAL);
     Instant late = NOON.plus(DAY.multipliedBy(71));
 
-    KeyDecision decision = ScheduledActionDecider.decide(key, active(), due(ScheduledActionKind.WARN, 1), late);
+    KeyDecision decision =
+        ScheduledActionDecider.decide(key, active(), due(ScheduledActionKind.WARN, 1), late);
 
     assertThat(decision)
         .isEqualTo(
@@ -195,8 +204,11 @@ class ScheduledActionDeciderTest {
     KeyVersion warned = active().withWarnings(6);
     Instant end = NOON.plus(DAY.multipliedBy(100));
 
-    assertNotDue(ScheduledActionDecider.decide(key, warned, due(ScheduledActionKind.DEACTIVATE, 1), end.minusMillis(1)));
-    assertThat(ScheduledActionDecider.decide(key, warned, due(ScheduledActionKind.DEACTIVATE, 1), end))
+    assertNotDue(
+        ScheduledActionDecider.decide(
+            key, warned, due(ScheduledActionKind.DEACTIVATE, 1), end.minusMillis(1)));
+    assertThat(
+            ScheduledActionDecider.decide(key, warned, due(ScheduledActionKind.DEACTIVATE, 1), end))
         .isInstanceOf(KeyDecision.Accepted.class);
   }
 
@@ -219,7 +231,8 @@ class ScheduledActionDeciderTest {
         .isInstanceOfSatisfying(
             KeyDecision.Rejected.class,
             rejected ->
-                assertThat(rejected.rejection().reason()).isEqualTo(RejectionReason.ARCHIVE_IMAGE_REQUIRED));
+                assertThat(rejected.rejection().reason())
+                    .isEqualTo(RejectionReason.ARCHIVE_IMAGE_REQUIRED));
     assertThat(ScheduledActionDecider.decide(mirrored, archived, due, end))
         .isInstanceOf(KeyDecision.Accepted.class);
   }
@@ -249,7 +262,8 @@ class ScheduledActionDeciderTest {
       names = {"ACTIVE", "SUSPENDED"})
   void givenMirroredKey_whenAPeriodEndsAndAnImageIsBrought_thenArchivedAndDeactivatedAtOnce(
       KeyState state) {
-    KeyDecision decision = ScheduledActionDecider.decide(mirrored(), inState(state), WITH_IMAGE, END);
+    KeyDecision decision =
+        ScheduledActionDecider.decide(mirrored(), inState(state), WITH_IMAGE, END);
 
     assertThat(decision)
         .isEqualTo(
@@ -297,9 +311,11 @@ class ScheduledActionDeciderTest {
   @Test
   void givenImage_whenBroughtTooEarlyOrForAnythingElse_thenNothingHappens() {
     assertNotDue(
-        ScheduledActionDecider.decide(mirrored(), inState(KeyState.ACTIVE), WITH_IMAGE, END.minusMillis(1)));
+        ScheduledActionDecider.decide(
+            mirrored(), inState(KeyState.ACTIVE), WITH_IMAGE, END.minusMillis(1)));
     assertThatIllegalArgumentException()
-        .isThrownBy(() -> new ScheduledActionDecider.Due(ScheduledActionKind.DESTROY, 1, 0, null, IMAGE));
+        .isThrownBy(
+            () -> new ScheduledActionDecider.Due(ScheduledActionKind.DESTROY, 1, 0, null, IMAGE));
   }
 
   @Test
@@ -322,9 +338,13 @@ class ScheduledActionDeciderTest {
             new KeyEvent.DestructionScheduled(NAME, NOON, 0, NOON.plus(DAY), ""));
 
     assertNotDue(
-        ScheduledActionDecider.decide(planned, null, due(ScheduledActionKind.DESTROY, 0), NOON.plus(DAY).minusMillis(1)));
+        ScheduledActionDecider.decide(
+            planned, null, due(ScheduledActionKind.DESTROY, 0), NOON.plus(DAY).minusMillis(1)));
     Key gone =
-        fold(planned, ScheduledActionDecider.decide(planned, null, due(ScheduledActionKind.DESTROY, 0), NOON.plus(DAY)));
+        fold(
+            planned,
+            ScheduledActionDecider.decide(
+                planned, null, due(ScheduledActionKind.DESTROY, 0), NOON.plus(DAY)));
     assertThat(gone.state()).isEqualTo(KeyState.DESTROYED);
     assertThat(KeyDeadline.of(gone)).isEmpty();
   }
@@ -363,7 +383,8 @@ class ScheduledActionDeciderTest {
         new KeyVersion(
             1, KeyState.ACTIVE, NOON, UsagePeriods.WITHOUT_END.startingAt(NOON), null, material(1));
     Instant late = NOON.plus(DAY.multipliedBy(36_000));
-    ScheduledActionDecider.Due due = kind == ScheduledActionKind.ROTATE ? rotation(2) : due(kind, 1);
+    ScheduledActionDecider.Due due =
+        kind == ScheduledActionKind.ROTATE ? rotation(2) : due(kind, 1);
 
     assertNotDue(ScheduledActionDecider.decide(key, version, due, late));
     assertNotDue(ScheduledActionDecider.decide(null, null, due, late));

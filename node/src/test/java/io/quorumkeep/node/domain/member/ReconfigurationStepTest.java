@@ -3,8 +3,8 @@ package io.quorumkeep.node.domain.member;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorumkeep.node.domain.RejectionReason;
 import io.quorumkeep.node.domain.Rejection;
+import io.quorumkeep.node.domain.RejectionReason;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;

@@ -185,7 +185,8 @@ class ConditionsTest {
             always.creator(),
             conditions,
             0);
-    return GrantSet.of(effect == GrantEffect.DENY ? List.of(always, sometimes) : List.of(sometimes));
+    return GrantSet.of(
+        effect == GrantEffect.DENY ? List.of(always, sometimes) : List.of(sometimes));
   }
 
   private static boolean allow(GrantSet grants) {

@@ -111,7 +111,11 @@ class PolicyRulesTest {
         .isEqualTo(RejectionReason.LAST_ADMINISTRATOR);
     assertThat(
             PolicyRules.decide(
-                GrantSet.of(List.of(first)), denyEverything(Permission.RETRIEVE_KEY), NOON, 1, ALICE))
+                GrantSet.of(List.of(first)),
+                denyEverything(Permission.RETRIEVE_KEY),
+                NOON,
+                1,
+                ALICE))
         .isInstanceOf(PolicyRules.Decision.Accepted.class);
   }
 

@@ -12,9 +12,9 @@ import io.quorumkeep.node.crypto.SystemEntropy;
 import io.quorumkeep.node.domain.Principal;
 import io.quorumkeep.node.domain.erasure.ErasureState;
 import io.quorumkeep.node.keys.material.KeyMaterialService;
+import io.quorumkeep.node.keys.seal.EmptyEpochStore;
 import io.quorumkeep.node.keys.seal.EpochFileException;
 import io.quorumkeep.node.keys.seal.EpochKeyring;
-import io.quorumkeep.node.keys.seal.EmptyEpochStore;
 import io.quorumkeep.node.runtime.time.ManualScheduler;
 import io.quorumkeep.node.state.codec.ClusterFacts;
 import io.quorumkeep.node.state.commit.BatchObserver;
@@ -45,7 +45,8 @@ class ErasureCoordinatorTest {
   @Test
   void givenFailureInOneTick_whenTimePasses_thenTheNextTickComesAllTheSame() {
     ErasureCoordinator coordinator =
-        coordinator(new EpochKeyring(new EmptyEpochStore(), entropy), ClusterFacts.none(), this::epochs);
+        coordinator(
+            new EpochKeyring(new EmptyEpochStore(), entropy), ClusterFacts.none(), this::epochs);
     coordinator.start(new NoLog(), (peer, method, request, timeout) -> new CompletableFuture<>());
 
     assertThatThrownBy(() -> scheduler.runFor(Duration.ZERO))

@@ -108,7 +108,11 @@ class KeyMaterialServiceTest {
 
   private KeyMaterialService materials(ErasureState state) {
     return new KeyMaterialService(
-        new KeyMaterialWrapper(secrets, entropy), secrets, () -> CLUSTER, () -> state, label -> true);
+        new KeyMaterialWrapper(secrets, entropy),
+        secrets,
+        () -> CLUSTER,
+        () -> state,
+        label -> true);
   }
 
   private static WrappedMaterial generate(KeyMaterialService materials) {

@@ -195,7 +195,10 @@ class EpochFileCrashTest {
 
     /** In how many ways a write could end: well, or in one of three ways for each cut. */
     private int ways(int write) {
-      long failed = appendOutcomes.subList(0, write).stream().filter(appendOutcome -> appendOutcome > 0).count();
+      long failed =
+          appendOutcomes.subList(0, write).stream()
+              .filter(appendOutcome -> appendOutcome > 0)
+              .count();
       return failed < failures ? 1 + 3 * cuts.size() : 1;
     }
 
@@ -208,7 +211,8 @@ class EpochFileCrashTest {
 
     @Override
     public void write(int slot, byte[] bytes) throws IOException {
-      int appendOutcome = appendOutcomes.size() < planned.size() ? planned.get(appendOutcomes.size()) : 0;
+      int appendOutcome =
+          appendOutcomes.size() < planned.size() ? planned.get(appendOutcomes.size()) : 0;
       appendOutcomes.add(appendOutcome);
       if (appendOutcome == 0) {
         onDisk[slot] = bytes.clone();

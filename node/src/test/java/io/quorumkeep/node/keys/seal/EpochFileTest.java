@@ -261,7 +261,8 @@ class EpochFileTest {
   }
 
   private static byte[] sealed(byte[] disk, int slot) {
-    EpochFileSlot decoded = EpochFileSlot.decode(Arrays.copyOfRange(disk, slot * SLOT, (slot + 1) * SLOT));
+    EpochFileSlot decoded =
+        EpochFileSlot.decode(Arrays.copyOfRange(disk, slot * SLOT, (slot + 1) * SLOT));
     return requireNonNull(decoded).sealed();
   }
 

@@ -119,7 +119,8 @@ class EpochKeyringTest {
     other.createFirst(CLUSTER);
     String wanted = requireNonNull(other.fingerprint(EpochSecrets.CANDIDATE));
 
-    assertThatThrownBy(() -> keyring.createFirst(CLUSTER)).isInstanceOf(EpochTransferException.class);
+    assertThatThrownBy(() -> keyring.createFirst(CLUSTER))
+        .isInstanceOf(EpochTransferException.class);
     assertThatThrownBy(() -> keyring.accept(other.offer(1, keyring.newHandoverKey()), 1))
         .isInstanceOf(EpochTransferException.class);
     assertThatThrownBy(() -> keyring.add(answer(other, wanted), CLUSTER, Map.of(1, wanted)))
@@ -220,7 +221,8 @@ class EpochKeyringTest {
     assertThat(sealed.unseal()).isFalse();
     assertThat(sealed.conflictWith(CLUSTER)).isEmpty();
     assertThat(sealed.conflictWith("")).contains(CLUSTER);
-    assertThatThrownBy(() -> sealed.createFirst(ELSEWHERE)).isInstanceOf(EpochTransferException.class);
+    assertThatThrownBy(() -> sealed.createFirst(ELSEWHERE))
+        .isInstanceOf(EpochTransferException.class);
     assertThatThrownBy(() -> sealed.create(2)).isInstanceOf(EpochFileException.class);
     sealed.begun(CLUSTER, first);
     sealed.forget(1);
@@ -248,7 +250,8 @@ class EpochKeyringTest {
     assertThat(sealed.add(answer(other, first), CLUSTER, needed)).isFalse();
     assertThat(sealed.isSealed()).isTrue();
     assertThat(Files.readAllBytes(path)).isEqualTo(before);
-    byte[] all = keyring.answer(EpochSecretTransfer.request(CLUSTER, 0, needed.values(), new byte[0]));
+    byte[] all =
+        keyring.answer(EpochSecretTransfer.request(CLUSTER, 0, needed.values(), new byte[0]));
     assertThat(sealed.add(all, CLUSTER, needed)).isTrue();
 
     assertThat(sealed.isSealed()).isFalse();

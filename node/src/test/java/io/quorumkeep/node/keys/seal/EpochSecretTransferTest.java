@@ -150,7 +150,8 @@ class EpochSecretTransferTest {
         EpochTransferKey other = new EpochTransferKey(ENTROPY)) {
       giver.add(1, filled(7));
       String fingerprint = giver.fingerprint(1, CLUSTER);
-      byte[] request = EpochSecretTransfer.request(CLUSTER, 0, List.of(fingerprint), key.publicKey());
+      byte[] request =
+          EpochSecretTransfer.request(CLUSTER, 0, List.of(fingerprint), key.publicKey());
 
       byte[] answer = EpochSecretTransfer.answer(request, CLUSTER, 0, giver, ENTROPY);
 

@@ -12,8 +12,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * The seal on a real token. The contract is tried in this process, because it asks so often that
- * new ones would take minutes.
+ * The seal on a real HSM. The contract is tried in this process, because it asks so often that new
+ * ones would take minutes.
  */
 class HsmSealTest extends SealContract {
   private static final byte[] DATA = {1, 2, 3};

@@ -4,7 +4,7 @@ package io.quorumkeep.node.keys.seal;
 import io.quorumkeep.node.crypto.SecretBytes;
 import java.util.concurrent.atomic.AtomicBoolean;
 
-/** A seal that unseals only while its root key is in reach, as with a token that was taken out. */
+/** A seal that unseals only while its root key is in reach, as with an HSM that was taken out. */
 public final class SwitchedSeal implements Seal {
   private final Seal seal;
   private final AtomicBoolean inReach;

@@ -8,8 +8,8 @@ import io.quorumkeep.node.crypto.SystemEntropy;
 import io.quorumkeep.node.domain.ClusterSeal;
 import io.quorumkeep.node.domain.erasure.ErasureState;
 import io.quorumkeep.node.keys.material.KeyMaterialService;
-import io.quorumkeep.node.keys.seal.EpochKeyring;
 import io.quorumkeep.node.keys.seal.EmptyEpochStore;
+import io.quorumkeep.node.keys.seal.EpochKeyring;
 import io.quorumkeep.node.runtime.time.Scheduler;
 import java.time.Duration;
 import java.time.Instant;
@@ -35,7 +35,8 @@ class SealCoordinatorTest {
   private final Deque<Runnable> tasks = new ArrayDeque<>();
   private final SealCoordinator orders =
       new SealCoordinator(
-          new SealCoordinator.Dependencies("n1", keyring, new ByHand(), materials, seal::get, () -> {}));
+          new SealCoordinator.Dependencies(
+              "n1", keyring, new ByHand(), materials, seal::get, () -> {}));
 
   @Test
   void givenOutcomeThatIsKnownBeforeItIsCarriedOut_whenConfirmed_thenItWaits() {

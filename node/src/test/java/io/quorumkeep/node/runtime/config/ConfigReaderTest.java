@@ -792,7 +792,8 @@ class ConfigReaderTest {
                                         ? "| " + defaultText + " |"
                                         : "| `" + defaultText + "` |")
                                 && (key.contains("[]")
-                                    || line.contains("`" + ConfigParseContext.variableName(key) + "`"))));
+                                    || line.contains(
+                                        "`" + ConfigParseContext.variableName(key) + "`"))));
     assertThat(handbook.stream().filter(line -> line.startsWith("| `")))
         .hasSize(source.keys().size());
   }

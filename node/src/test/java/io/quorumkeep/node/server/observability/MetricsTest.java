@@ -35,7 +35,8 @@ class MetricsTest {
     call(Status.Code.OK, 3_000_000);
     call(Status.Code.OK, 60_000_000_000L);
 
-    MetricsScrape.Family family = MetricsScrape.of(metrics).family("quorumkeep_request_duration_seconds");
+    MetricsScrape.Family family =
+        MetricsScrape.of(metrics).family("quorumkeep_request_duration_seconds");
 
     String labels = "code=\"OK\",method=\"GetKey\",service=\"quorumkeep.v1.KeyService\"";
     String bucket = "quorumkeep_request_duration_seconds_bucket{" + labels + ",le=\"";

@@ -228,7 +228,7 @@ class OperationsServerTest {
     }
   }
 
-  /** Fails if the answer takes long, as an impatient probe would on a busy machine. */
+  /** Fails if the response takes long, as an impatient probe would on a busy machine. */
   private HttpResponse<String> getSoon(String path) throws IOException, InterruptedException {
     return client.send(
         HttpRequest.newBuilder(uri(path)).timeout(Duration.ofSeconds(3)).GET().build(),

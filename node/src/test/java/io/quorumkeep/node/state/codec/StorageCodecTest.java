@@ -65,7 +65,7 @@ class StorageCodecTest {
     ByteCorruption.flipEveryBit(
         bytes,
         flipped -> {
-          // Another spelling of the same value (true as 3, say) does no harm: it is written anew.
+          // Another spelling of the same value (true as 3, say) does no harm: it is rewritten.
           if (value.equals(read(kind, flipped))) {
             assertThat(kind.stored().encode(value)).isNotEqualTo(flipped);
           }
@@ -117,8 +117,8 @@ class StorageCodecTest {
   }
 
   /**
-   * Bytes as they were written once, and must be read and written for ever. After a release, lines
-   * are only added. Until the first one, {@code -Dquorumkeep.golden=write} makes the file anew.
+   * Bytes as they were written once, and must be read and written forever. After a release, lines
+   * are only added. Until the first one, {@code -Dquorumkeep.golden=write} makes the file again.
    */
   @Test
   void givenBytesOfOnce_whenReadAndWritten_thenTheSame() throws IOException {

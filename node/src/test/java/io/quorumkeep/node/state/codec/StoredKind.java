@@ -18,7 +18,10 @@ import java.util.stream.Stream;
  * @param message that it is stored as
  */
 record StoredKind(
-    String name, String message, StorageCodec<Object> stored, Function<RandomValues, Object> values) {
+    String name,
+    String message,
+    StorageCodec<Object> stored,
+    Function<RandomValues, Object> values) {
 
   /** Every row that {@link StorageCodec} names, every event and every command. */
   static Stream<StoredKind> all() {
@@ -32,7 +35,8 @@ record StoredKind(
                         "Command." + body.getSimpleName(),
                         "Command",
                         any(command),
-                        values -> new LogMessages.Command(1, 2, 3, 4, (CommandBody) values.of(body)))));
+                        values ->
+                            new LogMessages.Command(1, 2, 3, 4, (CommandBody) values.of(body)))));
   }
 
   private static Stream<StoredKind> of(Field constant) {

@@ -8,8 +8,8 @@ import io.quorumkeep.node.domain.RequestId;
 import io.quorumkeep.node.domain.batch.Batch;
 import io.quorumkeep.node.domain.batch.Command;
 import io.quorumkeep.node.domain.batch.CommandBody;
-import io.quorumkeep.node.domain.batch.Entry;
 import io.quorumkeep.node.domain.batch.CommandOutcome;
+import io.quorumkeep.node.domain.batch.Entry;
 import io.quorumkeep.node.domain.batch.Settled;
 import io.quorumkeep.node.runtime.time.ManualScheduler;
 import io.quorumkeep.node.state.codec.LogCodec;
@@ -135,7 +135,7 @@ public final class CommitFixture {
     public @Nullable PeerId leader = SELF;
     long term = 1;
 
-    /** Whether an entry is applied a millisecond after it was proposed; else it waits for ever. */
+    /** Whether an entry is applied a millisecond after it was proposed; else it waits forever. */
     boolean applies = true;
 
     /** Thrown once instead of proposing. */
@@ -169,7 +169,8 @@ public final class CommitFixture {
       for (Batch batch : entry.batches()) {
         if (batch.node().equals(SELF.value())) {
           commit.applied(
-              batch.number(), Collections.nCopies(batch.commands().size(), CommandOutcome.done(1, null)));
+              batch.number(),
+              Collections.nCopies(batch.commands().size(), CommandOutcome.done(1, null)));
         }
       }
     }

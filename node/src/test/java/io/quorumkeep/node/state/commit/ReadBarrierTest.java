@@ -21,7 +21,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
-/** A follower that lags, and a leader whose answers the test gives. */
+/** A follower that lags, and a leader whose responses the test gives. */
 class ReadBarrierTest {
   private static final PeerId SELF = new PeerId("n1");
   private static final Duration A_WHILE = Duration.ofMillis(100);

@@ -5,16 +5,16 @@ import static io.quorumkeep.node.state.machine.Requests.ADMIN;
 import static io.quorumkeep.node.state.machine.Requests.KEY;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorumkeep.node.domain.RejectionReason;
 import io.quorumkeep.node.domain.Rejection;
+import io.quorumkeep.node.domain.RejectionReason;
 import io.quorumkeep.node.domain.audit.AuditRecord;
 import io.quorumkeep.node.domain.batch.Batch;
 import io.quorumkeep.node.domain.batch.Command;
 import io.quorumkeep.node.domain.batch.CommandBody;
 import io.quorumkeep.node.domain.batch.CommandOutcome;
+import io.quorumkeep.node.domain.key.Key;
 import io.quorumkeep.node.domain.key.ScheduledActionDecider;
 import io.quorumkeep.node.domain.key.ScheduledActionKind;
-import io.quorumkeep.node.domain.key.Key;
 import io.quorumkeep.node.domain.key.UsagePeriods;
 import io.quorumkeep.node.state.store.Table;
 import java.nio.file.Path;
@@ -26,8 +26,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /**
- * A batch of unknown fate is proposed again, so the log may have it twice, and days may lie between
- * the two.
+ * A batch of unknown outcome is proposed again, so the log may have it twice, and days may lie
+ * between the two.
  */
 class BatchAppliedTwiceTest {
   private static final Duration PERIOD = Duration.ofDays(100);
@@ -56,7 +56,9 @@ class BatchAppliedTwiceTest {
         batch(
             100,
             requests.of(
-                ADMIN, new CommandBody.Due(KEY, new ScheduledActionDecider.Due(ScheduledActionKind.WARN, 1, 0, null))));
+                ADMIN,
+                new CommandBody.Due(
+                    KEY, new ScheduledActionDecider.Due(ScheduledActionKind.WARN, 1, 0, null))));
     replica.apply(StateMachineFixture.START.plus(PERIOD).minus(Duration.ofDays(7)), warn);
     List<AuditRecord> records = replica.audit();
     pass(meanwhile);

@@ -8,8 +8,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorumkeep.node.api.ApiRequests;
-import io.quorumkeep.node.domain.RejectionReason;
 import io.quorumkeep.node.domain.Rejection;
+import io.quorumkeep.node.domain.RejectionReason;
 import io.quorumkeep.node.domain.audit.AuditRecord.Detail;
 import io.quorumkeep.node.domain.batch.Command;
 import io.quorumkeep.node.domain.batch.CommandBody;
@@ -29,7 +29,7 @@ import java.time.Instant;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Bounds on the uses of a day, and fields of associated data, as the log judges them. */
+/** Bounds on the uses of a day, and fields of associated data, as the log evaluates them. */
 class ConditionsInLogTest {
   private static final String ALLOWED = "";
   private static final String DENIED = RejectionReason.PERMISSION_DENIED.name();

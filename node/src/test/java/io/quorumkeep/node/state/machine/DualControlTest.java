@@ -7,8 +7,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.quorumkeep.node.api.ApiRequests;
 import io.quorumkeep.node.domain.Permission;
 import io.quorumkeep.node.domain.Principal;
-import io.quorumkeep.node.domain.RejectionReason;
 import io.quorumkeep.node.domain.Rejection;
+import io.quorumkeep.node.domain.RejectionReason;
 import io.quorumkeep.node.domain.batch.Command;
 import io.quorumkeep.node.domain.batch.CommandOutcome;
 import io.quorumkeep.node.domain.governance.GovernanceCommand;
@@ -117,7 +117,8 @@ class DualControlTest {
 
     assertThat(outcomes)
         .extracting(DualControlTest::reason)
-        .containsExactly(null, RejectionReason.PROPOSAL_CLOSED, null, RejectionReason.GRANT_NOT_FOUND);
+        .containsExactly(
+            null, RejectionReason.PROPOSAL_CLOSED, null, RejectionReason.GRANT_NOT_FOUND);
     assertThat(proposal("p").closing()).isNotNull();
     assertReplayable();
   }

@@ -4,8 +4,8 @@ package io.quorumkeep.node.state.machine;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorumkeep.node.api.ApiRequests;
-import io.quorumkeep.node.domain.RejectionReason;
 import io.quorumkeep.node.domain.Rejection;
+import io.quorumkeep.node.domain.RejectionReason;
 import io.quorumkeep.node.domain.audit.AuditRecord;
 import io.quorumkeep.node.domain.batch.Command;
 import io.quorumkeep.node.domain.batch.CommandBody;
@@ -25,7 +25,7 @@ import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Steps of an erasure as entries of the log. */
+/** Steps of an erasure as log entries. */
 class ErasureInLogTest {
   private static final String FINGERPRINT = "ab".repeat(32);
   private static final byte[] BLOB = {7, 7, 7};
@@ -54,7 +54,9 @@ class ErasureInLogTest {
     int afterwards = replica.audit().size();
     CommandOutcome second = replica.one(again);
 
-    assertThat(first.rejection()).extracting(Rejection::reason).isEqualTo(RejectionReason.EPOCH_STALE);
+    assertThat(first.rejection())
+        .extracting(Rejection::reason)
+        .isEqualTo(RejectionReason.EPOCH_STALE);
     assertThat(first.sequence()).isZero();
     assertThat(afterwards).isEqualTo(records);
     assertThat(second.rejection()).isNull();
@@ -66,7 +68,8 @@ class ErasureInLogTest {
     turn();
     Key before = replica.state().key(Requests.KEY);
 
-    List<CommandOutcome> outcomes = replica.apply(move(), requests.use(Requests.ADMIN, Requests.KEY, 1));
+    List<CommandOutcome> outcomes =
+        replica.apply(move(), requests.use(Requests.ADMIN, Requests.KEY, 1));
     Key after = replica.state().key(Requests.KEY);
 
     assertThat(after).isEqualTo(before);

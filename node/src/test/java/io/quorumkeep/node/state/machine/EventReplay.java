@@ -301,7 +301,8 @@ public final class EventReplay {
   /** Grants are few, so all of them are written each time. */
   private void save() {
     try (KeyValueStore.Batch batch = into.begin()) {
-      keys.forEach((name, key) -> batch.put(Table.KEYS, RowKeys.key(name), StorageCodec.KEY.encode(key)));
+      keys.forEach(
+          (name, key) -> batch.put(Table.KEYS, RowKeys.key(name), StorageCodec.KEY.encode(key)));
       versions.forEach(
           (id, version) ->
               batch.put(
@@ -322,7 +323,8 @@ public final class EventReplay {
                   StorageCodec.NAMESPACE_POLICY.encode(policy)));
       proposals.forEach(
           (id, proposal) ->
-              batch.put(Table.PROPOSALS, RowKeys.proposal(id), StorageCodec.PROPOSAL.encode(proposal)));
+              batch.put(
+                  Table.PROPOSALS, RowKeys.proposal(id), StorageCodec.PROPOSAL.encode(proposal)));
       history.forEach(row -> batch.put(Table.KEY_HISTORY, row, FIRST));
       into.scan(
           Table.GRANTS,

@@ -5,8 +5,8 @@ import static io.quorumkeep.node.state.machine.Requests.KEY;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorumkeep.node.domain.KeyName;
-import io.quorumkeep.node.domain.RejectionReason;
 import io.quorumkeep.node.domain.Rejection;
+import io.quorumkeep.node.domain.RejectionReason;
 import io.quorumkeep.node.domain.batch.Command;
 import io.quorumkeep.node.state.store.Table;
 import java.time.Duration;

@@ -11,13 +11,13 @@ import io.quorumkeep.node.domain.audit.AuditRecord;
 import io.quorumkeep.node.domain.batch.Command;
 import io.quorumkeep.node.domain.batch.CommandBody;
 import io.quorumkeep.node.domain.batch.CommandOutcome;
-import io.quorumkeep.node.domain.key.ScheduledActionDecider;
-import io.quorumkeep.node.domain.key.ScheduledActionKind;
 import io.quorumkeep.node.domain.key.KeyCommand;
 import io.quorumkeep.node.domain.key.KeyEdit;
 import io.quorumkeep.node.domain.key.KeyImage;
 import io.quorumkeep.node.domain.key.KeyState;
 import io.quorumkeep.node.domain.key.KeyVersion;
+import io.quorumkeep.node.domain.key.ScheduledActionDecider;
+import io.quorumkeep.node.domain.key.ScheduledActionKind;
 import io.quorumkeep.node.domain.key.UsagePeriods;
 import io.quorumkeep.node.state.codec.StorageCodec;
 import io.quorumkeep.node.state.store.RowKeys;
@@ -30,7 +30,7 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Images that come with the deactivation of a mirrored version by its date, in the log. */
+/** Escrow copies that come with the deactivation of a mirrored version by its date, in the log. */
 class ImageWhenDueTest {
   private static final KeyName KEY = new KeyName("payments", "mirrored");
   private static final Duration HOUR = Duration.ofHours(1);
@@ -128,7 +128,9 @@ class ImageWhenDueTest {
   private Command due(@Nullable KeyImage image) {
     return requests.of(
         Requests.ADMIN,
-        new CommandBody.Due(KEY, new ScheduledActionDecider.Due(ScheduledActionKind.DEACTIVATE, 1, 0, null, image)));
+        new CommandBody.Due(
+            KEY,
+            new ScheduledActionDecider.Due(ScheduledActionKind.DEACTIVATE, 1, 0, null, image)));
   }
 
   private void mirror(boolean mirrored) {

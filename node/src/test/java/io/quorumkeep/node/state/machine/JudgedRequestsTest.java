@@ -44,12 +44,12 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Judges requests at the border of every limit as the log does, and compares the outcome and the
+ * Evaluates requests at the border of every limit as the log does, and compares the outcome and the
  * state afterwards with what they were when the feature level came.
  *
  * <p><b>If this fails,</b> a check that is part of the log was changed: a length, a character, a
- * count, a time, or the text of an audit record. Nodes with the build before would judge the same
- * entry otherwise, and the replicas would fall apart. So give the new rule to the next feature
+ * count, a time, or the text of an audit record. Nodes with the build before would evaluate the
+ * same entry otherwise, and the replicas would fall apart. So give the new rule to the next feature
  * level, and keep the old one for entries of the older levels.
  *
  * <p>A new level needs a new file. This makes it, and leaves alone those that are there:
@@ -59,7 +59,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * </pre>
  *
  * <p>{@code digests.txt} names the files with the digests of what they say, so that none can be
- * made anew with another content.
+ * recreated with another content.
  */
 class JudgedRequestsTest {
   private static final Path FILES = Path.of("src/test/resources/golden/judged");
@@ -138,7 +138,8 @@ class JudgedRequestsTest {
 
   @ParameterizedTest
   @MethodSource("levels")
-  void givenRequestsAtEveryBorder_whenEvaluated_thenAsWhenTheLevelCame(int level) throws IOException {
+  void givenRequestsAtEveryBorder_whenEvaluated_thenAsWhenTheLevelCame(int level)
+      throws IOException {
     SortedMap<Integer, String> files = digests().tailMap(level);
     assertThat(files).as("a file for level %d: read the top of this test", level).isNotEmpty();
     int last = files.firstKey();
@@ -161,7 +162,7 @@ class JudgedRequestsTest {
         .isEmpty();
   }
 
-  /** A state in which each request is judged as if it were the only one. */
+  /** A state in which each request is evaluated as if it were the only one. */
   private static final class Court {
     private final StateMachineFixture replica = new StateMachineFixture(NODE, 7, 3);
     private final Path before = Path.of("before");
@@ -216,7 +217,8 @@ class JudgedRequestsTest {
     entries.forEach(
         (entry, name) ->
             rows.add(
-                new Row(name, entry, courts.stream().map(court -> court.evaluate(entry)).toList())));
+                new Row(
+                    name, entry, courts.stream().map(court -> court.evaluate(entry)).toList())));
     return rows;
   }
 

@@ -5,10 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorumkeep.node.domain.batch.Command;
 import io.quorumkeep.node.domain.batch.CommandBody;
-import io.quorumkeep.node.domain.key.KeyDeadline;
-import io.quorumkeep.node.domain.key.ScheduledActionDecider;
 import io.quorumkeep.node.domain.key.KeyCommand;
+import io.quorumkeep.node.domain.key.KeyDeadline;
 import io.quorumkeep.node.domain.key.KeyState;
+import io.quorumkeep.node.domain.key.ScheduledActionDecider;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -92,7 +92,8 @@ class LargeKeyTest {
     return requests.of(
         Requests.ADMIN,
         new CommandBody.Due(
-            deadline.key(), new ScheduledActionDecider.Due(deadline.kind(), deadline.version(), 0, null)));
+            deadline.key(),
+            new ScheduledActionDecider.Due(deadline.kind(), deadline.version(), 0, null)));
   }
 
   private void assertReplays() {

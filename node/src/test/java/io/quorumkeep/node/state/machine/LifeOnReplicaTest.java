@@ -9,13 +9,13 @@ import io.quorumkeep.node.domain.Principal;
 import io.quorumkeep.node.domain.batch.Command;
 import io.quorumkeep.node.domain.batch.CommandBody;
 import io.quorumkeep.node.domain.batch.CommandOutcome;
-import io.quorumkeep.node.domain.key.KeyDeadline;
 import io.quorumkeep.node.domain.key.Key;
-import io.quorumkeep.node.domain.key.KeyVersion;
+import io.quorumkeep.node.domain.key.KeyDeadline;
 import io.quorumkeep.node.domain.key.KeyLifecycleModel;
+import io.quorumkeep.node.domain.key.KeyStateText;
+import io.quorumkeep.node.domain.key.KeyVersion;
 import io.quorumkeep.node.domain.key.LifecycleStep;
 import io.quorumkeep.node.domain.key.LifecycleStep.Op;
-import io.quorumkeep.node.domain.key.KeyStateText;
 import io.quorumkeep.node.domain.key.RandomLifecycle;
 import io.quorumkeep.node.domain.policy.ResourcePattern;
 import java.time.Instant;
@@ -30,8 +30,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Lives as in KeyLifecycleModelTest, but through the log, the codecs and the store, several commands in an
- * entry: the outcomes, the rows and the index of deadlines are as the model says.
+ * Lives as in KeyLifecycleModelTest, but through the log, the codecs and the store, several
+ * commands in an entry: the outcomes, the rows and the index of deadlines are as the model says.
  */
 class LifeOnReplicaTest {
   private static final int LIVES = 60;
@@ -54,7 +54,8 @@ class LifeOnReplicaTest {
     private final Requests requests = new Requests();
     private final List<KeyName> names =
         List.of(new KeyName("pay", "card"), new KeyName("pay", "cards"));
-    private final List<KeyLifecycleModel> models = List.of(new KeyLifecycleModel(), new KeyLifecycleModel());
+    private final List<KeyLifecycleModel> models =
+        List.of(new KeyLifecycleModel(), new KeyLifecycleModel());
     private final List<RandomLifecycle> lives;
     private final List<String> steps = new ArrayList<>();
     private long now = StateMachineFixture.START.toEpochMilli();
@@ -114,7 +115,9 @@ class LifeOnReplicaTest {
     }
 
     private static String reason(CommandOutcome outcome) {
-      return outcome.rejection() == null ? KeyLifecycleModel.OK : outcome.rejection().reason().name();
+      return outcome.rejection() == null
+          ? KeyLifecycleModel.OK
+          : outcome.rejection().reason().name();
     }
 
     private void checkRows() {

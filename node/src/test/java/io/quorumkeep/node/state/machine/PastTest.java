@@ -18,13 +18,13 @@ import io.quorumkeep.node.domain.key.Key;
 import io.quorumkeep.node.domain.key.KeyVersion;
 import io.quorumkeep.node.domain.key.WrappedMaterial;
 import io.quorumkeep.node.domain.policy.DailyUses;
-import io.quorumkeep.node.domain.policy.KeyUseContext;
 import io.quorumkeep.node.domain.policy.GrantSet;
+import io.quorumkeep.node.domain.policy.KeyUseContext;
 import io.quorumkeep.node.state.codec.ClusterFacts;
 import io.quorumkeep.node.state.codec.LogCodec;
 import io.quorumkeep.node.state.query.history.HistoryCutoff;
-import io.quorumkeep.node.state.query.history.PointInTime;
 import io.quorumkeep.node.state.query.history.HistoryReader;
+import io.quorumkeep.node.state.query.history.PointInTime;
 import io.quorumkeep.node.state.store.KeyValueStore;
 import io.quorumkeep.node.state.store.StateReader;
 import java.time.Instant;
@@ -84,7 +84,8 @@ class PastTest {
     return Objects.requireNonNull(found.cut());
   }
 
-  private static void assertSame(String what, HistoryReader past, HistoryCutoff cutoff, StateReader expected) {
+  private static void assertSame(
+      String what, HistoryReader past, HistoryCutoff cutoff, StateReader expected) {
     assertThat(past.grants(cutoff).all())
         .as("grants, %s", what)
         .isEqualTo(expected.grants("", GrantSet.MAX_GRANTS));
@@ -106,7 +107,7 @@ class PastTest {
     }
   }
 
-  /** An erasure wraps material anew, and that is no event of the key. */
+  /** An erasure wraps material again, and that is no event of the key. */
   private static @Nullable KeyVersion sameMaterial(
       @Nullable KeyVersion expected, @Nullable KeyVersion then) {
     if (expected == null || then == null) {
@@ -154,7 +155,8 @@ class PastTest {
     assertThat(past.find(new PointInTime.AtSequence(history.after.lastKey() + 1)).complaint())
         .contains("ends with record " + history.after.lastKey());
     assertThat(
-            past.key(new KeyName("ns0", "key-0"), 0, cut(past, new PointInTime.AtTime(Instant.EPOCH))))
+            past.key(
+                new KeyName("ns0", "key-0"), 0, cut(past, new PointInTime.AtTime(Instant.EPOCH))))
         .isEqualTo(HistoricalKey.beforeAll(0));
   }
 

@@ -16,8 +16,6 @@ import io.quorumkeep.node.domain.batch.Command;
 import io.quorumkeep.node.domain.batch.CommandBody;
 import io.quorumkeep.node.domain.batch.Settled;
 import io.quorumkeep.node.domain.feature.Features;
-import io.quorumkeep.node.domain.key.ScheduledActionDecider;
-import io.quorumkeep.node.domain.key.ScheduledActionKind;
 import io.quorumkeep.node.domain.key.KeyAlgorithm;
 import io.quorumkeep.node.domain.key.KeyAttributes;
 import io.quorumkeep.node.domain.key.KeyCommand;
@@ -26,6 +24,8 @@ import io.quorumkeep.node.domain.key.KeyImage;
 import io.quorumkeep.node.domain.key.KeyUsages;
 import io.quorumkeep.node.domain.key.RevocationReason;
 import io.quorumkeep.node.domain.key.RotationPolicy;
+import io.quorumkeep.node.domain.key.ScheduledActionDecider;
+import io.quorumkeep.node.domain.key.ScheduledActionKind;
 import io.quorumkeep.node.domain.key.UsageBudget;
 import io.quorumkeep.node.domain.key.UsagePeriods;
 import io.quorumkeep.node.domain.key.WrappedMaterial;
@@ -267,7 +267,8 @@ final class RandomHistory {
     List<ScheduledActionKind> kinds = List.of(ScheduledActionKind.values());
     ScheduledActionKind kind = kinds.get(random.nextInt(kinds.size()));
     return switch (kind) {
-      case ROTATE -> new ScheduledActionDecider.Due(kind, 0, 1 + version, material(key, 1 + version));
+      case ROTATE ->
+          new ScheduledActionDecider.Due(kind, 0, 1 + version, material(key, 1 + version));
       case ACTIVATE -> new ScheduledActionDecider.Due(kind, 0, 0, null);
       case DEACTIVATE ->
           new ScheduledActionDecider.Due(

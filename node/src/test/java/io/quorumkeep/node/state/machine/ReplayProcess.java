@@ -6,7 +6,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 
 /**
- * Applies a log that was written to a file, in a process of its own: whatever iterates in an order
+ * Applies a log that was written to a file, in a separate process: whatever iterates in an order
  * that the JVM salts comes out differently there.
  */
 final class ReplayProcess {

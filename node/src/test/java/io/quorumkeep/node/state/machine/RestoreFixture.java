@@ -12,16 +12,16 @@ import com.google.protobuf.Message;
 import io.quorumkeep.node.api.ApiRequests;
 import io.quorumkeep.node.domain.KeyName;
 import io.quorumkeep.node.domain.Permission;
-import io.quorumkeep.node.domain.RejectionReason;
 import io.quorumkeep.node.domain.Rejection;
+import io.quorumkeep.node.domain.RejectionReason;
 import io.quorumkeep.node.domain.RequestId;
 import io.quorumkeep.node.domain.batch.Command;
 import io.quorumkeep.node.domain.batch.CommandBody;
 import io.quorumkeep.node.domain.batch.CommandOutcome;
 import io.quorumkeep.node.domain.batch.Settled;
+import io.quorumkeep.node.domain.key.Key;
 import io.quorumkeep.node.domain.key.ScheduledActionDecider;
 import io.quorumkeep.node.domain.key.ScheduledActionKind;
-import io.quorumkeep.node.domain.key.Key;
 import io.quorumkeep.node.domain.policy.ResourcePattern;
 import io.quorumkeep.node.server.setup.ReplicaSettings;
 import io.quorumkeep.node.state.codec.JcaSha256;
@@ -68,7 +68,9 @@ abstract class RestoreFixture {
 
   Command destruction() {
     return requests.of(
-        ADMIN, new CommandBody.Due(KEY, new ScheduledActionDecider.Due(ScheduledActionKind.DESTROY, 0, 0, null)));
+        ADMIN,
+        new CommandBody.Due(
+            KEY, new ScheduledActionDecider.Due(ScheduledActionKind.DESTROY, 0, 0, null)));
   }
 
   LostAuditRecords nothing() {

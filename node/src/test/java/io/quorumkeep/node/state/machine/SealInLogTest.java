@@ -7,8 +7,8 @@ import com.google.protobuf.Message;
 import io.quorumkeep.node.api.ApiRequests;
 import io.quorumkeep.node.domain.ClusterSeal;
 import io.quorumkeep.node.domain.Principal;
-import io.quorumkeep.node.domain.RejectionReason;
 import io.quorumkeep.node.domain.Rejection;
+import io.quorumkeep.node.domain.RejectionReason;
 import io.quorumkeep.node.domain.audit.AuditRecord;
 import io.quorumkeep.node.domain.batch.Command;
 import io.quorumkeep.node.domain.batch.CommandBody;
@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** A cluster that is sealed by command, as the log judges it. */
+/** A cluster that is sealed by command, as the log evaluates it. */
 class SealInLogTest {
   private final StateMachineFixture replica = new StateMachineFixture();
   private final Requests requests = new Requests();
@@ -65,7 +65,8 @@ class SealInLogTest {
     assertThat(reason(replica.one(ask(Requests.APP, SealRequest.getDefaultInstance()))))
         .isEqualTo(RejectionReason.PERMISSION_DENIED);
     replica.one(seal());
-    assertThat(reason(replica.one(lift(Requests.APP)))).isEqualTo(RejectionReason.PERMISSION_DENIED);
+    assertThat(reason(replica.one(lift(Requests.APP))))
+        .isEqualTo(RejectionReason.PERMISSION_DENIED);
 
     assertThat(replica.state().seal().inForce()).isTrue();
   }

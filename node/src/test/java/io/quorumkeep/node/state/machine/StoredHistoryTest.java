@@ -25,10 +25,10 @@ import org.junit.jupiter.api.Test;
  *
  * <p><b>If this fails,</b> the build decides something else than the builds before it did, or
  * writes it in another way. A cluster in which both run would fall apart, and so would a node that
- * applies its own log once more. So do not store the log or the digests anew. Give the new rule to
+ * applies its own log once more. So do not store the log or the digests again. Give the new rule to
  * a new feature level instead, and keep the old rule for entries of the older levels.
  *
- * <p>Until the first release there are no such clusters, and the data may be made anew:
+ * <p>Until the first release there are no such clusters, and the data may be recreated:
  *
  * <pre>
  * mvn -pl node test -Dtest=StoredHistoryTest,StorageCodecTest -DargLine=-Dquorumkeep.golden=write

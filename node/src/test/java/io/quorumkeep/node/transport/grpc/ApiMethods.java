@@ -407,7 +407,7 @@ public final class ApiMethods {
   /**
    * Calls any method with one message of any bytes.
    *
-   * @return the last answer
+   * @return the last response
    * @throws io.grpc.StatusRuntimeException if the call fails
    */
   static <T> T call(Channel channel, MethodDescriptor<?, T> method, byte[]... messages) {

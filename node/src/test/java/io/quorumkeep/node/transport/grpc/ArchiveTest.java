@@ -47,7 +47,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Images of versions and what they are for, over the wire. */
+/** Escrow copies of versions and what they are for, over the wire. */
 class ArchiveTest {
   private static ApiFixture api;
   private static KeyServiceGrpc.KeyServiceBlockingStub keys;
@@ -276,7 +276,7 @@ class ArchiveTest {
     request.setProposal(
         persons.approved(GuardedOperation.GUARDED_OPERATION_EXPORT_ARCHIVE, version));
     GetImageResponse first = archive.getImage(request.build());
-    // The answer may have been lost: the same request again has the same answer.
+    // The response may have been lost: the same request again has the same response.
     assertThat(archive.getImage(request.build())).isEqualTo(first);
     assertThat(refusal(() -> archive.getImage(request.clone().clearRequestId().build())).reason())
         .isEqualTo("PROPOSAL_CLOSED");

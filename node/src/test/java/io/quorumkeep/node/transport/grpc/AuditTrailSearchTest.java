@@ -137,7 +137,8 @@ class AuditTrailSearchTest {
   }
 
   @Test
-  void givenACallerWithItsShareOfWaits_whenCallerWantsMore_thenOnlyThatCallerIsRefused() throws Exception {
+  void givenACallerWithItsShareOfWaits_whenCallerWantsMore_thenOnlyThatCallerIsRefused()
+      throws Exception {
     letShopRead();
     var request = from(api.node().auditSequence() + 1);
     List<Future<ListAuditRecordsResponse>> waiting = new ArrayList<>();

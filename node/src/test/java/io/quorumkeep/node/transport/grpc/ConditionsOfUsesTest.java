@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
 import io.quorumkeep.node.SingleNode;
-import io.quorumkeep.node.api.OperationDispatcher;
 import io.quorumkeep.node.api.CryptoDispatcher;
+import io.quorumkeep.node.api.OperationDispatcher;
 import io.quorumkeep.node.domain.Origin;
 import io.quorumkeep.node.domain.Principal;
 import io.quorumkeep.node.domain.RequestId;
@@ -115,9 +115,11 @@ class ConditionsOfUsesTest {
     SingleNode node = api.node();
     long before = node.auditSequence();
     OperationDispatcher.Caller admin =
-        new OperationDispatcher.Caller(new Origin(SingleNode.ADMIN, ""), new RequestId(1, 1), TIMEOUT);
+        new OperationDispatcher.Caller(
+            new Origin(SingleNode.ADMIN, ""), new RequestId(1, 1), TIMEOUT);
     CryptoDispatcher.IdentifiedRequest use =
-        new CryptoDispatcher.IdentifiedRequest(encrypt("tenant=a").getEncrypt(), new RequestId(1, 2));
+        new CryptoDispatcher.IdentifiedRequest(
+            encrypt("tenant=a").getEncrypt(), new RequestId(1, 2));
     node.holdLog();
     var granted = node.api().answer(admin, allow("new", "new", fields("tenant=a")));
     var answers =

@@ -71,7 +71,8 @@ class ErrorCatalogTest {
   @Test
   void givenSomethingUnforeseen_whenSent_thenItSaysNothingOfIt() {
     com.google.rpc.Status status =
-        ErrorStatusMapper.of(new CompletionException(new IllegalStateException("/etc/secret")), REQUEST);
+        ErrorStatusMapper.of(
+            new CompletionException(new IllegalStateException("/etc/secret")), REQUEST);
 
     assertThat(ApiFixture.refusal(status).reason()).isEqualTo("INTERNAL");
     assertThat(status.toString()).doesNotContain("secret");
@@ -83,7 +84,8 @@ class ErrorCatalogTest {
         new CompletionException(
             new CompletionException(new RequestFailedException(RequestFailure.SEALED)));
 
-    assertThat(ApiFixture.refusal(ErrorStatusMapper.of(wrapped, REQUEST)).reason()).isEqualTo("SEALED");
+    assertThat(ApiFixture.refusal(ErrorStatusMapper.of(wrapped, REQUEST)).reason())
+        .isEqualTo("SEALED");
   }
 
   @Test

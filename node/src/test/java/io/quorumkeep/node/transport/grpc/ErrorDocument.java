@@ -4,7 +4,7 @@ package io.quorumkeep.node.transport.grpc;
 import io.quorumkeep.node.api.operations.ErrorCatalog;
 import java.time.Duration;
 
-/** Writes docs/reference/errors.md from the catalogue. */
+/** Writes docs/reference/errors.md from the catalog. */
 final class ErrorDocument {
   private static final String START =
       """

@@ -52,7 +52,7 @@ class EveryMethodTest {
         .filter(name -> !name.matches(".*/(Unseal|GetSealStatus|GetNodeStatus|ReadBackup)"));
   }
 
-  /** Without what a caller does with a token of his own. */
+  /** Without what a caller does with a token of its own. */
   static Stream<String> methodsThatNeedAGrant() {
     return methodsThatTheLogJudges().filter(name -> !name.matches(".*/(Create|Get|Renew)Token"));
   }
@@ -139,7 +139,7 @@ class EveryMethodTest {
       assertThat(answer).isNotNull();
     } catch (StatusRuntimeException e) {
       // Without a level the highest is meant, and the cluster may have that already.
-      // Without an id the caller's own token is meant, and he has none.
+      // Without an id the caller's own token is meant, and the caller has none.
       assertThat(refusal(e).reason().matches("FEATURE_LEVEL_NOT_HIGHER|TOKEN_NOT_FOUND"))
           .isEqualTo(refusal(e).code() != Status.Code.INVALID_ARGUMENT);
     }

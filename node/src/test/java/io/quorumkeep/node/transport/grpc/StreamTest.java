@@ -171,7 +171,7 @@ class StreamTest {
         .isEqualTo(32);
   }
 
-  /** Collects answers; takes them as they come, or only when asked to. */
+  /** Collects responses; takes them as they come, or only when asked to. */
   private static final class Answers
       implements ClientResponseObserver<StreamRetrieveKeysRequest, StreamRetrieveKeysResponse> {
     private final boolean greedy;

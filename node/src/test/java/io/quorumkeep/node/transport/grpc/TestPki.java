@@ -53,7 +53,7 @@ public final class TestPki {
     return pki.client(clientCa, new ClientIdentity(DOMAIN, path));
   }
 
-  /** Of the right name, by an authority that nobody knows. */
+  /** Of the right name, by a CA that nobody knows. */
   public CertifiedKey strangersClient(String path) {
     return pki.client(pki.authority(DOMAIN, "Stranger"), new ClientIdentity(DOMAIN, path));
   }

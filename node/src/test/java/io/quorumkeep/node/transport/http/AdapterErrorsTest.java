@@ -14,7 +14,9 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** What the plane or a busy node refuses, each front tells in the form of its protocol. */
+/**
+ * What the plane or a busy node refuses, each protocol adapter tells in the form of its protocol.
+ */
 class AdapterErrorsTest {
   private static HttpFixture http;
 

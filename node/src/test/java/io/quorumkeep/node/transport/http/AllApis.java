@@ -38,9 +38,9 @@ final class AllApis implements AutoCloseable {
     aws = KmsUser.of(http, "admin");
   }
 
-  /** An answer over HTTP. */
+  /** A response over HTTP. */
   record Reply(int code, String body) {
-    /** The body of a successful answer. */
+    /** The body of a successful response. */
     JsonNode ok() {
       assertThat(code).as(() -> body.substring(0, Math.min(body.length(), 300))).isEqualTo(200);
       try {

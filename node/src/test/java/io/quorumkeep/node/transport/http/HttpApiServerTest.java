@@ -39,7 +39,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** What the plane does for every front: connections, bounds and time. */
+/** What the plane does for every protocol adapter: connections, bounds and time. */
 class HttpApiServerTest {
   private static final int PLACES = 8;
   private static final String ECHO = "POST /echo HTTP/1.1\r\nContent-Length: 2\r\n\r\nhi";
@@ -305,7 +305,8 @@ class HttpApiServerTest {
                 call.certificate(),
                 ListNamespacesRequest.getDefaultInstance(),
                 answer -> text(200, "asked"));
-        default -> CompletableFuture.completedFuture(HttpApiResponse.json(200, call.body().clone()));
+        default ->
+            CompletableFuture.completedFuture(HttpApiResponse.json(200, call.body().clone()));
       };
     }
 

@@ -40,7 +40,12 @@ public final class HttpFixture implements AutoCloseable {
   private final SingleNode node;
   private final HttpApiServer plane;
 
-  HttpFixture(SingleNode node, Path directory, List<ProtocolAdapter> adapters, int maxConnections, TimeSource time) {
+  HttpFixture(
+      SingleNode node,
+      Path directory,
+      List<ProtocolAdapter> adapters,
+      int maxConnections,
+      TimeSource time) {
     this(node, directory, adapters, maxConnections, time, MAX_BODY);
   }
 
@@ -63,14 +68,16 @@ public final class HttpFixture implements AutoCloseable {
             TIMEOUT,
             Duration.ofMinutes(30));
     this.plane =
-        new HttpApiServer(new HttpApiServer.Dependencies(settings, adapters, node.gateway(), CallObserver.NONE, time));
+        new HttpApiServer(
+            new HttpApiServer.Dependencies(
+                settings, adapters, node.gateway(), CallObserver.NONE, time));
     plane.start();
   }
 
   /**
-   * Serves a node with all fronts, and closes it in the end.
+   * Serves a node with all protocol adapters, and closes it in the end.
    *
-   * @param directory for certificates; {@code client-ca.pem} is the authority
+   * @param directory for certificates; {@code client-ca.pem} is the CA
    */
   public static HttpFixture of(SingleNode node, Path directory) {
     return of(node, directory, new LoginVerifier(node.logins()));
@@ -84,7 +91,8 @@ public final class HttpFixture implements AutoCloseable {
 
   /** The same with bodies as large as a node takes by default. */
   static HttpFixture withLargeBodies(SingleNode node, Path directory) {
-    List<ProtocolAdapter> adapters = HttpApiFactory.all(new LoginVerifier(node.logins()), node::isReady);
+    List<ProtocolAdapter> adapters =
+        HttpApiFactory.all(new LoginVerifier(node.logins()), node::isReady);
     return new HttpFixture(
         node, directory, adapters, 256, new SystemTime(), PayloadLimits.DEFAULTS.maxBodyBytes());
   }
@@ -114,7 +122,7 @@ public final class HttpFixture implements AutoCloseable {
   /**
    * Sends a request.
    *
-   * @param client the path in his certificate, such as {@code admin}; empty for no certificate
+   * @param client the path in its certificate, such as {@code admin}; empty for no certificate
    */
   public HttpResponse<String> send(String client, HttpRequest.Builder request) {
     return clients

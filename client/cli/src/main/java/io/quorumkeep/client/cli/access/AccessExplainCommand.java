@@ -79,8 +79,10 @@ final class AccessExplainCommand {
     }
     ListAuditRecordsResponse oldest = AuditCommands.page(invocation, 0, 1);
     long last = oldest.getLastSequence();
-    Instant until = invocation.text("--until").map(PointInTimeParser::time).orElseGet(() -> timeOf(last));
-    Instant since = invocation.text("--since").map(PointInTimeParser::time).orElse(until.minus(USUAL_PERIOD));
+    Instant until =
+        invocation.text("--until").map(PointInTimeParser::time).orElseGet(() -> timeOf(last));
+    Instant since =
+        invocation.text("--since").map(PointInTimeParser::time).orElse(until.minus(USUAL_PERIOD));
     ListAuditRecordsRequest.Builder wanted =
         ListAuditRecordsRequest.newBuilder()
             .setPrincipal(invocation.text("--principal").orElse(""))

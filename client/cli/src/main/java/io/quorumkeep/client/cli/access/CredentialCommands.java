@@ -7,10 +7,10 @@ import io.quorumkeep.client.cli.args.Flag;
 import io.quorumkeep.client.cli.args.UsageException;
 import io.quorumkeep.client.cli.command.CliCommand;
 import io.quorumkeep.client.cli.command.CommandContext;
-import io.quorumkeep.client.cli.io.OutputTarget;
 import io.quorumkeep.client.cli.io.ExitCode;
 import io.quorumkeep.client.cli.io.InputFiles;
 import io.quorumkeep.client.cli.io.OutputPrinter;
+import io.quorumkeep.client.cli.io.OutputTarget;
 import io.quorumkeep.v1.CreateCredentialRequest;
 import io.quorumkeep.v1.CreateCredentialResponse;
 import io.quorumkeep.v1.Credential;
@@ -148,7 +148,8 @@ public final class CredentialCommands {
   }
 
   /** Asks for the secret only when there is a place for it. */
-  private static ExitCode show(CommandContext invocation, Supplier<Issued> issue) throws IOException {
+  private static ExitCode show(CommandContext invocation, Supplier<Issued> issue)
+      throws IOException {
     OutputTarget to =
         OutputTarget.ofSecret(
             invocation.terminal(), invocation.text("--out").orElse(InputFiles.STANDARD));

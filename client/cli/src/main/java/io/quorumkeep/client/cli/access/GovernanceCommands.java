@@ -21,7 +21,7 @@ import io.quorumkeep.v1.SetNamespacePolicyRequest;
 import java.util.List;
 import java.util.UUID;
 
-/** Commands about policies of namespaces, and about operations that need more than one person. */
+/** Commands about namespace policies, and about operations that need more than one person. */
 public final class GovernanceCommands {
   private static final String NAMESPACE = "pay, or namespaces/pay.";
   private static final String PROPOSAL = "lower-it, or proposals/lower-it.";
@@ -170,7 +170,9 @@ public final class GovernanceCommands {
       case GUARDED_OPERATION_SET_NAMESPACE_POLICY -> ResourceNameExpander.namespace(text);
       case GUARDED_OPERATION_REVOKE_GRANT -> ResourceNameExpander.grant(text);
       case GUARDED_OPERATION_EXPORT_ARCHIVE ->
-          text.equals("*") || text.contains("/") ? ResourceNameExpander.resource(text) : ResourceNameExpander.namespace(text);
+          text.equals("*") || text.contains("/")
+              ? ResourceNameExpander.resource(text)
+              : ResourceNameExpander.namespace(text);
       default -> ResourceNameExpander.keyOrVersion(text);
     };
   }

@@ -17,7 +17,7 @@ import io.quorumkeep.v1.ListGrantsResponse;
 import java.time.Instant;
 import java.util.List;
 
-/** Commands about who may do what. */
+/** Commands that manage grants (access control). */
 public final class GrantCommands {
   private GrantCommands() {}
 
@@ -39,7 +39,7 @@ public final class GrantCommands {
             .asking("Revoking %s takes effect immediately."));
   }
 
-  /** The answer does not carry the time of the cluster, so the local clock decides on expiry. */
+  /** The response does not carry the time of the cluster, so the local clock decides on expiry. */
   private static ExitCode list(CommandContext invocation) {
     if (invocation.output().isJson()) {
       return invocation.call(GrantServiceGrpc.getListGrantsMethod());

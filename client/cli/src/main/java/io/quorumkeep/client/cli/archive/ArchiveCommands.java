@@ -7,8 +7,8 @@ import io.quorumkeep.client.cli.args.ResourceNameExpander;
 import io.quorumkeep.client.cli.args.UsageException;
 import io.quorumkeep.client.cli.command.CliCommand;
 import io.quorumkeep.client.cli.command.CommandContext;
-import io.quorumkeep.client.cli.io.OutputTarget;
 import io.quorumkeep.client.cli.io.ExitCode;
+import io.quorumkeep.client.cli.io.OutputTarget;
 import io.quorumkeep.client.cli.io.ValueFormatter;
 import io.quorumkeep.client.recovery.OpenedImage;
 import io.quorumkeep.v1.ArchiveServiceGrpc;
@@ -21,7 +21,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Commands about images of key versions. */
+/** Commands about escrow copies of key versions. */
 public final class ArchiveCommands {
   private ArchiveCommands() {}
 

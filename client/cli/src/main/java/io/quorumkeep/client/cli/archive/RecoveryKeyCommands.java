@@ -2,13 +2,13 @@
 package io.quorumkeep.client.cli.archive;
 
 import io.quorumkeep.client.cli.args.DurationFormat;
-import io.quorumkeep.client.cli.args.MessageFieldParser;
 import io.quorumkeep.client.cli.args.Flag;
+import io.quorumkeep.client.cli.args.MessageFieldParser;
 import io.quorumkeep.client.cli.args.UsageException;
 import io.quorumkeep.client.cli.command.CliCommand;
 import io.quorumkeep.client.cli.command.CommandContext;
-import io.quorumkeep.client.cli.io.OutputTarget;
 import io.quorumkeep.client.cli.io.ExitCode;
+import io.quorumkeep.client.cli.io.OutputTarget;
 import io.quorumkeep.client.recovery.NewRecoveryKey;
 import io.quorumkeep.client.recovery.RecoveryKeyType;
 import java.io.IOException;
@@ -74,7 +74,8 @@ public final class RecoveryKeyCommands {
       throw new UsageException("--no-shares and --passphrase-file must be used together");
     }
     int shares = (int) MessageFieldParser.number(invocation.text("--shares").orElseThrow(), 255);
-    int threshold = (int) MessageFieldParser.number(invocation.text("--threshold").orElseThrow(), 255);
+    int threshold =
+        (int) MessageFieldParser.number(invocation.text("--threshold").orElseThrow(), 255);
     if (passphrase.isEmpty() && (threshold < 2 || threshold > shares)) {
       throw new UsageException(
           "--shares must be 2 to 255, and --threshold 2 to the number of shares");

@@ -18,7 +18,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 
-/** Where the recovery key comes from that opens an image: a file, or shares. */
+/** Where the recovery key comes from that opens an escrow copy: a file, or shares. */
 public final class RecoveryKeyFlags {
   private static final int MAX_IMAGE_BYTES = 1 << 20;
   private static final int MAX_KEY_BYTES = 256 << 10;
@@ -43,7 +43,7 @@ public final class RecoveryKeyFlags {
             "A file whose first line is the passphrase of an encrypted --recovery-key.");
   }
 
-  /** Opens an image. The caller closes what it holds. */
+  /** Opens an escrow copy. The caller closes what it holds. */
   public static OpenedImage open(CommandContext invocation, String image) {
     return key(invocation).open(invocation.inputs().read(image, MAX_IMAGE_BYTES, "an escrow copy"));
   }

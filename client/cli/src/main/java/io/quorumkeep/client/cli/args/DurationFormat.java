@@ -9,8 +9,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Reads and writes spans of time as people write them: {@code 500ms}, {@code 1h30m}, {@code 90
- * days}, or ISO 8601.
+ * Reads and writes durations as people write them: {@code 500ms}, {@code 1h30m}, {@code 90 days},
+ * or ISO 8601.
  *
  * <p>Each unit always has the same length, so there are no months and no years. A capital M is
  * refused, because it may stand for either minutes or months.

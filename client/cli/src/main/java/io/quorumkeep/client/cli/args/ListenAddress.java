@@ -5,7 +5,7 @@ import java.net.InetSocketAddress;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Reads where a command is to listen. */
+/** Parses the address that a command listens on. */
 public final class ListenAddress {
   private static final Pattern ADDRESS = Pattern.compile("(\\[.+]|[^:]+):([0-9]{1,5})");
   private static final int LAST_PORT = 65_535;

@@ -16,7 +16,7 @@ import java.util.Locale;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** Reads what people write into the fields of messages, each by its type. */
+/** Parses user input into protobuf fields, by field type. */
 public final class MessageFieldParser {
   /** Empties a field of one number, span or time: {@code --rotate-every none}. */
   private static final String NONE = "none";

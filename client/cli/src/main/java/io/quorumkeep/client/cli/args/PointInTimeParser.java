@@ -13,7 +13,7 @@ import java.util.Locale;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Reads times, and moments: a time, or the number of an audit record. */
+/** Parses points in time: a timestamp, or the sequence number of an audit record. */
 public final class PointInTimeParser {
   public static final String FORM = "A time as RFC 3339, or the number of an audit record.";
 

@@ -56,7 +56,7 @@ public final class ResourceNameExpander {
     return name.contains("/versions/");
   }
 
-  /** What has images: {@code pay} for a namespace, {@code pay/card} for a key. */
+  /** What has escrow copies: {@code pay} for a namespace, {@code pay/card} for a key. */
   public static String parent(String text) {
     return text.matches("(" + NAMESPACES + ")?[^/]*") ? namespace(text) : key(text);
   }

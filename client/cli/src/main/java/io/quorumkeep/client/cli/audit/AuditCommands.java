@@ -78,7 +78,8 @@ public final class AuditCommands {
     return verification.report(invocation.text("--expect-head"));
   }
 
-  private static Map<String, String> consumerProperties(CommandContext invocation) throws IOException {
+  private static Map<String, String> consumerProperties(CommandContext invocation)
+      throws IOException {
     Properties loaded = new Properties();
     for (String file : invocation.texts("--kafka-config")) {
       try (InputStream in = SavedText.open(invocation.inputs().open(file))) {

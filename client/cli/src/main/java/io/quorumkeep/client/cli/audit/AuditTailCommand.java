@@ -64,13 +64,15 @@ public final class AuditTailCommand {
     if (invocation.has("--follow") && invocation.has("--until")) {
       throw new UsageException("--follow or --until, not both");
     }
-    long lines = MessageFieldParser.number(invocation.text("--lines").orElseThrow(), Integer.MAX_VALUE);
+    long lines =
+        MessageFieldParser.number(invocation.text("--lines").orElseThrow(), Integer.MAX_VALUE);
     ListAuditRecordsRequest.Builder wanted = invocation.fill(ListAuditRecordsRequest.newBuilder());
     setPeriod(
         wanted,
         invocation.text("--since").map(PointInTimeParser::time),
         invocation.text("--until").map(PointInTimeParser::time));
-    Optional<Long> given = invocation.text("--from").map(n -> MessageFieldParser.number(n, Long.MAX_VALUE));
+    Optional<Long> given =
+        invocation.text("--from").map(n -> MessageFieldParser.number(n, Long.MAX_VALUE));
     AuditTrailReader trail = new AuditTrailReader(invocation, wanted.build());
     boolean isAll = invocation.has("--since") && !invocation.has("--lines");
     long next = trail.read(given.orElseGet(() -> isAll ? 0 : trail.startOfLast(lines)), this::show);

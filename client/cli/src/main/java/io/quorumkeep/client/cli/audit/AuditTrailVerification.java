@@ -13,8 +13,8 @@ import io.quorumkeep.client.audit.MalformedRecordException;
 import io.quorumkeep.client.audit.UnfinishedRecordException;
 import io.quorumkeep.client.cli.args.UsageException;
 import io.quorumkeep.client.cli.command.CommandContext;
-import io.quorumkeep.client.cli.io.ExitCode;
 import io.quorumkeep.client.cli.io.BinaryInputDecoder;
+import io.quorumkeep.client.cli.io.ExitCode;
 import io.quorumkeep.client.cli.io.TextTable;
 import io.quorumkeep.client.report.RestoreHistory;
 import io.quorumkeep.v1.ListAuditRecordsResponse;
@@ -31,8 +31,8 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One verification: reads records, and says which was the first wrong one. After a file that is
- * wrong or cannot be read, the files that follow are verified by themselves.
+ * Verifies audit records and reports the first invalid one. After a file that is wrong or cannot be
+ * read, the files that follow are verified by themselves.
  */
 final class AuditTrailVerification {
   private static final int PAGE = 1_000;
@@ -174,7 +174,9 @@ final class AuditTrailVerification {
     ChainSummary summary = verifier.summary();
     if (broken == null
         && (unread == 0 || summary.records() > 0)
-        && expectedHead.filter(head -> !BinaryInputDecoder.isHex(head, summary.head())).isPresent()) {
+        && expectedHead
+            .filter(head -> !BinaryInputDecoder.isHex(head, summary.head()))
+            .isPresent()) {
       broken =
           new ChainBreak(
               summary.lastSequence() + 1,

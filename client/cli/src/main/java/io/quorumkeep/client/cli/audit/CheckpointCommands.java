@@ -11,13 +11,13 @@ import io.quorumkeep.client.audit.CanonicalEncoding;
 import io.quorumkeep.client.audit.CheckpointComparison;
 import io.quorumkeep.client.audit.CheckpointFile;
 import io.quorumkeep.client.audit.TrustedKeys;
-import io.quorumkeep.client.cli.args.MessageFieldParser;
 import io.quorumkeep.client.cli.args.Flag;
+import io.quorumkeep.client.cli.args.MessageFieldParser;
 import io.quorumkeep.client.cli.args.ResourceNameExpander;
 import io.quorumkeep.client.cli.args.UsageException;
 import io.quorumkeep.client.cli.command.CliCommand;
-import io.quorumkeep.client.cli.command.InvalidEvidenceException;
 import io.quorumkeep.client.cli.command.CommandContext;
+import io.quorumkeep.client.cli.command.InvalidEvidenceException;
 import io.quorumkeep.client.cli.io.ExitCode;
 import io.quorumkeep.client.cli.io.ValueFormatter;
 import io.quorumkeep.text.SavedText;
@@ -252,7 +252,8 @@ public final class CheckpointCommands {
       throw new InvalidEvidenceException(
           "checkpoint " + (all.size() + 1) + " of " + name + " is invalid: " + e.getMessage(), e);
     } catch (EOFException | ZipException e) {
-      throw new InvalidEvidenceException("the compressed file " + name + " is truncated or damaged", e);
+      throw new InvalidEvidenceException(
+          "the compressed file " + name + " is truncated or damaged", e);
     }
     if (all.isEmpty()) {
       throw new UsageException("the file " + name + " contains no checkpoint");

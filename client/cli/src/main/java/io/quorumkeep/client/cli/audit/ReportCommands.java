@@ -8,19 +8,19 @@ import io.quorumkeep.client.cli.args.ResourceNameExpander;
 import io.quorumkeep.client.cli.args.UsageException;
 import io.quorumkeep.client.cli.command.CliCommand;
 import io.quorumkeep.client.cli.command.CommandContext;
-import io.quorumkeep.client.cli.io.OutputTarget;
 import io.quorumkeep.client.cli.io.ExitCode;
 import io.quorumkeep.client.cli.io.InputFiles;
+import io.quorumkeep.client.cli.io.OutputTarget;
 import io.quorumkeep.client.cli.io.TextTable;
 import io.quorumkeep.client.cli.server.ConsoleCommand;
-import io.quorumkeep.client.report.ReportLayout;
+import io.quorumkeep.client.report.ComplianceStandard;
 import io.quorumkeep.client.report.ReportFormat;
+import io.quorumkeep.client.report.ReportGenerator;
+import io.quorumkeep.client.report.ReportLayout;
 import io.quorumkeep.client.report.ReportPeriod;
 import io.quorumkeep.client.report.ReportScope;
-import io.quorumkeep.client.report.ReportGenerator;
 import io.quorumkeep.client.report.RestoreHistory;
 import io.quorumkeep.client.report.SignedReport;
-import io.quorumkeep.client.report.ComplianceStandard;
 import io.quorumkeep.v1.AuditRecord;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -45,7 +45,8 @@ public final class ReportCommands {
 
   public static List<CliCommand> all() {
     return Stream.concat(
-            Stream.of(ComplianceStandard.values()).map(ReportCommands::making), Stream.of(checking()))
+            Stream.of(ComplianceStandard.values()).map(ReportCommands::making),
+            Stream.of(checking()))
         .toList();
   }
 
@@ -96,7 +97,8 @@ public final class ReportCommands {
           .lay(reporter.unsigned(scope), "This is not signed. For an auditor, add --out FILE.pdf.");
       return ExitCode.OK;
     }
-    return OutputTarget.at(invocation.terminal(), invocation.text("--out").orElse(InputFiles.STANDARD))
+    return OutputTarget.at(
+            invocation.terminal(), invocation.text("--out").orElse(InputFiles.STANDARD))
         .butNoTerminal("refusing to write a signed report to a terminal; use --out FILE or a pipe")
         .take(
             out -> {
@@ -121,7 +123,9 @@ public final class ReportCommands {
             .map(ReportPeriod::named)
             .orElseGet(() -> ReportPeriod.between(from, to)),
         invocation.text("--namespace").map(ResourceNameExpander::namespace).orElse(""),
-        (int) MessageFieldParser.number(invocation.text("--max-lines").orElseThrow(), ReportScope.MOST_LINES));
+        (int)
+            MessageFieldParser.number(
+                invocation.text("--max-lines").orElseThrow(), ReportScope.MOST_LINES));
   }
 
   /** Empty for the screen. */

@@ -10,9 +10,9 @@ import io.quorumkeep.client.cli.args.Flag;
 import io.quorumkeep.client.cli.args.UsageException;
 import io.quorumkeep.client.cli.command.CliCommand;
 import io.quorumkeep.client.cli.command.CommandContext;
-import io.quorumkeep.client.cli.io.OutputTarget;
 import io.quorumkeep.client.cli.io.ExitCode;
 import io.quorumkeep.client.cli.io.InputFiles;
+import io.quorumkeep.client.cli.io.OutputTarget;
 import io.quorumkeep.client.cli.io.ProgressIndicator;
 import io.quorumkeep.client.recovery.OpenedBackupKeys;
 import io.quorumkeep.v1.CreateBackupRequest;
@@ -26,7 +26,8 @@ import java.util.Map;
 /** Commands about backups. A node restores them: 'quorumkeep restore'. */
 public final class BackupCommands {
   private static final String BACKUP = "The backup: " + BackupLocations.FORM + ".";
-  private static final String BACKUPS = "The location of the backups: " + BackupLocations.FORM + ".";
+  private static final String BACKUPS =
+      "The location of the backups: " + BackupLocations.FORM + ".";
   private static final int READ_BYTES = 1 << 20;
 
   private BackupCommands() {}
@@ -38,7 +39,8 @@ public final class BackupCommands {
                 "Writes a full backup of the current state to a new location and verifies it.",
                 "Nobody can read it without a recovery key: docs/operations/backup.md.")
             .filling(CreateBackupRequest.getDefaultInstance())
-            .flag("--to", "PLACE", BackupLocations.NEW + " {time} is replaced with the current time.")
+            .flag(
+                "--to", "PLACE", BackupLocations.NEW + " {time} is replaced with the current time.")
             .last(Flag::required)
             .flag("--rate", "MIB", "The maximum read rate, in MiB per second. Default: no limit.")
             .field("--reason", CommonHelp.WHY)
@@ -143,7 +145,8 @@ public final class BackupCommands {
     }
   }
 
-  private static void open(CommandContext invocation, BackupFiles files, BackupDescription description)
+  private static void open(
+      CommandContext invocation, BackupFiles files, BackupDescription description)
       throws IOException {
     byte[] buffer = new byte[READ_BYTES];
     long total = 0;

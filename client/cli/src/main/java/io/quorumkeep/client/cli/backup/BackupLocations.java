@@ -10,7 +10,7 @@ import java.io.IOException;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Path;
 
-/** Where backups are, as people name it. */
+/** Resolves the backup locations given on the command line. */
 final class BackupLocations {
   /** What the help says of such a name. */
   static final String FORM = "a directory, or s3://BUCKET/PREFIX";

@@ -48,7 +48,8 @@ final class BackupWriter {
     this.invocation = invocation;
     String name = invocation.text("--to").orElseThrow();
     this.files =
-        new BackupFiles(BackupLocations.at(name.replace(TIME, TIME_IN_NAMES.format(Instant.now()))));
+        new BackupFiles(
+            BackupLocations.at(name.replace(TIME, TIME_IN_NAMES.format(Instant.now()))));
     this.bytesPerSecond = invocation.text("--rate").map(BackupWriter::rate).orElse(Long.MAX_VALUE);
   }
 

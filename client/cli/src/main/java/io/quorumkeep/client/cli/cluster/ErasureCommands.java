@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.TimeUnit;
 
-/** Commands about making destruction final. */
+/** Commands for erasure (crypto-shredding). */
 public final class ErasureCommands {
   /** Not shorter: each look is a record of the audit trail. */
   private static final Duration WATCH_PERIOD = Duration.ofSeconds(2);

@@ -31,7 +31,7 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Shows the cluster. It asks each node by itself first, so it has an answer when the cluster has
+ * Shows the cluster. It asks each node by itself first, so it has a response when the cluster has
  * none. Then it asks the cluster, if there is one.
  */
 final class StatusCommand {

@@ -4,8 +4,8 @@ package io.quorumkeep.client.cli.command;
 import com.google.protobuf.Descriptors.Descriptor;
 import com.google.protobuf.Message;
 import io.grpc.MethodDescriptor;
-import io.quorumkeep.client.cli.args.MessageFieldParser;
 import io.quorumkeep.client.cli.args.Flag;
+import io.quorumkeep.client.cli.args.MessageFieldParser;
 import io.quorumkeep.client.cli.args.ResourceNameExpander;
 import io.quorumkeep.client.cli.args.UsageException;
 import io.quorumkeep.client.cli.io.ExitCode;
@@ -25,7 +25,7 @@ import picocli.CommandLine.Model.PositionalParamSpec;
  * takes, and what it does.
  *
  * <p>A command that {@link #calling calls} a method of the API needs no code of its own: its flags
- * fill in the request, and the answer is printed.
+ * fill in the request, and the response is printed.
  */
 public final class CliCommand {
   private final String name;
@@ -58,7 +58,7 @@ public final class CliCommand {
     return new CliCommand(name, description);
   }
 
-  /** Sends a request to one method of the API, and prints the answer. */
+  /** Sends a request to one method of the API, and prints the response. */
   public static <Q extends Message, A extends Message> CliCommand calling(
       String name, MethodDescriptor<Q, A> method, String... description) {
     return new CliCommand(name, description)
@@ -66,7 +66,7 @@ public final class CliCommand {
         .does(invocation -> invocation.call(method));
   }
 
-  /** As {@link #calling}; writes one field of the answer as it is, and not the answer. */
+  /** As {@link #calling}; writes one field of the response as it is, and not the response. */
   public static <Q extends Message, A extends Message> CliCommand computing(
       String name, MethodDescriptor<Q, A> method, String field, String... description) {
     return calling(name, method, description)
@@ -159,7 +159,7 @@ public final class CliCommand {
     return flag("--yes", "", "Do not prompt for confirmation.");
   }
 
-  /** Says what became of a version: the answer of the API is only about its key. */
+  /** Says what became of a version: the response of the API is only about its key. */
   public CliCommand reporting(String participle) {
     done = participle;
     return this;
@@ -169,7 +169,8 @@ public final class CliCommand {
   public CliCommand guardedAs(String operation) {
     guardedOperation = operation;
     String text = "An approved proposal for this exact operation, if dual control requires one.";
-    return with(new Flag("--proposal", "PROPOSAL", text, "proposal").named(ResourceNameExpander::proposal));
+    return with(
+        new Flag("--proposal", "PROPOSAL", text, "proposal").named(ResourceNameExpander::proposal));
   }
 
   public String name() {

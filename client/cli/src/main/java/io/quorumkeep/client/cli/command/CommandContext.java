@@ -11,10 +11,10 @@ import io.quorumkeep.client.admin.Pages;
 import io.quorumkeep.client.admin.QuorumkeepAdmin;
 import io.quorumkeep.client.cli.args.Flag;
 import io.quorumkeep.client.cli.io.ConfirmationPrompt;
-import io.quorumkeep.client.cli.io.OutputTarget;
 import io.quorumkeep.client.cli.io.ExitCode;
 import io.quorumkeep.client.cli.io.InputFiles;
 import io.quorumkeep.client.cli.io.OutputPrinter;
+import io.quorumkeep.client.cli.io.OutputTarget;
 import io.quorumkeep.client.cli.io.Terminal;
 import io.quorumkeep.client.cli.io.TextTable;
 import java.io.IOException;
@@ -25,7 +25,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.ParseResult;
 
-/** One command as it was given, and what it works with. */
+/** The parsed arguments of one command, and the resources it uses. */
 public final class CommandContext implements AutoCloseable {
   private static final String NEXT_PAGE = "next_page_token";
 
@@ -36,7 +36,8 @@ public final class CommandContext implements AutoCloseable {
   private final InputFiles inputs;
   private @Nullable QuorumkeepClient client;
 
-  public CommandContext(CliCommand command, ParseResult given, GlobalOptions settings, OutputPrinter output) {
+  public CommandContext(
+      CliCommand command, ParseResult given, GlobalOptions settings, OutputPrinter output) {
     this.command = command;
     this.given = given;
     this.settings = settings;
@@ -165,12 +166,12 @@ public final class CommandContext implements AutoCloseable {
     return request;
   }
 
-  /** Calls a method with the request that the arguments describe, and prints the answer. */
+  /** Calls a method with the request that the arguments describe, and prints the response. */
   public <Q extends Message, A extends Message> ExitCode call(MethodDescriptor<Q, A> method) {
     return call(method, built(fill(prototype(method).toBuilder())));
   }
 
-  /** Calls a method, and writes one field of the answer to a file or to the output. */
+  /** Calls a method, and writes one field of the response to a file or to the output. */
   public <Q extends Message, A extends Message> ExitCode write(
       MethodDescriptor<Q, A> method, String field) throws IOException {
     OutputTarget to = OutputTarget.ofSecret(terminal(), text("--out").orElse(InputFiles.STANDARD));
@@ -199,7 +200,7 @@ public final class CommandContext implements AutoCloseable {
     return OutputTarget.at(terminal(), text("--out").orElse(InputFiles.STANDARD)).take("", text);
   }
 
-  /** Calls a method and prints the answer; of a list, all pages. */
+  /** Calls a method and prints the response; of a list, all pages. */
   public <Q extends Message, A extends Message> ExitCode call(
       MethodDescriptor<Q, A> method, Q request) {
     FieldDescriptor token = request.getDescriptorForType().findFieldByName("page_token");

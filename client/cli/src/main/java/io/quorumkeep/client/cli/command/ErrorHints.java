@@ -11,8 +11,8 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * What helps against a refusal, by its reason. Reasons share an entry if the same helps against all
- * of them; those of docs/reference/errors.md all have one.
+ * Hints on how to fix an error, by error reason. Reasons share an entry if the same helps against
+ * all of them; those of docs/reference/errors.md all have one.
  */
 enum ErrorHints {
   GRANT(

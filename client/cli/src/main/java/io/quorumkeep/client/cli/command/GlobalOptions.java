@@ -20,8 +20,8 @@ import java.util.logging.Logger;
 import java.util.stream.Stream;
 
 /**
- * Finds the options that all commands have. Each is looked up as a flag, then in the environment,
- * then in the settings file.
+ * Resolves the options that all commands share. Each is looked up as a flag, then in the
+ * environment, then in the settings file.
  */
 public final class GlobalOptions {
   static final String PREFIX = "QUORUMKEEP_";

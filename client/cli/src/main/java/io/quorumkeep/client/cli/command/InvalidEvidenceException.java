@@ -3,7 +3,7 @@ package io.quorumkeep.client.cli.command;
 
 import org.jspecify.annotations.Nullable;
 
-/** What was to prove something is not what the cluster has signed. */
+/** The evidence does not match what the cluster signed. */
 public final class InvalidEvidenceException extends RuntimeException {
   private static final long serialVersionUID = 1L;
 

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorumkeep.client.cli.command;
 
-import io.quorumkeep.client.cli.args.MessageFieldParser;
 import io.quorumkeep.client.cli.args.Flag;
+import io.quorumkeep.client.cli.args.MessageFieldParser;
 import io.quorumkeep.client.cli.args.UsageException;
 import io.quorumkeep.v1.GetNamespacePolicyRequest;
 import io.quorumkeep.v1.GuardedOperation;
@@ -13,7 +13,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
-/** Changes of a namespace's policy: what is not named stays as it is. */
+/** Edits a namespace policy; fields that are not given keep their values. */
 public final class NamespacePolicyEditor {
   private static final String APPROVALS = "--approvals";
 

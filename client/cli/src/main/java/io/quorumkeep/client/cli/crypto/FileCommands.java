@@ -6,9 +6,9 @@ import io.quorumkeep.client.cli.args.ResourceNameExpander;
 import io.quorumkeep.client.cli.args.UsageException;
 import io.quorumkeep.client.cli.command.CliCommand;
 import io.quorumkeep.client.cli.command.CommandContext;
-import io.quorumkeep.client.cli.io.OutputTarget;
 import io.quorumkeep.client.cli.io.ExitCode;
 import io.quorumkeep.client.cli.io.InputFiles;
+import io.quorumkeep.client.cli.io.OutputTarget;
 import io.quorumkeep.client.cli.io.ProgressIndicator;
 import io.quorumkeep.client.file.EncryptedFiles;
 import java.io.IOException;
@@ -95,7 +95,8 @@ public final class FileCommands {
         .take(
             out -> {
               try (InputStream in = invocation.inputs().open(source);
-                  ProgressIndicator progress = new ProgressIndicator(invocation.terminal(), InputFiles.size(source))) {
+                  ProgressIndicator progress =
+                      new ProgressIndicator(invocation.terminal(), InputFiles.size(source))) {
                 conversion.run(in, out, progress::at);
               }
               return "";

@@ -13,11 +13,11 @@ import io.quorumkeep.client.cli.args.ResourceNameExpander;
 import io.quorumkeep.client.cli.args.UsageException;
 import io.quorumkeep.client.cli.command.CliCommand;
 import io.quorumkeep.client.cli.command.CommandContext;
-import io.quorumkeep.client.cli.io.OutputTarget;
+import io.quorumkeep.client.cli.io.BinaryInputDecoder;
 import io.quorumkeep.client.cli.io.ExitCode;
 import io.quorumkeep.client.cli.io.InputFiles;
+import io.quorumkeep.client.cli.io.OutputTarget;
 import io.quorumkeep.client.cli.io.ProgressIndicator;
-import io.quorumkeep.client.cli.io.BinaryInputDecoder;
 import io.quorumkeep.text.SavedText;
 import java.io.BufferedReader;
 import java.io.BufferedWriter;
@@ -37,7 +37,7 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Encrypts the ciphertexts in a file anew. What is done is not lost if it is interrupted, and a
+ * Encrypts the ciphertexts in a file again. What is done is not lost if it is interrupted, and a
  * line that cannot be used does not hold up the others.
  */
 final class ReEncryptCommand {
@@ -135,7 +135,8 @@ final class ReEncryptCommand {
                 new InputStreamReader(
                     SavedText.open(invocation.inputs().open(source)),
                     StandardCharsets.ISO_8859_1));
-        ProgressIndicator progress = new ProgressIndicator(invocation.terminal(), InputFiles.size(source))) {
+        ProgressIndicator progress =
+            new ProgressIndicator(invocation.terminal(), InputFiles.size(source))) {
       skip(in, linesBefore);
       Iterator<ReEncryptionResult<Line>> results =
           invocation

@@ -6,9 +6,9 @@ import io.quorumkeep.client.cli.args.ResourceNameExpander;
 import io.quorumkeep.client.cli.args.UsageException;
 import io.quorumkeep.client.cli.command.CliCommand;
 import io.quorumkeep.client.cli.command.CommandContext;
-import io.quorumkeep.client.cli.io.OutputTarget;
 import io.quorumkeep.client.cli.io.ExitCode;
 import io.quorumkeep.client.cli.io.InputFiles;
+import io.quorumkeep.client.cli.io.OutputTarget;
 import io.quorumkeep.client.cli.io.ProgressIndicator;
 import io.quorumkeep.client.file.SignedFiles;
 import io.quorumkeep.text.SavedText;
@@ -54,7 +54,8 @@ final class SigningCommands {
         .take(
             out -> {
               try (InputStream in = invocation.inputs().open(file);
-                  ProgressIndicator progress = new ProgressIndicator(invocation.terminal(), InputFiles.size(file))) {
+                  ProgressIndicator progress =
+                      new ProgressIndicator(invocation.terminal(), InputFiles.size(file))) {
                 String signature = files.sign(invocation.subject(), in, progress::at);
                 out.write(signature.getBytes(StandardCharsets.UTF_8));
               }
@@ -76,15 +77,18 @@ final class SigningCommands {
     SignedFiles files = new SignedFiles(NativeCiphers.connect(invocation));
     String signer;
     try (InputStream in = invocation.inputs().open(file);
-        ProgressIndicator progress = new ProgressIndicator(invocation.terminal(), InputFiles.size(file))) {
+        ProgressIndicator progress =
+            new ProgressIndicator(invocation.terminal(), InputFiles.size(file))) {
       signer = files.verify(in, signature, progress::at);
     }
-    String wanted = invocation.text("--signer").map(ResourceNameExpander::keyOrVersion).orElse(signer);
+    String wanted =
+        invocation.text("--signer").map(ResourceNameExpander::keyOrVersion).orElse(signer);
     if (!signer.equals(wanted) && !signer.startsWith(wanted + "/versions/")) {
       throw new UsageException(
           "the file was signed by " + ResourceNameExpander.brief(signer) + ", not by " + wanted);
     }
-    invocation.message("the signature is valid: " + ResourceNameExpander.brief(signer) + " signed the file");
+    invocation.message(
+        "the signature is valid: " + ResourceNameExpander.brief(signer) + " signed the file");
     return ExitCode.OK;
   }
 }

@@ -8,7 +8,7 @@ import java.util.regex.Pattern;
 import org.bouncycastle.asn1.x509.GeneralName;
 import org.bouncycastle.util.IPAddress;
 
-/** Reads what a certificate shall hold for: host names, IP addresses and URIs. */
+/** Parses subject alternative names: host names, IP addresses and URIs. */
 final class SubjectAltNameParser {
   /**
    * Labels of letters, digits, "-" and "_", which internal names have; the first may be "*". The

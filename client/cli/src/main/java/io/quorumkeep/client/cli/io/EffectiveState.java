@@ -16,11 +16,11 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** What holds for a version or a grant, where its own fields suggest something else. */
+/** The effective state of a version or grant, where it differs from what its fields suggest. */
 public final class EffectiveState {
   private EffectiveState() {}
 
-  /** Of the version in an answer; empty if there is none, or if its own state says it all. */
+  /** Of the version in a response; empty if there is none, or if its own state says it all. */
   static Optional<String> ofVersionIn(Message answer) {
     if (answer instanceof GetKeyResponse now) {
       return of(now.getKey(), now.getVersion());

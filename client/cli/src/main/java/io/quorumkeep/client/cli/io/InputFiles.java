@@ -58,7 +58,7 @@ public final class InputFiles {
           "the file " + name + " cannot be read: it is a directory; pack it with 'tar' first");
     }
     try {
-      // The older kind of streams takes a third of the processor time that those of Files take.
+      // The older kind of streams takes a third of the CPU time that those of Files take.
       return new FileInputStream(file.toFile());
     } catch (IOException e) {
       throw unreadable(name, e);

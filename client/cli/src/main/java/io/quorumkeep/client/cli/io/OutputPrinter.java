@@ -82,7 +82,7 @@ public final class OutputPrinter {
     return json;
   }
 
-  /** Prints an answer. If all that it holds is one other message, that one is printed. */
+  /** Prints a response. If all that it holds is one other message, that one is printed. */
   public void print(Message answer) {
     List<FieldDescriptor> fields = answer.getDescriptorForType().getFields();
     Message shown =
@@ -158,7 +158,9 @@ public final class OutputPrinter {
     for (FieldDescriptor field : message.getDescriptorForType().getFields()) {
       Object value = message.getField(field);
       String name = before + field.getName().replace('_', ' ');
-      if (field.isRepeated() && field.getJavaType() == JavaType.MESSAGE && !ValueFormatter.isText(field)) {
+      if (field.isRepeated()
+          && field.getJavaType() == JavaType.MESSAGE
+          && !ValueFormatter.isText(field)) {
         List<?> items = (List<?>) value;
         if (!items.isEmpty()) {
           lists.add(rows(field.getMessageType(), items.stream().map(Message.class::cast).toList()));
@@ -203,7 +205,8 @@ public final class OutputPrinter {
   private static String cell(Message message, String path) {
     int dot = path.indexOf('.');
     FieldDescriptor field =
-        MessageFieldParser.find(message.getDescriptorForType(), dot < 0 ? path : path.substring(0, dot));
+        MessageFieldParser.find(
+            message.getDescriptorForType(), dot < 0 ? path : path.substring(0, dot));
     if (dot >= 0) {
       return cell((Message) message.getField(field), path.substring(dot + 1));
     }

@@ -19,7 +19,7 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Set;
 
 /**
- * Where a command puts what it makes: a new file, a device or pipe that is there already, or
+ * Where a command writes its output: a new file, a device or pipe that is there already, or
  * standard output by the name {@code -}.
  *
  * <p>A new file gets its name when it is whole and on the disk. Until then it has another one

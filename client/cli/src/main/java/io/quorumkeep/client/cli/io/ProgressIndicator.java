@@ -3,7 +3,7 @@ package io.quorumkeep.client.cli.io;
 
 import java.util.Locale;
 
-/** Shows a person how far something has come, in one line that changes. Silent for programs. */
+/** A single-line progress indicator. Silent for programs. */
 public final class ProgressIndicator implements AutoCloseable {
   private static final long INTERVAL_NANOS = 200_000_000;
   private static final int WIDTH = 30;

@@ -15,7 +15,7 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/** Writes values of fields for people: times, spans, names without what all of them begin with. */
+/** Formats field values for display: times, durations, and names without their common prefix. */
 public final class ValueFormatter {
   private ValueFormatter() {}
 

@@ -16,8 +16,8 @@ import io.quorumkeep.client.cli.args.ResourceNameExpander;
 import io.quorumkeep.client.cli.args.UsageException;
 import io.quorumkeep.client.cli.command.CliCommand;
 import io.quorumkeep.client.cli.command.CommandContext;
-import io.quorumkeep.client.cli.io.ExitCode;
 import io.quorumkeep.client.cli.io.BinaryInputDecoder;
+import io.quorumkeep.client.cli.io.ExitCode;
 import io.quorumkeep.v1.CreateKeyRequest;
 import io.quorumkeep.v1.CryptoServiceGrpc;
 import io.quorumkeep.v1.GetKeyAtRequest;
@@ -139,7 +139,8 @@ public final class KeyCommands {
             .about("KEY", ResourceNameExpander::key, KEY)
             .field(
                 "--algorithm",
-                "AES_256, ED25519, EC_P256, ML_DSA_65 …; see docs/reference/algorithms.md. Default: AES_256.")
+                "AES_256, ED25519, EC_P256, ML_DSA_65 …; see docs/reference/algorithms.md."
+                    + " Default: AES_256.")
             .last(flag -> flag.defaultsTo("AES_256"))
             .field(
                 "--usage",
@@ -195,7 +196,7 @@ public final class KeyCommands {
         request.setSealedMaterial(imported(invocation, request)).build());
   }
 
-  /** Has the material opened and sealed for the new key, and shows how to recognise it. */
+  /** Has the material opened and sealed for the new key, and shows how to recognize it. */
   private static ByteString imported(CommandContext invocation, CreateKeyRequest.Builder request) {
     String pair =
         invocation
@@ -209,7 +210,8 @@ public final class KeyCommands {
                 CryptoServiceGrpc.getImportMaterialMethod(),
                 ImportMaterialRequest.newBuilder()
                     .setName(ResourceNameExpander.keyOrVersion(pair))
-                    .setWrappedMaterial(UnsafeByteOperations.unsafeWrap(BinaryInputDecoder.of(wrapped)))
+                    .setWrappedMaterial(
+                        UnsafeByteOperations.unsafeWrap(BinaryInputDecoder.of(wrapped)))
                     .setKey(invocation.subject())
                     .setAlgorithm(request.getAlgorithm())
                     .addAllUsages(request.getUsagesList())

@@ -5,8 +5,8 @@ import com.google.protobuf.ByteString;
 import io.quorumkeep.client.cli.archive.ArchiveCommands;
 import io.quorumkeep.client.cli.archive.RecoveryKeyFlags;
 import io.quorumkeep.client.cli.args.CommonHelp;
-import io.quorumkeep.client.cli.args.MessageFieldParser;
 import io.quorumkeep.client.cli.args.Flag;
+import io.quorumkeep.client.cli.args.MessageFieldParser;
 import io.quorumkeep.client.cli.args.ResourceNameExpander;
 import io.quorumkeep.client.cli.args.UsageException;
 import io.quorumkeep.client.cli.command.CliCommand;
@@ -21,8 +21,8 @@ import io.quorumkeep.v1.RecoverKeyVersionResponse;
 import io.quorumkeep.v1.VerifyImageRequest;
 
 /**
- * Brings a destroyed version back: opens its image here, and gives the cluster what it holds. The
- * cluster takes it only if it is what was archived of this very version.
+ * Brings a destroyed version back: opens its escrow copy here, and gives the cluster what it holds.
+ * The cluster takes it only if it is what was archived of this very version.
  */
 final class KeyRecoverCommand {
   private KeyRecoverCommand() {}

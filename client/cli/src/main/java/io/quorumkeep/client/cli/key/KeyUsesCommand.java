@@ -17,7 +17,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** {@code key uses}: who used a key in a period, added up over all pages of the answer. */
+/** {@code key uses}: who used a key in a period, added up over all pages of the response. */
 final class KeyUsesCommand {
   private static final int MAX_ROWS = 100_000;
 

@@ -21,8 +21,8 @@ import software.amazon.awssdk.services.s3.model.ListObjectVersionsResponse;
 import software.amazon.awssdk.services.s3.model.ObjectVersion;
 
 /**
- * What a bucket with versions has of one backup, whether it was deleted or not. Several may have
- * had the same name, one after the other: each begins with its {@link BackupFiles#KEYS}.
+ * The object versions of one backup in a versioned bucket, deleted or not. Several may have had the
+ * same name, one after the other: each begins with its {@link BackupFiles#KEYS}.
  *
  * @param entries by file; the newest version of each comes last
  */

@@ -47,7 +47,8 @@ public final class S3CheckpointStore implements CheckpointStore {
    * @param lock for how long each checkpoint cannot be deleted
    * @param log takes lines for the operator
    */
-  public S3CheckpointStore(S3Folder folder, Duration lock, Consumer<String> log) throws IOException {
+  public S3CheckpointStore(S3Folder folder, Duration lock, Consumer<String> log)
+      throws IOException {
     this.folder = folder;
     this.lock = lock;
     this.log = log;
@@ -115,7 +116,8 @@ public final class S3CheckpointStore implements CheckpointStore {
         first.size() == 0
             ? new byte[0]
             : object.read(0, Math.min(first.size(), SignedNote.MAX_LENGTH));
-    CosignedCheckpoint found = CosignedCheckpoint.read(object.toString(), new String(content, UTF_8));
+    CosignedCheckpoint found =
+        CosignedCheckpoint.read(object.toString(), new String(content, UTF_8));
     if (!first.key().equals(keyOf(found))) {
       throw new IOException(
           object

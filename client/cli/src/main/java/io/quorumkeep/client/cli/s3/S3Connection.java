@@ -26,10 +26,10 @@ import software.amazon.awssdk.services.s3.S3ClientBuilder;
  * credentials and the endpoint. Only what it does not do by itself is here.
  */
 final class S3Connection {
-  /** PEM: the authorities that are trusted instead of those of Java. */
+  /** PEM: the CAs that are trusted instead of those of Java. */
   private static final String AUTHORITIES = "AWS_CA_BUNDLE";
 
-  /** For one part, before it is sent again. Java alone would wait for ever until it is taken. */
+  /** For one part, before it is sent again. Java alone would wait forever until it is taken. */
   private static final Duration TIMEOUT = Duration.ofMinutes(5);
 
   private S3Connection() {}

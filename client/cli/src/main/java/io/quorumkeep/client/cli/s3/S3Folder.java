@@ -23,7 +23,7 @@ import software.amazon.awssdk.services.s3.model.ObjectVersion;
 import software.amazon.awssdk.services.s3.model.S3Exception;
 
 /**
- * The objects of a bucket whose keys begin alike. A slash in a key separates folders.
+ * The objects of a bucket that share a key prefix. A slash in a key separates folders.
  *
  * @param prefix empty, or ends with a slash
  */

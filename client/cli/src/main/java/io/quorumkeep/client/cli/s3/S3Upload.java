@@ -105,7 +105,7 @@ final class S3Upload extends OutputStream {
                           .uploadId(upload)
                           .multipartUpload(parts -> parts.parts(written))));
     } catch (IOException e) {
-      // If the answer was lost, the library asks again. Some servers know nothing of it by then.
+      // If the response was lost, the library asks again. Some servers know nothing of it by then.
       if (!isThere(e)) {
         throw e;
       }

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-/** Keeps backups in S3, or in a server that speaks like it. */
+/** Stores backups in S3 or in an S3-compatible server. */
 @NullMarked
 package io.quorumkeep.client.cli.s3;
 

@@ -12,8 +12,8 @@ import io.quorumkeep.client.cli.io.ExitCode;
 import io.quorumkeep.client.cli.s3.S3CheckpointStore;
 import io.quorumkeep.client.cli.s3.S3Folder;
 import io.quorumkeep.client.witness.CheckpointStore;
-import io.quorumkeep.client.witness.ClusterCosigner;
 import io.quorumkeep.client.witness.ClusterCheckpointStore;
+import io.quorumkeep.client.witness.ClusterCosigner;
 import io.quorumkeep.client.witness.Cosigner;
 import io.quorumkeep.client.witness.FileCosigner;
 import io.quorumkeep.client.witness.Witness;
@@ -148,11 +148,12 @@ public final class WitnessCommand {
     invocation
         .text("--remember-in")
         .map(ResourceNameExpander::namespace)
-        .ifPresent(namespace -> memories.add(new ClusterCheckpointStore(invocation.admin(), namespace)));
+        .ifPresent(
+            namespace -> memories.add(new ClusterCheckpointStore(invocation.admin(), namespace)));
     return memories;
   }
 
-  /** Callers show no certificates, so the authorities are never used. */
+  /** Callers show no certificates, so the CAs are never used. */
   private static @Nullable TlsFiles tls(CommandContext invocation) {
     return invocation
         .text("--tls-cert")

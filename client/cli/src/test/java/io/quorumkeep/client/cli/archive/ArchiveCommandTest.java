@@ -6,8 +6,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Message;
 import io.quorumkeep.client.cli.CliRun;
-import io.quorumkeep.client.fake.FakeResponses;
 import io.quorumkeep.client.fake.FakeCluster;
+import io.quorumkeep.client.fake.FakeResponses;
 import io.quorumkeep.client.recovery.EscrowCopyFixture;
 import io.quorumkeep.client.recovery.OpenedImage;
 import io.quorumkeep.v1.ArchiveImage;
@@ -358,7 +358,8 @@ class ArchiveCommandTest {
     return Files.write(
         home.resolve("image"),
         EscrowCopyFixture.seal(
-            EscrowCopyFixture.payload(version), Files.readString(recovery.resolve("recovery.pem"))));
+            EscrowCopyFixture.payload(version),
+            Files.readString(recovery.resolve("recovery.pem"))));
   }
 
   private void answerState(KeyState state) {

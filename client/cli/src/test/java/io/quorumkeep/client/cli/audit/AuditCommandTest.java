@@ -177,7 +177,7 @@ class AuditCommandTest {
     assertThat(cli.err()).contains("the compressed file was truncated");
   }
 
-  /** In two parts, as programs do that compress on several processors. */
+  /** In two parts, as programs do that compress on several CPUs. */
   private static byte[] compressed(String... parts) throws IOException {
     ByteArrayOutputStream bytes = new ByteArrayOutputStream();
     for (String part : parts) {

@@ -9,7 +9,8 @@ import org.junit.jupiter.api.Test;
 class BinaryInputDecoderTest {
   @Test
   void givenBase64WithUnusedBits_whenRead_thenNoBitIsDropped() {
-    assertThat(BinaryInputDecoder.ofBase64("tena\nnt0")).isEqualTo(BinaryInputDecoder.ofBase64("tenant0="));
+    assertThat(BinaryInputDecoder.ofBase64("tena\nnt0"))
+        .isEqualTo(BinaryInputDecoder.ofBase64("tenant0="));
     assertThatIllegalArgumentException().isThrownBy(() -> BinaryInputDecoder.ofBase64("tenant1"));
   }
 }

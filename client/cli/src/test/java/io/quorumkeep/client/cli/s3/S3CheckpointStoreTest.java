@@ -99,15 +99,20 @@ class S3CheckpointStoreTest {
   void givenHiddenNewestObject_whenRecalled_thenItCountsAndItSaysSo() throws IOException {
     client.deleteObject(delete -> delete.bucket(BUCKET).key(key(10)));
 
-    assertThat(memory.recall()).map(CosignedCheckpoint::checkpoint).containsExactly(cluster.checkpoint(10));
+    assertThat(memory.recall())
+        .map(CosignedCheckpoint::checkpoint)
+        .containsExactly(cluster.checkpoint(10));
     assertThat(log).singleElement().asString().contains("hidden or overwritten");
   }
 
   @Test
-  void givenNewestObjectOverwrittenByAnOlder_whenRecalled_thenItIsNotRolledBack() throws IOException {
+  void givenNewestObjectOverwrittenByAnOlder_whenRecalled_thenItIsNotRolledBack()
+      throws IOException {
     put(key(10), cluster.note(9).toString());
 
-    assertThat(memory.recall()).map(CosignedCheckpoint::checkpoint).containsExactly(cluster.checkpoint(10));
+    assertThat(memory.recall())
+        .map(CosignedCheckpoint::checkpoint)
+        .containsExactly(cluster.checkpoint(10));
     assertThat(log).singleElement().asString().contains("hidden or overwritten");
   }
 

@@ -10,7 +10,7 @@ import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** A server that speaks like S3, as a process of its own. */
+/** A server that speaks like S3, as a separate process. */
 public final class S3Server implements AutoCloseable {
   public static final String BUCKET = "backups";
 

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorumkeep.node.audit.export.kafka;
 
-import io.quorumkeep.node.audit.export.PublishedRecord;
 import io.quorumkeep.node.audit.export.AuditFileReader;
+import io.quorumkeep.node.audit.export.PublishedRecord;
 import io.quorumkeep.node.audit.export.SinkException;
 import java.time.Duration;
 import java.time.Instant;

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorumkeep.node.audit.export.kafka;
 
-import io.quorumkeep.node.audit.export.AuditSink;
 import io.quorumkeep.node.audit.export.AuditChainId;
+import io.quorumkeep.node.audit.export.AuditSink;
 import io.quorumkeep.node.audit.export.ExportedRecord;
 import io.quorumkeep.node.audit.export.SinkException;
 import io.quorumkeep.node.audit.export.SinkException.Kind;

@@ -42,7 +42,7 @@ public record KafkaSinkSettings(
   }
 
   /**
-   * A topic to create. It keeps records for ever until an operator says otherwise, since its age is
+   * A topic to create. It keeps records forever until an operator says otherwise, since its age is
    * the age of the records and not of the topic.
    */
   public record TopicCreation(short replicationFactor, int minInSyncReplicas) {

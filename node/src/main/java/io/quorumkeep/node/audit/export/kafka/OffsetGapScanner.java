@@ -13,8 +13,8 @@ import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Looks between two offsets. Some brokers give an offset to what begins a transaction, so a gap
- * alone does not say that somebody else wrote.
+ * Scans the gap between two offsets. Some brokers give an offset to what begins a transaction, so a
+ * gap alone does not say that somebody else wrote.
  */
 final class OffsetGapScanner implements AutoCloseable {
   private static final Duration POLL = Duration.ofMillis(100);

@@ -32,7 +32,7 @@ import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The topic as a thing: that it is there, and how it ends. */
+/** Checks that the topic exists, and finds its end. */
 final class TopicAdmin {
   private static final Logger LOG = LoggerFactory.getLogger(TopicAdmin.class);
   private static final Duration SETTLE_PAUSE = Duration.ofMillis(20);

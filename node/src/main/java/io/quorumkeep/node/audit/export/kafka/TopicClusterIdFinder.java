@@ -22,7 +22,8 @@ import org.apache.kafka.common.serialization.ByteArrayDeserializer;
  *
  * @param owner reads the id of the cluster from a message; empty for a foreign message
  */
-public record TopicClusterIdFinder(KafkaSinkSettings settings, Function<String, Optional<String>> owner) {
+public record TopicClusterIdFinder(
+    KafkaSinkSettings settings, Function<String, Optional<String>> owner) {
   private static final Duration POLL = Duration.ofMillis(100);
   private static final int SILENT_POLLS = 100;
   private static final long FIRST_STEP = 64;

@@ -16,7 +16,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Makes one page, on a thread of its own, so that a page that takes long holds up no other. It is
+ * Makes one page, on a separate thread, so that a page that takes long holds up no other. It is
  * made once for all who asked before: many who ask cost no more than one.
  *
  * <p>All methods are called on the thread of the connections.
@@ -85,6 +85,7 @@ final class AsyncPageRenderer {
 
   private PageResponse broken(Throwable failure) {
     LOG.warn("The page {} cannot be rendered", name, failure);
-    return PageResponse.text(PageResponse.BROKEN, "this page cannot be rendered; see the node's log\n");
+    return PageResponse.text(
+        PageResponse.BROKEN, "this page cannot be rendered; see the node's log\n");
   }
 }

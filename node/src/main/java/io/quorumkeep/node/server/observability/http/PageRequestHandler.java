@@ -30,7 +30,8 @@ final class PageRequestHandler extends SimpleChannelInboundHandler<FullHttpReque
   private boolean heard;
 
   /**
-   * @param timeout with the client while it sends its request, and again while it takes the answer
+   * @param timeout with the client while it sends its request, and again while it takes the
+   *     response
    */
   PageRequestHandler(Channel client, Map<String, AsyncPageRenderer> pages, Duration timeout) {
     this.client = client;
@@ -78,7 +79,7 @@ final class PageRequestHandler extends SimpleChannelInboundHandler<FullHttpReque
     answer(page, Unpooled.wrappedBuffer(page.body()));
   }
 
-  /** Sends the answer, if the client is still there, and ends the connection. */
+  /** Sends the response, if the client is still there, and ends the connection. */
   void answer(PageResponse page, ByteBuf body) {
     DefaultFullHttpResponse response =
         new DefaultFullHttpResponse(

@@ -3,7 +3,7 @@ package io.quorumkeep.node.server.observability.http;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-/** An answer, complete before its first byte is sent. */
+/** A response, complete before its first byte is sent. */
 public record PageResponse(int status, String contentType, byte[] body) {
   public static final int OK = 200;
   public static final int UNAVAILABLE = 503;

@@ -52,7 +52,7 @@ public final class PageServer implements AutoCloseable {
    * @param sources make the pages, by their paths. A path that ends with {@code ?verbose} is the
    *     longer form of a page
    * @param local those of the paths that there are only for callers on this machine
-   * @param timeout with a client while it sends its request, and again while it takes the answer
+   * @param timeout with a client while it sends its request, and again while it takes the response
    * @throws UncheckedIOException if the address cannot be had
    */
   public PageServer(

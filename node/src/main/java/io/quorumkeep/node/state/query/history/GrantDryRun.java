@@ -5,8 +5,8 @@ import io.quorumkeep.node.domain.KeyName;
 import io.quorumkeep.node.domain.KeyVersionName;
 import io.quorumkeep.node.domain.Permission;
 import io.quorumkeep.node.domain.Principal;
-import io.quorumkeep.node.domain.RejectionReason;
 import io.quorumkeep.node.domain.Rejection;
+import io.quorumkeep.node.domain.RejectionReason;
 import io.quorumkeep.node.domain.audit.AuditRecord;
 import io.quorumkeep.node.domain.governance.Visibility;
 import io.quorumkeep.node.domain.policy.Grant;
@@ -53,11 +53,17 @@ public record GrantDryRun(
    * @param visibility what the caller sees: uses of the other keys do not count
    */
   record Change(
-      GrantSet before, GrantSet after, Grant difference, Visibility visibility, DryRunUseCounts counts) {}
+      GrantSet before,
+      GrantSet after,
+      Grant difference,
+      Visibility visibility,
+      DryRunUseCounts counts) {}
 
   static GrantDryRun read(
       RowReader rows, ScanLimits limits, Change change, long from, long end, int maxExamples) {
-    Run run = new Run(new KeyTimelineCache(new HistoryReader(rows)), change, limits.records(), maxExamples);
+    Run run =
+        new Run(
+            new KeyTimelineCache(new HistoryReader(rows)), change, limits.records(), maxExamples);
     AuditScanPage page = AuditScanPage.read(rows, from, end, limits.records(), run::take);
     return new GrantDryRun(
         page,
@@ -100,7 +106,8 @@ public record GrantDryRun(
     boolean take(AuditRecord record) {
       timeMs = record.timeMs();
       // What was no ciphertext names no key, and no grant could have helped.
-      boolean isUse = AuditScanPage.useOf(record.operation()) != null && !record.resource().equals("*");
+      boolean isUse =
+          AuditScanPage.useOf(record.operation()) != null && !record.resource().equals("*");
       if (isUse && isVisible(record)) {
         uses++;
         if (!WHATEVER_THE_GRANTS.contains(record.reason())
@@ -117,9 +124,10 @@ public record GrantDryRun(
 
     /** By the rules and the key as they were for that request, under either set of grants. */
     private void evaluate(AuditRecord record) {
-      // Of a request that named none, the record has the version it was judged by, if any was.
+      // Of a request that named none, the record has the version it was evaluated by, if any was.
       KeyVersionName name = new KeyVersionName(KeyName.parse(record.resource()), record.version());
-      HistoricalKeyUse use = new HistoricalKeyUse(record, timelines.before(name, record.sequence()), change.before());
+      HistoricalKeyUse use =
+          new HistoricalKeyUse(record, timelines.before(name, record.sequence()), change.before());
       HistoricalKeyUse.Verdict before = use.replay(change.before(), change.counts().under(false));
       HistoricalKeyUse.Verdict after = use.replay(change.after(), change.counts().under(true));
       if (!(before.isCertain() && after.isCertain()) && use.isCoveredBy(change.difference())) {

@@ -10,11 +10,11 @@ import io.quorumkeep.node.domain.history.HistoricalKey;
 import io.quorumkeep.node.domain.key.KeyUseKind;
 import io.quorumkeep.node.domain.policy.AssociatedField;
 import io.quorumkeep.node.domain.policy.DailyUses;
-import io.quorumkeep.node.domain.policy.KeyUseContext;
-import io.quorumkeep.node.domain.policy.GrantEffect;
 import io.quorumkeep.node.domain.policy.FieldsMet;
 import io.quorumkeep.node.domain.policy.Grant;
+import io.quorumkeep.node.domain.policy.GrantEffect;
 import io.quorumkeep.node.domain.policy.GrantSet;
+import io.quorumkeep.node.domain.policy.KeyUseContext;
 import java.time.Instant;
 import java.util.HashSet;
 import java.util.Map;
@@ -22,7 +22,7 @@ import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** A use on record, which is judged again under other grants. */
+/** A use on record, which is evaluated again under other grants. */
 final class HistoricalKeyUse {
   private final AuditRecord record;
   private final HistoricalKey key;
@@ -76,7 +76,7 @@ final class HistoricalKeyUse {
   }
 
   /**
-   * Judges it, and counts it if a bound applies.
+   * Evaluates it, and counts it if a bound applies.
    *
    * @param counts by the id of the grant
    */
@@ -85,7 +85,8 @@ final class HistoricalKeyUse {
     AccessQuery atWorst = access(counts, GrantEffect.DENY);
     Rejection rejection = atWorst.evaluate(grants, key, then);
     if (rejection != null) {
-      return new Verdict(rejection, access(counts, GrantEffect.ALLOW).evaluate(grants, key, then) != null);
+      return new Verdict(
+          rejection, access(counts, GrantEffect.ALLOW).evaluate(grants, key, then) != null);
     }
     Grant counting = atWorst.counting(grants, then);
     if (counting != null) {

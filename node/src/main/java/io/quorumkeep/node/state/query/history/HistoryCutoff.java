@@ -4,9 +4,9 @@ package io.quorumkeep.node.state.query.history;
 import java.time.Instant;
 
 /**
- * Where the past ends for one answer: events up to {@code sequence}, and not after {@code time}.
+ * The cutoff of one history query: events up to {@code sequence}, and not after {@code time}.
  *
- * @param time also log time of that moment, at which dates are judged
+ * @param time also log time of that moment, at which dates are evaluated
  */
 public record HistoryCutoff(long sequence, Instant time) {
   boolean includes(long eventSequence, Instant occurredAt) {

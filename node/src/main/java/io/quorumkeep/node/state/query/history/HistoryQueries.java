@@ -3,8 +3,8 @@ package io.quorumkeep.node.state.query.history;
 
 import io.quorumkeep.node.domain.KeyName;
 import io.quorumkeep.node.domain.KeyVersionName;
-import io.quorumkeep.node.domain.RejectionReason;
 import io.quorumkeep.node.domain.Rejection;
+import io.quorumkeep.node.domain.RejectionReason;
 import io.quorumkeep.node.domain.governance.Visibility;
 import io.quorumkeep.node.domain.history.AccessQuery;
 import io.quorumkeep.node.domain.history.HistoricalKey;
@@ -30,7 +30,7 @@ import java.util.function.BiFunction;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** Reads the past, each answer from one view of the store. Whoever asks was authorised before. */
+/** Reads the past, each answer from one view of the store. Whoever asks was authorized before. */
 public final class HistoryQueries {
   private static final Rejection KEY_NOT_FOUND =
       new Rejection(RejectionReason.KEY_NOT_FOUND, "no key had this name");
@@ -54,10 +54,10 @@ public final class HistoryQueries {
   }
 
   /**
-   * An answer about a moment or a range, or what is wrong with that: it has not come yet, or is no
+   * A response about a moment or a range, or what is wrong with that: it has not come yet, or is no
    * longer on record.
    *
-   * @param complaint empty if there is an answer
+   * @param complaint empty if there is a response
    */
   public record Past<T>(@Nullable T value, String complaint) {
     static <T> Answer<Past<T>> of(T value) {
@@ -110,7 +110,8 @@ public final class HistoryQueries {
     return inView(rows -> at(rows, moment, (past, cutoff) -> keyAt(past, name, cutoff)));
   }
 
-  private static Answer<Past<KeyAsOf>> keyAt(HistoryReader past, KeyVersionName name, HistoryCutoff cutoff) {
+  private static Answer<Past<KeyAsOf>> keyAt(
+      HistoryReader past, KeyVersionName name, HistoryCutoff cutoff) {
     HistoricalKey then = past.key(name.key(), name.version(), cutoff);
     Key key = then.key();
     KeyVersion version = then.version();
@@ -121,7 +122,8 @@ public final class HistoryQueries {
         past.grants(cutoff).all().stream()
             .filter(grant -> grant.resource().covers(name.key().toString()))
             .toList();
-    return Past.of(new KeyAsOf(key, version, grants, cutoff.time(), past.lastEvent(name.key(), cutoff)));
+    return Past.of(
+        new KeyAsOf(key, version, grants, cutoff.time(), past.lastEvent(name.key(), cutoff)));
   }
 
   /** What happened to a key, in order. */
@@ -202,7 +204,8 @@ public final class HistoryQueries {
     return inView(rows -> recipients(rows, version, range));
   }
 
-  private Answer<Past<KeyRecipients>> recipients(RowReader rows, KeyVersionName version, Range range) {
+  private Answer<Past<KeyRecipients>> recipients(
+      RowReader rows, KeyVersionName version, Range range) {
     StateReader state = new StateReader(rows);
     if (state.key(version.key()) == null) {
       return Answer.refused(KEY_NOT_FOUND);
@@ -241,7 +244,11 @@ public final class HistoryQueries {
    * @param counts {@link GrantDryRun#counts} of the page before; empty for the first
    */
   public CompletableFuture<Answer<Past<GrantDryRun>>> dryRun(
-      Visibility visibility, PolicyCommand change, Range range, List<Long> counts, int maxExamples) {
+      Visibility visibility,
+      PolicyCommand change,
+      Range range,
+      List<Long> counts,
+      int maxExamples) {
     return inView(rows -> dryRun(rows, visibility, change, range, counts, maxExamples));
   }
 
@@ -288,7 +295,9 @@ public final class HistoryQueries {
   }
 
   private static <T> Answer<Past<T>> at(
-      RowReader rows, PointInTime moment, BiFunction<HistoryReader, HistoryCutoff, Answer<Past<T>>> query) {
+      RowReader rows,
+      PointInTime moment,
+      BiFunction<HistoryReader, HistoryCutoff, Answer<Past<T>>> query) {
     HistoryReader past = new HistoryReader(rows);
     HistoryReader.Found found = past.find(moment);
     HistoryCutoff cutoff = found.cut();

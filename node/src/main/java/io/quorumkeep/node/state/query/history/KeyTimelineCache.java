@@ -29,7 +29,7 @@ final class KeyTimelineCache {
   }
 
   /**
-   * A key, with the version named or the current one, right before a request was judged.
+   * A key, with the version named or the current one, right before a request was evaluated.
    *
    * @param sequence of its audit record; not before that of an earlier question
    */

@@ -21,7 +21,10 @@ import org.jspecify.annotations.Nullable;
  * @param heldSince the time of the oldest record, if older ones could have had uses of the period
  */
 public record KeyUseSummary(
-    AuditScanPage page, Map<User, Tally> users, Map<Instant, Long> days, @Nullable Instant heldSince) {
+    AuditScanPage page,
+    Map<User, Tally> users,
+    Map<Instant, Long> days,
+    @Nullable Instant heldSince) {
   /** Who used which version for what. */
   public record User(String principal, int version, KeyUseKind kind) {}
 

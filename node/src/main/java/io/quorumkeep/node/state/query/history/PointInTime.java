@@ -3,7 +3,7 @@ package io.quorumkeep.node.state.query.history;
 
 import java.time.Instant;
 
-/** A moment of the past, as a caller names it. */
+/** A point in the past, as a caller specifies it. */
 public sealed interface PointInTime {
   /** After everything whose log time is not later. */
   record AtTime(Instant time) implements PointInTime {}

@@ -6,7 +6,7 @@ import java.io.IOException;
 import org.rocksdb.RocksDBException;
 import org.rocksdb.Status;
 
-/** Words for what went wrong below: what was being done, and what RocksDB or the system said. */
+/** Describes storage failures: what was being done, and what RocksDB or the system said. */
 final class RocksFailures {
   private RocksFailures() {}
 

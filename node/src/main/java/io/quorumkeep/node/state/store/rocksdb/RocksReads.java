@@ -66,7 +66,11 @@ final class RocksReads {
   }
 
   static void scan(
-      RocksDatabase database, ReadOptions options, Table table, byte[] from, RowReader.Visitor visitor) {
+      RocksDatabase database,
+      ReadOptions options,
+      Table table,
+      byte[] from,
+      RowReader.Visitor visitor) {
     try (RocksIterator rows = database.db().newIterator(database.family(table), options)) {
       rows.seek(from);
       while (rows.isValid()) {
@@ -82,7 +86,11 @@ final class RocksReads {
   }
 
   static void scanBack(
-      RocksDatabase database, ReadOptions options, Table table, byte[] from, RowReader.Visitor visitor) {
+      RocksDatabase database,
+      ReadOptions options,
+      Table table,
+      byte[] from,
+      RowReader.Visitor visitor) {
     try (RocksIterator rows = database.db().newIterator(database.family(table), options)) {
       if (from.length == 0) {
         rows.seekToLast();

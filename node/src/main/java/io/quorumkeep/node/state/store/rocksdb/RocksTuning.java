@@ -2,7 +2,7 @@
 package io.quorumkeep.node.state.store.rocksdb;
 
 /**
- * How much memory the store may take beside the Java heap.
+ * How much memory the store may take outside the Java heap.
  *
  * @param blockCacheBytes blocks, indexes and filters of files, shared by all tables
  * @param writeBufferBytes rows not yet in files, of all tables together. A flush starts when they

@@ -57,7 +57,7 @@ final class SmallFileCompactor {
     }
   }
 
-  /** The first small neighbours that are enough for a merge; fewer if there are none. */
+  /** The first small neighbors that are enough for a merge; fewer if there are none. */
   private static List<String> firstRun(List<SstFileMetaData> files) {
     List<String> run = new ArrayList<>();
     long bytes = 0;

@@ -74,7 +74,8 @@ final class StoreDirectory implements AutoCloseable {
   @Nullable CurrentDatabasePointer readLive() {
     Path file = root.resolve(LIVE);
     try {
-      return CurrentDatabasePointer.decode(Files.readString(file, StandardCharsets.ISO_8859_1), file);
+      return CurrentDatabasePointer.decode(
+          Files.readString(file, StandardCharsets.ISO_8859_1), file);
     } catch (NoSuchFileException e) {
       List<Path> databases = databases();
       if (!databases.isEmpty()) {

@@ -2,8 +2,8 @@
 /**
  * The store in production: RocksDB, one column family for each table, no write-ahead log.
  *
- * <p>{@link io.quorumkeep.node.state.store.rocksdb.RocksKeyValueStore} is the way in. This is the only
- * package that imports {@code org.rocksdb}; nothing of RocksDB appears in a public signature.
+ * <p>{@link io.quorumkeep.node.state.store.rocksdb.RocksKeyValueStore} is the way in. This is the
+ * only package that imports {@code org.rocksdb}; nothing of RocksDB appears in a public signature.
  *
  * <p>What guards the data: every block has a checksum that is checked on each read, all column
  * families are flushed together, an unexpected or missing family is refused, and the file LIVE says

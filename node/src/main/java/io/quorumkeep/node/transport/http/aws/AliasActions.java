@@ -53,7 +53,9 @@ final class AliasActions {
 
   private static CompletableFuture<HttpApiResponse> list(KmsCall call) {
     KmsKeyIdentifier of =
-        call.get("KeyId").isPresent() ? call.key("KeyId") : new KmsKeyIdentifier(call.region(), "", false);
+        call.get("KeyId").isPresent()
+            ? call.key("KeyId")
+            : new KmsKeyIdentifier(call.region(), "", false);
     BiConsumer<JsonOutput, Alias> fields =
         (out, alias) -> {
           KmsKeyIdentifier name = new KmsKeyIdentifier(of.namespace(), alias.getAliasId(), true);

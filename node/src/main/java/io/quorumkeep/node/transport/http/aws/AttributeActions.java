@@ -130,7 +130,8 @@ final class AttributeActions {
         call,
         (out, key) -> {
           boolean rotates = key.getRotationPolicy().hasPeriod();
-          out.text(KEY, KmsKeyIdentifier.of(key.getName()).arn()).flag("KeyRotationEnabled", rotates);
+          out.text(KEY, KmsKeyIdentifier.of(key.getName()).arn())
+              .flag("KeyRotationEnabled", rotates);
           if (rotates) {
             long seconds = key.getRotationPolicy().getPeriod().getSeconds();
             out.number(PERIOD, (seconds + KeyActions.DAY - 1) / KeyActions.DAY);

@@ -61,7 +61,7 @@ enum AwsError {
     return new HttpRefusal(code, HttpRefusal.status(kind, type, message, Map.of()));
   }
 
-  /** Answers a refusal of this front, of the plane or of the door. */
+  /** Answers a refusal of this protocol adapter, of the plane or of the gateway. */
   static HttpApiResponse answer(HttpRefusal refusal) {
     AwsError error = of(refusal);
     String message =

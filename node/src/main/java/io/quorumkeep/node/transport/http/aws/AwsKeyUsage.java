@@ -31,7 +31,7 @@ enum AwsKeyUsage {
         .orElse(null);
   }
 
-  /** The field in which an answer lists the algorithms for this purpose. */
+  /** The field in which a response lists the algorithms for this purpose. */
   String algorithmsField() {
     return algorithmsField;
   }

@@ -5,9 +5,9 @@ import io.quorumkeep.http.HttpRefusal;
 import io.quorumkeep.http.JsonValue;
 import io.quorumkeep.node.api.auth.Authenticator;
 import io.quorumkeep.node.runtime.time.TimeSource;
-import io.quorumkeep.node.transport.http.ProtocolAdapter;
 import io.quorumkeep.node.transport.http.HttpApiResponse;
 import io.quorumkeep.node.transport.http.HttpCall;
+import io.quorumkeep.node.transport.http.ProtocolAdapter;
 import java.util.concurrent.CompletableFuture;
 
 /** Serves the clients of AWS KMS. */

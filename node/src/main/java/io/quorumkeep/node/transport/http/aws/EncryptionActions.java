@@ -75,7 +75,7 @@ final class EncryptionActions {
 
   private static CompletableFuture<HttpApiResponse> encrypt(KmsCall call) {
     Mode mode = Mode.of(call, "");
-    // The secret is read last: from then on, the door sees to it that it is overwritten.
+    // The secret is read last: from then on, the gateway ensures that it is overwritten.
     return call.useKey(
         key ->
             EncryptRequest.newBuilder()
@@ -169,7 +169,8 @@ final class EncryptionActions {
     };
   }
 
-  private static CompletableFuture<HttpApiResponse> dataKeyPair(KmsCall call, boolean withPlaintext) {
+  private static CompletableFuture<HttpApiResponse> dataKeyPair(
+      KmsCall call, boolean withPlaintext) {
     Mode mode = Mode.of(call, "");
     AwsKeySpec spec = KmsCall.oneOf(call.get("KeyPairSpec"), AwsKeySpec.pairs());
     GenerateDataKeyPairRequest.Builder request =

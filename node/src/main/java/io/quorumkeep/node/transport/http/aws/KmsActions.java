@@ -9,7 +9,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 
-/** All actions that are served, each with the parameters that it honours. */
+/** All actions that are served, each with the parameters that it honors. */
 final class KmsActions {
   private static final String SERVICE = "TrentService.";
   private static final int MAX_SHOWN = 64;
@@ -33,7 +33,9 @@ final class KmsActions {
    * @param parameters with blanks between them
    */
   void add(
-      String name, String parameters, Function<KmsCall, CompletableFuture<HttpApiResponse>> answer) {
+      String name,
+      String parameters,
+      Function<KmsCall, CompletableFuture<HttpApiResponse>> answer) {
     byTarget.put(SERVICE + name, new Action(Set.of(parameters.split(" ", -1)), answer));
   }
 

@@ -29,7 +29,7 @@ import java.util.function.Function;
 import java.util.regex.Pattern;
 
 /**
- * A request whose signature is good: its parameters, and the way to the door.
+ * A request whose signature is good: its parameters, and the way to the gateway.
  *
  * @param region the namespace of names that have none
  */
@@ -45,7 +45,7 @@ record KmsCall(HttpCall http, CallerIdentity who, String region, JsonValue param
     return new HttpApiResponse(code, HEADERS, JsonOutput.object(fields));
   }
 
-  /** The answer of an action that has nothing to tell. */
+  /** The response of an action that has nothing to tell. */
   static HttpApiResponse done(Object unused) {
     return answer(200, out -> {});
   }
@@ -58,7 +58,7 @@ record KmsCall(HttpCall http, CallerIdentity who, String region, JsonValue param
     }
   }
 
-  /** Goes on in another way if the door refused for this reason. */
+  /** Goes on in another way if the gateway refused for this reason. */
   static <T> CompletableFuture<T> recover(
       CompletableFuture<T> asked,
       ErrorCatalog reason,
@@ -134,7 +134,8 @@ record KmsCall(HttpCall http, CallerIdentity who, String region, JsonValue param
         read(
             GetAliasRequest.newBuilder().setParent(name.parent()).setAliasId(name.id()),
             (GetAliasResponse answer) ->
-                new KmsKeyIdentifier(name.namespace(), answer.getAlias().getKeyId(), false).resource());
+                new KmsKeyIdentifier(name.namespace(), answer.getAlias().getKeyId(), false)
+                    .resource());
     return recover(
             found,
             ErrorCatalog.PERMISSION_DENIED,
@@ -151,7 +152,7 @@ record KmsCall(HttpCall http, CallerIdentity who, String region, JsonValue param
     return get(parameter).isPresent() ? withKey(parameter, then) : then.apply("");
   }
 
-  /** Asks the door. The reader must keep no secret of the answer. */
+  /** Asks the gateway. The reader must keep no secret of the response. */
   <A extends Message, T> CompletableFuture<T> read(Message.Builder request, Function<A, T> reader) {
     return http.ask(who, request.build(), reader);
   }
@@ -187,14 +188,14 @@ record KmsCall(HttpCall http, CallerIdentity who, String region, JsonValue param
     }
   }
 
-  /** Asks the door, and writes the answer of the action. */
+  /** Asks the gateway, and writes the response of the action. */
   <A extends Message> CompletableFuture<HttpApiResponse> ask(
       Message.Builder request, BiConsumer<JsonOutput, A> fields) {
     return read(request, (A answer) -> answer(200, out -> fields.accept(out, answer)));
   }
 
   /**
-   * Uses the key or the alias in {@code KeyId}. The answer names the key by its ARN.
+   * Uses the key or the alias in {@code KeyId}. The response names the key by its ARN.
    *
    * @param request is given the name that the API has for the key
    */

@@ -53,7 +53,7 @@ record KmsKeyIdentifier(String namespace, String id, boolean isAlias) {
     return alias(region, id);
   }
 
-  /** The key of a name in an answer of the door, which may be that of a version. */
+  /** The key of a name in a response of the gateway, which may be that of a version. */
   static KmsKeyIdentifier of(String resource) {
     String[] parts = resource.split("/", -1);
     return new KmsKeyIdentifier(parts[1], parts[3], false);

@@ -22,7 +22,7 @@ import java.util.regex.Pattern;
 import javax.crypto.Mac;
 import javax.crypto.SecretKey;
 
-/** What a request says of its Signature Version 4. Nothing of it is true before it was checked. */
+/** The Signature Version 4 fields of a request. Nothing of it is true before it was checked. */
 final class SigV4Request {
   private static final Duration WINDOW = Duration.ofMinutes(5);
   private static final String ALGORITHM = "AWS4-HMAC-SHA256";

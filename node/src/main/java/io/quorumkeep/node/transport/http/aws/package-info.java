@@ -1,9 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 /**
- * The protocol of AWS KMS: JSON 1.1 with Signature Version 4. docs/guides/aws-kms.md says how it maps.
+ * The protocol of AWS KMS: JSON 1.1 with Signature Version 4. docs/guides/aws-kms.md says how it
+ * maps.
  *
  * <p>Each action becomes requests of the public API, so no rule of keys, grants or audit is here.
- * An action names the parameters that it honours, and all others are refused.
+ * An action names the parameters that it honors, and all others are refused.
  */
 @NullMarked
 package io.quorumkeep.node.transport.http.aws;

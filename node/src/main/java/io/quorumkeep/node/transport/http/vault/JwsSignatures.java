@@ -6,7 +6,7 @@ import java.math.BigInteger;
 
 /**
  * A JSON Web Signature has the two numbers of ECDSA side by side (RFC 7518, section 3.4), and the
- * door has them in DER. The width is the bytes of one number.
+ * gateway has them in DER. The width is the bytes of one number.
  */
 final class JwsSignatures {
   private static final int SEQUENCE = 0x30;
@@ -15,7 +15,7 @@ final class JwsSignatures {
 
   private JwsSignatures() {}
 
-  /** Converts a signature that the door made. */
+  /** Converts a signature that the gateway made. */
   static ByteString fromDer(ByteString der, int width) {
     byte[] pair = new byte[2 * width];
     int at = Byte.toUnsignedInt(der.byteAt(1)) == ONE_BYTE_OF_LENGTH ? 3 : 2;

@@ -6,7 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * How a caller wants a signature or a MAC to be made. The door is told the schemes that fit, and
+ * How a caller wants a signature or a MAC to be made. The gateway is told the schemes that fit, and
  * refuses a key that can do none of them.
  *
  * @param hashBits the length of the digest

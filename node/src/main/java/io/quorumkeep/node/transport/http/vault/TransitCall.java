@@ -19,7 +19,7 @@ record TransitCall(HttpCall http, CallerIdentity who, String mount, String keyId
     return "namespaces/" + mount;
   }
 
-  /** The name of a key of this mount. The door checks it. */
+  /** The name of a key of this mount. The gateway checks it. */
   String keyName(String key) {
     return namespace() + "/keys/" + key;
   }

@@ -89,7 +89,7 @@ final class TransitEncryptionEndpoints {
     };
   }
 
-  /** The door is told the version of the key in the path, so it opens nothing of another key. */
+  /** The gateway is told the version of the key in the path, so it opens nothing of another key. */
   static CompletableFuture<HttpApiResponse> decrypt(TransitCall call, String key) {
     requireOaep(call);
     return DECRYPT.answer(
@@ -114,7 +114,7 @@ final class TransitEncryptionEndpoints {
         call,
         item -> {
           VersionedBytes given = VersionedBytes.read(item.get("ciphertext"));
-          // The ciphertext's own version came with it in an answer, and names no target.
+          // The ciphertext's own version came with it in a response, and names no target.
           int named = VaultParameters.version(item, usual);
           int version = named != given.version() ? named : isBatch ? usual : 0;
           ByteString associatedData = associatedData(item);

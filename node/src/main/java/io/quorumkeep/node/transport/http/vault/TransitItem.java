@@ -15,10 +15,10 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One computation: what the door is asked, and how Vault would say the outcome.
+ * One computation: what the gateway is asked, and how Vault would say the outcome.
  *
- * @param result makes the fields of the result from the answer; it may refuse the answer
- * @param forged the result if the door finds the input forged; null if that is an error
+ * @param result makes the fields of the result from the response; it may refuse the response
+ * @param forged the result if the gateway finds the input forged; null if that is an error
  */
 record TransitItem(
     Message request,
@@ -54,7 +54,7 @@ record TransitItem(
     throw new IllegalStateException("Compute does not take this request");
   }
 
-  /** The fields of the result. An error of the door is thrown. */
+  /** The fields of the result. An error of the gateway is thrown. */
   Consumer<JsonOutput> resultInBatch(ComputeResult outcome) {
     if (!outcome.hasError()) {
       int number = outcome.getOutcomeCase().getNumber();

@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * An operation that takes one item in the body, or many in {@code batch_input}. Many go through the
- * door as one request.
+ * gateway as one request.
  *
  * @param options the parameters that hold for all items
  * @param fields the parameters of an item
@@ -34,9 +34,10 @@ record TransitOperation(Set<String> options, Set<String> fields, int failure) {
   /**
    * Answers a call.
    *
-   * @param reader reads one item. It reads secrets last, since only the door overwrites them
+   * @param reader reads one item. It reads secrets last, since only the gateway overwrites them
    */
-  CompletableFuture<HttpApiResponse> answer(TransitCall call, Function<JsonValue, TransitItem> reader) {
+  CompletableFuture<HttpApiResponse> answer(
+      TransitCall call, Function<JsonValue, TransitItem> reader) {
     JsonValue body = call.body();
     JsonValue batch = body.get(BATCH);
     if (!batch.isPresent()) {
@@ -66,7 +67,7 @@ record TransitOperation(Set<String> options, Set<String> fields, int failure) {
         });
   }
 
-  /** An answer of datakey may be handed back as it came, with the plaintext. */
+  /** A response of datakey may be handed back as it came, with the plaintext. */
   private Set<String> fieldsOf(JsonValue item) {
     Set<String> all = new HashSet<>(fields);
     all.add(REFERENCE);

@@ -4,9 +4,9 @@ package io.quorumkeep.node.transport.http.vault;
 import io.quorumkeep.http.HttpRefusal;
 import io.quorumkeep.node.api.auth.Authenticator;
 import io.quorumkeep.node.api.auth.CallerIdentity;
-import io.quorumkeep.node.transport.http.ProtocolAdapter;
 import io.quorumkeep.node.transport.http.HttpApiResponse;
 import io.quorumkeep.node.transport.http.HttpCall;
+import io.quorumkeep.node.transport.http.ProtocolAdapter;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -14,14 +14,14 @@ import java.util.function.BiFunction;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
-/** Finds out which of Vault's paths a request means, and who asks. */
+/** Routes a request by its Vault path, and authenticates the caller. */
 public final class VaultAdapter implements ProtocolAdapter {
   static final String TOKEN = "X-Vault-Token";
   private static final String ROOT = "/v1/";
   private static final int MAX_SEGMENTS = 8;
   private static final Set<String> TRUE = Set.of("true", "True", "TRUE", "t", "T", "1");
 
-  /** Each would change the answer. */
+  /** Each would change the response. */
   private static final List<String> UNSUPPORTED_HEADERS =
       List.of("X-Vault-Namespace", "X-Vault-Wrap-TTL");
 
@@ -29,7 +29,7 @@ public final class VaultAdapter implements ProtocolAdapter {
   private final BooleanSupplier isReady;
 
   /**
-   * Makes the front.
+   * Makes the protocol adapter.
    *
    * @param isReady whether requests should be sent to this node
    */
@@ -43,7 +43,10 @@ public final class VaultAdapter implements ProtocolAdapter {
     return "vault";
   }
 
-  /** A mount may be called like a path of the JSON front, so headers decide where they can. */
+  /**
+   * A mount may be called like a path of the JSON protocol adapter, so headers decide where they
+   * can.
+   */
   @Override
   public boolean takes(HttpCall call) {
     return !call.header(TOKEN).isEmpty()
@@ -75,7 +78,7 @@ public final class VaultAdapter implements ProtocolAdapter {
     };
   }
 
-  /** At least two. They stay as they were sent: no name needs a %, so the door refuses it. */
+  /** At least two. They stay as they were sent: no name needs a %, so the gateway refuses it. */
   private static List<String> segments(String rawPath) {
     if (!rawPath.startsWith(ROOT)) {
       throw HttpRefusal.unknownPath();
@@ -159,7 +162,8 @@ public final class VaultAdapter implements ProtocolAdapter {
           case "random/0", "random/1", "random/2" ->
               () -> TransitEncryptionEndpoints.random(call, first, second);
           case "sign/1", "sign/2" -> () -> new TransitSigningEndpoints(call, first, second).sign();
-          case "verify/1", "verify/2" -> () -> new TransitSigningEndpoints(call, first, second).verify();
+          case "verify/1", "verify/2" ->
+              () -> new TransitSigningEndpoints(call, first, second).verify();
           case "hmac/1", "hmac/2" -> () -> new TransitSigningEndpoints(call, first, second).hmac();
           case "keys/1" -> () -> TransitKeyEndpoints.create(call, first);
           default -> {

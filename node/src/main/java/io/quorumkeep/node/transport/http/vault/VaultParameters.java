@@ -13,7 +13,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** Reads the parameters of a request, and sees to it that none is passed over in silence. */
+/** Reads the parameters of a request, and ensures that none is silently ignored. */
 final class VaultParameters {
   private static final List<byte[]> NULL = utf8("null", "null\n");
   private static final List<byte[]> UNSET = utf8("", "0", "false");

@@ -106,7 +106,7 @@ final class VaultResponses {
     };
   }
 
-  /** The reason for which the door refused; empty for every other failure. */
+  /** The reason for which the gateway refused; empty for every other failure. */
   static String reason(Throwable failure) {
     Throwable cause = CompletionExceptions.unwrap(failure);
     return cause instanceof ApiException refused ? reason(refused.status()) : "";
@@ -125,7 +125,7 @@ final class VaultResponses {
     return "";
   }
 
-  /** Goes on in another way if the door refuses for one of these reasons. */
+  /** Goes on in another way if the gateway refuses for one of these reasons. */
   static <T> CompletableFuture<T> recover(
       CompletableFuture<T> asked, Set<String> reasons, Supplier<CompletableFuture<T>> instead) {
     return asked.exceptionallyCompose(

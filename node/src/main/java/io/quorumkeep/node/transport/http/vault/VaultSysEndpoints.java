@@ -52,7 +52,7 @@ final class VaultSysEndpoints {
     };
   }
 
-  /** The Go client asks for another code than 503, so that it can read the answer. */
+  /** The Go client asks for another code than 503, so that it can read the response. */
   private static int healthCode(HttpCall call, boolean isReady) {
     String name = isReady ? "activecode" : "sealedcode";
     String asked = call.query().getOrDefault(name, List.of("0")).get(0);

@@ -28,7 +28,7 @@ record VersionedBytes(int version, ByteString bytes) {
         JsonValue.of("what follows the version", text.substring(head.end())).base64(form));
   }
 
-  /** Checks the {@code key_version} that an answer had beside these bytes, if the item has it. */
+  /** Checks the {@code key_version} that a response had beside these bytes, if the item has it. */
   VersionedBytes of(JsonValue item) {
     long named = item.get("key_version").number(0);
     if (named != 0 && named != version) {

@@ -159,7 +159,7 @@ class RocksDamageTest {
     assertThat(silent).isEmpty();
   }
 
-  /** RocksDB itself reads some of these for ever. */
+  /** RocksDB itself reads some of these forever. */
   @Test
   void givenRecordOfTheManifestOfAnotherKind_whenOpened_thenRefusedAtOnce() throws Exception {
     fill();

@@ -20,7 +20,7 @@ import java.util.TreeMap;
 
 /**
  * A process that writes numbered batches over several tables and dies without a word, for {@link
- * RocksCrashTest}. What is in each batch follows from its number, so the survivor can be judged.
+ * RocksCrashTest}. What is in each batch follows from its number, so the survivor can be evaluated.
  */
 final class StoreLoad {
   private static final int ACCOUNTS = 50;

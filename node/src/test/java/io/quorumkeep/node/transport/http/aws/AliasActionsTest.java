@@ -160,7 +160,7 @@ class AliasActionsTest {
         List.of(admin.createKey("{}"), admin.createKey("{}"), admin.createKey("{}"));
     Origin origin = new Origin(SingleNode.ADMIN, "127.0.0.1:1");
     plane.node().holdLog();
-    // While this entry is under way, the others gather in the next.
+    // While this entry is in progress, the others gather in the next.
     var unused =
         plane
             .node()

@@ -37,7 +37,7 @@ import java.util.function.Function;
 import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
 
-/** Somebody with a credential, who signs his requests as the documentation of AWS says. */
+/** Somebody with a credential, who signs requests as the documentation of AWS says. */
 public record KmsUser(HttpFixture plane, String id, String secret, String region) {
   private static final ObjectMapper JSON = new ObjectMapper();
   private static final DateTimeFormatter TIME =
@@ -59,7 +59,7 @@ public record KmsUser(HttpFixture plane, String id, String secret, String region
     return "spiffe://quorumkeep.test/" + name;
   }
 
-  /** Asks the door without a front. */
+  /** Asks the gateway without a protocol adapter. */
   static <A extends Message, T> T asAdmin(
       HttpFixture plane, Message request, Function<A, T> reader) {
     Origin admin = new Origin(SingleNode.ADMIN, "127.0.0.1:1");
@@ -103,7 +103,7 @@ public record KmsUser(HttpFixture plane, String id, String secret, String region
         .orElseThrow();
   }
 
-  /** The answer to an action that must succeed. In the body, ' stands for a double quote. */
+  /** The response to an action that must succeed. In the body, ' stands for a double quote. */
   JsonNode ask(String action, String body, Object... values) {
     HttpResponse<String> answer = send(signed(action, body, values));
     assertThat(answer.statusCode()).as(answer.body()).isEqualTo(200);

@@ -26,7 +26,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Who is let in at the front for AWS, and what bad input gets there. */
+/** Who is let in at the protocol adapter for AWS, and what bad input gets there. */
 class SigV4RequestTest {
   private static final String ALL = "host;x-amz-date;x-amz-target";
   private static final String RANDOM = "{'NumberOfBytes':8}";

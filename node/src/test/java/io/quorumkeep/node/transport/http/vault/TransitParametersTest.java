@@ -29,7 +29,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Each parameter of the transit paths is honoured or refused. */
+/** Each parameter of the transit paths is honored or refused. */
 class TransitParametersTest {
   private static HttpFixture http;
   private static VaultCaller admin;

@@ -9,8 +9,8 @@ import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.read.ListAppender;
 import io.quorumkeep.node.SingleNode;
-import io.quorumkeep.node.api.auth.CallerIdentity;
 import io.quorumkeep.node.api.auth.AuthenticationException;
+import io.quorumkeep.node.api.auth.CallerIdentity;
 import io.quorumkeep.node.api.auth.LoginVerifier;
 import io.quorumkeep.node.domain.Login;
 import io.quorumkeep.node.domain.Principal;
@@ -145,7 +145,8 @@ class VaultAuthEndpointsTest {
     admin.gateway(
         CreateCredentialRequest.newBuilder().setCredentialId("stolen").setPrincipal(APP).build());
     admin.gateway(RevokeCredentialRequest.newBuilder().setName("credentials/stolen").build());
-    Logger logger = (Logger) LoggerFactory.getLogger("io.quorumkeep.node.transport.http.FailedLoginLogger");
+    Logger logger =
+        (Logger) LoggerFactory.getLogger("io.quorumkeep.node.transport.http.FailedLoginLogger");
     ListAppender<ILoggingEvent> lines = new ListAppender<>();
     lines.start();
     logger.addAppender(lines);
@@ -175,7 +176,10 @@ class VaultAuthEndpointsTest {
     await().atMost(Duration.ofSeconds(30)).until(() -> holder.write("t/random", "").code() == 403);
     assertThat(holder.write("auth/token/renew-self", "").error()).contains("no longer trusted");
 
-    Logger logger = (Logger) LoggerFactory.getLogger("io.quorumkeep.node.transport.netty.CertificateRejectionLogger");
+    Logger logger =
+        (Logger)
+            LoggerFactory.getLogger(
+                "io.quorumkeep.node.transport.netty.CertificateRejectionLogger");
     ListAppender<ILoggingEvent> lines = new ListAppender<>();
     lines.start();
     logger.addAppender(lines);

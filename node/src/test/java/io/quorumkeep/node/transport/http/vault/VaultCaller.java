@@ -15,13 +15,13 @@ import java.time.Duration;
 import java.util.function.Function;
 
 /**
- * Calls the front as Vault's clients do. In a body, ' stands for ".
+ * Calls the protocol adapter as Vault's clients do. In a body, ' stands for ".
  *
  * @param certificate empty for none
  * @param token empty for none
  */
 record VaultCaller(HttpFixture http, String certificate, String token) {
-  /** An answer. A path into it has dots between the names, and the index of an item as a name. */
+  /** A response. A path into it has dots between the names, and the index of an item as a name. */
   record Reply(int code, String body) {
     JsonValue at(String path) {
       JsonValue value = JsonValue.parse(body.getBytes(StandardCharsets.UTF_8));
@@ -72,7 +72,7 @@ record VaultCaller(HttpFixture http, String certificate, String token) {
     return new Reply(response.statusCode(), response.body());
   }
 
-  /** Asks the door as the administrator, for what Vault has no path for. */
+  /** Asks the gateway as the administrator, for what Vault has no path for. */
   <A extends Message, T> T gateway(Message request, Function<A, T> reader) {
     return http.node()
         .gateway()

@@ -304,7 +304,8 @@ class VaultTransitTest {
   void givenManyVersions_whenRead_thenTheLatestAreShownWithAWarning() {
     create("many", "ed25519");
     IntStream.range(0, 33).forEach(i -> admin.write("t/keys/many/rotate", ""));
-    admin.gateway(SuspendKeyRequest.newBuilder().setName("namespaces/t/keys/many/versions/5").build());
+    admin.gateway(
+        SuspendKeyRequest.newBuilder().setName("namespaces/t/keys/many/versions/5").build());
 
     VaultCaller.Reply key = admin.read("t/keys/many");
 
