@@ -221,6 +221,22 @@ class RestoreIT {
     }
   }
 
+  @Test
+  void givenEmptyDisk_whenStartedWithoutARestore_thenCallersLearnThatNoClusterFormed()
+      throws Exception {
+    node = configured(cluster.successor("blank"), OLD_TOPIC);
+
+    node.start();
+
+    await()
+        .atMost(ChaosInvariants.TIMEOUT)
+        .untilAsserted(
+            () ->
+                assertThat(
+                        attemptAs(ADMIN, "key create pay/card --if-missing --timeout 3s").printed())
+                    .contains("CLUSTER_NOT_FORMED"));
+  }
+
   /** Holds for the old cluster at its end, and for the restored one. */
   private static void assertAllIsForbidden() throws Exception {
     assertRefused("fired", "card", "PERMISSION_DENIED");
