@@ -20,9 +20,11 @@ import io.quorumkeep.node.crypto.SecretBytes;
 import io.quorumkeep.node.crypto.SystemEntropy;
 import io.quorumkeep.node.crypto.bc.RecoveryFixture;
 import io.quorumkeep.node.crypto.bc.TestSealer;
+import io.quorumkeep.node.domain.Ancestors;
 import io.quorumkeep.node.domain.Origin;
 import io.quorumkeep.node.domain.Principal;
 import io.quorumkeep.node.domain.RequestId;
+import io.quorumkeep.node.domain.Restore;
 import io.quorumkeep.node.domain.batch.CommandBody;
 import io.quorumkeep.node.domain.erasure.ErasureState;
 import io.quorumkeep.node.keys.material.KeyMaterialService;
@@ -57,6 +59,7 @@ import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneOffset;
+import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
@@ -108,7 +111,17 @@ public final class SingleNode implements AutoCloseable {
   private final ImmediateLog log;
 
   private SingleNode(
-      BatchSettings settings, @Nullable Instant standing, List<WitnessClient> witnesses) {
+      BatchSettings settings,
+      @Nullable Instant standing,
+      List<WitnessClient> witnesses,
+      Restore... restores) {
+    if (restores.length > 0) {
+      try (KeyValueStore.Batch batch = store.begin()) {
+        Ancestors ancestors = new Ancestors(List.of(), 0, List.of(restores));
+        batch.put(Table.CLUSTER, RowKeys.ancestors(), StorageCodec.ANCESTORS.encode(ancestors));
+        batch.commit();
+      }
+    }
     this.time =
         standing == null
             ? new AdjustableTime()
@@ -212,6 +225,15 @@ public final class SingleNode implements AutoCloseable {
       await(node.commands().submit(command, TIMEOUT));
     }
     return node;
+  }
+
+  /** A standing node on which keys that are created at once skip 1,000 versions, as if restored. */
+  public static SingleNode withVersionGap() {
+    Instant now = Instant.now().truncatedTo(ChronoUnit.SECONDS);
+    Restore restore =
+        new Restore(1, CLUSTER_ID, now.plusSeconds(1), now, 0L, 0, 1_000, /* held= */ false, 0);
+    return start(
+        new SingleNode(USUAL, now, List.of(), restore), OperationRegistry.all().highestLevel());
   }
 
   private static SingleNode start(SingleNode node, int featureLevel) {

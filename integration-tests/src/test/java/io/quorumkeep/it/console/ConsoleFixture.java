@@ -37,14 +37,23 @@ final class ConsoleFixture implements AutoCloseable {
 
   private final Instant start =
       Instant.now().truncatedTo(ChronoUnit.MINUTES).minus(Duration.ofDays(DAYS));
-  private final SingleNode node = SingleNode.standingAt(start);
-  private final ApiFixture api = ApiFixture.of(node);
+  private final SingleNode node;
+  private final ApiFixture api;
   private final List<ConsoleServer> consoles = new ArrayList<>();
   private final List<QuorumkeepClient> clients = new ArrayList<>();
   private final Path home;
 
+  /** On a given node, without the history. */
+  ConsoleFixture(Path home, SingleNode node) {
+    this.home = home;
+    this.node = node;
+    this.api = ApiFixture.of(node);
+  }
+
   ConsoleFixture(Path home) throws IOException {
     this.home = home;
+    this.node = SingleNode.standingAt(start);
+    this.api = ApiFixture.of(node);
     run(
         String.format(
             Locale.ROOT,

@@ -127,10 +127,12 @@ public final class KeyOperations {
           return (visibility, deps) -> {
             StateQueries.KeyAnswer found =
                 RequestRejectedException.valueOf(deps.queries().key(name));
-            return GetKeyResponse.newBuilder()
-                .setKey(KeyMessages.key(found.key()))
-                .setVersion(KeyMessages.version(found))
-                .build();
+            GetKeyResponse.Builder response =
+                GetKeyResponse.newBuilder()
+                    .setKey(KeyMessages.key(found.key()))
+                    .setVersion(KeyMessages.version(found));
+            int skipped = deps.queries().skippedBefore(found);
+            return (skipped == 0 ? response : response.setSkippedVersions(skipped)).build();
           };
         });
     to.question(

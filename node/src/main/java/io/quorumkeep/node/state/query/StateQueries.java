@@ -108,6 +108,11 @@ public final class StateQueries {
     return state.nextVersion(key);
   }
 
+  /** As {@link StateReader#skippedBefore}. */
+  public int skippedBefore(KeyAnswer found) {
+    return state.skippedBefore(found.key().name(), found.version());
+  }
+
   /** The key and the version named, or the current one. */
   public Answer<KeyAnswer> key(KeyVersionName name) {
     Key key = state.key(name.key());

@@ -74,6 +74,12 @@ public final class StateReader implements LoginLookup {
     return found;
   }
 
+  /** How many numbers a restore skipped just before this version. */
+  public int skippedBefore(KeyName name, KeyVersion version) {
+    KeyVersion previous = version.number() > 1 ? before(name, version) : null;
+    return previous == null ? 0 : version.number() - previous.number() - 1;
+  }
+
   private @Nullable KeyVersion before(KeyName name, KeyVersion later) {
     int number = later.number() - 1;
     KeyVersion version = version(name, number);

@@ -77,12 +77,23 @@ function budget({ usageBudget }, version) {
   });
 }
 
+/** One page of versions, and the number at which the next begins. A restore leaves gaps. */
+async function versionsFrom(name, newest, signal) {
+  const versions = [];
+  let next = newest;
+  while (next > 0 && versions.length < VERSIONS_AT_ONCE) {
+    const found = await get(`${pathOf(name)}/versions/${next}`, {}, signal);
+    versions.push(found.version);
+    next -= 1 + (found.skippedVersions ?? 0);
+  }
+  return { versions, next };
+}
+
 function Versions({ subject: key }) {
-  const [back, setBack] = useState(0);
-  const newest = key.currentVersion - back;
-  const numbers = Array.from({ length: Math.min(newest, VERSIONS_AT_ONCE) }, (_, i) => newest - i);
-  const read = (signal) => (each) => get(`${pathOf(key.name)}/versions/${each}`, {}, signal);
-  const answer = useAnswer((signal) => Promise.all(numbers.map(read(signal))), [numbers]);
+  const [starts, setStarts] = useState([]);
+  const newest = starts.at(-1) ?? key.currentVersion;
+  const answer = useAnswer((signal) => versionsFrom(key.name, newest, signal), [key.name, newest]);
+  const older = answer.value?.next ?? 0;
   const columns = {
     Version: ({ name }) => [
       name.split('/').at(-1),
@@ -106,11 +117,11 @@ function Versions({ subject: key }) {
     [
       'Versions',
       key.currentVersion > VERSIONS_AT_ONCE && [
-        turn('Newer', back > 0, () => setBack(back - VERSIONS_AT_ONCE)),
-        turn('Older', newest > VERSIONS_AT_ONCE, () => setBack(back + VERSIONS_AT_ONCE)),
+        turn('Newer', starts.length > 0, () => setStarts(starts.slice(0, -1))),
+        turn('Older', older > 0, () => setStarts([...starts, older])),
       ],
     ],
-    shown(answer, (answers) => list(answers.map((each) => each.version), columns)),
+    shown(answer, ({ versions }) => list(versions, columns)),
   );
 }
 

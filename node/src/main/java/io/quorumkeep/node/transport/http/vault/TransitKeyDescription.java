@@ -19,6 +19,7 @@ import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
@@ -59,17 +60,56 @@ final class TransitKeyDescription {
     if (key.getState() == KeyState.KEY_STATE_DESTROYED) {
       return CompletableFuture.completedFuture(VaultResponses.nothingFound());
     }
-    int oldest = Math.max(1, key.getCurrentVersion() - MAX_VERSIONS + 1);
+    return versionsFrom(key.getCurrentVersion(), new TreeMap<>())
+        .thenCompose(found -> describe(name, found));
+  }
+
+  /** Reads versions downward: consecutive ones in parallel, then those before a restore's gap. */
+  private CompletableFuture<SortedMap<Integer, GetKeyResponse>> versionsFrom(
+      int newest, SortedMap<Integer, GetKeyResponse> known) {
+    CompletableFuture<SortedMap<Integer, GetKeyResponse>> all =
+        CompletableFuture.completedFuture(known);
+    int count = Math.min(newest, MAX_VERSIONS - known.size());
+    for (int i = 0; i < count; i++) {
+      all =
+          all.thenCombine(
+              find(newest - i),
+              (found, more) -> {
+                found.putAll(more);
+                return found;
+              });
+    }
+    return all.thenCompose(
+        found -> {
+          int skipped = found.values().iterator().next().getSkippedVersions();
+          int next = found.firstKey() - 1 - skipped;
+          return skipped > 0 && next < newest
+              ? versionsFrom(next, found)
+              : CompletableFuture.completedFuture(found);
+        });
+  }
+
+  private CompletableFuture<Map<Integer, GetKeyResponse>> find(int number) {
+    return VaultResponses.recover(
+        get(call, key.getName() + "/versions/" + number).thenApply(found -> Map.of(number, found)),
+        Set.of("KEY_VERSION_NOT_FOUND"),
+        () -> CompletableFuture.completedFuture(Map.of()));
+  }
+
+  private CompletableFuture<HttpApiResponse> describe(
+      String name, SortedMap<Integer, GetKeyResponse> found) {
     List<String> warnings = new ArrayList<>();
-    if (oldest > 1) {
+    if (found.firstKey() > 1) {
       warnings.add("only the latest " + MAX_VERSIONS + " versions are shown");
     }
     if (key.getState() != KeyState.KEY_STATE_ACTIVE) {
       warnings.add("the key is " + key.getState().name().replace("KEY_STATE_", ""));
     }
     CompletableFuture<Consumer<JsonOutput>> versions = none();
-    for (int number = oldest; number <= key.getCurrentVersion(); number++) {
-      versions = versions.thenCombine(version(number), Consumer::andThen);
+    for (Map.Entry<Integer, GetKeyResponse> each : found.entrySet()) {
+      versions =
+          versions.thenCombine(
+              version(each.getKey().toString(), each.getValue().getVersion()), Consumer::andThen);
     }
     return versions.thenApply(
         all ->
@@ -96,15 +136,6 @@ final class TransitKeyDescription {
         .flag("supports_encryption", usages.contains(KeyUsage.KEY_USAGE_ENCRYPT))
         .flag("supports_decryption", usages.contains(KeyUsage.KEY_USAGE_DECRYPT))
         .flag("supports_signing", usages.contains(KeyUsage.KEY_USAGE_SIGN));
-  }
-
-  private CompletableFuture<Consumer<JsonOutput>> version(int number) {
-    // A restore leaves gaps in the numbers.
-    return VaultResponses.recover(
-        get(call, key.getName() + "/versions/" + number)
-            .thenCompose(found -> version(Integer.toString(number), found.getVersion())),
-        Set.of("KEY_VERSION_NOT_FOUND"),
-        TransitKeyDescription::none);
   }
 
   private CompletableFuture<Consumer<JsonOutput>> version(String number, KeyVersion version) {

@@ -20,6 +20,7 @@ import java.security.Signature;
 import java.security.spec.MGF1ParameterSpec;
 import java.security.spec.PKCS8EncodedKeySpec;
 import java.security.spec.PSSParameterSpec;
+import java.time.Duration;
 import java.util.Base64;
 import java.util.List;
 import org.junit.jupiter.api.AfterAll;
@@ -45,6 +46,24 @@ class TransitParametersTest {
   @AfterAll
   static void stop() {
     http.close();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"2, 3, 1", "32, 32, 1002"})
+  void givenVersionGapOfARestore_whenAKeyIsRead_thenEarlierVersionsAreListed(
+      int rotations, int listed, String oldest, @TempDir Path directory) {
+    try (HttpFixture own = HttpFixture.of(SingleNode.withVersionGap(), directory)) {
+      VaultCaller caller = VaultCaller.admin(own);
+      caller.write("t/keys/k", "{'type':'ed25519'}");
+      own.node().advance(Duration.ofSeconds(2));
+      for (int i = 0; i < rotations; i++) {
+        caller.write("t/keys/k/rotate", "");
+      }
+
+      assertThat(caller.read("t/keys/k").at("data.keys").fields())
+          .hasSize(listed)
+          .containsKey(oldest);
+    }
   }
 
   @Test
