@@ -22,7 +22,7 @@ install_packages() {
   what="missing on this machine: $(printf '%s, ' "$@")"
   what=${what%, }
   what=${what/ jdk/ JDK 17 or later}
-  command -v apt-get >/dev/null || die "$what. Install that with its package manager"
+  command -v apt-get >/dev/null || die "$what. Install it with your package manager"
   read -ra packages <<<"$(package_names "$@")"
   advice="Install that with \"sudo apt-get install ${packages[*]}\""
   [ -n "${may_install:-}" ] || die "$what. $advice"
@@ -30,7 +30,7 @@ install_packages() {
     can_become_root || die "$what. $advice"
     sudo=(sudo)
   fi
-  say "$what. apt-get installs that now …"
+  say "$what. Installing it with apt-get …"
   # A source that fails need not be one that matters here.
   said=$(run_apt update) || true
   read -ra packages <<<"$(package_names "$@")"
@@ -41,7 +41,7 @@ install_packages() {
   [ -z "$upgraded" ] || die "apt-get would upgrade ${upgraded//$'\n'/, } for that. If you agree: $advice"
   said+=$(run_apt install -y "${only[@]}") || {
     tail -n 20 <<<"$said" >&2
-    die "apt-get could not install ${packages[*]}, as it says above"
+    die "apt-get could not install ${packages[*]}; see above"
   }
 }
 
@@ -77,7 +77,7 @@ need_tools() {
   find_java javac || die "there is still no JDK of version 17 or later: set JAVA_HOME"
   used=$(cd / && mvn -v 2>&1 | sed -n 's/^Java version: \([0-9]*\).*/\1/p') || true
   [ "${used:-0}" -ge 17 ] ||
-    die "mvn does not run with the Java of $JAVA_HOME: look into ~/.mavenrc and /etc/mavenrc"
+    die "mvn does not run with the Java of $JAVA_HOME: check ~/.mavenrc and /etc/mavenrc"
 }
 
 # Builds the product if one of its sources has changed. The static checks are left to "verify".
@@ -207,7 +207,7 @@ need_python_packages() { # FOLDER REQUIREMENTS MODULE
     say "installing $module and $(($(grep -c == "$wanted") - 1)) more packages for Python …"
     "$python" -I -m venv --clear "$venv"
     "$venv/bin/python" -I -m pip install -q --disable-pip-version-check --no-deps --only-binary :all: \
-      --retries 10 -r "$wanted" >&2 || die "pip could not install $module, as it says above"
+      --retries 10 -r "$wanted" >&2 || die "pip could not install $module; see above"
     cp "$wanted" "$venv/installed"
   fi
   exec 9<&-

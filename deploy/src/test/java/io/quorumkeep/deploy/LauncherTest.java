@@ -99,7 +99,7 @@ class LauncherTest {
     LauncherSandbox.Run run = machine.run(Map.of(), "demo");
 
     assertThat(run.exitCode()).isEqualTo(1);
-    assertThat(run.output()).contains("JDK 17 or later, maven").contains("its package manager");
+    assertThat(run.output()).contains("JDK 17 or later, maven").contains("your package manager");
   }
 
   @ParameterizedTest

@@ -33,8 +33,8 @@ import picocli.CommandLine.Spec;
     sortOptions = false,
     description = {
       "Starts three nodes on this machine (fsync, TLS for clients and between peers, audit) and",
-      "loads them; fails if the log does not hold exactly one audit record for each answer. Rates",
-      "count keys, not calls. Say --warmup 60 or more for figures worth quoting: four JVMs on two",
+      "loads them; fails if the log does not hold exactly one audit record per response. Rates",
+      "count keys, not calls. Use --warmup 60 or more for reliable results: four JVMs on two",
       "cores need that long to settle."
     })
 public final class BenchMain implements Callable<Integer> {
@@ -53,8 +53,8 @@ public final class BenchMain implements Callable<Integer> {
           "echo, retrieve, retrieve-versions, retrieve-many, retrieve-erase, retrieve-due,"
               + " retrieve-restart, create, mixed, etcd-get, etcd-put. Of the crypto service:"
               + " encrypt-64, encrypt-4k, encrypt-64k, the same with decrypt, data-key, and sign"
-              + " and verify for each kind of key, such as sign-ml-dsa-65. The beginning of these"
-              + " names stands for all of them: sign; and crypto for the whole service. Default:"
+              + " and verify for each kind of key, such as sign-ml-dsa-65. A prefix such as sign"
+              + " selects all that match, and crypto selects the whole service. Default:"
               + " ${DEFAULT-VALUE}.")
   private List<String> workloads = new ArrayList<>();
 
@@ -124,7 +124,7 @@ public final class BenchMain implements Callable<Integer> {
       defaultValue = "all",
       paramLabel = "NODES",
       description =
-          "all: round robin over the nodes; leader: only it. With --interleave also both."
+          "all: round robin over the nodes; leader: the leader only. With --interleave also both."
               + " Default: ${DEFAULT-VALUE}.")
   private List<String> to = new ArrayList<>();
 
@@ -143,8 +143,8 @@ public final class BenchMain implements Callable<Integer> {
       split = ",",
       paramLabel = "NAME",
       description =
-          "json, vault, aws. With --interleave: also ask these fronts for encrypt and data-key, in"
-              + " the shapes that each has, with one connection for each call under way.")
+          "json, vault, aws. With --interleave: also call these APIs for encrypt and data-key, in"
+              + " the shapes that each supports, with one connection per in-flight call.")
   private List<String> adapters = new ArrayList<>();
 
   @Option(
@@ -153,23 +153,20 @@ public final class BenchMain implements Callable<Integer> {
       description = "Publish audit records to the topic there instead of to a file.")
   private @Nullable String kafka;
 
-  @Option(
-      names = "--jvm",
-      paramLabel = "FLAG",
-      description = "One more flag for the JVMs of the nodes.")
+  @Option(names = "--jvm", paramLabel = "FLAG", description = "An extra JVM flag for the nodes.")
   private List<String> jvm = new ArrayList<>();
 
   @Option(
       names = "--set",
       paramLabel = "NAME=VALUE",
-      description = "Configuration of the nodes by variables, as QUORUMKEEP_LIMITS_….")
+      description = "Node configuration variables, such as QUORUMKEEP_LIMITS_….")
   private Map<String, String> settings = new LinkedHashMap<>();
 
   @Option(
       names = "--interleave",
       paramLabel = "ROUNDS",
       description = {
-        "Measure everything in turn, in so many rounds, and print the medians of the ratios",
+        "Measure everything in turn, for this many rounds, and print the median ratios",
         "with their spread. What is compared runs side by side: a --peer, each --front, a cluster",
         "with another setting with --against, one that publishes to Kafka with --kafka."
       })
@@ -190,19 +187,18 @@ public final class BenchMain implements Callable<Integer> {
   @Option(
       names = "--rounds",
       defaultValue = "1",
-      description =
-          "How often each workload of the crypto service has its turn. Default: ${DEFAULT-VALUE}.")
+      description = "Number of rounds for each crypto workload. Default: ${DEFAULT-VALUE}.")
   private int rounds = 1;
 
   @Option(
       names = "--beside",
       paramLabel = "NAME",
       description =
-          "A workload of the crypto service that is under way meanwhile, such as sign-rsa-3072:"
-              + " tells how much longer the others then take.")
+          "A crypto workload to run in the background, such as sign-rsa-3072:"
+              + " shows how much it slows the others.")
   private @Nullable String beside;
 
-  @Option(names = "--json", description = "Print one JSON object a line instead of a table.")
+  @Option(names = "--json", description = "Print one JSON object per line instead of a table.")
   private boolean json;
 
   @Spec private CommandSpec spec = CommandSpec.create();

@@ -45,7 +45,7 @@ public final class FileBench implements Callable<Integer> {
   @Option(names = "--rounds", defaultValue = "5", description = "Default: ${DEFAULT-VALUE}.")
   private int rounds = 5;
 
-  @Option(names = "--launcher", required = true, description = "What starts the command line.")
+  @Option(names = "--launcher", required = true, description = "The CLI launcher.")
   private Path launcher = Path.of("quorumkeep");
 
   @Spec private CommandSpec spec = CommandSpec.create();

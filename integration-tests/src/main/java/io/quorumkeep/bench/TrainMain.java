@@ -23,7 +23,7 @@ import picocli.CommandLine.Spec;
     mixinStandardHelpOptions = true,
     sortOptions = false,
     description = {
-      "Lets Java 25 or later watch a node under load, and keeps what it learns in a cache. Nodes",
+      "Profiles a node under load on Java 25 or later, and writes an AOT cache. Nodes",
       "of this clone then start with less work, until the next build. JAVA_HOME chooses the Java."
     })
 public final class TrainMain implements Callable<Integer> {
@@ -47,10 +47,10 @@ public final class TrainMain implements Callable<Integer> {
   @Option(
       names = "--class-path",
       paramLabel = "JARS",
-      description = "Of the node. Default: the jars of this clone.")
+      description = "The node's class path. Default: the jars of this clone.")
   private String classPath = CdsArchive.classPath();
 
-  @Option(names = "--jvm", paramLabel = "FLAG", description = "One more flag for the node's JVM.")
+  @Option(names = "--jvm", paramLabel = "FLAG", description = "An extra JVM flag for the node.")
   private List<String> jvm = new ArrayList<>();
 
   @Spec private CommandSpec spec = CommandSpec.create();

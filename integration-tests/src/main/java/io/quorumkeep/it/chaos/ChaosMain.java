@@ -15,9 +15,9 @@ import picocli.CommandLine.Command;
       LargeDatasetTrial.class
     },
     description = {
-      "Runs a cluster on this machine, does harm to its nodes while clients are at work, and checks"
-          + " that every promise holds. Nothing else should run on the machine meanwhile.",
-      "It ends with 1 if a promise was broken."
+      "Runs a cluster on this machine, injects faults under client load, and checks that every"
+          + " invariant holds. Nothing else should run on the machine meanwhile.",
+      "Exits with 1 if an invariant was violated."
     })
 public final class ChaosMain {
   private ChaosMain() {}

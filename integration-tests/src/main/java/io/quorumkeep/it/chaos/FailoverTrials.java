@@ -23,10 +23,10 @@ import picocli.CommandLine.Spec;
     name = "failover",
     mixinStandardHelpOptions = true,
     description = {
-      "Kills or pauses the leader again and again, and measures how long it takes until a caller"
+      "Kills or pauses the leader repeatedly, and measures how long it takes until a caller"
           + " gets a key again.",
-      "A killed leader is to cost at most 1.2 s at p50, 2.5 s at p99 and 5 s ever, and a paused one"
-          + " 3.5 s at p99."
+      "Failover limits: 1.2 s at p50, 2.5 s at p99 and 5 s at most for a killed leader; 3.5 s at"
+          + " p99 for a paused one."
     })
 final class FailoverTrials implements Callable<Integer> {
   private static final int USUAL_TRIALS = 20;
@@ -43,10 +43,10 @@ final class FailoverTrials implements Callable<Integer> {
   @Option(
       names = "--trials",
       paramLabel = "N",
-      description = "How many, half of them with a paused leader. Default: ${DEFAULT-VALUE}")
+      description = "Number of trials, half with a paused leader. Default: ${DEFAULT-VALUE}")
   private int trials = USUAL_TRIALS;
 
-  @Option(names = "--seed", paramLabel = "S", description = "Makes the pauses between them.")
+  @Option(names = "--seed", paramLabel = "S", description = "Seed for the delays between trials.")
   private long seed = 1;
 
   @Spec private CommandSpec spec = CommandSpec.create();

@@ -39,11 +39,11 @@ import picocli.CommandLine.Spec;
     name = "size",
     mixinStandardHelpOptions = true,
     description = {
-      "Fills a node by its public API. Then empty members come in, each node restarts and takes"
-          + " a snapshot, all keys are listed, and a backup is made and restored. Callers are at"
-          + " work all the time.",
-      "Nobody is to wait longer than 1 s for an answer, or 3 s while a member comes in, and no"
-          + " process is to take more memory than the Helm chart gives it."
+      "Fills a node through its public API. Then empty members join, each node restarts and takes"
+          + " a snapshot, all keys are listed, and a backup is made and restored. Clients send"
+          + " requests throughout.",
+      "No request may take longer than 1 s, or 3 s while a member joins, and no process may use"
+          + " more memory than the Helm chart gives it."
     })
 final class LargeDatasetTrial implements Callable<Integer> {
   private static final double BYTES_IN_GIB = 1L << 30;
@@ -75,19 +75,19 @@ final class LargeDatasetTrial implements Callable<Integer> {
   @Option(
       names = "--gib",
       paramLabel = "N",
-      description = "How much the keys take in the store of a node. Default: ${DEFAULT-VALUE}")
+      description = "Total size of the keys in a node's store. Default: ${DEFAULT-VALUE}")
   private double gib = 1;
 
   @Option(
       names = "--keys",
       paramLabel = "N",
-      description = "How many keys that is. Default: few, with labels as long as they can be")
+      description = "Number of keys. Default: few, with labels as long as they can be")
   private long keys;
 
   @Option(
       names = "--records",
       paramLabel = "N",
-      description = "Uses the keys until there are so many audit records more. Default: 0")
+      description = "Uses the keys until this many audit records are added. Default: 0")
   private long records;
 
   @Option(
@@ -108,7 +108,7 @@ final class LargeDatasetTrial implements Callable<Integer> {
   @Option(
       names = "--snapshot-every",
       paramLabel = "N",
-      description = "A node takes a snapshot after so many entries. Default: ${DEFAULT-VALUE}")
+      description = "A node takes a snapshot after this many entries. Default: ${DEFAULT-VALUE}")
   private int snapshotEvery = 3_000;
 
   @Spec private CommandSpec spec = CommandSpec.create();
@@ -220,7 +220,7 @@ final class LargeDatasetTrial implements Callable<Integer> {
                         .mapToInt(ListKeysResponse::getKeysCount)
                         .sum()
                     == 0,
-                "a filter finds keys that do not fit"));
+                "a filter finds keys that do not match"));
     steps.take(
         "ask who received a key",
         USUAL_WAIT,

@@ -24,8 +24,8 @@ import picocli.CommandLine.Spec;
     name = "members",
     mixinStandardHelpOptions = true,
     description =
-        "Changes the members of a cluster again and again. During each change, it kills or pauses a"
-            + " node that is not concerned, which is the leader half of the time.")
+        "Changes cluster membership repeatedly. During each change, it kills or pauses an"
+            + " uninvolved node, which is the leader half of the time.")
 final class MembershipTrials implements Callable<Integer> {
   private static final int USUAL_MINUTES = 5;
   private static final int FEWEST = 3;
@@ -40,16 +40,16 @@ final class MembershipTrials implements Callable<Integer> {
   @Option(
       names = "--minutes",
       paramLabel = "N",
-      description = "No trial begins later. Default: ${DEFAULT-VALUE}")
+      description = "Time limit for starting trials. Default: ${DEFAULT-VALUE}")
   private int minutes = USUAL_MINUTES;
 
   @Option(
       names = "--trials",
       paramLabel = "N",
-      description = "No more than these. Default: as many as there is time for")
+      description = "Maximum number of trials. Default: as many as there is time for")
   private int trials = Integer.MAX_VALUE;
 
-  @Option(names = "--seed", paramLabel = "S", description = "Chooses changes and faults.")
+  @Option(names = "--seed", paramLabel = "S", description = "Seed for changes and faults.")
   private long seed = 1;
 
   @Spec private CommandSpec spec = CommandSpec.create();

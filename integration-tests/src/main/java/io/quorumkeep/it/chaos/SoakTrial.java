@@ -32,9 +32,9 @@ import picocli.CommandLine.Spec;
     name = "age",
     mixinStandardHelpOptions = true,
     description = {
-      "Keeps a cluster at work for long: keys are used, rotated, destroyed and erased, audit"
-          + " records go to Kafka and expire, and a fourth member comes and goes.",
-      "Draws the memory, threads, open files and disk of each node, and ends with 1 if one of them"
+      "Runs a soak test: keys are used, rotated, destroyed and erased, audit"
+          + " records go to Kafka and expire, and a fourth member joins and leaves.",
+      "Plots the memory, threads, open files and disk of each node, and exits with 1 if one of them"
           + " still grows in the last third of the time."
     })
 final class SoakTrial implements Callable<Integer> {

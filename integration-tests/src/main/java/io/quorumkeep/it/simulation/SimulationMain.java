@@ -23,17 +23,17 @@ import org.slf4j.LoggerFactory;
 public final class SimulationMain {
   private static final String HELP =
       """
-      Runs simulated clusters, one for each seed, and checks every answer they give.
+      Runs simulated clusters, one for each seed, and checks every response.
 
         --seeds FROM..TO   all seeds from FROM to TO
         --seed S           one seed
         --trace            with --seed: every step on standard output
         --records          also how many audit records there are of each operation
-        --bug NAME         with a mistake built in that must be found; --bug list names them
+        --bug NAME         inject a bug that must be detected; --bug list lists them
         --help             this text
 
       Prints progress on standard error and one line about all seeds on standard output.
-      Ends with 1 if a promise was broken in any of them, and with 2 if it was asked wrongly.
+      Exits with 1 if any seed violates an invariant, and with 2 on a usage error.
       """;
   private static final int SEEDS_BETWEEN_NEWS = 100;
   private static final int SEEDS_AHEAD = 8;
@@ -140,7 +140,7 @@ public final class SimulationMain {
       Thread.currentThread().interrupt();
       return WRONG_USE;
     } catch (ExecutionException e) {
-      throw new IllegalStateException("a seed did not run to its end", e.getCause());
+      throw new IllegalStateException("a seed did not finish", e.getCause());
     } finally {
       pool.shutdownNow();
     }

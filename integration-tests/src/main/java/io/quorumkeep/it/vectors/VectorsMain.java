@@ -18,7 +18,7 @@ import picocli.CommandLine.Option;
 /** Runs all vector files of a folder, and ends with 1 if anything failed. */
 @Command(
     name = "verify vectors",
-    description = "Runs test vectors: JSON of Wycheproof, and text files of NIST.",
+    description = "Runs test vectors: Wycheproof JSON files and NIST text files.",
     mixinStandardHelpOptions = true)
 public final class VectorsMain implements Callable<Integer> {
   private static final int SHOWN_FAILURES = 5;
@@ -27,7 +27,7 @@ public final class VectorsMain implements Callable<Integer> {
 
   private final PrintWriter out;
 
-  @Option(names = "--dir", required = true, description = "The folder; all below it is run too.")
+  @Option(names = "--dir", required = true, description = "The directory to search recursively.")
   private Path directory = Path.of("");
 
   private int passed;

@@ -91,7 +91,7 @@ class ConsoleIT {
 
     browser.sees("dialog", "would have refused 1 principal", "app/payments");
     assertThat(browser.text("dialog")).as("he only processes").doesNotContain("app/books");
-    browser.fill("Reason", "The key is compromised (for ever)");
+    browser.fill("Reason", "The key is compromised (permanent)");
     browser.sees("dialog", "would have refused 2 principals", "app/books");
     screenshot("revoke");
     String uses = browser.find("//dialog//section//code").getText();
@@ -210,7 +210,7 @@ class ConsoleIT {
     try {
       browser.go("overview");
 
-      browser.sees("Audit trail", "goes on with each new one");
+      browser.sees("Audit trail", "verifies each new one");
       Browser.soon().untilAsserted(() -> assertThat(page()).contains(said.split(";", -1)));
       assertThat(page()).doesNotContain(unsaid);
       screenshot("troubled-" + said.substring(0, 2));
@@ -402,7 +402,7 @@ class ConsoleIT {
     assertThat(browser.text("Waits for you")).doesNotContain("end-one");
 
     browser.open(fixture.console("approver"));
-    browser.sees("Members", "No grant allows you this");
+    browser.sees("Members", "No grant allows you to do this");
     browser.press("Approvals");
     screenshot("approver");
     browser.press("end-one", "Approve");

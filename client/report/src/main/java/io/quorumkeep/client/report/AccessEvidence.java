@@ -48,7 +48,7 @@ final class AccessEvidence {
   }
 
   static void distribution(SectionBuilder section) {
-    section.note("A line names its first and its last record.");
+    section.note("Each row cites its first and last record.");
     section.tally("Who received which version", AccessEvidence::isRelease);
     section.tally(
         "Who had the cluster use which version",
@@ -78,9 +78,9 @@ final class AccessEvidence {
         });
     section.note(
         "A use is an allowed request of the period, since the grant was made, with its principal,"
-            + " its resource and one of its permissions. Conditions are not looked at. A permission"
-            + " that is only needed beside another one, such as RETRIEVE_COMPROMISED_KEY, has no"
-            + " uses of its own.");
+            + " its resource and one of its permissions. Conditions are not evaluated. A permission"
+            + " that is only needed together with another one, such as RETRIEVE_COMPROMISED_KEY,"
+            + " has no uses of its own.");
     section.table(
         "Grants when the report was made",
         "Grant, Effect, Principal, On, Permissions, Conditions, Since, Last use",
@@ -155,7 +155,7 @@ final class AccessEvidence {
 
   static void dualControl(SectionBuilder section) {
     Map<String, List<AuditRecordView>> proposals = new LinkedHashMap<>();
-    section.note("A line names the proposal, each approval, and the act.");
+    section.note("Each row cites the proposal, each approval, and the operation.");
     section.each(
         "Dangerous acts",
         "Time, What, On, Proposed and done by, Approved by, Reason",

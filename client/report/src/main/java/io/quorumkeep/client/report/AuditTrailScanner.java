@@ -154,8 +154,8 @@ final class AuditTrailScanner {
               + oldest.sequence()
               + ", of "
               + ReportTextFormatter.time(oldest.time())
-              + ". What happened before that is missing here, but for custodians, drills, root keys"
-              + " and certificates of erasure. Look for it in the audit topic or files.");
+              + ". What happened before that is missing here, except for custodians, drills, root"
+              + " keys and certificates of erasure. Look for it in the audit topic or files.");
     }
     if (!isWhole()) {
       gaps.add(

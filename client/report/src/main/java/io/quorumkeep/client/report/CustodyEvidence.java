@@ -37,7 +37,8 @@ final class CustodyEvidence {
             });
     TruncatedList<String> nodes = section.sample();
     (members.isEmpty() ? latest.keySet() : members).forEach(node -> nodes.add(() -> node));
-    section.note("A line shows what a node said when 'quorumkeep evidence root-key' was run.");
+    section.note(
+        "Each row shows what a node reported when 'quorumkeep evidence root-key' was run.");
     String columns = "Node, Said at, Providers, Shares";
     section.table(
         "What each member said last",
@@ -82,7 +83,7 @@ final class CustodyEvidence {
             });
     TruncatedList<AuditRecordView> custodians = section.sample();
     accepted.values().forEach(fact -> custodians.add(() -> fact));
-    section.note("A line shows what the principal entered. This report does not verify it.");
+    section.note("Each row shows what the principal entered. This report does not verify it.");
     section.table(
         "Who was a custodian in the period",
         "Person, Principal, Keeps, Accepted, Duties, Ended",

@@ -25,7 +25,7 @@ final class IntegrityEvidence {
   static void completeness(
       SectionBuilder section, ClusterInventory inventory, AuditTrailScanner trail) {
     GetClusterStatusResponse status = inventory.status();
-    section.note("The table is about all namespaces.");
+    section.note("The table covers all namespaces.");
     section.summary(
         "The audit trail",
         "What, Value",

@@ -34,7 +34,7 @@ final class KeyEvidence {
                 fact.did("ACTIVATE_KEY", "ROTATE_KEY", "UPDATE_KEY")
                     || fact.did("SUSPEND_KEY", "REACTIVATE_KEY", "REVOKE_KEY"));
     section.note(
-        "Strength is in bits. A line names the records of the creation and of the last change.");
+        "Strength is in bits. Each row cites the records of the creation and of the last change.");
     section.table(
         "Keys that were not destroyed when the report was made",
         "Key, Algorithm, Strength, Purpose, Owner, State, Created, Protects until, May leave",
@@ -161,7 +161,7 @@ final class KeyEvidence {
             created
                 .computeIfAbsent(fact.detail("algorithm"), unused -> new RecordCount())
                 .add(fact));
-    section.note("A line names the first and the last creation of such a key.");
+    section.note("Each row cites the first and the last creation of such a key.");
     section.summary(
         "Keys that were not destroyed when the report was made, by algorithm",
         "Algorithm, Keys, Strength, Against a large quantum computer",

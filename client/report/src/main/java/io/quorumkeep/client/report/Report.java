@@ -35,13 +35,13 @@ public record Report(
   public static final String STATEMENT =
       "This report states what the cluster has on record. It does not say that a requirement is"
           + " met: that is for the auditor to judge. All times are UTC. The last column of a table"
-          + " names the audit records that a line rests on."
+          + " cites the audit records that support the row."
           + " A number in parentheses has no proof in this file.";
 
   static final String HOW_TO_CHECK =
       "This file carries its signature, and the records that it proves. To check them without the"
           + " cluster, run: quorumkeep report check FILE --trust KEYS. A copy that was printed or"
-          + " saved anew cannot be checked.";
+          + " saved again cannot be checked.";
 
   /** One kind of evidence. */
   public record Section(String id, String title, List<String> notes, List<Table> tables) {}

@@ -71,10 +71,10 @@ final class RetirementEvidence {
     section.watch(AccessEvidence::isRelease, pasts::released);
     section.watch(fact -> fact.did("ROTATE_KEY"), pasts::rotated);
     section.watchPeriod(RetirementEvidence::isCompromise, fact -> compromises.add(() -> fact));
-    section.note("A line also names recipients and successors from outside the period.");
+    section.note("Each row also lists recipients and successors from outside the period.");
     section.noteIf(
         pasts::isFull,
-        "There were too many keys and recipients to remember, so some may be missing here. Ask for"
+        "There were too many keys and recipients to track, so some may be missing here. Ask for"
             + " one namespace, or run 'quorumkeep key recipients'.");
     section.table(
         "Keys and versions that were revoked as compromised",

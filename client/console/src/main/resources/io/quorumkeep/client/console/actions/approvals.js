@@ -36,7 +36,7 @@ const destroyNow = ({ name, action: { resource } }) => ({
   ...breaking(resource),
   label: 'Destroy',
   title: `Destroy ${brief(resource)} at once`,
-  text: 'This cannot be taken back. Nothing that the key protected can be read again.',
+  text: 'This cannot be undone. Nothing that the key protected can be read again.',
   done: `${brief(resource)} is destroyed.`,
   fields: [REASON],
   command: ({ reason }) =>

@@ -21,7 +21,7 @@ const FIELDS = [
   {
     name: 'permissions',
     label: 'Permissions',
-    hint: 'With commas between, as retrieve-key, encrypt. The fields below are optional.',
+    hint: 'Comma-separated, such as retrieve-key, encrypt. The fields below are optional.',
     required: true,
     wide: true,
   },
@@ -79,7 +79,7 @@ function Trial({ grant, flags }) {
 export const createGrant = (me, values) => ({
   label: 'Create grant',
   title: 'Create a grant',
-  text: 'It counts on every node at once. A deny wins over everything that allows.',
+  text: 'It takes effect on every node immediately. A deny overrides every allow.',
   done: 'The grant is created.',
   fields: FIELDS,
   values,
@@ -93,7 +93,7 @@ export const createGrant = (me, values) => ({
 export const revokeGrant = (name, proposal, grant) => ({
   label: 'Revoke',
   title: `Revoke the grant ${brief(name)}`,
-  text: 'It stops counting on every node at once.',
+  text: 'It stops applying on every node immediately.',
   done: `${brief(name)} is revoked.`,
   destructive: true,
   confirm: brief(name),

@@ -15,7 +15,7 @@ const ATTRIBUTES = [
   { name: 'owner', label: 'Owner', maxLength: 256 },
   { name: 'days', label: 'Rotate every (days)', type: 'number', min: 0, step: 'any' },
   { name: 'description', label: 'Description', maxLength: 1024, wide: true },
-  { name: 'labels', label: 'Labels', hint: 'One on each line, as team=pay.', lines: 2, wide: true },
+  { name: 'labels', label: 'Labels', hint: 'One per line, such as team=pay.', lines: 2, wide: true },
   REASON,
 ];
 
@@ -31,7 +31,7 @@ const spanOf = (days) => (days > 0 && Number.isInteger(+days) ? `${days}d` : sec
 export const createKey = (namespace) => ({
   label: 'Create key',
   title: 'Create a key',
-  text: 'The cluster makes the material. It never reaches this browser.',
+  text: 'The cluster generates the key material. It never reaches this browser.',
   done: 'The key is created.',
   fields: [
     { name: 'key', label: 'Name', hint: 'As pay/card.', pattern: KEY_NAME, required: true },

@@ -15,8 +15,8 @@ const REVOCATIONS = [
   ['cessation-of-operation', 'No longer in operation'],
   ['affiliation-changed', 'Affiliation changed'],
   ['privilege-withdrawn', 'Privilege withdrawn'],
-  ['key-compromise', 'The key is compromised (for ever)'],
-  ['ca-compromise', 'The authority is compromised (for ever)'],
+  ['key-compromise', 'The key is compromised (permanent)'],
+  ['ca-compromise', 'The CA is compromised (permanent)'],
 ];
 
 const isCompromise = (reason) => reason.endsWith('-compromise');
@@ -65,7 +65,7 @@ const suspend = (name, current) => ({
 const reactivate = (name) => ({
   ...named('Reactivate', name, 'is reactivated'),
   ...withReason(name, 'key reactivate', 'reactivate'),
-  text: 'It becomes active. Its usage periods, and whatever else stops its use, still count.',
+  text: 'It becomes active. Its usage periods, and whatever else blocks its use, still apply.',
 });
 
 function revoke(name, current, onlyCompromise) {
@@ -74,7 +74,7 @@ function revoke(name, current, onlyCompromise) {
     ...named('Revoke', name, 'is revoked'),
     ...breaking(name, current, ({ reason }) => isCompromise(reason)),
     text:
-      'It protects no more, and can still process. After a compromise, only callers with ' +
+      'It can no longer protect, but can process. After a compromise, only callers with ' +
       'retrieve-compromised-key get it. Whoever has retrieved it keeps it.',
     fields: [{ name: 'reason', label: 'Reason', options, wide: true }],
     command: ({ reason }) => command('key revoke', [brief(name)], { reason }),
@@ -90,7 +90,7 @@ const planDestruction = (name) => ({
   ...named('Destroy', name, 'is to be destroyed'),
   ...breaking(name),
   text:
-    'Every use is refused at once. You can take that back until the waiting period is over. ' +
+    'Every use is refused at once. You can cancel until the waiting period is over. ' +
     'After it, nothing that the key protected can be read again.',
   fields: [
     { name: 'days', label: 'Days to wait', type: 'number', min: 7, max: 365, required: true },
@@ -105,7 +105,7 @@ const planDestruction = (name) => ({
 const keep = (name) => ({
   ...named('Keep', name, 'is kept'),
   ...withReason(name, 'key keep', 'cancelDestruction'),
-  text: 'The planned destruction is taken back.',
+  text: 'The scheduled destruction is canceled.',
 });
 
 const proposeDestruction = (name) => ({

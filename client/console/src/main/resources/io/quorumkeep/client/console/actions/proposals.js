@@ -13,7 +13,7 @@ export const propose = (operation, name, label) => ({
   submit: 'Propose',
   title: `${label}: ${brief(name)}`,
   text: 'Nobody can do this alone. When others have approved, carry it out under Approvals.',
-  done: 'The proposal waits for approvals.',
+  done: 'The proposal is awaiting approval.',
   fields: [{ name: 'id', label: 'Name of the proposal', required: true, wide: true }, REASON],
   command: ({ id, reason }) => command('proposal create', [operation, brief(name)], { id, reason }),
   send: ({ id, reason }, requestId) =>

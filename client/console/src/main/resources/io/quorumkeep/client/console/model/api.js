@@ -35,7 +35,7 @@ async function send(path, options) {
     ...(options.body && { 'Content-Type': 'application/json' }),
   };
   const response = await fetch(path, { ...options, headers }).catch(() => {
-    throw new Failure('The console does not answer. Start "quorumkeep console" again.');
+    throw new Failure('The console is not responding. Start "quorumkeep console" again.');
   });
   if (response.ok) {
     return response;

@@ -73,8 +73,8 @@ export class Chain {
       return `Record ${record.sequence} stands in its place.`;
     }
     if (!matchesItsBytes(record)) {
-      return 'Its fields are not those of its canonical bytes.';
+      return 'Its fields do not match its canonical bytes.';
     }
-    return head === hexOf(record.chainHead) ? '' : 'Its hash is not the one that was computed.';
+    return head === hexOf(record.chainHead) ? '' : 'Its hash does not match the computed hash.';
   }
 }

@@ -76,7 +76,7 @@ export function usesOf(name, period, signal) {
         sum.uses.set(id, { ...use, firstTime, count: count + Number(use.count) });
       }
       if (sum.uses.size > MAX_USES) {
-        throw new Error('The answer has too many rows for a page. Choose a shorter period.');
+        throw new Error('The response has too many rows for a page. Choose a shorter period.');
       }
       for (const { day, count } of page.days) {
         sum.days.set(Date.parse(day), (sum.days.get(Date.parse(day)) ?? 0) + Number(count));

@@ -46,9 +46,9 @@ function Answer({ parameters }) {
   const view = ({ allowed, reason, detail, grants, sequence, time: then }) => [
     allowed
       ? notice('good', strong('Allowed'), ' at ', at(then), ' by the grants and the key. ',
-          'Whether the cluster was sealed or held is not checked.')
+          'Whether the cluster was sealed or on hold is not checked.')
       : notice('warn', strong('Refused'), ' at ', at(then), `: ${detail} (${reason}).`),
-    grantList(grants, 'No grant was about this principal, key and permission.'),
+    grantList(grants, 'No grant matched this principal, key and permission.'),
     commandLine(
       command('access check', [key], {
         principal,
@@ -67,6 +67,6 @@ export function AccessCheck({ parameters }) {
     filters(FILTERS, parameters, 'Check', (values) => go('access/check', values)),
     parameters.principal && parameters.key
       ? h(Answer, { parameters })
-      : p({ class: 'empty' }, 'The cluster judges by the grants and the key of that moment.'),
+      : p({ class: 'empty' }, 'The cluster evaluates the grants and the key as of that time.'),
   ];
 }

@@ -71,7 +71,7 @@ export function Approvals() {
     open('Waits for you', pending, {
       belongs: forMe,
       main: (proposal) => offer(approve(proposal), 'primary'),
-      empty: 'Nothing waits for your approval.',
+      empty: 'Nothing is awaiting your approval.',
     }),
     open('Approved', approved, {
       belongs: () => true,
@@ -80,7 +80,7 @@ export function Approvals() {
     }),
     open('Waits for others', pending, {
       belongs: (proposal) => !forMe(proposal),
-      empty: 'Nothing that you proposed or approved waits for others.',
+      empty: 'Nothing that you proposed or approved is waiting for others.',
     }),
     card(['Closed', button(toggle, closed ? 'Hide' : 'Show')], closed && h(Closed)),
     commandLine(command('proposal list')),

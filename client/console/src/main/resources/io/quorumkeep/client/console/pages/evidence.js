@@ -125,7 +125,7 @@ export function Evidence({ parameters }) {
   const given = { ...lastQuarter(), ...parameters };
   const { standard, requirement, from, to } = given;
   return [
-    heading('Evidence', 'What the log proves, by the numbers of requirements.'),
+    heading('Evidence', 'What the log proves, by requirement number.'),
     filters(FILTERS, given, 'Make report', (values) => go('evidence', values)),
     standard
       ? h(Report, { question: { standard, requirement, from, to } })

@@ -88,7 +88,7 @@ export function Keys({ parameters }) {
   const all = [{ name: 'namespace', label: 'Namespace', ...choice }, ...FILTERS];
   const none = () => p({ class: 'empty' }, 'There is no key that you may list.');
   return [
-    heading('Keys', 'Find a key by what it is, or by what is next.', offer(createKey(namespace))),
+    heading('Keys', 'Find keys by attribute or due date.', offer(createKey(namespace))),
     filters(all, { ...parameters, namespace }, 'Find', (values) => go('keys', values)),
     namespace
       ? h(KeyList, { key: JSON.stringify([namespace, parameters]), namespace, parameters })

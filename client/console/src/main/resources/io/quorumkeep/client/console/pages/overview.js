@@ -130,7 +130,7 @@ export function Overview() {
   const restores = cluster.value?.restores ?? [];
   const held = restores.some((restore) => restore.held);
   return [
-    heading('Overview', 'How the cluster is, and what comes next.'),
+    heading('Overview', 'Cluster health and upcoming events.'),
     restores.map(restoreNotice),
     node.value?.problems.map((problem) => notice('bad', problem)),
     sealStatus.value?.status.sealed && notice('bad', 'Sealed: ', sealStatus.value.status.reason),

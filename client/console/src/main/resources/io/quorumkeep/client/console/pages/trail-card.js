@@ -31,7 +31,7 @@ function verdict({ first, last, end, oldest, broken, checkpoint, restored }, res
   return notice(
     gaps.length ? 'warn' : 'good',
     strong(first === 1 && !gaps.length ? 'The trail is complete. ' : 'The chain holds. '),
-    `This browser has verified ${range}, and goes on with each new one.`,
+    `This browser has verified ${range}, and verifies each new one.`,
     first > 1 && ` Older records ${before}.`,
     gaps.map((sequence) => [
       ' The cluster was restored', sequence > 0 && [' at ', record(sequence)],

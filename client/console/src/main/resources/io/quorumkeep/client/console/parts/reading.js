@@ -60,7 +60,7 @@ export function useAnswer(ask, inputs) {
 
 export function failure(error, ...more) {
   const denied = error.reason === 'PERMISSION_DENIED';
-  const text = denied ? 'No grant allows you this, or one denies it.' : error.message;
+  const text = denied ? 'No grant allows you to do this, or one denies it.' : error.message;
   const sentence = text.charAt(0).toUpperCase() + text.slice(1);
   return notice(denied ? 'quiet' : 'bad', sentence, error.reason && ` (${error.reason})`, ...more);
 }

@@ -15,7 +15,7 @@ function loss({ lossKnown, lostRecords, replayedRecords }) {
   return Number(lostRecords) === 0
     ? 'No later record of the former cluster was found.'
     : `At least ${count(lostRecords, 'record')} lost. The restrictions in ` +
-        `${number(replayedRecords)} of them were repeated.`;
+        `${number(replayedRecords)} of them were replayed.`;
 }
 
 export const restoreNotice = (restore) =>
