@@ -180,7 +180,7 @@ record ArchitectureRules(String root) {
         ArchitectureRule.of(
             "there are no cycles between areas",
             slices().matching(root + ".(*)..").should().beFreeOfCycles(),
-            "domain.Part"));
+            "transport.grpc.Part"));
     rules.add(
         ArchitectureRule.of(
             "there are no cycles between packages",

@@ -64,7 +64,7 @@ class JsonValueTest {
   void givenNoBase64_whenRead_thenTheFieldIsNamed(String value) {
     assertThatThrownBy(() -> field("{\"b\":[1," + value + "]}").get("b").list().get(1).base64())
         .isInstanceOf(HttpRefusal.class)
-        .hasMessageMatching("\"a.b\\[1]\" must be (base64.*|text)");
+        .hasMessageMatching("\"a.b\\[1]\" must be (base64.*|a string)");
   }
 
   @ParameterizedTest

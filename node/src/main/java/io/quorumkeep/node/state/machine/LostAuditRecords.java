@@ -249,7 +249,7 @@ public final class LostAuditRecords {
   /** What happened on schedule is still planned in the restored state, or by an earlier change. */
   private static boolean isKept(LostChange change) {
     String operation = change.record().operation();
-    return CHANGES.contains(operation) && change.detail("postponed_from").isEmpty()
+    return (CHANGES.contains(operation) && change.detail("postponed_from").isEmpty())
         ? change.detail("scheduled").isEmpty()
             || operation.equals(Permission.CANCEL_DESTRUCTION.name())
         : change.detail("method").equals("RevokeToken") || change.number("lifted_seal") != 0;
