@@ -7,8 +7,8 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.quorumkeep.dev.cluster.Await;
+import io.quorumkeep.node.crypto.bc.CertificateDirectory;
 import io.quorumkeep.node.crypto.bc.DevelopmentPki;
-import io.quorumkeep.node.crypto.bc.PkiWriter;
 import io.quorumkeep.raft.local.Ports;
 import java.io.IOException;
 import java.io.InputStream;
@@ -61,8 +61,9 @@ final class VaultCluster implements AutoCloseable {
   }
 
   private void startAll() throws IOException {
-    PkiWriter pki =
-        new PkiWriter(directory, new DevelopmentPki(Clock.systemUTC(), VALIDITY, VALIDITY));
+    CertificateDirectory pki =
+        new CertificateDirectory(
+            directory, new DevelopmentPki(Clock.systemUTC(), VALIDITY, VALIDITY));
     Files.createDirectories(directory);
     pki.createCas("vault.local");
     pki.addClient("load");

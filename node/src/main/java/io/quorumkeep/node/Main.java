@@ -3,7 +3,7 @@ package io.quorumkeep.node;
 
 import io.quorumkeep.node.server.command.DebugCommand;
 import io.quorumkeep.node.server.command.DoctorCommand;
-import io.quorumkeep.node.server.command.InitCommand;
+import io.quorumkeep.node.server.command.InitConfigCommand;
 import io.quorumkeep.node.server.command.RecoverCommand;
 import io.quorumkeep.node.server.command.RestoreCommand;
 import io.quorumkeep.node.server.command.ServerCommand;
@@ -23,7 +23,7 @@ import picocli.CommandLine.Spec;
     versionProvider = Main.BuildVersion.class,
     subcommands = {
       ServerCommand.class,
-      InitCommand.class,
+      InitConfigCommand.class,
       UnsealKeyCommand.class,
       DoctorCommand.class,
       DebugCommand.class,

@@ -11,8 +11,8 @@ import io.quorumkeep.node.crypto.algorithm.AlgorithmSelfTest;
 import io.quorumkeep.node.crypto.algorithm.BackgroundSelfTest;
 import io.quorumkeep.node.crypto.algorithm.Scheme;
 import io.quorumkeep.node.crypto.bc.Argon2Kdf;
+import io.quorumkeep.node.crypto.bc.CertificateDirectory;
 import io.quorumkeep.node.crypto.bc.DevelopmentPki;
-import io.quorumkeep.node.crypto.bc.PkiWriter;
 import io.quorumkeep.node.crypto.bc.RecoveryFixture;
 import io.quorumkeep.node.crypto.bc.TestSealer;
 import io.quorumkeep.node.domain.Principal;
@@ -158,7 +158,7 @@ final class LocalReplicas implements AutoCloseable {
   private void writePki() throws IOException {
     DevelopmentPki pki =
         new DevelopmentPki(Clock.systemUTC(), Duration.ofDays(2), Duration.ofDays(1));
-    PkiWriter writer = new PkiWriter(directory.resolve("pki"), pki);
+    CertificateDirectory writer = new CertificateDirectory(directory.resolve("pki"), pki);
     writer.createCas(TRUST_DOMAIN);
     for (int i = 1; i <= SIZE; i++) {
       writer.addNode("node-" + i);

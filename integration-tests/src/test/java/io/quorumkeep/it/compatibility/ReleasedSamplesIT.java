@@ -15,8 +15,8 @@ import io.quorumkeep.dev.cluster.NodeProcess;
 import io.quorumkeep.it.chaos.ChaosInvariants;
 import io.quorumkeep.it.scenario.FakeWallClocks;
 import io.quorumkeep.node.api.operations.OperationRegistry;
+import io.quorumkeep.node.crypto.bc.CertificateDirectory;
 import io.quorumkeep.node.crypto.bc.DevelopmentPki;
-import io.quorumkeep.node.crypto.bc.PkiWriter;
 import io.quorumkeep.node.runtime.config.ConfigReader;
 import io.quorumkeep.raft.local.Ports;
 import io.quorumkeep.v1.GetClusterStatusRequest;
@@ -108,7 +108,8 @@ class ReleasedSamplesIT {
   private static void certify(Path directory, Duration ahead) {
     Clock earlier = Clock.offset(Clock.systemUTC(), ahead.isNegative() ? ahead : Duration.ZERO);
     Duration validity = VALIDITY.plus(ahead.abs());
-    PkiWriter pki = new PkiWriter(directory, new DevelopmentPki(earlier, validity, validity));
+    CertificateDirectory pki =
+        new CertificateDirectory(directory, new DevelopmentPki(earlier, validity, validity));
     pki.createCas(LocalCluster.TRUST_DOMAIN);
     pki.createRecoveryKey();
     pki.addClient(LocalCluster.ADMIN);

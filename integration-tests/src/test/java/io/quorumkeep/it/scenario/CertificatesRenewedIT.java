@@ -14,8 +14,8 @@ import io.quorumkeep.dev.cluster.LocalCluster;
 import io.quorumkeep.dev.cluster.NodeProcess;
 import io.quorumkeep.it.chaos.ChaosInvariants;
 import io.quorumkeep.it.chaos.RetrievalLoad;
+import io.quorumkeep.node.crypto.bc.CertificateDirectory;
 import io.quorumkeep.node.crypto.bc.DevelopmentPki;
-import io.quorumkeep.node.crypto.bc.PkiWriter;
 import io.quorumkeep.node.runtime.config.ConfigReader;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -169,8 +169,9 @@ class CertificatesRenewedIT {
 
   private Path newPki(LocalCluster cluster) {
     Path next = directory.resolve("next");
-    PkiWriter writer =
-        new PkiWriter(next, new DevelopmentPki(Clock.systemUTC(), NEW_VALIDITY, NEW_VALIDITY));
+    CertificateDirectory writer =
+        new CertificateDirectory(
+            next, new DevelopmentPki(Clock.systemUTC(), NEW_VALIDITY, NEW_VALIDITY));
     writer.createCas(LocalCluster.TRUST_DOMAIN);
     writer.addClient(LocalCluster.ADMIN);
     cluster.nodes().forEach(node -> writer.addNode(node.name()));

@@ -4,8 +4,8 @@ package io.quorumkeep.dev.cluster;
 import io.quorumkeep.client.QuorumkeepClient;
 import io.quorumkeep.client.QuorumkeepClientBuilder;
 import io.quorumkeep.client.audit.AuditTopic;
+import io.quorumkeep.node.crypto.bc.CertificateDirectory;
 import io.quorumkeep.node.crypto.bc.DevelopmentPki;
-import io.quorumkeep.node.crypto.bc.PkiWriter;
 import io.quorumkeep.node.runtime.config.ConfigReader;
 import io.quorumkeep.node.runtime.config.NodeConfig;
 import io.quorumkeep.raft.local.Ports;
@@ -43,14 +43,15 @@ public final class LocalCluster implements AutoCloseable {
   private static final String CONFIGURATION = "node.yaml";
 
   private final Path directory;
-  private final PkiWriter pki;
+  private final CertificateDirectory pki;
   private final List<NodeProcess> nodes = new CopyOnWriteArrayList<>();
   private final List<NodeProcess> successors = new CopyOnWriteArrayList<>();
 
   private LocalCluster(Path directory) {
     this.directory = directory.toAbsolutePath();
     this.pki =
-        new PkiWriter(pkiDirectory(), new DevelopmentPki(Clock.systemUTC(), VALIDITY, VALIDITY));
+        new CertificateDirectory(
+            pkiDirectory(), new DevelopmentPki(Clock.systemUTC(), VALIDITY, VALIDITY));
   }
 
   /** Lays out a cluster in an empty directory; nothing runs yet. */

@@ -9,8 +9,9 @@
  *
  * <p>{@link io.quorumkeep.node.crypto.bc.Argon2Kdf} and {@link
  * io.quorumkeep.node.crypto.bc.CmsEscrowSealer} implement ports of {@code crypto}. {@link
- * io.quorumkeep.node.crypto.bc.DevelopmentPki} and {@link io.quorumkeep.node.crypto.bc.PkiWriter}
- * make certificates for trying the cluster out; production brings its own.
+ * io.quorumkeep.node.crypto.bc.DevelopmentPki} and {@link
+ * io.quorumkeep.node.crypto.bc.CertificateDirectory} make certificates for trying the cluster out;
+ * production brings its own.
  */
 @NullMarked
 package io.quorumkeep.node.crypto.bc;

@@ -12,7 +12,7 @@ import java.util.stream.Collectors;
 
 /**
  * Writes the configuration files of a new cluster into one directory, beside the file that protects
- * the root keys and the directory {@code pki} that {@code PkiWriter} lays out.
+ * the root keys and the directory {@code pki} that {@code CertificateDirectory} lays out.
  */
 public final class ConfigWriter {
   private final Path directory;

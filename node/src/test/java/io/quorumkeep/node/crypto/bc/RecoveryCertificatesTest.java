@@ -36,8 +36,9 @@ class RecoveryCertificatesTest {
 
   @Test
   void givenDevelopmentPki_whenItsRecoveryKeyIsMade_thenItIsFit() {
-    PkiWriter pki =
-        new PkiWriter(directory.resolve("pki"), new DevelopmentPki(Clock.systemUTC(), DAY, DAY));
+    CertificateDirectory pki =
+        new CertificateDirectory(
+            directory.resolve("pki"), new DevelopmentPki(Clock.systemUTC(), DAY, DAY));
     pki.createCas("quorumkeep.local");
     pki.createRecoveryKey();
 

@@ -4,8 +4,8 @@ package io.quorumkeep.node.runtime.config;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.quorumkeep.node.crypto.bc.CertificateDirectory;
 import io.quorumkeep.node.crypto.bc.DevelopmentPki;
-import io.quorumkeep.node.crypto.bc.PkiWriter;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -31,8 +31,8 @@ class ConfigWriterTest {
 
   @Test
   void givenNewCluster_whenItsFilesAreWritten_thenTheReaderAcceptsThem() throws IOException {
-    PkiWriter pki =
-        new PkiWriter(
+    CertificateDirectory pki =
+        new CertificateDirectory(
             directory.resolve("pki"),
             new DevelopmentPki(Clock.systemUTC(), Duration.ofDays(2), Duration.ofDays(1)));
     pki.createCas(CLUSTER.trustDomain());

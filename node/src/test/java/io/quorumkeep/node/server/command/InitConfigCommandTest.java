@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import picocli.CommandLine;
 
-class InitCommandTest {
+class InitConfigCommandTest {
   @TempDir Path directory;
   private final StringWriter errors = new StringWriter();
   private final StringWriter output = new StringWriter();

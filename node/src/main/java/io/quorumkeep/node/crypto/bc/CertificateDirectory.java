@@ -23,12 +23,12 @@ import java.util.List;
  * no more are to be made. Nothing that exists is overwritten: everything is checked before anything
  * is written.
  */
-public final class PkiWriter {
+public final class CertificateDirectory {
   private final Path directory;
   private final DevelopmentPki pki;
 
   /** Writes to {@code directory}, which is made when it is needed. */
-  public PkiWriter(Path directory, DevelopmentPki pki) {
+  public CertificateDirectory(Path directory, DevelopmentPki pki) {
     this.directory = directory;
     this.pki = pki;
   }

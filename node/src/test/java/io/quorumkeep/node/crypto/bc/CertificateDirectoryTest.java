@@ -32,11 +32,11 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-class PkiWriterTest {
+class CertificateDirectoryTest {
   private static final String DOMAIN = "quorumkeep.test";
 
   @TempDir Path directory;
-  private PkiWriter writer;
+  private CertificateDirectory writer;
 
   @BeforeEach
   void createCas() {
@@ -117,7 +117,7 @@ class PkiWriterTest {
   @Test
   void givenFixedClock_whenMade_thenValidFromFiveMinutesBeforeForAsLongAsAsked() {
     Instant now = Instant.parse("2026-03-01T12:00:00Z");
-    PkiWriter fixed = writer(Clock.fixed(now, ZoneOffset.UTC));
+    CertificateDirectory fixed = writer(Clock.fixed(now, ZoneOffset.UTC));
 
     fixed.addClient("late");
 
@@ -273,8 +273,8 @@ class PkiWriterTest {
     return PemFiles.read(directory.resolve(stem));
   }
 
-  private PkiWriter writer(Clock clock) {
-    return new PkiWriter(
+  private CertificateDirectory writer(Clock clock) {
+    return new CertificateDirectory(
         directory, new DevelopmentPki(clock, Duration.ofDays(365), Duration.ofDays(30)));
   }
 }

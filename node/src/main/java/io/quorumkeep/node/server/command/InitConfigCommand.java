@@ -2,9 +2,9 @@
 package io.quorumkeep.node.server.command;
 
 import io.quorumkeep.node.crypto.SystemEntropy;
+import io.quorumkeep.node.crypto.bc.CertificateDirectory;
 import io.quorumkeep.node.crypto.bc.DevelopmentPki;
 import io.quorumkeep.node.crypto.bc.PkiException;
-import io.quorumkeep.node.crypto.bc.PkiWriter;
 import io.quorumkeep.node.runtime.config.ConfigException;
 import io.quorumkeep.node.runtime.config.ConfigWriter;
 import io.quorumkeep.node.runtime.config.HostAndPort;
@@ -33,7 +33,7 @@ import picocli.CommandLine.Spec;
       "Generates certificates and configuration files for a local development cluster.",
       "Existing files are never overwritten. Client certificates can be added later with --client."
     })
-public final class InitCommand implements Callable<Integer> {
+public final class InitConfigCommand implements Callable<Integer> {
   private static final int WRONG = 1;
   private static final int PORTS_FOR_EACH_NODE = 10;
   private static final int PASSPHRASE_BYTES = 24;
@@ -100,8 +100,8 @@ public final class InitCommand implements Callable<Integer> {
 
   @Override
   public Integer call() {
-    PkiWriter pki =
-        new PkiWriter(
+    CertificateDirectory pki =
+        new CertificateDirectory(
             directory.resolve("pki"),
             new DevelopmentPki(Clock.systemUTC(), CA_VALIDITY, LEAF_VALIDITY));
     if (nodes < 1 || nodes > 9) {
@@ -128,7 +128,7 @@ public final class InitCommand implements Callable<Integer> {
     }
   }
 
-  private void layOut(PkiWriter pki) throws IOException {
+  private void layOut(CertificateDirectory pki) throws IOException {
     // All that can be wrong comes first, so that a second try finds nothing in its way.
     List<NodeConfig.Member> members = new ArrayList<>();
     for (int i = 0; i < nodes; i++) {
@@ -165,7 +165,7 @@ public final class InitCommand implements Callable<Integer> {
     say("  quorumkeep server --config " + directory + "/node-1.yaml");
   }
 
-  private void addClient(PkiWriter pki, String name) {
+  private void addClient(CertificateDirectory pki, String name) {
     String id = pki.addClient(name);
     say(id + ": " + directory.resolve("pki/clients").resolve(name) + ".pem and .key");
   }
