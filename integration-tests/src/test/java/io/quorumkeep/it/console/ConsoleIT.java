@@ -90,7 +90,7 @@ class ConsoleIT {
     browser.press("Revoke");
 
     browser.sees("dialog", "would have refused 1 principal", "app/payments");
-    assertThat(browser.text("dialog")).as("he only processes").doesNotContain("app/books");
+    assertThat(browser.text("dialog")).as("it only processes").doesNotContain("app/books");
     browser.fill("Reason", "The key is compromised (permanent)");
     browser.sees("dialog", "would have refused 2 principals", "app/books");
     screenshot("revoke");
