@@ -396,7 +396,7 @@ public final class Replica implements AutoCloseable {
         thread(ThreadRole.GROUP_COMMIT),
         thread(ThreadRole.RESPONDER),
         ports.time(),
-        witnesses.and(settings.admission().apply(() -> stateMachine.facts())),
+        settings.admission().apply(() -> stateMachine.facts()).and(witnesses),
         observer);
   }
 

@@ -224,7 +224,7 @@ class RestoreIT {
   @Test
   void givenEmptyDisk_whenStartedWithoutARestore_thenCallersLearnThatNoClusterFormed()
       throws Exception {
-    node = configured(cluster.successor("blank"), OLD_TOPIC);
+    node = cluster.node("node-1");
 
     node.start();
 
