@@ -31,6 +31,7 @@ class SnapshotTest {
   @BeforeEach
   void makeCluster() {
     cluster = new TestCluster(directory, 3, TestCluster.snapshotEvery(20));
+    cluster.electSlowly();
   }
 
   @AfterEach
