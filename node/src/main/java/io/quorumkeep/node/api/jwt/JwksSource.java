@@ -72,7 +72,7 @@ public final class JwksSource {
     Path tokenFile = place.tokenFile();
     if (tokenFile != null) {
       String token = text(tokenFile).strip();
-      // The client would name the JWT in its own complaint.
+      // The HTTP client would include the token in its error message.
       if (!token.matches("[!-~]+")) {
         throw new IOException(tokenFile + " does not contain exactly one bearer token");
       }
