@@ -13,7 +13,7 @@ import io.quorumkeep.dev.cluster.CommandRun;
 import io.quorumkeep.dev.cluster.LocalCluster;
 import io.quorumkeep.dev.cluster.NodeProcess;
 import io.quorumkeep.it.chaos.ChaosInvariants;
-import io.quorumkeep.it.scenario.FakeWallClocks;
+import io.quorumkeep.it.fault.FakeWallClocks;
 import io.quorumkeep.node.api.operations.OperationRegistry;
 import io.quorumkeep.node.crypto.bc.CertificateDirectory;
 import io.quorumkeep.node.crypto.bc.DevelopmentPki;

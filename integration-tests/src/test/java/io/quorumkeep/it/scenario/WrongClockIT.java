@@ -13,6 +13,7 @@ import io.quorumkeep.dev.cluster.CommonRequests;
 import io.quorumkeep.dev.cluster.LocalCluster;
 import io.quorumkeep.dev.cluster.NodeProcess;
 import io.quorumkeep.it.chaos.ChaosInvariants;
+import io.quorumkeep.it.fault.FakeWallClocks;
 import io.quorumkeep.v1.Key;
 import io.quorumkeep.v1.KeyState;
 import io.quorumkeep.v1.ScheduleDestructionRequest;

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.quorumkeep.it.scenario;
+package io.quorumkeep.it.fault;
 
 import io.quorumkeep.dev.cluster.ClusterOptions;
 import io.quorumkeep.dev.cluster.NodeProcess;
@@ -28,8 +28,7 @@ public final class FakeWallClocks {
    * @throws IllegalStateException if it is not installed
    */
   public static ClusterOptions under(ClusterOptions options) {
-    return options
-        .withEnvironment("LD_PRELOAD", library().toString())
+    return NativeTools.preload(options, library())
         .withEnvironment("FAKETIME_TIMESTAMP_FILE", FILE)
         // The file is read once a second: at each look at the clock it would cost too much.
         .withEnvironment("FAKETIME_CACHE_DURATION", "1")
@@ -62,6 +61,6 @@ public final class FakeWallClocks {
       throw new UncheckedIOException("cannot look into " + LIBRARIES, e);
     }
     throw new IllegalStateException(
-        "this test needs libfaketime to set clocks: install the Debian package libfaketime");
+        "setting clocks needs libfaketime: install the Debian package libfaketime");
   }
 }
