@@ -109,7 +109,12 @@ public enum Permission {
   LIST_CREDENTIALS(92, 10),
   /** Only names in audit records what callers do with tokens of their own. */
   LOG_IN(93, 10),
-  ACCEPT_LOSS(100, 11);
+  ACCEPT_LOSS(100, 11),
+  SET_OFFSITE_POLICY(120, 11),
+  /** To report what a backup archive holds. */
+  CONFIRM_OFFSITE(121, 11),
+  WAIVE_OFFSITE_POLICY(122, 11),
+  FORGET_BACKUP_ARCHIVE(123, 11);
 
   /** What the first administrator of a cluster may do, until the feature level rises. */
   public static final List<Permission> OF_THE_FIRST_LEVEL = upTo(1);
