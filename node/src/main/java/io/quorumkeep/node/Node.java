@@ -125,7 +125,8 @@ public final class Node implements AutoCloseable {
                 AuditTrailSources.of(config),
                 new SystemThreads(),
                 new SystemTime(),
-                entropy),
+                entropy,
+                halt),
             settings(config, raft, disk, retention(config.audit(), stream)),
             new Replica.Listeners(
                 metrics.batches()::closed,

@@ -16,16 +16,11 @@ import io.quorumkeep.node.cluster.health.ClockSkewMonitor;
 import io.quorumkeep.node.cluster.health.LeaderMonitor;
 import io.quorumkeep.node.cluster.health.LeaderMonitor.Concern;
 import io.quorumkeep.node.cluster.health.LeaderStallDetector;
-import io.quorumkeep.node.cluster.membership.ClusterJoin;
-import io.quorumkeep.node.cluster.membership.MembershipCoordinator;
 import io.quorumkeep.node.cluster.membership.MembershipServices;
 import io.quorumkeep.node.crypto.EntropySource;
 import io.quorumkeep.node.crypto.KeyMaterialWrapper;
-import io.quorumkeep.node.domain.batch.CommandBody;
 import io.quorumkeep.node.keys.erasure.ErasureCoordinator;
-import io.quorumkeep.node.keys.erasure.ErasureDependencies;
 import io.quorumkeep.node.keys.lifecycle.KeyLifecycleScheduler;
-import io.quorumkeep.node.keys.lifecycle.ThrottledEscrow;
 import io.quorumkeep.node.keys.material.CredentialSecretDeriver;
 import io.quorumkeep.node.keys.material.EscrowCopyFactory;
 import io.quorumkeep.node.keys.material.KeyMaterialService;
@@ -41,6 +36,7 @@ import io.quorumkeep.node.server.observability.ReadinessChecks;
 import io.quorumkeep.node.server.setup.OperationBindings;
 import io.quorumkeep.node.server.setup.PeerRoutes;
 import io.quorumkeep.node.server.setup.ReplicaPorts;
+import io.quorumkeep.node.server.setup.ReplicaServiceFactory;
 import io.quorumkeep.node.server.setup.ReplicaSettings;
 import io.quorumkeep.node.state.commit.BatchObserver;
 import io.quorumkeep.node.state.commit.GroupCommit;
@@ -74,7 +70,6 @@ import org.slf4j.LoggerFactory;
  */
 public final class Replica implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(Replica.class);
-  private static final Duration SNAPSHOT_TIMEOUT = Duration.ofMinutes(5);
   private static final Duration TRANSFER_TIMEOUT = Duration.ofSeconds(5);
 
   private final ReplicaPorts ports;
@@ -94,6 +89,7 @@ public final class Replica implements AutoCloseable {
 
   // What a node does by itself.
   private final InternalCommands commands;
+  private final ReplicaServiceFactory factory;
   private final MembershipServices members;
   private final ClockSkewMonitor clocks;
   private final UnsealShareCollector shares;
@@ -140,15 +136,15 @@ public final class Replica implements AutoCloseable {
             store, owner, settings.rules(), listeners.roles(), settings.capacity());
     this.submitter = RequestSubmitter.ofCallers(commit, time, longest);
     this.materials = newMaterials();
-    this.backups = newBackups();
-    Scheduler reader = thread(ThreadRole.READER);
-    Scheduler historian = thread(ThreadRole.HISTORIAN);
-    this.audit = new AuditQueries(store, reader, historian, time, settings.scans().records());
 
     this.commands =
         new InternalCommands(
             RequestSubmitter.ofSelf(commit, time, longest), identity.node(), entropy);
-    this.members = newMembership(listeners.removed());
+    this.factory =
+        new ReplicaServiceFactory(ports, settings, stateMachine, commands, materials, witnesses);
+    this.backups = factory.newBackups();
+    this.audit = factory.newAuditQueries();
+    this.members = factory.newMembership(listeners.removed());
     this.clocks =
         new ClockSkewMonitor(
             members::others, settings.maxClockOffset(), thread(ThreadRole.LEADER_FITNESS), time);
@@ -158,24 +154,11 @@ public final class Replica implements AutoCloseable {
         new SealCoordinator(
             new SealCoordinator.Dependencies(
                 node, keyring, unsealing, materials, stateMachine::seal, shares::opened));
-    this.formation =
-        new ClusterBootstrap(
-            identity, keyring, entropy, stateMachine::facts, commands, ports.earlier());
-    this.announcement =
-        new FeatureLevelAnnouncer(
-            () ->
-                new CommandBody.SupportFeatureLevel(
-                    node, settings.rules().featureLevel(), members.names()),
-            thread(ThreadRole.FORMATION),
-            commands,
-            stateMachine::features);
-    this.lifecycleScheduler = newLifecycleScheduler();
-    this.erasure = newErasure();
-    StateReader state = new StateReader(store);
-    this.checkpointer =
-        new AuditCheckpointer(
-            new AuditCheckpointer.Dependencies(
-                signing, time, entropy, commands, materials, state, witnesses));
+    this.formation = factory.newBootstrap();
+    this.announcement = factory.newAnnouncer(members);
+    this.lifecycleScheduler = factory.newLifecycleScheduler();
+    this.erasure = factory.newErasure(members, commit, this::raft);
+    this.checkpointer = factory.newCheckpointer();
 
     Runnable applied =
         () -> {
@@ -249,8 +232,7 @@ public final class Replica implements AutoCloseable {
 
   /** Behind the gateway: all other operations. */
   public OperationDispatcher api() {
-    EscrowCopyFactory images =
-        new EscrowCopyFactory(materials, new StateReader(store), escrowPorts());
+    EscrowCopyFactory images = factory.newEscrowCopies();
     return new OperationDispatcher(
         new OperationBindings(
                 ports,
@@ -410,72 +392,6 @@ public final class Replica implements AutoCloseable {
         ports.algorithms());
   }
 
-  private BackupSessions newBackups() {
-    return new BackupSessions(
-        new BackupSessions.Dependencies(
-            settings.node(),
-            settings.place().cluster(),
-            store,
-            keyring.secrets(),
-            ports.sealer(),
-            ports.entropy(),
-            thread(ThreadRole.BACKUP)));
-  }
-
-  private MembershipServices newMembership(Runnable removed) {
-    ReplicaSettings.Place place = settings.place();
-    return new MembershipServices(
-        new MembershipCoordinator.Dependencies(
-            thread(ThreadRole.MEMBERS),
-            ports.time(),
-            commands,
-            stateMachine::membership,
-            () -> stateMachine.erasure().run() == null,
-            materials::isSealed,
-            place.scales(),
-            witnesses),
-        new ClusterJoin.Dependencies(
-            place.self(),
-            place.contact(),
-            place.known(),
-            thread(ThreadRole.MEMBERS),
-            commands,
-            stateMachine::membership,
-            stateMachine::features,
-            removed));
-  }
-
-  private KeyLifecycleScheduler newLifecycleScheduler() {
-    StateReader state = new StateReader(store);
-    ThrottledEscrow images =
-        new ThrottledEscrow(
-            materials, state, escrowPorts(), ports.time(), thread(ThreadRole.DUE_IMAGES));
-    return new KeyLifecycleScheduler(
-        new KeyLifecycleScheduler.Ports(
-            thread(ThreadRole.DUE_WORK), ports.time(), images, witnesses.ownWork()),
-        commands,
-        materials,
-        state);
-  }
-
-  private ErasureCoordinator newErasure() {
-    return new ErasureCoordinator(
-        new ErasureCoordinator.Identity(
-            settings.place().self(), members::members, settings.erasesDaily()),
-        new ErasureDependencies(
-            thread(ThreadRole.ERASURE),
-            ports.time(),
-            store,
-            keyring,
-            materials,
-            commands,
-            () -> raft.dropHistory(SNAPSHOT_TIMEOUT),
-            stateMachine::facts,
-            stateMachine::erasure,
-            commit::held,
-            witnesses.ownWork()));
-  }
-
   private LeaderMonitor newLeaderMonitor() {
     return new LeaderMonitor(
         thread(ThreadRole.LEADER_FITNESS),
@@ -484,10 +400,6 @@ public final class Replica implements AutoCloseable {
             new Concern(
                 "self-test", () -> keyring.lock().isUntilRestart() ? keyring.whySealed() : null),
             new Concern("progress", new LeaderStallDetector(raft.log(), commit::hasWaiting))));
-  }
-
-  private EscrowCopyFactory.Ports escrowPorts() {
-    return new EscrowCopyFactory.Ports(ports.sealer(), ports.entropy());
   }
 
   private String clusterId() {

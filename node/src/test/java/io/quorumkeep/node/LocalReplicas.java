@@ -201,7 +201,8 @@ final class LocalReplicas implements AutoCloseable {
             PreviousClusterSources.NONE,
             new SystemThreads(),
             time,
-            entropy),
+            entropy,
+            HaltPolicy.process()),
         new ReplicaSettings(
             new ReplicaSettings.Place(
                 TRUST_DOMAIN + "/test",

@@ -142,7 +142,10 @@ public final class SingleNode implements AutoCloseable {
                 new SomeThreads(
                     threads, standing == null ? threads.of(ThreadRole.DUE_WORK) : dueTimers),
                 time,
-                entropy),
+                entropy,
+                (reason, cause) -> {
+                  throw new AssertionError(reason, cause);
+                }),
             new ReplicaSettings(
                 StaticRaftNode.place(self, ADMIN),
                 ReplicaSettings.rulesOfThisBuild(),

@@ -116,7 +116,10 @@ final class SimProcess {
         PreviousClusterSources.NONE,
         new NodeThreads(),
         new NodeTime(),
-        entropy);
+        entropy,
+        (reason, cause) -> {
+          throw new AssertionError(reason, cause);
+        });
   }
 
   private ReplicaSettings settings() {

@@ -10,6 +10,7 @@ import io.quorumkeep.node.keys.seal.ShamirSeal;
 import io.quorumkeep.node.runtime.time.ReplicaThreads;
 import io.quorumkeep.node.runtime.time.TimeSource;
 import io.quorumkeep.node.state.store.KeyValueStore;
+import io.quorumkeep.raft.HaltPolicy;
 import io.quorumkeep.raft.PeerChannel;
 import io.quorumkeep.raft.RaftNode;
 import io.quorumkeep.raft.ReplicatedStateMachine;
@@ -24,6 +25,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param shares takes the shares of people who open the keyring; null if there is no unseal key
  * @param algorithms says whether a kind of keys, by its label, passes the self-test of this node
+ * @param halt is told when this replica can no longer be trusted
  */
 public record ReplicaPorts(
     Log log,
@@ -36,7 +38,8 @@ public record ReplicaPorts(
     PreviousClusterSources earlier,
     ReplicaThreads threads,
     TimeSource time,
-    EntropySource entropy) {
+    EntropySource entropy,
+    HaltPolicy halt) {
 
   /** Starts this member of the log. */
   @FunctionalInterface

@@ -1,0 +1,159 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorumkeep.node.server.setup;
+
+import io.quorumkeep.node.audit.checkpoint.AuditCheckpointer;
+import io.quorumkeep.node.audit.checkpoint.RollbackDetector;
+import io.quorumkeep.node.cluster.backup.BackupSessions;
+import io.quorumkeep.node.cluster.formation.ClusterBootstrap;
+import io.quorumkeep.node.cluster.formation.FeatureLevelAnnouncer;
+import io.quorumkeep.node.cluster.membership.ClusterJoin;
+import io.quorumkeep.node.cluster.membership.MembershipCoordinator;
+import io.quorumkeep.node.cluster.membership.MembershipServices;
+import io.quorumkeep.node.domain.batch.CommandBody;
+import io.quorumkeep.node.keys.erasure.ErasureCoordinator;
+import io.quorumkeep.node.keys.erasure.ErasureDependencies;
+import io.quorumkeep.node.keys.lifecycle.KeyLifecycleScheduler;
+import io.quorumkeep.node.keys.lifecycle.ThrottledEscrow;
+import io.quorumkeep.node.keys.material.EscrowCopyFactory;
+import io.quorumkeep.node.keys.material.KeyMaterialService;
+import io.quorumkeep.node.runtime.time.Scheduler;
+import io.quorumkeep.node.runtime.time.ThreadRole;
+import io.quorumkeep.node.state.commit.GroupCommit;
+import io.quorumkeep.node.state.commit.InternalCommands;
+import io.quorumkeep.node.state.machine.ClusterStateMachine;
+import io.quorumkeep.node.state.query.AuditQueries;
+import io.quorumkeep.node.state.store.StateReader;
+import io.quorumkeep.raft.RaftNode;
+import java.time.Duration;
+import java.util.function.Supplier;
+
+/** Creates a replica's background services from the parts that they share. It starts none. */
+public record ReplicaServiceFactory(
+    ReplicaPorts ports,
+    ReplicaSettings settings,
+    ClusterStateMachine stateMachine,
+    InternalCommands commands,
+    KeyMaterialService materials,
+    RollbackDetector witnesses) {
+  private static final Duration SNAPSHOT_TIMEOUT = Duration.ofMinutes(5);
+
+  public BackupSessions newBackups() {
+    return new BackupSessions(
+        new BackupSessions.Dependencies(
+            settings.node(),
+            settings.place().cluster(),
+            ports.store(),
+            ports.vault().secrets(),
+            ports.sealer(),
+            ports.entropy(),
+            thread(ThreadRole.BACKUP)));
+  }
+
+  public MembershipServices newMembership(Runnable removed) {
+    ReplicaSettings.Place place = settings.place();
+    return new MembershipServices(
+        new MembershipCoordinator.Dependencies(
+            thread(ThreadRole.MEMBERS),
+            ports.time(),
+            commands,
+            stateMachine::membership,
+            () -> stateMachine.erasure().run() == null,
+            materials::isSealed,
+            place.scales(),
+            witnesses),
+        new ClusterJoin.Dependencies(
+            place.self(),
+            place.contact(),
+            place.known(),
+            thread(ThreadRole.MEMBERS),
+            commands,
+            stateMachine::membership,
+            stateMachine::features,
+            removed));
+  }
+
+  public KeyLifecycleScheduler newLifecycleScheduler() {
+    StateReader state = new StateReader(ports.store());
+    ThrottledEscrow images =
+        new ThrottledEscrow(
+            materials, state, escrowPorts(), ports.time(), thread(ThreadRole.DUE_IMAGES));
+    return new KeyLifecycleScheduler(
+        new KeyLifecycleScheduler.Ports(
+            thread(ThreadRole.DUE_WORK), ports.time(), images, witnesses.ownWork()),
+        commands,
+        materials,
+        state);
+  }
+
+  public ErasureCoordinator newErasure(
+      MembershipServices members, GroupCommit commit, Supplier<RaftNode> raft) {
+    return new ErasureCoordinator(
+        new ErasureCoordinator.Identity(
+            settings.place().self(), members::members, settings.erasesDaily()),
+        new ErasureDependencies(
+            thread(ThreadRole.ERASURE),
+            ports.time(),
+            ports.store(),
+            ports.vault(),
+            materials,
+            commands,
+            () -> raft.get().dropHistory(SNAPSHOT_TIMEOUT),
+            stateMachine::facts,
+            stateMachine::erasure,
+            commit::held,
+            witnesses.ownWork()));
+  }
+
+  public AuditQueries newAuditQueries() {
+    return new AuditQueries(
+        ports.store(),
+        thread(ThreadRole.READER),
+        thread(ThreadRole.HISTORIAN),
+        ports.time(),
+        settings.scans().records());
+  }
+
+  public ClusterBootstrap newBootstrap() {
+    return new ClusterBootstrap(
+        settings.place().identity(),
+        ports.vault(),
+        ports.entropy(),
+        stateMachine::facts,
+        commands,
+        ports.earlier());
+  }
+
+  public FeatureLevelAnnouncer newAnnouncer(MembershipServices members) {
+    return new FeatureLevelAnnouncer(
+        () ->
+            new CommandBody.SupportFeatureLevel(
+                settings.node(), settings.rules().featureLevel(), members.names()),
+        thread(ThreadRole.FORMATION),
+        commands,
+        stateMachine::features);
+  }
+
+  public AuditCheckpointer newCheckpointer() {
+    return new AuditCheckpointer(
+        new AuditCheckpointer.Dependencies(
+            thread(ThreadRole.CHECKPOINTS),
+            ports.time(),
+            ports.entropy(),
+            commands,
+            materials,
+            new StateReader(ports.store()),
+            witnesses));
+  }
+
+  public EscrowCopyFactory newEscrowCopies() {
+    return new EscrowCopyFactory(materials, new StateReader(ports.store()), escrowPorts());
+  }
+
+  private EscrowCopyFactory.Ports escrowPorts() {
+    return new EscrowCopyFactory.Ports(ports.sealer(), ports.entropy());
+  }
+
+  private Scheduler thread(ThreadRole role) {
+    return ports.threads().of(role);
+  }
+}
