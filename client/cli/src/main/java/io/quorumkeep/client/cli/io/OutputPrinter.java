@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Prints messages: as protobuf's own JSON, one object a line, or for people, in columns.
@@ -84,18 +85,30 @@ public final class OutputPrinter {
 
   /** Prints a response. If all that it holds is one other message, that one is printed. */
   public void print(Message answer) {
-    List<FieldDescriptor> fields = answer.getDescriptorForType().getFields();
+    FieldDescriptor offsite = offsiteField(answer);
+    List<FieldDescriptor> fields = new ArrayList<>(answer.getDescriptorForType().getFields());
+    fields.remove(offsite);
     Message shown =
         fields.size() == 1 && isMessage(fields.get(0))
             ? (Message) answer.getField(fields.get(0))
             : answer;
     if (json) {
-      out.println(jsonOf(shown, true));
+      String text = jsonOf(shown, true);
+      if (offsite != null && answer.hasField(offsite) && !shown.equals(answer)) {
+        text = "{\"offsite\":\"" + answer.getField(offsite) + "\"," + text.substring(1);
+      }
+      out.println(text);
     } else if (SHORT.contains(shown.getDescriptorForType().getName())) {
       printAll(shown.getDescriptorForType(), Stream.of(shown));
     } else {
       printFields(shown);
     }
+  }
+
+  /** The field that says whether a change is off-site, or null if the response has none. */
+  public static @Nullable FieldDescriptor offsiteField(Message response) {
+    FieldDescriptor field = response.getDescriptorForType().findFieldByName("offsite");
+    return field != null && field.getJavaType() == JavaType.ENUM ? field : null;
   }
 
   /** Prints messages of one type, each as a line. */
