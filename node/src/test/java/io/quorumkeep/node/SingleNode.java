@@ -43,6 +43,7 @@ import io.quorumkeep.node.state.commit.BatchSettings;
 import io.quorumkeep.node.state.commit.InternalCommands;
 import io.quorumkeep.node.state.commit.RequestFailure;
 import io.quorumkeep.node.state.commit.RequestSubmitter;
+import io.quorumkeep.node.state.digest.RowDigest;
 import io.quorumkeep.node.state.machine.ClusterStateMachine;
 import io.quorumkeep.node.state.query.history.ScanLimits;
 import io.quorumkeep.node.state.store.InMemoryKeyValueStore;
@@ -401,6 +402,7 @@ public final class SingleNode implements AutoCloseable {
         batch.put(Table.ERASURE, RowKeys.single(), StorageCodec.ERASURE.encode(epochs));
         batch.commit();
       }
+      RowDigest.rewrite(store);
       machine.checkpoint(snapshot);
       machine.restore(snapshot);
     }

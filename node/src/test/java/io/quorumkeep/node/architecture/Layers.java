@@ -64,6 +64,7 @@ record Layers(String root) {
         "cluster.backup",
         List.of(
             "state.machine",
+            "state.digest",
             "state.commit",
             "runtime.time",
             "domain",
@@ -77,7 +78,8 @@ record Layers(String root) {
     MAY_USE.put("keys.material", List.of("state.commit", "domain", "state.store", "crypto"));
     MAY_USE.put("state.commit", List.of("runtime.time", "domain", "state.codec", "crypto"));
     MAY_USE.put("runtime.time", List.of());
-    MAY_USE.put("state.machine", List.of("domain", "state.codec", "state.store"));
+    MAY_USE.put("state.machine", List.of("domain", "state.codec", "state.store", "state.digest"));
+    MAY_USE.put("state.digest", List.of("runtime.time", "domain", "state.store"));
     MAY_USE.put("audit.export", List.of("domain", "state.codec", "state.store"));
     MAY_USE.put("state.store", List.of("domain", "state.codec"));
     MAY_USE.put("state.codec", List.of("domain"));

@@ -49,6 +49,7 @@ record Libraries(String root) {
             "cluster..",
             "state.commit..",
             "state.query..",
+            "state.digest..",
             "keys.lifecycle..",
             "keys.erasure..",
             "keys.unseal..",

@@ -11,6 +11,7 @@ import io.quorumkeep.node.domain.member.Membership;
 import io.quorumkeep.node.keys.seal.EpochStore;
 import io.quorumkeep.node.state.codec.StorageCodec;
 import io.quorumkeep.node.state.commit.InternalCommands;
+import io.quorumkeep.node.state.digest.RowDigest;
 import io.quorumkeep.node.state.machine.ClusterStateMachine;
 import io.quorumkeep.node.state.machine.LostAuditRecords;
 import io.quorumkeep.node.state.machine.RestoreEntry;
@@ -106,6 +107,7 @@ public final class SuccessorClusterState {
           StorageCodec.EVENT.encode(erasure));
       batch.commit();
     }
+    RowDigest.rewrite(store);
     return new Begun(clusterId, result);
   }
 

@@ -4,6 +4,8 @@ package io.quorumkeep.node.state.machine;
 import com.google.protobuf.ByteString;
 import io.quorumkeep.node.domain.Ancestors;
 import io.quorumkeep.node.domain.ClusterSeal;
+import io.quorumkeep.node.domain.CorruptLogException;
+import io.quorumkeep.node.domain.Digest;
 import io.quorumkeep.node.domain.KeyName;
 import io.quorumkeep.node.domain.Sha256;
 import io.quorumkeep.node.domain.batch.Batch;
@@ -19,6 +21,8 @@ import io.quorumkeep.node.domain.member.Membership;
 import io.quorumkeep.node.domain.policy.GrantSet;
 import io.quorumkeep.node.state.codec.ClusterFacts;
 import io.quorumkeep.node.state.codec.LogCodec;
+import io.quorumkeep.node.state.digest.RowDigest;
+import io.quorumkeep.node.state.digest.RowDigestTracker;
 import io.quorumkeep.node.state.store.CachedRows;
 import io.quorumkeep.node.state.store.KeyValueStore;
 import io.quorumkeep.node.state.store.StateReader;
@@ -42,6 +46,7 @@ public final class ClusterStateMachine implements ReplicatedStateMachine {
   private final Capacity capacity;
   private final CachedRows rows;
   private final PrincipalHashCache hashes;
+  private final RowDigestTracker digest;
   private WorkingState state;
   private IdempotencyExpiry expiry;
   private BatchDeduplicator seen;
@@ -94,6 +99,22 @@ public final class ClusterStateMachine implements ReplicatedStateMachine {
 
   public ClusterStateMachine(
       KeyValueStore store, BatchOwner owner, Rules rules, RoleListener roles, Capacity capacity) {
+    this(store, new RowDigestTracker(store, Runnable::run), owner, rules, roles, capacity);
+  }
+
+  /**
+   * Loads the state, and checks the store against its row digest.
+   *
+   * @throws io.quorumkeep.raft.ReplicaFaultException if rows were changed outside the log
+   */
+  public ClusterStateMachine(
+      KeyValueStore store,
+      RowDigestTracker digest,
+      BatchOwner owner,
+      Rules rules,
+      RoleListener roles,
+      Capacity capacity) {
+    this.digest = digest;
     this.store = store;
     this.owner = owner;
     this.rules = rules;
@@ -109,10 +130,13 @@ public final class ClusterStateMachine implements ReplicatedStateMachine {
 
   /** Looks at the feature level first: other rows may hold what only a newer build can read. */
   private WorkingState load() {
-    StateReader reader = new StateReader(rows);
-    requireSupported(reader.features());
-
-    return new WorkingState(store, rows, rules, capacity.objects());
+    try {
+      requireSupported(new StateReader(rows).features());
+    } catch (CorruptLogException e) {
+      RowDigest.verify(store, "the store");
+      throw e;
+    }
+    return digest.load(() -> new WorkingState(store, rows, rules, capacity.objects()));
   }
 
   /** Lets other threads see the facts as they are now. */
@@ -144,6 +168,14 @@ public final class ClusterStateMachine implements ReplicatedStateMachine {
   /** Facts of the cluster as of the last entry applied. From any thread. */
   public ClusterFacts facts() {
     return facts;
+  }
+
+  /**
+   * The row digest as of the last entry applied. From any thread, but only the apply thread is sure
+   * to see the one that belongs to {@link #facts}.
+   */
+  public Digest rowDigest() {
+    return digest.fingerprint();
   }
 
   /** The cluster to whose id the material of keys is bound. From any thread. */
@@ -219,7 +251,8 @@ public final class ClusterStateMachine implements ReplicatedStateMachine {
         again.add(batch);
       }
     }
-    writes.commit(store, expiry, seen, capacity.audit());
+    writes.commit(
+        store, () -> digest.begin(state.features().level()), expiry, seen, capacity.audit());
     publish();
     for (Applied batch : own) {
       owner.listener().applied(batch.number(), batch.outcomes());
@@ -251,12 +284,14 @@ public final class ClusterStateMachine implements ReplicatedStateMachine {
   public LogPosition checkpoint(Path directory) {
     store.checkpoint(directory);
     try (KeyValueStore.View written = store.view(directory)) {
+      digest.verifySnapshot(written);
       return position(new StateReader(written).cluster());
     }
   }
 
   @Override
   public void restore(Path directory) {
+    digest.unload();
     store.restore(directory);
     rows.clear();
     state = load();

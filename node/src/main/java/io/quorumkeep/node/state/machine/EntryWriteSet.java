@@ -21,6 +21,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -165,6 +166,7 @@ final class EntryWriteSet {
   /** Writes everything, with the log position, in one batch. */
   void commit(
       KeyValueStore store,
+      Supplier<KeyValueStore.Batch> begin,
       IdempotencyExpiry expiry,
       BatchDeduplicator seen,
       AuditRetention retention) {
@@ -177,7 +179,7 @@ final class EntryWriteSet {
             head,
             publishedSequence,
             requestClock);
-    try (CachedRows.Batch batch = state.batch(store)) {
+    try (CachedRows.Batch batch = state.batch(begin.get())) {
       keys.write(batch);
       state.uses().write(batch, head.sequence(), state.features().rules());
       state.aliases().write(batch);

@@ -143,7 +143,10 @@ public final class RestoreEntry {
     return run(state, work(state), "", null);
   }
 
-  /** Writes the entry. Its first record says how it ends, so it is planned first. */
+  /**
+   * Writes the entry. Its first record says how it ends, so it is planned first. The caller must
+   * rewrite the row digest afterward.
+   */
   public Result write(String clusterId) {
     Result planned = plan();
     WorkingState state = state();
@@ -151,7 +154,11 @@ public final class RestoreEntry {
     Result result = run(state, writes, clusterId, planned);
     writes.setClusterId(clusterId);
     writes.commit(
-        store, new IdempotencyExpiry(store), new BatchDeduplicator(store), AuditRetention.FOREVER);
+        store,
+        store::begin,
+        new IdempotencyExpiry(store),
+        new BatchDeduplicator(store),
+        AuditRetention.FOREVER);
     try (KeyValueStore.Batch batch = store.begin()) {
       lost.keys().forEach(name -> batch.put(Table.CLUSTER, RowKeys.lostKey(name), new byte[] {1}));
       lost.protections().forEach((id, more) -> spend(batch, id, more));

@@ -318,9 +318,9 @@ final class WorkingState {
     return facts;
   }
 
-  /** A batch of the store that holds these rows. */
-  CachedRows.Batch batch(KeyValueStore store) {
-    return rows.keepingUp(store.begin());
+  /** Wraps a batch of the store so that it updates the cached rows. */
+  CachedRows.Batch batch(KeyValueStore.Batch batch) {
+    return rows.keepingUp(batch);
   }
 
   /** The entry was committed: whatever it changed can be read from the store from now on. */

@@ -20,10 +20,13 @@ public final class RowKeys {
   private static final byte[] SEAL = {1};
   private static final byte[] MEMBERSHIP = {2};
   private static final byte[] ANCESTORS = {3};
+  private static final byte[] TREE = {4, 0};
+  private static final byte SUBTREE = 5;
   private static final byte[] DAILY_USES = {6};
   private static final byte KEPT_RECORD = 7;
   private static final byte[] CREDENTIAL = {8};
   private static final byte[] TOKEN = {9};
+  private static final byte[] ROW_DIGEST = {0x40};
   private static final byte[] GRANT_EVENTS = {0};
   private static final int EVENT_BYTES = 9;
 
@@ -57,7 +60,7 @@ public final class RowKeys {
 
   /** The row of {@link Table#CLUSTER} with the right edge of the Merkle tree. */
   public static byte[] tree() {
-    return new byte[] {4, 0};
+    return TREE.clone();
   }
 
   /** The row of {@link Table#CLUSTER} with the last signed checkpoint. */
@@ -67,7 +70,7 @@ public final class RowKeys {
 
   /** {@code 5 u8 level u64 index} in {@link Table#CLUSTER}: the root of a large subtree. */
   public static byte[] subtree(int level, long index) {
-    return ByteBuffer.allocate(10).put((byte) 5).put((byte) level).putLong(index).array();
+    return ByteBuffer.allocate(10).put(SUBTREE).put((byte) level).putLong(index).array();
   }
 
   /** A row of {@link Table#CLUSTER} with an audit record that is kept: {@code 7 u64 sequence}. */
@@ -87,6 +90,22 @@ public final class RowKeys {
   /** {@code 9 id}: the row of {@link Table#CLUSTER} with a token. */
   public static byte[] token(String id) {
     return joined(TOKEN, id.getBytes(StandardCharsets.ISO_8859_1));
+  }
+
+  /** The row of {@link Table#CLUSTER} with the row digest. */
+  public static byte[] rowDigest() {
+    return ROW_DIGEST.clone();
+  }
+
+  public static boolean isRowDigest(byte[] key) {
+    return Arrays.equals(key, ROW_DIGEST);
+  }
+
+  /** Whether a row of {@link Table#CLUSTER} holds the facts, the Merkle tree or a use count. */
+  public static boolean isWrittenByKeyUses(byte[] key) {
+    return Arrays.equals(key, SINGLE)
+        || Arrays.equals(key, TREE)
+        || (key.length > 0 && (key[0] == SUBTREE || key[0] == DAILY_USES[0]));
   }
 
   /** The key of the row in a table that has only one. */

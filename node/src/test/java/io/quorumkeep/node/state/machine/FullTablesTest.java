@@ -14,6 +14,7 @@ import io.quorumkeep.node.domain.key.AliasChanged;
 import io.quorumkeep.node.domain.policy.Grant;
 import io.quorumkeep.node.domain.policy.GrantSet;
 import io.quorumkeep.node.state.codec.StorageCodec;
+import io.quorumkeep.node.state.digest.RowDigest;
 import io.quorumkeep.node.state.store.KeyValueStore;
 import io.quorumkeep.node.state.store.RowKeys;
 import io.quorumkeep.node.state.store.Table;
@@ -86,6 +87,7 @@ class FullTablesTest {
       }
       batch.commit();
     }
+    RowDigest.rewrite(replica.store);
     replica.reopen();
     replica.setClock(StateMachineFixture.START.plusSeconds(60));
 

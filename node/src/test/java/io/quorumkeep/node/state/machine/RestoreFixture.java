@@ -25,6 +25,7 @@ import io.quorumkeep.node.domain.key.ScheduledActionKind;
 import io.quorumkeep.node.domain.policy.ResourcePattern;
 import io.quorumkeep.node.server.setup.ReplicaSettings;
 import io.quorumkeep.node.state.codec.JcaSha256;
+import io.quorumkeep.node.state.digest.RowDigest;
 import io.quorumkeep.node.state.store.AuditRows;
 import java.time.Duration;
 import java.time.Instant;
@@ -104,6 +105,7 @@ abstract class RestoreFixture {
                 lost,
                 new RequestId(1, 1))
             .write("restored");
+    RowDigest.rewrite(replica.store);
     replica.reopen();
     return result;
   }

@@ -1,0 +1,142 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorumkeep.node.state.digest;
+
+import io.quorumkeep.common.Hashing;
+import io.quorumkeep.node.domain.Digest;
+import io.quorumkeep.node.state.store.KeyValueStore;
+import io.quorumkeep.node.state.store.RowKeys;
+import io.quorumkeep.node.state.store.RowReader;
+import io.quorumkeep.node.state.store.StateReader;
+import io.quorumkeep.node.state.store.Table;
+import io.quorumkeep.raft.ReplicaFaultException;
+import java.math.BigInteger;
+import java.nio.ByteBuffer;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+import java.util.Arrays;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * An incremental hash of a set of rows: the sum of their 2048-bit hashes, modulo 2^2048. This is
+ * AdHash (Bellare and Micciancio, 1997). Not thread-safe.
+ *
+ * <p>The width resists forgery. With XOR, Gaussian elimination finds rows that cancel a change.
+ * With a sum of n bits, Wagner's generalized birthday attack takes about 2^(2 sqrt n) steps: 2^32
+ * for 256 bits, and 2^90 here. The hash has no key, because sealed nodes apply the log too.
+ */
+public final class RowDigest {
+  /** From this feature level on, the store holds its digest. Older builds would not update it. */
+  public static final int STORED_SINCE = 11;
+
+  private static final int BYTES = 256;
+  private static final BigInteger MASK =
+      BigInteger.ONE.shiftLeft(BYTES * Byte.SIZE).subtract(BigInteger.ONE);
+
+  private final MessageDigest sha512 = newSha512();
+
+  /** Reduced only when it is encoded. */
+  private BigInteger sum = BigInteger.ZERO;
+
+  /** Adds a row, if the digest covers it. */
+  public void add(Table table, byte[] key, byte[] value) {
+    if (CoveredRows.includes(table, key)) {
+      sum = sum.add(hash(table, key, value));
+    }
+  }
+
+  void add(RowDigest other) {
+    sum = sum.add(other.sum);
+  }
+
+  /** Removes a covered row. */
+  void remove(Table table, byte[] key, byte[] value) {
+    sum = sum.subtract(hash(table, key, value));
+  }
+
+  /** The short form, which nodes compare. */
+  Digest fingerprint() {
+    return new Digest(Hashing.sha256(encode()));
+  }
+
+  void write(KeyValueStore.Batch batch) {
+    batch.put(Table.CLUSTER, RowKeys.rowDigest(), encode());
+  }
+
+  /**
+   * Compares this digest, which was computed from all rows of a store, with the stored one.
+   *
+   * @param subject what the rows are, such as "the snapshot"
+   * @throws ReplicaFaultException if they differ
+   */
+  public void requireStoredIn(RowReader rows, String subject) {
+    if (isExpectedIn(rows) && !Arrays.equals(stored(rows), encode())) {
+      throw mismatch(subject);
+    }
+  }
+
+  /** Replaces the stored digest after rows were deliberately written outside the log. */
+  public static void rewrite(KeyValueStore store) {
+    if (isExpectedIn(store)) {
+      RowDigest digest = new RowDigestScan(store).finish();
+      try (KeyValueStore.Batch batch = store.begin()) {
+        digest.write(batch);
+        batch.commit();
+      }
+    }
+  }
+
+  /**
+   * Checks rows that nobody is writing against their stored digest, if their level has one.
+   *
+   * @throws ReplicaFaultException if they differ
+   */
+  public static void verify(RowReader rows, String subject) {
+    if (isExpectedIn(rows)) {
+      new RowDigestScan(rows).finish().requireStoredIn(rows, subject);
+    }
+  }
+
+  /** Neither removing the digest nor lowering the stored level turns the check off. */
+  static boolean isExpectedIn(RowReader rows) {
+    return stored(rows) != null || new StateReader(rows).features().level() >= STORED_SINCE;
+  }
+
+  static ReplicaFaultException mismatch(String subject) {
+    return new ReplicaFaultException(
+        ReplicaFaultException.Kind.DIVERGED,
+        subject + " does not match its row digest: rows were changed outside the log");
+  }
+
+  private static byte @Nullable [] stored(RowReader rows) {
+    return rows.get(Table.CLUSTER, RowKeys.rowDigest());
+  }
+
+  private byte[] encode() {
+    // The extra bit keeps leading zeros, in a byte of its own.
+    byte[] padded = sum.and(MASK).setBit(BYTES * Byte.SIZE).toByteArray();
+    return Arrays.copyOfRange(padded, 1, padded.length);
+  }
+
+  /** Hashes the row once, and expands the result. No table has the number 0. */
+  private BigInteger hash(Table table, byte[] key, byte[] value) {
+    sha512.update((byte) table.number());
+    sha512.update(ByteBuffer.allocate(Integer.BYTES).putInt(key.length).array());
+    sha512.update(key);
+    byte[] block = sha512.digest(value);
+    ByteBuffer wide = ByteBuffer.allocate(BYTES).put(block);
+    while (wide.hasRemaining()) {
+      sha512.update((byte) 0);
+      block = sha512.digest(block);
+      wide.put(block);
+    }
+    return new BigInteger(1, wide.array());
+  }
+
+  private static MessageDigest newSha512() {
+    try {
+      return MessageDigest.getInstance("SHA-512");
+    } catch (NoSuchAlgorithmException e) {
+      throw new IllegalStateException("this JVM does not support SHA-512", e);
+    }
+  }
+}

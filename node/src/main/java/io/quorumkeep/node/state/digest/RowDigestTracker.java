@@ -1,0 +1,204 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorumkeep.node.state.digest;
+
+import io.quorumkeep.node.domain.Digest;
+import io.quorumkeep.node.state.store.KeyValueStore;
+import io.quorumkeep.node.state.store.RowReader;
+import io.quorumkeep.node.state.store.Table;
+import java.nio.ByteBuffer;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.concurrent.CancellationException;
+import java.util.concurrent.Executor;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Keeps the row digest of a live store up to date. Below {@link RowDigest#STORED_SINCE} the digest
+ * exists only in memory. So peers can already compare it, and raising the level needs no scan.
+ *
+ * <p>The apply thread loads and writes. Any thread may read and verify.
+ */
+public final class RowDigestTracker {
+  static final String STORE = "the store";
+
+  private final KeyValueStore store;
+  private final Executor helper;
+  private RowDigest digest = new RowDigest();
+  private long generation;
+  private volatile Digest fingerprint = digest.fingerprint();
+  private volatile @Nullable Baseline baseline;
+  private volatile boolean stopped;
+
+  /** The scan from which the digest started. Each load has its own generation. */
+  record Baseline(long generation, long rows, long bytes) {}
+
+  /** A view of the store, and the digest that its rows must have. */
+  record PinnedView(KeyValueStore.View rows, Digest expected, Baseline baseline) {}
+
+  /**
+   * Reads nothing yet.
+   *
+   * @param helper shares the work of {@link #load}
+   */
+  public RowDigestTracker(KeyValueStore store, Executor helper) {
+    this.store = store;
+    this.helper = helper;
+  }
+
+  /**
+   * Computes the digest from all rows, and checks it against the stored one.
+   *
+   * @param loader reads the store while the helper is hashing
+   * @throws io.quorumkeep.raft.ReplicaFaultException if they differ, even if a changed row made the
+   *     loader fail
+   */
+  public <T> T load(Supplier<T> loader) {
+    try (KeyValueStore.View view = store.view();
+        RowDigestScan scan = new RowDigestScan(view)) {
+      scan.shareWith(helper);
+      T loaded;
+      try {
+        loaded = loader.get();
+      } catch (RuntimeException e) {
+        scan.finish().requireStoredIn(view, STORE);
+        throw e;
+      }
+      digest = scan.finish();
+      digest.requireStoredIn(view, STORE);
+      fingerprint = digest.fingerprint();
+      baseline = new Baseline(++generation, scan.rowCount(), scan.byteCount());
+      return loaded;
+    }
+  }
+
+  /** To be called before a snapshot replaces the store, which invalidates all views of it. */
+  public synchronized void unload() {
+    baseline = null;
+  }
+
+  /** The digest after the last committed batch. */
+  public Digest fingerprint() {
+    return fingerprint;
+  }
+
+  /**
+   * Begins a batch of the store that updates the digest when it commits.
+   *
+   * @param featureLevel of the cluster after this batch
+   */
+  public KeyValueStore.Batch begin(int featureLevel) {
+    return new TrackedBatch(store.begin(), featureLevel >= RowDigest.STORED_SINCE);
+  }
+
+  /**
+   * As {@link RowDigest#verify}, but does not hold up a shutdown.
+   *
+   * @throws CancellationException if the node is stopping
+   */
+  public void verifySnapshot(RowReader snapshot) {
+    if (RowDigest.isExpectedIn(snapshot)) {
+      RowDigestScan scan = new RowDigestScan(snapshot);
+      while (scan.step()) {
+        if (stopped) {
+          throw new CancellationException("this node is stopping");
+        }
+      }
+      scan.finish().requireStoredIn(snapshot, "the snapshot");
+    }
+  }
+
+  void stop() {
+    stopped = true;
+  }
+
+  /** Null while a snapshot is being installed. */
+  @Nullable Baseline baseline() {
+    return baseline;
+  }
+
+  /** Null while a snapshot is being installed. */
+  synchronized @Nullable PinnedView pin() {
+    Baseline current = baseline;
+    return current == null ? null : new PinnedView(store.view(), fingerprint, current);
+  }
+
+  /** Atomic with respect to {@link #pin}. */
+  private synchronized void commitAndPublish(KeyValueStore.Batch batch) {
+    batch.commit();
+    fingerprint = digest.fingerprint();
+  }
+
+  private record RowId(Table table, ByteBuffer key) {}
+
+  /** An entry that only uses keys writes no covered row, so it reads and hashes nothing here. */
+  private final class TrackedBatch implements KeyValueStore.Batch {
+    private final KeyValueStore.Batch batch;
+    private final boolean storesDigest;
+
+    /** The last value of each covered row in this batch; null if it is deleted. */
+    private final Map<RowId, byte @Nullable []> changes = new LinkedHashMap<>();
+
+    TrackedBatch(KeyValueStore.Batch batch, boolean storesDigest) {
+      this.batch = batch;
+      this.storesDigest = storesDigest;
+    }
+
+    @Override
+    public void put(Table table, byte[] key, byte[] value) {
+      batch.put(table, key, value);
+      track(table, key, value);
+    }
+
+    @Override
+    public void delete(Table table, byte[] key) {
+      batch.delete(table, key);
+      track(table, key, null);
+    }
+
+    @Override
+    public void deleteBefore(Table table, byte[] key) {
+      if (CoveredRows.includes(table)) {
+        throw new IllegalArgumentException("rows of " + table + " are deleted one by one");
+      }
+      batch.deleteBefore(table, key);
+    }
+
+    @Override
+    public void commit() {
+      if (changes.isEmpty()) {
+        batch.commit();
+        return;
+      }
+      changes.forEach(this::update);
+      if (storesDigest) {
+        digest.write(batch);
+      }
+      commitAndPublish(batch);
+    }
+
+    @Override
+    public void close() {
+      batch.close();
+    }
+
+    private void track(Table table, byte[] key, byte @Nullable [] value) {
+      if (CoveredRows.includes(table, key)) {
+        changes.put(new RowId(table, ByteBuffer.wrap(key)), value);
+      }
+    }
+
+    /** Subtracts what the store really holds, so overwriting a changed row does not hide it. */
+    @SuppressWarnings("ByteBufferBackingArray") // wraps the whole key
+    private void update(RowId row, byte @Nullable [] value) {
+      byte[] key = row.key().array();
+      byte[] old = store.get(row.table(), key);
+      if (old != null) {
+        digest.remove(row.table(), key, old);
+      }
+      if (value != null) {
+        digest.add(row.table(), key, value);
+      }
+    }
+  }
+}
