@@ -3,6 +3,8 @@ package io.quorumkeep.node.crypto;
 
 import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.security.MessageDigest;
 import java.util.Arrays;
 import java.util.List;
 
@@ -14,6 +16,8 @@ import java.util.List;
 public final class BackupKey implements AutoCloseable {
   private static final int MAGIC = 0x514b424b; // "QKBK"
   private static final byte FORMAT = 1;
+  private static final byte[] NEXT_EPOCH =
+      "quorumkeep backup next epoch".getBytes(StandardCharsets.US_ASCII);
   private static final int HEADER_BYTES = Integer.BYTES + 2 + AesGcm.KEY_BYTES;
   private static final int ENTRY_BYTES = Integer.BYTES + EpochSecrets.SECRET_BYTES;
 
@@ -26,6 +30,47 @@ public final class BackupKey implements AutoCloseable {
   public static BackupKey generate(EntropySource entropy) {
     return new BackupKey(
         OffHeapSecret.take(SecretBytes.takeOwnership(entropy.bytes(AesGcm.KEY_BYTES))));
+  }
+
+  /**
+   * The key object of a backup archive for a new epoch. It has the format of {@link #with}. In
+   * place of a key it has a tag under the previous epoch's secret, because anyone can seal
+   * something to a recovery recipient. The caller closes it.
+   */
+  public static SecretBytes ofEpoch(int epoch, EpochSecrets secrets) {
+    try (BackupKey tag = new BackupKey(OffHeapSecret.take(tag(epoch, secrets, secrets)))) {
+      return tag.with(secrets, List.of(epoch));
+    }
+  }
+
+  /**
+   * Adds the secret in an opened key object to {@code secrets}.
+   *
+   * @throws UnwrapException unless it was made with the previous epoch's secret in {@code secrets}
+   */
+  public static void readEpoch(int epoch, SecretBytes opened, EpochSecrets secrets) {
+    try (EpochSecrets found = new EpochSecrets();
+        BackupKey tag = read(opened, found)) {
+      if (!found.has(epoch) || !secrets.has(epoch - 1)) {
+        throw new UnwrapException();
+      }
+      try (SecretBytes expected = tag(epoch, secrets, found)) {
+        if (!expected.<Boolean>lend(a -> tag.key.lend(b -> MessageDigest.isEqual(a, b)))) {
+          throw new UnwrapException();
+        }
+      }
+      secrets.put(epoch, found, epoch);
+    }
+  }
+
+  private static SecretBytes tag(int epoch, EpochSecrets previous, EpochSecrets next) {
+    byte[] commitment =
+        next.lend(
+            epoch, secret -> CounterKdf.derive(secret, NEXT_EPOCH, new byte[0], AesGcm.KEY_BYTES));
+    return SecretBytes.takeOwnership(
+        previous.lend(
+            epoch - 1,
+            secret -> CounterKdf.derive(secret, NEXT_EPOCH, commitment, AesGcm.KEY_BYTES)));
   }
 
   /**

@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
+import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -20,7 +21,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** A directory that only its owner can read. */
-public record DirectoryFolder(Path path) implements Folder {
+public record DirectoryFolder(Path path) implements ObjectStore {
   private static final int ZEROS = 1 << 16;
 
   /** Only root can read it, and no backup is in it. */
@@ -30,9 +31,55 @@ public record DirectoryFolder(Path path) implements Folder {
   public void create() throws IOException {
     Path parent = Objects.requireNonNull(path.toAbsolutePath().getParent());
     Files.createDirectories(parent);
-    Files.createDirectory(
-        path, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
+    createPrivate(path);
     Fsync.force(parent);
+  }
+
+  private static void createPrivate(Path directory) throws IOException {
+    Files.createDirectory(
+        directory,
+        PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
+  }
+
+  @Override
+  public ObjectStore child(String name) {
+    return new DirectoryFolder(path.resolve(name));
+  }
+
+  @Override
+  public ObjectStore createChild(String name) throws IOException {
+    try {
+      createPrivate(path.resolve(name));
+    } catch (FileAlreadyExistsException e) {
+      if (!Files.isDirectory(path.resolve(name))) {
+        throw e;
+      }
+    }
+    sync();
+    return child(name);
+  }
+
+  /** Uses a hard link, which fails if its name is taken. A rename would replace the file. */
+  @Override
+  public boolean putIfAbsent(String file, byte[] content) throws IOException {
+    Path part = Files.createTempFile(path, file + ".", BackupFiles.PART);
+    boolean created = true;
+    try {
+      Files.write(part, content, StandardOpenOption.WRITE);
+      Fsync.force(part);
+      Files.createLink(path.resolve(file), part);
+    } catch (FileAlreadyExistsException e) {
+      created = false;
+    } finally {
+      Files.deleteIfExists(part);
+    }
+    sync();
+    return created;
+  }
+
+  @Override
+  public void sync() throws IOException {
+    Fsync.force(path);
   }
 
   /** Under another name until it is whole, because a power cut may leave an empty file. */
@@ -62,20 +109,25 @@ public record DirectoryFolder(Path path) implements Folder {
 
   @Override
   public Set<String> files() throws IOException {
-    return children(Files::isRegularFile).stream()
+    return entries(Files::isRegularFile).stream()
         .map(child -> child.getFileName().toString())
         .collect(Collectors.toUnmodifiableSet());
   }
 
   @Override
   public List<Folder> folders() throws IOException {
-    return children(child -> Files.isDirectory(child) && !child.endsWith(OF_THE_FILE_SYSTEM))
+    return children().stream().<Folder>map(this::child).toList();
+  }
+
+  @Override
+  public List<String> children() throws IOException {
+    return entries(child -> Files.isDirectory(child) && !child.endsWith(OF_THE_FILE_SYSTEM))
         .stream()
-        .<Folder>map(DirectoryFolder::new)
+        .map(child -> child.getFileName().toString())
         .toList();
   }
 
-  private List<Path> children(Predicate<Path> wanted) throws IOException {
+  private List<Path> entries(Predicate<Path> wanted) throws IOException {
     try (Stream<Path> children = Files.list(path)) {
       return children.filter(wanted).sorted().toList();
     }

@@ -2,6 +2,7 @@
 package io.quorumkeep.client.cli.s3;
 
 import io.quorumkeep.backup.Folder;
+import io.quorumkeep.backup.ObjectStore;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.HttpURLConnection;
@@ -27,7 +28,7 @@ import software.amazon.awssdk.services.s3.model.S3Exception;
  *
  * @param prefix empty, or ends with a slash
  */
-public record S3Folder(S3Client client, String bucket, String prefix) implements Folder {
+public record S3Folder(S3Client client, String bucket, String prefix) implements ObjectStore {
   public static final String SCHEME = "s3://";
 
   private static final String SEPARATOR = "/";
@@ -80,13 +81,59 @@ public record S3Folder(S3Client client, String bucket, String prefix) implements
   }
 
   @Override
+  public ObjectStore child(String name) {
+    return new S3Folder(client, bucket, prefix + name + SEPARATOR);
+  }
+
+  @Override
+  public ObjectStore createChild(String name) {
+    return child(name);
+  }
+
+  @Override
+  public boolean putIfAbsent(String file, byte[] content) throws IOException {
+    return object(file, null).putIfAbsent(content);
+  }
+
+  @Override
+  public byte[] get(String file, int limit) throws IOException {
+    return object(file, null).get(limit);
+  }
+
+  @Override
+  public List<String> retainedChildren() throws IOException {
+    return versions(prefix).stream()
+        .flatMap(page -> page.commonPrefixes().stream())
+        .map(this::childName)
+        .sorted()
+        .toList();
+  }
+
+  private String childName(CommonPrefix found) {
+    return found.prefix().substring(prefix.length(), found.prefix().length() - 1);
+  }
+
+  @Override
+  public void destroyAll(String start) throws IOException {
+    for (Folder copy : S3BackupVersions.of(this, versions(prefix + start))) {
+      copy.remove();
+    }
+  }
+
+  @Override
   public List<Folder> folders() throws IOException {
+    return children().stream().<Folder>map(this::child).toList();
+  }
+
+  @Override
+  public List<String> children() throws IOException {
     ListObjectsV2Request request = request().delimiter(SEPARATOR).build();
     return S3Object.call(
         toString(),
         () ->
             client.listObjectsV2Paginator(request).commonPrefixes().stream()
-                .<Folder>map(found -> new S3Folder(client, bucket, found.prefix()))
+                .map(this::childName)
+                .sorted()
                 .toList());
   }
 

@@ -3,14 +3,19 @@ package io.quorumkeep.client.cli.s3;
 
 import io.quorumkeep.backup.Folder;
 import java.io.IOException;
+import java.io.InputStream;
 import java.nio.file.NoSuchFileException;
+import java.time.Duration;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import software.amazon.awssdk.core.exception.RetryableException;
 import software.amazon.awssdk.core.exception.SdkException;
+import software.amazon.awssdk.core.sync.RequestBody;
 import software.amazon.awssdk.services.s3.S3Client;
 import software.amazon.awssdk.services.s3.model.HeadObjectResponse;
+import software.amazon.awssdk.services.s3.model.PutObjectRequest;
 import software.amazon.awssdk.services.s3.model.S3Exception;
+import software.amazon.awssdk.utils.Md5Utils;
 
 /**
  * One object. Failures of the library become those of files.
@@ -19,6 +24,10 @@ import software.amazon.awssdk.services.s3.model.S3Exception;
  */
 record S3Object(S3Client client, String bucket, String key, @Nullable String version) {
   private static final int NOT_FOUND = 404;
+  private static final int PRECONDITION_FAILED = 412;
+
+  /** For one attempt with a small object, which new keys may be waiting for. */
+  private static final Duration SMALL_TIMEOUT = Duration.ofSeconds(30);
 
   /** Runs a request about {@code subject}. */
   static <T> T call(String subject, Supplier<T> request) throws IOException {
@@ -53,6 +62,45 @@ record S3Object(S3Client client, String bucket, String key, @Nullable String ver
     }
   }
 
+  /** False if the object exists. */
+  boolean putIfAbsent(byte[] content) throws IOException {
+    PutObjectRequest request =
+        PutObjectRequest.builder()
+            .bucket(bucket)
+            .key(key)
+            .ifNoneMatch("*")
+            .contentMD5(Md5Utils.md5AsBase64(content))
+            .overrideConfiguration(call -> call.apiCallAttemptTimeout(SMALL_TIMEOUT))
+            .build();
+    return call(
+        toString(),
+        () -> {
+          try {
+            client.putObject(request, RequestBody.fromBytes(content));
+            return true;
+          } catch (S3Exception e) {
+            if (e.statusCode() == PRECONDITION_FAILED) {
+              return false;
+            }
+            throw e;
+          }
+        });
+  }
+
+  /** Up to {@code limit} bytes, in one request. */
+  byte[] get(int limit) throws IOException {
+    return call(
+        toString(),
+        () ->
+            client.getObject(
+                get ->
+                    get.bucket(bucket)
+                        .key(key)
+                        .overrideConfiguration(call -> call.apiCallAttemptTimeout(SMALL_TIMEOUT)),
+                (response, content) ->
+                    readFully(content, Math.min(limit, response.contentLength()))));
+  }
+
   HeadObjectResponse head() throws IOException {
     return call(
         toString(),
@@ -70,17 +118,19 @@ record S3Object(S3Client client, String bucket, String key, @Nullable String ver
                         .key(key)
                         .versionId(version)
                         .range("bytes=" + from + "-" + (to - 1)),
-                (response, content) -> {
-                  byte[] piece = new byte[Math.toIntExact(to - from)];
-                  try {
-                    if (content.readNBytes(piece, 0, piece.length) == piece.length) {
-                      return piece;
-                    }
-                  } catch (IOException e) {
-                    throw RetryableException.create("the connection was lost", e);
-                  }
-                  throw RetryableException.create("the connection was lost");
-                }));
+                (response, content) -> readFully(content, to - from)));
+  }
+
+  private static byte[] readFully(InputStream content, long length) {
+    byte[] piece = new byte[Math.toIntExact(length)];
+    try {
+      if (content.readNBytes(piece, 0, piece.length) == piece.length) {
+        return piece;
+      }
+    } catch (IOException e) {
+      throw RetryableException.create("the connection was lost", e);
+    }
+    throw RetryableException.create("the connection was lost");
   }
 
   /** Without a version, a bucket that keeps versions only hides the object. */

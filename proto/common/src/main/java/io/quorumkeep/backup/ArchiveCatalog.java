@@ -1,0 +1,125 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorumkeep.backup;
+
+import java.io.DataInputStream;
+import java.io.DataOutputStream;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * What a backup archive holds. Every segment repeats it, so one conditional put changes it
+ * atomically, and the last segment is all that a follower needs to resume.
+ *
+ * @param startIndex the log has no gap between this index and {@code end}
+ * @param oldestEpoch the secrets of all earlier epochs have been destroyed in the store
+ * @param epoch the newest that the log has reached
+ * @param bases complete base backups, oldest first
+ * @param keys the secrets of the epochs that began after the oldest base, oldest first
+ */
+public record ArchiveCatalog(
+    String clusterId,
+    long startIndex,
+    ArchivePosition end,
+    int oldestEpoch,
+    int epoch,
+    List<Base> bases,
+    List<EpochKey> keys) {
+
+  /**
+   * A base backup.
+   *
+   * @param keysDigest the SHA-256 of its sealed keys, which no other backup has
+   * @param firstSegment no earlier segment has entries that follow this base
+   */
+  public record Base(BackupDescription description, String keysDigest, long firstSegment) {
+    private static final int NAME_DIGITS = 16;
+
+    public Base {
+      requireDigest(keysDigest);
+    }
+
+    /** The name of its folder. */
+    public String name() {
+      return BackupArchive.padded(index()) + "-" + keysDigest.substring(0, NAME_DIGITS);
+    }
+
+    public long index() {
+      return description.index();
+    }
+
+    public int oldestEpoch() {
+      return Collections.min(description.epochs());
+    }
+
+    public int newestEpoch() {
+      return Collections.max(description.epochs());
+    }
+  }
+
+  /** A key object: the secret of one epoch, sealed to the recovery recipients. */
+  public record EpochKey(int epoch, String digest) {
+    public EpochKey {
+      requireDigest(digest);
+    }
+  }
+
+  public ArchiveCatalog {
+    bases = List.copyOf(bases);
+    keys = List.copyOf(keys);
+  }
+
+  /** Digests become file names. */
+  private static void requireDigest(String digest) {
+    if (!digest.matches("[0-9a-f]{64}")) {
+      throw new IllegalArgumentException("not a SHA-256 digest");
+    }
+  }
+
+  public Optional<Base> newestBase() {
+    return bases.isEmpty() ? Optional.empty() : Optional.of(bases.get(bases.size() - 1));
+  }
+
+  /** Whether a restore reaches {@link #end}. After a gap, it takes a new base. */
+  public boolean isRestorableToEnd() {
+    return newestBase().filter(base -> base.index() >= startIndex).isPresent();
+  }
+
+  void writeTo(DataOutputStream out) throws IOException {
+    out.writeUTF(clusterId);
+    out.writeLong(startIndex);
+    end.writeTo(out);
+    out.writeInt(oldestEpoch);
+    out.writeInt(epoch);
+    out.writeInt(bases.size());
+    for (Base base : bases) {
+      out.writeUTF(base.description().text());
+      out.writeUTF(base.keysDigest());
+      out.writeLong(base.firstSegment());
+    }
+    out.writeInt(keys.size());
+    for (EpochKey key : keys) {
+      out.writeInt(key.epoch());
+      out.writeUTF(key.digest());
+    }
+  }
+
+  static ArchiveCatalog readFrom(DataInputStream in) throws IOException {
+    String clusterId = in.readUTF();
+    long startIndex = in.readLong();
+    ArchivePosition end = ArchivePosition.readFrom(in);
+    int oldestEpoch = in.readInt();
+    int epoch = in.readInt();
+    List<Base> bases = new ArrayList<>();
+    for (int left = in.readInt(); left > 0; left--) {
+      bases.add(new Base(BackupDescription.parse(in.readUTF()), in.readUTF(), in.readLong()));
+    }
+    List<EpochKey> keys = new ArrayList<>();
+    for (int left = in.readInt(); left > 0; left--) {
+      keys.add(new EpochKey(in.readInt(), in.readUTF()));
+    }
+    return new ArchiveCatalog(clusterId, startIndex, end, oldestEpoch, epoch, bases, keys);
+  }
+}

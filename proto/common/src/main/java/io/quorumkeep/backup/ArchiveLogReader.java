@@ -1,0 +1,65 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorumkeep.backup;
+
+import java.io.IOException;
+import org.jspecify.annotations.Nullable;
+
+/** Reads the log that follows a base, and checks the chain of its segments. */
+public final class ArchiveLogReader {
+  private final BackupArchive archive;
+  private final ArchiveSegment head;
+  private long number;
+  private long index;
+  private @Nullable String previous;
+  private boolean gap;
+
+  /** Reads from {@code base} up to {@code head}. */
+  public ArchiveLogReader(BackupArchive archive, ArchiveCatalog.Base base, ArchiveSegment head) {
+    this.archive = archive;
+    this.head = head;
+    this.number = base.firstSegment();
+    this.index = base.index();
+  }
+
+  /**
+   * The next chunk, or null at the head or at a gap. The first chunk may begin with entries that
+   * the base already has.
+   *
+   * @throws BackupException if a segment is missing, corrupt, or not part of the chain
+   */
+  public @Nullable LogChunk next() throws IOException {
+    while (!gap && number <= head.number()) {
+      ArchiveSegment segment = archive.segment(number++);
+      if (previous != null && !previous.equals(segment.previous())) {
+        throw broken(segment);
+      }
+      previous = segment.digest();
+      gap = segment.catalog().startIndex() > index;
+      if (!gap && segment.catalog().end().index() > index) {
+        LogChunk chunk = segment.chunk();
+        if (chunk == null
+            || chunk.header().afterIndex() > index
+            || !chunk.header().end().equals(segment.catalog().end())
+            || !chunk.header().clusterId().equals(head.catalog().clusterId())) {
+          throw broken(segment);
+        }
+        index = chunk.header().end().index();
+        return chunk;
+      }
+    }
+    return null;
+  }
+
+  /**
+   * Whether the cluster purged the following entries before a follower read them. Only a later base
+   * leads further. If there is none, nothing after the gap was confirmed.
+   */
+  public boolean stoppedAtGap() {
+    return gap;
+  }
+
+  private BackupException broken(ArchiveSegment segment) {
+    return new BackupException(
+        "segment " + segment.number() + " of " + archive.store() + " does not continue the chain");
+  }
+}

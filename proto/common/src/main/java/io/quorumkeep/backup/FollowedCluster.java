@@ -1,0 +1,21 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorumkeep.backup;
+
+import io.quorumkeep.v1.ConfirmOffsiteRequest;
+import io.quorumkeep.v1.ConfirmOffsiteResponse;
+import io.quorumkeep.v1.CreateBackupResponse;
+import io.quorumkeep.v1.ReadLogRequest;
+import io.quorumkeep.v1.ReadLogResponse;
+import java.util.concurrent.CompletableFuture;
+
+/** The cluster, as a backup follower sees it. No method blocks, and every future completes. */
+public interface FollowedCluster {
+  CompletableFuture<ReadLogResponse> readLog(ReadLogRequest request);
+
+  CompletableFuture<CreateBackupResponse> createBackup();
+
+  /** Writes the {@link BackupFiles} of a started backup into an existing, empty folder. */
+  CompletableFuture<?> copyBackup(CreateBackupResponse backup, Folder target);
+
+  CompletableFuture<ConfirmOffsiteResponse> confirm(ConfirmOffsiteRequest request);
+}
