@@ -239,6 +239,7 @@ public final class Node implements AutoCloseable {
     metrics.watchErasure(replica.stateMachine()::erasure);
     metrics.watchCheckpoints(
         new StateReader(replica.store())::checkpoint, replica.readiness().witnesses());
+    metrics.watchRowScrub(replica.rowScrubber()::age);
     metrics.watchSeal(replica.materials()::isSealed);
     metrics.watchIdentity("client", api::identity);
     metrics.watchIdentity("peer", replica.raft()::identity);

@@ -43,6 +43,8 @@ import io.quorumkeep.node.state.commit.GroupCommit;
 import io.quorumkeep.node.state.commit.InternalCommands;
 import io.quorumkeep.node.state.commit.ReadBarrier;
 import io.quorumkeep.node.state.commit.RequestSubmitter;
+import io.quorumkeep.node.state.digest.RowDigestTracker;
+import io.quorumkeep.node.state.digest.RowScrubber;
 import io.quorumkeep.node.state.machine.BatchOwner;
 import io.quorumkeep.node.state.machine.ClusterStateMachine;
 import io.quorumkeep.node.state.machine.NotifyingStateMachine;
@@ -98,6 +100,7 @@ public final class Replica implements AutoCloseable {
   private final FeatureLevelAnnouncer announcement;
   private final KeyLifecycleScheduler lifecycleScheduler;
   private final ErasureCoordinator erasure;
+  private final RowScrubber rowScrubber;
   private final LeaderMonitor fitness;
   private final RollbackDetector witnesses;
   private final AuditCheckpointer checkpointer;
@@ -131,9 +134,11 @@ public final class Replica implements AutoCloseable {
         new RollbackDetector(ports.witnesses(), settings.witnessesAtStart(), store, signing);
     this.commit = newCommit(incarnation, listeners.batches());
     BatchOwner owner = new BatchOwner(node, incarnation, commit);
+    RowDigestTracker digest = new RowDigestTracker(store, thread(ThreadRole.ROW_SCRUB));
+    this.rowScrubber = new RowScrubber(digest, thread(ThreadRole.ROW_SCRUB), time, ports.halt());
     this.stateMachine =
         new ClusterStateMachine(
-            store, owner, settings.rules(), listeners.roles(), settings.capacity());
+            store, digest, owner, settings.rules(), listeners.roles(), settings.capacity());
     this.submitter = RequestSubmitter.ofCallers(commit, time, longest);
     this.materials = newMaterials();
 
@@ -182,6 +187,7 @@ public final class Replica implements AutoCloseable {
 
   private void startParts() {
     members.start(raft);
+    rowScrubber.start();
     clocks.start(raft.channel());
     commit.start(raft.log(), raft.channel(), clocks);
     seals.start(raft.channel(), members::others);
@@ -332,6 +338,10 @@ public final class Replica implements AutoCloseable {
     return seals;
   }
 
+  RowScrubber rowScrubber() {
+    return rowScrubber;
+  }
+
   ClockSkewMonitor clocks() {
     return clocks;
   }
@@ -347,6 +357,7 @@ public final class Replica implements AutoCloseable {
   /** Takes no more requests, and begins nothing more by itself. */
   public void stop() {
     fitness.stop();
+    rowScrubber.stop();
     clocks.stop();
     witnesses.stop();
     checkpointer.stop();

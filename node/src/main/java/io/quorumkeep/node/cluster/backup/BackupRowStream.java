@@ -2,6 +2,7 @@
 package io.quorumkeep.node.cluster.backup;
 
 import io.quorumkeep.backup.BackupException;
+import io.quorumkeep.node.state.digest.RowDigest;
 import io.quorumkeep.node.state.store.KeyValueStore;
 import io.quorumkeep.node.state.store.RowKeys;
 import io.quorumkeep.node.state.store.RowReader;
@@ -28,6 +29,7 @@ final class BackupRowStream {
 
   private final RowReader rows;
   private final Table[] tables = Table.values();
+  private final RowDigest digest = new RowDigest();
   private int table;
   private byte[] next = FIRST;
   private boolean ended;
@@ -69,6 +71,8 @@ final class BackupRowStream {
 
   private void fill(ByteArrayOutputStream out, int length) {
     if (table == tables.length) {
+      // A backup without its last part cannot be restored.
+      digest.requireStoredIn(rows, "the store");
       out.write(0);
       ended = true;
       return;
@@ -85,6 +89,7 @@ final class BackupRowStream {
             return false;
           }
           write(out, current, key, value);
+          digest.add(current, key, value);
           return true;
         });
     if (!full[0]) {

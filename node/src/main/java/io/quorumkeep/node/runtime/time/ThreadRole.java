@@ -18,6 +18,8 @@ public enum ThreadRole {
   HISTORIAN,
   /** Does the slow work of a change before it goes into the log, such as making escrow copies. */
   ARCHIVE,
+  /** Checks the rows of the store against their digest. */
+  ROW_SCRUB,
   /** Gives out backups. */
   BACKUP,
   /** Begins a new cluster, and announces the feature level of this build. */

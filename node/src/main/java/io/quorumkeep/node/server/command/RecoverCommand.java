@@ -85,6 +85,7 @@ public final class RecoverCommand implements Callable<Integer> {
     try (KeyValueStore old = RocksKeyValueStore.open(from.resolve("store"), RocksTuning.DEFAULT);
         SuccessorDataDirectory cluster = SuccessorDataDirectory.in(config, entropy)) {
       copy(old, cluster);
+      options.checkRows(cluster.store());
       ClusterStateMachine state = cluster.stateMachine();
       OfflineRaftStorage.catchUp(from.resolve("raft"), state);
       ClusterFacts facts = state.facts();

@@ -11,8 +11,12 @@ import io.quorumkeep.node.runtime.config.NodeConfig;
 import io.quorumkeep.node.runtime.time.SystemTime;
 import io.quorumkeep.node.server.setup.NodeSettings;
 import io.quorumkeep.node.server.setup.ReplicaSettings;
+import io.quorumkeep.node.state.digest.RowDigest;
 import io.quorumkeep.node.state.machine.LostAuditRecords;
 import io.quorumkeep.node.state.machine.RestoreEntry;
+import io.quorumkeep.node.state.store.KeyValueStore;
+import io.quorumkeep.raft.ReplicaFaultException;
+import io.quorumkeep.raft.StartRefusedException;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -68,6 +72,8 @@ final class RestoreOptions {
   @Spec(Spec.Target.MIXEE)
   private CommandSpec spec = CommandSpec.create();
 
+  private boolean rowsChanged;
+
   /** Does what a command is for. */
   @FunctionalInterface
   interface Work {
@@ -110,7 +116,11 @@ final class RestoreOptions {
     LostRecordSearch search = new LostRecordSearch(node, cluster.store(), this::say);
     LostAuditRecords lost = search.run(trails);
     List<Detail> details =
-        Stream.of(known, new Detail("by", person), new Detail("reason", reason))
+        Stream.of(
+                known,
+                new Detail("by", person),
+                new Detail("reason", reason),
+                new Detail("row_digest", rowsChanged ? "mismatch" : ""))
             .filter(detail -> !detail.value().isEmpty())
             .toList();
     RestoreEntry.Cause cause =
@@ -134,6 +144,23 @@ final class RestoreOptions {
     new DataLossReport(lost, begun.result(), this::say).print();
     say("cluster " + begun.clusterId() + " is ready; start it with");
     say("  quorumkeep server --config " + config);
+  }
+
+  /**
+   * Accepts changed rows only on hold. Refusing them outright could lose the last copy of a key.
+   */
+  void checkRows(KeyValueStore copy) {
+    try {
+      RowDigest.verify(copy, "this member's store");
+    } catch (ReplicaFaultException e) {
+      if (!hold) {
+        throw new StartRefusedException(
+            e.getMessage() + ". Use another member or a backup. If there is none, add --hold");
+      }
+      say("warning: " + e.getMessage() + ". Review keys and grants before you lift the hold.");
+      rowsChanged = true;
+      RowDigest.rewrite(copy);
+    }
   }
 
   void say(String line) {

@@ -200,6 +200,15 @@ public final class Metrics implements AutoCloseable {
         .register(registry);
   }
 
+  /** Shows how long ago the store matched its row digest. To be called once. */
+  public void watchRowScrub(Supplier<Duration> age) {
+    Gauge.builder("quorumkeep.row.scrub.age", () -> age.get().toSeconds())
+        .description("Time since this node last checked its store against the row digest")
+        .baseUnit("seconds")
+        .strongReference(true)
+        .register(registry);
+  }
+
   /** Shows whether the node lacks its root key. To be called once. */
   public void watchSeal(BooleanSupplier sealed) {
     gauge(

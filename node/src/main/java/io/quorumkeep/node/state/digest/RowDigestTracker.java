@@ -6,6 +6,7 @@ import io.quorumkeep.node.state.store.KeyValueStore;
 import io.quorumkeep.node.state.store.RowReader;
 import io.quorumkeep.node.state.store.Table;
 import java.nio.ByteBuffer;
+import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.concurrent.CancellationException;
@@ -31,7 +32,7 @@ public final class RowDigestTracker {
   private volatile boolean stopped;
 
   /** The scan from which the digest started. Each load has its own generation. */
-  record Baseline(long generation, long rows, long bytes) {}
+  record Baseline(long generation, long rows, long bytes, Duration elapsed) {}
 
   /** A view of the store, and the digest that its rows must have. */
   record PinnedView(KeyValueStore.View rows, Digest expected, Baseline baseline) {}
@@ -54,6 +55,7 @@ public final class RowDigestTracker {
    *     loader fail
    */
   public <T> T load(Supplier<T> loader) {
+    long started = System.nanoTime(); // Only logged, so a simulation still replays.
     try (KeyValueStore.View view = store.view();
         RowDigestScan scan = new RowDigestScan(view)) {
       scan.shareWith(helper);
@@ -67,7 +69,8 @@ public final class RowDigestTracker {
       digest = scan.finish();
       digest.requireStoredIn(view, STORE);
       fingerprint = digest.fingerprint();
-      baseline = new Baseline(++generation, scan.rowCount(), scan.byteCount());
+      Duration elapsed = Duration.ofNanos(System.nanoTime() - started);
+      baseline = new Baseline(++generation, scan.rowCount(), scan.byteCount(), elapsed);
       return loaded;
     }
   }
@@ -106,6 +109,10 @@ public final class RowDigestTracker {
       }
       scan.finish().requireStoredIn(snapshot, "the snapshot");
     }
+  }
+
+  boolean isStopped() {
+    return stopped;
   }
 
   void stop() {

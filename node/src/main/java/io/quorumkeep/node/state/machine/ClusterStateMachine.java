@@ -289,6 +289,15 @@ public final class ClusterStateMachine implements ReplicatedStateMachine {
     }
   }
 
+  /** Leaves the snapshot of a newer build to {@link #restore}, which says what to do. */
+  public void verify(Path checkpoint) {
+    try (KeyValueStore.View received = store.view(checkpoint)) {
+      if (new StateReader(received).features().level() <= rules.featureLevel()) {
+        digest.verifySnapshot(received);
+      }
+    }
+  }
+
   @Override
   public void restore(Path directory) {
     digest.unload();

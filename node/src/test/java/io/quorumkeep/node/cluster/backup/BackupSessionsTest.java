@@ -15,16 +15,19 @@ import io.quorumkeep.node.crypto.bc.RecoveryFixture;
 import io.quorumkeep.node.crypto.bc.TestSealer;
 import io.quorumkeep.node.domain.audit.ChainHead;
 import io.quorumkeep.node.domain.erasure.ErasureState;
+import io.quorumkeep.node.domain.feature.Features;
 import io.quorumkeep.node.runtime.time.ThreadScheduler;
 import io.quorumkeep.node.state.codec.ClusterFacts;
 import io.quorumkeep.node.state.codec.RequestClock;
 import io.quorumkeep.node.state.codec.StorageCodec;
 import io.quorumkeep.node.state.commit.RequestFailedException;
+import io.quorumkeep.node.state.digest.RowDigest;
 import io.quorumkeep.node.state.store.InMemoryKeyValueStore;
 import io.quorumkeep.node.state.store.KeyValueStore;
 import io.quorumkeep.node.state.store.RowKeys;
 import io.quorumkeep.node.state.store.Table;
 import io.quorumkeep.raft.PeerChannel;
+import io.quorumkeep.raft.ReplicaFaultException;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -156,6 +159,19 @@ class BackupSessionsTest {
       assertThatThrownBy(() -> restore(files(begun, wrong), begun, new InMemoryKeyValueStore()))
           .isInstanceOf(BackupException.class);
     }
+  }
+
+  @Test
+  void givenChangedRow_whenBackedUp_thenTheBackupIsNeverCompleted() {
+    Features features = Features.START.at(RowDigest.STORED_SINCE);
+    put(Table.FEATURES, RowKeys.single(), StorageCodec.FEATURES.encode(features));
+    RowDigest.rewrite(store);
+    assertThat(parts(backups.begin().join().name(), backups)).isNotEmpty();
+
+    put(Table.GRANTS, RowKeys.grant("revoked"), new byte[1]);
+    String name = backups.begin().join().name();
+
+    assertThatThrownBy(() -> parts(name, backups)).hasCauseInstanceOf(ReplicaFaultException.class);
   }
 
   @Test

@@ -55,6 +55,7 @@ record MetricsScrape(Map<String, Family> families) {
     metrics.watchAudit(new InMemoryKeyValueStore(), ClusterFacts::none, 1, () -> 0);
     metrics.watchClock("node-2", () -> 0.5);
     metrics.watchErasure(MetricsScrape::erasure);
+    metrics.watchRowScrub(() -> Duration.ofSeconds(3));
     metrics.watchSeal(() -> true);
     metrics.watchCheckpoints(
         () -> KeptCheckpoint.NONE,
