@@ -9,6 +9,7 @@ import io.quorumkeep.audit.Checkpoint;
 import io.quorumkeep.audit.MerkleProofs;
 import io.quorumkeep.audit.NoteText;
 import io.quorumkeep.audit.SignedNote;
+import io.quorumkeep.audit.SuccessorNotice;
 import io.quorumkeep.audit.VerifierKey;
 import io.quorumkeep.node.audit.witness.HttpWitnessClient;
 import io.quorumkeep.node.audit.witness.WitnessClient;
@@ -92,6 +93,12 @@ final class FakeWitnessServer implements AutoCloseable {
 
   synchronized void failPosts(int status) {
     toPost = new Reply(status, "");
+  }
+
+  /** Answers every offer with a successor notice that {@code signer} has signed. */
+  synchronized void announce(SuccessorNotice notice, FakeWitnessServer signer) {
+    String text = notice.text();
+    toPost = new Reply(410, new SignedNote(text, List.of(signer.cosign(text))).toString());
   }
 
   /** A cache keeps the present answer to GET. */

@@ -8,6 +8,7 @@ import static org.awaitility.Awaitility.await;
 import com.google.protobuf.Message;
 import io.quorumkeep.audit.Checkpoint;
 import io.quorumkeep.audit.SignedNote;
+import io.quorumkeep.audit.SuccessorNotice;
 import io.quorumkeep.node.FakeWitnessServer.Maker;
 import io.quorumkeep.node.api.ApiClient;
 import io.quorumkeep.node.api.OperationDispatcher;
@@ -57,6 +58,26 @@ class RollbackTest {
     for (AutoCloseable each : opened) {
       each.close();
     }
+  }
+
+  @Test
+  void givenSuccessorNotice_whenTheWitnessSignedItForThisCluster_thenNobodyIsServed() {
+    FakeWitnessServer witness = open(new FakeWitnessServer(Maker.QUORUMKEEP));
+    SingleNode node = serving(witness);
+    String origin = Checkpoint.parse(fresh(node).text()).origin();
+    SuccessorNotice notice = new SuccessorNotice(origin, "example.org/next", NOW);
+
+    witness.announce(notice, open(new FakeWitnessServer(Maker.QUORUMKEEP)));
+    fresh(node);
+    witness.announce(new SuccessorNotice("quorumkeep/other", "example.org/next", NOW), witness);
+    fresh(node);
+    assertThat(node.witnesses().problem()).isEqualTo(SERVES);
+
+    witness.announce(notice, witness);
+    assertThatThrownBy(() -> fresh(node)).hasMessageContaining("CLUSTER_SET_BACK");
+    assertThat(restart(node, node.store(), witness))
+        .startsWith("the cluster has a successor")
+        .contains("example.org/next");
   }
 
   @Test

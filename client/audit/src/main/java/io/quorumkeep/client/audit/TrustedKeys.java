@@ -6,6 +6,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.quorumkeep.audit.Checkpoint;
 import io.quorumkeep.audit.RecordProof;
 import io.quorumkeep.audit.SignedNote;
+import io.quorumkeep.audit.SuccessorNotice;
 import io.quorumkeep.audit.VerifierKey;
 import java.util.ArrayList;
 import java.util.List;
@@ -62,12 +63,34 @@ public record TrustedKeys(List<VerifierKey> keys) {
   /** Returns what a note says, if all signatures are there and good. */
   public Checkpoint verify(SignedNote note) {
     Checkpoint checkpoint = Checkpoint.parse(note.text());
-    if (!knows(checkpoint.origin())) {
-      throw new IllegalArgumentException("no trusted key belongs to " + checkpoint.origin());
+    requireSigned(note, checkpoint.origin(), "checkpoint");
+    return checkpoint;
+  }
+
+  /** Returns the checkpoint of a proof, if that is signed and covers the record. */
+  public Checkpoint verify(RecordProof proof) {
+    Checkpoint checkpoint = verify(proof.note());
+    if (!proof.leadsTo(checkpoint)) {
+      throw new IllegalArgumentException(
+          "the record and its inclusion path do not hash to the signed root");
+    }
+    return checkpoint;
+  }
+
+  /** Returns what a successor notice says, if it has the signatures that a checkpoint needs. */
+  public SuccessorNotice verifySuccessor(SignedNote note) {
+    SuccessorNotice notice = SuccessorNotice.parse(note.text());
+    requireSigned(note, notice.origin(), "notice");
+    return notice;
+  }
+
+  private void requireSigned(SignedNote note, String origin, String kind) {
+    if (!knows(origin)) {
+      throw new IllegalArgumentException("no trusted key belongs to " + origin);
     }
     Set<String> needed = new TreeSet<>();
     Set<String> found = new TreeSet<>();
-    for (VerifierKey key : keysFor(checkpoint.origin())) {
+    for (VerifierKey key : keysFor(origin)) {
       String signer = key.signer();
       needed.add(signer);
       for (SignedNote.Line line : note.signatures()) {
@@ -82,19 +105,8 @@ public record TrustedKeys(List<VerifierKey> keys) {
     needed.removeAll(found);
     if (!needed.isEmpty()) {
       throw new IllegalArgumentException(
-          "the checkpoint has no signature by a trusted key of " + String.join(", ", needed));
+          "the " + kind + " has no signature by a trusted key of " + String.join(", ", needed));
     }
-    return checkpoint;
-  }
-
-  /** Returns the checkpoint of a proof, if that is signed and covers the record. */
-  public Checkpoint verify(RecordProof proof) {
-    Checkpoint checkpoint = verify(proof.note());
-    if (!proof.leadsTo(checkpoint)) {
-      throw new IllegalArgumentException(
-          "the record and its inclusion path do not hash to the signed root");
-    }
-    return checkpoint;
   }
 
   private List<VerifierKey> keysFor(String origin) {

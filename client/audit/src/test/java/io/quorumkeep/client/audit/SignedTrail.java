@@ -64,11 +64,14 @@ public record SignedTrail(String origin, int keyVersion, List<ClaimedRecord> rec
   }
 
   public SignedNote sign(Checkpoint checkpoint) {
+    return sign(checkpoint.text());
+  }
+
+  public SignedNote sign(String text) {
     Signer ed25519 = new Ed25519Signer();
     ed25519.init(true, ed25519());
     Signer mlDsa = new MLDSASigner();
     mlDsa.init(true, mlDsa());
-    String text = checkpoint.text();
     return new SignedNote(
         text, List.of(line(ed25519Key(), ed25519, text), line(mlDsaKey(), mlDsa, text)));
   }

@@ -5,6 +5,7 @@ import io.quorumkeep.audit.Checkpoint;
 import io.quorumkeep.audit.MerkleProofs;
 import io.quorumkeep.audit.NoteText;
 import io.quorumkeep.audit.SignedNote;
+import io.quorumkeep.audit.SuccessorNotice;
 import io.quorumkeep.audit.VerifierKey;
 import io.quorumkeep.client.audit.TrustedKeys;
 import java.io.Closeable;
@@ -44,6 +45,9 @@ public final class Witness implements Closeable {
 
   /** The hash of the name that a cluster has told, by the hash of its origin. */
   private final Map<String, String> names = new ConcurrentHashMap<>();
+
+  /** The notices of clusters that a restore has replaced, by origin. */
+  private final Map<String, SignedNote> successors = new HashMap<>();
 
   /** When the last warning was given, by the status of its reply. Anybody can cause some. */
   private final Map<Integer, Long> warnedNanos = new HashMap<>();
@@ -142,6 +146,11 @@ public final class Witness implements Closeable {
     } catch (IllegalArgumentException e) {
       return refuse(WitnessResponse.MALFORMED, String.valueOf(e.getMessage()));
     }
+    SignedNote successor = successors.get(offer.origin());
+    if (successor != null) {
+      warn(WitnessResponse.REPLACED, offer.origin() + " was replaced, but is still running");
+      return new WitnessResponse(WitnessResponse.REPLACED, successor.toString());
+    }
     if (!trusted.knows(offer.origin())) {
       return refuse(
           WitnessResponse.UNKNOWN,
@@ -163,11 +172,37 @@ public final class Witness implements Closeable {
       }
       return evaluate(offer, checkpoint, trusted, nameHash);
     } catch (IOException e) {
-      isInDoubt = true;
-      warn(WitnessResponse.UNAVAILABLE, "nothing is signed: " + e.getMessage());
-      return new WitnessResponse(
-          WitnessResponse.UNAVAILABLE, "the witness cannot sign now; see its log\n");
+      return unavailable(e);
     }
+  }
+
+  /** Answers a request to {@code add-successor}. The first notice of a cluster is final. */
+  synchronized WitnessResponse addSuccessor(String body) {
+    SuccessorNotice notice;
+    try {
+      notice = trust.current().verifySuccessor(SignedNote.parse(body));
+    } catch (IllegalArgumentException e) {
+      return refuse(WitnessResponse.UNSIGNED, String.valueOf(e.getMessage()));
+    }
+    SignedNote kept = successors.get(notice.origin());
+    if (kept == null) {
+      try {
+        kept = new SignedNote(notice.text(), List.of(cosign(notice.text())));
+        directory.keepSuccessor(notice.origin(), kept);
+      } catch (IOException e) {
+        return unavailable(e);
+      }
+      successors.put(notice.origin(), kept);
+      log.accept(notice.origin() + " was replaced by " + notice.successor());
+    }
+    return new WitnessResponse(WitnessResponse.OK, kept.toString());
+  }
+
+  private WitnessResponse unavailable(IOException cause) {
+    isInDoubt = true;
+    warn(WitnessResponse.UNAVAILABLE, "nothing is signed: " + cause.getMessage());
+    return new WitnessResponse(
+        WitnessResponse.UNAVAILABLE, "the witness cannot sign now; see its log\n");
   }
 
   private WitnessResponse evaluate(
@@ -215,12 +250,15 @@ public final class Witness implements Closeable {
     for (VerifierKey signer : trusted.signersOf(note)) {
       lines.add(note.signatures().stream().filter(signer::isNamedBy).findFirst().orElseThrow());
     }
-    long seconds = Instant.now().getEpochSecond();
-    byte[] signature = cosigner.sign(VerifierKey.cosigned(note.text(), seconds));
-    ByteBuffer timed = ByteBuffer.allocate(Long.BYTES + signature.length);
-    lines.add(
-        new SignedNote.Line(key.name(), key.id(), timed.putLong(seconds).put(signature).array()));
+    lines.add(cosign(note.text()));
     return new CosignedCheckpoint(checkpoint, new SignedNote(note.text(), lines));
+  }
+
+  private SignedNote.Line cosign(String text) throws IOException {
+    long seconds = Instant.now().getEpochSecond();
+    byte[] signature = cosigner.sign(VerifierKey.cosigned(text, seconds));
+    ByteBuffer timed = ByteBuffer.allocate(Long.BYTES + signature.length);
+    return new SignedNote.Line(key.name(), key.id(), timed.putLong(seconds).put(signature).array());
   }
 
   /** Takes the largest checkpoint of each cluster, and gives it to the memories that lack it. */
@@ -231,7 +269,7 @@ public final class Witness implements Closeable {
       List<CosignedCheckpoint> all = store.recall();
       held.add(all.stream().map(CosignedCheckpoint::checkpoint).toList());
       for (CosignedCheckpoint found : all) {
-        requireOwn(found, store);
+        requireOwn(found.note(), "checkpoint", store);
         CosignedCheckpoint other = largest.get(found.originHash());
         if (other == null || other.checkpoint().size() < found.checkpoint().size()) {
           largest.put(found.originHash(), found);
@@ -260,16 +298,23 @@ public final class Witness implements Closeable {
     for (CosignedCheckpoint newest : largest.values()) {
       names.put(newest.originHash(), directory.nameOf(newest));
     }
+    Map<String, SignedNote> notices = directory.successors();
+    for (SignedNote notice : notices.values()) {
+      requireOwn(notice, "successor notice", directory);
+    }
+    successors.putAll(notices);
     last.putAll(largest);
     isInDoubt = false;
   }
 
-  private void requireOwn(CosignedCheckpoint found, CheckpointStore store) throws IOException {
-    SignedNote.Line line = found.cosignature();
-    if (!key.isNamedBy(line) || !key.verifiesEd25519(found.note().text(), line.signature())) {
+  private void requireOwn(SignedNote note, String kind, CheckpointStore store) throws IOException {
+    SignedNote.Line line = note.signatures().get(note.signatures().size() - 1);
+    if (!key.isNamedBy(line) || !key.verifiesEd25519(note.text(), line.signature())) {
       throw new IOException(
           store
-              + " holds a checkpoint that was changed, or signed with another key or name ("
+              + " holds a "
+              + kind
+              + " that was changed, or signed with another key or name ("
               + line.name()
               + "); start the witness with that key and name, or give it a new place");
     }

@@ -11,6 +11,7 @@ import io.quorumkeep.client.server.SingleRequestConnection;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
+import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -44,7 +45,9 @@ final class WitnessConnection extends SingleRequestConnection {
       reply(channel, witness.checkpoint(last.group(1)));
     } else if (request.method().equals(HttpMethod.POST)
         && request.uri().equals("/add-checkpoint")) {
-      add(context, request.content().toString(UTF_8), nameHash);
+      sign(context, request, body -> witness.add(body, nameHash));
+    } else if (request.method().equals(HttpMethod.POST) && request.uri().equals("/add-successor")) {
+      sign(context, request, witness::addSuccessor);
     } else {
       // Not 404, which a node with a wrong URL would take for "nothing was signed yet".
       String paths = "a witness serves POST /add-checkpoint and GET /ORIGIN-HASH/checkpoint\n";
@@ -52,7 +55,11 @@ final class WitnessConnection extends SingleRequestConnection {
     }
   }
 
-  private void add(ChannelHandlerContext context, String body, String nameHash) {
+  private void sign(
+      ChannelHandlerContext context,
+      FullHttpRequest request,
+      Function<String, WitnessResponse> handler) {
+    String body = request.content().toString(UTF_8);
     Channel channel = context.channel();
     // The connection keeps its place until it is answered, so one caller cannot fill the queue.
     channel.config().setAutoRead(false);
@@ -61,7 +68,7 @@ final class WitnessConnection extends SingleRequestConnection {
           CompletableFuture.runAsync(
                   () -> {
                     if (channel.isActive()) {
-                      reply(channel, witness.add(body, nameHash));
+                      reply(channel, handler.apply(body));
                     }
                   },
                   signing)

@@ -7,6 +7,7 @@ import static java.nio.file.StandardOpenOption.CREATE_NEW;
 import static java.nio.file.StandardOpenOption.WRITE;
 
 import io.quorumkeep.audit.SignedNote;
+import io.quorumkeep.audit.SuccessorNotice;
 import io.quorumkeep.common.Fsync;
 import java.io.Closeable;
 import java.io.IOException;
@@ -20,13 +21,19 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 
-/** The directory of a witness: two files for each cluster. One process at a time can open it. */
+/**
+ * The directory of a witness: up to three files for each cluster. One process at a time can open
+ * it.
+ */
 final class WitnessDirectory implements CheckpointStore, Closeable {
   private static final String SUFFIX = ".checkpoint";
   private static final String NAME_SUFFIX = ".name";
+  private static final String SUCCESSOR_SUFFIX = ".successor";
   private static final int HASH_DIGITS = 64;
 
   private final Path path;
@@ -93,6 +100,27 @@ final class WitnessDirectory implements CheckpointStore, Closeable {
 
   void keepName(CosignedCheckpoint checkpoint, String nameHash) throws IOException {
     write(checkpoint.originHash() + NAME_SUFFIX, nameHash.getBytes(UTF_8));
+  }
+
+  /** The successor notices, by the origin of the cluster that was replaced. */
+  Map<String, SignedNote> successors() throws IOException {
+    Map<String, SignedNote> all = new HashMap<>();
+    try (DirectoryStream<Path> files = Files.newDirectoryStream(path, "*" + SUCCESSOR_SUFFIX)) {
+      for (Path file : files) {
+        try (InputStream in = Files.newInputStream(file)) {
+          SignedNote note =
+              SignedNote.parse(new String(in.readNBytes(SignedNote.MAX_LENGTH), UTF_8));
+          all.put(SuccessorNotice.parse(note.text()).origin(), note);
+        } catch (IllegalArgumentException e) {
+          throw new IOException(file + " is damaged: " + e.getMessage(), e);
+        }
+      }
+    }
+    return all;
+  }
+
+  void keepSuccessor(String origin, SignedNote notice) throws IOException {
+    write(CosignedCheckpoint.hashOf(origin) + SUCCESSOR_SUFFIX, notice.toString().getBytes(UTF_8));
   }
 
   /** After a crash the file is the old one or the new one. Only its owner may read it. */

@@ -15,6 +15,9 @@ record WitnessResponse(int status, String body) {
   /** The body is the size that the witness has signed last. */
   static final int OTHER_SIZE = 409;
 
+  /** The cluster was replaced. The body is the successor notice, signed by the witness. */
+  static final int REPLACED = 410;
+
   static final int INCONSISTENT = 422;
   static final int UNAVAILABLE = 503;
 

@@ -6,12 +6,14 @@ import static org.assertj.core.api.Assertions.assertThatIOException;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
 import io.quorumkeep.audit.SignedNote;
+import io.quorumkeep.audit.SuccessorNotice;
 import io.quorumkeep.client.audit.SignedTrail;
 import io.quorumkeep.client.audit.TrustedKeys;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -206,6 +208,27 @@ class WitnessTest {
     assertThat(witness.add(cluster.forked().offer(0, 5)))
         .isEqualTo(new WitnessResponse(409, "11\n"));
     assertThat(add(cluster.offer(11, 12))).isEqualTo(200);
+  }
+
+  @Test
+  void givenSuccessorNotice_whenTheClusterSignedIt_thenNothingMoreIsCosigned() throws IOException {
+    String first = new SuccessorNotice(cluster.origin(), "a/first", Instant.EPOCH).text();
+    String second = new SuccessorNotice(cluster.origin(), "a/second", Instant.EPOCH).text();
+    assertThat(witness.addSuccessor(cluster.rotated().sign(first).toString()).status())
+        .isEqualTo(403);
+    assertThat(witness.addSuccessor(cluster.note(3).toString()).status()).isEqualTo(403);
+    assertThat(add(cluster.offer(0, 3))).isEqualTo(200);
+
+    WitnessResponse kept = witness.addSuccessor(cluster.sign(first).toString());
+    restart();
+
+    assertThat(kept.body()).startsWith(first);
+    assertThat(witness.addSuccessor(cluster.sign(second).toString())).isEqualTo(kept);
+    assertThat(witness.add(cluster.offer(3, 5))).isEqualTo(new WitnessResponse(410, kept.body()));
+    assertThat(witness.checkpoint(hash).body()).startsWith(cluster.checkpoint(3).text());
+
+    Files.writeString(directory.resolve(hash + ".successor"), kept.body().replace(first, second));
+    assertThatIOException().isThrownBy(this::restart).withMessageContaining("was changed");
   }
 
   private int add(String body) {

@@ -294,8 +294,9 @@ public enum ErrorCatalog {
   CLUSTER_SET_BACK(
       Code.FAILED_PRECONDITION,
       "A witness holds a checkpoint of audit records that the cluster does not have, so the"
-          + " cluster was rolled back to older data. It refuses all requests.",
-      "Tell the operators: /readyz and the log of each node say what is missing."),
+          + " cluster was rolled back to older data. Or a witness reports that a restore has"
+          + " replaced the cluster. It refuses all requests.",
+      "Tell the operators: /readyz and the log of each node say what happened."),
   SHUTTING_DOWN(
       Code.UNAVAILABLE,
       Duration.ofMillis(100),

@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.quorumkeep.audit.Checkpoint;
 import io.quorumkeep.audit.SignedNote;
+import io.quorumkeep.audit.SuccessorNotice;
 import io.quorumkeep.audit.VerifierKey;
 import io.quorumkeep.node.crypto.EntropySource;
 import io.quorumkeep.node.crypto.SecretBytes;
@@ -32,6 +33,9 @@ import org.jspecify.annotations.Nullable;
 public final class CheckpointSigner {
   private static final int LISTED_VERSIONS = 32;
 
+  /** A witness may not have been given the newest keys yet. */
+  private static final int NOTICE_VERSIONS = 8;
+
   private final KeyMaterialService materials;
   private final ExpandedKeyCache expanded;
   private final StateReader state;
@@ -56,33 +60,49 @@ public final class CheckpointSigner {
    * @throws RequestFailedException if a key does not open here
    */
   public SignedNote sign(Checkpoint checkpoint, List<CheckpointToSign.Signer> signers) {
-    String text = checkpoint.text();
+    return sign(checkpoint.origin(), checkpoint.text(), signers);
+  }
+
+  /**
+   * Signs a notice for a restore. It has no signatures if the cluster never had checkpoint keys.
+   */
+  public SignedNote sign(SuccessorNotice notice) {
+    return sign(notice.origin(), notice.text(), newestSigners(NOTICE_VERSIONS));
+  }
+
+  private SignedNote sign(String origin, String text, List<CheckpointToSign.Signer> signers) {
     List<SignedNote.Line> lines = new ArrayList<>();
     for (CheckpointToSign.Signer signer : signers) {
       SignatureScheme scheme =
           SchemeRegistry.forKey(SignatureScheme.class, signer.kind().algorithm().label()).get(0);
       byte[] signature = lend(signer, key -> scheme.sign(key, entropy, text.getBytes(UTF_8)));
-      int id = verifierKey(checkpoint.origin(), signer).id();
-      lines.add(new SignedNote.Line(checkpoint.origin(), id, signature));
+      int id = verifierKey(origin, signer).id();
+      lines.add(new SignedNote.Line(origin, id, signature));
     }
     return new SignedNote(text, lines);
   }
 
   /** The last versions of both keys, the newest first, without those that are compromised. */
   public List<VerifierKey> verifierKeys(String origin) {
-    List<VerifierKey> keys = new ArrayList<>();
+    return newestSigners(LISTED_VERSIONS).stream()
+        .map(signer -> verifierKey(origin, signer))
+        .toList();
+  }
+
+  private List<CheckpointToSign.Signer> newestSigners(int versions) {
+    List<CheckpointToSign.Signer> signers = new ArrayList<>();
     for (CheckpointKey kind : CheckpointKey.values()) {
       Key key = state.key(kind.keyName());
       if (key == null) {
         continue;
       }
-      for (KeyVersion version : state.newestVersions(key, LISTED_VERSIONS)) {
+      for (KeyVersion version : state.newestVersions(key, versions)) {
         if (version.state() != KeyState.COMPROMISED) {
-          keys.add(verifierKey(origin, new CheckpointToSign.Signer(kind, key, version)));
+          signers.add(new CheckpointToSign.Signer(kind, key, version));
         }
       }
     }
-    return keys;
+    return signers;
   }
 
   private VerifierKey verifierKey(String origin, CheckpointToSign.Signer signer) {

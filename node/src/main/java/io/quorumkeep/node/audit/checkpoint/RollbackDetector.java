@@ -21,7 +21,7 @@ import org.slf4j.LoggerFactory;
 /**
  * Detects a rollback of the whole cluster, which no member can detect on its own. Each node asks
  * the witnesses at its start and once a minute. A cluster that was rolled back would release
- * revoked keys and repeat nonces, so it serves nobody.
+ * revoked keys and repeat nonces, so it serves nobody. Nor does one that a restore has replaced.
  */
 public final class RollbackDetector implements AdmissionControl {
   private static final Logger LOG = LoggerFactory.getLogger(RollbackDetector.class);
@@ -83,7 +83,9 @@ public final class RollbackDetector implements AdmissionControl {
   public String problem() {
     RequestFailure now = refusal;
     if (now == RequestFailure.CLUSTER_SET_BACK) {
-      return "the cluster was rolled back: " + joined(WitnessSession::rolledBack);
+      boolean replaced = links.stream().anyMatch(WitnessSession::isReplaced);
+      return (replaced ? "the cluster has a successor: " : "the cluster was rolled back: ")
+          + joined(WitnessSession::rolledBack);
     }
     return now == null ? "" : ("this node is waiting for its witnesses. " + trouble()).strip();
   }

@@ -71,8 +71,7 @@ final class RollbackProbe {
 
   private CompletableFuture<String> offer(SignedNote note) {
     long cosigned = link.isCosigned(note) ? sizeOf(note) : 0;
-    return witness
-        .add(cosigned, List.of(), note)
+    return link.submit(cosigned, List.of(), note)
         .thenComposeAsync(
             answer -> {
               if (answer instanceof Answer.Holds holds) {
@@ -114,7 +113,7 @@ final class RollbackProbe {
     // A cluster that has deleted these records has gone on for long since it last agreed.
     return proof == null
         ? AGREES
-        : witness.add(size, proof, note).thenApplyAsync(answer -> verdict(note, answer), scheduler);
+        : link.submit(size, proof, note).thenApplyAsync(answer -> verdict(note, answer), scheduler);
   }
 
   private String verdict(SignedNote note, Answer answer) {

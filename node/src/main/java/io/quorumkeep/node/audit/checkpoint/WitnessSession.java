@@ -3,6 +3,7 @@ package io.quorumkeep.node.audit.checkpoint;
 
 import io.quorumkeep.audit.Checkpoint;
 import io.quorumkeep.audit.SignedNote;
+import io.quorumkeep.audit.SuccessorNotice;
 import io.quorumkeep.audit.VerifierKey;
 import io.quorumkeep.common.CompletionExceptions;
 import io.quorumkeep.node.audit.witness.WitnessClient;
@@ -39,6 +40,7 @@ final class WitnessSession {
   private final Runnable whenRolledBack;
   private long size;
   private volatile boolean heard;
+  private volatile boolean replaced;
   private volatile String rolledBack = "";
   private volatile String unanswered = "";
   private volatile String unsigned = "";
@@ -95,6 +97,39 @@ final class WitnessSession {
       rolledBack = missing;
       whenRolledBack.run();
     }
+  }
+
+  /** Whether {@link #rolledBack} tells of a successor, and not of missing records. */
+  boolean isReplaced() {
+    return replaced;
+  }
+
+  /** Submits a checkpoint. A valid successor notice fences this node, and fails the call. */
+  CompletableFuture<Answer> submit(long oldSize, List<byte[]> proof, SignedNote note) {
+    return witness
+        .add(oldSize, proof, note)
+        .thenCompose(
+            answer ->
+                answer instanceof Answer.Replaced notice
+                    ? CompletableFuture.supplyAsync(
+                        () -> {
+                          throw fence(notice);
+                        },
+                        scheduler)
+                    : CompletableFuture.completedFuture(answer));
+  }
+
+  private IllegalStateException fence(Answer.Replaced answer) {
+    SuccessorNotice notice = answer.verify(key(), origin());
+    replaced = true;
+    heard(
+        "the witness "
+            + key().name()
+            + " reports that it was restored as "
+            + notice.successor()
+            + " at "
+            + notice.time());
+    return new IllegalStateException("it signs nothing for a cluster that was replaced");
   }
 
   String origin() {
@@ -206,8 +241,7 @@ final class WitnessSession {
       SignedNote note, AuditTree tree, InternalCommands commands, boolean mayRepeat) {
     MerkleProofReader reader = new MerkleProofReader(rows, new JcaSha256(), tree);
     long old = reader.reaches(size - 1) ? size : 0;
-    return witness
-        .add(old, reader.consistency(old, tree.size()), note)
+    return submit(old, reader.consistency(old, tree.size()), note)
         .thenComposeAsync(
             answer -> {
               if (answer instanceof Answer.Cosigned cosigned) {

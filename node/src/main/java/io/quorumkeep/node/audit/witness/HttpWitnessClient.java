@@ -6,8 +6,10 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.quorumkeep.audit.Checkpoint;
 import io.quorumkeep.audit.NoteText;
 import io.quorumkeep.audit.SignedNote;
+import io.quorumkeep.audit.SuccessorNotice;
 import io.quorumkeep.audit.VerifierKey;
 import io.quorumkeep.common.Hashing;
+import io.quorumkeep.node.audit.witness.WitnessClient.Answer;
 import io.quorumkeep.node.runtime.http.BoundedHttpClient;
 import java.net.URI;
 import java.net.http.HttpRequest;
@@ -29,6 +31,7 @@ public final class HttpWitnessClient implements WitnessClient {
   private static final int FORBIDDEN = 403;
   private static final int NOT_FOUND = 404;
   private static final int CONFLICT = 409;
+  private static final int GONE = 410;
   private static final int INCONSISTENT = 422;
   private static final int METHOD_NOT_ALLOWED = 405;
   private static final Set<Integer> NO_SUCH_RESOURCE =
@@ -97,6 +100,27 @@ public final class HttpWitnessClient implements WitnessClient {
                     : Optional.of(SignedNote.parse(good(response))));
   }
 
+  /** Tells the witness that a cluster was replaced. Fails unless it confirms with its signature. */
+  public CompletableFuture<Void> addSuccessor(SignedNote notice) {
+    String origin = SuccessorNotice.parse(notice.text()).origin();
+    return client
+        .send(
+            HttpRequest.newBuilder(URI.create(prefix + "add-successor"))
+                .POST(HttpRequest.BodyPublishers.ofString(notice.toString(), UTF_8)))
+        .thenAccept(
+            response -> {
+              int status = response.statusCode();
+              if (NO_SUCH_RESOURCE.contains(status)) {
+                throw new IllegalStateException(
+                    status == FORBIDDEN
+                        ? "it does not trust the old cluster's checkpoint keys"
+                        : "it does not support successor notices (status " + status + ")");
+              }
+              var unused =
+                  new Answer.Replaced(SignedNote.parse(good(response))).verify(key, origin);
+            });
+  }
+
   private static String hash(String text) {
     return HexFormat.of().formatHex(Hashing.sha256(text.getBytes(UTF_8)));
   }
@@ -114,6 +138,7 @@ public final class HttpWitnessClient implements WitnessClient {
     }
     return switch (status) {
       case CONFLICT -> new Answer.Holds(NoteText.number(body));
+      case GONE -> new Answer.Replaced(SignedNote.parse(response.body()));
       case FORBIDDEN, NOT_FOUND -> new Answer.Distrusted(status, body.startsWith(UNKNOWN_CLUSTER));
       case BAD_REQUEST ->
           throw new IllegalStateException(

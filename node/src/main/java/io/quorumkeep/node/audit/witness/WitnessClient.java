@@ -2,6 +2,7 @@
 package io.quorumkeep.node.audit.witness;
 
 import io.quorumkeep.audit.SignedNote;
+import io.quorumkeep.audit.SuccessorNotice;
 import io.quorumkeep.audit.VerifierKey;
 import java.util.List;
 import java.util.Optional;
@@ -37,6 +38,23 @@ public interface WitnessClient {
 
     /** It holds a checkpoint of another size than was believed. */
     record Holds(long size) implements Answer {}
+
+    /** A restore has replaced the cluster, so the witness signs nothing more for it. */
+    record Replaced(SignedNote note) implements Answer {
+
+      /** Returns the notice, or throws unless this witness has signed it for this cluster. */
+      public SuccessorNotice verify(VerifierKey witness, String origin) {
+        SuccessorNotice notice = SuccessorNotice.parse(note.text());
+        if (!notice.origin().equals(origin)
+            || note.signatures().stream()
+                .filter(witness::isNamedBy)
+                .noneMatch(line -> witness.verifiesEd25519(note.text(), line.signature()))) {
+          throw new IllegalStateException(
+              "its successor notice is for another cluster, or not signed with the configured key");
+        }
+        return notice;
+      }
+    }
 
     /** The checkpoint does not extend the one that it holds. */
     record Inconsistent() implements Answer {}

@@ -119,7 +119,7 @@ public final class NodeSettings {
         .toList();
   }
 
-  static HttpWitnessClient witness(NodeConfig.WitnessAddress address, String cluster) {
+  public static HttpWitnessClient witness(NodeConfig.WitnessAddress address, String cluster) {
     return new HttpWitnessClient(
         address.url(), VerifierKey.parse(address.key()), address.ca(), cluster);
   }
