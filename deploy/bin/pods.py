@@ -194,7 +194,7 @@ class Machine:
         """The variables of a container, as the kubelet resolves them."""
         variables = {**self.image.environment, **self.kubernetes}
         for each in container.get("env", []):
-            value = pod if "valueFrom" in each else each.get("value", "")
+            value = pod if each.get("valueFrom", {}).get("fieldRef", {}).get("fieldPath") == "metadata.name" else each.get("value", "")
             variables[each["name"]] = re.sub(r"\$\((\w+)\)", lambda name: variables[name[1]], value)
         return variables
 

@@ -96,6 +96,11 @@ spec:
               value: /etc/quorumkeep/peer/$(QUORUMKEEP_NODE)/tls.key
             - name: QUORUMKEEP_PEER_CLUSTER_CA
               value: /etc/quorumkeep/peer/$(QUORUMKEEP_NODE)/ca.crt
+            {{- if not (dig "site" "name" "" (.Values.config | default dict)) }}
+            # Kubernetes 1.35 and later copy this label from the host. Without it, the value is empty.
+            - name: QUORUMKEEP_SITE_NAME
+              valueFrom: {fieldRef: {fieldPath: "metadata.labels['topology.kubernetes.io/zone']"}}
+            {{- end }}
             - name: QUORUMKEEP_LOG_LEVEL
               value: {{ .Values.logLevel }}
             {{- if .Values.followReplicas }}

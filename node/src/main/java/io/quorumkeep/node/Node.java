@@ -324,7 +324,7 @@ public final class Node implements AutoCloseable {
             config.cluster().fullName(),
             raft.self().id(),
             NodeSettings.identity(config, NodeSettings.nodePrincipal(config)),
-            NodeSettings.contact(config.self(), disk),
+            NodeSettings.contact(config, disk),
             raft.initialPeers(),
             statefulSets),
         ReplicaSettings.rulesOfThisBuild(),

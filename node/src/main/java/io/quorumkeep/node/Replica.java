@@ -149,7 +149,8 @@ public final class Replica implements AutoCloseable {
         new ReplicaServiceFactory(ports, settings, stateMachine, commands, materials, witnesses);
     this.backups = factory.newBackups();
     this.audit = factory.newAuditQueries();
-    this.members = factory.newMembership(listeners.removed());
+    this.members =
+        factory.newMembership(listeners.removed(), () -> readiness().problems().isEmpty());
     this.clocks =
         new ClockSkewMonitor(
             members::others, settings.maxClockOffset(), thread(ThreadRole.LEADER_FITNESS), time);

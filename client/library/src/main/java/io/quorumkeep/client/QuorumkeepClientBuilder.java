@@ -20,6 +20,7 @@ public final class QuorumkeepClientBuilder {
   private @Nullable Path authorities;
   private CallContext context = CallContext.DEFAULT;
   private int maxAttempts = 16;
+  private String site = System.getenv().getOrDefault("QUORUMKEEP_SITE_NAME", "");
   private Executor callbacks = ForkJoinPool.commonPool();
 
   QuorumkeepClientBuilder() {}
@@ -50,6 +51,16 @@ public final class QuorumkeepClientBuilder {
   /** PEM: the CAs that issue the certificates of the nodes. No others are trusted. */
   public QuorumkeepClientBuilder trust(Path caFile) {
     authorities = caFile;
+    return this;
+  }
+
+  /**
+   * The data center or availability zone that the caller runs in. The client prefers ready nodes
+   * with this {@code site.name}, and fails over to the others. Default: the environment variable
+   * {@code QUORUMKEEP_SITE_NAME}. If empty, all nodes are used equally.
+   */
+  public QuorumkeepClientBuilder site(String name) {
+    site = name;
     return this;
   }
 
@@ -103,6 +114,6 @@ public final class QuorumkeepClientBuilder {
     }
     TlsFiles files = new TlsFiles(certificate, privateKey, authorities);
     return QuorumkeepClient.over(
-        ClusterConnection.open(nodes, files, maxAttempts, callbacks), context);
+        ClusterConnection.open(nodes, files, maxAttempts, callbacks, site), context);
   }
 }

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorumkeep.client.internal;
 
+import io.grpc.LoadBalancerRegistry;
 import io.grpc.ManagedChannel;
 import io.grpc.MethodDescriptor;
 import io.grpc.NameResolverRegistry;
@@ -36,6 +37,7 @@ public final class ClusterConnection implements AutoCloseable {
   private static final int MAX_ANSWER_BYTES = 32 << 20;
   private static final int FLOW_CONTROL_WINDOW_BYTES = 4 << 20;
   private static final NodeListResolverProvider RESOLVER = new NodeListResolverProvider();
+  private static final SiteAwareBalancerProvider BALANCER = new SiteAwareBalancerProvider();
 
   private final ManagedChannel channel;
   private final NetworkThreads threads;
@@ -69,11 +71,17 @@ public final class ClusterConnection implements AutoCloseable {
    *
    * @param maxAttempts how often a request is sent, including the first time
    * @param callbacks runs the code of the caller, which may block
+   * @param site whose nodes are preferred; empty for none
    */
   public static ClusterConnection open(
-      List<NodeAddress> addresses, TlsFiles files, int maxAttempts, Executor callbacks) {
+      List<NodeAddress> addresses,
+      TlsFiles files,
+      int maxAttempts,
+      Executor callbacks,
+      String site) {
     FrameLogSuppressor.install();
     NameResolverRegistry.getDefaultRegistry().register(RESOLVER);
+    LoadBalancerRegistry.getDefaultRegistry().register(BALANCER);
     NodeConnectivity nodes = new NodeConnectivity(addresses);
     TlsCredentials credentials = new TlsCredentials(files);
     NetworkThreads threads = new NetworkThreads();
@@ -83,7 +91,11 @@ public final class ClusterConnection implements AutoCloseable {
             .setNameResolverArg(NodeListResolverProvider.NODES, addresses)
             .addTransportFilter(nodes)
             .sslContext(credentials.sslContext())
-            .defaultLoadBalancingPolicy("round_robin")
+            .defaultLoadBalancingPolicy(
+                site.isEmpty()
+                    ? SiteAwareBalancerProvider.ROUND_ROBIN
+                    : SiteAwareBalancerProvider.POLICY)
+            .intercept(site.isEmpty() ? List.of() : List.of(SiteAwarePicker.callingFrom(site)))
             .directExecutor()
             .disableRetry()
             .proxyDetector(address -> null)

@@ -91,7 +91,11 @@ final class RetryingCall<Q, A> {
     ClientCall<Q, A> call =
         connection
             .channel()
-            .newCall(method, CallOptions.DEFAULT.withDeadlineAfter(allowed, TimeUnit.NANOSECONDS));
+            .newCall(
+                method,
+                CallOptions.DEFAULT
+                    .withOption(SiteAwarePicker.OTHER_SITE, attempts % 2 == 0)
+                    .withDeadlineAfter(allowed, TimeUnit.NANOSECONDS));
     running = call;
     ClientCalls.asyncUnaryCall(call, request, new Answer(call));
     if (result.isDone()) {

@@ -50,10 +50,17 @@ final class RetirementEvidence {
                 ReportTextFormatter.time(certificate.getTurnTime(), ""),
                 Long.toString(certificate.getDestroyedVersions()),
                 certificate.getAttestationsList().stream()
-                    .map(Attestation::getNode)
-                    .collect(Collectors.joining(", ")),
+                        .map(Attestation::getNode)
+                        .collect(Collectors.joining(", "))
+                    + skipped(certificate),
                 certificate.getReason()));
     section.incompleteIf(!read);
+  }
+
+  private static String skipped(ErasureCertificate certificate) {
+    return certificate.getSkippedListenersCount() == 0
+        ? ""
+        : "; NOT by the unreachable " + String.join(", ", certificate.getSkippedListenersList());
   }
 
   /** Attestations name the epoch after the one whose secret is gone. */

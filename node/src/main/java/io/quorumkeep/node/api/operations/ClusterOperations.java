@@ -9,6 +9,7 @@ import io.quorumkeep.node.domain.audit.AuditRecord;
 import io.quorumkeep.node.domain.batch.CommandOutcome;
 import io.quorumkeep.node.domain.batch.ParsedRequest;
 import io.quorumkeep.node.domain.batch.Settled;
+import io.quorumkeep.node.domain.member.SitePlacement;
 import io.quorumkeep.node.state.query.ClusterSummary;
 import io.quorumkeep.node.state.query.ClusterView;
 import io.quorumkeep.node.state.query.StateQueries;
@@ -72,6 +73,7 @@ public final class ClusterOperations {
             .setPublishedSequence(cluster.publishedSequence())
             .setFeatureLevel(cluster.features().level())
             .addAllRestores(RestoreOperations.messages(cluster.ancestors()))
+            .addAllSiteWarnings(new SitePlacement(cluster.membership(), status.voters()).warnings())
             .setWaiting(deps.members().waiting());
     Map<String, io.quorumkeep.node.domain.member.Member> known =
         new TreeMap<>(cluster.membership().members());
@@ -82,6 +84,7 @@ public final class ClusterOperations {
               .setClientAddress(member.clientAddress())
               .setPeerAddress(member.peerAddress())
               .setVoter(member.voter())
+              .setSite(cluster.membership().contact(member.node()).site())
               .setSupportedFeatureLevel(
                   cluster.features().supported().getOrDefault(member.node(), 0))
               .setState(MemberOperations.state(known.remove(member.node()))));
@@ -91,6 +94,7 @@ public final class ClusterOperations {
             response.addMembers(
                 Member.newBuilder()
                     .setNode(name)
+                    .setSite(member.contact().site())
                     .setClientAddress(member.contact().clientAddress())
                     .setPeerAddress(member.contact().peerAddress())
                     .setState(MemberOperations.state(member))));

@@ -41,6 +41,7 @@ final class ErasureMessages {
         .setStartedBy(run.startedBy())
         .setReason(run.reason())
         .setTotal(run.total())
+        .addAllSkippedListeners(run.skipped())
         .setRemaining(state.remaining());
     for (String name : run.members()) {
       ErasureMember.Builder member =
@@ -65,7 +66,8 @@ final class ErasureMessages {
             .setStartedBy(certificate.startedBy())
             .setReason(certificate.reason())
             .setDestroyedVersions(certificate.destroyedVersions())
-            .setRewrapped(certificate.rewrapped());
+            .setRewrapped(certificate.rewrapped())
+            .addAllSkippedListeners(certificate.skipped());
     certificate.attestations().forEach(each -> out.addAttestations(attestation(each)));
     return out.build();
   }

@@ -22,6 +22,7 @@ final class GetNodeStatusOperation
     GetNodeStatusResponse.Builder answer =
         GetNodeStatusResponse.newBuilder()
             .setNode(status.node())
+            .setSite(deps.members().site(status.node()))
             .setLeader(status.leader())
             .setTerm(status.term())
             .setCommitIndex(status.commitIndex())

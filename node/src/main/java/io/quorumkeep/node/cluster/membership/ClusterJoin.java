@@ -46,6 +46,8 @@ public final class ClusterJoin {
   /** The feature level with which the cluster knows members by name. */
   private static final int SINCE = 6;
 
+  private static final int SITES_SINCE = 11;
+
   private static final Logger LOG = LoggerFactory.getLogger(ClusterJoin.class);
 
   /** So many calls without a response are not just a start of all nodes. */
@@ -135,7 +137,9 @@ public final class ClusterJoin {
 
   /** Tells the log what a node says of itself, unless it is there already. */
   private CompletableFuture<@Nullable Rejection> enter(
-      RaftNode known, PeerId name, Contact contact) {
+      RaftNode known, PeerId name, Contact reported) {
+    Contact contact =
+        deps.features().get().rules() < SITES_SINCE ? reported.withoutSite() : reported;
     boolean isMember = has(known.log().status(), name);
     if (deps.features().get().rules() < SINCE) {
       return CompletableFuture.completedFuture(
@@ -185,7 +189,12 @@ public final class ClusterJoin {
     EnterClusterResponse.Builder answer = EnterClusterResponse.newBuilder();
     status.members().forEach(peer -> answer.addMembers(address(peer)));
     Contact contact =
-        new Contact(asked.getDisk(), asked.getPeerAddress(), asked.getClientAddress());
+        new Contact(
+            asked.getDisk(),
+            asked.getPeerAddress(),
+            asked.getClientAddress(),
+            asked.getSite(),
+            asked.getPreferred());
     return enter(known, caller, contact)
         .handle(
             (refusal, failure) -> {
@@ -212,6 +221,8 @@ public final class ClusterJoin {
             .setDisk(deps.contact().disk())
             .setPeerAddress(deps.contact().peerAddress())
             .setClientAddress(deps.contact().clientAddress())
+            .setSite(deps.contact().site())
+            .setPreferred(deps.contact().preferred())
             .build()
             .toByteString();
     PeerChannel channel = known.channel();

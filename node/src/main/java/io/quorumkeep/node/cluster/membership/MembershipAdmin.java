@@ -17,4 +17,9 @@ public interface MembershipAdmin {
   default String waiting() {
     return "";
   }
+
+  /** The site that a member reported; empty if unknown. */
+  default String site(String member) {
+    return "";
+  }
 }

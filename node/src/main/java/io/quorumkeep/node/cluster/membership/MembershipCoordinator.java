@@ -3,6 +3,8 @@ package io.quorumkeep.node.cluster.membership;
 
 import com.google.protobuf.ByteString;
 import io.quorumkeep.node.domain.batch.CommandBody;
+import io.quorumkeep.node.domain.erasure.ErasureCommand;
+import io.quorumkeep.node.domain.erasure.ErasureState;
 import io.quorumkeep.node.domain.member.Contact;
 import io.quorumkeep.node.domain.member.LeaderView;
 import io.quorumkeep.node.domain.member.Member;
@@ -11,11 +13,13 @@ import io.quorumkeep.node.domain.member.Membership;
 import io.quorumkeep.node.domain.member.RaftPeerSlot;
 import io.quorumkeep.node.domain.member.ReconfigurationStep;
 import io.quorumkeep.node.domain.member.ScaleTarget;
+import io.quorumkeep.node.domain.member.SitePlacement;
 import io.quorumkeep.node.runtime.time.PollingLoop;
 import io.quorumkeep.node.runtime.time.Scheduler;
 import io.quorumkeep.node.runtime.time.TimeSource;
 import io.quorumkeep.node.state.commit.AdmissionControl;
 import io.quorumkeep.node.state.commit.InternalCommands;
+import io.quorumkeep.peer.v1.MemberProgress;
 import io.quorumkeep.raft.Peer;
 import io.quorumkeep.raft.PeerId;
 import io.quorumkeep.raft.RaftNode;
@@ -25,6 +29,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
+import java.util.function.IntSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -46,17 +51,24 @@ public final class MembershipCoordinator implements MembershipAdmin {
   /** A node that comes in gets a copy of all there is. */
   private static final Duration LONGEST_CHANGE = Duration.ofMinutes(30);
 
+  /**
+   * Each transfer stalls requests briefly, so one that fails or is undone is not retried at once.
+   */
+  private static final int FAILBACK_PAUSE_TICKS = 120;
+
   private final Dependencies deps;
+  private final ErasureParticipants participants = new ErasureParticipants();
   private final ReplicationProgress progress;
   private final PollingLoop loop;
   private volatile @Nullable RaftNode raft;
   private volatile String waiting = "";
+  private int failbackPause;
 
   /**
    * What it works with.
    *
    * @param membership as of the last entry applied here
-   * @param mayAdd whether nodes may come in now
+   * @param serving whether this node passes its readiness checks
    * @param sealed whether this node lacks secrets
    * @param scales how many members there are to be, of each series for which somebody else decides
    *     that
@@ -67,7 +79,9 @@ public final class MembershipCoordinator implements MembershipAdmin {
       TimeSource time,
       InternalCommands commands,
       Supplier<Membership> membership,
-      BooleanSupplier mayAdd,
+      Supplier<ErasureState> erasure,
+      IntSupplier featureLevel,
+      BooleanSupplier serving,
       BooleanSupplier sealed,
       Supplier<List<ScaleTarget>> scales,
       AdmissionControl admission) {}
@@ -94,14 +108,20 @@ public final class MembershipCoordinator implements MembershipAdmin {
     return waiting;
   }
 
+  @Override
+  public String site(String member) {
+    return deps.membership().get().contact(member).site();
+  }
+
   /** Answers how far this node is. */
   public ByteString onProgress() {
     RaftNode known = raft;
     return known == null
         ? ByteString.EMPTY
-        : io.quorumkeep.peer.v1.MemberProgress.newBuilder()
+        : MemberProgress.newBuilder()
             .setAppliedIndex(known.log().status().appliedIndex())
             .setSealed(deps.sealed().getAsBoolean())
+            .setServing(deps.serving().getAsBoolean())
             .build()
             .toByteString();
   }
@@ -124,7 +144,9 @@ public final class MembershipCoordinator implements MembershipAdmin {
 
   private void poll(RaftNode known) {
     RaftStatus status = known.log().status();
+    failbackPause = Math.max(0, failbackPause - 1);
     if (!status.isLeader()) {
+      participants.reset();
       progress.forget();
       waiting = "";
     } else if (deps.admission().check() != null) {
@@ -138,11 +160,18 @@ public final class MembershipCoordinator implements MembershipAdmin {
     Membership membership = deps.membership().get();
     introduce(known, status, membership);
     List<RaftPeerSlot> seats = status.members().stream().map(MembershipCoordinator::seat).toList();
-    ReconfigurationStep step =
-        ReconfigurationStep.of(
-            membership,
-            new LeaderView(
-                status.self().value(), seats, progress.present(known), progress.ready()));
+    LeaderView view =
+        new LeaderView(status.self().value(), seats, progress.present(known), progress.ready());
+    // First, because a node receives the old epoch secret as soon as it is added.
+    ErasureCommand erasure =
+        participants.next(deps.erasure().get().run(), membership, view, deps.time().nanos());
+    if (erasure != null && canChangeParticipants()) {
+      await(
+          "update the erasure's participants",
+          deps.commands().submit(new CommandBody.Erase(erasure), PROPOSAL_TIMEOUT));
+      return;
+    }
+    ReconfigurationStep step = ReconfigurationStep.of(membership, view);
     waiting = step instanceof ReconfigurationStep.Wait wait ? wait.why() : "";
     if (step instanceof ReconfigurationStep.Nothing || step instanceof ReconfigurationStep.Wait) {
       step = scale(membership, seats.stream().map(RaftPeerSlot::name).toList());
@@ -155,6 +184,25 @@ public final class MembershipCoordinator implements MembershipAdmin {
       await("transfer leadership", known.transferLeadership(null, TRANSFER_TIMEOUT));
     } else if (step instanceof ReconfigurationStep.Reconfigure change) {
       reconfigure(known, status.members(), change);
+    } else {
+      failBack(known, membership, view);
+    }
+  }
+
+  private boolean canChangeParticipants() {
+    return deps.featureLevel().getAsInt() >= ErasureParticipants.SINCE;
+  }
+
+  /** Returns leadership to the preferred site, once a voter there has been healthy for a while. */
+  private void failBack(RaftNode known, Membership membership, LeaderView view) {
+    for (String voter : new SitePlacement(membership, view.voters()).preferredOver(view.self())) {
+      if (failbackPause == 0 && view.ready().contains(voter)) {
+        failbackPause = FAILBACK_PAUSE_TICKS;
+        LOG.info("transferring leadership to {} in the preferred site", voter);
+        await("transfer leadership", known.transferLeadership(new PeerId(voter), TRANSFER_TIMEOUT));
+        return;
+      }
+      progress.ask(known, voter, MemberProgress::getServing);
     }
   }
 
@@ -178,7 +226,9 @@ public final class MembershipCoordinator implements MembershipAdmin {
           status.members().stream()
               .anyMatch(peer -> peer.voter() && peer.id().value().equals(each.getKey()));
       if (!votes && !each.getValue().contact().equals(Contact.NONE)) {
-        progress.ask(known, each.getKey(), deps.sealed().getAsBoolean());
+        // A sealed cluster has no secrets to hand out.
+        boolean sealed = deps.sealed().getAsBoolean();
+        progress.ask(known, each.getKey(), report -> sealed || !report.getSealed());
       }
     }
   }
@@ -186,7 +236,9 @@ public final class MembershipCoordinator implements MembershipAdmin {
   private void reconfigure(
       RaftNode known, List<Peer> before, ReconfigurationStep.Reconfigure change) {
     List<Peer> after = change.seats().stream().map(MembershipCoordinator::peer).toList();
-    if (after.size() > before.size() && !deps.mayAdd().getAsBoolean()) {
+    if (after.size() > before.size()
+        && deps.erasure().get().run() != null
+        && !canChangeParticipants()) {
       waiting = "an erasure is in progress, and nodes can join only after it completes";
       return;
     }

@@ -5,6 +5,7 @@ import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
 import io.quorumkeep.node.runtime.time.Scheduler;
 import io.quorumkeep.node.runtime.time.TimeSource;
+import io.quorumkeep.peer.v1.MemberProgress;
 import io.quorumkeep.raft.PeerChannel;
 import io.quorumkeep.raft.PeerId;
 import io.quorumkeep.raft.RaftNode;
@@ -13,6 +14,7 @@ import java.util.Map;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 
 /**
  * The replication progress of the other members, as the leader sees it. Those that do not vote are
@@ -41,8 +43,8 @@ public final class ReplicationProgress {
     this.time = time;
   }
 
-  /** Asks a node that does not vote. Its response counts at a later look. */
-  void ask(RaftNode raft, String name, boolean sealed) {
+  /** Asks a node. It becomes ready once it has been caught up and {@code fit} for a while. */
+  void ask(RaftNode raft, String name, Predicate<MemberProgress> fit) {
     long commitIndex = raft.log().status().commitIndex();
     PeerChannel channel = raft.channel();
     var unused =
@@ -54,7 +56,7 @@ public final class ReplicationProgress {
                         () ->
                             note(
                                 name,
-                                failure == null && isComplete(answer, commitIndex, sealed),
+                                failure == null && isComplete(answer, commitIndex, fit),
                                 failure == null)));
   }
 
@@ -70,13 +72,11 @@ public final class ReplicationProgress {
     }
   }
 
-  /** Secrets cannot be had from a cluster that is sealed itself. */
-  private static boolean isComplete(ByteString answer, long commitIndex, boolean sealed) {
+  private static boolean isComplete(
+      ByteString answer, long commitIndex, Predicate<MemberProgress> fit) {
     try {
-      io.quorumkeep.peer.v1.MemberProgress progress =
-          io.quorumkeep.peer.v1.MemberProgress.parseFrom(answer);
-      return progress.getAppliedIndex() + FEW_ENTRIES > commitIndex
-          && (sealed || !progress.getSealed());
+      MemberProgress progress = MemberProgress.parseFrom(answer);
+      return progress.getAppliedIndex() + FEW_ENTRIES > commitIndex && fit.test(progress);
     } catch (InvalidProtocolBufferException e) {
       return false;
     }

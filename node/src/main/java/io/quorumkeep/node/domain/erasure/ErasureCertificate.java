@@ -17,7 +17,8 @@ import java.util.List;
  * @param reason in the words of who asked; may be empty
  * @param destroyedVersions how many versions were destroyed and not yet covered by a certificate
  * @param rewrapped how many materials were there to be moved
- * @param attestations one of each member, in the order of the log
+ * @param attestations one of each member that was not skipped, in the order of the log
+ * @param skipped unreachable listeners, which may still hold the old secret
  */
 public record ErasureCertificate(
     long number,
@@ -29,9 +30,11 @@ public record ErasureCertificate(
     String reason,
     long destroyedVersions,
     long rewrapped,
-    List<Attestation> attestations) {
+    List<Attestation> attestations,
+    List<String> skipped) {
   public ErasureCertificate {
     attestations = List.copyOf(attestations);
+    skipped = List.copyOf(skipped);
     if (number < 1 || epoch < 1 || destroyedVersions < 0 || rewrapped < 0) {
       throw new IllegalArgumentException("certificates and epochs count from 1");
     }

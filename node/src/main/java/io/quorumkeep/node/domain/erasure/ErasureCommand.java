@@ -114,6 +114,22 @@ public sealed interface ErasureCommand {
     }
   }
 
+  /** A new or returning member takes part, because it may hold the old secret. */
+  record JoinErasure(int epoch, String member) implements ErasureCommand {
+    @Override
+    public <R> R match(Cases<R> cases) {
+      return cases.join(this);
+    }
+  }
+
+  /** The erasure stops waiting for a non-voting member that is unreachable. */
+  record SkipListener(int epoch, String member) implements ErasureCommand {
+    @Override
+    public <R> R match(Cases<R> cases) {
+      return cases.skip(this);
+    }
+  }
+
   /** One method for each command, so that a new one does not compile until it is handled. */
   interface Cases<R> {
     R start(Start command);
@@ -129,5 +145,9 @@ public sealed interface ErasureCommand {
     R complete(CompleteRewrap command);
 
     R attest(AttestErasure command);
+
+    R join(JoinErasure command);
+
+    R skip(SkipListener command);
   }
 }

@@ -177,6 +177,34 @@ public final class ErasureDecider {
     }
 
     @Override
+    public ErasureDecision join(ErasureCommand.JoinErasure command) {
+      if (run == null
+          || run.toEpoch() != command.epoch()
+          || run.members().contains(command.member())) {
+        return rejected(NOT_NOW);
+      }
+      return accepted(new ErasureEvent.Joined(position.now(), command.member()));
+    }
+
+    @Override
+    public ErasureDecision skip(ErasureCommand.SkipListener command) {
+      String listener = command.member();
+      if (run == null
+          || run.toEpoch() != command.epoch()
+          || !run.members().contains(listener)
+          || run.members().size() == 1
+          || run.isAttestedBy(listener)) {
+        return rejected(NOT_NOW);
+      }
+      return new ErasureDecision.Accepted(
+          completing(
+              state,
+              run.skipping(listener),
+              new ErasureEvent.Skipped(position.now(), listener),
+              position));
+    }
+
+    @Override
     public ErasureDecision attest(ErasureCommand.AttestErasure command) {
       if (run == null
           || run.phase() != ErasurePhase.PURGING
@@ -211,7 +239,8 @@ public final class ErasureDecider {
         complete.reason(),
         state.destroyed().before(complete.toEpoch()),
         complete.total(),
-        complete.attestations());
+        complete.attestations(),
+        complete.skipped());
   }
 
   private record Id(KeyName name, int version) {}

@@ -104,6 +104,22 @@ public sealed interface ErasureEvent extends DomainEvent {
     }
   }
 
+  /** The member must attest too. */
+  record Joined(Instant occurredAt, String member) implements ErasureEvent {
+    @Override
+    public <R> R match(Cases<R> cases) {
+      return cases.joined(this);
+    }
+  }
+
+  /** Nothing waits for this listener. The certificate names it as an exception. */
+  record Skipped(Instant occurredAt, String member) implements ErasureEvent {
+    @Override
+    public <R> R match(Cases<R> cases) {
+      return cases.skipped(this);
+    }
+  }
+
   /** Every member has forgotten the old epoch. */
   record Erased(ErasureCertificate certificate) implements ErasureEvent {
     @Override
@@ -136,6 +152,10 @@ public sealed interface ErasureEvent extends DomainEvent {
     R attested(Attested event);
 
     R left(Left event);
+
+    R joined(Joined event);
+
+    R skipped(Skipped event);
 
     R erased(Erased event);
   }

@@ -121,6 +121,22 @@ public final class ErasureEvolution {
     }
 
     @Override
+    public ErasureState joined(ErasureEvent.Joined event) {
+      if (run == null || run.members().contains(event.member())) {
+        throw impossible(event);
+      }
+      return before.withRun(run.joinedBy(event.member()));
+    }
+
+    @Override
+    public ErasureState skipped(ErasureEvent.Skipped event) {
+      if (run == null || !run.members().contains(event.member())) {
+        throw impossible(event);
+      }
+      return before.withRun(run.skipping(event.member()));
+    }
+
+    @Override
     public ErasureState erased(ErasureEvent.Erased event) {
       ErasureRun now = in(ErasurePhase.PURGING, event);
       ErasureCertificate certificate = event.certificate();
@@ -133,7 +149,10 @@ public final class ErasureEvolution {
           before.epoch(),
           before.secrets().tailMap(now.toEpoch()),
           before.materials(),
-          before.destroyed().withoutBefore(now.toEpoch()),
+          // A skipped listener can still open them, so they need another erasure.
+          now.skipped().isEmpty()
+              ? before.destroyed().withoutBefore(now.toEpoch())
+              : before.destroyed(),
           null,
           certificate.number(),
           certificate.completedAt(),

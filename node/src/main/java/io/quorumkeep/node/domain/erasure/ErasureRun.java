@@ -20,6 +20,7 @@ import org.jspecify.annotations.Nullable;
  * @param total materials that were in older epochs then
  * @param purgeIndex the log index past which no older material lives; 0 while some may
  * @param attestations in the order of the log
+ * @param skipped unreachable listeners, which may still hold the old secret
  */
 public record ErasureRun(
     ErasurePhase phase,
@@ -33,11 +34,13 @@ public record ErasureRun(
     @Nullable Instant turnedAt,
     long total,
     long purgeIndex,
-    List<Attestation> attestations) {
+    List<Attestation> attestations,
+    List<String> skipped) {
   public ErasureRun {
     members = List.copyOf(members);
     holders = List.copyOf(holders);
     attestations = List.copyOf(attestations);
+    skipped = List.copyOf(skipped);
     if (toEpoch < 2 || members.isEmpty() || total < 0 || purgeIndex < 0) {
       throw new IllegalArgumentException("an erasure needs members and a later epoch");
     }
@@ -60,13 +63,14 @@ public record ErasureRun(
         null,
         0,
         0,
+        List.of(),
         List.of());
   }
 
   ErasureRun offered(EpochOffer next) {
     return new ErasureRun(
         phase, toEpoch, startedAt, startedBy, reason, members, next, List.of(), null, 0, 0,
-        List.of());
+        List.of(), skipped);
   }
 
   ErasureRun heldBy(String member) {
@@ -82,7 +86,8 @@ public record ErasureRun(
         turnedAt,
         total,
         purgeIndex,
-        attestations);
+        attestations,
+        skipped);
   }
 
   ErasureRun turned(Instant at, long materials) {
@@ -107,7 +112,8 @@ public record ErasureRun(
         turned,
         materials,
         index,
-        attestations);
+        attestations,
+        skipped);
   }
 
   ErasureRun attested(Attestation attestation) {
@@ -123,24 +129,38 @@ public record ErasureRun(
         turnedAt,
         total,
         purgeIndex,
-        plus(attestations, attestation));
+        plus(attestations, attestation),
+        skipped);
   }
 
   /** Without a member that has left the cluster. */
   ErasureRun without(String member) {
+    return withMembers(minus(members, member), skipped);
+  }
+
+  ErasureRun joinedBy(String member) {
+    return withMembers(plus(members, member), minus(skipped, member));
+  }
+
+  ErasureRun skipping(String listener) {
+    return withMembers(minus(members, listener), plus(skipped, listener));
+  }
+
+  private ErasureRun withMembers(List<String> next, List<String> nextSkipped) {
     return new ErasureRun(
         phase,
         toEpoch,
         startedAt,
         startedBy,
         reason,
-        members.stream().filter(each -> !each.equals(member)).toList(),
+        next,
         offer,
-        holders.stream().filter(each -> !each.equals(member)).toList(),
+        holders.stream().filter(next::contains).toList(),
         turnedAt,
         total,
         purgeIndex,
-        attestations.stream().filter(each -> !each.member().equals(member)).toList());
+        attestations.stream().filter(each -> next.contains(each.member())).toList(),
+        nextSkipped);
   }
 
   /** Whether all members have forgotten the old epoch. */
@@ -160,6 +180,10 @@ public record ErasureRun(
 
   public boolean isAttestedBy(String member) {
     return attestations.stream().anyMatch(each -> each.member().equals(member));
+  }
+
+  private static List<String> minus(List<String> names, String name) {
+    return names.stream().filter(each -> !each.equals(name)).toList();
   }
 
   private static <T> List<T> plus(List<T> list, T value) {

@@ -23,6 +23,10 @@ public record LeaderView(
     ready = Collections.unmodifiableSortedSet(new TreeSet<>(ready));
   }
 
+  public List<String> voters() {
+    return seats.stream().filter(RaftPeerSlot::votes).map(RaftPeerSlot::name).toList();
+  }
+
   boolean has(String name) {
     return seats.stream().anyMatch(seat -> seat.name().equals(name));
   }

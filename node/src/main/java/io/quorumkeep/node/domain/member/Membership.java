@@ -140,8 +140,13 @@ public record Membership(SortedMap<String, Member> members, SortedMap<Long, Stri
     return new Change(null, disk.isEmpty() ? after : after.retire(sequence, disk));
   }
 
+  /** What a node last reported about itself; {@link Contact#NONE} if nothing. */
+  public Contact contact(String name) {
+    return members.getOrDefault(name, NEVER_HEARD).contact();
+  }
+
   /** One of the first members votes, also before it was heard of. */
-  private boolean canVote(String name) {
+  boolean canVote(String name) {
     Member known = members.get(name);
     return known == null || known.canVote();
   }

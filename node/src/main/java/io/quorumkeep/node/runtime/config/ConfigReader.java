@@ -132,7 +132,19 @@ public final class ConfigReader {
             section ->
                 new NodeConfig.Kubernetes(
                     section.optionalText("statefulSet", TextPattern.NODE_NAME),
-                    section.optionalText("listeners", TextPattern.NODE_NAME))));
+                    section.optionalText("listeners", TextPattern.NODE_NAME))),
+        root.section("site", ConfigReader::site));
+  }
+
+  private static NodeConfig.Site site(ConfigSection section) {
+    NodeConfig.Site site =
+        new NodeConfig.Site(
+            section.optionalText("name", TextPattern.SITE),
+            section.optionalText("preferred", TextPattern.SITE));
+    if (site.preferred() != null && site.name() == null) {
+      section.problem("name", "missing; site.preferred needs the site of each node");
+    }
+    return site;
   }
 
   private static NodeConfig.Cluster cluster(ConfigSection section) {

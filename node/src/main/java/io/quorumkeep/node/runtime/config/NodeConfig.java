@@ -35,7 +35,8 @@ public record NodeConfig(
     Store store,
     Archive archive,
     Erasure erasure,
-    Kubernetes kubernetes) {
+    Kubernetes kubernetes,
+    Site site) {
 
   public NodeConfig {
     members = List.copyOf(members);
@@ -46,6 +47,14 @@ public record NodeConfig(
   public Member self() {
     return new Member(node, peer.address(), client.address());
   }
+
+  /**
+   * Where the node runs.
+   *
+   * @param name its data center or availability zone; null if unknown
+   * @param preferred the site where the leader should be; null for any
+   */
+  public record Site(@Nullable String name, @Nullable String preferred) {}
 
   /** What all nodes share. */
   public record Cluster(String name, String trustDomain) {

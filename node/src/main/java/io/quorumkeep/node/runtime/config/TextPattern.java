@@ -7,6 +7,7 @@ import java.util.regex.Pattern;
 enum TextPattern {
   NODE_NAME("1 to 63 characters of a-z, 0-9 and \"-\"", "[a-z0-9][a-z0-9-]{0,62}"),
   CLUSTER_NAME("1 to 63 characters of a-z, 0-9, \".\" and \"-\"", "[a-z0-9][a-z0-9.-]{0,62}"),
+  SITE("1 to 63 characters of letters, digits, \".\", \"_\" and \"-\"", "[a-zA-Z0-9._-]{1,63}"),
   CLUSTER_IDS(
       "comma-separated cluster IDs, as shown by /readyz", "[0-9a-f-]{36}(,[0-9a-f-]{36}){0,15}"),
   TRUST_DOMAIN("a SPIFFE trust domain, such as quorumkeep.local", "[a-z0-9._-]{1,255}"),

@@ -24,6 +24,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
+import java.util.Objects;
 import java.util.UUID;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -79,9 +80,15 @@ public final class NodeSettings {
             .toList());
   }
 
-  public static Contact contact(NodeConfig.Member self, DataDirectoryId disk) {
+  public static Contact contact(NodeConfig config, DataDirectoryId disk) {
+    NodeConfig.Member self = config.self();
+    String site = Objects.requireNonNullElse(config.site().name(), "");
     return new Contact(
-        disk.toString(), self.peerAddress().toString(), self.clientAddress().toString());
+        disk.toString(),
+        self.peerAddress().toString(),
+        self.clientAddress().toString(),
+        site,
+        site.equals(config.site().preferred()));
   }
 
   public static BatchSettings batchSettings(NodeConfig config) {

@@ -25,6 +25,7 @@ import io.quorumkeep.node.state.query.AuditQueries;
 import io.quorumkeep.node.state.store.StateReader;
 import io.quorumkeep.raft.RaftNode;
 import java.time.Duration;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
 /** Creates a replica's background services from the parts that they share. It starts none. */
@@ -49,7 +50,7 @@ public record ReplicaServiceFactory(
             thread(ThreadRole.BACKUP)));
   }
 
-  public MembershipServices newMembership(Runnable removed) {
+  public MembershipServices newMembership(Runnable removed, BooleanSupplier serving) {
     ReplicaSettings.Place place = settings.place();
     return new MembershipServices(
         new MembershipCoordinator.Dependencies(
@@ -57,7 +58,9 @@ public record ReplicaServiceFactory(
             ports.time(),
             commands,
             stateMachine::membership,
-            () -> stateMachine.erasure().run() == null,
+            stateMachine::erasure,
+            () -> stateMachine.features().rules(),
+            serving,
             materials::isSealed,
             place.scales(),
             witnesses),

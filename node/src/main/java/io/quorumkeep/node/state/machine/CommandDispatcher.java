@@ -140,16 +140,19 @@ final class CommandDispatcher implements CommandBody.Cases<CommandOutcome> {
     Membership before = state.membership();
     Membership.Change change =
         before.enter(enter.node(), enter.contact(), enter.isMember(), writes.nextSequence());
-    return change.after().equals(before) && change.rejection() == null
-        ? CommandOutcome.done(0, null)
-        : member(
-            "ENTER_CLUSTER",
-            change,
+    List<Detail> details =
+        new ArrayList<>(
             List.of(
                 new Detail("node", enter.node()),
                 new Detail("disk", enter.contact().disk()),
                 new Detail("peer_address", enter.contact().peerAddress()),
                 new Detail("client_address", enter.contact().clientAddress())));
+    if (!enter.contact().site().isEmpty()) {
+      details.add(new Detail("site", enter.contact().site()));
+    }
+    return change.after().equals(before) && change.rejection() == null
+        ? CommandOutcome.done(0, null)
+        : member("ENTER_CLUSTER", change, details);
   }
 
   @Override

@@ -98,6 +98,10 @@ public final class ClusterView {
     public Status {
       members = List.copyOf(members);
     }
+
+    public List<String> voters() {
+      return members.stream().filter(Member::voter).map(Member::node).toList();
+    }
   }
 
   /**

@@ -232,9 +232,52 @@ class ErasureDeciderTest {
         .isInstanceOf(CorruptLogException.class);
   }
 
+  @Test
+  void givenUnreachableListener_whenSkipped_thenTheCertificateNamesItAndTheVersionsStayPending() {
+    state = state.counting(null, material(1, 9)).counting(material(1, 9), null);
+    reach(Stage.ALL_BUT_ONE_ATTESTED);
+    assertThat(rejection(new ErasureCommand.SkipListener(2, "n2")))
+        .isEqualTo(RejectionReason.ERASURE_STEP_REFUSED);
+
+    take(new ErasureCommand.SkipListener(2, "n3"));
+
+    assertThat(state.run()).isNull();
+    assertThat(certificate.skipped()).containsExactly("n3");
+    assertThat(certificate.attestations())
+        .extracting(Attestation::member)
+        .containsExactly("n1", "n2");
+    assertThat(state.destroyed().total()).isEqualTo(1);
+  }
+
+  @Test
+  void givenNewAndReturningMembers_whenTheyJoin_thenTheErasureWaitsForBoth() {
+    reach(Stage.ALL_BUT_ONE_ATTESTED);
+    take(new ErasureCommand.JoinErasure(2, "n4"));
+    take(new ErasureCommand.SkipListener(2, "n3"));
+    take(new ErasureCommand.JoinErasure(2, "n3"));
+    assertThat(rejection(new ErasureCommand.JoinErasure(2, "n3")))
+        .isEqualTo(RejectionReason.ERASURE_STEP_REFUSED);
+
+    take(new ErasureCommand.AttestErasure(2, "n4", 1_000, 7));
+    take(new ErasureCommand.AttestErasure(2, "n3", 1_000, 7));
+
+    assertThat(certificate.skipped()).isEmpty();
+    assertThat(certificate.attestations()).hasSize(4);
+  }
+
   private ErasureCertificate certificate =
       new ErasureCertificate(
-          9, 9, NOON, NOON, NOON, "", "", 0, 0, List.of(new Attestation("n", 1, 1, NOON)));
+          9,
+          9,
+          NOON,
+          NOON,
+          NOON,
+          "",
+          "",
+          0,
+          0,
+          List.of(new Attestation("n", 1, 1, NOON)),
+          List.of());
 
   private void reach(Stage environment) {
     Stage from = stageNow();

@@ -95,6 +95,7 @@ class KeyMaterialServiceTest {
             null,
             0,
             0,
+            List.of(),
             List.of());
     KeyMaterialService materials = materials(state(1, secrets.fingerprint(1, CLUSTER), run));
 
@@ -140,6 +141,7 @@ class KeyMaterialServiceTest {
             TIME,
             0,
             0,
+            List.of(),
             List.of()));
   }
 

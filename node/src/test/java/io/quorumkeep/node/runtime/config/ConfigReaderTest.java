@@ -276,7 +276,8 @@ class ConfigReaderTest {
                         directory.resolve("pki/recovery-1.pem"),
                         directory.resolve("pki/recovery-2.pem"))),
                 new NodeConfig.Erasure(true),
-                new NodeConfig.Kubernetes(null, null)));
+                new NodeConfig.Kubernetes(null, null),
+                new NodeConfig.Site(null, null)));
   }
 
   @Test

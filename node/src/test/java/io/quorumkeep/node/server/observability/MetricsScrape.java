@@ -84,6 +84,7 @@ record MetricsScrape(Map<String, Family> families) {
             Instant.EPOCH,
             1_000,
             0,
+            List.of(),
             List.of());
     return new ErasureState(
         4,

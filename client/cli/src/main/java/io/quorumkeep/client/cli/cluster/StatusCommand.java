@@ -104,7 +104,8 @@ final class StatusCommand {
       invocation.output().print(status);
       return ExitCode.OK;
     }
-    invocation.output().print(status.toBuilder().clearRestores().build());
+    invocation.output().print(status.toBuilder().clearRestores().clearSiteWarnings().build());
+    status.getSiteWarningsList().forEach(warning -> invocation.message("warning: " + warning));
     RestoreHistory restores = new RestoreHistory();
     status.getRestoresList().forEach(restores::accept);
     PrintStream out = invocation.terminal().out();

@@ -54,13 +54,14 @@ public final class OutputPrinter {
           Map.entry(
               "ErasureCertificate",
               "number epoch complete_time turn_time destroyed_versions rewrapped attestations"
-                  + " reason"));
+                  + " skipped_listeners reason"));
 
   /** Few grants have conditions. Such a column is left out if no row has anything in it. */
   private static final String CONDITIONS = "conditions.";
 
-  /** The same for this one. A key that awaits destruction is unusable, whatever its state. */
-  private static final String DESTRUCTION = "scheduled_destruction_time";
+  /** The same for these columns. */
+  private static final List<String> OPTIONAL =
+      List.of("scheduled_destruction_time", "skipped_listeners", "site");
 
   /** What a change of them answers is short: one row says what became of them. */
   private static final List<String> SHORT = List.of("Key", "Grant", "Credential", "ArchiveImage");
@@ -197,6 +198,7 @@ public final class OutputPrinter {
             : type.getFields().stream()
                 .filter(field -> !isMessage(field) || ValueFormatter.isText(field))
                 .map(FieldDescriptor::getName)
+                .filter(path -> isWorthColumn(path, messages))
                 .toList();
     TextTable table =
         new TextTable(
@@ -211,7 +213,7 @@ public final class OutputPrinter {
   }
 
   private static boolean isWorthColumn(String path, List<? extends Message> messages) {
-    return !(path.startsWith(CONDITIONS) || path.equals(DESTRUCTION))
+    return !(path.startsWith(CONDITIONS) || OPTIONAL.contains(path))
         || messages.stream().anyMatch(message -> !cell(message, path).equals("-"));
   }
 
