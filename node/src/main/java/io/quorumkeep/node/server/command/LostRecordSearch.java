@@ -62,17 +62,20 @@ final class LostRecordSearch {
   /**
    * Searches.
    *
+   * @param archived adds the records in the backup archive, which the trails then continue
    * @param trails files, directories and topics; none for the configured topic or file
    * @throws IllegalArgumentException if a trail that was named does not continue the state
    */
-  LostAuditRecords run(List<String> trails) throws IOException {
+  LostAuditRecords run(Consumer<LostAuditRecords> archived, List<String> trails)
+      throws IOException {
     NodeSettings.witnesses(config.audit().evidence()).forEach(this::ask);
+    archived.accept(lost);
     if (trails.isEmpty()) {
       readConfigured();
       return lost;
     }
     try {
-      readFiles(trails.stream().filter(trail -> !trail.startsWith(TOPIC)).map(Path::of).toList());
+      readFiles(files(trails));
       for (String trail : trails) {
         if (trail.startsWith(TOPIC) && !readTopic(trail.substring(TOPIC.length()))) {
           throw new IllegalArgumentException(
@@ -91,6 +94,10 @@ final class LostRecordSearch {
           "cannot use --trail. Pass the old cluster's trail, or omit it and use --hold", e);
     }
     return lost;
+  }
+
+  static List<Path> files(List<String> trails) {
+    return trails.stream().filter(trail -> !trail.startsWith(TOPIC)).map(Path::of).toList();
   }
 
   private void readConfigured() throws IOException {

@@ -91,19 +91,20 @@ public final class RecoverCommand implements Callable<Integer> {
       ClusterFacts facts = state.facts();
       tellWhereItEnds(facts);
       if (!confirmed) {
-        options.begin(config, cluster, OPERATION, lastTime(facts), null);
+        options.begin(config, cluster, source(facts), null);
         options.say("Nothing was changed. Add --yes to create the new cluster.");
         return;
       }
       try (EpochSecrets secrets = secrets(config, entropy)) {
         keepNeeded(secrets, state, facts);
-        options.begin(config, cluster, OPERATION, lastTime(facts), secrets);
+        options.begin(config, cluster, source(facts), secrets);
       }
     }
   }
 
-  private static Detail lastTime(ClusterFacts facts) {
-    return new Detail("last_time", facts.logTime().toString());
+  private static RestoreOptions.Source source(ClusterFacts facts) {
+    return new RestoreOptions.Source(
+        OPERATION, new Detail("last_time", facts.logTime().toString()));
   }
 
   private void tellWhereItEnds(ClusterFacts facts) {

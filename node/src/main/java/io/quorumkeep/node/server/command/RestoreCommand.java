@@ -1,10 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorumkeep.node.server.command;
 
+import io.quorumkeep.backup.BackupArchive;
 import io.quorumkeep.backup.BackupDescription;
 import io.quorumkeep.backup.BackupException;
 import io.quorumkeep.backup.BackupFiles;
 import io.quorumkeep.backup.DirectoryFolder;
+import io.quorumkeep.backup.ObjectStore;
+import io.quorumkeep.backup.ObjectStoreProvider;
 import io.quorumkeep.node.api.operations.OperationRegistry;
 import io.quorumkeep.node.cluster.backup.BackupReader;
 import io.quorumkeep.node.crypto.EpochSecrets;
@@ -14,6 +17,7 @@ import io.quorumkeep.node.domain.audit.AuditRecord.Detail;
 import io.quorumkeep.node.runtime.config.NodeConfig;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ServiceLoader;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -26,20 +30,24 @@ import picocli.CommandLine.Option;
     description = {
       "Restores a backup into the empty data directory of the first member of a new cluster.",
       "The new cluster has a new ID and never talks to members of the old one: see"
-          + " docs/operations/backup.md."
+          + " docs/operations/backup.md.",
+      "Restoring a backup archive fences the old cluster for good: see"
+          + " docs/operations/point-in-time-restore.md."
     })
 public final class RestoreCommand implements Callable<Integer> {
-  private static final int MAX_KEY_BYTES = 4096;
+  static final String OPERATION = "RESTORE_BACKUP";
+
+  private static final int MAX_KEY_BYTES = 1 << 20;
 
   @Mixin private RestoreOptions options = new RestoreOptions();
+  @Mixin private BackupArchiveRestore archiveRestore = new BackupArchiveRestore(options);
 
   @Option(
       names = "--from",
-      converter = FileOption.class,
       required = true,
-      paramLabel = "DIR",
-      description = "The directory of the backup.")
-  private Path from = Path.of("backup");
+      paramLabel = "PLACE",
+      description = "The backup or backup archive: a directory, or s3://BUCKET/PREFIX.")
+  private String from = "backup";
 
   @Option(
       names = "--key",
@@ -56,7 +64,32 @@ public final class RestoreCommand implements Callable<Integer> {
   }
 
   private void restore(NodeConfig config) throws IOException {
-    BackupFiles files = new BackupFiles(new DirectoryFolder(from));
+    BackupArchive archive = new BackupArchive(location());
+    if (archive.exists()) {
+      try (SecretBytes unlocked = SecretBytes.takeOwnership(key())) {
+        archiveRestore.run(config, archive, unlocked);
+      }
+    } else if (archiveRestore.hasOptions()) {
+      throw new BackupException(
+          "--until, --base and --no-fence need an archive of 'backup follow', and "
+              + from
+              + " is not one");
+    } else {
+      restoreBackup(config, new BackupFiles(archive.store()));
+    }
+  }
+
+  private ObjectStore location() {
+    if (!from.contains("://")) {
+      return new DirectoryFolder(new FileOption().convert(from));
+    }
+    return ServiceLoader.load(ObjectStoreProvider.class).stream()
+        .flatMap(provider -> provider.get().open(from).stream())
+        .findFirst()
+        .orElseThrow(() -> new BackupException("--from must be a directory or s3://BUCKET/PREFIX"));
+  }
+
+  private void restoreBackup(NodeConfig config, BackupFiles files) throws IOException {
     options.say("checking the backup in " + from);
     BackupDescription backup = files.verify(read -> {});
     requireFit(backup, config);
@@ -69,8 +102,8 @@ public final class RestoreCommand implements Callable<Integer> {
       options.begin(
           config,
           cluster,
-          "RESTORE_BACKUP",
-          new Detail("backup_time", backup.takenAt().toString()),
+          new RestoreOptions.Source(
+              OPERATION, new Detail("backup_time", backup.takenAt().toString())),
           secrets);
     }
   }
@@ -79,7 +112,7 @@ public final class RestoreCommand implements Callable<Integer> {
     return FileOption.read(keyFile, MAX_KEY_BYTES);
   }
 
-  private static void requireFit(BackupDescription backup, NodeConfig config) {
+  static void requireSupported(BackupDescription backup) {
     int highest = OperationRegistry.all().highestLevel();
     if (backup.featureLevel() > highest) {
       throw new BackupException(
@@ -88,6 +121,10 @@ public final class RestoreCommand implements Callable<Integer> {
               + "; this one supports "
               + highest);
     }
+  }
+
+  static void requireFit(BackupDescription backup, NodeConfig config) {
+    requireSupported(backup);
     if (backup.cluster().equals(config.cluster().fullName())) {
       throw new BackupException(
           "the new cluster needs a cluster.name other than "

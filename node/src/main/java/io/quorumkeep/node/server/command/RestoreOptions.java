@@ -18,9 +18,11 @@ import io.quorumkeep.node.state.store.KeyValueStore;
 import io.quorumkeep.raft.ReplicaFaultException;
 import io.quorumkeep.raft.StartRefusedException;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.LoggerFactory;
@@ -80,6 +82,31 @@ final class RestoreOptions {
     void with(NodeConfig config) throws IOException;
   }
 
+  /**
+   * Where the state came from.
+   *
+   * @param operation as the audit record names it
+   * @param laterRecords adds the audit records that the source has after the state
+   * @param isIncomplete whether it has more, which could not be read
+   */
+  record Source(
+      String operation,
+      List<Detail> details,
+      Consumer<LostAuditRecords> laterRecords,
+      boolean isIncomplete) {
+    Source(String operation, Detail detail) {
+      this(operation, List.of(detail), lost -> {}, false);
+    }
+  }
+
+  void requireTrailFiles() {
+    for (Path file : LostRecordSearch.files(trails)) {
+      if (!Files.isReadable(file)) {
+        throw new BackupException("cannot read --trail " + file);
+      }
+    }
+  }
+
   /** Works, and says on one line for each cause why that cannot be done. */
   int run(Work work) {
     if (person.length() > MAX_TEXT || reason.length() > MAX_TEXT) {
@@ -103,34 +130,33 @@ final class RestoreOptions {
   /**
    * Finds out what followed the state in the new cluster's store, and begins the cluster.
    *
-   * @param operation as the audit record names it
    * @param secrets null to say what would happen, and change nothing
    */
   void begin(
       NodeConfig node,
       SuccessorDataDirectory cluster,
-      String operation,
-      Detail known,
+      Source source,
       @Nullable EpochSecrets secrets)
       throws IOException {
     LostRecordSearch search = new LostRecordSearch(node, cluster.store(), this::say);
-    LostAuditRecords lost = search.run(trails);
+    LostAuditRecords lost = search.run(source.laterRecords(), trails);
     List<Detail> details =
-        Stream.of(
-                known,
-                new Detail("by", person),
-                new Detail("reason", reason),
-                new Detail("row_digest", rowsChanged ? "mismatch" : ""))
+        Stream.concat(
+                source.details().stream(),
+                Stream.of(
+                    new Detail("by", person),
+                    new Detail("reason", reason),
+                    new Detail("row_digest", rowsChanged ? "mismatch" : "")))
             .filter(detail -> !detail.value().isEmpty())
             .toList();
     RestoreEntry.Cause cause =
         new RestoreEntry.Cause(
-            operation,
+            source.operation(),
             node.node(),
             NodeSettings.nodePrincipal(node),
             details,
             new SystemTime().now(),
-            hold || search.isWitnessSilent());
+            hold || source.isIncomplete() || search.isWitnessSilent());
     if (secrets == null) {
       new DataLossReport(
               lost,

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorumkeep.client.cli.backup;
 
+import io.quorumkeep.backup.BackupArchive;
 import io.quorumkeep.backup.BackupDescription;
 import io.quorumkeep.backup.BackupFiles;
 import io.quorumkeep.backup.Folder;
@@ -61,6 +62,7 @@ public final class BackupCommands {
                 .argument("BACKUP", BACKUP)
                 .flag("--out", "FILE", "A new file that only you can read. Default: a pipe.")
                 .does(BackupCommands::unlock)),
+        BackupDrillCommand.command(),
         CliCommand.of(
                 "copy",
                 "Copies a backup to a new location and verifies the copy.",
@@ -178,7 +180,12 @@ public final class BackupCommands {
         .butNoTerminal(OutputTarget.NO_BYTES)
         .take(
             out -> {
-              BackupFiles files = new BackupFiles(BackupLocations.at(invocation.argument(0)));
+              BackupArchive archive = new BackupArchive(BackupLocations.at(invocation.argument(0)));
+              if (archive.exists()) {
+                new BackupArchiveUnlocker(invocation, out).unlock(archive);
+                return "";
+              }
+              BackupFiles files = new BackupFiles(archive.store());
               try (OpenedBackupKeys keys =
                   RecoveryKeyFlags.key(invocation).openBackup(files.sealedKeys())) {
                 out.write(keys.mapPayload(bytes -> bytes));

@@ -3,6 +3,7 @@ package io.quorumkeep.client.cli.backup;
 
 import io.quorumkeep.backup.DirectoryFolder;
 import io.quorumkeep.backup.Folder;
+import io.quorumkeep.backup.ObjectStore;
 import io.quorumkeep.client.cli.args.UsageException;
 import io.quorumkeep.client.cli.io.InputFiles;
 import io.quorumkeep.client.cli.s3.S3Folder;
@@ -20,7 +21,7 @@ final class BackupLocations {
 
   private BackupLocations() {}
 
-  static Folder at(String name) {
+  static ObjectStore at(String name) {
     if (name.equals(InputFiles.STANDARD)) {
       throw new UsageException("a backup has several files; name a directory, and use 'tar'");
     }

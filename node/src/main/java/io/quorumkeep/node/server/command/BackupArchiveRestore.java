@@ -1,0 +1,181 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorumkeep.node.server.command;
+
+import io.quorumkeep.audit.SignedNote;
+import io.quorumkeep.backup.ArchiveCatalog;
+import io.quorumkeep.backup.ArchivePosition;
+import io.quorumkeep.backup.ArchiveSegment;
+import io.quorumkeep.backup.BackupArchive;
+import io.quorumkeep.backup.UnlockedArchiveKeys;
+import io.quorumkeep.common.CompletionExceptions;
+import io.quorumkeep.node.audit.witness.HttpWitnessClient;
+import io.quorumkeep.node.cluster.backup.BackupArchiveReplay;
+import io.quorumkeep.node.cluster.backup.PointInTimeRestore;
+import io.quorumkeep.node.cluster.backup.RestorePoint;
+import io.quorumkeep.node.crypto.EpochSecrets;
+import io.quorumkeep.node.crypto.SecretBytes;
+import io.quorumkeep.node.crypto.SystemEntropy;
+import io.quorumkeep.node.domain.audit.AuditRecord.Detail;
+import io.quorumkeep.node.runtime.config.NodeConfig;
+import io.quorumkeep.node.runtime.time.SystemTime;
+import io.quorumkeep.node.server.setup.NodeSettings;
+import io.quorumkeep.node.server.setup.ReplicaSettings;
+import java.io.IOException;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.CompletionException;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.ITypeConverter;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.TypeConversionException;
+
+/** The options and steps of {@code restore} that apply only to a backup archive. */
+final class BackupArchiveRestore {
+  private final RestoreOptions options;
+
+  @Option(
+      names = "--until",
+      converter = PointOption.class,
+      paramLabel = "TIME|record:N",
+      description =
+          "Go back to this time (RFC 3339) or audit record. Later keys and versions are lost."
+              + " Default: the end of the archive.")
+  private RestorePoint until = RestorePoint.END;
+
+  @Option(
+      names = "--base",
+      paramLabel = "NAME",
+      description = "Start from this folder in the archive's bases/, if the newest is corrupt.")
+  private @Nullable String baseName;
+
+  @Option(
+      names = "--no-fence",
+      description =
+          "Neither close the archive nor notify the witnesses: for a rehearsal, or a read-only"
+              + " archive.")
+  private boolean noFence;
+
+  static final class PointOption implements ITypeConverter<RestorePoint> {
+    @Override
+    public RestorePoint convert(String text) {
+      try {
+        return RestorePoint.parse(text);
+      } catch (IllegalArgumentException e) {
+        throw new TypeConversionException(String.valueOf(e.getMessage()));
+      }
+    }
+  }
+
+  BackupArchiveRestore(RestoreOptions options) {
+    this.options = options;
+  }
+
+  boolean hasOptions() {
+    return !until.equals(RestorePoint.END) || baseName != null || noFence;
+  }
+
+  void run(NodeConfig config, BackupArchive archive, SecretBytes unlocked) throws IOException {
+    // Closing cannot be undone, so first refuse what can be refused without a replay.
+    ArchiveSegment head = archive.requireHead();
+    BackupArchiveReplay replay = replay(archive, head, unlocked);
+    ArchiveCatalog.Base base = replay.baseFor(until, baseName);
+    RestoreCommand.requireFit(base.description(), config);
+    replay.checkKeys(base);
+    options.requireTrailFiles();
+    try (SuccessorDataDirectory cluster = SuccessorDataDirectory.in(config, new SystemEntropy())) {
+      String successor = config.cluster().fullName();
+      ArchiveSegment last = noFence ? head : close(archive, successor);
+      if (head.isClosingMarker() || (!noFence && !last.successor().equals(successor))) {
+        options.say(
+            "warning: an earlier restore, as "
+                + last.successor()
+                + ", closed this archive. If that cluster has served clients, stop it and restore"
+                + " its own archive instead. Restore only one node: the others join it.");
+      }
+      restore(config, replay(archive, last, unlocked), cluster);
+    }
+  }
+
+  private ArchiveSegment close(BackupArchive archive, String successor) throws IOException {
+    try {
+      ArchiveSegment marker = archive.close(successor);
+      options.say("The archive is closed: it confirms nothing more to the old cluster.");
+      return marker;
+    } catch (IOException e) {
+      throw new IOException(
+          "cannot close the archive. Get write access, or stop the old cluster and use --no-fence",
+          e);
+    }
+  }
+
+  private BackupArchiveReplay replay(
+      BackupArchive archive, ArchiveSegment head, SecretBytes unlocked) {
+    return new BackupArchiveReplay(
+        archive,
+        head,
+        keys ->
+            SecretBytes.takeOwnership(unlocked.lend(all -> UnlockedArchiveKeys.find(all, keys))),
+        ReplicaSettings.rulesOfThisBuild(),
+        options::say);
+  }
+
+  private void restore(
+      NodeConfig config, BackupArchiveReplay replay, SuccessorDataDirectory cluster)
+      throws IOException {
+    ArchiveCatalog.Base base = replay.baseFor(until, baseName);
+    replay.checkKeys(base);
+    try (EpochSecrets secrets = new EpochSecrets();
+        ScratchStores scratch = new ScratchStores(cluster.data());
+        PointInTimeRestore restore = new PointInTimeRestore(replay, scratch::open, options::say)) {
+      ArchivePosition reached = restore.restore(base, until, cluster.store(), secrets);
+      options.say(
+          "restored to "
+              + BackupArchiveReplay.describe(reached)
+              + ", chain head "
+              + reached.auditHead());
+      if (!noFence && !config.audit().evidence().witnesses().isEmpty()) {
+        // Before the search for lost records, so that the witnesses' checkpoints are final.
+        notifyWitnesses(
+            config,
+            restore
+                .latest()
+                .map(state -> new RestoredKeys(state.rows(), state.secrets()))
+                .orElseGet(() -> new RestoredKeys(cluster.store(), secrets)));
+      } else {
+        options.say("warning: no witness was notified. If the old cluster still runs, stop it.");
+      }
+      List<Detail> details =
+          List.of(
+              new Detail("backup_time", reached.time().toString()),
+              new Detail("until", until.equals(RestorePoint.END) ? "" : until.toString()),
+              new Detail("archive_closed", Boolean.toString(!noFence)));
+      RestoreOptions.Source source =
+          new RestoreOptions.Source(
+              RestoreCommand.OPERATION,
+              details,
+              lost -> restore.addLostRecords(reached, lost),
+              restore.isIncomplete());
+      options.begin(config, cluster, source, secrets);
+    }
+  }
+
+  private void notifyWitnesses(NodeConfig config, RestoredKeys keys) {
+    SignedNote notice = keys.signNotice(config.cluster().fullName(), new SystemTime().now());
+    for (NodeConfig.WitnessAddress address : config.audit().evidence().witnesses()) {
+      HttpWitnessClient witness = NodeSettings.witness(address, "");
+      String name = witness.key().name();
+      try {
+        witness.addSuccessor(notice).join();
+        options.say("the witness " + name + " now tells the old cluster that it has a successor");
+      } catch (CompletionException e) {
+        Throwable cause = CompletionExceptions.unwrap(e);
+        options.say(
+            "warning: the witness "
+                + name
+                + " was not notified: "
+                + Objects.toString(cause.getMessage(), cause.toString())
+                + ". If the old cluster still runs, stop it.");
+      }
+    }
+  }
+}
