@@ -116,7 +116,8 @@ public final class Node implements AutoCloseable {
                 (machine, handlers) -> RatisNode.start(raft, machine, handlers, halt),
                 RocksKeyValueStore.open(
                     data.resolve("store"),
-                    RocksTuning.DEFAULT.withBlockCache(config.store().blockCacheBytes())),
+                    RocksTuning.DEFAULT.withBlockCache(config.store().blockCacheBytes()),
+                    halt),
                 keyring,
                 root.shares(),
                 algorithms::passes,

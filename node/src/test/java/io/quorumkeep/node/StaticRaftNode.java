@@ -17,6 +17,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
 /** A member of a log without Ratis, whose members never change. */
@@ -105,4 +106,12 @@ public class StaticRaftNode implements RaftNode {
   public void close() {
     // Nothing is open.
   }
+
+  @Override
+  public String diskProblem() {
+    return "";
+  }
+
+  @Override
+  public void scrub(LongConsumer pace) {}
 }

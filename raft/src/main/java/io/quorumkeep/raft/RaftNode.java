@@ -7,6 +7,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
 /** A running member of the cluster. */
@@ -71,6 +72,18 @@ public interface RaftNode extends AutoCloseable {
 
   /** Why this node can do nothing more until its process starts again; empty if it can. */
   String problem();
+
+  /** Why this node cannot write its log at the moment; empty if it can. */
+  String diskProblem();
+
+  /**
+   * Reads the log, its metadata and the newest snapshot once, on the caller's thread. It repairs
+   * what it can from memory or from the state.
+   *
+   * @param pace is told the size of each file that was read; it may block, or throw to cancel
+   * @throws ReplicaFaultException for other damage
+   */
+  void scrub(LongConsumer pace);
 
   /** Leaves, after applying what is known to be committed. The state machine stays open. */
   @Override

@@ -29,6 +29,16 @@ public final class ReplicaFaultException extends RuntimeException {
     this.kind = kind;
   }
 
+  /** A fault of the kind {@link Kind#DAMAGED}. The message names the file. */
+  public static ReplicaFaultException damaged(String message) {
+    return new ReplicaFaultException(Kind.DAMAGED, message);
+  }
+
+  /** The same, with what the layer below reported. */
+  public static ReplicaFaultException damaged(String message, Throwable cause) {
+    return new ReplicaFaultException(Kind.DAMAGED, message, cause);
+  }
+
   /** Returns the first fault in the cause chain of {@code failure}, or null if there is none. */
   public static @Nullable ReplicaFaultException find(Throwable failure) {
     for (Throwable cause = failure; cause != null; cause = cause.getCause()) {

@@ -7,10 +7,10 @@ import java.nio.file.Path;
 /**
  * The state machine that the cluster replicates.
  *
- * <p>All methods but {@link #role} and {@link #checkpoint} are called by one thread at a time, in
- * log order, on every node. The adapter never calls {@link #apply} with an index at or below {@link
- * #applied()}. Anything thrown here stops the process: a replica that skips an entry has left the
- * cluster without saying so.
+ * <p>All methods but {@link #role}, {@link #checkpoint} and the two that verify are called by one
+ * thread at a time, in log order, on every node. The adapter never calls {@link #apply} with an
+ * index at or below {@link #applied()}. Anything thrown here stops the process: a replica that
+ * skips an entry has left the cluster without saying so.
  */
 public interface ReplicatedStateMachine {
   /**
@@ -30,6 +30,19 @@ public interface ReplicatedStateMachine {
    * @return the position of the last entry in what was written. Entries up to there may be purged
    */
   LogPosition checkpoint(Path directory);
+
+  /**
+   * Checks one file of a checkpoint against the checksums inside it: before it enters a snapshot,
+   * and when it arrives from the leader. For damage, a {@link ReplicaFaultException} is in the
+   * cause chain. That halts this node only if the file is its own.
+   */
+  default void verifyFile(Path file) {}
+
+  /**
+   * Checks a whole checkpoint from the leader before it replaces anything. Throwing rejects it, and
+   * halts nobody.
+   */
+  default void verify(Path directory) {}
 
   /**
    * Replaces all state by that of a verified checkpoint, whose files must not be changed: link or

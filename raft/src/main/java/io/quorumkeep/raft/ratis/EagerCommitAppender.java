@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  * follower was told.
  */
 final class EagerCommitAppender extends GrpcLogAppender {
-  private final CommitNotifier notifier;
+  private final EagerCommitRpc.Dependencies deps;
   private final ListenerCatchUpWorkaround welcome;
   private final SnapshotSender snapshots;
   private volatile long wanted = -1;
@@ -33,13 +33,13 @@ final class EagerCommitAppender extends GrpcLogAppender {
   private boolean lacksLog;
 
   EagerCommitAppender(
-      CommitNotifier notifier,
+      EagerCommitRpc.Dependencies deps,
       Function<RaftPeer, ManagedChannel> connect,
       RaftServer.Division server,
       LeaderState state,
       FollowerInfo follower) {
     super(server, state, follower);
-    this.notifier = notifier;
+    this.deps = deps;
     this.welcome = new ListenerCatchUpWorkaround(server, follower);
     this.snapshots = new SnapshotSender(this, () -> connect.apply(follower.getPeer()));
   }
@@ -126,11 +126,16 @@ final class EagerCommitAppender extends GrpcLogAppender {
 
   @Override
   public void run() throws IOException {
-    notifier.add(this);
+    deps.news().add(this);
     try {
       super.run();
+    } catch (RaftLogIOException e) {
+      if (isRunning()) {
+        deps.logUnreadable().run();
+      }
+      throw e;
     } finally {
-      notifier.remove(this);
+      deps.news().remove(this);
     }
   }
 }

@@ -25,7 +25,11 @@ final class EagerCommitRpc implements RpcType {
   private static final String PARTS = "quorumkeep.parts";
 
   /** What this transport needs that Ratis does not know. */
-  record Dependencies(CommitNotifier news, PeerCredentials credentials, RaftMembership members) {}
+  record Dependencies(
+      CommitNotifier news,
+      PeerCredentials credentials,
+      RaftMembership members,
+      Runnable logUnreadable) {}
 
   public EagerCommitRpc() {}
 
@@ -75,7 +79,7 @@ final class EagerCommitRpc implements RpcType {
     @Override
     public LogAppender newLogAppender(
         RaftServer.Division server, LeaderState state, FollowerInfo follower) {
-      return new EagerCommitAppender(deps.news(), this::connect, server, state, follower);
+      return new EagerCommitAppender(deps, this::connect, server, state, follower);
     }
 
     /** Beside the connection that Ratis has. */

@@ -1,14 +1,18 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorumkeep.raft.ratis;
 
+import io.quorumkeep.raft.ReplicaFaultException;
+import io.quorumkeep.raft.ReplicatedStateMachine;
 import io.quorumkeep.raft.snapshot.SnapshotDamagedException;
 import io.quorumkeep.raft.snapshot.SnapshotDirectory;
 import io.quorumkeep.raft.snapshot.SnapshotManifest;
 import io.quorumkeep.raft.snapshot.SnapshotManifest.FileDigest;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -32,6 +36,10 @@ final class IncomingSnapshots {
 
   private final Path directory;
   private final Map<String, FileDigest> read = new HashMap<>();
+
+  /** Files of the newest transfer whose blocks were checked. */
+  private final Set<FileDigest> checked = new HashSet<>();
+
   private Path newest;
   private long lastChange;
   private int idlePolls;
@@ -54,7 +62,7 @@ final class IncomingSnapshots {
   }
 
   /** Looks, about once a second, at what has arrived since. */
-  void poll(Runnable pace) throws IOException {
+  void poll(ReplicatedStateMachine stateMachine, Runnable pace) throws IOException {
     List<Path> transfers = transfers();
     if (transfers.isEmpty()) {
       read.clear();
@@ -68,12 +76,27 @@ final class IncomingSnapshots {
     removeAllButFirst(transfers);
     for (SnapshotDirectory snapshot : SnapshotStore.sealed(newest)) {
       snapshot.readArrived(read, pace);
+      checkBlocks(snapshot, read.values(), stateMachine);
+    }
+  }
+
+  /** A matching digest shows only that the leader has the same bytes, which may be corrupt. */
+  private void checkBlocks(
+      SnapshotDirectory snapshot,
+      Collection<FileDigest> files,
+      ReplicatedStateMachine stateMachine) {
+    for (FileDigest file : files) {
+      if (!checked.contains(file)) {
+        stateMachine.verifyFile(snapshot.path().resolve(file.name()));
+        checked.add(file);
+      }
     }
   }
 
   private void follow(Path transfer) throws IOException {
     long change = new SnapshotDirectory(transfer).lastChange();
     if (!transfer.equals(newest)) {
+      checked.clear();
       read.clear();
     }
     idlePolls = transfer.equals(newest) && change == lastChange ? idlePolls + 1 : 0;
@@ -86,7 +109,7 @@ final class IncomingSnapshots {
    *
    * @throws SnapshotDamagedException naming the file
    */
-  SnapshotManifest verify() throws IOException {
+  SnapshotManifest verify(ReplicatedStateMachine stateMachine) throws IOException {
     List<Path> transfers = transfers();
     if (transfers.isEmpty()) {
       throw new SnapshotDamagedException(directory, "has no snapshot from the leader");
@@ -98,12 +121,18 @@ final class IncomingSnapshots {
         throw new SnapshotDamagedException(newest, "has " + snapshots.size() + " snapshots");
       }
       SnapshotManifest manifest = snapshots.get(0).verify(Set.copyOf(read.values()), () -> {});
+      checkBlocks(snapshots.get(0), manifest.files(), stateMachine);
+      stateMachine.verify(snapshots.get(0).state());
       snapshots.get(0).force();
       removeAllButFirst(transfers);
       return manifest;
-    } catch (SnapshotDamagedException e) {
+    } catch (RuntimeException e) {
       new SnapshotDirectory(newest).delete();
-      throw e;
+      // The fault is the leader's, so it must not be in the cause chain.
+      ReplicaFaultException fault = ReplicaFaultException.find(e);
+      throw fault == null
+          ? e
+          : new SnapshotDamagedException(newest, "was rejected: " + fault.getMessage());
     } finally {
       read.clear();
     }

@@ -2,8 +2,8 @@
 package io.quorumkeep.raft.ratis;
 
 import io.quorumkeep.raft.LogPosition;
+import io.quorumkeep.raft.ReplicaFaultException;
 import io.quorumkeep.raft.ReplicatedStateMachine;
-import io.quorumkeep.raft.StartRefusedException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -28,10 +28,8 @@ import org.jspecify.annotations.Nullable;
 final class LogSegmentInspector {
   private static final Pattern CLOSED = Pattern.compile("log_(\\d+)-(\\d+)");
   private static final Pattern OPEN = Pattern.compile("log_inprogress_(\\d+)(?:\\..*)?");
+  private static final long OPEN_END = Long.MAX_VALUE - 1;
   private static final SizeInBytes MAX_ENTRY = SizeInBytes.valueOf(8L << 20);
-
-  private static final String REMEDY =
-      ". Remove the whole directory of this node and let it join as a new member";
 
   private final List<Segment> segments;
 
@@ -64,7 +62,7 @@ final class LogSegmentInspector {
    *
    * @param snapshot the index that is in a snapshot, with everything before
    * @return the log without the files before the gap
-   * @throws StartRefusedException if the snapshot does not have what is missing
+   * @throws ReplicaFaultException if the snapshot does not have what is missing
    */
   LogSegmentInspector withoutGap(long snapshot) throws IOException {
     for (int i = segments.size() - 1; i > 0; i--) {
@@ -72,12 +70,7 @@ final class LogSegmentInspector {
       long last = segments.get(i - 1).last();
       if (last + 1 < next.first()) {
         if (snapshot + 1 < next.first()) {
-          throw new StartRefusedException(
-              "there is no log file with the entries between "
-                  + last
-                  + " and "
-                  + next.first()
-                  + REMEDY);
+          throw ReplicaFaultException.damaged("the log file before " + next.file() + " is missing");
         }
         for (Segment old : segments.subList(0, i)) {
           Files.delete(old.file());
@@ -86,6 +79,16 @@ final class LogSegmentInspector {
       }
     }
     return this;
+  }
+
+  /** The oldest first. */
+  List<Segment> segments() {
+    return segments;
+  }
+
+  /** Checks every closed file. Ratis would fail on a damaged one without saying why. */
+  void verifyClosed() {
+    segments.stream().filter(each -> !each.isOpen()).forEach(each -> each.verify(each.last()));
   }
 
   /** The index at which the log begins, or -1 if it is empty. */
@@ -101,7 +104,7 @@ final class LogSegmentInspector {
   /**
    * The last entry that can be read, or {@link LogPosition#NONE}.
    *
-   * @throws StartRefusedException if a file is damaged so that it shows
+   * @throws ReplicaFaultException if a file is damaged so that it shows
    */
   LogPosition last() {
     for (int i = segments.size() - 1; i >= 0; i--) {
@@ -167,7 +170,9 @@ final class LogSegmentInspector {
           null,
           reader);
     } catch (IOException | IllegalStateException e) {
-      throw new StartRefusedException("the log file " + segment.file() + " is damaged" + REMEDY, e);
+      // Ratis reports corruption and I/O errors alike.
+      LogSegmentVerifier.verifyAll(segment.file());
+      throw new IllegalStateException("cannot read the log file " + segment.file(), e);
     }
   }
 
@@ -178,9 +183,19 @@ final class LogSegmentInspector {
     }
     Matcher open = OPEN.matcher(file.getFileName().toString());
     return open.matches() && Files.size(file) > 0
-        ? new Segment(file, Long.parseLong(open.group(1)), Long.MAX_VALUE - 1)
+        ? new Segment(file, Long.parseLong(open.group(1)), OPEN_END)
         : null;
   }
 
-  private record Segment(Path file, long first, long last) {}
+  /** One file of the log. The open one has no last index yet. */
+  record Segment(Path file, long first, long last) {
+    boolean isOpen() {
+      return last == OPEN_END;
+    }
+
+    /** Checks that its entries up to an index are there and intact. Returns the bytes read. */
+    long verify(long upTo) {
+      return LogSegmentVerifier.verify(file, Math.min(last, upTo) - first + 1);
+    }
+  }
 }

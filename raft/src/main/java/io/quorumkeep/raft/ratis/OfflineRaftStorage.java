@@ -1,7 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorumkeep.raft.ratis;
 
+import io.quorumkeep.raft.HaltPolicy;
 import io.quorumkeep.raft.LogPosition;
+import io.quorumkeep.raft.ReplicaFaultException;
 import io.quorumkeep.raft.ReplicatedStateMachine;
 import io.quorumkeep.raft.StartRefusedException;
 import io.quorumkeep.raft.config.RaftSettings;
@@ -31,7 +33,8 @@ public final class OfflineRaftStorage {
    *
    * @param directory that of the member's {@link RaftSettings}
    * @param copy is changed; the state of the member stays as it is
-   * @throws StartRefusedException if the log does not reach what the member knew to be committed
+   * @throws StartRefusedException if the log is damaged, or does not reach what the member knew to
+   *     be committed
    */
   public static void catchUp(Path directory, ReplicatedStateMachine copy) {
     try {
@@ -39,10 +42,13 @@ public final class OfflineRaftStorage {
       Path current = group.resolve("current");
       UUID clusterId = UUID.fromString(group.getFileName().toString());
       try (HighWaterMark mark =
-          HighWaterMark.open(directory.resolve("high-water-mark"), Files.exists(current))) {
+          HighWaterMark.open(
+              directory.resolve("high-water-mark"), Files.exists(current), HaltPolicy.process())) {
         new StartupRecovery(group, copy, new SnapshotStore(clusterId, group)).run(mark);
       }
       LogSegmentInspector.in(current).applyTo(copy);
+    } catch (ReplicaFaultException e) {
+      throw new StartRefusedException(String.valueOf(e.getMessage()), e);
     } catch (IOException e) {
       throw new UncheckedIOException("cannot read the log in " + directory, e);
     }
@@ -75,7 +81,7 @@ public final class OfflineRaftStorage {
       throw new StartRefusedException("a log already exists in " + group + "");
     }
     LogPosition position = state.applied();
-    try (HighWaterMark mark = RatisNode.openMark(settings)) {
+    try (HighWaterMark mark = RatisNode.openMark(settings, HaltPolicy.process())) {
       try (RaftStorage storage =
           RaftStorage.newBuilder()
               .setDirectory(group.toFile())

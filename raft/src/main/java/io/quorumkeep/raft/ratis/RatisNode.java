@@ -1,15 +1,15 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorumkeep.raft.ratis;
 
-import com.google.protobuf.ByteString;
 import io.quorumkeep.common.DaemonThreads;
+import io.quorumkeep.common.Fsync;
 import io.quorumkeep.raft.HaltPolicy;
-import io.quorumkeep.raft.LogPosition;
 import io.quorumkeep.raft.Peer;
 import io.quorumkeep.raft.PeerChannel;
 import io.quorumkeep.raft.PeerId;
 import io.quorumkeep.raft.RaftNode;
 import io.quorumkeep.raft.RaftStatus;
+import io.quorumkeep.raft.ReplicaFaultException;
 import io.quorumkeep.raft.ReplicatedLog;
 import io.quorumkeep.raft.ReplicatedStateMachine;
 import io.quorumkeep.raft.RetainedHistory;
@@ -35,22 +35,18 @@ import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
-import org.apache.ratis.conf.Parameters;
-import org.apache.ratis.conf.RaftProperties;
-import org.apache.ratis.grpc.GrpcConfigKeys;
+import java.util.function.LongConsumer;
 import org.apache.ratis.proto.RaftProtos.RoleInfoProto;
 import org.apache.ratis.proto.RaftProtos.ServerRpcProto;
 import org.apache.ratis.protocol.ClientId;
 import org.apache.ratis.protocol.RaftClientAsynchronousProtocol;
-import org.apache.ratis.protocol.RaftGroup;
 import org.apache.ratis.protocol.RaftGroupId;
 import org.apache.ratis.protocol.RaftPeer;
 import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.server.DivisionInfo;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.RaftServerRpcWithProxy;
-import org.apache.ratis.server.storage.RaftStorage;
-import org.apache.ratis.util.ExitUtils;
+import org.apache.ratis.server.raftlog.RaftLog;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -77,12 +73,17 @@ public final class RatisNode implements RaftNode {
   private final GrpcPeerChannel channel;
   private final PeerCredentials credentials;
   private final RatisLog log;
+  private final LogScrubber logScrubber;
+  private final DiskStallDetector diskStall;
   private final PeerId self;
   private final long longestSilenceMillis;
   private final ScheduledExecutorService background;
 
   private RatisNode(
-      RaftSettings settings, Assembly parts, RaftServer.Division division, HaltPolicy haltPolicy) {
+      RaftSettings settings,
+      RatisAssembly parts,
+      RaftServer.Division division,
+      HaltPolicy haltPolicy) {
     this.server = division.getRaftServer();
     this.division = division;
     this.members = parts.members();
@@ -107,6 +108,11 @@ public final class RatisNode implements RaftNode {
     this.background = newBackground(self);
     this.stepDown = new LeaderStepDown(division, requests, settings.electionTimeouts());
     this.life = new ServerShutdownWatchdog(division, haltPolicy);
+    this.logScrubber = parts.logScrubber();
+    RaftLog raftLog = division.getRaftLog();
+    this.diskStall =
+        new DiskStallDetector(
+            () -> raftLog.getNextIndex() - 1, raftLog::getFlushIndex, System::nanoTime);
     List<Peer> otherFirst =
         settings.joins()
             ? List.of()
@@ -119,6 +125,7 @@ public final class RatisNode implements RaftNode {
     List<Runnable> watches =
         List.of(
             life,
+            diskStall,
             new LeadershipWatchdog(division, stepDown, settings.electionTimeouts()),
             new VoteEligibilityCheck(ballot, division, requests, channel, otherFirst),
             new PeerAddressUpdater(server, members),
@@ -134,8 +141,8 @@ public final class RatisNode implements RaftNode {
    *
    * @param handlers answer other nodes, by the name of the method
    * @param haltPolicy is called when the node can no longer be a faithful replica
-   * @throws StartRefusedException if what is on disk does not reach what this node knew to be
-   *     committed, or nothing there is durable
+   * @throws ReplicaFaultException if its files are damaged, or hold entries that the cluster lost
+   * @throws StartRefusedException if they belong to another cluster, or are not durable
    */
   public static RaftNode start(
       RaftSettings settings,
@@ -156,10 +163,10 @@ public final class RatisNode implements RaftNode {
     HighWaterMark mark = null;
     RaftServer server = null;
     try {
-      mark = openMark(settings);
+      mark = openMark(settings, haltPolicy);
       RatisStorageDirectory current =
           new RatisStorageDirectory(groupDirectory(settings), force, haltPolicy);
-      Assembly parts = Assembly.of(settings, stateMachine, mark, current, haltPolicy);
+      RatisAssembly parts = RatisAssembly.of(settings, stateMachine, mark, current, haltPolicy);
       server = parts.newServer(settings, handlers);
       server.start();
       RaftServer.Division division = server.getDivision(groupId(settings));
@@ -261,6 +268,23 @@ public final class RatisNode implements RaftNode {
   }
 
   @Override
+  public String diskProblem() {
+    return diskStall.problem();
+  }
+
+  @Override
+  public void scrub(LongConsumer pace) {
+    try {
+      mark.scrub();
+      current.scrub();
+    } catch (IOException e) {
+      throw new UncheckedIOException("cannot scrub the metadata of the log", e);
+    }
+    logScrubber.run(pace);
+    stateMachine.snapshots().scrub(pace);
+  }
+
+  @Override
   public void close() {
     life.closing();
     background.shutdownNow();
@@ -321,21 +345,22 @@ public final class RatisNode implements RaftNode {
         || role.getFollowerInfo().getLeaderInfo().getLastRpcElapsedTimeMs() > longestSilenceMillis;
   }
 
-  /** Two threads, because closing a dead connection can take seconds. */
+  /** Three threads, because closing a dead connection can take seconds, and so can the disk. */
   private static ScheduledExecutorService newBackground(PeerId self) {
-    return Executors.newScheduledThreadPool(2, DaemonThreads.factory(self + "-raft-background"));
+    return Executors.newScheduledThreadPool(3, DaemonThreads.factory(self + "-raft-background"));
   }
 
-  static HighWaterMark openMark(RaftSettings settings) throws IOException {
-    Files.createDirectories(logDirectory(settings));
+  static HighWaterMark openMark(RaftSettings settings, HaltPolicy haltPolicy) throws IOException {
+    Fsync.createDirectories(logDirectory(settings));
     DurableDirectories.require(settings.directory(), settings.allowNonDurableDirectories());
     DurableDirectories.force(settings.directory().resolveSibling("."));
     return HighWaterMark.open(
         settings.directory().resolve("high-water-mark"),
-        Files.exists(groupDirectory(settings).resolve("current")));
+        Files.exists(groupDirectory(settings).resolve("current")),
+        haltPolicy);
   }
 
-  private static Path logDirectory(RaftSettings settings) {
+  static Path logDirectory(RaftSettings settings) {
     return settings.directory().resolve("log");
   }
 
@@ -343,7 +368,7 @@ public final class RatisNode implements RaftNode {
     return logDirectory(settings).resolve(settings.clusterId().toString());
   }
 
-  private static RaftGroupId groupId(RaftSettings settings) {
+  static RaftGroupId groupId(RaftSettings settings) {
     return RaftGroupId.valueOf(settings.clusterId());
   }
 
@@ -358,90 +383,6 @@ public final class RatisNode implements RaftNode {
       if (mark != null) {
         mark.close();
       }
-    }
-  }
-
-  /** What a node is made of before it speaks to anybody. */
-  private record Assembly(
-      RaftMembership members,
-      PeerCredentials credentials,
-      CommitNotifier news,
-      RatisStateMachine stateMachine,
-      HighWaterMark mark,
-      RatisStorageDirectory current,
-      VoteGuard ballot) {
-
-    /** Looks at the disk, and puts the parts together. */
-    static Assembly of(
-        RaftSettings settings,
-        ReplicatedStateMachine stateMachine,
-        HighWaterMark mark,
-        RatisStorageDirectory current,
-        HaltPolicy haltPolicy)
-        throws IOException {
-      RaftMembership members = new RaftMembership(settings.initialPeers());
-      Path group = groupDirectory(settings);
-      SnapshotStore snapshotStore = new SnapshotStore(settings.clusterId(), group);
-      new StartupRecovery(group, stateMachine, snapshotStore).run(mark);
-      // Last, because a member that is refused must not lose its vote.
-      VoteGuard ballot =
-          VoteGuard.open(settings.directory(), Files.exists(group.resolve("current")));
-      return new Assembly(
-          members,
-          new PeerCredentials(settings.tls(), settings.self().id(), members),
-          new CommitNotifier(),
-          new RatisStateMachine(
-              settings.self().id().value(),
-              stateMachine,
-              snapshotStore,
-              mark,
-              current,
-              haltPolicy,
-              settings.limits()),
-          mark,
-          current,
-          ballot);
-    }
-
-    /** Something, if this member has ever had a part in a cluster. */
-    private CompletableFuture<ByteString> history() {
-      return CompletableFuture.completedFuture(
-          mark.position().equals(LogPosition.NONE)
-              ? ByteString.EMPTY
-              : ByteString.copyFromUtf8(mark.position().toString()));
-    }
-
-    RaftServer newServer(RaftSettings settings, Map<String, PeerChannel.Handler> others)
-        throws IOException {
-      Map<String, PeerChannel.Handler> handlers = new TreeMap<>(others);
-      handlers.put(VoteEligibilityCheck.METHOD, (caller, nothing) -> history());
-      // Where Ratis would end the process, such as for a port in use, it throws instead.
-      ExitUtils.disableSystemExit();
-      RaftProperties properties = RatisProperties.of(settings, logDirectory(settings));
-      Parameters parameters = new Parameters();
-      EagerCommitRpc.set(parameters, new EagerCommitRpc.Dependencies(news, credentials, members));
-      GrpcConfigKeys.Server.setServicesCustomizer(
-          parameters,
-          new PeerServerCustomizer(
-              new PeerAuthorizer(
-                  credentials.certificates(), ballot, current, PeerService.openMethods(handlers)),
-              handlers));
-      RaftServer server =
-          RaftServer.newBuilder()
-              .setServerId(RaftPeerId.valueOf(settings.self().id().value()))
-              .setGroup(
-                  RaftGroup.valueOf(
-                      groupId(settings),
-                      settings.joins()
-                          ? List.of()
-                          : settings.initialPeers().stream().map(RaftMembership::toRatis).toList()))
-              .setOption(RaftStorage.StartupOption.RECOVER)
-              .setProperties(properties)
-              .setParameters(parameters)
-              .setStateMachine(stateMachine)
-              .build();
-      RatisProperties.require(server.getProperties(), logDirectory(settings));
-      return server;
     }
   }
 }

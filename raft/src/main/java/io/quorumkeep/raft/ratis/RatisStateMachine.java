@@ -4,9 +4,11 @@ package io.quorumkeep.raft.ratis;
 import com.google.protobuf.ByteString;
 import io.quorumkeep.raft.HaltPolicy;
 import io.quorumkeep.raft.LogPosition;
+import io.quorumkeep.raft.ReplicaFaultException;
 import io.quorumkeep.raft.ReplicatedStateMachine;
 import io.quorumkeep.raft.config.LogLimits;
 import io.quorumkeep.raft.ratis.SnapshotStore.Checkpoint;
+import io.quorumkeep.raft.snapshot.SnapshotDamagedException;
 import io.quorumkeep.raft.storage.HighWaterMark;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -186,7 +188,7 @@ final class RatisStateMachine extends BaseStateMachine {
   @Override
   public void pause() {
     try {
-      snapshotStore.verifyReceived();
+      snapshotStore.verifyReceived(stateMachine);
     } catch (IOException e) {
       throw new UncheckedIOException("cannot verify the snapshot from the leader", e);
     }
@@ -233,8 +235,8 @@ final class RatisStateMachine extends BaseStateMachine {
   @Override
   public void notifyConfigurationChanged(long term, long index, RaftConfigurationProto members) {
     try {
-      current.force();
-    } catch (RuntimeException e) {
+      current.sealConfiguration();
+    } catch (IOException | RuntimeException e) {
       throw halt("making the list of members durable", e);
     }
   }
@@ -290,7 +292,11 @@ final class RatisStateMachine extends BaseStateMachine {
   private IllegalStateException halt(String reason, Throwable cause) {
     if (!halted) {
       halted = true;
-      haltPolicy.halt(reason, cause);
+      haltPolicy.halt(
+          reason,
+          cause instanceof SnapshotDamagedException
+              ? ReplicaFaultException.damaged(String.valueOf(cause.getMessage()), cause)
+              : cause);
     }
     return new IllegalStateException("halted while " + reason, cause);
   }

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorumkeep.raft.ratis;
 
-import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.quorumkeep.raft.HaltPolicy;
+import io.quorumkeep.raft.LogPosition;
 import java.io.IOException;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
@@ -20,6 +20,8 @@ import org.apache.ratis.server.storage.RaftStorageImpl;
 import org.apache.ratis.server.storage.RaftStorageMetadata;
 import org.apache.ratis.server.storage.RaftStorageMetadataFile;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Ratis's directory {@code current}, with the vote and the log of this member.
@@ -33,6 +35,7 @@ import org.jspecify.annotations.Nullable;
  * takes no vote back, and {@link #awaitTerm} holds a reply until its term is durable.
  */
 final class RatisStorageDirectory implements RaftStorageMetadataFile, AutoCloseable {
+  private static final Logger LOG = LoggerFactory.getLogger(RatisStorageDirectory.class);
   private static final long TIMEOUT_SECONDS = 30;
   private static final VarHandle HOLDER;
   private static final VarHandle FILE;
@@ -58,8 +61,7 @@ final class RatisStorageDirectory implements RaftStorageMetadataFile, AutoClosea
   private final HaltPolicy haltPolicy;
   private volatile RaftStorageMetadata durable = RaftStorageMetadata.getDefault();
 
-  @GuardedBy("this")
-  private @Nullable RaftStorageMetadataFile file;
+  private final VoteFile file;
 
   /** The log file that is written, open so that its number is given to no other file. */
   private @Nullable FileChannel log;
@@ -77,6 +79,7 @@ final class RatisStorageDirectory implements RaftStorageMetadataFile, AutoClosea
   RatisStorageDirectory(Path group, Consumer<Path> force, HaltPolicy haltPolicy) {
     this.group = group;
     this.directory = group.resolve("current");
+    this.file = VoteFile.in(directory);
     this.force = force;
     this.haltPolicy = haltPolicy;
   }
@@ -84,10 +87,11 @@ final class RatisStorageDirectory implements RaftStorageMetadataFile, AutoClosea
   /** Makes durable what is there, and takes the place of Ratis's own file of the vote. */
   @SuppressWarnings("unchecked")
   synchronized void open(RaftStorage storage) throws IOException {
-    RaftStorageMetadataFile original = storage.getMetadataFile();
+    durable = storage.getMetadataFile().getMetadata();
+    if (!file.holds(durable)) {
+      file.write(durable);
+    }
     force();
-    durable = original.getMetadata();
-    file = original;
     ((AtomicReference<RaftStorageMetadataFile>) FILE.get(HOLDER.get(storage))).set(this);
   }
 
@@ -106,7 +110,7 @@ final class RatisStorageDirectory implements RaftStorageMetadataFile, AutoClosea
       throw new IOException("this member has voted differently: " + durable + ", not " + next);
     }
     try {
-      Objects.requireNonNull(file, "not open").persist(next);
+      file.write(next);
       force.accept(directory);
     } catch (IOException | RuntimeException e) {
       haltPolicy.halt("making a vote durable", e);
@@ -114,6 +118,29 @@ final class RatisStorageDirectory implements RaftStorageMetadataFile, AutoClosea
     }
     durable = next;
     notifyAll();
+  }
+
+  /** Checks what Ratis is about to read. {@code last} is the last entry of this member. */
+  void verify(LogPosition last) throws IOException {
+    file.verify(last);
+    ConfigurationFile.in(directory).verify();
+    LogSegmentInspector.in(directory).verifyClosed();
+  }
+
+  /** Checks the metadata of a running member. The vote is in memory, so it can be rewritten. */
+  synchronized void scrub() throws IOException {
+    ConfigurationFile.in(directory).verify();
+    if (!file.holds(durable)) {
+      LOG.error("{} was damaged on disk; rewriting it", file.path());
+      file.write(durable);
+      force.accept(directory);
+    }
+  }
+
+  /** Adds a checksum to the list of members that Ratis has just written, and makes it durable. */
+  synchronized void sealConfiguration() throws IOException {
+    ConfigurationFile.in(directory).seal();
+    force();
   }
 
   /** Waits until a term is durable, before another member hears of it. */

@@ -2,30 +2,41 @@
 package io.quorumkeep.raft.ratis;
 
 import io.quorumkeep.raft.ratis.SnapshotStore.Checkpoint;
+import io.quorumkeep.raft.snapshot.SnapshotDamagedException;
 import io.quorumkeep.raft.snapshot.SnapshotManifest.FileDigest;
-import java.util.List;
+import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
-/**
- * Reads the files of the newest snapshot again, one at a time and round after round. Most of them
- * are also files of the store, by hard links. So damage on the disk is found where nobody reads,
- * and before the sound copies of other members are gone too.
- */
-final class SnapshotScrubber {
-  private String last = "";
+/** Compares the files of the newest snapshot with its manifest. */
+record SnapshotScrubber(SnapshotStore snapshotStore) {
+  private static final Logger LOG = LoggerFactory.getLogger(SnapshotScrubber.class);
 
-  /** Reads the next file. Returns it if it is not what it was. */
-  @Nullable FileDigest next(Checkpoint newest, Runnable pace) {
-    List<FileDigest> files = newest.manifest().files();
-    if (files.isEmpty()) {
+  /** A damaged snapshot. The file is null if the damage is in the manifest. */
+  record Damage(Checkpoint snapshot, @Nullable FileDigest file) {}
+
+  /** Reads each file once. If a newer snapshot appears, it goes on with the files they share. */
+  @Nullable Damage run(LongConsumer pace) {
+    Checkpoint first = snapshotStore.latest();
+    if (first == null) {
       return null;
     }
-    FileDigest file =
-        files.stream()
-            .filter(each -> each.name().compareTo(last) > 0)
-            .findFirst()
-            .orElse(files.get(0));
-    last = file.name();
-    return newest.directory().isSound(file, pace) ? null : file;
+    try {
+      first.directory().manifest();
+    } catch (SnapshotDamagedException e) {
+      LOG.warn("cannot read the manifest of the newest snapshot", e);
+      return new Damage(first, null);
+    }
+    for (FileDigest file : first.manifest().files()) {
+      Checkpoint newest = snapshotStore.latest();
+      if (newest != null && newest.manifest().files().contains(file)) {
+        if (!newest.directory().isSound(file, () -> {})) {
+          return new Damage(newest, file);
+        }
+        pace.accept(file.sizeBytes());
+      }
+    }
+    return null;
   }
 }

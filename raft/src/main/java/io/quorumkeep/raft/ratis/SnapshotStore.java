@@ -52,8 +52,13 @@ final class SnapshotStore implements StateMachineStorage {
   /** All that Ratis may be sending, the newest among them. */
   private final List<Checkpoint> offered = new ArrayList<>();
 
+  /** Gives way to the next snapshot, even if that is no newer. */
+  private @Nullable Checkpoint damaged;
+
   /** From when a snapshot of the leader is verified until it is in place. */
   private boolean replacing;
+
+  private long receivedIndex = -1;
 
   /** What is in the files of the snapshot of the leader that was verified last. */
   private Set<FileDigest> verified = Set.of();
@@ -117,6 +122,11 @@ final class SnapshotStore implements StateMachineStorage {
     return newest == null ? -1 : newest.index();
   }
 
+  /** Like {@link #latestIndex}, but counts the leader's snapshot while it is being installed. */
+  synchronized long coveredIndex() {
+    return Math.max(latestIndex(), receivedIndex);
+  }
+
   /** Removes what a crash left half done, and looks for the newest snapshot. */
   void open() throws IOException {
     incomingSnapshots.clear();
@@ -178,6 +188,14 @@ final class SnapshotStore implements StateMachineStorage {
     Checkpoint before = latest;
     SnapshotManifest manifest =
         own.seal(clusterId, position, before == null ? null : before.directory(), pace);
+    // After the digests, so that no digest is of bytes that were corrupt already.
+    Set<FileDigest> known = before == null ? Set.of() : Set.copyOf(before.manifest().files());
+    for (FileDigest file : manifest.files()) {
+      if (!known.contains(file)) {
+        stateMachine.verifyFile(own.path().resolve(file.name()));
+        pace.run();
+      }
+    }
     Checkpoint newest = publish(own, manifest);
     own.delete();
     return newest;
@@ -190,7 +208,7 @@ final class SnapshotStore implements StateMachineStorage {
     if (replacing) {
       return null;
     }
-    if (before != null && before.index() >= position.index()) {
+    if (before != null && before.index() >= position.index() && !before.equals(damaged)) {
       return before;
     }
     Files.createDirectories(directory);
@@ -201,6 +219,12 @@ final class SnapshotStore implements StateMachineStorage {
     Checkpoint checkpoint = checkpoint(new SnapshotDirectory(target), manifest);
     offer(checkpoint);
     return checkpoint;
+  }
+
+  /** Lets the next snapshot replace this one. Returns false if it is being replaced already. */
+  synchronized boolean markDamaged(Checkpoint checkpoint) {
+    damaged = checkpoint;
+    return !replacing && checkpoint.equals(latest);
   }
 
   /** Up to which entry nobody needs the log, because the newest snapshot holds it; or -1. */
@@ -235,9 +259,10 @@ final class SnapshotStore implements StateMachineStorage {
   }
 
   /** Reads what has arrived of a snapshot of the leader. To be called about once a second. */
-  synchronized void lookAtArrivals(Runnable pace) throws IOException {
+  synchronized void lookAtArrivals(ReplicatedStateMachine stateMachine, Runnable pace)
+      throws IOException {
     if (!replacing) {
-      incomingSnapshots.poll(pace);
+      incomingSnapshots.poll(stateMachine, pace);
     }
   }
 
@@ -247,11 +272,12 @@ final class SnapshotStore implements StateMachineStorage {
    *
    * @throws SnapshotDamagedException naming the file
    */
-  synchronized void verifyReceived() throws IOException {
-    SnapshotManifest manifest = incomingSnapshots.verify();
+  synchronized void verifyReceived(ReplicatedStateMachine stateMachine) throws IOException {
+    SnapshotManifest manifest = incomingSnapshots.verify(stateMachine);
     requireOurs(manifest);
     verified = Set.copyOf(manifest.files());
     replacing = true;
+    receivedIndex = manifest.position().index();
   }
 
   /** Verifies a snapshot and restores it. */

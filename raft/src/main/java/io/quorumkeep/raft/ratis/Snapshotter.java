@@ -2,10 +2,10 @@
 package io.quorumkeep.raft.ratis;
 
 import io.quorumkeep.common.DaemonThreads;
+import io.quorumkeep.raft.ReplicaFaultException;
 import io.quorumkeep.raft.ReplicatedStateMachine;
 import io.quorumkeep.raft.RetainedHistory;
 import io.quorumkeep.raft.ratis.SnapshotStore.Checkpoint;
-import io.quorumkeep.raft.snapshot.SnapshotDamagedException;
 import io.quorumkeep.raft.snapshot.SnapshotManifest.FileDigest;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -18,6 +18,7 @@ import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BiConsumer;
+import java.util.function.LongConsumer;
 import java.util.function.Supplier;
 import org.apache.ratis.server.raftlog.RaftLog;
 import org.slf4j.Logger;
@@ -32,9 +33,6 @@ import org.slf4j.LoggerFactory;
 final class Snapshotter implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(Snapshotter.class);
 
-  /** A table has 64 MiB at most, so this costs a hundredth of a CPU. */
-  private static final long SECONDS_FOR_A_FILE = 10;
-
   private static final long LONGEST_STEP_SECONDS = 60;
 
   private final ReplicatedStateMachine stateMachine;
@@ -42,7 +40,7 @@ final class Snapshotter implements AutoCloseable {
   private final Supplier<RaftLog> log;
   private final BiConsumer<String, Throwable> halt;
   private final ScheduledExecutorService thread;
-  private final SnapshotScrubber scrubber = new SnapshotScrubber();
+
   private final AtomicBoolean underWay = new AtomicBoolean();
   private volatile boolean closed;
 
@@ -64,46 +62,47 @@ final class Snapshotter implements AutoCloseable {
         Executors.newSingleThreadScheduledExecutor(DaemonThreads.factory("raft-snapshots"));
   }
 
-  /** Begins to look at what the leader sends, and at what is on disk. */
+  /** Begins to look at what the leader sends. */
   void start() {
     ScheduledFuture<?> unusedArrivals =
         thread.scheduleWithFixedDelay(this::lookAtArrivals, 1, 1, TimeUnit.SECONDS);
-    ScheduledFuture<?> unusedScrub =
-        thread.scheduleWithFixedDelay(
-            this::scrub, SECONDS_FOR_A_FILE, SECONDS_FOR_A_FILE, TimeUnit.SECONDS);
   }
 
-  /** Reads one file. If it is damaged, and the store goes on with it, this node must not. */
-  void scrub() {
-    Checkpoint newest = snapshotStore.latest();
-    if (newest == null) {
+  /** Reads the newest snapshot on the caller's thread, and replaces it if it is damaged. */
+  void scrub(LongConsumer pace) {
+    SnapshotScrubber.Damage damage = new SnapshotScrubber(snapshotStore).run(pace);
+    if (damage != null) {
+      CompletableFuture.runAsync(() -> repair(damage), thread).join();
+    }
+  }
+
+  /** A new snapshot repairs the damage, unless the store shares the file through a hard link. */
+  private void repair(SnapshotScrubber.Damage damage) {
+    if (!snapshotStore.markDamaged(damage.snapshot())) {
       return;
     }
-    try {
-      FileDigest damaged = scrubber.next(newest, this::pace);
-      if (damaged == null) {
-        return;
-      }
-      LOG.error("{} was damaged on disk", newest.directory().path().resolve(damaged.name()));
-      Checkpoint next = snapshotStore.take(stateMachine, this::pace);
-      if (next != null
-          && next.index() > newest.index()
-          && next.manifest().files().contains(damaged)) {
-        halt.accept(
-            "reading the store again",
-            new SnapshotDamagedException(
-                next.directory().path().resolve(damaged.name()),
-                "was damaged on disk, and the store needs it. Remove the whole directory of this"
-                    + " node, and let it join as a new member"));
-      }
-    } catch (IOException | RuntimeException e) {
-      warn("cannot read the newest snapshot again", e);
+    LOG.error("the snapshot {} is damaged; taking a new one", damage.snapshot().directory().path());
+    if (takeNow() == RaftLog.INVALID_LOG_INDEX) {
+      return;
+    }
+    Checkpoint next = snapshotStore.latest();
+    FileDigest file = damage.file();
+    if (next != null
+        && file != null
+        && next.manifest().files().contains(file)
+        && !next.directory().isSound(file, this::pace)
+        && snapshotStore.markDamaged(next)) {
+      halt.accept(
+          "scrubbing the newest snapshot",
+          ReplicaFaultException.damaged(
+              next.directory().path().resolve(file.name())
+                  + " was damaged on disk, and the store needs it"));
     }
   }
 
   private void lookAtArrivals() {
     try {
-      snapshotStore.lookAtArrivals(this::pace);
+      snapshotStore.lookAtArrivals(stateMachine, this::pace);
     } catch (IOException | RuntimeException e) {
       // All of it is read again when the last file has arrived.
       warn("cannot read the leader's snapshot during the transfer", e);

@@ -2,6 +2,7 @@
 package io.quorumkeep.raft.ratis;
 
 import io.quorumkeep.raft.LogPosition;
+import io.quorumkeep.raft.ReplicaFaultException;
 import io.quorumkeep.raft.ReplicatedStateMachine;
 import io.quorumkeep.raft.StartRefusedException;
 import io.quorumkeep.raft.ratis.SnapshotStore.Checkpoint;
@@ -22,9 +23,8 @@ import org.slf4j.LoggerFactory;
  */
 final class StartupRecovery {
   private static final Logger LOG = LoggerFactory.getLogger(StartupRecovery.class);
-  private static final String REMEDY =
-      ". Entries that the cluster may have acknowledged are gone, so this node must not vote:"
-          + " remove the whole directory of this node and let it join as a new member";
+  private static final String CONSEQUENCE =
+      ". Entries that the cluster may have acknowledged are gone, so this node must not vote";
 
   private final Path group;
   private final ReplicatedStateMachine stateMachine;
@@ -40,9 +40,10 @@ final class StartupRecovery {
    * Brings the state to the newest snapshot if it is behind, and checks that the log goes on from
    * there to the mark.
    *
-   * @throws StartRefusedException if it does not
+   * @return the last entry of the log, or of the snapshot if that is later
+   * @throws ReplicaFaultException if it does not
    */
-  void run(HighWaterMark mark) throws IOException {
+  LogPosition run(HighWaterMark mark) throws IOException {
     requireSameCluster(mark);
     snapshotStore.open();
     restoreIfBehind(snapshotStore.latest());
@@ -52,6 +53,10 @@ final class StartupRecovery {
     requireMark(mark, log, last);
     requireState(last);
     closeGap(log);
+    Checkpoint snapshot = snapshotStore.latest();
+    return snapshot != null && snapshot.index() > last.index()
+        ? snapshot.manifest().position()
+        : last;
   }
 
   /** Its log is whole, under another id. Nobody may be told to remove it. */
@@ -82,7 +87,8 @@ final class StartupRecovery {
     try {
       snapshotStore.restore(latest, stateMachine);
     } catch (SnapshotDamagedException e) {
-      throw new StartRefusedException("the snapshot of this node is damaged" + REMEDY, e);
+      throw ReplicaFaultException.damaged(
+          "the state is behind a damaged snapshot: " + e.getMessage(), e);
     }
   }
 
@@ -93,7 +99,7 @@ final class StartupRecovery {
       return;
     }
     if (last.index() < committed.index()) {
-      throw new StartRefusedException(
+      throw ReplicaFaultException.damaged(
           "the log in "
               + group
               + " ends at "
@@ -102,11 +108,11 @@ final class StartupRecovery {
               + mark.file()
               + " says that it reached "
               + committed
-              + REMEDY);
+              + CONSEQUENCE);
     }
     LogPosition there = log.at(committed.index());
     if (!committed.equals(there)) {
-      throw new StartRefusedException(
+      throw ReplicaFaultException.damaged(
           "the log in "
               + group
               + " has "
@@ -115,15 +121,21 @@ final class StartupRecovery {
               + mark.file()
               + " says "
               + committed
-              + REMEDY);
+              + CONSEQUENCE);
     }
   }
 
   private void requireState(LogPosition last) {
     LogPosition applied = stateMachine.applied();
     if (applied.index() > Math.max(last.index(), snapshotIndex())) {
-      throw new StartRefusedException(
-          "the log in " + group + " ends at " + last + ", before the state, " + applied + REMEDY);
+      throw ReplicaFaultException.damaged(
+          "the log in "
+              + group
+              + " ends at "
+              + last
+              + ", before the state, "
+              + applied
+              + CONSEQUENCE);
     }
   }
 
@@ -134,7 +146,7 @@ final class StartupRecovery {
     }
     LogPosition applied = stateMachine.applied();
     if (applied.index() + 1 < log.first()) {
-      throw new StartRefusedException(
+      throw ReplicaFaultException.damaged(
           "the log in "
               + group
               + " begins at "
@@ -142,7 +154,7 @@ final class StartupRecovery {
               + ", and neither a valid snapshot nor the state, "
               + applied
               + ", reaches it"
-              + REMEDY);
+              + CONSEQUENCE);
     }
     LOG.warn("no valid snapshot in {}: taking one of the state at {}", group, applied);
     snapshotStore.take(stateMachine, () -> {});

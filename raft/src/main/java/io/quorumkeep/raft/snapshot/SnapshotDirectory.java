@@ -170,14 +170,20 @@ public record SnapshotDirectory(Path path) {
   }
 
   /**
-   * Whether a file holds what the manifest says. One that is gone counts as sound: whole snapshots
-   * are removed at any time.
+   * Whether a file holds what the manifest says. A missing one does not.
    *
    * @param pace is run after each piece that is read; what it throws ends the work
    */
   public boolean isSound(FileDigest file, Runnable pace) {
     Path onDisk = path.resolve(file.name());
-    return !Files.exists(onDisk) || digest(onDisk, pace).equals(file) || !Files.exists(onDisk);
+    try {
+      return digest(onDisk, pace).equals(file);
+    } catch (UncheckedIOException e) {
+      if (e.getCause() instanceof NoSuchFileException) {
+        return false;
+      }
+      throw e;
+    }
   }
 
   /**

@@ -2,16 +2,22 @@
 package io.quorumkeep.raft.storage;
 
 import io.quorumkeep.common.DaemonThreads;
+import io.quorumkeep.common.Fsync;
+import io.quorumkeep.raft.HaltPolicy;
 import io.quorumkeep.raft.LogPosition;
-import io.quorumkeep.raft.StartRefusedException;
+import io.quorumkeep.raft.ReplicaFaultException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.time.Duration;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ScheduledFuture;
@@ -59,39 +65,55 @@ public final class HighWaterMark implements AutoCloseable {
    * Opens the mark.
    *
    * @param logExists whether this node has a log; then the mark must exist, too
-   * @throws StartRefusedException if the mark is missing beside a log, or unreadable
+   * @param haltPolicy is called if an fsync fails: a retry could succeed without writing anything
+   * @throws ReplicaFaultException if the mark is missing or damaged beside a log
    */
-  public static HighWaterMark open(Path file, boolean logExists) {
+  public static HighWaterMark open(Path file, boolean logExists, HaltPolicy haltPolicy) {
     try {
-      boolean fresh = !Files.exists(file);
-      if (fresh && logExists) {
-        throw new StartRefusedException(
-            "the high-water mark "
-                + file
-                + " is missing although there is a log beside it. Put the file back; if that is"
-                + " impossible, remove the whole directory and let the node join as a new member");
-      }
+      // A power cut during the first start can leave an empty file.
+      boolean fresh = !logExists && (Files.notExists(file) || Files.size(file) == 0);
+      Slot last = fresh ? Slot.EMPTY : newest(file);
       FileChannel channel =
-          FileChannel.open(
-              file, StandardOpenOption.CREATE, StandardOpenOption.READ, StandardOpenOption.WRITE);
-      HighWaterMark mark =
-          new HighWaterMark(file, channel, fresh ? Slot.EMPTY : read(file, channel));
+          FileChannel.open(file, StandardOpenOption.CREATE, StandardOpenOption.WRITE);
+      HighWaterMark mark = new HighWaterMark(file, channel, last);
       if (fresh) {
-        mark.write(LogPosition.NONE);
-        mark.write(LogPosition.NONE);
-        channel.force(true);
-        DurableDirectories.force(file.toAbsolutePath().resolveSibling("."));
+        mark.initialize();
       }
+      long millis = FORCE_INTERVAL.toMillis();
       ScheduledFuture<?> unused =
           mark.forcer.scheduleWithFixedDelay(
-              mark::forceQuietly,
-              FORCE_INTERVAL.toMillis(),
-              FORCE_INTERVAL.toMillis(),
-              TimeUnit.MILLISECONDS);
+              () -> mark.forceOrHalt(haltPolicy), millis, millis, TimeUnit.MILLISECONDS);
       return mark;
     } catch (IOException e) {
       throw new UncheckedIOException("cannot open the high-water mark " + file, e);
     }
+  }
+
+  private void initialize() throws IOException {
+    try {
+      writeBothSlots();
+      Fsync.forceWithName(file);
+    } catch (IOException e) {
+      channel.close();
+      throw e;
+    }
+  }
+
+  /**
+   * Reads the file, and rewrites it from memory if a slot is damaged.
+   *
+   * @throws ReplicaFaultException if it is missing
+   */
+  public synchronized void scrub() throws IOException {
+    if (read(file).contains(Slot.EMPTY)) {
+      LOG.error("the high-water mark {} was damaged on disk; rewriting it", file);
+      writeBothSlots();
+    }
+  }
+
+  private void writeBothSlots() throws IOException {
+    write(position);
+    write(position);
   }
 
   public Path file() {
@@ -102,8 +124,8 @@ public final class HighWaterMark implements AutoCloseable {
     return position;
   }
 
-  /** Raises the mark; a position at or below it changes nothing. Called by one thread at a time. */
-  public void raise(LogPosition to) {
+  /** Raises the mark; a position at or below it changes nothing. */
+  public synchronized void raise(LogPosition to) {
     if (to.index() <= position.index()) {
       return;
     }
@@ -116,10 +138,10 @@ public final class HighWaterMark implements AutoCloseable {
 
   @Override
   public void close() {
-    forcer.shutdownNow();
-    try {
+    // An interrupt would close the channel.
+    forcer.shutdown();
+    try (channel) {
       channel.force(false);
-      channel.close();
     } catch (IOException e) {
       throw new UncheckedIOException("cannot close the high-water mark " + file, e);
     }
@@ -140,7 +162,7 @@ public final class HighWaterMark implements AutoCloseable {
     dirty = true;
   }
 
-  private void forceQuietly() {
+  private void forceOrHalt(HaltPolicy haltPolicy) {
     if (!dirty) {
       return;
     }
@@ -148,23 +170,30 @@ public final class HighWaterMark implements AutoCloseable {
       dirty = false;
       channel.force(false);
     } catch (IOException e) {
-      dirty = true;
-      LOG.error("cannot fsync the high-water mark {}", file, e);
+      if (!forcer.isShutdown()) {
+        haltPolicy.halt("syncing the high-water mark " + file, e);
+      }
     }
   }
 
-  private static Slot read(Path file, FileChannel channel) throws IOException {
-    Slot first = readSlot(channel, 0);
-    Slot second = readSlot(channel, SLOT_BYTES);
-    Slot last = first.sequence() > second.sequence() ? first : second;
+  private static Slot newest(Path file) throws IOException {
+    Slot last = Collections.max(read(file), Comparator.comparingLong(Slot::sequence));
     if (last.sequence() == 0) {
-      throw new StartRefusedException(
+      throw ReplicaFaultException.damaged(
           "the high-water mark "
               + file
-              + " is damaged. Nothing shows how far the log must reach: remove the whole directory"
-              + " and let the node join as a new member");
+              + " is damaged, so nothing shows how far the log must reach");
     }
     return last;
+  }
+
+  private static List<Slot> read(Path file) throws IOException {
+    try (FileChannel channel = FileChannel.open(file)) {
+      return List.of(readSlot(channel, 0), readSlot(channel, SLOT_BYTES));
+    } catch (NoSuchFileException e) {
+      throw ReplicaFaultException.damaged(
+          "the high-water mark " + file + " is missing although there is a log beside it", e);
+    }
   }
 
   private static Slot readSlot(FileChannel channel, long start) throws IOException {

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.quorumkeep.raft.HaltPolicy;
 import io.quorumkeep.raft.LogPosition;
+import io.quorumkeep.raft.ReplicaFaultException;
 import io.quorumkeep.raft.StartRefusedException;
 import io.quorumkeep.raft.config.LogLimits;
 import io.quorumkeep.raft.config.RaftSettings;
@@ -72,12 +73,12 @@ class RestartTest {
       byte[] evidence = Files.readAllBytes(log);
 
       assertThatThrownBy(() -> cluster.start("n1"))
-          .isInstanceOf(StartRefusedException.class)
+          .isInstanceOf(ReplicaFaultException.class)
           .hasMessageContaining(cluster.directory("n1").resolve("high-water-mark").toString())
           .hasMessageContaining("must not vote");
       cluster.forgetState("n1");
       assertThatThrownBy(() -> cluster.start("n1"))
-          .isInstanceOf(StartRefusedException.class)
+          .isInstanceOf(ReplicaFaultException.class)
           .hasMessageContaining("must not vote");
 
       assertThat(log).hasBinaryContent(evidence);
@@ -97,7 +98,7 @@ class RestartTest {
       }
 
       assertThatThrownBy(() -> cluster.start("n1"))
-          .isInstanceOf(StartRefusedException.class)
+          .isInstanceOf(ReplicaFaultException.class)
           .hasMessageContaining(log.toString());
     }
   }
@@ -111,7 +112,7 @@ class RestartTest {
       Files.delete(newestLogFile(cluster.directory("n1")));
 
       assertThatThrownBy(() -> cluster.start("n1"))
-          .isInstanceOf(StartRefusedException.class)
+          .isInstanceOf(ReplicaFaultException.class)
           .hasMessageContaining("ends at");
     }
   }

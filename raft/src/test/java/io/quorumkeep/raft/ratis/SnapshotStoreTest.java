@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.protobuf.ByteString;
 import io.quorumkeep.raft.LogPosition;
+import io.quorumkeep.raft.ReplicaFaultException;
 import io.quorumkeep.raft.ratis.SnapshotStore.Checkpoint;
 import io.quorumkeep.raft.snapshot.SnapshotDamagedException;
 import io.quorumkeep.raft.testing.RecordingStateMachine;
@@ -46,7 +47,7 @@ class SnapshotStoreTest {
     age(cutShort);
     Path whole = transfer("whole");
 
-    snapshotStore.verifyReceived();
+    snapshotStore.verifyReceived(follower);
 
     assertThat(whole).exists();
     assertThat(cutShort).doesNotExist();
@@ -59,7 +60,7 @@ class SnapshotStoreTest {
     age(cutShort);
     Path next = transfer("next");
 
-    snapshotStore.lookAtArrivals(() -> {});
+    snapshotStore.lookAtArrivals(follower, () -> {});
 
     assertThat(cutShort).doesNotExist();
     assertThat(next).exists();
@@ -71,7 +72,7 @@ class SnapshotStoreTest {
     Path cutShort = transfer("aborted");
 
     for (int second = 0; second < 700; second++) {
-      snapshotStore.lookAtArrivals(() -> {});
+      snapshotStore.lookAtArrivals(follower, () -> {});
     }
 
     assertThat(cutShort).doesNotExist();
@@ -81,9 +82,9 @@ class SnapshotStoreTest {
   void givenDamagedTransfer_whenItIsWhole_thenRefusedAndRemoved() throws IOException {
     Path damaged = transfer("damaged");
     Files.writeString(onlyChild(damaged).resolve("state/entries"), "nothing");
-    snapshotStore.lookAtArrivals(() -> {});
+    snapshotStore.lookAtArrivals(follower, () -> {});
 
-    assertThatThrownBy(() -> snapshotStore.verifyReceived())
+    assertThatThrownBy(() -> snapshotStore.verifyReceived(follower))
         .isInstanceOf(SnapshotDamagedException.class)
         .hasMessageContaining("state/entries");
     assertThat(damaged).doesNotExist();
@@ -122,6 +123,26 @@ class SnapshotStoreTest {
     assertThat(snapshotStore.endOfOldLog()).isEqualTo(19);
   }
 
+  @Test
+  void givenCorruptBlockInTheStore_whenASnapshotIsTaken_thenNoneIsPublished() {
+    leader.findCorruptFiles();
+
+    assertThatThrownBy(() -> take(6)).isInstanceOf(ReplicaFaultException.class);
+    assertThat(snapshotStore.latest()).isNull();
+  }
+
+  @Test
+  void givenCorruptBlockWithAMatchingDigest_whenReceived_thenRejectedWithoutALocalFault()
+      throws IOException {
+    Path received = transfer("corrupt");
+    follower.findCorruptFiles();
+
+    assertThatThrownBy(() -> snapshotStore.verifyReceived(follower))
+        .hasMessageContaining("corrupt block")
+        .matches(e -> ReplicaFaultException.find(e) == null);
+    assertThat(received).doesNotExist();
+  }
+
   private Checkpoint take(int index) throws IOException {
     leader.apply(new LogPosition(1, index), ByteString.copyFromUtf8("entry " + index));
     return requireNonNull(snapshotStore.take(leader, () -> {}));
@@ -142,7 +163,7 @@ class SnapshotStoreTest {
   private void installOnce() {
     if (snapshotStore.latest() == null) {
       try {
-        snapshotStore.verifyReceived();
+        snapshotStore.verifyReceived(follower);
         Files.move(group.resolve("tmp/snapshot-whole"), group.resolve("sm"));
         snapshotStore.find();
       } catch (IOException e) {

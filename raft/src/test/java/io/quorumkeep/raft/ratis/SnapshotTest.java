@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.quorumkeep.raft.LogPosition;
-import io.quorumkeep.raft.StartRefusedException;
+import io.quorumkeep.raft.ReplicaFaultException;
 import io.quorumkeep.raft.testing.TestCluster;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -122,7 +122,7 @@ class SnapshotTest {
     cluster.forgetState(follower);
 
     assertThatThrownBy(() -> cluster.start(follower))
-        .isInstanceOf(StartRefusedException.class)
+        .isInstanceOf(ReplicaFaultException.class)
         .hasStackTraceContaining("state/entries does not match its SHA-256");
   }
 

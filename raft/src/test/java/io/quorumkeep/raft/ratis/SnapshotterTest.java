@@ -55,9 +55,7 @@ class SnapshotterTest {
     Files.writeString(store.files().resolve("2"), "damaged");
     store.write("3");
 
-    work.scrub();
-    assertThat(halts).isEmpty();
-    work.scrub();
+    work.scrub(bytes -> {});
 
     assertThat(halts).hasSize(1);
     assertThat(halts.get(0)).hasMessageContaining("state/2 was damaged on disk");
@@ -70,11 +68,23 @@ class SnapshotterTest {
     Files.delete(store.files().resolve("1"));
     store.write("3");
 
-    work.scrub();
+    work.scrub(bytes -> {});
 
     assertThat(halts).isEmpty();
     Checkpoint newest = Objects.requireNonNull(snapshotStore.latest());
     assertThat(newest.index()).isEqualTo(3);
+    assertThat(newest.directory().verify().files()).hasSize(2);
+  }
+
+  @Test
+  void givenDamagedManifestOnAnIdleNode_whenScrubbed_thenTheSnapshotIsReplaced()
+      throws IOException {
+    Checkpoint newest = Objects.requireNonNull(snapshotStore.latest());
+    Files.writeString(newest.directory().path().resolve("manifest"), "damaged");
+
+    work.scrub(bytes -> {});
+
+    assertThat(halts).isEmpty();
     assertThat(newest.directory().verify().files()).hasSize(2);
   }
 

@@ -4,8 +4,9 @@ package io.quorumkeep.raft.storage;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.quorumkeep.raft.HaltPolicy;
 import io.quorumkeep.raft.LogPosition;
-import io.quorumkeep.raft.StartRefusedException;
+import io.quorumkeep.raft.ReplicaFaultException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -26,20 +27,20 @@ class HighWaterMarkTest {
 
   @Test
   void givenRaisedMark_whenOpenedAgain_thenItIsWhereItWas() {
-    try (HighWaterMark mark = HighWaterMark.open(file, false)) {
+    try (HighWaterMark mark = open(false)) {
       assertThat(mark.position()).isEqualTo(LogPosition.NONE);
       mark.raise(new LogPosition(1, 7));
       mark.raise(new LogPosition(2, 8));
     }
 
-    try (HighWaterMark mark = HighWaterMark.open(file, true)) {
+    try (HighWaterMark mark = open(true)) {
       assertThat(mark.position()).isEqualTo(new LogPosition(2, 8));
     }
   }
 
   @Test
   void givenRaisedMark_whenToldAnEarlierPosition_thenItStays() {
-    try (HighWaterMark mark = HighWaterMark.open(file, false)) {
+    try (HighWaterMark mark = open(false)) {
       mark.raise(new LogPosition(2, 8));
       mark.raise(new LogPosition(2, 7));
 
@@ -49,10 +50,10 @@ class HighWaterMarkTest {
 
   @Test
   void givenRaisedMark_whenReadWithoutClosing_thenTheFileHasIt() {
-    try (HighWaterMark mark = HighWaterMark.open(file, false)) {
+    try (HighWaterMark mark = open(false)) {
       mark.raise(new LogPosition(3, 9));
 
-      try (HighWaterMark afterDeath = HighWaterMark.open(file, true)) {
+      try (HighWaterMark afterDeath = open(true)) {
         assertThat(afterDeath.position()).isEqualTo(new LogPosition(3, 9));
       }
     }
@@ -60,14 +61,14 @@ class HighWaterMarkTest {
 
   @Test
   void givenLogButNoMark_whenOpened_thenRefusedNamingTheFile() {
-    assertThatThrownBy(() -> HighWaterMark.open(file, true))
-        .isInstanceOf(StartRefusedException.class)
+    assertThatThrownBy(() -> open(true))
+        .isInstanceOf(ReplicaFaultException.class)
         .hasMessageContaining(file.toString());
   }
 
   @Test
   void givenAnyFlippedByteInOneSlot_whenOpened_thenTheOtherSlotCounts() throws IOException {
-    try (HighWaterMark mark = HighWaterMark.open(file, false)) {
+    try (HighWaterMark mark = open(false)) {
       mark.raise(new LogPosition(1, 7));
       mark.raise(new LogPosition(1, 8));
     }
@@ -79,7 +80,7 @@ class HighWaterMarkTest {
         damaged[slot + offset] ^= 0x10;
         Files.write(file, damaged);
 
-        try (HighWaterMark mark = HighWaterMark.open(file, true)) {
+        try (HighWaterMark mark = open(true)) {
           assertThat(mark.position()).isIn(new LogPosition(1, 7), new LogPosition(1, 8));
         }
       }
@@ -88,7 +89,7 @@ class HighWaterMarkTest {
 
   @Test
   void givenBothSlotsDamaged_whenOpened_thenRefusedNamingTheFile() throws IOException {
-    try (HighWaterMark mark = HighWaterMark.open(file, false)) {
+    try (HighWaterMark mark = open(false)) {
       mark.raise(new LogPosition(1, 7));
     }
     byte[] bytes = Files.readAllBytes(file);
@@ -96,9 +97,13 @@ class HighWaterMarkTest {
     bytes[SLOT_BYTES + 16] ^= 1;
     Files.write(file, bytes);
 
-    assertThatThrownBy(() -> HighWaterMark.open(file, true))
-        .isInstanceOf(StartRefusedException.class)
+    assertThatThrownBy(() -> open(true))
+        .isInstanceOf(ReplicaFaultException.class)
         .hasMessageContaining(file.toString())
         .hasMessageContaining("damaged");
+  }
+
+  private HighWaterMark open(boolean logExists) {
+    return HighWaterMark.open(file, logExists, HaltPolicy.process());
   }
 }

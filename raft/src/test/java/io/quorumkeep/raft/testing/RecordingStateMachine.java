@@ -3,6 +3,7 @@ package io.quorumkeep.raft.testing;
 
 import com.google.protobuf.ByteString;
 import io.quorumkeep.raft.LogPosition;
+import io.quorumkeep.raft.ReplicaFaultException;
 import io.quorumkeep.raft.ReplicatedStateMachine;
 import java.io.BufferedOutputStream;
 import java.io.DataInputStream;
@@ -31,6 +32,7 @@ public final class RecordingStateMachine implements ReplicatedStateMachine {
   private final List<ByteString> entries = new ArrayList<>();
   private final AtomicInteger checkpoints = new AtomicInteger();
   private boolean held;
+  private volatile boolean corruptFiles;
   private LogPosition applied = LogPosition.NONE;
   private int applies;
   private int restores;
@@ -102,6 +104,18 @@ public final class RecordingStateMachine implements ReplicatedStateMachine {
     } catch (IOException e) {
       throw new UncheckedIOException("cannot read a checkpoint", e);
     }
+  }
+
+  @Override
+  public void verifyFile(Path file) {
+    if (corruptFiles) {
+      throw ReplicaFaultException.damaged(file + " has a corrupt block");
+    }
+  }
+
+  /** From now on, every file of a checkpoint fails its block checks. */
+  public void findCorruptFiles() {
+    corruptFiles = true;
   }
 
   @Override

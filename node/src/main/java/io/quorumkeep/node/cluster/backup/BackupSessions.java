@@ -16,8 +16,10 @@ import io.quorumkeep.node.state.commit.RequestFailedException;
 import io.quorumkeep.node.state.commit.RequestFailure;
 import io.quorumkeep.node.state.store.KeyValueStore;
 import io.quorumkeep.node.state.store.StateReader;
+import io.quorumkeep.raft.HaltPolicy;
 import io.quorumkeep.raft.PeerChannel;
 import io.quorumkeep.raft.PeerId;
+import io.quorumkeep.raft.ReplicaFaultException;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -70,7 +72,8 @@ public final class BackupSessions {
       EpochSecrets secrets,
       EscrowSealer sealer,
       EntropySource entropy,
-      Scheduler scheduler) {}
+      Scheduler scheduler,
+      HaltPolicy halt) {}
 
   /**
    * A backup that can be read now.
@@ -251,8 +254,13 @@ public final class BackupSessions {
     return CompletableFuture.supplyAsync(
         () -> {
           BackupSession backup = open.get(name);
-          BackupSession.Part part = backup == null ? null : backup.read(number);
-          return part == null ? null : Chunk.of(part);
+          try {
+            BackupSession.Part part = backup == null ? null : backup.read(number);
+            return part == null ? null : Chunk.of(part);
+          } catch (ReplicaFaultException e) {
+            deps.halt().halt("reading a backup", e);
+            throw e;
+          }
         },
         deps.scheduler());
   }

@@ -1,11 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorumkeep.node.crypto.bc;
 
+import io.quorumkeep.common.Fsync;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 
 /**
  * Lays a cluster's certificates out in a directory:
@@ -122,7 +124,7 @@ public final class CertificateDirectory {
     }
     for (Path stem : stems) {
       try {
-        Files.createDirectories(stem.toAbsolutePath().getParent());
+        Fsync.createDirectories(Objects.requireNonNull(stem.toAbsolutePath().getParent()));
       } catch (IOException e) {
         throw new PkiException("cannot create the directory of " + stem, e);
       }

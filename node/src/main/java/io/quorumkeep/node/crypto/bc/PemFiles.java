@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorumkeep.node.crypto.bc;
 
+import io.quorumkeep.common.Fsync;
 import io.quorumkeep.tls.TlsFiles;
 import io.quorumkeep.tls.TlsIdentity;
 import java.io.IOException;
@@ -68,5 +69,6 @@ final class PemFiles {
         unfinished, text.toString(), StandardOpenOption.WRITE, StandardOpenOption.SYNC);
     Files.setPosixFilePermissions(unfinished, PosixFilePermissions.fromString(permissions));
     Files.move(unfinished, file, StandardCopyOption.ATOMIC_MOVE);
+    Fsync.forceWithName(file);
   }
 }

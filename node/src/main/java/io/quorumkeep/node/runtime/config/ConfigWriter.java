@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorumkeep.node.runtime.config;
 
+import io.quorumkeep.common.Fsync;
 import java.io.IOException;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
@@ -60,8 +61,9 @@ public final class ConfigWriter {
   public void write(String node, HostAndPort operations) {
     Path file = directory.resolve(node + ".yaml");
     try {
-      Files.createDirectories(directory);
+      Fsync.createDirectories(directory);
       Files.writeString(file, text(node, operations), StandardOpenOption.CREATE_NEW);
+      Fsync.forceWithName(file);
     } catch (FileAlreadyExistsException e) {
       throw new ConfigException(
           "configuration " + file, List.of("the file exists and will not be overwritten"));

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorumkeep.node.server.command;
 
+import io.quorumkeep.common.Fsync;
 import io.quorumkeep.node.crypto.SystemEntropy;
 import io.quorumkeep.node.crypto.bc.CertificateDirectory;
 import io.quorumkeep.node.crypto.bc.DevelopmentPki;
@@ -179,6 +180,7 @@ public final class InitConfigCommand implements Callable<Integer> {
     Files.createFile(
         file, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
     Files.writeString(file, HexFormat.of().formatHex(new SystemEntropy().bytes(PASSPHRASE_BYTES)));
+    Fsync.forceWithName(file);
   }
 
   private int refused(String why) {

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorumkeep.node.server.command;
 
+import io.quorumkeep.common.Fsync;
 import io.quorumkeep.node.crypto.SecretBytes;
 import io.quorumkeep.node.crypto.SecretSharing;
 import io.quorumkeep.node.crypto.SystemEntropy;
@@ -115,6 +116,7 @@ record UnsealKeyGenerator(int threshold, int shares, @Nullable ShamirSeal old) {
                   threshold, shares, RootOfTrust.tools(new SystemEntropy()), receiver)
               : old.divide(threshold, shares, receiver);
       Files.writeString(file, key.text());
+      Fsync.forceWithName(file);
     } catch (IOException | RuntimeException e) {
       // What a full disk left would be in the way of the next try.
       Files.deleteIfExists(file);
@@ -136,6 +138,7 @@ record UnsealKeyGenerator(int threshold, int shares, @Nullable ShamirSeal old) {
             .encodeToString(sealed);
     try {
       Files.writeString(file, "-----BEGIN CMS-----\n" + lines + "\n-----END CMS-----\n");
+      Fsync.forceWithName(file);
     } catch (IOException e) {
       throw new UncheckedIOException("cannot write " + file, e);
     }

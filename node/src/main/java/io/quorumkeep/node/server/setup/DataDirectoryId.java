@@ -1,6 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorumkeep.node.server.setup;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+
+import io.quorumkeep.common.Fsync;
 import io.quorumkeep.node.crypto.EntropySource;
 import io.quorumkeep.raft.StartRefusedException;
 import java.io.IOException;
@@ -8,15 +11,17 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HexFormat;
+import java.util.regex.Pattern;
 
 /**
  * What a data directory is known by, so that the cluster notices when a node comes back with
  * another one, or with that of a member that has left. Drawn when the directory is new. If the file
- * is lost a new name is drawn, which does no harm.
+ * is lost, empty or garbled, a new name is drawn, which does no harm.
  */
 public final class DataDirectoryId {
   private static final String LEFT = "left the cluster";
   private static final int RANDOM_BYTES = 16;
+  private static final Pattern NAME = Pattern.compile("[0-9a-f]{32}");
 
   private final Path directory;
   private final Path file;
@@ -36,12 +41,14 @@ public final class DataDirectoryId {
   public static DataDirectoryId of(Path directory, EntropySource entropy) {
     Path file = directory.resolve("disk-name");
     try {
-      if (!Files.exists(file)) {
-        Files.writeString(file, HexFormat.of().formatHex(entropy.bytes(RANDOM_BYTES)));
-      }
-      String text = Files.readString(file).strip();
-      if (text.equals(LEFT)) {
+      String text = Files.notExists(file) ? "" : Files.readString(file, ISO_8859_1).strip();
+      // Either end is enough, so that a flipped bit does not bring a removed member back.
+      if (text.startsWith("left") || text.endsWith("cluster")) {
         throw left(directory);
+      }
+      if (!NAME.matcher(text).matches()) {
+        text = HexFormat.of().formatHex(entropy.bytes(RANDOM_BYTES));
+        Fsync.replace(file, text.getBytes(ISO_8859_1));
       }
       return new DataDirectoryId(directory, file, text);
     } catch (IOException e) {
@@ -56,7 +63,7 @@ public final class DataDirectoryId {
    */
   public StartRefusedException retire() {
     try {
-      Files.writeString(file, LEFT);
+      Fsync.replace(file, LEFT.getBytes(ISO_8859_1));
       return left(directory);
     } catch (IOException e) {
       throw new UncheckedIOException("cannot write " + file, e);

@@ -2,6 +2,7 @@
 package io.quorumkeep.node.server.setup;
 
 import io.quorumkeep.audit.VerifierKey;
+import io.quorumkeep.common.Fsync;
 import io.quorumkeep.node.audit.witness.HttpWitnessClient;
 import io.quorumkeep.node.audit.witness.WitnessClient;
 import io.quorumkeep.node.cluster.formation.ClusterBootstrap;
@@ -137,7 +138,7 @@ public final class NodeSettings {
 
   public static Path privateDirectory(Path directory) {
     try {
-      Files.createDirectories(directory);
+      Fsync.createDirectories(directory);
       Files.setPosixFilePermissions(directory, PosixFilePermissions.fromString("rwx------"));
       return directory;
     } catch (IOException e) {

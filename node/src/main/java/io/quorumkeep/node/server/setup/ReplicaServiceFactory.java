@@ -47,7 +47,8 @@ public record ReplicaServiceFactory(
             ports.vault().secrets(),
             ports.sealer(),
             ports.entropy(),
-            thread(ThreadRole.BACKUP)));
+            thread(ThreadRole.BACKUP),
+            ports.halt()));
   }
 
   public MembershipServices newMembership(Runnable removed, BooleanSupplier serving) {

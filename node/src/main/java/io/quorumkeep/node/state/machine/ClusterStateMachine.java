@@ -290,12 +290,18 @@ public final class ClusterStateMachine implements ReplicatedStateMachine {
   }
 
   /** Leaves the snapshot of a newer build to {@link #restore}, which says what to do. */
+  @Override
   public void verify(Path checkpoint) {
     try (KeyValueStore.View received = store.view(checkpoint)) {
       if (new StateReader(received).features().level() <= rules.featureLevel()) {
         digest.verifySnapshot(received);
       }
     }
+  }
+
+  @Override
+  public void verifyFile(Path file) {
+    store.verifyFile(file);
   }
 
   @Override

@@ -26,6 +26,16 @@ public record NotifyingStateMachine(ReplicatedStateMachine inner, Runnable liste
   }
 
   @Override
+  public void verifyFile(Path file) {
+    inner.verifyFile(file);
+  }
+
+  @Override
+  public void verify(Path directory) {
+    inner.verify(directory);
+  }
+
+  @Override
   public void restore(Path directory) {
     inner.restore(directory);
     listener.run();

@@ -2,6 +2,7 @@
 package io.quorumkeep.node.state.store;
 
 import java.nio.file.Path;
+import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -14,7 +15,8 @@ import org.jspecify.annotations.Nullable;
  * before it durable, both in the checkpoint and in this store: no crash loses it any more.
  *
  * <p>A failure of the disk or damage to a file throws {@link StoreException}, which names the file
- * where it can; the process must stop. Once a write has failed, every later call fails.
+ * where it can; the node must stop. For damage, its cause is a {@code ReplicaFaultException}. Once
+ * a write has failed or damage was found, every later call fails.
  *
  * <p>Arrays returned belong to the caller.
  */
@@ -55,6 +57,20 @@ public interface KeyValueStore extends RowReader, AutoCloseable {
 
   /** Reads everything on disk and checks every checksum. Slow; safe from any thread. */
   void verify();
+
+  /**
+   * Checks the checksums inside one file of a checkpoint. Damage there does not fail this store.
+   */
+  default void verifyFile(Path file) {}
+
+  /**
+   * Like {@link #verify}, but file by file, and without delaying a restore.
+   *
+   * @param pace is told the size of each file that was read; it may block, or throw to cancel
+   */
+  default void scrub(LongConsumer pace) {
+    verify();
+  }
 
   /** Writes what was committed to disk and ends. May be called twice. */
   @Override

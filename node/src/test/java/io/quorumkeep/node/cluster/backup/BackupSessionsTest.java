@@ -212,7 +212,8 @@ class BackupSessionsTest {
             secrets,
             new TestSealer(RECOVERY),
             new SystemEntropy(),
-            scheduler));
+            scheduler,
+            (reason, cause) -> {}));
   }
 
   private static ClusterFacts factsAt(long index) {

@@ -11,6 +11,7 @@ import io.quorumkeep.client.cli.io.ExitCode;
 import io.quorumkeep.client.cli.io.OutputTarget;
 import io.quorumkeep.client.recovery.NewRecoveryKey;
 import io.quorumkeep.client.recovery.RecoveryKeyType;
+import io.quorumkeep.common.Fsync;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -137,7 +138,7 @@ public final class RecoveryKeyCommands {
 
   private static void requireEmpty(Path out) {
     try {
-      Files.createDirectories(out);
+      Fsync.createDirectories(out);
       try (var files = Files.list(out)) {
         if (files.findAny().isPresent()) {
           throw new UsageException("the directory " + out + " is not empty");

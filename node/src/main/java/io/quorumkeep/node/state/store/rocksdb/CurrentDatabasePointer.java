@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorumkeep.node.state.store.rocksdb;
 
-import io.quorumkeep.node.state.store.StoreException;
 import java.nio.charset.StandardCharsets;
 import java.util.Locale;
 import java.util.regex.Matcher;
@@ -56,7 +55,7 @@ record CurrentDatabasePointer(State state, int generation, long sequence) {
   static CurrentDatabasePointer decode(String text, Object file) {
     Matcher matcher = LINE.matcher(text);
     if (!matcher.matches() || !checksum(matcher.group(1)).equals(matcher.group(5))) {
-      throw new StoreException(file + " is damaged");
+      throw RocksFailures.damaged(file + " is damaged");
     }
     return new CurrentDatabasePointer(
         State.valueOf(matcher.group(2).toUpperCase(Locale.ROOT)),

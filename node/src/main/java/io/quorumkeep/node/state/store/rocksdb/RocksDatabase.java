@@ -24,6 +24,7 @@ import org.rocksdb.ReadOptions;
 import org.rocksdb.RocksDB;
 import org.rocksdb.RocksDBException;
 import org.rocksdb.Snapshot;
+import org.rocksdb.WriteBatch;
 import org.rocksdb.WriteOptions;
 
 /**
@@ -84,9 +85,19 @@ final class RocksDatabase implements AutoCloseable {
       return new RocksDatabase(directory, tuning, use, natives);
     } catch (RocksDBException e) {
       natives.close();
-      List<String> damaged = CorruptSstFinder.in(directory);
-      String blame = damaged.isEmpty() ? "" : " with the damaged files " + damaged;
-      throw RocksFailures.during("open " + directory + blame, e);
+      // After an I/O error such as a full disk, a half-written table proves nothing.
+      List<String> damaged =
+          RocksFailures.isIoError(e) ? List.of() : FileVerifier.damagedTables(directory);
+      throw damaged.isEmpty()
+          ? RocksFailures.during("open " + directory, e)
+          : RocksFailures.damaged(
+              "cannot open "
+                  + directory
+                  + " with the damaged files "
+                  + damaged
+                  + ": "
+                  + e.getMessage(),
+              e);
     }
   }
 
@@ -169,11 +180,19 @@ final class RocksDatabase implements AutoCloseable {
     } catch (RocksDBException e) {
       throw RocksFailures.during("read the manifest of " + directory, e);
     }
+    if (present.isEmpty()) {
+      // The binding hides why the listing failed. Opening reports it.
+      read(directory).close();
+    }
     Set<String> unknown = new TreeSet<>(present);
     unknown.removeAll(known);
     Set<String> missing = new TreeSet<>(known);
     missing.removeAll(present);
-    if (!unknown.isEmpty() || !missing.isEmpty()) {
+    if (unknown.isEmpty() && !missing.isEmpty()) {
+      throw RocksFailures.damaged(
+          "the MANIFEST of " + directory + " is damaged: it lacks the column families " + missing);
+    }
+    if (!unknown.isEmpty()) {
       throw new StoreException(
           directory
               + " was written by another version: column families unknown here "
@@ -230,6 +249,10 @@ final class RocksDatabase implements AutoCloseable {
   void checkBackground() throws RocksDBException {
     long errors = db.getLongProperty("rocksdb.background-errors");
     if (errors > 0) {
+      // If a compaction met corruption, RocksDB fails every write with the original status.
+      try (WriteBatch empty = new WriteBatch()) {
+        db.write(writeOptions, empty);
+      }
       throw new RocksDBException("a flush or compaction failed; " + directory + "/LOG says why");
     }
   }

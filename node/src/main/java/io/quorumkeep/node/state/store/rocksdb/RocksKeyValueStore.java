@@ -5,8 +5,10 @@ import io.quorumkeep.node.state.store.KeyValueStore;
 import io.quorumkeep.node.state.store.RowReader;
 import io.quorumkeep.node.state.store.StoreException;
 import io.quorumkeep.node.state.store.Table;
+import io.quorumkeep.raft.HaltPolicy;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 import org.rocksdb.Checkpoint;
 import org.rocksdb.FlushOptions;
@@ -66,10 +68,17 @@ public final class RocksKeyValueStore implements KeyValueStore {
     StoreDirectory directory = StoreDirectory.lock(root);
     try {
       return open(directory, tuning);
-    } catch (StoreException e) {
+    } catch (RuntimeException e) {
       directory.close();
       throw e;
     }
+  }
+
+  /** The same, and reports later damage to {@code haltPolicy}, whichever thread finds it. */
+  public static RocksKeyValueStore open(Path root, RocksTuning tuning, HaltPolicy haltPolicy) {
+    RocksKeyValueStore store = open(root, tuning);
+    store.failures.reportDamageTo(haltPolicy);
+    return store;
   }
 
   private static RocksKeyValueStore open(StoreDirectory directory, RocksTuning tuning) {
@@ -80,25 +89,30 @@ public final class RocksKeyValueStore implements KeyValueStore {
       directory.writeLive(live);
     }
     Path path = directory.database(live);
-    RocksDatabase database;
-    if (live.state() == CurrentDatabasePointer.State.CREATING) {
+    boolean isNew = live.state() == CurrentDatabasePointer.State.CREATING;
+    if (isNew) {
       directory.remove(path);
-      database = RocksDatabase.create(path, tuning);
-      live = live.readyAt(database.db().getLatestSequenceNumber());
-      directory.writeLive(live);
-    } else {
-      database = RocksDatabase.open(path, tuning);
-      requireComplete(database, live);
     }
-    directory.removeAllBut(live);
+    RocksDatabase database =
+        isNew ? RocksDatabase.create(path, tuning) : RocksDatabase.open(path, tuning);
+    try {
+      if (isNew) {
+        live = live.readyAt(database.db().getLatestSequenceNumber());
+        directory.writeLive(live);
+      }
+      requireComplete(database, live);
+      directory.removeAllBut(live);
+    } catch (RuntimeException e) {
+      database.close();
+      throw e;
+    }
     return new RocksKeyValueStore(directory, tuning, failures, live, database);
   }
 
   private static void requireComplete(RocksDatabase database, CurrentDatabasePointer live) {
     long sequence = database.db().getLatestSequenceNumber();
     if (sequence < live.sequence()) {
-      database.close();
-      throw new StoreException(
+      throw RocksFailures.damaged(
           database.directory()
               + " ends at sequence "
               + sequence
@@ -113,6 +127,8 @@ public final class RocksKeyValueStore implements KeyValueStore {
     RocksDatabase database = enter();
     try {
       return RocksReads.get(database, database.readOptions(), table, key);
+    } catch (StoreException e) {
+      throw failures.failRead(e);
     } finally {
       database.leave();
     }
@@ -123,6 +139,8 @@ public final class RocksKeyValueStore implements KeyValueStore {
     RocksDatabase database = enter();
     try {
       return RocksReads.getAll(database, database.readOptions(), table, keys);
+    } catch (StoreException e) {
+      throw failures.failRead(e);
     } finally {
       database.leave();
     }
@@ -133,6 +151,8 @@ public final class RocksKeyValueStore implements KeyValueStore {
     RocksDatabase database = enter();
     try {
       return RocksReads.floor(database, database.readOptions(), table, key);
+    } catch (StoreException e) {
+      throw failures.failRead(e);
     } finally {
       database.leave();
     }
@@ -143,6 +163,8 @@ public final class RocksKeyValueStore implements KeyValueStore {
     RocksDatabase database = enter();
     try {
       RocksReads.scan(database, database.readOptions(), table, from, visitor);
+    } catch (StoreException e) {
+      throw failures.failRead(e);
     } finally {
       database.leave();
     }
@@ -153,6 +175,8 @@ public final class RocksKeyValueStore implements KeyValueStore {
     RocksDatabase database = enter();
     try {
       RocksReads.scanBack(database, database.readOptions(), table, from, visitor);
+    } catch (StoreException e) {
+      throw failures.failRead(e);
     } finally {
       database.leave();
     }
@@ -289,6 +313,22 @@ public final class RocksKeyValueStore implements KeyValueStore {
       throw failures.fail(RocksFailures.during("verify " + database.directory(), e));
     } finally {
       database.leave();
+    }
+  }
+
+  @Override
+  public void verifyFile(Path file) {
+    FileVerifier.verify(file);
+  }
+
+  @Override
+  public void scrub(LongConsumer pace) {
+    RocksDatabase database = current;
+    try {
+      directory.readLive();
+      new LiveFileScrubber(database).run(pace);
+    } catch (StoreException e) {
+      throw failures.failRead(e);
     }
   }
 

@@ -3,6 +3,7 @@ package io.quorumkeep.node.state.store.rocksdb;
 
 import io.quorumkeep.node.state.store.KeyValueStore.View;
 import io.quorumkeep.node.state.store.RowReader;
+import io.quorumkeep.node.state.store.StoreException;
 import io.quorumkeep.node.state.store.Table;
 import org.jspecify.annotations.Nullable;
 import org.rocksdb.ReadOptions;
@@ -29,6 +30,8 @@ final class RocksView implements View {
     enter();
     try {
       return RocksReads.get(database, options, table, key);
+    } catch (StoreException e) {
+      throw failures.failRead(e);
     } finally {
       database.leave();
     }
@@ -39,6 +42,8 @@ final class RocksView implements View {
     enter();
     try {
       RocksReads.scan(database, options, table, from, visitor);
+    } catch (StoreException e) {
+      throw failures.failRead(e);
     } finally {
       database.leave();
     }
@@ -49,6 +54,8 @@ final class RocksView implements View {
     enter();
     try {
       RocksReads.scanBack(database, options, table, from, visitor);
+    } catch (StoreException e) {
+      throw failures.failRead(e);
     } finally {
       database.leave();
     }

@@ -47,7 +47,7 @@ final class StoreDirectory implements AutoCloseable {
   /** Makes the directory if it is not there, for its owner alone, and locks it. */
   static StoreDirectory lock(Path root) {
     try {
-      Files.createDirectories(root);
+      Fsync.createDirectories(root);
       Files.setPosixFilePermissions(root, PosixFilePermissions.fromString("rwx------"));
       FileChannel channel =
           FileChannel.open(root.resolve(LOCK), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
@@ -79,7 +79,7 @@ final class StoreDirectory implements AutoCloseable {
     } catch (NoSuchFileException e) {
       List<Path> databases = databases();
       if (!databases.isEmpty()) {
-        throw new StoreException(file + " is missing beside " + databases, e);
+        throw RocksFailures.damaged(file + " is missing beside " + databases, e);
       }
       return null;
     } catch (IOException e) {

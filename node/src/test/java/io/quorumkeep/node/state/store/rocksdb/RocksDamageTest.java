@@ -9,6 +9,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.quorumkeep.node.state.store.KeyValueStore;
 import io.quorumkeep.node.state.store.StoreException;
 import io.quorumkeep.node.state.store.Table;
+import io.quorumkeep.raft.ReplicaFaultException;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -17,6 +18,8 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Random;
 import java.util.stream.Stream;
@@ -47,7 +50,7 @@ class RocksDamageTest {
 
         assertThatThrownBy(this::openAndVerify)
             .as("bit %d of %s", bit, file.getFileName())
-            .isInstanceOf(StoreException.class)
+            .matches(RocksDamageTest::isDamage)
             .hasMessageContaining(file.getFileName().toString());
         Files.write(file, intact);
       }
@@ -59,14 +62,11 @@ class RocksDamageTest {
   void givenBitFlippedInADataBlock_whenTheRowIsRead_thenTheFileIsNamedAndNoWrongValueComesBack()
       throws Exception {
     fill();
-    Path largest =
-        filesEnding(".sst").stream()
-            .max((a, b) -> Long.compare(a.toFile().length(), b.toFile().length()))
-            .orElseThrow();
+    Path largest = largestTable();
     flip(largest, 8 * 1000);
     try (KeyValueStore store = open()) {
       assertThatThrownBy(() -> store.scan(Table.AUDIT, new byte[0], (key, value) -> true))
-          .isInstanceOf(StoreException.class)
+          .matches(RocksDamageTest::isDamage)
           .hasMessageContaining("AUDIT")
           .hasMessageContaining(largest.getFileName().toString());
     }
@@ -87,15 +87,12 @@ class RocksDamageTest {
       }
       batch.commit();
     }
-    Path largest =
-        filesEnding(".sst").stream()
-            .max((a, b) -> Long.compare(a.toFile().length(), b.toFile().length()))
-            .orElseThrow();
+    Path largest = largestTable();
     flip(largest, 8 * 1000);
 
     try (KeyValueStore store = open()) {
       assertThatThrownBy(() -> store.getAll(Table.VERSIONS, keys))
-          .isInstanceOf(StoreException.class)
+          .matches(RocksDamageTest::isDamage)
           .hasMessageContaining("VERSIONS")
           .hasMessageContaining(largest.getFileName().toString());
     }
@@ -108,12 +105,12 @@ class RocksDamageTest {
 
     truncate(file, Files.size(file) / 2);
     assertThatThrownBy(this::openAndVerify)
-        .isInstanceOf(StoreException.class)
+        .matches(RocksDamageTest::isDamage)
         .hasMessageContaining(file.getFileName().toString());
 
     Files.delete(file);
     assertThatThrownBy(this::openAndVerify)
-        .isInstanceOf(StoreException.class)
+        .matches(RocksDamageTest::isDamage)
         .hasMessageContaining(file.getFileName().toString());
   }
 
@@ -127,7 +124,7 @@ class RocksDamageTest {
     Files.move(spare, files.get(1));
 
     assertThatThrownBy(this::openAndVerify)
-        .isInstanceOf(StoreException.class)
+        .matches(RocksDamageTest::isDamage)
         .hasMessageContaining(".sst");
   }
 
@@ -153,7 +150,10 @@ class RocksDamageTest {
           silent.add("change " + i + " at " + at + " of " + intact.length);
         }
       } catch (StoreException e) {
-        assertThat(e).hasMessageContaining(copy.toString());
+        assertThat(e)
+            .hasMessageContaining(copy.toString())
+            .matches(RocksDamageTest::isDamage)
+            .hasMessageNotContaining("another version");
       }
     }
     assertThat(silent).isEmpty();
@@ -171,7 +171,7 @@ class RocksDamageTest {
       Files.write(manifest, damaged);
 
       assertThatThrownBy(this::open)
-          .isInstanceOf(StoreException.class)
+          .matches(RocksDamageTest::isDamage)
           .hasMessageContaining(manifest.getFileName() + " is damaged");
     }
   }
@@ -184,13 +184,13 @@ class RocksDamageTest {
     for (int bit = 0; bit < intact.length() * 8; bit++) {
       flip(live, bit);
       assertThatThrownBy(this::open)
-          .isInstanceOf(StoreException.class)
+          .matches(RocksDamageTest::isDamage)
           .hasMessageContaining("LIVE is damaged");
       Files.writeString(live, intact);
     }
     Files.delete(live);
     assertThatThrownBy(this::open)
-        .isInstanceOf(StoreException.class)
+        .matches(RocksDamageTest::isDamage)
         .hasMessageContaining("LIVE is missing");
   }
 
@@ -213,6 +213,7 @@ class RocksDamageTest {
 
     assertThatThrownBy(this::open)
         .isInstanceOf(StoreException.class)
+        .matches(e -> !isDamage(e))
         .hasMessageContaining("unknown here [77-future]")
         .hasMessageContaining("missing there [01-cluster]");
   }
@@ -260,6 +261,7 @@ class RocksDamageTest {
 
       assertThatThrownBy(() -> store.get(Table.CLUSTER, new byte[1]))
           .isInstanceOf(StoreException.class)
+          .matches(e -> !isDamage(e))
           .hasMessageContaining("failed earlier")
           .hasMessageContaining(database.toString());
       assertThatThrownBy(store::begin).isInstanceOf(StoreException.class);
@@ -272,13 +274,92 @@ class RocksDamageTest {
     }
   }
 
+  @Test
+  void givenFileDamagedWhileOpen_whenScrubbed_thenItIsReportedOnce() throws Exception {
+    fill();
+    for (String kind : List.of(".sst", "MANIFEST-", "CURRENT", "LIVE")) {
+      Path copy = copyOfStore(kind.hashCode());
+      List<Throwable> halts = new ArrayList<>();
+      try (KeyValueStore store =
+              RocksKeyValueStore.open(
+                  copy, RocksKeyValueStoreTest.SMALL, (why, e) -> halts.add(e));
+          Stream<Path> files = Files.walk(copy)) {
+        store.scrub(bytes -> {});
+        flip(files.filter(file -> file.toString().contains(kind)).findFirst().orElseThrow(), 80);
+
+        assertThatThrownBy(() -> store.scrub(bytes -> {})).hasMessageContaining(kind);
+        assertThatThrownBy(store::view).matches(RocksDamageTest::isDamage);
+        assertThat(halts).singleElement().isInstanceOf(ReplicaFaultException.class);
+      }
+    }
+  }
+
+  @Test
+  void givenDamagedTable_whenABackupScansAView_thenItIsReported() throws Exception {
+    fill();
+    flip(largestTable(), 8 * 1000);
+    List<Throwable> halts = new ArrayList<>();
+
+    try (KeyValueStore store =
+            RocksKeyValueStore.open(
+                root.resolve("store"), RocksKeyValueStoreTest.SMALL, (why, e) -> halts.add(e));
+        KeyValueStore.View view = store.view()) {
+      assertThatThrownBy(() -> view.scan(Table.AUDIT, new byte[0], (key, value) -> true))
+          .matches(RocksDamageTest::isDamage);
+    }
+    assertThat(halts).hasSize(1);
+  }
+
+  @Test
+  void givenDamagedTable_whenACompactionReadsIt_thenTheNextCommitReportsDamage() throws Exception {
+    fill();
+    flip(largestTable(), 8 * 1000);
+
+    try (KeyValueStore store = open()) {
+      assertThatThrownBy(
+              () -> {
+                for (int n = 0; n < 100_000; n++) {
+                  StoreLoad.write(store, 1 + n % BATCHES);
+                }
+              })
+          .matches(RocksDamageTest::isDamage);
+    }
+  }
+
+  @Test
+  void givenCheckpoint_whenItsFilesAreVerified_thenOnlyDamagedOnesFailAndTheStoreGoesOn()
+      throws Exception {
+    fill();
+    try (KeyValueStore other =
+            RocksKeyValueStore.open(root.resolve("other"), RocksKeyValueStoreTest.SMALL);
+        Stream<Path> files = Files.list(root.resolve("filled-" + BATCHES))) {
+      for (Path file : files.toList()) {
+        other.verifyFile(file);
+        if (FileVerifier.isTable(file) || FileVerifier.isManifest(file)) {
+          flip(file, 80);
+          assertThatThrownBy(() -> other.verifyFile(file)).matches(RocksDamageTest::isDamage);
+        }
+      }
+      StoreLoad.write(other, 1);
+    }
+  }
+
+  private static boolean isDamage(Throwable failure) {
+    return failure instanceof StoreException && ReplicaFaultException.find(failure) != null;
+  }
+
+  private Path largestTable() throws IOException {
+    return Collections.max(
+        filesEnding(".sst"), Comparator.comparing(file -> file.toFile().length()));
+  }
+
   private KeyValueStore open() {
     return RocksKeyValueStore.open(root.resolve("store"), RocksKeyValueStoreTest.SMALL);
   }
 
   private void openAndVerify() {
     try (KeyValueStore store = open()) {
-      store.verify();
+      store.scrub(bytes -> {});
     }
   }
 

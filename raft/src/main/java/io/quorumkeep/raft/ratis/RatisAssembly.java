@@ -1,0 +1,125 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorumkeep.raft.ratis;
+
+import com.google.protobuf.ByteString;
+import io.quorumkeep.raft.HaltPolicy;
+import io.quorumkeep.raft.LogPosition;
+import io.quorumkeep.raft.PeerChannel;
+import io.quorumkeep.raft.ReplicaFaultException;
+import io.quorumkeep.raft.ReplicatedStateMachine;
+import io.quorumkeep.raft.config.RaftSettings;
+import io.quorumkeep.raft.storage.HighWaterMark;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import org.apache.ratis.conf.Parameters;
+import org.apache.ratis.conf.RaftProperties;
+import org.apache.ratis.grpc.GrpcConfigKeys;
+import org.apache.ratis.protocol.RaftGroup;
+import org.apache.ratis.protocol.RaftPeerId;
+import org.apache.ratis.server.RaftServer;
+import org.apache.ratis.server.storage.RaftStorage;
+import org.apache.ratis.util.ExitUtils;
+
+/** What a node is made of before it speaks to anybody. */
+record RatisAssembly(
+    RaftMembership members,
+    PeerCredentials credentials,
+    CommitNotifier news,
+    RatisStateMachine stateMachine,
+    HighWaterMark mark,
+    RatisStorageDirectory current,
+    VoteGuard ballot,
+    LogScrubber logScrubber,
+    HaltPolicy haltPolicy) {
+
+  /** Looks at the disk, and puts the parts together. */
+  static RatisAssembly of(
+      RaftSettings settings,
+      ReplicatedStateMachine stateMachine,
+      HighWaterMark mark,
+      RatisStorageDirectory current,
+      HaltPolicy haltPolicy)
+      throws IOException {
+    RaftMembership members = new RaftMembership(settings.initialPeers());
+    Path group = RatisNode.groupDirectory(settings);
+    SnapshotStore snapshotStore = new SnapshotStore(settings.clusterId(), group);
+    LogPosition last = new StartupRecovery(group, stateMachine, snapshotStore).run(mark);
+    current.verify(last);
+    // Last, because a member that is refused must not lose its vote.
+    VoteGuard ballot = VoteGuard.open(settings.directory(), Files.exists(group.resolve("current")));
+    return new RatisAssembly(
+        members,
+        new PeerCredentials(settings.tls(), settings.self().id(), members),
+        new CommitNotifier(),
+        new RatisStateMachine(
+            settings.self().id().value(),
+            stateMachine,
+            snapshotStore,
+            mark,
+            current,
+            haltPolicy,
+            settings.limits()),
+        mark,
+        current,
+        ballot,
+        new LogScrubber(
+            group.resolve("current"), () -> mark.position().index(), snapshotStore::coveredIndex),
+        haltPolicy);
+  }
+
+  /** Something, if this member has ever had a part in a cluster. */
+  private CompletableFuture<ByteString> history() {
+    return CompletableFuture.completedFuture(
+        mark.position().equals(LogPosition.NONE)
+            ? ByteString.EMPTY
+            : ByteString.copyFromUtf8(mark.position().toString()));
+  }
+
+  /** Ratis could not read the log for a follower, and would only try again. */
+  private void diagnose() {
+    try {
+      logScrubber.run(bytes -> {});
+    } catch (ReplicaFaultException e) {
+      haltPolicy.halt("reading the log for a follower", e);
+    }
+  }
+
+  RaftServer newServer(RaftSettings settings, Map<String, PeerChannel.Handler> others)
+      throws IOException {
+    Map<String, PeerChannel.Handler> handlers = new TreeMap<>(others);
+    handlers.put(VoteEligibilityCheck.METHOD, (caller, nothing) -> history());
+    // Where Ratis would end the process, such as for a port in use, it throws instead.
+    ExitUtils.disableSystemExit();
+    RaftProperties properties = RatisProperties.of(settings, RatisNode.logDirectory(settings));
+    Parameters parameters = new Parameters();
+    EagerCommitRpc.set(
+        parameters, new EagerCommitRpc.Dependencies(news, credentials, members, this::diagnose));
+    GrpcConfigKeys.Server.setServicesCustomizer(
+        parameters,
+        new PeerServerCustomizer(
+            new PeerAuthorizer(
+                credentials.certificates(), ballot, current, PeerService.openMethods(handlers)),
+            handlers));
+    RaftServer server =
+        RaftServer.newBuilder()
+            .setServerId(RaftPeerId.valueOf(settings.self().id().value()))
+            .setGroup(
+                RaftGroup.valueOf(
+                    RatisNode.groupId(settings),
+                    settings.joins()
+                        ? List.of()
+                        : settings.initialPeers().stream().map(RaftMembership::toRatis).toList()))
+            .setOption(RaftStorage.StartupOption.RECOVER)
+            .setProperties(properties)
+            .setParameters(parameters)
+            .setStateMachine(stateMachine)
+            .build();
+    RatisProperties.require(server.getProperties(), RatisNode.logDirectory(settings));
+    return server;
+  }
+}
