@@ -146,6 +146,7 @@ public final class Node implements AutoCloseable {
             config,
             replica.store(),
             replica.stateMachine()::facts,
+            replica.confirmations(),
             replica.commands(),
             auditMetrics);
     stream.set(audit);

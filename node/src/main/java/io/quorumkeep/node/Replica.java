@@ -43,6 +43,8 @@ import io.quorumkeep.node.state.commit.GroupCommit;
 import io.quorumkeep.node.state.commit.InternalCommands;
 import io.quorumkeep.node.state.commit.ReadBarrier;
 import io.quorumkeep.node.state.commit.RequestSubmitter;
+import io.quorumkeep.node.state.commit.confirm.Confirmations;
+import io.quorumkeep.node.state.commit.confirm.ReplicaComparator;
 import io.quorumkeep.node.state.digest.RowDigestTracker;
 import io.quorumkeep.node.state.digest.RowScrubber;
 import io.quorumkeep.node.state.machine.BatchOwner;
@@ -81,6 +83,7 @@ public final class Replica implements AutoCloseable {
 
   // The way of a request.
   private final GroupCommit commit;
+  private final ReplicaComparator comparator;
   private final ClusterStateMachine stateMachine;
   private final RequestSubmitter submitter;
   private final KeyMaterialService materials;
@@ -108,7 +111,7 @@ public final class Replica implements AutoCloseable {
   /**
    * Who is told what a replica does.
    *
-   * @param applied after each entry, by the thread that applies
+   * @param applied after an entry was applied, and again when it is confirmed; must not block
    * @param removed when this node has left the cluster permanently
    */
   public record Listeners(
@@ -133,9 +136,10 @@ public final class Replica implements AutoCloseable {
     this.witnesses =
         new RollbackDetector(ports.witnesses(), settings.witnessesAtStart(), store, signing);
     this.commit = newCommit(incarnation, listeners.batches());
-    BatchOwner owner = new BatchOwner(node, incarnation, commit);
     RowDigestTracker digest = new RowDigestTracker(store, thread(ThreadRole.ROW_SCRUB));
     this.rowScrubber = new RowScrubber(digest, thread(ThreadRole.ROW_SCRUB), time, ports.halt());
+    this.comparator = ReplicaServiceFactory.newComparator(ports, settings, listeners.applied());
+    BatchOwner owner = new BatchOwner(node, incarnation, comparator.guard(commit));
     this.stateMachine =
         new ClusterStateMachine(
             store, digest, owner, settings.rules(), listeners.roles(), settings.capacity());
@@ -174,7 +178,7 @@ public final class Replica implements AutoCloseable {
     this.catchUp = new ReadBarrier(this::raft, thread(ThreadRole.CATCH_UP));
     Map<String, PeerChannel.Handler> handlers =
         new PeerRoutes(commit, clocks, erasure, members, backups, shares, seals, formation, catchUp)
-            .handlers(ports.threads(), this::raft);
+            .handlers(ports.threads(), this::raft, comparator.exchange());
     this.raft = ports.log().start(new NotifyingStateMachine(stateMachine, applied), handlers);
     this.fitness = newLeaderMonitor();
   }
@@ -189,8 +193,10 @@ public final class Replica implements AutoCloseable {
   private void startParts() {
     members.start(raft);
     rowScrubber.start();
-    clocks.start(raft.channel());
-    commit.start(raft.log(), raft.channel(), clocks);
+    comparator.start(raft.log(), raft.channel());
+    PeerChannel comparing = comparator.exchange().piggybackOn(raft.channel());
+    clocks.start(comparing);
+    commit.start(raft.log(), comparing, clocks);
     seals.start(raft.channel(), members::others);
     shares.start(raft.channel(), members::others);
     formation.start(raft, thread(ThreadRole.FORMATION), announcement::start);
@@ -259,7 +265,8 @@ public final class Replica implements AutoCloseable {
         images,
         () -> stateMachine.features().rules(),
         origin -> stateMachine.grants().at(ports.time().now(), origin.source()),
-        thread(ThreadRole.ARCHIVE));
+        thread(ThreadRole.ARCHIVE),
+        () -> comparator.await(new StateReader(store).cluster().appliedIndex()));
   }
 
   ClusterView clusterView() {
@@ -274,6 +281,7 @@ public final class Replica implements AutoCloseable {
         () -> materials.isSealed() ? whySealed() : "",
         clocks,
         fitness,
+        comparator,
         witnesses);
   }
 
@@ -307,6 +315,10 @@ public final class Replica implements AutoCloseable {
 
   public ClusterStateMachine stateMachine() {
     return stateMachine;
+  }
+
+  public Confirmations confirmations() {
+    return comparator;
   }
 
   public KeyMaterialService materials() {
@@ -367,6 +379,7 @@ public final class Replica implements AutoCloseable {
     erasure.stop();
     members.stop();
     backups.stop();
+    comparator.stop();
     commit.stop();
   }
 

@@ -89,9 +89,10 @@ final class SimProcess {
         Replica.start(
             ports(),
             settings(),
-            new Replica.Listeners(BatchObserver.NONE, this::roleChanged, () -> {}, () -> {}));
+            new Replica.Listeners(
+                BatchObserver.NONE, this::roleChanged, this::wakePublisher, () -> {}));
     this.member = (NodeMember) replica.raft();
-    this.publisher = new SimPublisher(node, world, random.split(), life, replica.commands());
+    this.publisher = new SimPublisher(node, world, random.split(), life, replica);
     this.edge =
         new SimApiEndpoint(
             node, world, replica, new KeyMaterialWrapper(keyring.secrets(), random.split()::fill));
@@ -141,6 +142,10 @@ final class SimProcess {
 
   private SimSerialExecutor newThread(Scope scope) {
     return new SimSerialExecutor(world.loop(), scope, random.split(), MOST_NANOS_FOR_A_TASK);
+  }
+
+  private void wakePublisher() {
+    publisher.wake();
   }
 
   private long readUpTo() {
@@ -303,7 +308,6 @@ final class SimProcess {
 
   private void applied() {
     world.truth().compare(node, facts(), node.store());
-    publisher.wake();
     var done = whenApplied.headMap(facts().appliedIndex(), true);
     List<Runnable> told = List.copyOf(done.values());
     done.clear();

@@ -2,6 +2,7 @@
 package io.quorumkeep.it.simulation;
 
 import io.quorumkeep.it.simulation.EventLoop.Scope;
+import io.quorumkeep.node.Replica;
 import io.quorumkeep.node.audit.export.AuditChainId;
 import io.quorumkeep.node.audit.export.AuditJsonEncoder;
 import io.quorumkeep.node.audit.export.AuditPublisher;
@@ -33,21 +34,18 @@ final class SimPublisher {
   private final AuditPublisher publisher;
 
   SimPublisher(
-      SimNode node,
-      SimEnvironment world,
-      SeededRandom random,
-      Scope life,
-      InternalCommands commands) {
+      SimNode node, SimEnvironment world, SeededRandom random, Scope life, Replica replica) {
     this.node = node;
     this.world = world;
-    this.commands = commands;
+    this.commands = replica.commands();
     SimSerialExecutor thread = new SimSerialExecutor(world.loop(), life, random.split(), 50_000);
     this.publisher =
         new AuditPublisher(
             new AuditPublisher.Source(
                 node.store(),
                 new JcaSha256(),
-                new AuditJsonEncoder(new AuditChainId(Simulation.CLUSTER, 0))),
+                new AuditJsonEncoder(new AuditChainId(Simulation.CLUSTER, 0)),
+                () -> replica.confirmations().confirmed().auditHead()),
             BugInjector.sink(world.bug(), world.topic().sink(node)),
             new AuditPublisher.Drive(
                 thread,

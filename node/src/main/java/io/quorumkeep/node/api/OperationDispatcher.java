@@ -56,6 +56,7 @@ public final class OperationDispatcher {
   private final IntSupplier featureLevel;
   private final Function<Origin, GrantSet> grants;
   private final Executor worker;
+  private final Supplier<CompletableFuture<Void>> storeConfirmed;
   private final EscrowBackfill missing;
   private final DeferredAuditRecorder lateRecords;
   private final PayloadBudget slow = new PayloadBudget(MAX_SLOW, 1 << 20);
@@ -67,6 +68,7 @@ public final class OperationDispatcher {
    * @param grants as this node has them now, for a request of that origin
    * @param worker where escrow copies for the archive are made, since public-key cryptography takes
    *     its time
+   * @param storeConfirmed completes when all entries that are in the store now are confirmed
    */
   public OperationDispatcher(
       OperationRouter operations,
@@ -74,12 +76,14 @@ public final class OperationDispatcher {
       EscrowCopyFactory escrowCopies,
       IntSupplier featureLevel,
       Function<Origin, GrantSet> grants,
-      Executor worker) {
+      Executor worker,
+      Supplier<CompletableFuture<Void>> storeConfirmed) {
     this.operations = operations;
     this.submitter = submitter;
     this.featureLevel = featureLevel;
     this.grants = grants;
     this.worker = worker;
+    this.storeConfirmed = storeConfirmed;
     this.missing = new EscrowBackfill(submitter, escrowCopies, worker);
     this.lateRecords = new DeferredAuditRecorder(submitter, worker);
   }
@@ -130,12 +134,20 @@ public final class OperationDispatcher {
                     if (rejection != null) {
                       throw RequestRejectedException.of(rejection);
                     }
-                    return route.answer(asking.request(), outcome);
+                    CompletableFuture<A> response = route.answer(asking.request(), outcome);
+                    return outcome.visibility() != null || route.operation().answersFromStore()
+                        ? response.thenCompose(this::whenConfirmed)
+                        : response;
                   });
     } catch (RuntimeException e) {
       answer = CompletableFuture.failedFuture(e);
     }
     return answer.whenComplete((done, failure) -> route.schema().wipe(request));
+  }
+
+  /** A read may have seen entries after its own, such as newer audit records. */
+  private <A> CompletableFuture<A> whenConfirmed(A response) {
+    return storeConfirmed.get().thenApply(confirmed -> response);
   }
 
   /** Asks the log whether the login of a caller still holds. */

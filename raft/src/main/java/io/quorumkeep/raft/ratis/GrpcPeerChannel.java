@@ -211,14 +211,14 @@ final class GrpcPeerChannel implements PeerChannel, AutoCloseable {
           && connections.remove(peer, connection)) {
         connection.channel().shutdown();
       }
-      boolean refusedUnread =
-          status.getCode() == Status.Code.UNIMPLEMENTED
-              || status.getCode() == Status.Code.PERMISSION_DENIED;
+      boolean refusedUnread = status.getCode() == Status.Code.PERMISSION_DENIED;
       Outcome outcome =
           refusedUnread || !delivery.started ? Outcome.NOT_DELIVERED : Outcome.UNKNOWN;
+      String message = method + " at " + peer + " failed: " + status.getCode();
       future.completeExceptionally(
-          new PeerCallException(
-              outcome, method + " at " + peer + " failed: " + status.getCode(), failure));
+          status.getCode() == Status.Code.UNIMPLEMENTED
+              ? PeerCallException.unknownMethod(message)
+              : new PeerCallException(outcome, message, failure));
     }
 
     @Override

@@ -72,10 +72,17 @@ final class AuditOutbox {
     return Objects.requireNonNull(AuditRows.headAt(store, sha256, Math.max(before, kept)));
   }
 
-  /** The next records after {@code tail}, up to the limits of a batch; empty if there are none. */
-  List<ExportedRecord> after(ChainHead tail) {
+  /**
+   * The next confirmed records after {@code tail}, up to the limits of a batch; empty if there are
+   * none. A changed row shows only at its end, so this reads on to there when the batch is full.
+   */
+  List<ExportedRecord> after(ChainHead tail, ChainHead confirmed) {
     List<ExportedRecord> batch = new ArrayList<>();
+    if (confirmed.sequence() <= tail.sequence()) {
+      return batch;
+    }
     int[] bytes = {0};
+    long[] lastEntry = {0};
     AuditRows.read(
         store,
         sha256,
@@ -85,10 +92,17 @@ final class AuditOutbox {
             throw new CorruptLogException(
                 "audit record " + after.sequence() + " does not continue what was published");
           }
-          ExportedRecord exported = json.export(record, before, after);
-          batch.add(exported);
-          bytes[0] += exported.json().length;
-          return batch.size() < batchRecords && bytes[0] < batchBytes;
+          if (after.sequence() == confirmed.sequence() && !after.equals(confirmed)) {
+            throw new CorruptLogException(
+                "the stored audit records up to " + after.sequence() + " are not those confirmed");
+          }
+          if (batch.size() < batchRecords && bytes[0] < batchBytes) {
+            ExportedRecord exported = json.export(record, before, after);
+            batch.add(exported);
+            bytes[0] += exported.json().length;
+            lastEntry[0] = record.raftIndex();
+          }
+          return after.sequence() < confirmed.sequence() && record.raftIndex() == lastEntry[0];
         });
     return batch;
   }

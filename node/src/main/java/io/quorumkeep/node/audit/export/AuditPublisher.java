@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -37,6 +38,7 @@ public final class AuditPublisher {
   private static final Duration REOPEN = Duration.ofHours(1);
 
   private final AuditOutbox outbox;
+  private final Supplier<ChainHead> confirmed;
   private final AuditSink sink;
   private final PublisherSettings settings;
   private final Executor executor;
@@ -72,6 +74,7 @@ public final class AuditPublisher {
             source.json(),
             settings.batchRecords(),
             settings.batchBytes());
+    this.confirmed = source.confirmed();
     this.sink = sink;
     this.executor = drive.executor();
     this.timer = drive.timer();
@@ -113,7 +116,7 @@ public final class AuditPublisher {
     return reached == null ? 0 : reached.sequence();
   }
 
-  /** There may be something new in the store. Cheap; to be called after every applied entry. */
+  /** There may be something new in the store. Cheap; to be called when an entry is confirmed. */
   public void wake() {
     if (started && wakeQueued.compareAndSet(false, true)) {
       executor.execute(
@@ -181,7 +184,7 @@ public final class AuditPublisher {
   }
 
   private void publish(ChainHead from) {
-    List<ExportedRecord> batch = outbox.after(from);
+    List<ExportedRecord> batch = outbox.after(from, confirmed.get());
     if (batch.isEmpty()) {
       cursor.reached(from.sequence());
       mayBeWoken = true;
@@ -301,8 +304,14 @@ public final class AuditPublisher {
     }
   }
 
-  /** Where records come from. {@code json} and {@code sha256} are used by one thread. */
-  public record Source(KeyValueStore store, Sha256 sha256, AuditJsonEncoder json) {}
+  /**
+   * Where records come from. {@code json} and {@code sha256} are used by one thread.
+   *
+   * @param confirmed the last record that another voter has computed too; none after it is
+   *     published
+   */
+  public record Source(
+      KeyValueStore store, Sha256 sha256, AuditJsonEncoder json, Supplier<ChainHead> confirmed) {}
 
   /** What moves a publisher. */
   public record Drive(

@@ -20,4 +20,10 @@ public interface BatchListener {
    * for it, its outcomes were part of a snapshot that was installed here.
    */
   default void skipped(long number) {}
+
+  /** The state was read from the store: at startup, or after a snapshot was installed. */
+  default void stateLoaded(AppliedState state) {}
+
+  /** An entry was applied. The calls for its batches follow. */
+  default void entryApplied(AppliedState state) {}
 }

@@ -6,7 +6,7 @@ package io.quorumkeep.node.runtime.time;
  * others.
  */
 public enum ThreadRole {
-  /** Collects requests into entries. */
+  /** Collects requests into entries, and holds their outcomes until they are confirmed. */
   GROUP_COMMIT,
   /** Makes the responses after their entry was applied. */
   RESPONDER,

@@ -4,6 +4,7 @@ package io.quorumkeep.node.server.observability;
 import io.quorumkeep.node.audit.checkpoint.RollbackDetector;
 import io.quorumkeep.node.cluster.health.ClockSkewMonitor;
 import io.quorumkeep.node.cluster.health.LeaderMonitor;
+import io.quorumkeep.node.state.commit.confirm.Confirmations;
 import io.quorumkeep.raft.RaftStatus;
 import java.util.ArrayList;
 import java.util.List;
@@ -22,6 +23,7 @@ public record ReadinessChecks(
     Supplier<String> whySealed,
     ClockSkewMonitor clocks,
     LeaderMonitor fitness,
+    Confirmations confirmations,
     RollbackDetector witnesses) {
   private static final long MAX_LAG_ENTRIES = 1_000;
 
@@ -48,6 +50,7 @@ public record ReadinessChecks(
         HealthCheck.required("caught-up", this::lag),
         HealthCheck.required("formed", whyNotFormed),
         HealthCheck.required("unsealed", whySealed),
+        HealthCheck.required("confirmed", confirmations::problem),
         HealthCheck.required("not-set-back", witnesses::problem),
         HealthCheck.required(
             "clock", () -> Objects.requireNonNullElse(clocks.compare().problem(), "")),

@@ -17,6 +17,7 @@ import io.quorumkeep.node.runtime.time.ThreadScheduler;
 import io.quorumkeep.node.state.codec.ClusterFacts;
 import io.quorumkeep.node.state.codec.JcaSha256;
 import io.quorumkeep.node.state.commit.InternalCommands;
+import io.quorumkeep.node.state.commit.confirm.Confirmations;
 import io.quorumkeep.node.state.store.KeyValueStore;
 import java.time.Duration;
 import java.util.SplittableRandom;
@@ -45,6 +46,7 @@ public final class AuditExportRunner implements AutoCloseable {
   private final NodeConfig config;
   private final KeyValueStore store;
   private final Supplier<ClusterFacts> facts;
+  private final Confirmations confirmations;
   private final InternalCommands commands;
   private final PublisherListener listener;
   private final ThreadScheduler thread = new ThreadScheduler("publisher");
@@ -57,16 +59,18 @@ public final class AuditExportRunner implements AutoCloseable {
       NodeConfig config,
       KeyValueStore store,
       Supplier<ClusterFacts> facts,
+      Confirmations confirmations,
       InternalCommands commands,
       PublisherListener listener) {
     this.config = config;
     this.store = store;
     this.facts = facts;
+    this.confirmations = confirmations;
     this.commands = commands;
     this.listener = listener;
   }
 
-  /** An entry was applied. Cheap. */
+  /** An entry was applied or confirmed. Cheap. */
   public void applied() {
     AuditPublisher running = publisher;
     if (running != null) {
@@ -104,7 +108,11 @@ public final class AuditExportRunner implements AutoCloseable {
     AuditChainId chain = new AuditChainId(facts.get().clusterId(), FIRST_GROUP);
     AuditPublisher made =
         new AuditPublisher(
-            new AuditPublisher.Source(store, new JcaSha256(), new AuditJsonEncoder(chain)),
+            new AuditPublisher.Source(
+                store,
+                new JcaSha256(),
+                new AuditJsonEncoder(chain),
+                () -> confirmations.confirmed().auditHead()),
             sink(chain),
             new AuditPublisher.Drive(
                 thread, thread::after, new SplittableRandom(), PublisherSettings.standard()),

@@ -12,6 +12,7 @@ import io.quorumkeep.node.runtime.time.ReplicaThreads;
 import io.quorumkeep.node.runtime.time.ThreadRole;
 import io.quorumkeep.node.state.commit.GroupCommit;
 import io.quorumkeep.node.state.commit.ReadBarrier;
+import io.quorumkeep.node.state.commit.confirm.FingerprintExchange;
 import io.quorumkeep.raft.PeerChannel;
 import io.quorumkeep.raft.RaftNode;
 import java.util.LinkedHashMap;
@@ -36,7 +37,7 @@ public record PeerRoutes(
    * @param raft is asked only later, because it is started with the handlers
    */
   public Map<String, PeerChannel.Handler> handlers(
-      ReplicaThreads threads, Supplier<RaftNode> raft) {
+      ReplicaThreads threads, Supplier<RaftNode> raft, FingerprintExchange fingerprints) {
     Map<String, PeerChannel.Handler> handlers = new LinkedHashMap<>();
     handlers.put(GroupCommit.forwardingMethod(), (caller, batch) -> commit.accept(batch));
     handlers.put(
@@ -63,6 +64,6 @@ public record PeerRoutes(
             CompletableFuture.supplyAsync(
                 () -> formation.onOffer(offer, raft.get().log()),
                 threads.of(ThreadRole.FORMATION)));
-    return handlers;
+    return fingerprints.extend(handlers);
   }
 }

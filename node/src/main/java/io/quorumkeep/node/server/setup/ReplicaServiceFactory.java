@@ -6,6 +6,7 @@ import io.quorumkeep.node.audit.checkpoint.RollbackDetector;
 import io.quorumkeep.node.cluster.backup.BackupSessions;
 import io.quorumkeep.node.cluster.formation.ClusterBootstrap;
 import io.quorumkeep.node.cluster.formation.FeatureLevelAnnouncer;
+import io.quorumkeep.node.cluster.health.ClockSkewMonitor;
 import io.quorumkeep.node.cluster.membership.ClusterJoin;
 import io.quorumkeep.node.cluster.membership.MembershipCoordinator;
 import io.quorumkeep.node.cluster.membership.MembershipServices;
@@ -20,11 +21,13 @@ import io.quorumkeep.node.runtime.time.Scheduler;
 import io.quorumkeep.node.runtime.time.ThreadRole;
 import io.quorumkeep.node.state.commit.GroupCommit;
 import io.quorumkeep.node.state.commit.InternalCommands;
+import io.quorumkeep.node.state.commit.confirm.ReplicaComparator;
 import io.quorumkeep.node.state.machine.ClusterStateMachine;
 import io.quorumkeep.node.state.query.AuditQueries;
 import io.quorumkeep.node.state.store.StateReader;
 import io.quorumkeep.raft.RaftNode;
 import java.time.Duration;
+import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
@@ -37,6 +40,20 @@ public record ReplicaServiceFactory(
     KeyMaterialService materials,
     RollbackDetector witnesses) {
   private static final Duration SNAPSHOT_TIMEOUT = Duration.ofMinutes(5);
+
+  /** It shares the thread of the group commit, which saves a handoff for each batch. */
+  public static ReplicaComparator newComparator(
+      ReplicaPorts ports, ReplicaSettings settings, Runnable onConfirmed) {
+    return new ReplicaComparator(
+        new ReplicaComparator.Dependencies(
+            ports.threads().of(ThreadRole.GROUP_COMMIT),
+            ports.threads().of(ThreadRole.RESPONDER),
+            ports.time(),
+            settings.batches().requestTimeout(),
+            Set.of(GroupCommit.forwardingMethod(), ClockSkewMonitor.METHOD),
+            ports.halt(),
+            onConfirmed));
+  }
 
   public BackupSessions newBackups() {
     return new BackupSessions(

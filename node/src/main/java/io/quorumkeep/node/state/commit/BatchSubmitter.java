@@ -230,8 +230,8 @@ final class BatchSubmitter {
   }
 
   /**
-   * The nodes whose batches were in an entry wait until they apply it too; the next entry tells
-   * them to, and if there is none, this does.
+   * Followers must apply an entry before they respond to their callers, or confirm the leader's
+   * outcomes. The next entry tells them to, and if there is none, this does.
    */
   private void ended(InFlight what, AppendOutcome appendOutcome) {
     int before = underWay.size();
@@ -247,7 +247,7 @@ final class BatchSubmitter {
     boolean anotherFollowed = underWay.size() >= before;
     if (known != null
         && appendOutcome == AppendOutcome.APPLIED
-        && !what.others.isEmpty()
+        && what.leader.equals(known.log().status().self())
         && !anotherFollowed) {
       known.log().announceCommit();
     }

@@ -8,6 +8,7 @@ import io.quorumkeep.node.domain.CorruptLogException;
 import io.quorumkeep.node.domain.Digest;
 import io.quorumkeep.node.domain.KeyName;
 import io.quorumkeep.node.domain.Sha256;
+import io.quorumkeep.node.domain.batch.AppliedState;
 import io.quorumkeep.node.domain.batch.Batch;
 import io.quorumkeep.node.domain.batch.Command;
 import io.quorumkeep.node.domain.batch.CommandOutcome;
@@ -126,6 +127,7 @@ public final class ClusterStateMachine implements ReplicatedStateMachine {
     this.expiry = new IdempotencyExpiry(store);
     this.seen = new BatchDeduplicator(store);
     publish();
+    owner.listener().stateLoaded(appliedState());
   }
 
   /** Looks at the feature level first: other rows may hold what only a newer build can read. */
@@ -152,6 +154,10 @@ public final class ClusterStateMachine implements ReplicatedStateMachine {
     grants = state.grants();
     logins = state.logins();
     facts = state.facts();
+  }
+
+  private AppliedState appliedState() {
+    return Fingerprints.of(state, rowDigest(), rules.sha256());
   }
 
   private void requireSupported(Features now) {
@@ -254,6 +260,7 @@ public final class ClusterStateMachine implements ReplicatedStateMachine {
     writes.commit(
         store, () -> digest.begin(state.features().level()), expiry, seen, capacity.audit());
     publish();
+    owner.listener().entryApplied(appliedState());
     for (Applied batch : own) {
       owner.listener().applied(batch.number(), batch.outcomes());
     }
@@ -313,6 +320,7 @@ public final class ClusterStateMachine implements ReplicatedStateMachine {
     expiry = new IdempotencyExpiry(store);
     seen = new BatchDeduplicator(store);
     publish();
+    owner.listener().stateLoaded(appliedState());
   }
 
   @Override

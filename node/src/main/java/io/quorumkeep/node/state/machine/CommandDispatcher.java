@@ -5,6 +5,7 @@ import io.quorumkeep.node.domain.Permission;
 import io.quorumkeep.node.domain.Rejection;
 import io.quorumkeep.node.domain.RejectionReason;
 import io.quorumkeep.node.domain.audit.AuditRecord.Detail;
+import io.quorumkeep.node.domain.batch.AppliedState;
 import io.quorumkeep.node.domain.batch.Command;
 import io.quorumkeep.node.domain.batch.CommandBody;
 import io.quorumkeep.node.domain.batch.CommandOutcome;
@@ -62,7 +63,11 @@ final class CommandDispatcher implements CommandBody.Cases<CommandOutcome> {
 
   CommandOutcome evaluate(Command next) {
     command = next;
-    return next.body().match(this);
+    CommandOutcome outcome = next.body().match(this);
+    if (state.features().rules() >= AppliedState.CONFIRMED_SINCE) {
+      state.outcomes().add(outcome);
+    }
+    return outcome;
   }
 
   @Override

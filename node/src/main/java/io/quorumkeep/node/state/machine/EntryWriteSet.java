@@ -192,6 +192,7 @@ final class EntryWriteSet {
       writeRecords(batch);
       retention.write(store, batch, headBefore, facts, state.uses().needed());
       tree.write(batch);
+      state.outcomes().write(batch);
       IdempotencyExpiry.keep(batch, requests, requestClock.age(), position.index());
       expiry.expire(batch, requestClock.age());
       seen.write(batch);

@@ -50,6 +50,7 @@ final class WorkingState {
   private final ObjectCache<String, Proposal> proposals;
   private final OpenProposalCounter open;
   private final LoginIndex logins;
+  private final OutcomeDigest outcomes;
   private final Map<VersionId, KeyVersion> untilCommitted = new LinkedHashMap<>();
   private GrantSet grants;
   private ClusterFacts facts;
@@ -82,6 +83,7 @@ final class WorkingState {
             store, rows, rules.sha256(), facts.auditHead().sequence(), rules.recentUses());
     this.grantCounts = new GrantUseCounters(rows);
     this.logins = new LoginIndex(reader);
+    this.outcomes = new OutcomeDigest(rows, rules.sha256());
     this.aliases = new AliasRows(reader);
     this.open = new OpenProposalCounter();
     reader.proposals(
@@ -97,6 +99,10 @@ final class WorkingState {
     this.ancestors = reader.ancestors();
     this.tree = reader.tree();
     this.checkpoint = reader.checkpoint();
+  }
+
+  OutcomeDigest outcomes() {
+    return outcomes;
   }
 
   @Nullable Key key(KeyName name) {

@@ -21,6 +21,7 @@ public final class RowKeys {
   private static final byte[] MEMBERSHIP = {2};
   private static final byte[] ANCESTORS = {3};
   private static final byte[] TREE = {4, 0};
+  private static final byte[] OUTCOME_DIGEST = {4, 2};
   private static final byte SUBTREE = 5;
   private static final byte[] DAILY_USES = {6};
   private static final byte KEPT_RECORD = 7;
@@ -68,6 +69,11 @@ public final class RowKeys {
     return new byte[] {4, 1};
   }
 
+  /** The row of {@link Table#CLUSTER} with the hash chain over all outcomes. */
+  public static byte[] outcomeDigest() {
+    return OUTCOME_DIGEST.clone();
+  }
+
   /** {@code 5 u8 level u64 index} in {@link Table#CLUSTER}: the root of a large subtree. */
   public static byte[] subtree(int level, long index) {
     return ByteBuffer.allocate(10).put(SUBTREE).put((byte) level).putLong(index).array();
@@ -101,10 +107,14 @@ public final class RowKeys {
     return Arrays.equals(key, ROW_DIGEST);
   }
 
-  /** Whether a row of {@link Table#CLUSTER} holds the facts, the Merkle tree or a use count. */
+  /**
+   * Whether a row of {@link Table#CLUSTER} holds the facts, the Merkle tree, the outcome digest or
+   * a use count.
+   */
   public static boolean isWrittenByKeyUses(byte[] key) {
     return Arrays.equals(key, SINGLE)
         || Arrays.equals(key, TREE)
+        || Arrays.equals(key, OUTCOME_DIGEST)
         || (key.length > 0 && (key[0] == SUBTREE || key[0] == DAILY_USES[0]));
   }
 

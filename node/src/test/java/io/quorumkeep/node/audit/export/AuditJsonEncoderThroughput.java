@@ -52,7 +52,7 @@ final class AuditJsonEncoderThroughput {
       }
       long encoded = perSecond(start);
       start = CPU.getCurrentThreadCpuTime();
-      int read = outbox.after(ChainHead.start()).size();
+      int read = outbox.after(ChainHead.start(), trail.head()).size();
       LOGGER.info(
           "round {}: {} records/s to JSON of {} bytes, {}/s encoded, {}/s of {} from store to JSON",
           round,

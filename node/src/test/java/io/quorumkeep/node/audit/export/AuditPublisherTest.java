@@ -76,6 +76,34 @@ class AuditPublisherTest {
   }
 
   @Test
+  void givenUnconfirmedRecords_whenPublishing_thenTheyWaitForTheirConfirmation() {
+    trail.append(7);
+    trail.confirm(trail.head());
+    trail.append(30);
+
+    publisher(trail, sink).start(1);
+    scheduler.run(LONG_ENOUGH);
+    assertThat(topic.lines()).hasSize(7);
+
+    trail.confirm(trail.head());
+    scheduler.run(LONG_ENOUGH);
+    assertThat(topic.lines()).isEqualTo(trail.lines());
+  }
+
+  @Test
+  void givenChangedRowLargerThanABatch_whenPublishing_thenNoneOfItIsPublished() {
+    AuditTrail changed = new AuditTrail(new InMemoryKeyValueStore(), "another-node");
+    trail.append(30);
+    changed.append(30);
+    changed.confirm(trail.head());
+
+    publisher(changed, sink).start(1);
+    scheduler.run(LONG_ENOUGH);
+
+    assertThat(topic.lines()).isEmpty();
+  }
+
+  @Test
   void givenNotStarted_whenWoken_thenNothingIsPublished() {
     trail.append(7);
     AuditPublisher publisher = publisher(trail, sink);

@@ -20,6 +20,8 @@ import io.quorumkeep.node.state.store.Table;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A store with an audit trail as a cluster would have written it. The records depend on their
@@ -34,7 +36,8 @@ public final class AuditTrail {
   private final String node;
   private final int level;
   private final long pauseMs;
-  private ChainHead head = ChainHead.start();
+  private volatile ChainHead head = ChainHead.start();
+  private volatile @Nullable ChainHead confirmed;
 
   public AuditTrail() {
     this(new InMemoryKeyValueStore(), "node-1");
@@ -100,6 +103,11 @@ public final class AuditTrail {
     }
   }
 
+  /** Sets what another voter has computed. Until then, every record counts as confirmed. */
+  void confirm(ChainHead upTo) {
+    confirmed = upTo;
+  }
+
   /** Forgets the oldest row. */
   public void dropFirstRow() {
     try (KeyValueStore.Batch batch = store.begin()) {
@@ -109,7 +117,11 @@ public final class AuditTrail {
   }
 
   public AuditPublisher.Source source() {
-    return new AuditPublisher.Source(store, new JcaSha256(), new AuditJsonEncoder(CHAIN));
+    return new AuditPublisher.Source(
+        store,
+        new JcaSha256(),
+        new AuditJsonEncoder(CHAIN),
+        () -> Objects.requireNonNullElse(confirmed, head));
   }
 
   /** All records from {@code sequence} on, as they go out. */
