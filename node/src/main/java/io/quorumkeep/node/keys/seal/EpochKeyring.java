@@ -37,8 +37,6 @@ public final class EpochKeyring implements AutoCloseable {
   /** For what this node is given next. */
   private @Nullable EpochTransferKey handoverKey;
 
-  private boolean rehearsed;
-
   /** Empty if the keyring is open. */
   private volatile String whySealed = "the root key has not been requested yet";
 
@@ -184,18 +182,11 @@ public final class EpochKeyring implements AutoCloseable {
    * @return its public half
    */
   public synchronized byte[] newHandoverKey() {
-    rehearse();
+    EpochSecretTransfer.rehearseOnce();
     dropHandoverKey();
     EpochTransferKey key = new EpochTransferKey(entropy);
     handoverKey = key;
     return key.publicKey();
-  }
-
-  private void rehearse() {
-    if (!rehearsed) {
-      EpochSecretTransfer.rehearse(entropy);
-      rehearsed = true;
-    }
   }
 
   private void dropHandoverKey() {
@@ -211,7 +202,7 @@ public final class EpochKeyring implements AutoCloseable {
    * @param key the public half of its handover key
    */
   public synchronized byte[] offer(long term, byte[] key) {
-    rehearse();
+    EpochSecretTransfer.rehearseOnce();
     return EpochTransferKey.seal(key, entropy, EpochSecretTransfer.offer(clusterId, term, secrets));
   }
 
@@ -322,7 +313,7 @@ public final class EpochKeyring implements AutoCloseable {
    * @throws EpochTransferException if the other belongs elsewhere
    */
   public synchronized byte[] answer(byte[] request) {
-    rehearse();
+    EpochSecretTransfer.rehearseOnce();
     return EpochSecretTransfer.answer(request, clusterId, lock.lastSeal(), secrets, entropy);
   }
 

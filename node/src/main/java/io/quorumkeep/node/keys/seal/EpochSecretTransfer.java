@@ -9,6 +9,7 @@ import com.google.protobuf.UnsafeByteOperations;
 import io.quorumkeep.node.crypto.EntropySource;
 import io.quorumkeep.node.crypto.EpochSecrets;
 import io.quorumkeep.node.crypto.SecretBytes;
+import io.quorumkeep.node.crypto.SystemEntropy;
 import io.quorumkeep.peer.v1.EpochSecret;
 import io.quorumkeep.peer.v1.EpochSecretRequest;
 import io.quorumkeep.peer.v1.EpochSecretResponse;
@@ -17,6 +18,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -27,14 +29,24 @@ import org.jspecify.annotations.Nullable;
  * work of the transport. Every copy in plaintext that is made here is wiped here.
  */
 public final class EpochSecretTransfer {
+  private static final AtomicBoolean REHEARSED = new AtomicBoolean();
+
   private EpochSecretTransfer() {}
+
+  /** Classes are loaded once per JVM. Uses its own entropy, so that simulations still replay. */
+  static synchronized void rehearseOnce() {
+    if (!REHEARSED.get()) {
+      rehearse(new SystemEntropy());
+      REHEARSED.set(true);
+    }
+  }
 
   /**
    * Gives a blank secret away and takes it back, in all ways that there are. Java loads hundreds of
    * classes for the first delivery. The GC runs while it does, and would leave copies of a real
    * secret on the heap.
    */
-  static void rehearse(EntropySource entropy) {
+  private static void rehearse(EntropySource entropy) {
     String nowhere = "";
     try (EpochTransferKey key = new EpochTransferKey(entropy);
         EpochSecrets blank = new EpochSecrets()) {
