@@ -179,7 +179,12 @@ public final class Replica implements AutoCloseable {
     Map<String, PeerChannel.Handler> handlers =
         new PeerRoutes(commit, clocks, erasure, members, backups, shares, seals, formation, catchUp)
             .handlers(ports.threads(), this::raft, comparator.exchange());
-    this.raft = ports.log().start(new NotifyingStateMachine(stateMachine, applied), handlers);
+    this.raft =
+        ports
+            .log()
+            .start(
+                new NotifyingStateMachine(stateMachine, applied, comparator::isInAgreement),
+                handlers);
     this.fitness = newLeaderMonitor();
   }
 

@@ -32,6 +32,14 @@ public interface ReplicatedStateMachine {
   LogPosition checkpoint(Path directory);
 
   /**
+   * Whether the state may become a snapshot now, which other members could install. If not, a
+   * snapshot that is due waits, and one that is requested fails. From any thread.
+   */
+  default boolean mayCheckpoint() {
+    return true;
+  }
+
+  /**
    * Checks one file of a checkpoint against the checksums inside it: before it enters a snapshot,
    * and when it arrives from the leader. For damage, a {@link ReplicaFaultException} is in the
    * cause chain. That halts this node only if the file is its own.

@@ -117,7 +117,7 @@ final class Snapshotter implements AutoCloseable {
 
   /** Begins a snapshot, unless one is in progress. */
   void begin() {
-    if (underWay.compareAndSet(false, true)) {
+    if (stateMachine.mayCheckpoint() && underWay.compareAndSet(false, true)) {
       CompletableFuture<Long> unused = take().whenComplete((index, failure) -> underWay.set(false));
     }
   }
@@ -132,6 +132,9 @@ final class Snapshotter implements AutoCloseable {
   }
 
   private long takeNow() {
+    if (!stateMachine.mayCheckpoint()) {
+      throw new CancellationException("no other voter has confirmed this node's state");
+    }
     try {
       pace();
       Checkpoint newest = snapshotStore.take(stateMachine, this::pace);

@@ -11,6 +11,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -88,10 +89,23 @@ class SnapshotterTest {
     assertThat(newest.directory().verify().files()).hasSize(2);
   }
 
+  @Test
+  void givenUnconfirmedState_whenASnapshotIsRequested_thenNoneIsTakenAndTheNodeGoesOn()
+      throws IOException {
+    store.write("3");
+    store.confirmed = false;
+
+    assertThat(work.take()).failsWithin(Duration.ofSeconds(30));
+
+    assertThat(snapshotStore.latestIndex()).isEqualTo(2);
+    assertThat(halts).isEmpty();
+  }
+
   /** A store of files that never change, as those of RocksDB. */
   private static final class Tables implements ReplicatedStateMachine {
     private final Path files;
     private LogPosition applied = LogPosition.NONE;
+    private boolean confirmed = true;
 
     Tables(Path files) {
       this.files = files;
@@ -104,6 +118,11 @@ class SnapshotterTest {
     void write(String number) throws IOException {
       Files.writeString(files.resolve(number), "table " + number);
       applied = new LogPosition(1, Long.parseLong(number));
+    }
+
+    @Override
+    public boolean mayCheckpoint() {
+      return confirmed;
     }
 
     @Override

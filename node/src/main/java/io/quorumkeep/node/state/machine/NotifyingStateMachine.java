@@ -5,9 +5,16 @@ import com.google.protobuf.ByteString;
 import io.quorumkeep.raft.LogPosition;
 import io.quorumkeep.raft.ReplicatedStateMachine;
 import java.nio.file.Path;
+import java.util.function.BooleanSupplier;
 
-/** A state machine that notifies a listener after each entry. */
-public record NotifyingStateMachine(ReplicatedStateMachine inner, Runnable listener)
+/**
+ * A state machine that notifies a listener after each entry.
+ *
+ * @param confirmed whether another voter agrees with the state. A diverged node must take no
+ *     snapshot, because it would form a majority with the member that installs it
+ */
+public record NotifyingStateMachine(
+    ReplicatedStateMachine inner, Runnable listener, BooleanSupplier confirmed)
     implements ReplicatedStateMachine {
   @Override
   public LogPosition applied() {
@@ -23,6 +30,11 @@ public record NotifyingStateMachine(ReplicatedStateMachine inner, Runnable liste
   @Override
   public LogPosition checkpoint(Path directory) {
     return inner.checkpoint(directory);
+  }
+
+  @Override
+  public boolean mayCheckpoint() {
+    return confirmed.getAsBoolean();
   }
 
   @Override

@@ -138,6 +138,11 @@ public final class ReplicaComparator implements Confirmations {
         deps.responder());
   }
 
+  /** Whether the state was confirmed since it was loaded, and has not been disputed since. */
+  public boolean isInAgreement() {
+    return confirmed.index() >= 0 && disagreement.isEmpty();
+  }
+
   @Override
   public String problem() {
     String known = disagreement;
