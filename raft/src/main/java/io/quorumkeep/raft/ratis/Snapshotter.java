@@ -124,6 +124,11 @@ final class Snapshotter implements AutoCloseable {
 
   /** Takes a snapshot of the state as it is now or a little later, and returns its index. */
   CompletableFuture<Long> take() {
+    // A repair does not wait: the only voter that could confirm may need the snapshot first.
+    if (!stateMachine.mayCheckpoint()) {
+      return CompletableFuture.failedFuture(
+          new IllegalStateException("no other voter has confirmed this node's state"));
+    }
     try {
       return CompletableFuture.supplyAsync(this::takeNow, thread);
     } catch (RejectedExecutionException e) {
@@ -132,9 +137,6 @@ final class Snapshotter implements AutoCloseable {
   }
 
   private long takeNow() {
-    if (!stateMachine.mayCheckpoint()) {
-      throw new CancellationException("no other voter has confirmed this node's state");
-    }
     try {
       pace();
       Checkpoint newest = snapshotStore.take(stateMachine, this::pace);
