@@ -239,6 +239,7 @@ public final class Node implements AutoCloseable {
   private void watch(NodeConfig config) {
     metrics.watchRaft(replica.raft().log()::status);
     metrics.watchErasure(replica.stateMachine()::erasure);
+    metrics.watchOffsite(replica.stateMachine()::offsiteRule, new SystemTime()::now);
     metrics.watchCheckpoints(
         new StateReader(replica.store())::checkpoint, replica.readiness().witnesses());
     metrics.watchRowScrub(replica.rowScrubber()::age);

@@ -10,6 +10,8 @@ import io.quorumkeep.node.api.auth.LoginVerifier;
 import io.quorumkeep.node.audit.checkpoint.AuditCheckpointer;
 import io.quorumkeep.node.audit.checkpoint.RollbackDetector;
 import io.quorumkeep.node.cluster.backup.BackupSessions;
+import io.quorumkeep.node.cluster.backup.OffsiteReporter;
+import io.quorumkeep.node.cluster.backup.OffsiteWaiters;
 import io.quorumkeep.node.cluster.formation.ClusterBootstrap;
 import io.quorumkeep.node.cluster.formation.FeatureLevelAnnouncer;
 import io.quorumkeep.node.cluster.health.ClockSkewMonitor;
@@ -88,6 +90,7 @@ public final class Replica implements AutoCloseable {
   private final RequestSubmitter submitter;
   private final KeyMaterialService materials;
   private final BackupSessions backups;
+  private final OffsiteWaiters offsiteWaiters;
   private final AuditQueries audit;
   private final RaftNode raft;
   private final ReadBarrier catchUp;
@@ -103,6 +106,7 @@ public final class Replica implements AutoCloseable {
   private final FeatureLevelAnnouncer announcement;
   private final KeyLifecycleScheduler lifecycleScheduler;
   private final ErasureCoordinator erasure;
+  private final OffsiteReporter offsiteReporter;
   private final RowScrubber rowScrubber;
   private final LeaderMonitor fitness;
   private final RollbackDetector witnesses;
@@ -167,12 +171,16 @@ public final class Replica implements AutoCloseable {
     this.formation = factory.newBootstrap();
     this.announcement = factory.newAnnouncer(members);
     this.lifecycleScheduler = factory.newLifecycleScheduler();
+    this.offsiteWaiters = factory.newOffsiteWaiters();
+    this.offsiteReporter = factory.newOffsiteReporter();
     this.erasure = factory.newErasure(members, commit, this::raft);
     this.checkpointer = factory.newCheckpointer();
 
     Runnable applied =
         () -> {
           seals.poll();
+          offsiteWaiters.applied();
+          offsiteReporter.applied();
           listeners.applied().run();
         };
     this.catchUp = new ReadBarrier(this::raft, thread(ThreadRole.CATCH_UP));
@@ -211,6 +219,7 @@ public final class Replica implements AutoCloseable {
       checkpointer.start(raft.log());
     }
     erasure.start(raft.log(), raft.channel());
+    offsiteReporter.applied();
     backups.start(raft.channel());
     fitness.start(
         raft.log(),
@@ -271,7 +280,8 @@ public final class Replica implements AutoCloseable {
         () -> stateMachine.features().rules(),
         origin -> stateMachine.grants().at(ports.time().now(), origin.source()),
         thread(ThreadRole.ARCHIVE),
-        () -> comparator.await(new StateReader(store).cluster().appliedIndex()));
+        () -> comparator.await(new StateReader(store).cluster().appliedIndex()),
+        offsiteWaiters);
   }
 
   ClusterView clusterView() {
@@ -382,6 +392,8 @@ public final class Replica implements AutoCloseable {
     lifecycleScheduler.stop();
     announcement.stop();
     erasure.stop();
+    offsiteReporter.stop();
+    offsiteWaiters.stop();
     members.stop();
     backups.stop();
     comparator.stop();

@@ -10,6 +10,7 @@ import io.quorumkeep.node.api.operations.OperationRouter;
 import io.quorumkeep.node.api.operations.OperationRouter.Route;
 import io.quorumkeep.node.api.operations.PrincipalLengthCheck;
 import io.quorumkeep.node.api.operations.RequestRejectedException;
+import io.quorumkeep.node.cluster.backup.OffsiteWaiters;
 import io.quorumkeep.node.domain.Login;
 import io.quorumkeep.node.domain.Origin;
 import io.quorumkeep.node.domain.Rejection;
@@ -58,6 +59,7 @@ public final class OperationDispatcher {
   private final Executor worker;
   private final Supplier<CompletableFuture<Void>> storeConfirmed;
   private final EscrowBackfill missing;
+  private final OffsiteResponder offsite;
   private final DeferredAuditRecorder lateRecords;
   private final PayloadBudget slow = new PayloadBudget(MAX_SLOW, 1 << 20);
 
@@ -77,7 +79,8 @@ public final class OperationDispatcher {
       IntSupplier featureLevel,
       Function<Origin, GrantSet> grants,
       Executor worker,
-      Supplier<CompletableFuture<Void>> storeConfirmed) {
+Supplier<CompletableFuture<Void>> storeConfirmed, OffsiteWaiters offsite) {
+this.offsite = new OffsiteResponder(offsite);
     this.operations = operations;
     this.submitter = submitter;
     this.featureLevel = featureLevel;
@@ -134,10 +137,9 @@ public final class OperationDispatcher {
                     if (rejection != null) {
                       throw RequestRejectedException.of(rejection);
                     }
-                    CompletableFuture<A> response = route.answer(asking.request(), outcome);
-                    return outcome.visibility() != null || route.operation().answersFromStore()
-                        ? response.thenCompose(this::whenConfirmed)
-                        : response;
+long remaining = Math.max(0, asking.deadline() - submitter.nanos());
+CompletableFuture<A> response = offsite.answer(route, asking.request(), outcome, Duration.ofNanos(remaining));
+return outcome.visibility() != null || route.operation().answersFromStore() ? response.thenCompose(this::whenConfirmed) : response;
                   });
     } catch (RuntimeException e) {
       answer = CompletableFuture.failedFuture(e);

@@ -110,6 +110,10 @@ public enum RejectionReason {
   SEALED,
   /** The cluster was restored, and no administrator has accepted what was lost. */
   LOSS_NOT_ACCEPTED,
+  /** The off-site policy requires a confirmation that has not arrived. */
+  NOT_YET_OFF_SITE,
+  /** A backup archive or listener is unknown, or cannot count as an off-site copy. */
+  OFF_SITE_COPY_REFUSED,
   /** A node of this name belongs to the cluster, or may come in. */
   MEMBER_EXISTS,
   /** No node of this name belongs to the cluster. */

@@ -256,7 +256,11 @@ class NamesTest {
             "91 REVOKE_CREDENTIAL",
             "92 LIST_CREDENTIALS",
             "93 LOG_IN",
-            "100 ACCEPT_LOSS");
+            "100 ACCEPT_LOSS",
+            "120 SET_OFFSITE_POLICY",
+            "121 CONFIRM_OFFSITE",
+            "122 WAIVE_OFFSITE_POLICY",
+            "123 FORGET_BACKUP_ARCHIVE");
     for (Permission permission : Permission.values()) {
       assertThat(Permission.ofNumber(permission.number())).isEqualTo(permission);
     }

@@ -19,6 +19,7 @@ import io.quorumkeep.v1.GovernanceServiceGrpc;
 import io.quorumkeep.v1.GrantServiceGrpc;
 import io.quorumkeep.v1.HistoryServiceGrpc;
 import io.quorumkeep.v1.KeyServiceGrpc;
+import io.quorumkeep.v1.OffsiteServiceGrpc;
 import io.quorumkeep.v1.RetrievalServiceGrpc;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -43,6 +44,7 @@ public final class Routes {
           CryptoServiceGrpc.getServiceDescriptor(),
           ErasureServiceGrpc.getServiceDescriptor(),
           EvidenceServiceGrpc.getServiceDescriptor(),
+          OffsiteServiceGrpc.getServiceDescriptor(),
           GovernanceServiceGrpc.getServiceDescriptor(),
           GrantServiceGrpc.getServiceDescriptor(),
           HistoryServiceGrpc.getServiceDescriptor(),

@@ -16,6 +16,7 @@ import io.quorumkeep.client.cli.audit.ReportCommands;
 import io.quorumkeep.client.cli.backup.BackupCommands;
 import io.quorumkeep.client.cli.cluster.ClusterCommands;
 import io.quorumkeep.client.cli.cluster.ErasureCommands;
+import io.quorumkeep.client.cli.cluster.OffsiteCommands;
 import io.quorumkeep.client.cli.command.CliCommand;
 import io.quorumkeep.client.cli.command.CommandContext;
 import io.quorumkeep.client.cli.command.ErrorPrinter;
@@ -150,6 +151,10 @@ public final class QuorumkeepCli {
                       "erasure",
                       "Makes the destruction of key versions final (crypto-shredding).",
                       ErasureCommands::all),
+                  CliCommand.group(
+                      "offsite",
+                      "Requires key versions to be off-site before their first use.",
+                      OffsiteCommands::all),
                   ConsoleCommand.command(),
                   KubernetesKmsCommand.command(),
                   CliCommand.of("completion", "Prints a completion script for bash or zsh.")

@@ -10,6 +10,7 @@ import io.quorumkeep.node.domain.batch.CommandOutcome;
 import io.quorumkeep.node.domain.batch.ParsedRequest;
 import io.quorumkeep.node.domain.batch.Settled;
 import io.quorumkeep.node.domain.member.SitePlacement;
+import io.quorumkeep.node.domain.offsite.OffsiteState;
 import io.quorumkeep.node.state.query.ClusterSummary;
 import io.quorumkeep.node.state.query.ClusterView;
 import io.quorumkeep.node.state.query.StateQueries;
@@ -53,8 +54,17 @@ public final class ClusterOperations {
     to.question(
         GetClusterStatusRequest.getDefaultInstance(),
         GetClusterStatusResponse.getDefaultInstance(),
-        request -> (visibility, deps) -> status(request.getStateDigest(), deps));
+        request -> (visibility, deps) -> withOffsite(status(request.getStateDigest(), deps), deps));
     return to;
+  }
+
+  private static GetClusterStatusResponse withOffsite(
+      GetClusterStatusResponse status, Dependencies deps) {
+    return status.getFeatureLevel() < OffsiteState.SINCE
+        ? status
+        : status.toBuilder()
+            .setOffsite(OffsiteMessages.status(deps.queries().offsite(), status.getAuditSequence()))
+            .build();
   }
 
   private static GetClusterStatusResponse status(boolean withDigest, Dependencies deps) {

@@ -6,6 +6,9 @@ import io.quorumkeep.node.domain.erasure.ErasureCertificate;
 import io.quorumkeep.node.domain.erasure.ErasurePhase;
 import io.quorumkeep.node.domain.erasure.ErasureRun;
 import io.quorumkeep.node.domain.erasure.ErasureState;
+import io.quorumkeep.node.domain.offsite.OffsiteErasure;
+import io.quorumkeep.node.domain.offsite.OffsiteMark;
+import io.quorumkeep.node.domain.offsite.OffsiteRule;
 import io.quorumkeep.v1.Erasure;
 import io.quorumkeep.v1.ErasureMember;
 import java.time.Instant;
@@ -14,7 +17,7 @@ import java.time.Instant;
 final class ErasureMessages {
   private ErasureMessages() {}
 
-  static Erasure erasure(ErasureState state) {
+  static Erasure erasure(ErasureState state, OffsiteRule offsite) {
     Erasure.Builder out =
         Erasure.newBuilder()
             .setPhase(io.quorumkeep.v1.ErasurePhase.ERASURE_PHASE_IDLE)
@@ -29,8 +32,22 @@ final class ErasureMessages {
     ErasureRun run = state.run();
     if (run != null) {
       addRun(out, state, run);
+      addArchives(out, run, new OffsiteErasure(offsite.state(), offsite.now()));
     }
     return out.build();
+  }
+
+  private static void addArchives(Erasure.Builder out, ErasureRun run, OffsiteErasure offsite) {
+    for (OffsiteMark archive : offsite.state().archives()) {
+      ErasureMember.Builder member =
+          ErasureMember.newBuilder()
+              .setNode(archive.copy())
+              .setHoldsSecret(archive.epochs().contains(run.toEpoch()));
+      if (!archive.mayHoldEpochBefore(run.toEpoch())) {
+        member.setAttestation(attestation(offsite.attestation(archive)));
+      }
+      out.addMembers(member);
+    }
   }
 
   private static void addRun(Erasure.Builder out, ErasureState state, ErasureRun run) {

@@ -37,7 +37,8 @@ public final class ErasureOperations {
         request ->
             (visibility, deps) ->
                 GetErasureResponse.newBuilder()
-                    .setErasure(ErasureMessages.erasure(deps.queries().erasure()))
+                    .setErasure(
+                        ErasureMessages.erasure(deps.queries().erasure(), deps.queries().offsite()))
                     .build());
     to.question(
         ListErasuresRequest.getDefaultInstance(),
@@ -83,7 +84,9 @@ public final class ErasureOperations {
           .read(
               () ->
                   FinalizeDestructionResponse.newBuilder()
-                      .setErasure(ErasureMessages.erasure(deps.queries().erasure()))
+                      .setErasure(
+                          ErasureMessages.erasure(
+                              deps.queries().erasure(), deps.queries().offsite()))
                       .build());
     }
   }

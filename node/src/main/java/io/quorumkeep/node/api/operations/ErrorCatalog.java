@@ -332,6 +332,18 @@ public enum ErrorCatalog {
       "The cluster was restored, and may lack revocations that were made after" + " the backup.",
       "Operators: reapply them, then run `quorumkeep cluster accept-loss` (see [Backup and"
           + " restore](../operations/backup.md#accept-the-loss))."),
+  NOT_YET_OFF_SITE(
+      Code.UNAVAILABLE,
+      Duration.ofSeconds(1),
+      "The off-site policy requires a confirmation that has not arrived. If the ErrorInfo"
+          + " metadata says outcome=UNKNOWN, the key was created but cannot be used yet.",
+      "Retry with the same request_id. Operators: see [Off-site"
+          + " policy](../operations/offsite.md#when-the-copies-are-down)."),
+  OFF_SITE_COPY_REFUSED(
+      Code.FAILED_PRECONDITION,
+      "The backup archive or listener is unknown, or cannot count as an off-site copy. The"
+          + " message says why.",
+      "Check the copies with `quorumkeep cluster status`."),
   LOGIN_ENDED(
       Code.UNAUTHENTICATED,
       "The request's credential or token was revoked or has expired.",

@@ -74,6 +74,7 @@ public final class OperationRegistry implements RequestReader {
             CredentialOperations.group(),
             TokenOperations.group(),
             GovernanceOperations.group(),
+            OffsiteOperations.group(),
             ArchiveOperations.group(),
             ErasureOperations.group(),
             HistoryOperations.group(),

@@ -11,6 +11,7 @@ import io.quorumkeep.node.domain.key.ScheduledActionDecider;
 import io.quorumkeep.node.domain.key.WrappedMaterial;
 import io.quorumkeep.node.domain.member.Contact;
 import io.quorumkeep.node.domain.member.MemberState;
+import io.quorumkeep.node.domain.offsite.OffsiteMark;
 import io.quorumkeep.node.domain.policy.FieldsMet;
 import java.util.Arrays;
 import java.util.List;
@@ -250,6 +251,14 @@ public sealed interface CommandBody {
     }
   }
 
+  /** A listener in another site reports what it holds. Asked by nodes only. */
+  record ConfirmListener(OffsiteMark report) implements CommandBody {
+    @Override
+    public <R> R match(Cases<R> cases) {
+      return cases.confirmListener(this);
+    }
+  }
+
   /** One method for each body, so that a new one does not compile until it is handled. */
   interface Cases<R> {
     R use(Use use);
@@ -271,6 +280,8 @@ public sealed interface CommandBody {
     R settleMember(SettleMember settle);
 
     R erase(Erase erase);
+
+    R confirmListener(ConfirmListener confirm);
 
     R signCheckpoint(SignCheckpoint sign);
 

@@ -10,6 +10,7 @@ import io.quorumkeep.node.domain.erasure.ErasureCommand;
 import io.quorumkeep.node.domain.governance.GovernanceCommand;
 import io.quorumkeep.node.domain.key.AliasChange;
 import io.quorumkeep.node.domain.key.KeyCommand;
+import io.quorumkeep.node.domain.offsite.OffsiteCommand;
 import io.quorumkeep.node.domain.policy.PolicyCommand;
 import java.util.List;
 
@@ -151,6 +152,13 @@ public record ParsedRequest(Subject subject, Change change) {
     }
   }
 
+  public record ChangeOffsite(OffsiteCommand command) implements Change {
+    @Override
+    public <R> R match(Cases<R> cases) {
+      return cases.changeOffsite(this);
+    }
+  }
+
   /** Accepts what restores have lost. */
   public record AcceptLoss() implements Change {
     @Override
@@ -240,6 +248,8 @@ public record ParsedRequest(Subject subject, Change change) {
     R changeGrants(ChangeGrants change);
 
     R govern(Govern change);
+
+    R changeOffsite(ChangeOffsite change);
 
     R changeCredential(ChangeCredential change);
 

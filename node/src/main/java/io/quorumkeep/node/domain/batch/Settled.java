@@ -17,7 +17,8 @@ import org.jspecify.annotations.Nullable;
  * @param image an escrow copy of the version for the archive, or null
  * @param imageFor the permission of the change that the escrow copy is made for, or null if it is
  *     made for its own sake
- * @param commitment SHA-256 of the payload that a version is recovered from, or null
+ * @param commitment SHA-256 of the payload that a version is recovered from, or the node's chain
+ *     head at the record that a backup archive confirms; else null
  * @param members the members of the cluster, where they matter
  * @param nonce the salt of the secret of a credential, or SHA-256 of a token; else null
  */

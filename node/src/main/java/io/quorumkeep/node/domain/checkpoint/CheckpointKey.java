@@ -65,7 +65,7 @@ public enum CheckpointKey {
         && !revokesEarlierVersion;
   }
 
-  private static boolean isOne(KeyName name, int featureLevel) {
+  public static boolean isOne(KeyName name, int featureLevel) {
     return name.namespace().equals(NAMESPACE)
         && featureLevel >= AuditTree.SINCE
         && (name.key().equals(ED25519.id) || name.key().equals(ML_DSA.id));

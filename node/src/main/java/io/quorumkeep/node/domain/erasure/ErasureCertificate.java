@@ -3,6 +3,7 @@ package io.quorumkeep.node.domain.erasure;
 
 import java.time.Instant;
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * What is kept of an erasure forever: that every member has overwritten the secret of an epoch, and
@@ -41,5 +42,21 @@ public record ErasureCertificate(
     if (attestations.isEmpty()) {
       throw new IllegalArgumentException("a certificate needs attestations");
     }
+  }
+
+  /** With the attestations of backup archives after those of the members. */
+  public ErasureCertificate and(List<Attestation> archives) {
+    return new ErasureCertificate(
+        number,
+        epoch,
+        startedAt,
+        turnedAt,
+        completedAt,
+        startedBy,
+        reason,
+        destroyedVersions,
+        rewrapped,
+        Stream.concat(attestations.stream(), archives.stream()).toList(),
+        skipped);
   }
 }

@@ -24,7 +24,7 @@ public final class ErasureDecider {
   /** How long a scheduled erasure waits after the last one, by log time. */
   public static final Duration SCHEDULED_PAUSE = Duration.ofHours(24);
 
-  private static final Rejection NOT_NOW =
+  public static final Rejection NOT_NOW =
       new Rejection(RejectionReason.ERASURE_STEP_REFUSED, "the erasure is not at this step");
 
   private ErasureDecider() {}
@@ -63,6 +63,14 @@ public final class ErasureDecider {
     }
     return completing(
         state, run.without(member), new ErasureEvent.Left(position.now(), member), position);
+  }
+
+  /** The end of an erasure that all members have attested; otherwise nothing. */
+  public static List<ErasureEvent> completion(ErasureState state, Position position) {
+    ErasureRun run = state.run();
+    return run != null && run.isAttested()
+        ? List.of(new ErasureEvent.Erased(certificate(state, run, position)))
+        : List.of();
   }
 
   /** An event, and the end of the erasure if nothing is left to wait for. */

@@ -4,9 +4,13 @@ package io.quorumkeep.node.domain.governance;
 import io.quorumkeep.node.domain.KeyName;
 import io.quorumkeep.node.domain.KeyVersionName;
 import io.quorumkeep.node.domain.ResourceId;
+import io.quorumkeep.node.domain.offsite.OffsiteCommand;
+import io.quorumkeep.node.domain.offsite.OffsitePolicy;
 import io.quorumkeep.node.domain.policy.Grant;
 import io.quorumkeep.node.domain.policy.GrantEffect;
 import io.quorumkeep.node.domain.policy.GrantSet;
+import java.time.Duration;
+import java.time.format.DateTimeParseException;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -28,6 +32,7 @@ public record GuardedAction(
     String digest) {
   private static final String NAMESPACES = "namespaces/";
   private static final String GRANTS = "grants/";
+  private static final String OFFSITE = "offsite/";
   private static final String EVERYTHING = "*";
   private static final int DIGEST_LENGTH = 64;
 
@@ -37,6 +42,8 @@ public record GuardedAction(
       case EXPORT_ARCHIVE -> checkAny(resource);
       case SET_NAMESPACE_POLICY -> checkNamespace(resource);
       case REVOKE_GRANT -> checkGrant(resource);
+      case SET_OFFSITE_POLICY -> resource = OFFSITE + OffsitePolicy.parse(offsite(resource)).text();
+      case WAIVE_OFFSITE_POLICY -> resource = OFFSITE + waiver(offsite(resource));
     }
     if (version < 0 || (version > 0 && !resource.contains("/keys/"))) {
       throw new IllegalArgumentException("only keys have versions, starting at 1");
@@ -59,6 +66,11 @@ public record GuardedAction(
   public static GuardedAction ofPolicy(String namespace, NamespacePolicy next) {
     return new GuardedAction(
         GuardedOperation.SET_NAMESPACE_POLICY, NAMESPACES + namespace, 0, next, "");
+  }
+
+  /** The resource spells out the new policy or the waiver, so that approvers see it. */
+  public static GuardedAction ofOffsite(GuardedOperation operation, String parameters) {
+    return new GuardedAction(operation, OFFSITE + parameters, 0, null, "");
   }
 
   /** The revocation of a grant. */
@@ -115,6 +127,21 @@ public record GuardedAction(
   /** The resource with its version. */
   public String target() {
     return version == 0 ? resource : resource + "/versions/" + version;
+  }
+
+  private static String offsite(String resource) {
+    if (!resource.startsWith(OFFSITE)) {
+      throw new IllegalArgumentException("the resource must start with " + OFFSITE);
+    }
+    return resource.substring(OFFSITE.length());
+  }
+
+  private static Duration waiver(String text) {
+    try {
+      return new OffsiteCommand.Waive(Duration.parse(text), "").duration();
+    } catch (DateTimeParseException e) {
+      throw new IllegalArgumentException("a waiver must have the form offsite/PT4H", e);
+    }
   }
 
   private static void checkKey(String resource) {

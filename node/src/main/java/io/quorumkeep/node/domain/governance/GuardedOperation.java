@@ -17,7 +17,10 @@ public enum GuardedOperation {
   /** Making a destroyed key again from its escrow copy. */
   RECOVER_KEY(25, true),
   /** Lowering what the policy of a namespace asks for. */
-  SET_NAMESPACE_POLICY(30, true);
+  SET_NAMESPACE_POLICY(30, true),
+  /** Weakening the off-site policy. */
+  SET_OFFSITE_POLICY(120, false),
+  WAIVE_OFFSITE_POLICY(122, false);
 
   private final int number;
   private final boolean inNamespace;

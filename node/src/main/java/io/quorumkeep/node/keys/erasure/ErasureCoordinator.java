@@ -14,9 +14,12 @@ import io.quorumkeep.node.domain.erasure.ErasurePhase;
 import io.quorumkeep.node.domain.erasure.ErasureRun;
 import io.quorumkeep.node.domain.erasure.ErasureState;
 import io.quorumkeep.node.domain.erasure.RewrapItem;
+import io.quorumkeep.node.domain.offsite.OffsiteErasure;
+import io.quorumkeep.node.domain.offsite.OffsiteState;
 import io.quorumkeep.node.keys.seal.EpochFileException;
 import io.quorumkeep.node.keys.seal.EpochTransferException;
 import io.quorumkeep.node.runtime.time.PollingLoop;
+import io.quorumkeep.node.state.store.StateReader;
 import io.quorumkeep.raft.PeerChannel;
 import io.quorumkeep.raft.PeerId;
 import io.quorumkeep.raft.ReplicatedLog;
@@ -352,6 +355,10 @@ public final class ErasureCoordinator {
 
   /** A majority is enough, but a member that is a little late would have to refuse requests. */
   private boolean mayTurn(ErasureRun run) {
+    OffsiteState offsite = new StateReader(deps.store()).offsite();
+    if (!new OffsiteErasure(offsite, deps.facts().get().logTime()).mayTurn(run)) {
+      return false;
+    }
     boolean all = run.holders().size() == run.members().size();
     return all || (run.isHeldByMajority() && majorityTicks >= GRACE_TICKS);
   }

@@ -9,6 +9,8 @@ import io.quorumkeep.node.audit.checkpoint.RollbackDetector;
 import io.quorumkeep.node.domain.checkpoint.KeptCheckpoint;
 import io.quorumkeep.node.domain.erasure.ErasureRun;
 import io.quorumkeep.node.domain.erasure.ErasureState;
+import io.quorumkeep.node.domain.offsite.OffsiteRule;
+import io.quorumkeep.node.domain.offsite.OffsiteState;
 import io.quorumkeep.node.state.codec.ClusterFacts;
 import io.quorumkeep.node.state.commit.RequestFailure;
 import io.quorumkeep.node.state.store.KeyValueStore;
@@ -32,6 +34,7 @@ import java.util.function.IntSupplier;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import java.util.function.ToIntFunction;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Every metric of one node. Made once, by the composition root, which hands its parts to whoever
@@ -162,6 +165,41 @@ public final class Metrics implements AutoCloseable {
         "quorumkeep.set.back",
         "1 if a witness holds a checkpoint of audit records that the cluster does not have",
         () -> asNumber(witnesses.check() == RequestFailure.CLUSTER_SET_BACK));
+  }
+
+  /** Shows what would be lost with the site. To be called once. */
+  public void watchOffsite(Supplier<OffsiteRule> rule, Supplier<Instant> clock) {
+    Supplier<OffsiteState> state = () -> rule.get().state();
+    gauge(
+        "quorumkeep.offsite.required.copies",
+        "Copies that must confirm a version; 0 without an off-site policy",
+        () -> state.get().policy().required());
+    gauge(
+        "quorumkeep.offsite.waiting.versions",
+        "Key versions that are not confirmed off-site",
+        () -> rule.get().waiting().size());
+    gauge(
+        "quorumkeep.offsite.waived",
+        "1 while the off-site policy is waived",
+        () -> asNumber(state.get().isWaived(clock.get())));
+    gauge(
+        "quorumkeep.offsite.mark.age.seconds",
+        "Time since enough off-site copies last confirmed",
+        () -> state.get().isInUse() ? age(state.get().confirmedAt(), clock) : Double.NaN);
+    gauge(
+        "quorumkeep.backup.age.seconds",
+        "Time since the last full backup was started",
+        () -> age(state.get().lastBackupAt(), clock));
+    gauge(
+        "quorumkeep.drill.age.seconds",
+        "Time since the last successful drill was recorded",
+        () -> age(state.get().lastDrillAt(), clock));
+  }
+
+  private static double age(@Nullable Instant time, Supplier<Instant> clock) {
+    return time == null
+        ? Double.POSITIVE_INFINITY
+        : Math.max(0, Duration.between(time, clock.get()).toSeconds());
   }
 
   /** Shows how much was not logged. To be called once. */

@@ -15,6 +15,7 @@ import io.quorumkeep.node.api.operations.GrantOperations;
 import io.quorumkeep.node.api.operations.HistoryOperations;
 import io.quorumkeep.node.api.operations.KeyOperations;
 import io.quorumkeep.node.api.operations.MemberOperations;
+import io.quorumkeep.node.api.operations.OffsiteOperations;
 import io.quorumkeep.node.api.operations.OperationGroup;
 import io.quorumkeep.node.api.operations.OperationRouter;
 import io.quorumkeep.node.api.operations.SealOperations;
@@ -58,7 +59,8 @@ public record OperationBindings(
     KeyValueStore store = ports.store();
     Scheduler reader = ports.threads().of(ThreadRole.READER);
     Scheduler scans = ports.threads().of(ThreadRole.HISTORIAN);
-    StateQueries queries = new StateQueries(store, stateMachine::usage, reader);
+    StateQueries queries =
+        new StateQueries(store, stateMachine::usage, stateMachine::offsiteRule, reader);
     ArchiveQueries archive = new ArchiveQueries(store, ports.sealer());
     HistoryQueries history = new HistoryQueries(store, scans, settings.scans());
     ProofQueries proofs = new ProofQueries(store, scans);
@@ -71,6 +73,7 @@ public record OperationBindings(
         .bind(CredentialOperations.group(), new CredentialOperations.Dependencies(secrets, queries))
         .bind(TokenOperations.group(), new TokenOperations.Dependencies(materials, queries))
         .bind(GovernanceOperations.group(), queries)
+        .bind(OffsiteOperations.group(), queries)
         .bind(
             ArchiveOperations.group(),
             new ArchiveOperations.Dependencies(materials, images, queries, archive))

@@ -4,6 +4,8 @@ package io.quorumkeep.node.server.setup;
 import io.quorumkeep.node.audit.checkpoint.AuditCheckpointer;
 import io.quorumkeep.node.audit.checkpoint.RollbackDetector;
 import io.quorumkeep.node.cluster.backup.BackupSessions;
+import io.quorumkeep.node.cluster.backup.OffsiteReporter;
+import io.quorumkeep.node.cluster.backup.OffsiteWaiters;
 import io.quorumkeep.node.cluster.formation.ClusterBootstrap;
 import io.quorumkeep.node.cluster.formation.FeatureLevelAnnouncer;
 import io.quorumkeep.node.cluster.health.ClockSkewMonitor;
@@ -123,6 +125,21 @@ public record ReplicaServiceFactory(
             stateMachine::erasure,
             commit::held,
             witnesses.ownWork()));
+  }
+
+  public OffsiteWaiters newOffsiteWaiters() {
+    return new OffsiteWaiters(stateMachine::offsiteRule, thread(ThreadRole.RESPONDER));
+  }
+
+  public OffsiteReporter newOffsiteReporter() {
+    return new OffsiteReporter(
+        settings.node(),
+        new OffsiteReporter.Dependencies(
+            stateMachine,
+            ports.vault().secrets(),
+            commands,
+            thread(ThreadRole.MEMBERS),
+            ports.time()));
   }
 
   public AuditQueries newAuditQueries() {

@@ -23,6 +23,8 @@ import io.quorumkeep.node.domain.key.KeyVersion;
 import io.quorumkeep.node.domain.key.StoredImage;
 import io.quorumkeep.node.domain.key.Usage;
 import io.quorumkeep.node.domain.member.Membership;
+import io.quorumkeep.node.domain.offsite.OffsiteState;
+import io.quorumkeep.node.domain.offsite.WaitingVersion;
 import io.quorumkeep.node.domain.policy.DailyUses;
 import io.quorumkeep.node.domain.policy.Grant;
 import java.io.IOException;
@@ -48,6 +50,9 @@ public final class StorageCodec<T> {
   public static final StorageCodec<KeyVersion> VERSION = new StorageCodec<>(KeyVersion.class);
   public static final StorageCodec<NamespacePolicy> NAMESPACE_POLICY =
       new StorageCodec<>(NamespacePolicy.class);
+  public static final StorageCodec<OffsiteState> OFFSITE = new StorageCodec<>(OffsiteState.class);
+  public static final StorageCodec<WaitingVersion> WAITING_VERSION =
+      new StorageCodec<>(WaitingVersion.class);
   public static final StorageCodec<Proposal> PROPOSAL = new StorageCodec<>(Proposal.class);
   public static final StorageCodec<RequestResult> REQUEST = new StorageCodec<>(RequestResult.class);
   public static final StorageCodec<StoredImage> IMAGE = new StorageCodec<>(StoredImage.class);

@@ -17,6 +17,7 @@ import io.quorumkeep.node.domain.governance.NamespacePolicy;
 import io.quorumkeep.node.domain.governance.Proposal;
 import io.quorumkeep.node.domain.key.KeyCommand;
 import io.quorumkeep.node.domain.key.KeyVersion;
+import io.quorumkeep.node.domain.offsite.OffsiteRule;
 import io.quorumkeep.node.domain.policy.Grant;
 import io.quorumkeep.node.domain.policy.GrantAdminRights;
 import io.quorumkeep.node.domain.policy.PolicyCommand;
@@ -69,6 +70,9 @@ final class ApprovalChecker {
       return ApprovalStatus.Cleared.FREE;
     }
     KeyName key = KeyName.parse(subject.resource());
+    if (writes.offsite().rule().blocks(key, subject.version())) {
+      return new ApprovalStatus.Refused(OffsiteRule.WAITING);
+    }
     ApprovalStatus approvalStatus =
         clear(
             GuardedAction.ofKey(GuardedOperation.EXPORT_ARCHIVE, key, subject.version()),
@@ -112,8 +116,7 @@ final class ApprovalChecker {
     return clear(action, needed, proposalId, principal);
   }
 
-  private ApprovalStatus clear(
-      GuardedAction action, int needed, String proposalId, Principal principal) {
+  ApprovalStatus clear(GuardedAction action, int needed, String proposalId, Principal principal) {
     return ApprovalRules.check(
         action,
         needed,

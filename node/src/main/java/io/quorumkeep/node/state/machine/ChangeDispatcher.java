@@ -105,6 +105,10 @@ record ChangeDispatcher(
     if (!work.keys().isOfThisEpoch(events)) {
       return Verdict.refused(EPOCH_STALE);
     }
+    Rejection notOffsite = work.offsite().rule().refusal(events);
+    if (notOffsite != null) {
+      return Verdict.refused(notOffsite);
+    }
     return new Verdict(
         null,
         List.of(),
@@ -230,6 +234,13 @@ record ChangeDispatcher(
   @Override
   public Verdict govern(ParsedRequest.Govern change) {
     return new GovernanceHandler(state, work, approvals, principal).evaluate(change.command());
+  }
+
+  @Override
+  public Verdict changeOffsite(ParsedRequest.ChangeOffsite change) {
+    return mayI()
+        ? new OffsiteHandler(state, work, approvals, principal).evaluate(change.command())
+        : notPermitted();
   }
 
   @Override

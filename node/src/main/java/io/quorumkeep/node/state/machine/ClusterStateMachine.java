@@ -19,6 +19,8 @@ import io.quorumkeep.node.domain.erasure.ErasureState;
 import io.quorumkeep.node.domain.feature.Features;
 import io.quorumkeep.node.domain.key.Usage;
 import io.quorumkeep.node.domain.member.Membership;
+import io.quorumkeep.node.domain.offsite.OffsiteRule;
+import io.quorumkeep.node.domain.offsite.OffsiteState;
 import io.quorumkeep.node.domain.policy.GrantSet;
 import io.quorumkeep.node.state.codec.ClusterFacts;
 import io.quorumkeep.node.state.codec.LogCodec;
@@ -55,6 +57,7 @@ public final class ClusterStateMachine implements ReplicatedStateMachine {
   private volatile ErasureState erasure;
   private volatile Features features;
   private volatile ClusterSeal seal;
+  private volatile OffsiteRule offsite;
   private volatile Membership membership;
   private volatile Ancestors ancestors = Ancestors.NONE;
   private volatile KeyUseCounters uses;
@@ -149,6 +152,7 @@ public final class ClusterStateMachine implements ReplicatedStateMachine {
     erasure = state.erasure();
     features = now;
     seal = state.seal();
+    offsite = new OffsiteRule(state.offsite(), state.waiting(), state.facts().logTime());
     membership = state.membership();
     uses = state.uses();
     grants = state.grants();
@@ -222,6 +226,16 @@ public final class ClusterStateMachine implements ReplicatedStateMachine {
   /** The nodes that the cluster knows as of the last entry applied. From any thread. */
   public Membership membership() {
     return membership;
+  }
+
+  /** The off-site policy and marks as of the last entry applied. From any thread. */
+  public OffsiteState offsite() {
+    return offsite.state();
+  }
+
+  /** Its waiting versions are as of the last entry applied, or the next. From any thread. */
+  public OffsiteRule offsiteRule() {
+    return offsite;
   }
 
   /** The seal of the cluster as of the last entry applied. From any thread. */

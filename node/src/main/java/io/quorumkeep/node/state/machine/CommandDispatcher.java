@@ -13,6 +13,7 @@ import io.quorumkeep.node.domain.credential.LoginLookup;
 import io.quorumkeep.node.domain.feature.Features;
 import io.quorumkeep.node.domain.member.MemberState;
 import io.quorumkeep.node.domain.member.Membership;
+import io.quorumkeep.node.domain.offsite.OffsiteRule;
 import io.quorumkeep.node.domain.policy.Grant;
 import io.quorumkeep.node.domain.policy.GrantEffect;
 import io.quorumkeep.node.domain.policy.PolicyEvent;
@@ -93,6 +94,22 @@ final class CommandDispatcher implements CommandBody.Cases<CommandOutcome> {
   @Override
   public CommandOutcome erase(CommandBody.Erase erase) {
     return erasures.evaluate(command, erase.command());
+  }
+
+  /** Leaves no record, which the listener would have to confirm again. */
+  @Override
+  public CommandOutcome confirmListener(CommandBody.ConfirmListener confirm) {
+    String copy = confirm.report().copy();
+    String problem =
+        state.offsite().policy().copies().contains(copy)
+            ? OffsiteRule.whyNotOffsite(copy, state.membership())
+            : "the off-site policy does not name it";
+    if (problem != null) {
+      return CommandOutcome.rejected(
+          0, new Rejection(RejectionReason.OFF_SITE_COPY_REFUSED, problem));
+    }
+    writes.offsite().confirm(confirm.report());
+    return CommandOutcome.done(0, null);
   }
 
   @Override
@@ -187,6 +204,7 @@ final class CommandDispatcher implements CommandBody.Cases<CommandOutcome> {
     long sequence =
         records.write(command, operation, ResourcePattern.EVERYTHING.text(), 0, refusal, details);
     writes.cluster().put(change.after());
+    writes.offsite().membersChanged();
     return refusal == null
         ? CommandOutcome.done(sequence, null)
         : CommandOutcome.rejected(sequence, refusal);

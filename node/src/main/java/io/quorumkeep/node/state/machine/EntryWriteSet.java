@@ -40,6 +40,7 @@ final class EntryWriteSet {
   private final Map<IdempotencyKey, RequestResult> requests = new LinkedHashMap<>();
   private final MerkleTreeUpdate tree;
   private final EventRows events;
+  private final OffsiteRows offsite;
   private final KeyRows keys;
   private final GrantRows grants;
   private final GovernanceRows governance;
@@ -66,7 +67,8 @@ final class EntryWriteSet {
     this.head = headBefore;
     this.tree = new MerkleTreeUpdate(state, sha256);
     this.events = new EventRows(tree);
-    this.keys = new KeyRows(state, events, now);
+    this.offsite = new OffsiteRows(state, now);
+    this.keys = new KeyRows(state, events, offsite, now);
     this.grants = new GrantRows(state, events);
     this.governance = new GovernanceRows(state, events, now);
     this.credentials = new CredentialRows(state, events, now);
@@ -106,6 +108,10 @@ final class EntryWriteSet {
 
   EventRows events() {
     return events;
+  }
+
+  OffsiteRows offsite() {
+    return offsite;
   }
 
   KeyRows keys() {
@@ -188,6 +194,7 @@ final class EntryWriteSet {
       credentials.write(batch);
       erasure.write(batch);
       cluster.write(batch);
+      offsite.write(batch, facts, !events.isEmpty());
       events.write(batch);
       writeRecords(batch);
       retention.write(store, batch, headBefore, facts, state.uses().needed());

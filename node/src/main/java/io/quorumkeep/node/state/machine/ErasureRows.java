@@ -8,8 +8,10 @@ import io.quorumkeep.node.domain.erasure.ErasureDecider;
 import io.quorumkeep.node.domain.erasure.ErasureDecision;
 import io.quorumkeep.node.domain.erasure.ErasureEvent;
 import io.quorumkeep.node.domain.erasure.ErasureEvolution;
+import io.quorumkeep.node.domain.erasure.ErasureRun;
 import io.quorumkeep.node.domain.erasure.ErasureState;
 import io.quorumkeep.node.domain.key.KeyVersion;
+import io.quorumkeep.node.domain.offsite.OffsiteErasure;
 import io.quorumkeep.node.state.codec.StorageCodec;
 import io.quorumkeep.node.state.store.KeyValueStore;
 import io.quorumkeep.node.state.store.RowKeys;
@@ -50,6 +52,10 @@ final class ErasureRows {
 
   /** Decides a step of an erasure. */
   ErasureDecision decide(ErasureCommand step, Principal principal, ErasureStepVersions seen) {
+    ErasureRun run = state.erasure().run();
+    if (step instanceof ErasureCommand.TurnEpoch && run != null && !offsite().mayTurn(run)) {
+      return new ErasureDecision.Rejected(ErasureDecider.NOT_NOW);
+    }
     return ErasureDecider.decide(
         state.erasure(), step, seen, new ErasureDecider.Position(now, position.index(), principal));
   }
@@ -57,7 +63,7 @@ final class ErasureRows {
   /** Folds the events of one step of an erasure, whose audit record has {@code sequence}. */
   void evolve(long sequence, List<ErasureEvent> happened, ErasureStepVersions seen) {
     int ordinal = 0;
-    for (ErasureEvent event : happened) {
+    for (ErasureEvent event : offsite().withArchives(happened)) {
       state.put(ErasureEvolution.evolve(state.erasure(), event, seen));
       if (event instanceof ErasureEvent.Rewrapped rewrapped) {
         rewrapped.materials().forEach(moved -> move(moved, seen));
@@ -75,6 +81,19 @@ final class ErasureRows {
         ErasureDecider.left(
             state.erasure(), member, new ErasureDecider.Position(now, position.index(), principal)),
         new ErasureStepVersions(state));
+  }
+
+  /** Completes an erasure that waited only for backup archives, if none holds it back any more. */
+  void archivesChanged(long sequence, Principal principal) {
+    evolve(
+        sequence,
+        ErasureDecider.completion(
+            state.erasure(), new ErasureDecider.Position(now, position.index(), principal)),
+        new ErasureStepVersions(state));
+  }
+
+  private OffsiteErasure offsite() {
+    return new OffsiteErasure(state.offsite(), now);
   }
 
   private void move(ErasureEvent.Moved moved, ErasureStepVersions seen) {

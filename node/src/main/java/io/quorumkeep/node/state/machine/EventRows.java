@@ -40,6 +40,10 @@ final class EventRows {
     tree.event(stored);
   }
 
+  boolean isEmpty() {
+    return events.isEmpty();
+  }
+
   void write(KeyValueStore.Batch batch) {
     for (EventRow event : events) {
       batch.put(Table.EVENTS, event.key(), event.value());

@@ -29,6 +29,7 @@ final class KeyRows {
 
   private final WorkingState state;
   private final EventRows events;
+  private final OffsiteRows offsite;
   private final Instant now;
   private final Map<KeyName, Key> keys = new LinkedHashMap<>();
   private final Map<VersionId, KeyVersion> versions = new LinkedHashMap<>();
@@ -36,7 +37,8 @@ final class KeyRows {
   private final DeadlineRows deadlines = new DeadlineRows();
   private final EscrowRows images = new EscrowRows();
 
-  KeyRows(WorkingState state, EventRows events, Instant now) {
+  KeyRows(WorkingState state, EventRows events, OffsiteRows offsite, Instant now) {
+    this.offsite = offsite;
     this.state = state;
     this.events = events;
     this.now = now;
@@ -46,14 +48,15 @@ final class KeyRows {
   void evolve(long sequence, List<KeyEvent> happened) {
     int ordinal = 0;
     for (KeyEvent event : happened) {
-      evolve(event);
+      Key before = state.key(event.name());
+      evolve(before, event);
+      offsite.arrived(sequence, event, before);
       byte[] row = RowKeys.event(sequence, ordinal++);
       events.add(row, RowKeys.keyEvent(event.name(), row), event);
     }
   }
 
-  private void evolve(KeyEvent event) {
-    Key before = state.key(event.name());
+  private void evolve(@Nullable Key before, KeyEvent event) {
     VersionId concerned = new VersionId(event.name(), event.version());
     KeyVersion versionBefore =
         before == null || event.version() == 0 ? null : state.version(concerned);

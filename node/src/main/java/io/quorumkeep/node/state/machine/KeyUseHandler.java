@@ -19,6 +19,7 @@ import io.quorumkeep.node.domain.key.KeyState;
 import io.quorumkeep.node.domain.key.KeyUseRules;
 import io.quorumkeep.node.domain.key.KeyVersion;
 import io.quorumkeep.node.domain.key.Usage;
+import io.quorumkeep.node.domain.offsite.OffsiteRule;
 import io.quorumkeep.node.domain.policy.FieldsMet;
 import io.quorumkeep.node.domain.policy.Grant;
 import io.quorumkeep.node.domain.policy.GrantSet;
@@ -26,6 +27,7 @@ import io.quorumkeep.node.domain.policy.KeyUseContext;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -64,7 +66,7 @@ final class KeyUseHandler {
     String resource = use.name().toString();
     Key key = state.key(use.name());
     boolean isOfCurrent = use.version() == 0 || use.kind().protects();
-    int number = key != null && isOfCurrent ? key.currentVersion() : use.version();
+    int number = key != null && isOfCurrent ? current(key, use) : use.version();
     KeyVersion version = state.versionOf(key, number);
     Principal principal = command.origin().principal();
     Permission permission = use.kind().permission();
@@ -88,6 +90,10 @@ final class KeyUseHandler {
     Rejection rejection = Verdict.NOT_PERMITTED;
     if (grants.allow(principal, permission, resource)) {
       rejection = rejection(use, grants, principal, key, version);
+      if (key != null && state.waiting().size() > 0) {
+        rejection = offsiteRejection(use, grants, principal, key, number, rejection);
+        details = rejection == null ? withWaiver(key, number, details) : details;
+      }
       if (rejection == null) {
         rejection = KeyUseRules.unlessCurrent(use.version(), number);
       }
@@ -109,6 +115,41 @@ final class KeyUseHandler {
     Usage usage = writes.count(AuditedKeyUse.of(use, new VersionId(key.name(), number)), sequence);
     writes.keys().evolve(sequence, KeyDecider.afterUse(key, number, usage, writes.now()));
     return new CommandOutcome(sequence, null, key, version, null);
+  }
+
+  /** The newest version that is off-site, unless the caller expects the one that waits. */
+  private int current(Key key, CommandBody.Use use) {
+    return state.waiting().size() == 0 || use.version() == key.currentVersion()
+        ? key.currentVersion()
+        : writes.offsite().rule().current(key.name(), key.currentVersion());
+  }
+
+  /** Applies the off-site rule to what the other rules decided. */
+  private @Nullable Rejection offsiteRejection(
+      CommandBody.Use use,
+      GrantSet grants,
+      Principal principal,
+      Key key,
+      int number,
+      @Nullable Rejection decided) {
+    if (decided == null) {
+      return writes.offsite().rule().blocks(key.name(), number, use.kind())
+          ? OffsiteRule.WAITING
+          : null;
+    }
+    boolean successorWouldServe =
+        use.version() == 0
+            && number != key.currentVersion()
+            && rejection(use, grants, principal, key, state.versionOf(key, key.currentVersion()))
+                == null;
+    return successorWouldServe ? OffsiteRule.ofPreviousVersion(decided) : decided;
+  }
+
+  /** Marks the record of an allowed use if only a waiver allowed it. */
+  private List<Detail> withWaiver(Key key, int number, List<Detail> details) {
+    return state.waiting().find(key.name(), number) == null
+        ? details
+        : Stream.concat(details.stream(), Stream.of(new Detail("offsite", "waived"))).toList();
   }
 
   private static long uses(CommandBody.Use use) {

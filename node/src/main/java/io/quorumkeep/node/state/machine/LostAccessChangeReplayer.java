@@ -16,6 +16,7 @@ import io.quorumkeep.node.domain.governance.GuardedOperation;
 import io.quorumkeep.node.domain.governance.NamespacePolicy;
 import io.quorumkeep.node.domain.governance.Proposal;
 import io.quorumkeep.node.domain.key.KeyAlgorithm;
+import io.quorumkeep.node.domain.offsite.OffsitePolicy;
 import io.quorumkeep.node.domain.policy.AssociatedField;
 import io.quorumkeep.node.domain.policy.Conditions;
 import io.quorumkeep.node.domain.policy.DailyUses;
@@ -93,11 +94,26 @@ final class LostAccessChangeReplayer {
                   change)
               : revokeCredential(change);
       case LOG_IN -> restrictToken(change);
+      case SET_OFFSITE_POLICY -> tightenOffsitePolicy(change);
       case END_CUSTODY -> endCustody(change);
       case SEAL -> seal(change);
       case LIFT_SEAL, UNSEAL -> liftSeal(change);
       default -> LostChangeOutcome.LOST;
     };
+  }
+
+  private LostChangeOutcome tightenOffsitePolicy(LostChange change) {
+    OffsitePolicy next = OffsitePolicy.parse(change.detail("policy"));
+    OffsitePolicy restored = state.offsite().policy();
+    if (restored.equals(next)) {
+      return LostChangeOutcome.NEEDLESS;
+    }
+    if (restored.isWeakenedBy(next)) {
+      return LostChangeOutcome.LOST;
+    }
+    long sequence = recorder.repeat(Permission.SET_OFFSITE_POLICY.name(), change);
+    writes.offsite().put(state.offsite().withPolicy(next, sequence));
+    return LostChangeOutcome.REPEATED;
   }
 
   private LostChangeOutcome deny(LostChange change) {

@@ -58,6 +58,7 @@ public final class LostAuditRecords {
               "CREATE_GRANT",
               "REVOKE_GRANT",
               "SET_NAMESPACE_POLICY",
+              "SET_OFFSITE_POLICY",
               "CREATE_PROPOSAL",
               "APPROVE_PROPOSAL",
               "ISSUE_CREDENTIAL",

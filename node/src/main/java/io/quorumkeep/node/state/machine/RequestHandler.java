@@ -17,6 +17,7 @@ import io.quorumkeep.node.domain.policy.GrantSet;
 import io.quorumkeep.node.state.codec.RequestResult;
 import java.util.ArrayList;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Evaluates requests of the public API. The steps are the same for every request: was it seen
@@ -94,16 +95,41 @@ final class RequestHandler {
     if (rejection != null && verdict.isToBeRepaired()) {
       return CommandOutcome.rejected(0, rejection);
     }
-    long sequence = record(command, asked.subject(), verdict);
+    // A read is remembered if it used a proposal up: the same request again needs no other.
+    boolean remembered =
+        earlier == null
+            && !verdict.isTemporary()
+            && (!isRead || verdict.clearance().usesProposal());
+    return conclude(
+        command,
+        asked,
+        verdict,
+        remembered ? key : null,
+        isRead && rejection == null ? new Visibility(grants, principal) : null);
+  }
+
+  /** Records the verdict, applies its effect, and stores the result under {@code key}, if any. */
+  private CommandOutcome conclude(
+      Command command,
+      ParsedRequest asked,
+      Verdict verdict,
+      @Nullable IdempotencyKey key,
+      @Nullable Visibility visibility) {
+    Rejection rejection = verdict.rejection();
+    long sequence =
+        verdict.effect() instanceof Verdict.Unrecorded
+            ? 0
+            : record(command, asked.subject(), verdict);
     Verdict.Left left =
         rejection == null ? verdict.effect().happen(sequence) : new Verdict.Left(0, null);
     approvals.consume(sequence, left.events(), verdict.clearance());
-    // A read is remembered if it used a proposal up: the same request again needs no other.
-    if (key != null && earlier == null && (!isRead || verdict.clearance().usesProposal())) {
+    if (rejection == null) {
+      writes.offsite().accepted(asked);
+    }
+    if (key != null) {
       RejectionReason reason = rejection == null ? null : rejection.reason();
       writes.put(key, new RequestResult(command.requestHash(), sequence, reason, left.resource()));
     }
-    Visibility visibility = isRead && rejection == null ? new Visibility(grants, principal) : null;
     return new CommandOutcome(sequence, rejection, left.resource(), null, visibility);
   }
 

@@ -222,6 +222,7 @@ public final class RestoreEntry {
               recorder.write(Permission.RAISE_FEATURE_LEVEL.name(), "*", 0, levels),
               state.features().at(Ancestors.LOSS_SINCE));
     }
+    writes.offsite().restored(sequence);
     LostKeyChangeReplayer keys =
         new LostKeyChangeReplayer(state, writes, recorder, cause.principal());
     LostAccessChangeReplayer access =

@@ -58,6 +58,10 @@ final class ScheduledActionHandler {
     if (!writes.keys().isOfThisEpoch(events)) {
       return CommandOutcome.rejected(0, ChangeDispatcher.EPOCH_STALE);
     }
+    Rejection notOffsite = writes.offsite().rule().refusal(events);
+    if (notOffsite != null) {
+      return CommandOutcome.rejected(0, notOffsite);
+    }
     long sequence = 0;
     for (KeyEvent event : events) {
       sequence = happen(command, asked, event);

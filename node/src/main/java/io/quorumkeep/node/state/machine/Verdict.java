@@ -50,6 +50,19 @@ record Verdict(
    */
   record Left(int events, @Nullable Resource resource) {}
 
+  /** An effect without an audit record, for a report that its own record would make outdated. */
+  record Unrecorded(Runnable effect) implements Effect {
+    @Override
+    public Left happen(long sequence) {
+      effect.run();
+      return new Left(0, null);
+    }
+  }
+
+  static Verdict unrecorded(Runnable effect) {
+    return accepted(ApprovalStatus.Cleared.FREE, List.of(), new Unrecorded(effect));
+  }
+
   static Verdict refused(Rejection rejection) {
     return refused(rejection, List.of());
   }
@@ -68,6 +81,11 @@ record Verdict(
   /** It may go on, and changes nothing. */
   static Verdict allowed(ApprovalStatus clearance) {
     return new Verdict(null, List.of(), 0, clearance, NO_EFFECT);
+  }
+
+  /** Whether a retry with the same request ID must be evaluated again. */
+  boolean isTemporary() {
+    return rejection != null && rejection.reason() == RejectionReason.NOT_YET_OFF_SITE;
   }
 
   static Verdict accepted(ApprovalStatus clearance, List<Detail> details, Effect effect) {

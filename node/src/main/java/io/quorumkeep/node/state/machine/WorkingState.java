@@ -15,6 +15,8 @@ import io.quorumkeep.node.domain.governance.Proposal;
 import io.quorumkeep.node.domain.key.Key;
 import io.quorumkeep.node.domain.key.KeyVersion;
 import io.quorumkeep.node.domain.member.Membership;
+import io.quorumkeep.node.domain.offsite.OffsiteState;
+import io.quorumkeep.node.domain.offsite.WaitingVersions;
 import io.quorumkeep.node.domain.policy.GrantSet;
 import io.quorumkeep.node.state.codec.ClusterFacts;
 import io.quorumkeep.node.state.codec.RequestResult;
@@ -52,6 +54,8 @@ final class WorkingState {
   private final LoginIndex logins;
   private final OutcomeDigest outcomes;
   private final Map<VersionId, KeyVersion> untilCommitted = new LinkedHashMap<>();
+  private final WaitingVersions waiting;
+  private OffsiteState offsite;
   private GrantSet grants;
   private ClusterFacts facts;
   private ErasureState erasure;
@@ -95,6 +99,8 @@ final class WorkingState {
     this.erasure = reader.erasure();
     this.features = reader.features();
     this.seal = reader.seal();
+    this.offsite = reader.offsite();
+    this.waiting = WaitingVersions.of(reader.waitingVersions());
     this.membership = reader.membership();
     this.ancestors = reader.ancestors();
     this.tree = reader.tree();
@@ -200,6 +206,18 @@ final class WorkingState {
 
   void put(ClusterSeal next) {
     seal = next;
+  }
+
+  OffsiteState offsite() {
+    return offsite;
+  }
+
+  void put(OffsiteState next) {
+    offsite = next;
+  }
+
+  WaitingVersions waiting() {
+    return waiting;
   }
 
   Membership membership() {

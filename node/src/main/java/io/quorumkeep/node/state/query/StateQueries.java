@@ -7,6 +7,7 @@ import io.quorumkeep.node.domain.KeyVersionName;
 import io.quorumkeep.node.domain.Rejection;
 import io.quorumkeep.node.domain.RejectionReason;
 import io.quorumkeep.node.domain.audit.AuditRecord;
+import io.quorumkeep.node.domain.audit.ChainHead;
 import io.quorumkeep.node.domain.credential.Credential;
 import io.quorumkeep.node.domain.credential.LoginToken;
 import io.quorumkeep.node.domain.credential.TokenFilter;
@@ -19,7 +20,9 @@ import io.quorumkeep.node.domain.key.AliasChange;
 import io.quorumkeep.node.domain.key.Key;
 import io.quorumkeep.node.domain.key.KeyVersion;
 import io.quorumkeep.node.domain.key.Usage;
+import io.quorumkeep.node.domain.offsite.OffsiteRule;
 import io.quorumkeep.node.state.codec.ClusterFacts;
+import io.quorumkeep.node.state.codec.JcaSha256;
 import io.quorumkeep.node.state.store.AuditRows;
 import io.quorumkeep.node.state.store.KeyValueStore;
 import io.quorumkeep.node.state.store.StateReader;
@@ -41,6 +44,7 @@ public final class StateQueries {
   private final KeyValueStore store;
   private final StateReader state;
   private final UseCounter uses;
+  private final Supplier<OffsiteRule> offsite;
   private final Executor reader;
 
   /** Knows how versions were used. The store learns that later. */
@@ -54,7 +58,9 @@ public final class StateQueries {
    *
    * @param reader where rows are read, since that may take long
    */
-  public StateQueries(KeyValueStore store, UseCounter uses, Executor reader) {
+  public StateQueries(
+      KeyValueStore store, UseCounter uses, Supplier<OffsiteRule> offsite, Executor reader) {
+    this.offsite = offsite;
     this.store = store;
     this.uses = uses;
     this.state = new StateReader(store);
@@ -98,6 +104,15 @@ public final class StateQueries {
         token -> filter.matches(token) && state.holds(token.login(), now), after, limit);
   }
 
+  public OffsiteRule offsite() {
+    return offsite.get();
+  }
+
+  /** The chain head after an audit record; null if this node does not have the record. */
+  public @Nullable ChainHead headAt(long sequence) {
+    return AuditRows.headAt(store, new JcaSha256(), sequence);
+  }
+
   /** A key as this node has it now, or null. */
   public @Nullable Key stored(KeyName name) {
     return state.key(name);
@@ -119,7 +134,8 @@ public final class StateQueries {
     if (key == null) {
       return Answer.refused(new Rejection(RejectionReason.KEY_NOT_FOUND, "no key has this name"));
     }
-    int number = name.version() == 0 ? key.currentVersion() : name.version();
+    int number =
+        name.version() == 0 ? offsite().current(key.name(), key.currentVersion()) : name.version();
     KeyVersion version = key.seen(state.version(name.key(), number));
     if (version == null) {
       return Answer.refused(

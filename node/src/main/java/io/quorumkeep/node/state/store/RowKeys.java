@@ -169,6 +169,16 @@ public final class RowKeys {
     return joined(new byte[] {12}, keysFrom(namespace, id));
   }
 
+  /** The row of {@link Table#CLUSTER} with the off-site policy and marks. */
+  public static byte[] offsite() {
+    return new byte[] {0x30};
+  }
+
+  /** {@code 0x31 u64 sequence} in {@link Table#CLUSTER}: a version that is not off-site yet. */
+  public static byte[] waitingVersion(long sequence) {
+    return joined(new byte[] {0x31}, sequence(sequence));
+  }
+
   /** {@code namespace}: its policy. */
   public static byte[] namespacePolicy(String namespace) {
     return namespace.getBytes(StandardCharsets.ISO_8859_1);

@@ -24,6 +24,8 @@ import io.quorumkeep.node.domain.key.KeyDeadline;
 import io.quorumkeep.node.domain.key.KeyVersion;
 import io.quorumkeep.node.domain.key.Usage;
 import io.quorumkeep.node.domain.member.Membership;
+import io.quorumkeep.node.domain.offsite.OffsiteState;
+import io.quorumkeep.node.domain.offsite.WaitingVersion;
 import io.quorumkeep.node.domain.policy.Grant;
 import io.quorumkeep.node.state.codec.ClusterFacts;
 import io.quorumkeep.node.state.codec.StorageCodec;
@@ -152,6 +154,17 @@ public final class StateReader implements LoginLookup {
   public KeptCheckpoint checkpoint() {
     byte[] row = rows.get(Table.CLUSTER, RowKeys.checkpoint());
     return row == null ? KeptCheckpoint.NONE : StorageCodec.CHECKPOINT.decode(row);
+  }
+
+  public OffsiteState offsite() {
+    byte[] row = rows.get(Table.CLUSTER, RowKeys.offsite());
+    return row == null ? OffsiteState.NONE : StorageCodec.OFFSITE.decode(row);
+  }
+
+  /** Oldest first. */
+  public List<WaitingVersion> waitingVersions() {
+    return following(
+        RowKeys.waitingVersion(0), StorageCodec.WAITING_VERSION, each -> true, Integer.MAX_VALUE);
   }
 
   public Ancestors ancestors() {

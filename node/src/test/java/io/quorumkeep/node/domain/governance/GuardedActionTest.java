@@ -112,7 +112,9 @@ class GuardedActionTest {
             "20 DESTROY_KEY",
             "24 EXPORT_ARCHIVE",
             "25 RECOVER_KEY",
-            "30 SET_NAMESPACE_POLICY");
+            "30 SET_NAMESPACE_POLICY",
+            "120 SET_OFFSITE_POLICY",
+            "122 WAIVE_OFFSITE_POLICY");
     for (GuardedOperation operation : GuardedOperation.values()) {
       assertThat(GuardedOperation.ofNumber(operation.number())).isEqualTo(operation);
     }

@@ -11,6 +11,9 @@ import io.quorumkeep.node.domain.erasure.EpochOffer;
 import io.quorumkeep.node.domain.erasure.ErasurePhase;
 import io.quorumkeep.node.domain.erasure.ErasureRun;
 import io.quorumkeep.node.domain.erasure.ErasureState;
+import io.quorumkeep.node.domain.offsite.OffsiteRule;
+import io.quorumkeep.node.domain.offsite.OffsiteState;
+import io.quorumkeep.node.domain.offsite.WaitingVersions;
 import io.quorumkeep.node.runtime.time.ManualScheduler;
 import io.quorumkeep.node.state.codec.ClusterFacts;
 import io.quorumkeep.node.state.store.InMemoryKeyValueStore;
@@ -56,6 +59,9 @@ record MetricsScrape(Map<String, Family> families) {
     metrics.watchClock("node-2", () -> 0.5);
     metrics.watchErasure(MetricsScrape::erasure);
     metrics.watchRowScrub(() -> Duration.ofSeconds(3));
+    metrics.watchOffsite(
+        () -> new OffsiteRule(OffsiteState.NONE, WaitingVersions.of(List.of()), Instant.EPOCH),
+        () -> Instant.EPOCH);
     metrics.watchSeal(() -> true);
     metrics.watchCheckpoints(
         () -> KeptCheckpoint.NONE,

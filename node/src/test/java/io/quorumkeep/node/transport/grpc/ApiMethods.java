@@ -24,6 +24,7 @@ import io.quorumkeep.v1.CancelDestructionRequest;
 import io.quorumkeep.v1.CheckAccessRequest;
 import io.quorumkeep.v1.ComputeItem;
 import io.quorumkeep.v1.ComputeRequest;
+import io.quorumkeep.v1.ConfirmOffsiteRequest;
 import io.quorumkeep.v1.CreateBackupRequest;
 import io.quorumkeep.v1.CreateCredentialRequest;
 import io.quorumkeep.v1.CreateGrantRequest;
@@ -37,6 +38,7 @@ import io.quorumkeep.v1.DryRunGrantRequest;
 import io.quorumkeep.v1.Effect;
 import io.quorumkeep.v1.EndCustodyRequest;
 import io.quorumkeep.v1.FinalizeDestructionRequest;
+import io.quorumkeep.v1.ForgetBackupArchiveRequest;
 import io.quorumkeep.v1.GenerateRandomBytesRequest;
 import io.quorumkeep.v1.GetAliasRequest;
 import io.quorumkeep.v1.GetCheckpointRequest;
@@ -90,12 +92,14 @@ import io.quorumkeep.v1.ScheduleDestructionRequest;
 import io.quorumkeep.v1.SealRequest;
 import io.quorumkeep.v1.SetAliasRequest;
 import io.quorumkeep.v1.SetNamespacePolicyRequest;
+import io.quorumkeep.v1.SetOffsitePolicyRequest;
 import io.quorumkeep.v1.SignReportRequest;
 import io.quorumkeep.v1.StreamRetrieveKeysRequest;
 import io.quorumkeep.v1.SuspendKeyRequest;
 import io.quorumkeep.v1.TransferLeadershipRequest;
 import io.quorumkeep.v1.UnsealRequest;
 import io.quorumkeep.v1.UpdateKeyRequest;
+import io.quorumkeep.v1.WaiveOffsitePolicyRequest;
 import io.quorumkeep.v1.WithdrawProposalRequest;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -226,6 +230,7 @@ public final class ApiMethods {
     requests.putAll(evidence());
     requests.putAll(credentials());
     requests.putAll(tokens());
+    requests.putAll(offsite());
     requests.putAll(governance());
     requests.putAll(history(name));
     requests.putAll(archive(name));
@@ -257,6 +262,20 @@ public final class ApiMethods {
         RenewTokenRequest.getDefaultInstance(),
         "RevokeToken",
         RevokeTokenRequest.newBuilder().setTokenId("0".repeat(32)).build());
+  }
+
+  private static Map<String, Message> offsite() {
+    return Map.of(
+        "SetOffsitePolicy",
+        SetOffsitePolicyRequest.getDefaultInstance(),
+        "ConfirmOffsite",
+        ConfirmOffsiteRequest.newBuilder().setArchive("thing").setArchiveId("1").build(),
+        "WaiveOffsitePolicy",
+        WaiveOffsitePolicyRequest.newBuilder()
+            .setDuration(com.google.protobuf.Duration.newBuilder().setSeconds(60))
+            .build(),
+        "ForgetBackupArchive",
+        ForgetBackupArchiveRequest.newBuilder().setArchive("thing").build());
   }
 
   private static Map<String, Message> tokens() {

@@ -2,6 +2,7 @@
 package io.quorumkeep.client.cli.access;
 
 import io.quorumkeep.client.cli.args.CommonHelp;
+import io.quorumkeep.client.cli.args.DurationFormat;
 import io.quorumkeep.client.cli.args.MessageFieldParser;
 import io.quorumkeep.client.cli.args.ResourceNameExpander;
 import io.quorumkeep.client.cli.args.UsageException;
@@ -122,11 +123,12 @@ public final class GovernanceCommands {
                 .filling(CreateProposalRequest.getDefaultInstance())
                 .argument(
                     "OPERATION",
-                    "destroy-key, recover-key, export-archive, set-namespace-policy or"
-                        + " revoke-grant.")
+                    "destroy-key, recover-key, export-archive, set-namespace-policy,"
+                        + " revoke-grant, set-offsite-policy or waive-offsite-policy.")
                 .argument(
                     "RESOURCE",
-                    "pay/card, pay/card/3, a namespace or a grant, depending on the operation.")
+                    "pay/card, pay/card/3, a namespace, a grant, off-site copies or a duration,"
+                        + " depending on the operation.")
                 .field("--id", "proposal_id", "Its name. Default: a generated name.")
                 .field("--reason", CommonHelp.WHY)
                 .field("--lifetime", "Its lifetime, such as 2h, up to the policy's limit.")
@@ -168,6 +170,8 @@ public final class GovernanceCommands {
   private static String resource(GuardedOperation operation, String text) {
     return switch (operation) {
       case GUARDED_OPERATION_SET_NAMESPACE_POLICY -> ResourceNameExpander.namespace(text);
+      case GUARDED_OPERATION_SET_OFFSITE_POLICY -> "offsite/" + text;
+      case GUARDED_OPERATION_WAIVE_OFFSITE_POLICY -> "offsite/" + DurationFormat.parse(text);
       case GUARDED_OPERATION_REVOKE_GRANT -> ResourceNameExpander.grant(text);
       case GUARDED_OPERATION_EXPORT_ARCHIVE ->
           text.equals("*") || text.contains("/")

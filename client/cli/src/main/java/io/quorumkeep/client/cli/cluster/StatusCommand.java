@@ -14,6 +14,8 @@ import io.quorumkeep.v1.GetClusterStatusResponse;
 import io.quorumkeep.v1.GetNodeStatusRequest;
 import io.quorumkeep.v1.GetNodeStatusResponse;
 import io.quorumkeep.v1.MemberContact;
+import io.quorumkeep.v1.OffsiteCopy;
+import io.quorumkeep.v1.OffsiteStatus;
 import io.quorumkeep.v1.Restore;
 import java.io.PrintStream;
 import java.util.ArrayList;
@@ -104,8 +106,13 @@ final class StatusCommand {
       invocation.output().print(status);
       return ExitCode.OK;
     }
-    invocation.output().print(status.toBuilder().clearRestores().clearSiteWarnings().build());
+    invocation
+        .output()
+        .print(status.toBuilder().clearRestores().clearOffsite().clearSiteWarnings().build());
     status.getSiteWarningsList().forEach(warning -> invocation.message("warning: " + warning));
+    if (status.hasOffsite()) {
+      showOffsite(invocation, status.getOffsite());
+    }
     RestoreHistory restores = new RestoreHistory();
     status.getRestoresList().forEach(restores::accept);
     PrintStream out = invocation.terminal().out();
@@ -119,6 +126,16 @@ final class StatusCommand {
               + " accept-loss'");
     }
     return ExitCode.OK;
+  }
+
+  private static void showOffsite(CommandContext invocation, OffsiteStatus status) {
+    PrintStream out = invocation.terminal().out();
+    out.println();
+    new SiteLossSummary(status).lines().forEach(out::println);
+    if (status.getCopiesCount() > 0) {
+      out.println();
+      invocation.output().printAll(OffsiteCopy.getDescriptor(), status.getCopiesList().stream());
+    }
   }
 
   /** Whether a node may be missing. Otherwise it runs, and something else is wrong. */

@@ -17,6 +17,7 @@ import io.quorumkeep.client.cli.io.OutputPrinter;
 import io.quorumkeep.client.cli.io.OutputTarget;
 import io.quorumkeep.client.cli.io.Terminal;
 import io.quorumkeep.client.cli.io.TextTable;
+import io.quorumkeep.v1.OffsiteConfirmation;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -205,7 +206,7 @@ public final class CommandContext implements AutoCloseable {
       MethodDescriptor<Q, A> method, Q request) {
     FieldDescriptor token = request.getDescriptorForType().findFieldByName("page_token");
     if (token == null) {
-      output.print(admin().call(method, request));
+      print(admin().call(method, request));
       return ExitCode.OK;
     }
     Message.Builder next = request.toBuilder();
@@ -216,6 +217,20 @@ public final class CommandContext implements AutoCloseable {
     FieldDescriptor items = answerOf(method).getFields().get(0);
     output.printAll(items.getMessageType(), pages.flatMap(page -> items(page, items)));
     return ExitCode.OK;
+  }
+
+  /** Prints a response, and says whether its change is off-site if the cluster has a policy. */
+  public void print(Message response) {
+    output.print(response);
+    FieldDescriptor offsite = OutputPrinter.offsiteField(response);
+    if (offsite != null && response.hasField(offsite)) {
+      message(
+          response
+                  .getField(offsite)
+                  .equals(OffsiteConfirmation.OFFSITE_CONFIRMATION_CONFIRMED.getValueDescriptor())
+              ? "confirmed off-site"
+              : "done, but NOT off-site yet: this change would be lost with the site");
+    }
   }
 
   @SuppressWarnings("unchecked") // A repeated field of messages is a list of messages.

@@ -133,6 +133,10 @@ enum ErrorHints {
       "set archive.recipients on every node; see docs/guides/archive.md", "ARCHIVE_NOT_CONFIGURED"),
   LONGER("retry with a longer --timeout; each attempt makes progress", "IMAGES_INCOMPLETE"),
   ERASURE("'quorumkeep erasure status --watch' shows when it is complete", "ERASURE_RUNNING"),
+  OFFSITE(
+      "'quorumkeep cluster status' shows the off-site copies; see docs/operations/offsite.md",
+      "NOT_YET_OFF_SITE",
+      "OFF_SITE_COPY_REFUSED"),
   BACKUP("start a new backup", "BACKUP_NOT_FOUND"),
   MEMBERS("'quorumkeep cluster status' shows the members", "MEMBER_EXISTS", "MEMBER_NOT_FOUND"),
   INVITE(

@@ -7,6 +7,7 @@ import com.google.protobuf.Descriptors.FieldDescriptor.JavaType;
 import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.Message;
 import com.google.protobuf.Struct;
+import com.google.protobuf.Timestamp;
 import com.google.protobuf.Value;
 import com.google.protobuf.util.JsonFormat;
 import io.quorumkeep.client.cli.args.MessageFieldParser;
@@ -30,7 +31,9 @@ public final class OutputPrinter {
   private static final Map<String, String> COLUMNS =
       Map.ofEntries(
           Map.entry(
-              "Key", "name algorithm state current_version create_time scheduled_destruction_time"),
+              "Key",
+              "name algorithm state current_version waiting_version create_time"
+                  + " scheduled_destruction_time"),
           Map.entry(
               "Grant",
               "name effect principal resource permissions conditions.expire_time conditions.hours"
@@ -90,7 +93,9 @@ public final class OutputPrinter {
     List<FieldDescriptor> fields = new ArrayList<>(answer.getDescriptorForType().getFields());
     fields.remove(offsite);
     Message shown =
-        fields.size() == 1 && isMessage(fields.get(0))
+        fields.size() == 1
+                && isMessage(fields.get(0))
+                && !fields.get(0).getMessageType().equals(Timestamp.getDescriptor())
             ? (Message) answer.getField(fields.get(0))
             : answer;
     if (json) {
@@ -213,6 +218,9 @@ public final class OutputPrinter {
   }
 
   private static boolean isWorthColumn(String path, List<? extends Message> messages) {
+    if (path.equals("waiting_version")) {
+      return messages.stream().anyMatch(message -> !cell(message, path).matches("[-0]"));
+    }
     return !(path.startsWith(CONDITIONS) || OPTIONAL.contains(path))
         || messages.stream().anyMatch(message -> !cell(message, path).equals("-"));
   }

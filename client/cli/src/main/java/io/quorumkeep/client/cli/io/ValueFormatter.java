@@ -26,7 +26,7 @@ public final class ValueFormatter {
     }
     return switch (field.getJavaType()) {
       case MESSAGE -> !message.hasField(field);
-      case INT, LONG -> field.hasPresence() && !message.hasField(field);
+      case INT, LONG, BOOLEAN -> field.hasPresence() && !message.hasField(field);
       case STRING -> ((String) message.getField(field)).isEmpty();
       case BYTE_STRING -> ((ByteString) message.getField(field)).isEmpty();
       case ENUM -> ((EnumValueDescriptor) message.getField(field)).getNumber() == 0;

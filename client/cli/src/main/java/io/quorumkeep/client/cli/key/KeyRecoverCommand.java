@@ -104,7 +104,7 @@ final class KeyRecoverCommand {
             .fill(RecoverKeyVersionRequest.newBuilder())
             .setPayload(opened.mapPayload(ByteString::copyFrom));
     RecoverKeyVersionResponse answer = invocation.admin().recoverKeyVersion(request.build());
-    invocation.output().print(answer);
+    invocation.print(answer);
     String key = ResourceNameExpander.brief(answer.getKey().getName());
     invocation.message("To use it again, unless it was ever compromised:");
     if (answer.getKey().getState() != KeyState.KEY_STATE_ACTIVE) {

@@ -31,7 +31,8 @@ final class TransitKeyDescription {
 
   private static final int ED25519_BYTES = 32;
   private static final Set<String> NOT_USABLE =
-      Set.of("KEY_STATE_FORBIDS", "OUTSIDE_CRYPTOPERIOD", "DESTRUCTION_SCHEDULED");
+      Set.of(
+          "KEY_STATE_FORBIDS", "OUTSIDE_CRYPTOPERIOD", "DESTRUCTION_SCHEDULED", "NOT_YET_OFF_SITE");
 
   private final TransitCall call;
   private final Key key;

@@ -1,0 +1,69 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorumkeep.node.api.operations;
+
+import com.google.protobuf.Timestamp;
+import io.quorumkeep.node.domain.offsite.OffsiteMark;
+import io.quorumkeep.node.domain.offsite.OffsiteRule;
+import io.quorumkeep.node.domain.offsite.OffsiteState;
+import io.quorumkeep.v1.OffsiteCopy;
+import io.quorumkeep.v1.OffsiteStatus;
+import io.quorumkeep.v1.WaiveOffsitePolicyResponse;
+import java.time.Instant;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/** The off-site state as protobuf messages. */
+final class OffsiteMessages {
+  private OffsiteMessages() {}
+
+  static OffsiteStatus status(OffsiteRule rule, long auditSequence) {
+    OffsiteState state = rule.state();
+    long confirmed = state.confirmedSequence();
+    OffsiteStatus.Builder out =
+        OffsiteStatus.newBuilder()
+            .setRequiredCopies(state.policy().required())
+            .setConfirmedSequence(confirmed)
+            .setUnconfirmedRecords(Math.max(0, auditSequence - confirmed))
+            .setUnconfirmedChanges(state.hasUnconfirmedChanges())
+            .setWaitingVersions(rule.waiting().size())
+            .setWaivedVersions(rule.waiting().waived(state))
+            .setUnconfirmedOlderVersions(
+                state.hasPolicy() && confirmed < state.backlog().released());
+    set(state.confirmedAt(), out::setConfirmTime);
+    set(waiverEnd(rule), out::setWaiverEndTime);
+    set(state.lastBackupAt(), out::setLastBackupTime);
+    set(state.lastDrillAt(), out::setLastDrillTime);
+    SortedSet<String> names = new TreeSet<>(state.policy().copies());
+    state.marks().forEach(mark -> names.add(mark.copy()));
+    for (String name : names) {
+      OffsiteMark mark = state.mark(name);
+      OffsiteCopy.Builder copy =
+          OffsiteCopy.newBuilder()
+              .setName(name)
+              .setInPolicy(state.policy().copies().contains(name))
+              .setConfirmedSequence(mark.sequence())
+              .addAllEpochs(mark.epochs());
+      set(mark.confirmedAt(), copy::setConfirmTime);
+      out.addCopies(copy);
+    }
+    return out.build();
+  }
+
+  static WaiveOffsitePolicyResponse waiver(OffsiteRule rule) {
+    WaiveOffsitePolicyResponse.Builder out = WaiveOffsitePolicyResponse.newBuilder();
+    set(waiverEnd(rule), out::setEndTime);
+    return out.build();
+  }
+
+  private static @Nullable Instant waiverEnd(OffsiteRule rule) {
+    return rule.state().isWaived(rule.now()) ? rule.state().waiverEnd() : null;
+  }
+
+  private static void set(@Nullable Instant time, Consumer<Timestamp> field) {
+    if (time != null) {
+      field.accept(TimeMessages.of(time));
+    }
+  }
+}

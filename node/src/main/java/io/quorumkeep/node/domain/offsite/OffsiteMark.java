@@ -1,0 +1,47 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorumkeep.node.domain.offsite;
+
+import java.time.Instant;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What one copy holds durably.
+ *
+ * @param copy as a policy names it
+ * @param archiveId tells backup archives with the same name apart; empty for a listener
+ * @param sequence the last audit record that it holds together with the epoch secrets
+ * @param index the log index of that state
+ * @param confirmedAt log time; null if it has confirmed nothing
+ * @param epochs whose secrets it holds
+ * @param offer the fingerprint of the next epoch's secret, if a listener holds it; else empty
+ */
+public record OffsiteMark(
+    String copy,
+    String archiveId,
+    long sequence,
+    long index,
+    @Nullable Instant confirmedAt,
+    List<Integer> epochs,
+    String offer) {
+  public OffsiteMark {
+    epochs = epochs.stream().distinct().sorted().toList();
+  }
+
+  public static OffsiteMark none(String copy) {
+    return new OffsiteMark(copy, "", 0, 0, null, List.of(), "");
+  }
+
+  public boolean isArchive() {
+    return copy.startsWith(OffsitePolicy.ARCHIVES);
+  }
+
+  /** An archive that has reported no epoch is writing its first base, which may hold any. */
+  public boolean mayHoldEpochBefore(int epoch) {
+    return epochs.isEmpty() || epochs.get(0) < epoch;
+  }
+
+  OffsiteMark at(long nextSequence, long nextIndex, @Nullable Instant time) {
+    return new OffsiteMark(copy, archiveId, nextSequence, nextIndex, time, epochs, offer);
+  }
+}

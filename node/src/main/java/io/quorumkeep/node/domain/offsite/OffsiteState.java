@@ -1,0 +1,186 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorumkeep.node.domain.offsite;
+
+import io.quorumkeep.node.domain.erasure.ErasureState;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The off-site policy, and how far each copy is.
+ *
+ * @param marks sorted by copy
+ * @param waiverEnd of the last waiver, also after it has ended
+ * @param lastBackupAt when the last full backup was started
+ * @param lastDrillAt when the last successful drill was recorded
+ */
+public record OffsiteState(
+    OffsitePolicy policy,
+    List<OffsiteMark> marks,
+    OffsiteBacklog backlog,
+    @Nullable Instant waiverEnd,
+    @Nullable Instant lastBackupAt,
+    @Nullable Instant lastDrillAt) {
+  public static final int SINCE = 11;
+  public static final OffsiteState NONE =
+      new OffsiteState(OffsitePolicy.NONE, List.of(), OffsiteBacklog.NONE, null, null, null);
+
+  /** How long a change waits for its confirmation. */
+  public static final Duration TIMEOUT = Duration.ofSeconds(5);
+
+  /** How often a copy confirms while nothing changes. */
+  public static final Duration HEARTBEAT = Duration.ofSeconds(10);
+
+  private static final Duration MAX_SILENCE = HEARTBEAT.multipliedBy(3);
+
+  public OffsiteState {
+    marks = marks.stream().sorted(Comparator.comparing(OffsiteMark::copy)).toList();
+  }
+
+  public boolean hasPolicy() {
+    return policy.required() > 0;
+  }
+
+  /** Whether there is a policy or a registered backup archive. */
+  public boolean isInUse() {
+    return hasPolicy() || !marks.isEmpty();
+  }
+
+  /** A copy that lacks this log index lacks a change to a key, grant, credential or seal. */
+  public long changedIndex() {
+    return backlog.index();
+  }
+
+  public OffsiteMark mark(String copy) {
+    return marks.stream()
+        .filter(mark -> mark.copy().equals(copy))
+        .findFirst()
+        .orElseGet(() -> OffsiteMark.none(copy));
+  }
+
+  public List<OffsiteMark> archives() {
+    return marks.stream().filter(OffsiteMark::isArchive).toList();
+  }
+
+  /** The last audit record that enough copies hold. Without a policy, any one is enough. */
+  public long confirmedSequence() {
+    return quorum(OffsiteMark::sequence).orElse(0L);
+  }
+
+  /** The time since which enough copies have confirmed; null if too few ever have. */
+  public @Nullable Instant confirmedAt() {
+    return quorum(mark -> Objects.requireNonNull(mark.confirmedAt())).orElse(null);
+  }
+
+  private <T extends Comparable<T>> Optional<T> quorum(Function<OffsiteMark, T> value) {
+    return marks.stream()
+        .filter(mark -> mark.confirmedAt() != null)
+        .filter(mark -> !hasPolicy() || policy.copies().contains(mark.copy()))
+        .map(value)
+        .sorted(Comparator.reverseOrder())
+        .skip(Math.max(0, policy.required() - 1))
+        .findFirst();
+  }
+
+  public boolean hasUnconfirmedChanges() {
+    return confirmedSequence() < Math.max(1, backlog.sequence());
+  }
+
+  /** Whether the copies are known to be down, so that waiting for them is pointless. */
+  public boolean isStalled(Instant now) {
+    Instant confirmedAt = confirmedAt();
+    Instant since = backlog.since();
+    return (confirmedAt == null ? since == null : now.isAfter(confirmedAt.plus(MAX_SILENCE)))
+        || (since != null && !now.isBefore(since.plus(TIMEOUT)));
+  }
+
+  public boolean isWaived(Instant now) {
+    return waiverEnd != null && now.isBefore(waiverEnd);
+  }
+
+  /** After a log entry that the copies must confirm without delay. */
+  public OffsiteState changed(long sequence, long index, Instant now) {
+    Instant since = Objects.requireNonNullElse(backlog.since(), now);
+    return with(marks, new OffsiteBacklog(sequence, index, since, backlog.released()));
+  }
+
+  /** After a copy's report. Its mark never moves back, and never passes a secret that it lacks. */
+  public OffsiteState confirmed(OffsiteMark report, ErasureState erasure, Instant now) {
+    OffsiteMark before = mark(report.copy());
+    if (report.sequence() < before.sequence()) {
+      return this;
+    }
+    boolean hasSecrets =
+        report.epochs().contains(erasure.epoch())
+            && report.epochs().containsAll(erasure.materials().byEpoch().keySet());
+    // A copy that repeats itself while changes wait is stuck, and its mark must age.
+    boolean keepsUp =
+        report.sequence() > before.sequence()
+            || report.sequence() >= Math.max(1, backlog.sequence());
+    List<OffsiteMark> all = new ArrayList<>(marks);
+    all.remove(before);
+    all.add(
+        hasSecrets && keepsUp
+            ? report.at(report.sequence(), report.index(), now)
+            : report.at(before.sequence(), before.index(), before.confirmedAt()));
+    OffsiteState next = with(all, backlog);
+    return next.confirmedSequence() > confirmedSequence()
+        ? with(all, backlog.waitingSince(next.hasUnconfirmedChanges() ? now : null))
+        : next;
+  }
+
+  /** With the policy that audit record {@code sequence} set. Usable versions stay usable. */
+  public OffsiteState withPolicy(OffsitePolicy next, long sequence) {
+    return new OffsiteState(
+        next,
+        marks.stream()
+            .filter(mark -> mark.isArchive() || next.copies().contains(mark.copy()))
+            .toList(),
+        backlog.waitingSince(null).releasing(hasPolicy() ? 0 : sequence),
+        next.equals(OffsitePolicy.NONE) ? null : waiverEnd,
+        lastBackupAt,
+        lastDrillAt);
+  }
+
+  public OffsiteState released(long sequence) {
+    return with(marks, backlog.releasing(sequence));
+  }
+
+  public OffsiteState without(Predicate<OffsiteMark> gone) {
+    return with(marks.stream().filter(gone.negate()).toList(), backlog);
+  }
+
+  public OffsiteState waivedUntil(Instant end) {
+    return new OffsiteState(policy, marks, backlog, end, lastBackupAt, lastDrillAt);
+  }
+
+  public OffsiteState backedUp(Instant now) {
+    return new OffsiteState(policy, marks, backlog, waiverEnd, now, lastDrillAt);
+  }
+
+  public OffsiteState drilled(Instant now) {
+    return new OffsiteState(policy, marks, backlog, waiverEnd, lastBackupAt, now);
+  }
+
+  /** The state of a successor cluster. It keeps the policy, but no copy holds its log yet. */
+  public OffsiteState inherited(long sequence) {
+    return new OffsiteState(
+        policy,
+        List.of(),
+        OffsiteBacklog.NONE.releasing(hasPolicy() ? sequence : 0),
+        null,
+        lastBackupAt,
+        lastDrillAt);
+  }
+
+  private OffsiteState with(List<OffsiteMark> nextMarks, OffsiteBacklog nextBacklog) {
+    return new OffsiteState(policy, nextMarks, nextBacklog, waiverEnd, lastBackupAt, lastDrillAt);
+  }
+}

@@ -1,0 +1,170 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorumkeep.node.state.machine;
+
+import io.quorumkeep.node.domain.Principal;
+import io.quorumkeep.node.domain.Rejection;
+import io.quorumkeep.node.domain.RejectionReason;
+import io.quorumkeep.node.domain.audit.AuditRecord.Detail;
+import io.quorumkeep.node.domain.governance.ApprovalStatus;
+import io.quorumkeep.node.domain.governance.GuardedAction;
+import io.quorumkeep.node.domain.governance.GuardedOperation;
+import io.quorumkeep.node.domain.offsite.OffsiteCommand;
+import io.quorumkeep.node.domain.offsite.OffsiteMark;
+import io.quorumkeep.node.domain.offsite.OffsitePolicy;
+import io.quorumkeep.node.domain.offsite.OffsiteRule;
+import io.quorumkeep.node.domain.offsite.OffsiteState;
+import java.time.Instant;
+import java.util.List;
+import java.util.function.LongConsumer;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/** Evaluates authorized requests about the off-site policy, waivers and backup archives. */
+record OffsiteHandler(
+    WorkingState state, EntryWriteSet writes, ApprovalChecker approvals, Principal principal) {
+  Verdict evaluate(OffsiteCommand command) {
+    if (command instanceof OffsiteCommand.Confirm confirm) {
+      return confirm(confirm);
+    }
+    if (command instanceof OffsiteCommand.SetPolicy set) {
+      return setPolicy(set);
+    }
+    return command instanceof OffsiteCommand.Waive waive
+        ? waive(waive)
+        : forget(((OffsiteCommand.Forget) command).copy());
+  }
+
+  private Verdict setPolicy(OffsiteCommand.SetPolicy set) {
+    OffsiteState before = state.offsite();
+    OffsitePolicy next = set.policy();
+    for (String copy : next.copies()) {
+      // A misspelled name would stop new keys until two people correct it.
+      String problem = before.policy().copies().contains(copy) ? null : whyUnusable(copy);
+      if (problem != null) {
+        return refused(problem);
+      }
+    }
+    return accepted(
+        approvals.clear(
+            GuardedAction.ofOffsite(GuardedOperation.SET_OFFSITE_POLICY, next.text()),
+            before.policy().isWeakenedBy(next) ? 1 : 0,
+            set.proposal(),
+            principal),
+        List.of(new Detail("policy", next.text()), new Detail("from", before.policy().text())),
+        sequence -> writes.offsite().put(before.withPolicy(next, sequence)));
+  }
+
+  private @Nullable String whyUnusable(String copy) {
+    OffsiteMark mark = state.offsite().mark(copy);
+    if (!mark.isArchive()) {
+      return OffsiteRule.whyNotOffsite(copy, state.membership());
+    }
+    return mark.sequence() > 0
+        ? null
+        : copy + " has confirmed nothing yet; start 'quorumkeep backup follow' first";
+  }
+
+  private Verdict waive(OffsiteCommand.Waive waive) {
+    OffsiteState before = state.offsite();
+    boolean ends = waive.duration().isZero();
+    if (ends ? !before.isWaived(writes.now()) : !before.hasPolicy()) {
+      return Verdict.refused(
+          new Rejection(
+              RejectionReason.INVALID_ARGUMENT,
+              ends ? "no waiver is in force" : "the cluster has no off-site policy"));
+    }
+    Instant end = writes.now().plus(waive.duration());
+    return accepted(
+        approvals.clear(
+            GuardedAction.ofOffsite(
+                GuardedOperation.WAIVE_OFFSITE_POLICY, waive.duration().toString()),
+            ends ? 0 : 1,
+            waive.proposal(),
+            principal),
+        List.of(
+            new Detail("end_time", end.toString()),
+            new Detail("waiting_versions", Integer.toString(state.waiting().size()))),
+        sequence -> writes.offsite().put(before.waivedUntil(end)));
+  }
+
+  private Verdict forget(String copy) {
+    OffsiteMark known = state.offsite().mark(copy);
+    if (known.archiveId().isEmpty()) {
+      return refused(copy + " is not registered");
+    }
+    return accepted(
+        ApprovalStatus.Cleared.FREE,
+        epochs(known),
+        sequence -> {
+          writes.offsite().put(state.offsite().without(known::equals));
+          writes.erasure().archivesChanged(sequence, principal);
+        });
+  }
+
+  private Verdict confirm(OffsiteCommand.Confirm confirm) {
+    OffsiteMark report = confirm.report();
+    OffsiteMark known = state.offsite().mark(report.copy());
+    boolean isNew = known.archiveId().isEmpty();
+    if (isNew && state.offsite().archives().size() >= OffsitePolicy.MAX_COPIES) {
+      return refused("too many archives are registered; run 'quorumkeep offsite forget'");
+    }
+    if (!isNew && !known.archiveId().equals(report.archiveId())) {
+      return refused(
+          "another archive is registered as "
+              + report.copy()
+              + "; choose another name, or run 'quorumkeep offsite forget' if that one is gone");
+    }
+    if (isOfOtherHistory(confirm)) {
+      return refused("the archive holds a history that this cluster does not have");
+    }
+    if (confirm.ownHead() == null) {
+      // The receiving node has the record once it has applied this entry, and submits again.
+      return Verdict.refused(ChangeDispatcher.EPOCH_STALE);
+    }
+    if (!isNew
+        && (report.sequence() < known.sequence() || report.epochs().equals(known.epochs()))) {
+      return Verdict.unrecorded(() -> writes.offsite().confirm(report));
+    }
+    return accepted(
+        ApprovalStatus.Cleared.FREE,
+        epochs(report),
+        sequence -> {
+          writes.offsite().confirm(report);
+          writes.offsite().changed();
+          writes.erasure().archivesChanged(sequence, principal);
+        });
+  }
+
+  private boolean isOfOtherHistory(OffsiteCommand.Confirm confirm) {
+    OffsiteMark report = confirm.report();
+    boolean onlyRegisters = report.sequence() == 0 && confirm.clusterId().isEmpty();
+    return !(onlyRegisters || confirm.clusterId().equals(writes.clusterId()))
+        || report.index() >= writes.position().index()
+        || report.sequence() > state.facts().auditHead().sequence()
+        || (confirm.ownHead() != null && !confirm.head().equals(confirm.ownHead()));
+  }
+
+  private static List<Detail> epochs(OffsiteMark mark) {
+    return List.of(
+        new Detail(
+            "epochs",
+            mark.epochs().stream().map(String::valueOf).collect(Collectors.joining(","))));
+  }
+
+  private static Verdict accepted(
+      ApprovalStatus approval, List<Detail> details, LongConsumer effect) {
+    return approval instanceof ApprovalStatus.Refused refused
+        ? Verdict.refused(refused.rejection(), details)
+        : Verdict.accepted(
+            approval,
+            details,
+            sequence -> {
+              effect.accept(sequence);
+              return new Verdict.Left(0, null);
+            });
+  }
+
+  private static Verdict refused(String why) {
+    return Verdict.refused(new Rejection(RejectionReason.OFF_SITE_COPY_REFUSED, why));
+  }
+}
