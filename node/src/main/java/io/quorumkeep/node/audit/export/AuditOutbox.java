@@ -4,6 +4,7 @@ package io.quorumkeep.node.audit.export;
 import io.quorumkeep.node.audit.export.SinkException.Kind;
 import io.quorumkeep.node.domain.CorruptLogException;
 import io.quorumkeep.node.domain.Sha256;
+import io.quorumkeep.node.domain.audit.AuditRecord;
 import io.quorumkeep.node.domain.audit.ChainHead;
 import io.quorumkeep.node.state.store.AuditRows;
 import io.quorumkeep.node.state.store.KeyValueStore;
@@ -72,39 +73,13 @@ final class AuditOutbox {
     return Objects.requireNonNull(AuditRows.headAt(store, sha256, Math.max(before, kept)));
   }
 
-  /**
-   * The next confirmed records after {@code tail}, up to the limits of a batch; empty if there are
-   * none. A changed row shows only at its end, so this reads on to there when the batch is full.
-   */
+  /** The next confirmed records after {@code tail}, up to the limits of a batch; may be empty. */
   List<ExportedRecord> after(ChainHead tail, ChainHead confirmed) {
-    List<ExportedRecord> batch = new ArrayList<>();
-    if (confirmed.sequence() <= tail.sequence()) {
-      return batch;
+    BatchReader reader = new BatchReader(tail, confirmed);
+    if (confirmed.sequence() > tail.sequence()) {
+      AuditRows.read(store, sha256, tail.sequence() + 1, reader);
     }
-    int[] bytes = {0};
-    long[] lastEntry = {0};
-    AuditRows.read(
-        store,
-        sha256,
-        tail.sequence() + 1,
-        (record, before, after) -> {
-          if (batch.isEmpty() && !before.equals(tail)) {
-            throw new CorruptLogException(
-                "audit record " + after.sequence() + " does not continue what was published");
-          }
-          if (after.sequence() == confirmed.sequence() && !after.equals(confirmed)) {
-            throw new CorruptLogException(
-                "the stored audit records up to " + after.sequence() + " are not those confirmed");
-          }
-          if (batch.size() < batchRecords && bytes[0] < batchBytes) {
-            ExportedRecord exported = json.export(record, before, after);
-            batch.add(exported);
-            bytes[0] += exported.json().length;
-            lastEntry[0] = record.raftIndex();
-          }
-          return after.sequence() < confirmed.sequence() && record.raftIndex() == lastEntry[0];
-        });
-    return batch;
+    return reader.batch;
   }
 
   /** How many records there are after {@code tail}. */
@@ -130,5 +105,45 @@ final class AuditOutbox {
             + sequence
             + ": one of them was forged, restored from elsewhere, or belongs to another cluster",
         null);
+  }
+
+  /** A changed row shows only at its end, so this reads on to there when the batch is full. */
+  private final class BatchReader implements AuditRows.RecordVisitor {
+    private final List<ExportedRecord> batch = new ArrayList<>();
+    private final ChainHead tail;
+    private final ChainHead confirmed;
+    private int bytes;
+
+    BatchReader(ChainHead tail, ChainHead confirmed) {
+      this.tail = tail;
+      this.confirmed = confirmed;
+    }
+
+    @Override
+    public boolean visit(AuditRecord record, ChainHead before, ChainHead after) {
+      if (batch.isEmpty() && !before.equals(tail)) {
+        throw new CorruptLogException(
+            "audit record " + after.sequence() + " does not continue what was published");
+      }
+      if (after.sequence() == confirmed.sequence() && !after.equals(confirmed)) {
+        throw new CorruptLogException(
+            "the stored audit records up to " + after.sequence() + " are not those confirmed");
+      }
+      if (hasRoom()) {
+        ExportedRecord exported = json.export(record, before, after);
+        batch.add(exported);
+        bytes += exported.json().length;
+      }
+      return after.sequence() < confirmed.sequence();
+    }
+
+    @Override
+    public boolean wantsNextRow() {
+      return hasRoom();
+    }
+
+    private boolean hasRoom() {
+      return batch.size() < batchRecords && bytes < batchBytes;
+    }
   }
 }

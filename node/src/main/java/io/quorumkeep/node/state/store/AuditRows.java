@@ -214,6 +214,11 @@ public final class AuditRows {
      * @return false to stop
      */
     boolean visit(AuditRecord record, ChainHead before, ChainHead after);
+
+    /** Whether to read the next row, which is known to continue the records visited so far. */
+    default boolean wantsNextRow() {
+      return true;
+    }
   }
 
   /** Walks over rows and checks that each continues what was before it. */
@@ -238,6 +243,9 @@ public final class AuditRows {
                 + wanted
                 + " is missing or breaks the chain: the next row is "
                 + (start.sequence() + 1));
+      }
+      if (!visitor.wantsNextRow()) {
+        return false;
       }
       ChainHead at = start;
       for (AuditRecord record : recordsOf(row)) {

@@ -394,7 +394,8 @@ public final class ReplicaComparator implements Confirmations {
         differing.values().stream().anyMatch(index -> index > confirmed.index())
             ? "this node's state differs from that of "
                 + differing.keySet()
-                + ", and no majority says which is correct; start the voters that are down"
+                + ", and no majority says which is correct; start any voter that is down, or see"
+                + " docs/operations/healing.md"
             : "";
   }
 
