@@ -9,6 +9,7 @@ import { dueKeys, inDays } from '../model/keys.js';
 import { count, moment, number } from '../model/text.js';
 import { card, commandLine, heading, list } from '../parts/blocks.js';
 import { badge, due, footnote, notice, resource, state } from '../parts/marks.js';
+import { offsiteCard } from '../parts/offsite.js';
 import { nothing, shown, useScan } from '../parts/reading.js';
 import { restoreNotice } from '../parts/restores.js';
 import { tags } from '../parts/tags.js';
@@ -147,5 +148,6 @@ export function Overview() {
       shown({ ...cluster, busy: false }, (answer) => members(answer, status)),
       commandLine(command('cluster status')),
     ),
+    !cluster.error && cluster.value?.offsite && offsiteCard(cluster.value.offsite),
   ];
 }

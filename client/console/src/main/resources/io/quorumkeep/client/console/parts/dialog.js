@@ -37,9 +37,10 @@ export function ActionDialog({ action, onDone, onClose }) {
     event.preventDefault();
     setOutcome({ busy: true });
     try {
-      await action.send(values, requestId);
+      const response = await action.send(values, requestId);
       element.current?.close();
-      onDone(action.done);
+      const pending = response?.offsite === 'OFFSITE_CONFIRMATION_PENDING';
+      onDone(pending ? `${action.done} This change is not off-site yet.` : action.done);
     } catch (error) {
       setOutcome({ error });
     }
