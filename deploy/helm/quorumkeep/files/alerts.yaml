@@ -176,6 +176,51 @@ groups:
           description: "Destroyed keys of {{ $labels.job }} can still be recovered from old disks."
           runbook_url: docs/operations/runbooks.md#quorumkeeperasurewaits
 
+      - alert: QuorumkeepOffsiteMarkOld
+        expr: min by (job) (quorumkeep_offsite_mark_age_seconds) > 60
+        for: 5m
+        labels: {severity: critical}
+        annotations:
+          summary: The off-site copies have stopped confirming.
+          description: "Recent changes to {{ $labels.job }} would be lost with its site."
+          runbook_url: docs/operations/runbooks.md#quorumkeepoffsitemarkold
+
+      - alert: QuorumkeepVersionsWaiting
+        expr: min by (job) (quorumkeep_offsite_waiting_versions) > 0 and max by (job) (quorumkeep_offsite_mark_age_seconds) > 15
+        for: 2m
+        labels: {severity: warning}
+        annotations:
+          summary: Key versions are waiting to be confirmed off-site.
+          description: "Rotations in {{ $labels.job }} do not take effect, and new keys are refused."
+          runbook_url: docs/operations/runbooks.md#quorumkeepversionswaiting
+
+      - alert: QuorumkeepOffsiteWaived
+        expr: max by (job) (quorumkeep_offsite_waived) == 1
+        for: 1m
+        labels: {severity: warning}
+        annotations:
+          summary: The off-site policy is waived.
+          description: "{{ $labels.job }} may protect data with keys that exist in one site only."
+          runbook_url: docs/operations/runbooks.md#quorumkeepoffsitewaived
+
+      - alert: QuorumkeepBackupOld
+        expr: min by (job) (quorumkeep_backup_age_seconds) > 2 * 86400
+        for: 1h
+        labels: {severity: warning}
+        annotations:
+          summary: No full backup is on record for the last two days.
+          description: "A restore of {{ $labels.job }} would lose more, or take longer."
+          runbook_url: docs/operations/runbooks.md#quorumkeepbackupold
+
+      - alert: QuorumkeepDrillOld
+        expr: min by (job) (quorumkeep_drill_age_seconds) > 90 * 86400
+        for: 1h
+        labels: {severity: warning}
+        annotations:
+          summary: No passed drill is on record for the last 90 days.
+          description: "Nobody has shown recently that {{ $labels.job }} can be restored."
+          runbook_url: docs/operations/runbooks.md#quorumkeepdrillold
+
       - alert: QuorumkeepManyDenied
         expr: sum by (job) (rate(quorumkeep_authz_denied_total[5m])) > 1
         for: 10m

@@ -23,6 +23,42 @@ tests:
     promql_expr_test:
       - {expr: 'count(ALERTS{alertname="QuorumkeepErasureWaits", alertstate="firing"})', eval_time: 2d, exp_samples: []}
       - {expr: 'count(ALERTS{alertname="QuorumkeepErasureWaits", alertstate="firing"})', eval_time: 5d, exp_samples: [{labels: '{}', value: 1}]}
+  - name: QuorumkeepOffsiteMarkOld
+    interval: 1h
+    input_series:
+      - {series: 'quorumkeep_offsite_mark_age_seconds{job="pay/quorumkeep", instance="0"}', values: '10x5 900x5'}
+    promql_expr_test:
+      - {expr: 'count(ALERTS{alertname="QuorumkeepOffsiteMarkOld", alertstate="firing"})', eval_time: 4h, exp_samples: []}
+      - {expr: 'count(ALERTS{alertname="QuorumkeepOffsiteMarkOld", alertstate="firing"})', eval_time: 10h, exp_samples: [{labels: '{}', value: 1}]}
+  - name: QuorumkeepVersionsWaiting
+    interval: 1h
+    input_series:
+      - {series: 'quorumkeep_offsite_waiting_versions{job="pay/quorumkeep", instance="0"}', values: '0x5 3x5'}
+      - {series: 'quorumkeep_offsite_mark_age_seconds{job="pay/quorumkeep", instance="0"}', values: '900x5 900x5'}
+    promql_expr_test:
+      - {expr: 'count(ALERTS{alertname="QuorumkeepVersionsWaiting", alertstate="firing"})', eval_time: 4h, exp_samples: []}
+      - {expr: 'count(ALERTS{alertname="QuorumkeepVersionsWaiting", alertstate="firing"})', eval_time: 10h, exp_samples: [{labels: '{}', value: 1}]}
+  - name: QuorumkeepOffsiteWaived
+    interval: 1h
+    input_series:
+      - {series: 'quorumkeep_offsite_waived{job="pay/quorumkeep", instance="0"}', values: '0x5 1x5'}
+    promql_expr_test:
+      - {expr: 'count(ALERTS{alertname="QuorumkeepOffsiteWaived", alertstate="firing"})', eval_time: 4h, exp_samples: []}
+      - {expr: 'count(ALERTS{alertname="QuorumkeepOffsiteWaived", alertstate="firing"})', eval_time: 10h, exp_samples: [{labels: '{}', value: 1}]}
+  - name: QuorumkeepBackupOld
+    interval: 1h
+    input_series:
+      - {series: 'quorumkeep_backup_age_seconds{job="pay/quorumkeep", instance="0"}', values: '3600x5 300000x5'}
+    promql_expr_test:
+      - {expr: 'count(ALERTS{alertname="QuorumkeepBackupOld", alertstate="firing"})', eval_time: 4h, exp_samples: []}
+      - {expr: 'count(ALERTS{alertname="QuorumkeepBackupOld", alertstate="firing"})', eval_time: 10h, exp_samples: [{labels: '{}', value: 1}]}
+  - name: QuorumkeepDrillOld
+    interval: 1h
+    input_series:
+      - {series: 'quorumkeep_drill_age_seconds{job="pay/quorumkeep", instance="0"}', values: '3600x5 9000000x5'}
+    promql_expr_test:
+      - {expr: 'count(ALERTS{alertname="QuorumkeepDrillOld", alertstate="firing"})', eval_time: 4h, exp_samples: []}
+      - {expr: 'count(ALERTS{alertname="QuorumkeepDrillOld", alertstate="firing"})', eval_time: 10h, exp_samples: [{labels: '{}', value: 1}]}
   - name: QuorumkeepVersionsDiffer
     interval: 1h
     input_series:
