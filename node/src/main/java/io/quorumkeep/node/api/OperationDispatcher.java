@@ -79,8 +79,9 @@ public final class OperationDispatcher {
       IntSupplier featureLevel,
       Function<Origin, GrantSet> grants,
       Executor worker,
-Supplier<CompletableFuture<Void>> storeConfirmed, OffsiteWaiters offsite) {
-this.offsite = new OffsiteResponder(offsite);
+      Supplier<CompletableFuture<Void>> storeConfirmed,
+      OffsiteWaiters offsite) {
+    this.offsite = new OffsiteResponder(offsite);
     this.operations = operations;
     this.submitter = submitter;
     this.featureLevel = featureLevel;
@@ -137,9 +138,13 @@ this.offsite = new OffsiteResponder(offsite);
                     if (rejection != null) {
                       throw RequestRejectedException.of(rejection);
                     }
-long remaining = Math.max(0, asking.deadline() - submitter.nanos());
-CompletableFuture<A> response = offsite.answer(route, asking.request(), outcome, Duration.ofNanos(remaining));
-return outcome.visibility() != null || route.operation().answersFromStore() ? response.thenCompose(this::whenConfirmed) : response;
+                    long remaining = Math.max(0, asking.deadline() - submitter.nanos());
+                    CompletableFuture<A> response =
+                        offsite.answer(
+                            route, asking.request(), outcome, Duration.ofNanos(remaining));
+                    return outcome.visibility() != null || route.operation().answersFromStore()
+                        ? response.thenCompose(this::whenConfirmed)
+                        : response;
                   });
     } catch (RuntimeException e) {
       answer = CompletableFuture.failedFuture(e);

@@ -120,6 +120,7 @@ final class RandomValues {
     String id = "id-" + random.nextInt(1_000);
     return switch (name) {
       case "namespace", "key", "name", "id", "grantId", "member", "members", "by" -> id;
+      case "copies" -> "archives/" + id;
       case "uri" -> PRINCIPAL + id;
       case "text" -> any(List.of("*", KEY + id, KEY + "*", PRINCIPAL + id, PRINCIPAL + id + "/*"));
       case "resource" -> any(List.of("*", KEY + id, "namespaces/" + id, "grants/" + id));

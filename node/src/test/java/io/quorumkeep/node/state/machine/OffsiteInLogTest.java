@@ -1,0 +1,356 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorumkeep.node.state.machine;
+
+import static io.quorumkeep.node.domain.RejectionReason.APPROVAL_REQUIRED;
+import static io.quorumkeep.node.domain.RejectionReason.NOT_YET_OFF_SITE;
+import static io.quorumkeep.node.domain.RejectionReason.OFF_SITE_COPY_REFUSED;
+import static io.quorumkeep.node.state.machine.Requests.ADMIN;
+import static io.quorumkeep.node.state.machine.Requests.APP;
+import static io.quorumkeep.node.state.machine.Requests.KEY;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
+
+import com.google.protobuf.ByteString;
+import io.quorumkeep.node.api.ApiRequests;
+import io.quorumkeep.node.domain.Digest;
+import io.quorumkeep.node.domain.Permission;
+import io.quorumkeep.node.domain.audit.AuditRecord.Detail;
+import io.quorumkeep.node.domain.audit.ChainHead;
+import io.quorumkeep.node.domain.batch.Command;
+import io.quorumkeep.node.domain.batch.CommandBody;
+import io.quorumkeep.node.domain.batch.Settled;
+import io.quorumkeep.node.domain.erasure.Attestation;
+import io.quorumkeep.node.domain.erasure.EpochOffer;
+import io.quorumkeep.node.domain.erasure.ErasureCommand;
+import io.quorumkeep.node.domain.erasure.RewrapItem;
+import io.quorumkeep.node.domain.key.KeyAlgorithm;
+import io.quorumkeep.node.domain.key.KeyAttributes;
+import io.quorumkeep.node.domain.key.KeyCommand;
+import io.quorumkeep.node.domain.key.KeyUsages;
+import io.quorumkeep.node.domain.key.KeyUseKind;
+import io.quorumkeep.node.domain.key.RevocationReason;
+import io.quorumkeep.node.domain.key.UsagePeriods;
+import io.quorumkeep.node.domain.key.WrappedMaterial;
+import io.quorumkeep.node.domain.member.Contact;
+import io.quorumkeep.node.domain.member.MemberState;
+import io.quorumkeep.node.domain.offsite.OffsiteMark;
+import io.quorumkeep.node.domain.policy.ResourcePattern;
+import io.quorumkeep.node.state.codec.ClusterFacts;
+import io.quorumkeep.node.state.codec.JcaSha256;
+import io.quorumkeep.node.state.store.AuditRows;
+import io.quorumkeep.v1.ApproveProposalRequest;
+import io.quorumkeep.v1.ConfirmOffsiteRequest;
+import io.quorumkeep.v1.CreateProposalRequest;
+import io.quorumkeep.v1.ForgetBackupArchiveRequest;
+import io.quorumkeep.v1.GuardedAction;
+import io.quorumkeep.v1.GuardedOperation;
+import io.quorumkeep.v1.RaiseFeatureLevelRequest;
+import io.quorumkeep.v1.SetOffsitePolicyRequest;
+import io.quorumkeep.v1.WaiveOffsitePolicyRequest;
+import java.util.List;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/** The off-site rule, as every replica evaluates it. */
+class OffsiteInLogTest extends RestoreFixture {
+  private static final String NEXT_SECRET = "fedcba9876543210".repeat(4);
+
+  @BeforeEach
+  void requireArchive() {
+    beforeBackup(
+        node(new CommandBody.SupportFeatureLevel("n1", 11, List.of("n1"))),
+        requests.of(
+            ADMIN,
+            ApiRequests.logged(
+                RaiseFeatureLevelRequest.getDefaultInstance(), Settled.ofMembers(List.of("n1")))),
+        requests.grant("second", APP, ResourcePattern.EVERYTHING, Permission.APPROVE_PROPOSAL));
+    accept(confirm(1));
+    accept(policy(1, "archives/main"));
+    accept(confirm(1));
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  void givenNewKey_whenUsedInAnyWay_thenRefusedUntilConfirmed(KeyUseKind kind) {
+    accept(create(kind));
+    CommandBody use =
+        new CommandBody.Use(OTHER, kind.protects() ? 0 : 1, kind, kind.protects() ? 1 : 0, 0);
+
+    assertThat(refusal(node(use))).isEqualTo(NOT_YET_OFF_SITE);
+    accept(confirm(1));
+    accept(node(use));
+  }
+
+  @Test
+  void givenRotations_whenConfirmedInPart_thenNewestConfirmedIsCurrentAcrossRestart() {
+    accept(requests.rotate(KEY, 2));
+    Command upToSecond = confirm(1);
+    accept(requests.rotate(KEY, 3));
+    assertThat(current()).isEqualTo(1);
+
+    accept(upToSecond);
+    restored.reopen();
+
+    assertThat(current()).isEqualTo(2);
+    accept(requests.revoke(KEY, 2, RevocationReason.KEY_COMPROMISE));
+    assertThat(refusal()).isEqualTo(NOT_YET_OFF_SITE);
+  }
+
+  @Test
+  void givenSilentArchive_whenKeyIsCreated_thenRefusedAndTheSameRequestSucceedsLater() {
+    restored.setClock(now);
+    Command create = requests.create(OTHER);
+
+    assertThat(refusal(create)).isEqualTo(NOT_YET_OFF_SITE);
+    assertThat(restored.state().key(OTHER)).isNull();
+    accept(confirm(1));
+    accept(create);
+  }
+
+  @Test
+  void givenReportWithoutSecretOrOfOtherHistory_whenConfirmed_thenVersionStillWaits() {
+    accept(requests.rotate(KEY, 2));
+
+    accept(confirm(2));
+    for (ConfirmOffsiteRequest.Builder wrong :
+        List.of(
+            report(1).setClusterId("other"),
+            report(1).setArchiveId("other"),
+            report(1).setAuditSequence(1_000),
+            report(1).setLogIndex(1_000),
+            report(1).setChainHead(ByteString.copyFrom(new byte[32])))) {
+      assertThat(refusal(confirm(wrong))).isEqualTo(OFF_SITE_COPY_REFUSED);
+    }
+
+    assertThat(current()).isEqualTo(1);
+  }
+
+  @Test
+  void givenWaiver_whenItEnds_thenItsVersionsOnlyDecrypt() {
+    accept(requests.rotate(KEY, 2));
+    WaiveOffsitePolicyRequest.Builder waive =
+        WaiveOffsitePolicyRequest.newBuilder()
+            .setDuration(com.google.protobuf.Duration.newBuilder().setSeconds(60));
+    assertThat(refusal(request(waive.build()))).isEqualTo(APPROVAL_REQUIRED);
+    accept(
+        request(
+            CreateProposalRequest.newBuilder()
+                .setProposalId("w")
+                .setAction(
+                    GuardedAction.newBuilder()
+                        .setOperation(GuardedOperation.GUARDED_OPERATION_WAIVE_OFFSITE_POLICY)
+                        .setResource("offsite/PT60S"))
+                .build()));
+    accept(
+        requests.of(
+            APP,
+            ApiRequests.logged(
+                ApproveProposalRequest.newBuilder().setName("proposals/w").build(),
+                Settled.NOTHING)));
+    accept(request(waive.setProposal("proposals/w").build()));
+    assertThat(current()).isEqualTo(2);
+    assertThat(restored.lastRecord().details()).contains(new Detail("offsite", "waived"));
+
+    restored.setClock(now);
+
+    assertThat(current()).isEqualTo(1);
+    assertThat(refusal(requests.use(ADMIN, KEY, 2))).isEqualTo(NOT_YET_OFF_SITE);
+    accept(node(new CommandBody.Use(KEY, 2, KeyUseKind.DECRYPT, 0, 0)));
+  }
+
+  @Test
+  void givenTwoRequiredCopies_whenOneConfirms_thenVersionWaitsForTheOther() {
+    addListener("far");
+    assertThat(refusal(policy(1, "archives/main", "listeners/n2"))).isEqualTo(APPROVAL_REQUIRED);
+    assertThat(refusal(policy(0))).isEqualTo(APPROVAL_REQUIRED);
+    accept(policy(2, "archives/main", "listeners/n2"));
+    accept(requests.rotate(KEY, 2));
+
+    accept(confirm(1));
+    assertThat(current()).isEqualTo(1);
+    accept(listener(""));
+    assertThat(current()).isEqualTo(2);
+  }
+
+  @Test
+  void givenListenerBesideAVoterOrUnknownArchive_whenNamed_thenRefused() {
+    addListener("home");
+
+    assertThat(refusal(policy(2, "archives/main", "listeners/n2")))
+        .isEqualTo(OFF_SITE_COPY_REFUSED);
+    assertThat(refusal(policy(2, "archives/main", "archives/typo")))
+        .isEqualTo(OFF_SITE_COPY_REFUSED);
+  }
+
+  @Test
+  void givenRequiredListener_whenItLacksTheNextSecret_thenEpochDoesNotChange() {
+    addListener("far");
+    accept(policy(2, "archives/main", "listeners/n2"));
+    accept(listener(""));
+    distribute();
+
+    assertThat(refusal(step(new ErasureCommand.TurnEpoch(2)))).isNotNull();
+    accept(listener(NEXT_SECRET));
+    accept(step(new ErasureCommand.TurnEpoch(2)));
+  }
+
+  @Test
+  void givenAttestedErasure_whenArchiveDropsTheOldEpoch_thenItCompletes() {
+    eraseOnMembers();
+    accept(confirm(1, 2));
+    assertThat(restored.state().certificates(0, 1)).isEmpty();
+
+    accept(confirm(2));
+
+    assertThat(restored.state().certificates(0, 1).get(0).attestations())
+        .extracting(Attestation::member)
+        .containsExactly("n1", "archives/main");
+    assertThatCode(() -> EventReplay.check(restored.store)).doesNotThrowAnyException();
+  }
+
+  @Test
+  void givenAttestedErasure_whenArchiveIsForgotten_thenItCompletesWithoutIt() {
+    eraseOnMembers();
+
+    accept(request(ForgetBackupArchiveRequest.newBuilder().setArchive("main").build()));
+
+    assertThat(restored.state().certificates(0, 1).get(0).attestations()).hasSize(1);
+  }
+
+  @Test
+  void givenWaitingVersion_whenRestored_thenItIsUsableAndNewKeysNeedANewArchive() {
+    accept(requests.rotate(KEY, 2));
+    Command ofFormerCluster = confirm(1);
+
+    restore(nothing(), false);
+
+    assertThat(current()).isEqualTo(2);
+    assertThat(refusal(ofFormerCluster)).isEqualTo(OFF_SITE_COPY_REFUSED);
+    assertThat(refusal(requests.create(OTHER))).isEqualTo(NOT_YET_OFF_SITE);
+    accept(confirm(report(1).setArchiveId("new")));
+    accept(requests.create(OTHER));
+  }
+
+  @Test
+  void givenBackupFromBeforeThePolicy_whenRestoredWithTheTrail_thenPolicyIsRepeated() {
+    LostAuditRecords lost = new LostAuditRecords(restoredEarlier.store, new JcaSha256());
+
+    restore(restoredEarlier, read(restored, 1, lost), false);
+
+    assertThat(restoredEarlier.state().offsite().policy().text()).isEqualTo("archives/main:1");
+  }
+
+  private Command create(KeyUseKind kind) {
+    return switch (kind) {
+      case SIGN, VERIFY, GET_PUBLIC_KEY ->
+          create(KeyAlgorithm.ED25519, KeyUsages.SIGN | KeyUsages.VERIFY);
+      case AGREE_KEY, ENCAPSULATE, DECAPSULATE ->
+          create(KeyAlgorithm.X25519, KeyUsages.KEY_AGREEMENT);
+      case WRAP_KEY, UNWRAP_KEY ->
+          create(KeyAlgorithm.AES_256, KeyUsages.WRAP_KEY | KeyUsages.UNWRAP_KEY);
+      case GENERATE_MAC, VERIFY_MAC ->
+          create(KeyAlgorithm.HMAC_SHA256, KeyUsages.MAC_GENERATE | KeyUsages.MAC_VERIFY);
+      case DERIVE_KEY -> create(KeyAlgorithm.AES_256, KeyUsages.DERIVE_KEY);
+      default -> requests.create(OTHER);
+    };
+  }
+
+  private Command create(KeyAlgorithm algorithm, int usages) {
+    return requests.change(
+        new KeyCommand.Create(
+            OTHER,
+            algorithm,
+            new KeyUsages(usages),
+            false,
+            null,
+            KeyAttributes.of(UsagePeriods.WITHOUT_END, List.of()),
+            Requests.material(1)));
+  }
+
+  private void addListener(String site) {
+    accept(
+        node(
+            new CommandBody.EnterCluster(
+                "n1", new Contact("a", "a:1", "a:2", "home", false), true)));
+    accept(node(new CommandBody.SettleMember("n2", MemberState.INVITED, true)));
+    accept(
+        node(
+            new CommandBody.EnterCluster(
+                "n2", new Contact("b", "b:1", "b:2", site, false), false)));
+    accept(node(new CommandBody.SettleMember("n2", MemberState.ACTIVE, false)));
+  }
+
+  private void distribute() {
+    accept(step(new ErasureCommand.Start(List.of("n1"), "", false)));
+    accept(step(new ErasureCommand.OfferEpoch(2, new EpochOffer(NEXT_SECRET, "n1"), "")));
+    accept(step(new ErasureCommand.HoldEpoch(2, "n1", NEXT_SECRET)));
+  }
+
+  private void eraseOnMembers() {
+    distribute();
+    WrappedMaterial old = Requests.material(1);
+    RewrapItem item = new RewrapItem(KEY, 1, 1, RewrapItem.endOf(old), old.blob());
+    accept(step(new ErasureCommand.TurnEpoch(2)));
+    accept(step(new ErasureCommand.RewrapMaterials(2, List.of(item))));
+    accept(step(new ErasureCommand.CompleteRewrap(2)));
+    accept(step(new ErasureCommand.AttestErasure(2, "n1", 1_000, 3)));
+  }
+
+  private ConfirmOffsiteRequest.Builder report(Integer... epochs) {
+    ClusterFacts facts = restored.machine().facts();
+    return ConfirmOffsiteRequest.newBuilder()
+        .setArchive("main")
+        .setArchiveId("first")
+        .setClusterId(facts.clusterId())
+        .setLogIndex(facts.appliedIndex())
+        .setAuditSequence(facts.auditHead().sequence())
+        .setChainHead(ByteString.copyFrom(facts.auditHead().digest()))
+        .addAllEpochs(List.of(epochs));
+  }
+
+  private Command confirm(Integer... epochs) {
+    return confirm(report(epochs));
+  }
+
+  private Command confirm(ConfirmOffsiteRequest.Builder report) {
+    ChainHead own = AuditRows.headAt(restored.store, new JcaSha256(), report.getAuditSequence());
+    return node(
+        ApiRequests.logged(
+            report.build(),
+            own == null ? Settled.NOTHING : Settled.ofPayload(new Digest(own.digest()), null)));
+  }
+
+  private Command listener(String offer) {
+    long sequence = restored.lastRecord().sequence();
+    return node(
+        new CommandBody.ConfirmListener(
+            new OffsiteMark("listeners/n2", "", sequence, 1, null, List.of(1), offer)));
+  }
+
+  private Command policy(int required, String... copies) {
+    return request(
+        SetOffsitePolicyRequest.newBuilder()
+            .addAllCopies(List.of(copies))
+            .setRequiredCopies(required)
+            .build());
+  }
+
+  private int current() {
+    accept(requests.use(APP, KEY, 0));
+    return restored.lastRecord().version();
+  }
+
+  private void accept(Command command) {
+    assertThat(restored.one(command).rejection()).isNull();
+  }
+
+  private Command step(ErasureCommand step) {
+    return node(new CommandBody.Erase(step));
+  }
+
+  private Command node(CommandBody body) {
+    return requests.of(ADMIN, body);
+  }
+}
