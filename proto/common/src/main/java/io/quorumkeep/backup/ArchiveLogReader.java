@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorumkeep.backup;
 
+import java.util.concurrent.Executor;
 import java.io.IOException;
 import org.jspecify.annotations.Nullable;
 
@@ -8,16 +9,21 @@ import org.jspecify.annotations.Nullable;
 public final class ArchiveLogReader {
   private final BackupArchive archive;
   private final ArchiveSegment head;
-  private long number;
+  private final SegmentPrefetcher segments;
   private long index;
   private @Nullable String previous;
   private boolean gap;
 
   /** Reads from {@code base} up to {@code head}. */
   public ArchiveLogReader(BackupArchive archive, ArchiveCatalog.Base base, ArchiveSegment head) {
+this(archive, base, head, Runnable::run);
+}
+
+/** The same, with an executor that fetches several segments at a time. */
+public ArchiveLogReader(BackupArchive archive, ArchiveCatalog.Base base, ArchiveSegment head, Executor fetcher) {
     this.archive = archive;
     this.head = head;
-    this.number = base.firstSegment();
+    this.segments = new SegmentPrefetcher(archive, base.firstSegment(), head.number(), fetcher);
     this.index = base.index();
   }
 
@@ -28,8 +34,8 @@ public final class ArchiveLogReader {
    * @throws BackupException if a segment is missing, corrupt, or not part of the chain
    */
   public @Nullable LogChunk next() throws IOException {
-    while (!gap && number <= head.number()) {
-      ArchiveSegment segment = archive.segment(number++);
+    while (!gap && segments.hasNext()) {
+      ArchiveSegment segment = segments.next();
       if (previous != null && !previous.equals(segment.previous())) {
         throw broken(segment);
       }

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorumkeep.node.cluster.backup;
 
+import java.util.concurrent.Executor;
 import io.quorumkeep.backup.ArchiveCatalog;
 import io.quorumkeep.backup.ArchiveLogReader;
 import io.quorumkeep.backup.ArchivePosition;
@@ -44,6 +45,7 @@ public final class BackupArchiveReplay {
   private final Function<byte[], SecretBytes> unseal;
   private final ClusterStateMachine.Rules rules;
   private final Consumer<String> progress;
+ private Executor fetcher = Runnable::run;
 
   /**
    * Reads an archive up to {@code head}.
@@ -87,7 +89,13 @@ public final class BackupArchiveReplay {
     }
   }
 
-  public ArchiveCatalog catalog() {
+  /** Fetches segments on this executor, and not on the calling thread. */
+  public BackupArchiveReplay fetchingOn(Executor executor) {
+    fetcher = executor;
+    return this;
+  }
+
+  private ArchiveCatalog catalog() {
     return head.catalog();
   }
 
@@ -173,7 +181,7 @@ public final class BackupArchiveReplay {
       throws IOException {
     ClusterStateMachine state = load(base, store, secrets);
     ArchivePosition verified = positionOf(state.facts());
-    ArchiveLogReader log = new ArchiveLogReader(archive, base, head);
+    ArchiveLogReader log = new ArchiveLogReader(archive, base, head, fetcher);
     long entries = Math.max(1, Math.min(lastIndex, end().index()) - base.index());
     long reported = 0;
     try {
@@ -274,7 +282,7 @@ public final class BackupArchiveReplay {
     return new BackupException("the archive lacks the secret of epoch " + epoch);
   }
 
-  private static ArchivePosition positionOf(ClusterFacts facts) {
+  public static ArchivePosition positionOf(ClusterFacts facts) {
     ChainHead audit = facts.auditHead();
     return new ArchivePosition(
         facts.appliedIndex(),

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorumkeep.node.server.command;
 
+import io.quorumkeep.common.DaemonThreads;
+import java.util.concurrent.Executor;
 import io.quorumkeep.audit.SignedNote;
 import io.quorumkeep.backup.ArchiveCatalog;
 import io.quorumkeep.backup.ArchivePosition;
@@ -31,6 +33,9 @@ import picocli.CommandLine.TypeConversionException;
 
 /** The options and steps of {@code restore} that apply only to a backup archive. */
 final class BackupArchiveRestore {
+  /** Fetches segments. The reader bounds how many at a time. */
+ static final Executor FETCHER = task -> DaemonThreads.create("archive-fetch", task).start();
+
   private final RestoreOptions options;
 
   @Option(
@@ -116,7 +121,7 @@ final class BackupArchiveRestore {
         keys ->
             SecretBytes.takeOwnership(unlocked.lend(all -> UnlockedArchiveKeys.find(all, keys))),
         ReplicaSettings.rulesOfThisBuild(),
-        options::say);
+options::say).fetchingOn(FETCHER);
   }
 
   private void restore(

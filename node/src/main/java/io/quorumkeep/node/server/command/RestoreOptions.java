@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorumkeep.node.server.command;
 
+import io.quorumkeep.node.state.store.StateReader;
 import io.quorumkeep.backup.BackupException;
 import io.quorumkeep.node.cluster.backup.SuccessorClusterState;
 import io.quorumkeep.node.crypto.EpochSecrets;
@@ -168,6 +169,10 @@ final class RestoreOptions {
     }
     SuccessorClusterState.Begun begun = cluster.begin(cause, lost, secrets);
     new DataLossReport(lost, begun.result(), this::say).print();
+    if (new StateReader(cluster.store()).offsite().hasPolicy()) {
+      say("The off-site policy stays in force: new keys are refused until its copies confirm."
+          + " For an archive, run 'backup follow' with the same --name and a new location.");
+    }
     say("cluster " + begun.clusterId() + " is ready; start it with");
     say("  quorumkeep server --config " + config);
   }
