@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorumkeep.node.cluster.backup;
 
-import java.util.concurrent.Executor;
 import io.quorumkeep.backup.ArchiveCatalog;
 import io.quorumkeep.backup.ArchiveLogReader;
 import io.quorumkeep.backup.ArchivePosition;
@@ -26,6 +25,7 @@ import java.util.Collections;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.SortedMap;
+import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -45,7 +45,7 @@ public final class BackupArchiveReplay {
   private final Function<byte[], SecretBytes> unseal;
   private final ClusterStateMachine.Rules rules;
   private final Consumer<String> progress;
- private Executor fetcher = Runnable::run;
+  private Executor fetcher = Runnable::run;
 
   /**
    * Reads an archive up to {@code head}.

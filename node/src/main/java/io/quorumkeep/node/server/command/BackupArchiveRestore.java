@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorumkeep.node.server.command;
 
-import io.quorumkeep.common.DaemonThreads;
-import java.util.concurrent.Executor;
 import io.quorumkeep.audit.SignedNote;
 import io.quorumkeep.backup.ArchiveCatalog;
 import io.quorumkeep.backup.ArchivePosition;
@@ -10,6 +8,7 @@ import io.quorumkeep.backup.ArchiveSegment;
 import io.quorumkeep.backup.BackupArchive;
 import io.quorumkeep.backup.UnlockedArchiveKeys;
 import io.quorumkeep.common.CompletionExceptions;
+import io.quorumkeep.common.DaemonThreads;
 import io.quorumkeep.node.audit.witness.HttpWitnessClient;
 import io.quorumkeep.node.cluster.backup.BackupArchiveReplay;
 import io.quorumkeep.node.cluster.backup.PointInTimeRestore;
@@ -26,6 +25,7 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.Option;
@@ -34,7 +34,7 @@ import picocli.CommandLine.TypeConversionException;
 /** The options and steps of {@code restore} that apply only to a backup archive. */
 final class BackupArchiveRestore {
   /** Fetches segments. The reader bounds how many at a time. */
- static final Executor FETCHER = task -> DaemonThreads.create("archive-fetch", task).start();
+  static final Executor FETCHER = task -> DaemonThreads.create("archive-fetch", task).start();
 
   private final RestoreOptions options;
 
@@ -116,12 +116,14 @@ final class BackupArchiveRestore {
   private BackupArchiveReplay replay(
       BackupArchive archive, ArchiveSegment head, SecretBytes unlocked) {
     return new BackupArchiveReplay(
-        archive,
-        head,
-        keys ->
-            SecretBytes.takeOwnership(unlocked.lend(all -> UnlockedArchiveKeys.find(all, keys))),
-        ReplicaSettings.rulesOfThisBuild(),
-options::say).fetchingOn(FETCHER);
+            archive,
+            head,
+            keys ->
+                SecretBytes.takeOwnership(
+                    unlocked.lend(all -> UnlockedArchiveKeys.find(all, keys))),
+            ReplicaSettings.rulesOfThisBuild(),
+            options::say)
+        .fetchingOn(FETCHER);
   }
 
   private void restore(

@@ -62,7 +62,8 @@ public final class LocalBackupDrill implements BackupDrill {
     BackupArchiveReplay replay =
         new BackupArchiveReplay(
             archive, archive.requireHead(), unseal, ReplicaSettings.rulesOfThisBuild(), progress);
-    ArchivePosition reached = replay.fetchingOn(BackupArchiveRestore.FETCHER).restore(store, secrets);
+    ArchivePosition reached =
+        replay.fetchingOn(BackupArchiveRestore.FETCHER).restore(store, secrets);
     if (reached.index() < replay.end().index()) {
       throw new BackupException(
           "the log has a gap after "

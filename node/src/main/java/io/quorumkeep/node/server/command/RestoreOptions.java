@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorumkeep.node.server.command;
 
-import io.quorumkeep.node.state.store.StateReader;
 import io.quorumkeep.backup.BackupException;
 import io.quorumkeep.node.cluster.backup.SuccessorClusterState;
 import io.quorumkeep.node.crypto.EpochSecrets;
@@ -16,6 +15,7 @@ import io.quorumkeep.node.state.digest.RowDigest;
 import io.quorumkeep.node.state.machine.LostAuditRecords;
 import io.quorumkeep.node.state.machine.RestoreEntry;
 import io.quorumkeep.node.state.store.KeyValueStore;
+import io.quorumkeep.node.state.store.StateReader;
 import io.quorumkeep.raft.ReplicaFaultException;
 import io.quorumkeep.raft.StartRefusedException;
 import java.io.IOException;
@@ -170,8 +170,9 @@ final class RestoreOptions {
     SuccessorClusterState.Begun begun = cluster.begin(cause, lost, secrets);
     new DataLossReport(lost, begun.result(), this::say).print();
     if (new StateReader(cluster.store()).offsite().hasPolicy()) {
-      say("The off-site policy stays in force: new keys are refused until its copies confirm."
-          + " For an archive, run 'backup follow' with the same --name and a new location.");
+      say(
+          "The off-site policy stays in force: new keys are refused until its copies confirm."
+              + " For an archive, run 'backup follow' with the same --name and a new location.");
     }
     say("cluster " + begun.clusterId() + " is ready; start it with");
     say("  quorumkeep server --config " + config);
