@@ -12,6 +12,7 @@ import picocli.CommandLine.Command;
       SoakTrial.class,
       FailoverTrials.class,
       MembershipTrials.class,
+      SiteLossTrials.class,
       LargeDatasetTrial.class
     },
     description = {

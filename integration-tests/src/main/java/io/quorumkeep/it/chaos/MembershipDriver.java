@@ -40,13 +40,19 @@ public final class MembershipDriver {
 
   /** New nodes come in, all at the same time. */
   public void add(NodeProcess... nodes) {
-    Stream.of(nodes).forEach(node -> invite(node, ""));
+    Stream.of(nodes).forEach(node -> invite(node, AddMemberRequest.newBuilder()));
     Stream.of(nodes).forEach(this::awaitMember);
+  }
+
+  /** A new node joins that never votes. */
+  public void addListener(NodeProcess node) {
+    invite(node, AddMemberRequest.newBuilder().setListener(true));
+    awaitMember(node);
   }
 
   /** A new node takes the place of another, which may be dead. */
   public void replace(NodeProcess old, NodeProcess node) {
-    invite(node, old.name());
+    invite(node, AddMemberRequest.newBuilder().setReplaces(old.name()));
     awaitMember(node);
     awaitGone(old);
   }
@@ -103,9 +109,8 @@ public final class MembershipDriver {
         });
   }
 
-  private void invite(NodeProcess node, String replaces) {
-    admin.addMember(
-        AddMemberRequest.newBuilder().setName(node.name()).setReplaces(replaces).build());
+  private void invite(NodeProcess node, AddMemberRequest.Builder request) {
+    admin.addMember(request.setName(node.name()).build());
     node.introduce(status());
     node.start();
   }
