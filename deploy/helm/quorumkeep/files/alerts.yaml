@@ -23,6 +23,23 @@ groups:
           description: "{{ $labels.instance }} has started {{ $value }} times within an hour."
           runbook_url: docs/operations/runbooks.md#quorumkeepnoderestarts
 
+      - alert: QuorumkeepReplicaFenced
+        expr: quorumkeep_replica_fenced == 1
+        for: 2m
+        labels: {severity: critical}
+        annotations:
+          summary: A node has faulty data and cannot heal.
+          description: "{{ $labels.instance }} has been fenced for 2 minutes."
+          runbook_url: docs/operations/runbooks.md#quorumkeepreplicafenced
+
+      - alert: QuorumkeepReplicaHealed
+        expr: time() - (quorumkeep_replica_healed_fault_timestamp_seconds > 0) < 3600
+        labels: {severity: warning}
+        annotations:
+          summary: A node replaced corrupt or diverged data.
+          description: "{{ $labels.instance }} had a fault within the last hour. Check its disk and memory."
+          runbook_url: docs/operations/runbooks.md#quorumkeepreplicahealed
+
       - alert: QuorumkeepNoQuorum
         expr: |
           (sum by (job) (up{job=~".*quorumkeep.*"})

@@ -76,6 +76,21 @@ tests:
       - {expr: 'count(ALERTS{alertname="QuorumkeepNoQuorum", alertstate="firing"})', eval_time: 20m, exp_samples: []}
       - {expr: 'count(ALERTS{alertname="QuorumkeepNoQuorum", alertstate="firing"})', eval_time: 25m, exp_samples: [{labels: '{}', value: 1}]}
       - {expr: 'count(ALERTS{alertname="QuorumkeepNoQuorum", alertstate="firing"})', eval_time: 10h, exp_samples: [{labels: '{}', value: 1}]}
+  - name: QuorumkeepReplicaFenced
+    interval: 1m
+    input_series:
+      - {series: 'quorumkeep_replica_fenced{job="pay/quorumkeep", instance="0"}', values: '0x9 1x20'}
+    promql_expr_test:
+      - {expr: 'count(ALERTS{alertname="QuorumkeepReplicaFenced", alertstate="firing"})', eval_time: 11m, exp_samples: []}
+      - {expr: 'count(ALERTS{alertname="QuorumkeepReplicaFenced", alertstate="firing"})', eval_time: 15m, exp_samples: [{labels: '{}', value: 1}]}
+  - name: QuorumkeepReplicaHealed
+    interval: 1m
+    input_series:
+      - {series: 'quorumkeep_replica_healed_fault_timestamp_seconds{job="pay/quorumkeep", instance="0"}', values: '0x9 600x90'}
+    promql_expr_test:
+      - {expr: 'count(ALERTS{alertname="QuorumkeepReplicaHealed", alertstate="firing"})', eval_time: 5m, exp_samples: []}
+      - {expr: 'count(ALERTS{alertname="QuorumkeepReplicaHealed", alertstate="firing"})', eval_time: 15m, exp_samples: [{labels: '{}', value: 1}]}
+      - {expr: 'count(ALERTS{alertname="QuorumkeepReplicaHealed", alertstate="firing"})', eval_time: 75m, exp_samples: []}
   - name: QuorumkeepNodeRestarts
     interval: 1m
     input_series:

@@ -7,6 +7,10 @@ import io.quorumkeep.node.api.PayloadLimits;
 import io.quorumkeep.node.api.auth.LoginVerifier;
 import io.quorumkeep.node.api.jwt.JwtAuthenticator;
 import io.quorumkeep.node.cluster.formation.StartupGate;
+import io.quorumkeep.node.cluster.healing.HealJournal;
+import io.quorumkeep.node.cluster.healing.Quarantine;
+import io.quorumkeep.node.cluster.healing.RejoinMonitor;
+import io.quorumkeep.node.cluster.healing.ReplicaFault;
 import io.quorumkeep.node.cluster.kubernetes.StatefulSetScaleSource;
 import io.quorumkeep.node.crypto.EntropySource;
 import io.quorumkeep.node.crypto.EscrowSealer;
@@ -22,20 +26,22 @@ import io.quorumkeep.node.runtime.config.HostAndPort;
 import io.quorumkeep.node.runtime.config.NodeConfig;
 import io.quorumkeep.node.runtime.time.SystemThreads;
 import io.quorumkeep.node.runtime.time.SystemTime;
+import io.quorumkeep.node.runtime.time.ThreadRole;
 import io.quorumkeep.node.runtime.time.ThreadScheduler;
 import io.quorumkeep.node.server.observability.AuditMetrics;
 import io.quorumkeep.node.server.observability.HealthCheck;
 import io.quorumkeep.node.server.observability.LogGuard;
 import io.quorumkeep.node.server.observability.Metrics;
-import io.quorumkeep.node.server.observability.OperationsServer;
 import io.quorumkeep.node.server.setup.AuditExportRunner;
 import io.quorumkeep.node.server.setup.AuditTrailSources;
 import io.quorumkeep.node.server.setup.CheckpointExporter;
 import io.quorumkeep.node.server.setup.DataDirectoryId;
+import io.quorumkeep.node.server.setup.FencingHaltPolicy;
 import io.quorumkeep.node.server.setup.HttpApiFactory;
 import io.quorumkeep.node.server.setup.NodeSettings;
 import io.quorumkeep.node.server.setup.ReplicaPorts;
 import io.quorumkeep.node.server.setup.ReplicaSettings;
+import io.quorumkeep.node.server.setup.ResourceStack;
 import io.quorumkeep.node.server.setup.RootOfTrust;
 import io.quorumkeep.node.state.commit.AuditBacklogLimit;
 import io.quorumkeep.node.state.commit.BootstrapAdmission;
@@ -58,8 +64,10 @@ import io.quorumkeep.raft.ratis.RatisNode;
 import io.quorumkeep.tls.TlsFiles;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.ExecutorService;
@@ -80,61 +88,49 @@ import org.slf4j.LoggerFactory;
 public final class Node implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(Node.class);
 
+  private static final Duration FENCED_GRACE = Duration.ofSeconds(2);
+
+  private final Context context;
+  private final ResourceStack resources;
   private final Metrics metrics;
   private final Replica replica;
   private final AuditExportRunner audit;
   private final List<CheckpointExporter> checkpoints;
-  private final BackgroundSelfTest selfTest;
-  private final ExecutorService calculators;
+
   private final TraceExporter traces;
   private final GrpcServer api;
   private final JwtAuthenticator jwtAuthenticator;
   private final Optional<HttpApiServer> http;
   private final ThreadScheduler openingThread;
   private final StatefulSetScaleSource statefulSets;
-  private final OperationsServer operations;
+  private final List<HealthCheck> ready = new ArrayList<>();
 
-  private Node(NodeConfig config, HaltPolicy halt) {
-    LogGuard guard = LogGuard.install();
-    SystemEntropy entropy = new SystemEntropy();
-    SelfTest.run(entropy);
-    EscrowSealer sealer =
-        new CmsEscrowSealer(
-            RecoveryCertificates.read(config.archive().recipients(), Instant.now()));
-    this.metrics = new Metrics(Main.version());
+  /**
+   * What the {@link NodeSupervisor} provides.
+   *
+   * @param resources receives all that the node opens, so that a failed startup can be undone
+   */
+  record Context(
+      FencingHaltPolicy halt,
+      ResourceStack resources,
+      LogGuard logGuard,
+      HealJournal journal,
+      Quarantine quarantine) {}
+
+  private Node(NodeConfig config, Context context) {
+    this.context = context;
+    this.resources = context.resources();
+    this.metrics = resources.add(new Metrics(Main.version()));
+    this.statefulSets =
+        resources.add(StatefulSetScaleSource.of(config.kubernetes(), System.getenv()));
+    ExecutorService calculators = calculators();
+    resources.onClose(calculators::shutdownNow);
     AtomicReference<@Nullable AuditExportRunner> stream = new AtomicReference<>();
-    this.statefulSets = StatefulSetScaleSource.of(config.kubernetes(), System.getenv());
-    Path data = NodeSettings.privateDirectory(config.dataDirectory());
-    DataDirectoryId disk = DataDirectoryId.of(data, entropy);
-    RootOfTrust root = RootOfTrust.open(config.seal(), entropy);
-    EpochKeyring keyring = EpochKeyring.open(data.resolve("epoch"), root.seal(), entropy);
-    AlgorithmSelfTest algorithms = selfTest(keyring, entropy);
-    RaftSettings raft = NodeSettings.raftSettings(config);
+    RejoinMonitor rejoin = new RejoinMonitor(context.journal());
     this.replica =
-        Replica.start(
-            new ReplicaPorts(
-                (machine, handlers) -> RatisNode.start(raft, machine, handlers, halt),
-                RocksKeyValueStore.open(
-                    data.resolve("store"),
-                    RocksTuning.DEFAULT.withBlockCache(config.store().blockCacheBytes()),
-                    halt),
-                keyring,
-                root.shares(),
-                algorithms::passes,
-                sealer,
-                NodeSettings.witnesses(config),
-                AuditTrailSources.of(config),
-                new SystemThreads(),
-                new SystemTime(),
-                entropy,
-                halt),
-            settings(config, raft, disk, retention(config.audit(), stream)),
-            new Replica.Listeners(
-                metrics.batches()::closed,
-                (role, term) -> role(stream.get(), role, term),
-                () -> applied(stream.get()),
-                () -> halt.halt("being a member of the cluster", disk.retire())));
-    this.selfTest = BackgroundSelfTest.start(algorithms);
+        startReplica(config, NodeSettings.raftSettings(config, rejoin.members()), stream);
+    context.halt().onFault(replica::fence);
+
     AuditMetrics auditMetrics =
         metrics.watchAudit(
             replica.store(),
@@ -149,47 +145,37 @@ public final class Node implements AutoCloseable {
             replica.confirmations(),
             replica.commands(),
             auditMetrics);
-    stream.set(audit);
-    audit.role(replica.raft().log().status().isLeader(), replica.raft().log().status().term());
-    this.checkpoints =
-        CheckpointExporter.start(
-            config.audit(), replica.store(), () -> replica.raft().log().status().isLeader());
-    this.calculators = calculators();
-    this.traces = TraceExporter.of(System.getenv());
+    stream.set(resources.add(audit));
+    context.halt().onFault(audit::fence);
+    audit.role(leads(), replica.raft().log().status().term());
+    this.checkpoints = CheckpointExporter.start(config.audit(), replica.store(), this::leads);
+    checkpoints.forEach(resources::add);
+
+    this.traces = resources.add(TraceExporter.of(System.getenv()));
     ApiGateway gateway =
         replica.gateway(calculators, new PayloadLimits(config.limits().maxMessageBytes()));
-    this.api = apiServer(config, gateway);
-    this.jwtAuthenticator = JwtAuthenticator.start(config.issuers());
+    this.api = resources.add(apiServer(config, gateway));
+    this.jwtAuthenticator = resources.add(JwtAuthenticator.start(config.issuers()));
     this.http =
         Optional.ofNullable(config.http().listen()).map(at -> httpPlane(config, at, gateway));
-    this.openingThread = new ThreadScheduler("opening");
-    metrics.watchLog(guard);
+    http.ifPresent(resources::add);
+    this.openingThread = resources.add(new ThreadScheduler("opening"));
     watch(config);
     StartupGate startupGate =
         new StartupGate(
             this::openClientPlane, replica.raft().log(), replica.commands(), openingThread);
-    List<HealthCheck> ready = new ArrayList<>(replica.readiness().checks(auditMetrics));
+    ready.addAll(replica.readiness().checks(auditMetrics));
     ready.add(HealthCheck.warning("checkpoints", this::whyNoCheckpoints));
     ready.add(HealthCheck.warning("restore", () -> replica.stateMachine().ancestors().warning()));
+    ready.add(HealthCheck.required("replica", () -> whyFenced().orElseGet(rejoin::problem)));
     ready.add(HealthCheck.required("open", startupGate::problem));
-    this.operations =
-        OperationsServer.start(
-            address(config.operations().listen()),
-            metrics,
-            List.of(HealthCheck.required("log", replica.raft()::problem)),
-            ready);
-    operations.serveDigest(() -> replica.clusterView().digest().line());
     startupGate.start();
+    rejoin.start(config.node(), replica.faults(), replica.materials()::isSealed, openingThread);
   }
 
-  /**
-   * Starts a node.
-   *
-   * @param halt what to do when it can no longer be a faithful replica
-   */
-  public static Node start(NodeConfig config, HaltPolicy halt) {
+  static Node start(NodeConfig config, Context context) {
     LOG.info("node {} is starting, version {}", config.node(), Main.version());
-    Node node = new Node(config, halt);
+    Node node = new Node(config, context);
     LOG.info(
         "node {} is running; client endpoint {}, operations endpoint {}",
         config.node(),
@@ -198,28 +184,98 @@ public final class Node implements AutoCloseable {
     return node;
   }
 
+  private Replica startReplica(
+      NodeConfig config, RaftSettings raft, AtomicReference<@Nullable AuditExportRunner> stream) {
+    HaltPolicy halt = context.halt();
+    SystemEntropy entropy = new SystemEntropy();
+    SelfTest.run(entropy);
+    EscrowSealer sealer =
+        new CmsEscrowSealer(
+            RecoveryCertificates.read(config.archive().recipients(), Instant.now()));
+    Path data = config.dataDirectory();
+    DataDirectoryId disk = DataDirectoryId.of(data, entropy);
+    RootOfTrust root = RootOfTrust.open(config.seal(), entropy);
+    resources.add(root.seal());
+    EpochKeyring keyring =
+        resources.add(EpochKeyring.open(data.resolve("epoch"), root.seal(), entropy));
+    AlgorithmSelfTest algorithms = selfTest(keyring, entropy);
+    RocksTuning tuning = RocksTuning.DEFAULT.withBlockCache(config.store().blockCacheBytes());
+    var store = resources.add(RocksKeyValueStore.open(data.resolve("store"), tuning, halt));
+    SystemThreads threads = new SystemThreads();
+    resources.onClose(() -> EnumSet.allOf(ThreadRole.class).forEach(threads::end));
+    ReplicaPorts ports =
+        new ReplicaPorts(
+            (machine, handlers) -> resources.add(RatisNode.start(raft, machine, handlers, halt)),
+            store,
+            keyring,
+            root.shares(),
+            algorithms::passes,
+            sealer,
+            NodeSettings.witnesses(config),
+            AuditTrailSources.of(config),
+            threads,
+            new SystemTime(),
+            entropy,
+            halt);
+    Replica.Listeners listeners =
+        new Replica.Listeners(
+            metrics.batches()::closed,
+            (role, term) -> role(stream.get(), role, term),
+            () -> applied(stream.get()),
+            () -> halt.halt("being a member of the cluster", disk.retire()),
+            context.quarantine()::delete);
+    ReplicaSettings settings = settings(config, raft, disk, retention(config.audit(), stream));
+    Replica started = resources.add(Replica.start(ports, settings, listeners));
+    resources.add(BackgroundSelfTest.start(algorithms));
+    return started;
+  }
+
+  Metrics metrics() {
+    return metrics;
+  }
+
+  List<HealthCheck> liveness() {
+    return List.of(
+        HealthCheck.required("log", () -> replica.isFenced() ? "" : replica.raft().problem()));
+  }
+
+  List<HealthCheck> readiness() {
+    return ready;
+  }
+
+  String digest() {
+    return replica.clusterView().digest().line();
+  }
+
   @Override
   public void close() {
     LOG.info("the node is stopping");
     openingThread.close();
-    statefulSets.close();
     api.setServing(false);
-    if (replica.raft().log().status().isLeader()) {
+    if (leads()) {
       replica.handOver().join();
     }
     replica.audit().endWaits();
-    http.ifPresent(HttpApiServer::close);
-    jwtAuthenticator.close();
-    api.close();
-    traces.close();
-    audit.close();
-    checkpoints.forEach(CheckpointExporter::close);
-    operations.close();
-    selfTest.close();
-    replica.close();
-    calculators.shutdownNow();
-    metrics.close();
+    resources.close();
     LOG.info("the node has stopped");
+  }
+
+  /** Closes a fenced node. It leaves the log first, so that it neither leads nor votes. */
+  void abort() {
+    api.setServing(false);
+    replica.raft().close();
+    openingThread.close();
+    replica.audit().endWaits();
+    api.close(FENCED_GRACE);
+    resources.close();
+  }
+
+  private boolean leads() {
+    return !replica.isFenced() && replica.raft().log().status().isLeader();
+  }
+
+  private Optional<String> whyFenced() {
+    return context.halt().fault().map(ReplicaFault::description);
   }
 
   private void openClientPlane() {
@@ -237,6 +293,8 @@ public final class Node implements AutoCloseable {
 
   /** Gives each metric its source. */
   private void watch(NodeConfig config) {
+    metrics.watchLog(context.logGuard());
+    metrics.watchHealing(/* fenced= */ false, context.journal().history());
     metrics.watchRaft(replica.raft().log()::status);
     metrics.watchErasure(replica.stateMachine()::erasure);
     metrics.watchOffsite(replica.stateMachine()::offsiteRule, new SystemTime()::now);
@@ -270,7 +328,7 @@ public final class Node implements AutoCloseable {
             HttpApiFactory.all(
                 new LoginVerifier(
                     replica.logins(), jwtAuthenticator::identify, jwtAuthenticator::confirm),
-                () -> replica.readiness().problems().isEmpty()),
+                () -> !replica.isFenced() && replica.readiness().problems().isEmpty()),
             gateway,
             metrics.requests(),
             new SystemTime()));
@@ -373,7 +431,7 @@ public final class Node implements AutoCloseable {
     }
   }
 
-  private static InetSocketAddress address(HostAndPort listen) {
+  static InetSocketAddress address(HostAndPort listen) {
     return new InetSocketAddress(listen.host(), listen.port());
   }
 }

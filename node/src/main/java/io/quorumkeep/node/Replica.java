@@ -14,6 +14,8 @@ import io.quorumkeep.node.cluster.backup.OffsiteReporter;
 import io.quorumkeep.node.cluster.backup.OffsiteWaiters;
 import io.quorumkeep.node.cluster.formation.ClusterBootstrap;
 import io.quorumkeep.node.cluster.formation.FeatureLevelAnnouncer;
+import io.quorumkeep.node.cluster.healing.FaultReportHandler;
+import io.quorumkeep.node.cluster.healing.ReplicaFence;
 import io.quorumkeep.node.cluster.health.ClockSkewMonitor;
 import io.quorumkeep.node.cluster.health.LeaderMonitor;
 import io.quorumkeep.node.cluster.health.LeaderMonitor.Concern;
@@ -94,6 +96,7 @@ public final class Replica implements AutoCloseable {
   private final AuditQueries audit;
   private final RaftNode raft;
   private final ReadBarrier catchUp;
+  private final ReplicaFence fence = new ReplicaFence();
 
   // What a node does by itself.
   private final InternalCommands commands;
@@ -107,6 +110,7 @@ public final class Replica implements AutoCloseable {
   private final KeyLifecycleScheduler lifecycleScheduler;
   private final ErasureCoordinator erasure;
   private final OffsiteReporter offsiteReporter;
+  private final FaultReportHandler faults;
   private final RowScrubber rowScrubber;
   private final LeaderMonitor fitness;
   private final RollbackDetector witnesses;
@@ -117,12 +121,23 @@ public final class Replica implements AutoCloseable {
    *
    * @param applied after an entry was applied, and again when it is confirmed; must not block
    * @param removed when this node has left the cluster permanently
+   * @param purging before this node attests an erasure; deletes other copies of its history
    */
   public record Listeners(
       BatchObserver batches,
       ClusterStateMachine.RoleListener roles,
       Runnable applied,
-      Runnable removed) {}
+      Runnable removed,
+      Runnable purging) {
+    /** For a replica without a quarantine. */
+    public Listeners(
+        BatchObserver batches,
+        ClusterStateMachine.RoleListener roles,
+        Runnable applied,
+        Runnable removed) {
+      this(batches, roles, applied, removed, () -> {});
+    }
+  }
 
   private Replica(ReplicaPorts ports, ReplicaSettings settings, Listeners listeners) {
     this.ports = ports;
@@ -173,7 +188,8 @@ public final class Replica implements AutoCloseable {
     this.lifecycleScheduler = factory.newLifecycleScheduler();
     this.offsiteWaiters = factory.newOffsiteWaiters();
     this.offsiteReporter = factory.newOffsiteReporter();
-    this.erasure = factory.newErasure(members, commit, this::raft);
+    this.erasure = factory.newErasure(members, commit, this::raft, listeners.purging());
+    this.faults = factory.newFaultReports(this::raft);
     this.checkpointer = factory.newCheckpointer();
 
     Runnable applied =
@@ -187,6 +203,8 @@ public final class Replica implements AutoCloseable {
     Map<String, PeerChannel.Handler> handlers =
         new PeerRoutes(commit, clocks, erasure, members, backups, shares, seals, formation, catchUp)
             .handlers(ports.threads(), this::raft, comparator.exchange());
+    handlers.put(FaultReportHandler.METHOD, faults);
+    handlers.replaceAll((method, handler) -> fence.guard(handler));
     this.raft =
         ports
             .log()
@@ -230,7 +248,8 @@ public final class Replica implements AutoCloseable {
 
   /** The entry for all requests. Public-key cryptography runs on {@code calculators}. */
   public ApiGateway gateway(Executor calculators, PayloadLimits limits) {
-    return new ApiGateway(api(), computations(calculators), retrieval(), ports.entropy(), limits);
+    return new ApiGateway(
+        api(), computations(calculators), retrieval(), ports.entropy(), limits, this::isFenced);
   }
 
   /** What the secrets and tokens of callers are checked with. */
@@ -285,7 +304,9 @@ public final class Replica implements AutoCloseable {
   }
 
   ClusterView clusterView() {
-    ClusterView.News news = new ClusterView.News(clocks::lastHeard, readiness()::problems);
+    ClusterView.News news =
+        new ClusterView.News(
+            clocks::lastHeard, readiness()::problems, () -> faults.faults(clocks.lastHeard()));
     return new ClusterView(raft.log(), store, StateDigest::ofReplica, news);
   }
 
@@ -380,6 +401,20 @@ public final class Replica implements AutoCloseable {
 
   public RaftNode raft() {
     return raft;
+  }
+
+  FaultReportHandler faults() {
+    return faults;
+  }
+
+  /** Withholds all responses and stops all work, without blocking. The caller closes the log. */
+  public void fence() {
+    fence.engage();
+    stop();
+  }
+
+  public boolean isFenced() {
+    return fence.isEngaged();
   }
 
   /** Takes no more requests, and begins nothing more by itself. */

@@ -274,7 +274,12 @@ public final class SingleNode implements AutoCloseable {
 
   public ApiGateway gateway() {
     return new ApiGateway(
-        api(), computations(), retrieval(), new SystemEntropy(), PayloadLimits.DEFAULTS);
+        api(),
+        computations(),
+        retrieval(),
+        new SystemEntropy(),
+        PayloadLimits.DEFAULTS,
+        replica::isFenced);
   }
 
   public LoginVerifier.Dependencies logins() {

@@ -70,6 +70,14 @@ public interface RaftNode extends AutoCloseable {
    */
   CompletableFuture<RetainedHistory> dropHistory(Duration timeout);
 
+  /**
+   * Whether this node's committed log ends before {@code entry}, or is known to have another entry
+   * there. Compacted entries cannot be compared.
+   */
+  default boolean lacks(LogPosition entry) {
+    return entry.index() > log().status().commitIndex();
+  }
+
   /** Why this node can do nothing more until its process starts again; empty if it can. */
   String problem();
 

@@ -7,6 +7,7 @@ import io.quorumkeep.dev.cluster.ClusterOptions;
 import io.quorumkeep.dev.cluster.KafkaBroker;
 import io.quorumkeep.dev.cluster.LocalCluster;
 import io.quorumkeep.dev.cluster.NodeProcess;
+import io.quorumkeep.raft.HaltPolicy;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.UncheckedIOException;
@@ -16,9 +17,11 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
@@ -37,6 +40,9 @@ import picocli.CommandLine.Spec;
 public final class DevMain implements Callable<Integer> {
   private static final int WRONG = 1;
   private static final String LOCK = "dev.lock";
+  private static final long RESTART_SECONDS = 5;
+
+  private final CountDownLatch stopping = new CountDownLatch(1);
 
   @Option(
       names = "--directory",
@@ -134,7 +140,19 @@ public final class DevMain implements Callable<Integer> {
       out.flush();
     }
     say("the cluster is ready");
-    new CountDownLatch(1).await();
+    supervise(cluster);
+  }
+
+  /** Restarts nodes that halted themselves, as systemd would. A node that was killed stays down. */
+  private void supervise(LocalCluster cluster) throws InterruptedException {
+    while (!stopping.await(RESTART_SECONDS, TimeUnit.SECONDS)) {
+      for (NodeProcess node : cluster.nodes()) {
+        if (!node.isAlive() && node.awaitExit(Duration.ZERO) == HaltPolicy.EXIT_STATUS) {
+          say(node.name() + " halted and is being restarted; see " + node.output());
+          node.start();
+        }
+      }
+    }
   }
 
   private void sayHowToConsume(String broker) {
@@ -145,7 +163,8 @@ public final class DevMain implements Callable<Integer> {
     say("  deploy/bin/siem scan --kafka " + broker);
   }
 
-  private static void stop(LocalCluster cluster, ClientEnvFile settings) {
+  private void stop(LocalCluster cluster, ClientEnvFile settings) {
+    stopping.countDown();
     try {
       settings.remove();
     } catch (IOException e) {

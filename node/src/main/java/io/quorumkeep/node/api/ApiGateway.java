@@ -14,6 +14,7 @@ import io.quorumkeep.node.domain.Origin;
 import io.quorumkeep.node.domain.RequestId;
 import io.quorumkeep.node.domain.credential.DualControlEligibility;
 import io.quorumkeep.node.keys.material.KeyRetriever;
+import io.quorumkeep.node.state.commit.RequestFailure;
 import io.quorumkeep.v1.BatchRetrieveKeysRequest;
 import io.quorumkeep.v1.ComputeRequest;
 import io.quorumkeep.v1.CreateTokenRequest;
@@ -21,6 +22,7 @@ import io.quorumkeep.v1.RetrieveKeyRequest;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -38,13 +40,17 @@ public final class ApiGateway {
   private final BatchComputeHandler items;
   private final RetrievalMessages retrievals;
   private final PayloadLimits limits;
+  private final BooleanSupplier fenced;
 
+  /** Once {@code fenced} is true, no outcome leaves, not even that of a request in flight. */
   public ApiGateway(
       OperationDispatcher api,
       CryptoDispatcher cryptoDispatcher,
       KeyRetriever retrieval,
       EntropySource entropy,
-      PayloadLimits limits) {
+      PayloadLimits limits,
+      BooleanSupplier fenced) {
+    this.fenced = fenced;
     this.limits = limits;
     this.ids = new RequestIdReader(entropy);
     this.api = api;
@@ -64,6 +70,11 @@ public final class ApiGateway {
    */
   public <A extends Message, T> CompletableFuture<T> answer(
       Origin origin, Duration timeout, Message request, Function<A, T> reader) {
+    if (fenced.getAsBoolean()) {
+      SecretFields.wipeAll(request);
+      return CompletableFuture.failedFuture(
+          new ApiException(ErrorStatusMapper.of(RequestFailure.SHUTTING_DOWN, null)));
+    }
     Response<A, T> reply = new Response<>(reader);
     try {
       limits.check(request, request instanceof ComputeRequest || cryptoDispatcher.takes(request));
@@ -141,7 +152,7 @@ public final class ApiGateway {
   }
 
   /** The way back to the protocol adapter. */
-  private static final class Response<A extends Message, T> {
+  private final class Response<A extends Message, T> {
     private final CompletableFuture<T> done = new CompletableFuture<>();
     private final Function<A, T> reader;
 
@@ -169,6 +180,9 @@ public final class ApiGateway {
     private void read(Message answer, Runnable wipe) {
       T result;
       try {
+        if (fenced.getAsBoolean()) {
+          throw withheld();
+        }
         result = reader.apply((A) answer);
       } catch (HttpRefusal | ApiException refusal) {
         done.completeExceptionally(refusal);
@@ -183,7 +197,13 @@ public final class ApiGateway {
     }
 
     void fail(Throwable failure) {
-      done.completeExceptionally(new ApiException(ErrorStatusMapper.of(failure, id)));
+      done.completeExceptionally(
+          fenced.getAsBoolean() ? withheld() : new ApiException(ErrorStatusMapper.of(failure, id)));
+    }
+
+    /** A fenced replica's rejections are as suspect as its results. */
+    private ApiException withheld() {
+      return new ApiException(ErrorStatusMapper.of(RequestFailure.OUTCOME_UNKNOWN, id));
     }
   }
 }

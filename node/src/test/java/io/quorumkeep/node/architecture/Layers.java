@@ -25,6 +25,7 @@ record Layers(String root) {
           "cluster.membership",
           "cluster.formation",
           "cluster.health",
+          "cluster.healing",
           "keys.lifecycle",
           "keys.erasure",
           "keys.unseal",

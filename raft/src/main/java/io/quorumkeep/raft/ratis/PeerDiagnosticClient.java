@@ -14,6 +14,7 @@ import java.util.List;
 public final class PeerDiagnosticClient implements AutoCloseable {
   private final PeerCredentials credentials;
   private final GrpcPeerChannel channel;
+  private final RaftMembership known;
 
   /**
    * Prepares to connect.
@@ -22,10 +23,20 @@ public final class PeerDiagnosticClient implements AutoCloseable {
    *     certificate
    */
   public PeerDiagnosticClient(PeerTls tls, PeerId self, List<Peer> members) {
-    RaftMembership known = new RaftMembership(members);
+    known = new RaftMembership(members);
     credentials = new PeerCredentials(tls, self, known);
     credentials.requireWelcome();
     channel = new GrpcPeerChannel(known, credentials.client());
+  }
+
+  /** Also calls these nodes, at these addresses, until it is called again. */
+  public void introduce(List<Peer> peers) {
+    known.introduce(peers);
+  }
+
+  /** Picks up renewed certificates from now on. */
+  public void followRenewals() {
+    credentials.start(channel::reconnect);
   }
 
   public PeerChannel channel() {

@@ -4,6 +4,7 @@ package io.quorumkeep.raft.ratis;
 import io.quorumkeep.common.DaemonThreads;
 import io.quorumkeep.common.Fsync;
 import io.quorumkeep.raft.HaltPolicy;
+import io.quorumkeep.raft.LogPosition;
 import io.quorumkeep.raft.Peer;
 import io.quorumkeep.raft.PeerChannel;
 import io.quorumkeep.raft.PeerId;
@@ -46,6 +47,7 @@ import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.server.DivisionInfo;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.RaftServerRpcWithProxy;
+import org.apache.ratis.server.protocol.TermIndex;
 import org.apache.ratis.server.raftlog.RaftLog;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -263,6 +265,12 @@ public final class RatisNode implements RaftNode {
   }
 
   @Override
+  public boolean lacks(LogPosition entry) {
+    TermIndex own = entry.index() < 0 ? null : division.getRaftLog().getTermIndex(entry.index());
+    return RaftNode.super.lacks(entry) || (own != null && own.getTerm() != entry.term());
+  }
+
+  @Override
   public String problem() {
     return life.problem();
   }
@@ -286,12 +294,15 @@ public final class RatisNode implements RaftNode {
 
   @Override
   public void close() {
-    life.closing();
+    if (!life.beginClosing()) {
+      return;
+    }
     background.shutdownNow();
     credentials.close();
     channel.close();
     try {
       server.close();
+      life.awaitClosed();
       current.close();
     } catch (IOException e) {
       throw new UncheckedIOException("cannot close " + self, e);

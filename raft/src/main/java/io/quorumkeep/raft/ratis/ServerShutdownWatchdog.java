@@ -2,6 +2,10 @@
 package io.quorumkeep.raft.ratis;
 
 import io.quorumkeep.raft.HaltPolicy;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.locks.LockSupport;
 import org.apache.ratis.proto.RaftProtos.RaftPeerRole;
 import org.apache.ratis.server.RaftConfiguration;
 import org.apache.ratis.server.RaftServer;
@@ -12,18 +16,36 @@ import org.apache.ratis.util.LifeCycle;
  * threads. It tells nobody, and the process would look well and never work again.
  */
 final class ServerShutdownWatchdog implements Runnable {
+  /** Time for the node to ask the others whether it was removed, which it then reports itself. */
+  private static final Duration REMOVAL_GRACE = Duration.ofSeconds(15);
+
+  private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(20);
+  private static final Duration CLOSE_POLL = Duration.ofMillis(10);
+
   private final RaftServer.Division division;
   private final HaltPolicy haltPolicy;
-  private volatile boolean closing;
+  private final AtomicBoolean closing = new AtomicBoolean();
+  private volatile long lastAliveNanos = System.nanoTime();
 
   ServerShutdownWatchdog(RaftServer.Division division, HaltPolicy haltPolicy) {
     this.division = division;
     this.haltPolicy = haltPolicy;
   }
 
-  /** From now on the end is no surprise. */
-  void closing() {
-    closing = true;
+  /** From now on the end is no surprise. Returns false if this was called before. */
+  boolean beginClosing() {
+    return closing.compareAndSet(false, true);
+  }
+
+  /** Ratis's close returns at once if one of its own threads is still closing the files. */
+  void awaitClosed() throws IOException {
+    long start = System.nanoTime();
+    while (division.getInfo().getLifeCycleState() == LifeCycle.State.CLOSING) {
+      if (System.nanoTime() - start > CLOSE_TIMEOUT.toNanos()) {
+        throw new IOException("the Raft server is still closing");
+      }
+      LockSupport.parkNanos(CLOSE_POLL.toNanos());
+    }
   }
 
   @Override
@@ -40,9 +62,18 @@ final class ServerShutdownWatchdog implements Runnable {
         hasEnded(division.getRaftServer().getLifeCycleState())
             || hasEnded(division.getInfo().getLifeCycleState())
             || !division.getRaftLog().isOpened();
-    return ended && !closing && !hasLeft()
+    if (!ended) {
+      lastAliveNanos = System.nanoTime();
+    }
+    return ended && !closing.get() && !hasLeft() && !mayHaveBeenRemoved()
         ? "its Raft server was closed after an error; restart this node"
         : "";
+  }
+
+  /** Ratis closes a candidate when the leader replies that it is no longer a member. */
+  private boolean mayHaveBeenRemoved() {
+    return division.getInfo().isCandidate()
+        && System.nanoTime() - lastAliveNanos < REMOVAL_GRACE.toNanos();
   }
 
   private static boolean hasEnded(LifeCycle.State state) {

@@ -116,6 +116,17 @@ public final class HighWaterMark implements AutoCloseable {
     write(position);
   }
 
+  /** Reads a stopped node's mark. Returns {@link LogPosition#NONE} if it is missing or corrupt. */
+  public static LogPosition peek(Path file) {
+    try {
+      return Collections.max(read(file).stream().map(Slot::position).toList());
+    } catch (ReplicaFaultException e) {
+      return LogPosition.NONE;
+    } catch (IOException e) {
+      throw new UncheckedIOException("cannot read the high-water mark " + file, e);
+    }
+  }
+
   public Path file() {
     return file;
   }

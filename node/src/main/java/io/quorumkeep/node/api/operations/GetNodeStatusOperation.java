@@ -19,6 +19,7 @@ final class GetNodeStatusOperation
     ClusterView.Status status = deps.cluster().status();
     ClusterView.News news = deps.cluster().news();
     Map<String, Instant> lastHeard = news.lastHeard().get();
+    Map<String, String> faults = news.faults().get();
     GetNodeStatusResponse.Builder answer =
         GetNodeStatusResponse.newBuilder()
             .setNode(status.node())
@@ -33,7 +34,8 @@ final class GetNodeStatusOperation
           MemberContact.newBuilder()
               .setNode(member.node())
               .setClientAddress(member.clientAddress())
-              .setVoter(member.voter());
+              .setVoter(member.voter())
+              .setFault(faults.getOrDefault(member.node(), ""));
       Instant heard = lastHeard.get(member.node());
       if (heard != null) {
         contact.setLastHeardTime(TimeMessages.of(heard));

@@ -15,7 +15,6 @@ import io.quorumkeep.node.runtime.time.Scheduler;
 import io.quorumkeep.node.state.commit.InternalCommands;
 import io.quorumkeep.peer.v1.EnterClusterRequest;
 import io.quorumkeep.peer.v1.EnterClusterResponse;
-import io.quorumkeep.peer.v1.PeerAddress;
 import io.quorumkeep.raft.Peer;
 import io.quorumkeep.raft.PeerChannel;
 import io.quorumkeep.raft.PeerId;
@@ -187,7 +186,7 @@ public final class ClusterJoin {
       return CompletableFuture.completedFuture(ByteString.EMPTY);
     }
     EnterClusterResponse.Builder answer = EnterClusterResponse.newBuilder();
-    status.members().forEach(peer -> answer.addMembers(address(peer)));
+    status.members().forEach(peer -> answer.addMembers(PeerMessages.toMessage(peer)));
     Contact contact =
         new Contact(
             asked.getDisk(),
@@ -273,7 +272,7 @@ public final class ClusterJoin {
     if (answer.getMembersCount() == 0) {
       return;
     }
-    learned = answer.getMembersList().stream().map(ClusterJoin::peer).toList();
+    learned = answer.getMembersList().stream().map(PeerMessages::fromMessage).toList();
     known.introduce(others(known.log().status()));
     say(answer.getRefusal());
     if (answer.getRemoved()) {
@@ -285,22 +284,5 @@ public final class ClusterJoin {
   private void await(CompletableFuture<?> future) {
     loop.await(
         future, failure -> LOG.debug("a member did not respond; trying the next one", failure));
-  }
-
-  private static PeerAddress address(Peer peer) {
-    return PeerAddress.newBuilder()
-        .setNode(peer.id().value())
-        .setPeerAddress(peer.peerAddress())
-        .setClientAddress(peer.clientAddress())
-        .setVoter(peer.voter())
-        .build();
-  }
-
-  private static Peer peer(PeerAddress address) {
-    return new Peer(
-        new PeerId(address.getNode()),
-        address.getPeerAddress(),
-        address.getClientAddress(),
-        address.getVoter());
   }
 }

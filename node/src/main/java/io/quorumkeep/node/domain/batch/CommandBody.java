@@ -222,6 +222,17 @@ public sealed interface CommandBody {
     }
   }
 
+  /** Audits that a replica was fenced, or has healed. Asked by nodes only. */
+  record RecordFault(String node, String kind, String detail, boolean healed)
+      implements CommandBody {
+    public static final int SINCE = 11;
+
+    @Override
+    public <R> R match(Cases<R> cases) {
+      return cases.recordFault(this);
+    }
+  }
+
   /** A step of an erasure. Asked by nodes only. */
   record Erase(ErasureCommand command) implements CommandBody {
     @Override
@@ -278,6 +289,8 @@ public sealed interface CommandBody {
     R enterCluster(EnterCluster enter);
 
     R settleMember(SettleMember settle);
+
+    R recordFault(RecordFault fault);
 
     R erase(Erase erase);
 

@@ -4,7 +4,10 @@ package io.quorumkeep.node.keys.seal;
 import io.quorumkeep.node.crypto.EpochSecrets;
 import io.quorumkeep.node.crypto.SecretBytes;
 import java.io.IOException;
+import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
@@ -27,11 +30,6 @@ import org.jspecify.annotations.Nullable;
  * <p>One process owns the file. Safe from any thread.
  */
 public final class EpochFile implements EpochStore {
-  /** What to do about a file that cannot be used. */
-  static final String REMEDY =
-      " If the other members of the cluster are up, move the file away and restart this node:"
-          + " it fetches the secrets from them. Never do that on all members at once: without"
-          + " an epoch secret no key can be unwrapped.";
 
   private final Path path;
   private final EpochSlotStorage disk;
@@ -59,6 +57,34 @@ public final class EpochFile implements EpochStore {
       return new EpochFile(path, FileSlotStorage.open(path), seal);
     } catch (IOException e) {
       throw new EpochFileException("cannot open the epoch file " + path, e);
+    }
+  }
+
+  /** Zeroizes a corrupt file in place, so that its secrets do not remain in free blocks. */
+  public static void wipe(Path path) {
+    try {
+      FileSlotStorage.wipe(path);
+    } catch (IOException e) {
+      throw new EpochFileException("cannot overwrite the epoch file " + path, e);
+    }
+  }
+
+  /** Returns the cluster that an intact slot names, or "" if there is none. Changes nothing. */
+  public static String clusterIdOf(Path path) {
+    try (InputStream file = Files.newInputStream(path)) {
+      for (int i = 0; i < 2; i++) {
+        EpochFileSlot slot =
+            EpochFileSlot.decode(
+                Arrays.copyOf(file.readNBytes(EpochFileSlot.BYTES), EpochFileSlot.BYTES));
+        if (slot != null) {
+          return slot.clusterId();
+        }
+      }
+      return "";
+    } catch (NoSuchFileException e) {
+      return "";
+    } catch (IOException e) {
+      throw new EpochFileException("cannot read the epoch file " + path, e);
     }
   }
 
@@ -168,8 +194,7 @@ public final class EpochFile implements EpochStore {
       if (isBlank(slots[0]) || isBlank(slots[1])) {
         return null;
       }
-      throw new EpochFileException(
-          "the epoch file " + path + " is damaged in both slots." + REMEDY);
+      throw new EpochFileException.Corrupt("the epoch file " + path + " is damaged in both slots");
     }
     byte[] bytes = newest.encode();
     int at = firstSlotOf(newest);

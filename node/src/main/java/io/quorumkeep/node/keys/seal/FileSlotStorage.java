@@ -58,21 +58,25 @@ final class FileSlotStorage implements EpochSlotStorage {
   private static void complete(Path path) throws IOException {
     long size = Files.size(path);
     if (size > BYTES || (size < BYTES && !isBlank(Files.readAllBytes(path)))) {
-      throw new EpochFileException(
-          "the epoch file "
-              + path
-              + " has "
-              + size
-              + " bytes instead of "
-              + BYTES
-              + "."
-              + EpochFile.REMEDY);
+      throw new EpochFileException.Corrupt(
+          "the epoch file " + path + " has " + size + " bytes instead of " + BYTES);
     }
     if (size < BYTES) {
       write(path, 0, new byte[BYTES]);
     }
     Path directory = requireNonNull(path.toAbsolutePath().getParent());
     Fsync.force(directory);
+  }
+
+  /** Leaves a blank file of the right size. */
+  static void wipe(Path path) throws IOException {
+    if (!Files.exists(path)) {
+      return;
+    }
+    write(path, 0, new byte[BYTES]);
+    try (FileChannel channel = FileChannel.open(path, StandardOpenOption.WRITE)) {
+      channel.truncate(BYTES).force(true);
+    }
   }
 
   private static boolean isBlank(byte[] bytes) {

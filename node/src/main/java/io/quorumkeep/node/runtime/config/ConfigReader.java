@@ -297,7 +297,8 @@ public final class ConfigReader {
     return new NodeConfig.Store(
         section.whole("blockCacheBytes", 128L << 20, 8L << 20, 1L << 40),
         section.whole("rowCacheBytes", 384L << 20, 1L << 20, 1L << 36),
-        section.integer("cachedKeys", 20_000, 1_000, 10_000_000));
+        section.integer("cachedKeys", 20_000, 1_000, 10_000_000),
+        section.integer("maxHealsPerDay", 3, 0, 10_000));
   }
 
   private static NodeConfig.Archive archive(ConfigSection section) {

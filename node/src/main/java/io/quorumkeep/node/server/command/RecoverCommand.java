@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorumkeep.node.server.command;
 
+import io.quorumkeep.node.cluster.healing.HealJournal;
 import io.quorumkeep.node.crypto.EpochSecrets;
 import io.quorumkeep.node.crypto.SystemEntropy;
 import io.quorumkeep.node.domain.audit.AuditRecord.Detail;
@@ -80,6 +81,7 @@ public final class RecoverCommand implements Callable<Integer> {
     if (!Files.exists(from.resolve("store"))) {
       throw new StartRefusedException(from + " is not a node's data directory");
     }
+    warnOfFaults();
     SystemEntropy entropy = new SystemEntropy();
     // Stays open to the end, so that the old node cannot start meanwhile.
     try (KeyValueStore old = RocksKeyValueStore.open(from.resolve("store"), RocksTuning.DEFAULT);
@@ -99,6 +101,21 @@ public final class RecoverCommand implements Callable<Integer> {
         keepNeeded(secrets, state, facts);
         options.begin(config, cluster, source(facts), secrets);
       }
+    }
+  }
+
+  private void warnOfFaults() {
+    HealJournal journal = new HealJournal(from);
+    journal
+        .fault()
+        .ifPresent(
+            fault ->
+                options.say(
+                    "Warning: this member is fenced because "
+                        + fault.description()
+                        + ". See docs/operations/healing.md."));
+    if (journal.rejoin().isPresent()) {
+      options.say("Warning: this member had not caught up after a heal. Prefer another member.");
     }
   }
 

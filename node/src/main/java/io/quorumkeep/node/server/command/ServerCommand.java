@@ -1,14 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorumkeep.node.server.command;
 
-import io.quorumkeep.node.Node;
+import io.quorumkeep.node.NodeSupervisor;
 import io.quorumkeep.node.runtime.config.ConfigException;
 import io.quorumkeep.node.runtime.config.ConfigReader;
 import io.quorumkeep.node.runtime.config.NodeConfig;
 import io.quorumkeep.raft.HaltPolicy;
 import java.nio.file.Path;
 import java.util.concurrent.Callable;
-import java.util.concurrent.CountDownLatch;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
@@ -48,22 +47,14 @@ public final class ServerCommand implements Callable<Integer> {
       spec.commandLine().getErr().println(e.getMessage());
       return WRONG;
     }
-    Node node;
+    NodeSupervisor node;
     try {
-      node = Node.start(read, HaltPolicy.process());
+      node = NodeSupervisor.start(read, HaltPolicy.process());
     } catch (RuntimeException e) {
       return refused(e);
     }
-    CountDownLatch stopped = new CountDownLatch(1);
-    Runtime.getRuntime()
-        .addShutdownHook(
-            new Thread(
-                () -> {
-                  node.close();
-                  stopped.countDown();
-                },
-                "shutdown"));
-    stopped.await();
+    Runtime.getRuntime().addShutdownHook(new Thread(node::stop, "shutdown"));
+    node.run();
     return 0;
   }
 

@@ -25,6 +25,7 @@ public final class Doctor {
             () -> node.findings(version),
             new CertificateCheck(config, Instant.now()),
             new DiskCheck(config.dataDirectory(), config.raft().allowNonDurableDirectories()),
+            new ReplicaCheck(config.dataDirectory()),
             new MemoryCheck(config.store()),
             new PortCheck(config, node.isRunning()),
             new JwtIssuerCheck(config.issuers()),

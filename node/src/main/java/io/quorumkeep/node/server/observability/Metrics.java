@@ -202,6 +202,23 @@ public final class Metrics implements AutoCloseable {
         : Math.max(0, Duration.between(time, clock.get()).toSeconds());
   }
 
+  /**
+   * Shows whether the replica is fenced, and when it last needed a heal. To be called once.
+   *
+   * @param heals when the healed faults were detected, oldest first
+   */
+  public void watchHealing(boolean fenced, List<Instant> heals) {
+    long last = heals.isEmpty() ? 0 : heals.get(heals.size() - 1).getEpochSecond();
+    gauge(
+        "quorumkeep.replica.fenced",
+        "1 while the node is fenced because its data cannot be trusted",
+        () -> asNumber(fenced));
+    gauge(
+        "quorumkeep.replica.healed.fault.timestamp.seconds",
+        "When the last fault that this node healed was detected, as a Unix time; 0 if none",
+        () -> (double) last);
+  }
+
   /** Shows how much was not logged. To be called once. */
   public void watchLog(LogGuard guard) {
     FunctionCounter.builder("quorumkeep.log.lines.left.out", guard, LogGuard::leftOut)

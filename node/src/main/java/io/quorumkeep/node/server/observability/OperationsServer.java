@@ -11,11 +11,11 @@ import java.lang.management.ThreadInfo;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -37,22 +37,26 @@ public final class OperationsServer implements AutoCloseable {
   private static final Duration TIMEOUT = Duration.ofSeconds(10);
 
   private final PageServer server;
-  private final Metrics metrics;
+  private volatile Sources sources;
   private volatile @Nullable Supplier<String> digest;
+
+  private record Sources(Metrics metrics, List<HealthCheck> live, List<HealthCheck> ready) {
+    Sources {
+      live = Stream.concat(live.stream(), Stream.of(noDeadlock())).toList();
+    }
+  }
 
   private OperationsServer(
       InetSocketAddress address, Metrics metrics, List<HealthCheck> live, List<HealthCheck> ready) {
-    this.metrics = metrics;
-    List<HealthCheck> alive = new ArrayList<>(live);
-    alive.add(noDeadlock());
+    this.sources = new Sources(metrics, live, ready);
     this.server =
         new PageServer(
             address,
             Map.of(
-                "/livez", () -> health("livez", alive, false),
-                "/livez?verbose", () -> health("livez", alive, true),
-                "/readyz", () -> health("readyz", ready, false),
-                "/readyz?verbose", () -> health("readyz", ready, true),
+                "/livez", () -> health("livez", sources.live(), false),
+                "/livez?verbose", () -> health("livez", sources.live(), true),
+                "/readyz", () -> health("readyz", sources.ready(), false),
+                "/readyz?verbose", () -> health("readyz", sources.ready(), true),
                 "/metrics", this::scrape,
                 "/threads", OperationsServer::threads,
                 "/digest", this::digest),
@@ -86,6 +90,12 @@ public final class OperationsServer implements AutoCloseable {
     digest = source;
   }
 
+  /** Serves other metrics and checks, and no digest, without closing the port. */
+  public void replace(Metrics metrics, List<HealthCheck> live, List<HealthCheck> ready) {
+    digest = null;
+    sources = new Sources(metrics, live, ready);
+  }
+
   public int port() {
     return server.port();
   }
@@ -104,7 +114,7 @@ public final class OperationsServer implements AutoCloseable {
   private PageResponse scrape() {
     ByteArrayOutputStream body = new ByteArrayOutputStream();
     try {
-      metrics.scrape(body);
+      sources.metrics().scrape(body);
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }

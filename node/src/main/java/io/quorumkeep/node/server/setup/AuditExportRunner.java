@@ -88,17 +88,23 @@ public final class AuditExportRunner implements AutoCloseable {
 
   /** This node became, or ceased to be, the leader. */
   public synchronized void role(boolean leader, long inTerm) {
-    leads = leader;
+    leads = leader && !closed;
     term = inTerm;
     AuditPublisher running = publisher;
     if (running == null) {
       return;
     }
-    if (leader) {
+    if (leads) {
       running.start(inTerm);
     } else {
       var unused = running.stop();
     }
+  }
+
+  /** Stops publishing for good, without waiting for the sink. */
+  public synchronized void fence() {
+    closed = true;
+    role(/* leader= */ false, term);
   }
 
   private synchronized void create() {

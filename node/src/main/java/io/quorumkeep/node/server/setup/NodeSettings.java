@@ -24,7 +24,9 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.UUID;
 import org.slf4j.Logger;
@@ -38,6 +40,19 @@ public final class NodeSettings {
   private NodeSettings() {}
 
   public static RaftSettings raftSettings(NodeConfig config) {
+    return raftSettings(config, List.of());
+  }
+
+  /**
+   * The settings of a node that rejoins {@code members} with an empty log. By its configuration
+   * alone, the first member of a cluster that has grown since would elect itself.
+   */
+  public static RaftSettings raftSettings(NodeConfig config, List<Peer> members) {
+    Map<PeerId, Peer> peers = new LinkedHashMap<>();
+    config.members().stream().map(NodeSettings::peer).forEach(peer -> peers.put(peer.id(), peer));
+    members.stream()
+        .filter(peer -> !peer.id().value().equals(config.node()))
+        .forEach(peer -> peers.put(peer.id(), peer));
     NodeConfig.Cluster cluster = config.cluster();
     NodeConfig.PeerPlane plane = config.peer();
     NodeConfig.Raft raft = config.raft();
@@ -48,7 +63,7 @@ public final class NodeSettings {
             config.dataDirectory().resolve("raft").toAbsolutePath(),
             new PeerTls(
                 plane.certificate(), plane.privateKey(), plane.clusterCa(), cluster.trustDomain()))
-        .initialPeers(config.members().stream().map(NodeSettings::peer).toList())
+        .initialPeers(List.copyOf(peers.values()))
         .bindHost(plane.listen().host())
         .electionTimeouts(
             new ElectionTimeouts(raft.electionTimeoutMin(), raft.electionTimeoutMax()))

@@ -8,6 +8,7 @@ import io.quorumkeep.node.cluster.backup.OffsiteReporter;
 import io.quorumkeep.node.cluster.backup.OffsiteWaiters;
 import io.quorumkeep.node.cluster.formation.ClusterBootstrap;
 import io.quorumkeep.node.cluster.formation.FeatureLevelAnnouncer;
+import io.quorumkeep.node.cluster.healing.FaultReportHandler;
 import io.quorumkeep.node.cluster.health.ClockSkewMonitor;
 import io.quorumkeep.node.cluster.membership.ClusterJoin;
 import io.quorumkeep.node.cluster.membership.MembershipCoordinator;
@@ -109,7 +110,7 @@ public record ReplicaServiceFactory(
   }
 
   public ErasureCoordinator newErasure(
-      MembershipServices members, GroupCommit commit, Supplier<RaftNode> raft) {
+      MembershipServices members, GroupCommit commit, Supplier<RaftNode> raft, Runnable purging) {
     return new ErasureCoordinator(
         new ErasureCoordinator.Identity(
             settings.place().self(), members::members, settings.erasesDaily()),
@@ -120,7 +121,10 @@ public record ReplicaServiceFactory(
             ports.vault(),
             materials,
             commands,
-            () -> raft.get().dropHistory(SNAPSHOT_TIMEOUT),
+            () -> {
+              purging.run();
+              return raft.get().dropHistory(SNAPSHOT_TIMEOUT);
+            },
             stateMachine::facts,
             stateMachine::erasure,
             commit::held,
@@ -139,6 +143,18 @@ public record ReplicaServiceFactory(
             ports.vault().secrets(),
             commands,
             thread(ThreadRole.MEMBERS),
+            ports.time()));
+  }
+
+  public FaultReportHandler newFaultReports(Supplier<RaftNode> raft) {
+    return new FaultReportHandler(
+        new FaultReportHandler.Dependencies(
+            raft,
+            commands,
+            stateMachine::facts,
+            stateMachine::features,
+            stateMachine::erasure,
+            ports.vault().secrets(),
             ports.time()));
   }
 

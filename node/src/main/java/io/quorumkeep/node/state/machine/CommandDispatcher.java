@@ -199,6 +199,19 @@ final class CommandDispatcher implements CommandBody.Cases<CommandOutcome> {
     return outcome;
   }
 
+  @Override
+  public CommandOutcome recordFault(CommandBody.RecordFault fault) {
+    String operation = fault.healed() ? "HEAL_REPLICA" : "FENCE_REPLICA";
+    List<Detail> details =
+        List.of(
+            new Detail("node", fault.node()),
+            new Detail("fault", fault.kind()),
+            new Detail("detail", fault.detail()));
+    long sequence =
+        records.write(command, operation, ResourcePattern.EVERYTHING.text(), 0, null, details);
+    return CommandOutcome.done(sequence, null);
+  }
+
   private CommandOutcome member(String operation, Membership.Change change, List<Detail> details) {
     Rejection refusal = change.rejection();
     long sequence =

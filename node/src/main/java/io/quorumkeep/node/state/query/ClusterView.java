@@ -78,8 +78,12 @@ public final class ClusterView {
    *
    * @param lastHeard when other members last gave a sign of life, by their names
    * @param problems what keeps the node from serving requests
+   * @param faults why other members are fenced, by their names
    */
-  public record News(Supplier<Map<String, Instant>> lastHeard, Supplier<List<String>> problems) {}
+  public record News(
+      Supplier<Map<String, Instant>> lastHeard,
+      Supplier<List<String>> problems,
+      Supplier<Map<String, String>> faults) {}
 
   /**
    * The cluster as this node sees it.

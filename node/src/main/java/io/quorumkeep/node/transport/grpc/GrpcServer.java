@@ -21,6 +21,7 @@ import io.quorumkeep.tls.TlsFiles;
 import io.quorumkeep.tls.TlsIdentity;
 import io.quorumkeep.v1.CryptoServiceGrpc;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -174,13 +175,18 @@ public final class GrpcServer implements AutoCloseable {
    */
   @Override
   public void close() {
+    close(settings.grace());
+  }
+
+  /** As {@link #close()}, with another grace period. */
+  public void close(Duration grace) {
     health.enterTerminalState();
     server.shutdown();
     try {
-      if (!server.awaitTermination(settings.grace().toMillis(), TimeUnit.MILLISECONDS)) {
-        log.warn("calls did not finish within {}; canceling them", settings.grace());
+      if (!server.awaitTermination(grace.toMillis(), TimeUnit.MILLISECONDS)) {
+        log.warn("calls did not finish within {}; canceling them", grace);
         server.shutdownNow();
-        server.awaitTermination(settings.grace().toMillis(), TimeUnit.MILLISECONDS);
+        server.awaitTermination(grace.toMillis(), TimeUnit.MILLISECONDS);
       }
     } catch (InterruptedException e) {
       server.shutdownNow();

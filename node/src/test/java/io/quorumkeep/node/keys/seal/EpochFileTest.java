@@ -186,7 +186,7 @@ class EpochFileTest {
         .isInstanceOf(EpochFileException.class)
         .hasMessageContaining(path.toString())
         .hasMessageContaining("damaged")
-        .hasMessageContaining("move the file away");
+        .isInstanceOf(EpochFileException.Corrupt.class);
   }
 
   @ParameterizedTest

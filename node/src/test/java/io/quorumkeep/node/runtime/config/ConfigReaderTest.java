@@ -111,6 +111,7 @@ class ConfigReaderTest {
         blockCacheBytes: 268435456
         rowCacheBytes: 134217728
         cachedKeys: 250000
+        maxHealsPerDay: 5
       archive:
         recipients: [pki/recovery-1.pem, pki/recovery-2.pem]
       erasure:
@@ -270,7 +271,7 @@ class ConfigReaderTest {
                     1048576,
                     true,
                     Duration.ofSeconds(2)),
-                new NodeConfig.Store(268435456, 134217728, 250000),
+                new NodeConfig.Store(268435456, 134217728, 250000, 5),
                 new NodeConfig.Archive(
                     List.of(
                         directory.resolve("pki/recovery-1.pem"),

@@ -63,6 +63,7 @@ record MetricsScrape(Map<String, Family> families) {
         () -> new OffsiteRule(OffsiteState.NONE, WaitingVersions.of(List.of()), Instant.EPOCH),
         () -> Instant.EPOCH);
     metrics.watchSeal(() -> true);
+    metrics.watchHealing(false, List.of());
     metrics.watchCheckpoints(
         () -> KeptCheckpoint.NONE,
         new RollbackDetector(List.of(), 0, new InMemoryKeyValueStore(), new ManualScheduler()));

@@ -29,8 +29,26 @@ record NodeStatusTable(List<GetNodeStatusResponse> answers) {
                 .findFirst()
                 .ifPresentOrElse(
                     answer -> table.row(row(answer, address)),
-                    () -> table.row(node, address, missing(node), "-", "-", "-")));
+                    () ->
+                        table.row(
+                            node,
+                            address,
+                            faults().containsKey(node) ? "fenced" : missing(node),
+                            "-",
+                            "-",
+                            "-")));
     return table;
+  }
+
+  /** Why members are fenced, by name, as they told the others. One that responds is back. */
+  Map<String, String> faults() {
+    Map<String, String> faults = new TreeMap<>();
+    answers.stream()
+        .flatMap(answer -> answer.getMembersList().stream())
+        .filter(member -> !member.getFault().isEmpty())
+        .forEach(member -> faults.put(member.getNode(), member.getFault()));
+    answers.forEach(answer -> faults.remove(answer.getNode()));
+    return faults;
   }
 
   private static String[] row(GetNodeStatusResponse answer, String address) {

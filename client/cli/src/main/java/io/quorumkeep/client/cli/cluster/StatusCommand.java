@@ -223,7 +223,9 @@ final class StatusCommand {
   }
 
   private static void show(CommandContext invocation, List<GetNodeStatusResponse> answers) {
-    invocation.output().print(new NodeStatusTable(answers).table());
+    NodeStatusTable nodes = new NodeStatusTable(answers);
+    invocation.output().print(nodes.table());
+    nodes.faults().forEach((node, fault) -> invocation.message(node + " is fenced: " + fault));
     for (GetNodeStatusResponse answer : answers) {
       answer
           .getProblemsList()

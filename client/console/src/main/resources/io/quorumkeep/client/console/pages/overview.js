@@ -42,9 +42,11 @@ function tile(title, answer, view) {
   return section({ class: 'tile', 'aria-label': title }, p(title), strong(value), p(note));
 }
 
+const fenced = (status) => status?.members.filter((each) => each.fault) ?? [];
+
 /** The members of which the node that answers has not heard lately. */
 const silent = ({ node, members: all, readAt }) =>
-  all.filter((each) => each.node !== node && !(readAt - Date.parse(each.lastHeardTime) < SILENCE_MS));
+  all.filter((each) => each.node !== node && (each.fault || !(readAt - Date.parse(each.lastHeardTime) < SILENCE_MS)));
 
 function serving(status, held) {
   const leader = status.leader ? `${status.leader} leads` : 'There is no leader';
@@ -67,6 +69,9 @@ function health(member, status) {
   }
   if (member.node === status.node) {
     return status.problems.length ? badge('bad', 'Not ready') : badge('good', 'Ready');
+  }
+  if (fenced(status).some((each) => each.node === member.node)) {
+    return badge('bad', 'Fenced');
   }
   const missing = silent(status).find((each) => each.node === member.node);
   const since = missing?.lastHeardTime ? ` since ${moment(missing.lastHeardTime)}` : '';
@@ -98,6 +103,7 @@ function members(cluster, status) {
       Address: (member) => member.clientAddress,
       '#Supports level': (member) => member.supportedFeatureLevel,
     }),
+    ...fenced(status).map(({ node, fault }) => notice('bad', `${node} is fenced. ${fault}`)),
     cluster.waiting && notice('wait', cluster.waiting),
     status &&
       footnote(
