@@ -77,7 +77,16 @@ backup:
   # The destination, as for "quorumkeep backup create --to". {time} expands to a timestamp.
   # Defaults to the PVC FULLNAME-backup.
   target: ""
-  # Environment variables that the target needs, as in a pod spec.
+  # Continuous backup, as a Deployment: see docs/operations/continuous-backup.md.
+  follow:
+    # s3://BUCKET/PREFIX. Empty disables it.
+    target: ""
+    # As for "quorumkeep backup follow".
+    name: main
+    baseEvery: 1d
+    keep: 3
+    replicas: 1
+  # Environment variables that either target needs, as in a pod spec.
   env: []
   # Annotations for the service account FULLNAME-backup, for example to bind a cloud role:
   # {eks.amazonaws.com/role-arn: arn:aws:iam::111122223333:role/backup}

@@ -3,17 +3,6 @@
 {{- with .Values.backup }}
 {{- $mounts := ternary list (list (dict "name" "backups" "mountPath" "/backups")) (ne .target "") }}
 {{- $step := dict "chart" $ "env" .env "mounts" $mounts }}
-apiVersion: v1
-kind: ServiceAccount
-metadata:
-  name: {{ $name }}-backup
-  labels: {{- include "quorumkeep.labels" $ | nindent 4 }}
-  {{- /* A release with reused values may not have this section yet. */}}
-  {{- with dig "serviceAccount" "annotations" dict . }}
-  annotations: {{- toYaml . | nindent 4 }}
-  {{- end }}
-automountServiceAccountToken: false
----
 apiVersion: batch/v1
 kind: CronJob
 metadata:

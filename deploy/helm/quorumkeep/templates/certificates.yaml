@@ -42,9 +42,9 @@ spec:
   usages: [digital signature, client auth]
   uris: [{{ include "quorumkeep.admin" . | quote }}]
 {{- end }}
-{{- if .Values.backup.schedule }}
+{{- if or .Values.backup.schedule (.Values.backup.follow).target }}
 ---
-# The backup job, which has no other permission.
+# The backup job and the backup follower, which have no other permission.
 apiVersion: cert-manager.io/v1
 kind: Certificate
 metadata:

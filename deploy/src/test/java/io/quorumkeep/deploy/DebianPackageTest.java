@@ -67,7 +67,8 @@ class DebianPackageTest {
 
   @Test
   void givenRemoval_whenDone_thenTheNodeStaysStopped() throws Exception {
-    assertThat(run("run --remove quorumkeep")).containsExactly("stop quorumkeep.service");
+    assertThat(run("run --remove quorumkeep"))
+        .containsExactly("stop quorumkeep.service", "stop quorumkeep-backup-follow.service");
   }
 
   /** How the service was started and stopped after the first installation. */

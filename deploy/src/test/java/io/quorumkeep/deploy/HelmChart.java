@@ -17,6 +17,7 @@ import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodSpec;
 import io.fabric8.kubernetes.api.model.Service;
 import io.fabric8.kubernetes.api.model.ServiceAccount;
+import io.fabric8.kubernetes.api.model.apps.Deployment;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.fabric8.kubernetes.api.model.autoscaling.v2.HorizontalPodAutoscaler;
 import io.fabric8.kubernetes.api.model.batch.v1.CronJob;
@@ -50,6 +51,7 @@ final class HelmChart {
           Map.entry("v1/Pod", Pod.class),
           Map.entry("v1/Service", Service.class),
           Map.entry("v1/ServiceAccount", ServiceAccount.class),
+          Map.entry("apps/v1/Deployment", Deployment.class),
           Map.entry("apps/v1/StatefulSet", StatefulSet.class),
           Map.entry("autoscaling/v2/HorizontalPodAutoscaler", HorizontalPodAutoscaler.class),
           Map.entry("batch/v1/CronJob", CronJob.class),
@@ -164,6 +166,7 @@ final class HelmChart {
       List<PodSpec> pods = new ArrayList<>();
       all(Pod.class).forEach(pod -> pods.add(pod.getSpec()));
       all(StatefulSet.class).forEach(set -> pods.add(set.getSpec().getTemplate().getSpec()));
+      all(Deployment.class).forEach(each -> pods.add(each.getSpec().getTemplate().getSpec()));
       all(CronJob.class)
           .forEach(
               job -> pods.add(job.getSpec().getJobTemplate().getSpec().getTemplate().getSpec()));

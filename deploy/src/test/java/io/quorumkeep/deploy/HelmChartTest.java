@@ -16,6 +16,7 @@ import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.PodSpec;
 import io.fabric8.kubernetes.api.model.Service;
 import io.fabric8.kubernetes.api.model.ServiceAccount;
+import io.fabric8.kubernetes.api.model.apps.Deployment;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.fabric8.kubernetes.api.model.autoscaling.v2.HorizontalPodAutoscaler;
 import io.fabric8.kubernetes.api.model.batch.v1.CronJob;
@@ -169,6 +170,23 @@ class HelmChartTest {
             .getSpec();
     assertThat(pod.getInitContainers()).isEmpty();
     assertThat(pod.getContainers().get(0).getCommand()).endsWith("--to", "elsewhere/{time}");
+  }
+
+  @Test
+  void givenOnlyContinuousBackup_whenRendered_thenTheFollowerHasItsAccountAndCertificate() {
+    HelmChart.Rendered chart =
+        HelmChart.render("single", NEWEST, Map.of("backup.follow.target", "s3://backups/keys"));
+
+    PodSpec pod = chart.all(Deployment.class).get(0).getSpec().getTemplate().getSpec();
+    assertThat(PodRules.broken(pod)).isEmpty();
+    assertThat(pod.getContainers().get(0).getCommand()).endsWith("--to", "s3://backups/keys");
+    assertThat(pod.getContainers().get(0).getArgs())
+        .containsExactly("--name=main", "--base-every=1d", "--keep=3");
+    assertThat(chart.all(CronJob.class)).isEmpty();
+    assertThat(chart.all(ServiceAccount.class))
+        .anyMatch(account -> account.getMetadata().getName().equals(pod.getServiceAccountName()));
+    assertThat(chart.all(Certificate.class))
+        .anyMatch(certificate -> certificate.getSpec().getSecretName().equals("quorumkeep-backup"));
   }
 
   /** A role in a cloud must not come to the nodes as well. */

@@ -9,6 +9,7 @@ import io.quorumkeep.node.api.PayloadLimits;
 import io.quorumkeep.node.api.auth.LoginVerifier;
 import io.quorumkeep.node.audit.checkpoint.AuditCheckpointer;
 import io.quorumkeep.node.audit.checkpoint.RollbackDetector;
+import io.quorumkeep.node.cluster.backup.BackupLogFeed;
 import io.quorumkeep.node.cluster.backup.BackupSessions;
 import io.quorumkeep.node.cluster.backup.OffsiteReporter;
 import io.quorumkeep.node.cluster.backup.OffsiteWaiters;
@@ -92,6 +93,7 @@ public final class Replica implements AutoCloseable {
   private final RequestSubmitter submitter;
   private final KeyMaterialService materials;
   private final BackupSessions backups;
+  private final BackupLogFeed backupLog;
   private final OffsiteWaiters offsiteWaiters;
   private final AuditQueries audit;
   private final RaftNode raft;
@@ -171,6 +173,7 @@ public final class Replica implements AutoCloseable {
     this.factory =
         new ReplicaServiceFactory(ports, settings, stateMachine, commands, materials, witnesses);
     this.backups = factory.newBackups();
+    this.backupLog = factory.newBackupLog(this::raft, comparator);
     this.audit = factory.newAuditQueries();
     this.members =
         factory.newMembership(listeners.removed(), () -> readiness().problems().isEmpty());
@@ -194,6 +197,7 @@ public final class Replica implements AutoCloseable {
 
     Runnable applied =
         () -> {
+          backupLog.onApplied();
           seals.poll();
           offsiteWaiters.applied();
           offsiteReporter.applied();
@@ -292,7 +296,8 @@ public final class Replica implements AutoCloseable {
                 shares,
                 seals,
                 members,
-                backups)
+                backups,
+                backupLog)
             .router(),
         submitter,
         images,
@@ -431,6 +436,7 @@ public final class Replica implements AutoCloseable {
     offsiteWaiters.stop();
     members.stop();
     backups.stop();
+    backupLog.stop();
     comparator.stop();
     commit.stop();
   }

@@ -374,6 +374,10 @@ public final class SingleNode implements AutoCloseable {
     log.hold();
   }
 
+  void purgeLog() {
+    log.purge();
+  }
+
   /** Ends {@link #holdLog}. */
   public void releaseLog() {
     threads.of(ThreadRole.GROUP_COMMIT).execute(log::release);

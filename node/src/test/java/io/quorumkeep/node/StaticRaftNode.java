@@ -5,6 +5,7 @@ import io.quorumkeep.node.cluster.formation.ClusterBootstrap;
 import io.quorumkeep.node.domain.Principal;
 import io.quorumkeep.node.domain.member.Contact;
 import io.quorumkeep.node.server.setup.ReplicaSettings;
+import io.quorumkeep.raft.CommittedLog;
 import io.quorumkeep.raft.Peer;
 import io.quorumkeep.raft.PeerChannel;
 import io.quorumkeep.raft.PeerId;
@@ -44,6 +45,11 @@ public class StaticRaftNode implements RaftNode {
   @Override
   public ReplicatedLog log() {
     return log;
+  }
+
+  @Override
+  public CommittedLog committed() {
+    return (CommittedLog) log;
   }
 
   @Override

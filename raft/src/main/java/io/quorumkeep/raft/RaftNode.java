@@ -14,6 +14,8 @@ import org.jspecify.annotations.Nullable;
 public interface RaftNode extends AutoCloseable {
   ReplicatedLog log();
 
+  CommittedLog committed();
+
   PeerChannel channel();
 
   /** Who this node is for peers that connect now. */

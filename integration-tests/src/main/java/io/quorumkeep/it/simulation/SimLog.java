@@ -12,6 +12,7 @@ import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.BiPredicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -108,6 +109,14 @@ final class SimLog {
       }
     }
     return low;
+  }
+
+  void scan(long after, long last, BiPredicate<LogPosition, ByteString> visitor) {
+    for (Committed entry : committed.subList(countUpTo(after), countUpTo(last))) {
+      if (!visitor.test(entry.position(), entry.bytes())) {
+        return;
+      }
+    }
   }
 
   long lastIndex() {

@@ -27,6 +27,7 @@ import io.quorumkeep.node.state.machine.AuditRetention;
 import io.quorumkeep.node.state.machine.ClusterStateMachine;
 import io.quorumkeep.node.state.query.history.ScanLimits;
 import io.quorumkeep.node.state.store.StoreException;
+import io.quorumkeep.raft.CommittedLog;
 import io.quorumkeep.raft.LogPosition;
 import io.quorumkeep.raft.Peer;
 import io.quorumkeep.raft.PeerChannel;
@@ -46,6 +47,7 @@ import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.BiPredicate;
 import org.jspecify.annotations.Nullable;
 
 /** One process of a node: a {@link Replica} on simulated ports, until it crashes. */
@@ -392,7 +394,7 @@ final class SimProcess {
     }
   }
 
-  private final class NodeLog implements ReplicatedLog {
+  private final class NodeLog implements ReplicatedLog, CommittedLog {
     private final List<Peer> members =
         world.plan().members().stream()
             .map(id -> new Peer(id, "peer:1", "client:1", true))
@@ -401,6 +403,15 @@ final class SimProcess {
     @Override
     public CompletableFuture<LogPosition> propose(ByteString entry) {
       return world.log().propose(node, entry);
+    }
+
+    @Override
+    public boolean scan(long after, long last, BiPredicate<LogPosition, ByteString> visitor) {
+      if (after < node.oldestCheckpoint()) {
+        return false;
+      }
+      world.log().scan(after, last, visitor);
+      return true;
     }
 
     @Override

@@ -8,11 +8,13 @@ import io.quorumkeep.node.api.operations.LocalOperation;
 import io.quorumkeep.node.api.operations.Operation;
 import io.quorumkeep.node.api.operations.OperationRouter;
 import io.quorumkeep.node.api.operations.OperationRouter.Route;
+import io.quorumkeep.node.api.operations.PolledOperation;
 import io.quorumkeep.node.api.operations.PrincipalLengthCheck;
 import io.quorumkeep.node.api.operations.RequestRejectedException;
 import io.quorumkeep.node.cluster.backup.OffsiteWaiters;
 import io.quorumkeep.node.domain.Login;
 import io.quorumkeep.node.domain.Origin;
+import io.quorumkeep.node.domain.Principal;
 import io.quorumkeep.node.domain.Rejection;
 import io.quorumkeep.node.domain.RejectionReason;
 import io.quorumkeep.node.domain.RequestId;
@@ -130,6 +132,12 @@ public final class OperationDispatcher {
     CompletableFuture<A> answer;
     try {
       PendingCall<Q, A> asking = asking(route, caller, request);
+      Principal principal = caller.origin().principal();
+      if (route.operation() instanceof PolledOperation<Q, A, D> polled
+          && polled.hasSession(principal, route.dependencies())
+          && mayPoll(route, caller.origin())) {
+        return polled.poll(request, principal, route.dependencies());
+      }
       answer =
           submit(asking)
               .thenCompose(
@@ -150,6 +158,12 @@ public final class OperationDispatcher {
       answer = CompletableFuture.failedFuture(e);
     }
     return answer.whenComplete((done, failure) -> route.schema().wipe(request));
+  }
+
+  /** Only the log can tell whether a login other than a certificate still holds. */
+  private boolean mayPoll(Route<?, ?, ?> route, Origin origin) {
+    return origin.withoutCertificate().login() == null
+        && grants.apply(origin).allow(origin.principal(), route.schema().permissions().get(0), "*");
   }
 
   /** A read may have seen entries after its own, such as newer audit records. */

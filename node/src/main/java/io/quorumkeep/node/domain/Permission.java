@@ -110,6 +110,8 @@ public enum Permission {
   /** Only names in audit records what callers do with tokens of their own. */
   LOG_IN(93, 10),
   ACCEPT_LOSS(100, 11),
+  /** To read the encrypted log for a backup archive. */
+  READ_LOG(110, 11),
   SET_OFFSITE_POLICY(120, 11),
   /** To report what a backup archive holds. */
   CONFIRM_OFFSITE(121, 11),

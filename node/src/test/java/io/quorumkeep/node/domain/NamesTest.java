@@ -257,6 +257,7 @@ class NamesTest {
             "92 LIST_CREDENTIALS",
             "93 LOG_IN",
             "100 ACCEPT_LOSS",
+            "110 READ_LOG",
             "120 SET_OFFSITE_POLICY",
             "121 CONFIRM_OFFSITE",
             "122 WAIVE_OFFSITE_POLICY",

@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * What a backup archive holds. Every segment repeats it, so one conditional put changes it
@@ -85,6 +86,68 @@ public record ArchiveCatalog(
   /** Whether a restore reaches {@link #end}. After a gap, it takes a new base. */
   public boolean isRestorableToEnd() {
     return newestBase().filter(base -> base.index() >= startIndex).isPresent();
+  }
+
+  /** A new archive, whose first base is still being written. */
+  static ArchiveCatalog startingAt(Base base) {
+    BackupDescription first = base.description();
+    return new ArchiveCatalog(
+        first.clusterId(),
+        first.index(),
+        ArchivePosition.of(first),
+        base.oldestEpoch(),
+        base.newestEpoch(),
+        List.of(),
+        List.of());
+  }
+
+  /** Leaves a gap, and continues the log after {@code base}. */
+  ArchiveCatalog skippingTo(Base base) {
+    return new ArchiveCatalog(
+        clusterId,
+        base.index(),
+        ArchivePosition.of(base.description()),
+        oldestEpoch,
+        Math.max(epoch, base.newestEpoch()),
+        bases,
+        keys);
+  }
+
+  public ArchiveCatalog withEnd(ArchivePosition next) {
+    return new ArchiveCatalog(clusterId, startIndex, next, oldestEpoch, epoch, bases, keys);
+  }
+
+  ArchiveCatalog withOldestEpoch(int oldest) {
+    return new ArchiveCatalog(clusterId, startIndex, end, oldest, epoch, bases, keys);
+  }
+
+  ArchiveCatalog withKey(EpochKey key) {
+    List<EpochKey> more = Stream.concat(keys.stream(), Stream.of(key)).toList();
+    return new ArchiveCatalog(clusterId, startIndex, end, oldestEpoch, key.epoch(), bases, more)
+        .withBases(bases);
+  }
+
+  /** Adds a base that is newer than all others. */
+  ArchiveCatalog withBase(Base base) {
+    // Another follower may have pruned segments since this base began.
+    long first = Math.max(base.firstSegment(), newestBase().map(Base::firstSegment).orElse(1L));
+    Base added = new Base(base.description(), base.keysDigest(), first);
+    return withBases(Stream.concat(bases.stream(), Stream.of(added)).toList());
+  }
+
+  /** Drops surplus bases, and those with a secret before {@code neededEpoch}. The newest stays. */
+  ArchiveCatalog retaining(int count, int neededEpoch) {
+    int first = Math.max(0, bases.size() - count);
+    while (first < bases.size() - 1 && bases.get(first).oldestEpoch() < neededEpoch) {
+      first++;
+    }
+    return withBases(bases.subList(first, bases.size()));
+  }
+
+  private ArchiveCatalog withBases(List<Base> next) {
+    int covered = next.isEmpty() ? 0 : next.get(0).newestEpoch();
+    List<EpochKey> needed = keys.stream().filter(key -> key.epoch() > covered).toList();
+    return new ArchiveCatalog(clusterId, startIndex, end, oldestEpoch, epoch, next, needed);
   }
 
   void writeTo(DataOutputStream out) throws IOException {

@@ -16,6 +16,7 @@ import java.util.stream.Collectors;
  * The layout of a continuous backup.
  *
  * <pre>
+ * id                    tells this archive from others of the same cluster
  * bases/INDEX-ID/       an ordinary backup: keys, state, manifest
  * epochs/EPOCH/DIGEST   a key object
  * log/FIRST/NUMBER      segments, a thousand to a folder

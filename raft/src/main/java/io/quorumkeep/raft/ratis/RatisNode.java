@@ -3,6 +3,7 @@ package io.quorumkeep.raft.ratis;
 
 import io.quorumkeep.common.DaemonThreads;
 import io.quorumkeep.common.Fsync;
+import io.quorumkeep.raft.CommittedLog;
 import io.quorumkeep.raft.HaltPolicy;
 import io.quorumkeep.raft.LogPosition;
 import io.quorumkeep.raft.Peer;
@@ -188,6 +189,11 @@ public final class RatisNode implements RaftNode {
   @Override
   public ReplicatedLog log() {
     return log;
+  }
+
+  @Override
+  public CommittedLog committed() {
+    return new RatisCommittedLog(division.getRaftLog(), stateMachine::loadedSnapshot);
   }
 
   @Override

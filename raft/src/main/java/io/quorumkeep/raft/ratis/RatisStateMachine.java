@@ -56,6 +56,7 @@ final class RatisStateMachine extends BaseStateMachine {
   private final SnapshotSchedule turns;
   private volatile TermIndex seen;
   private volatile long appliedIndex;
+  private volatile long loadedSnapshot;
   private volatile boolean halted;
   private volatile RaftServer.@Nullable Division division;
 
@@ -83,6 +84,7 @@ final class RatisStateMachine extends BaseStateMachine {
         new Snapshotter(stateMachine, snapshotStore, () -> division().getRaftLog(), this::halt);
     SnapshotInfo latest = snapshotStore.getLatestSnapshot();
     this.seen = latest == null ? TermIndex.INITIAL_VALUE : latest.getTermIndex();
+    this.loadedSnapshot = seen.getIndex();
     this.appliedIndex = stateMachine.applied().index();
   }
 
@@ -165,6 +167,11 @@ final class RatisStateMachine extends BaseStateMachine {
         .toList();
   }
 
+  /** The index of the snapshot that this member started with, or last installed. */
+  long loadedSnapshot() {
+    return loadedSnapshot;
+  }
+
   /** What takes and removes snapshots. */
   Snapshotter snapshots() {
     return snapshots;
@@ -208,6 +215,7 @@ final class RatisStateMachine extends BaseStateMachine {
       if (latest == null) {
         throw new IllegalStateException("no valid snapshot after one was installed");
       }
+      loadedSnapshot = latest.manifest().position().index();
       snapshotStore.restore(latest, stateMachine);
       appliedIndex = stateMachine.applied().index();
       LogPosition position = latest.manifest().position();

@@ -22,7 +22,10 @@ import java.util.Set;
 final class KeyMaterialFilter {
   /** What these give out is encrypted, but it is material all the same. */
   private static final Set<Permission> COPIES =
-      Set.of(Permission.PERMISSION_CREATE_BACKUP, Permission.PERMISSION_EXPORT_ARCHIVE);
+      Set.of(
+          Permission.PERMISSION_CREATE_BACKUP,
+          Permission.PERMISSION_READ_LOG,
+          Permission.PERMISSION_EXPORT_ARCHIVE);
 
   private KeyMaterialFilter() {}
 

@@ -157,7 +157,7 @@ class ConsoleServerTest {
         .extracting(route -> route.schema().getName())
         .containsExactlyInAnyOrder(
             ("RetrieveKey BatchRetrieveKeys GenerateRandomBytes Unseal GetImage RecoverKeyVersion"
-                    + " CreateBackup ReadBackup Encrypt Decrypt ReEncrypt GenerateDataKey"
+                    + " CreateBackup ReadBackup ReadLog Encrypt Decrypt ReEncrypt GenerateDataKey"
                     + " GenerateDataKeyPair WrapKey UnwrapKey Sign Verify GenerateMac VerifyMac"
                     + " DeriveKey AgreeKey Encapsulate Decapsulate ImportMaterial ExportKey"
                     + " Compute CreateCredential RotateCredential CreateToken")

@@ -2,11 +2,14 @@
 package io.quorumkeep.node.api.operations;
 
 import com.google.protobuf.UnsafeByteOperations;
+import io.quorumkeep.node.cluster.backup.BackupLogFeed;
 import io.quorumkeep.node.cluster.backup.BackupSessions;
 import io.quorumkeep.v1.CreateBackupRequest;
 import io.quorumkeep.v1.CreateBackupResponse;
 import io.quorumkeep.v1.ReadBackupRequest;
 import io.quorumkeep.v1.ReadBackupResponse;
+import io.quorumkeep.v1.ReadLogRequest;
+import io.quorumkeep.v1.ReadLogResponse;
 import java.util.concurrent.CompletableFuture;
 import java.util.regex.Pattern;
 
@@ -29,6 +32,15 @@ public final class BackupOperations {
         ReadBackupRequest.getDefaultInstance(),
         ReadBackupResponse.getDefaultInstance(),
         new Read());
+    return to;
+  }
+
+  public static OperationGroup<BackupLogFeed> logGroup() {
+    OperationGroup<BackupLogFeed> to = new OperationGroup<>();
+    to.add(
+        ReadLogRequest.getDefaultInstance(),
+        ReadLogResponse.getDefaultInstance(),
+        new ReadLogOperation());
     return to;
   }
 

@@ -83,6 +83,7 @@ public final class OperationRegistry implements RequestReader {
             AuditOperations.group(),
             MemberOperations.group(),
             BackupOperations.group(),
+            BackupOperations.logGroup(),
             CheckpointOperations.group(),
             EvidenceOperations.group())
         .forEach(group -> group.declarations().forEach(all::add));

@@ -22,6 +22,7 @@ import io.quorumkeep.node.api.operations.SealOperations;
 import io.quorumkeep.node.api.operations.TokenOperations;
 import io.quorumkeep.node.audit.checkpoint.AuditCheckpointer;
 import io.quorumkeep.node.audit.checkpoint.ProofQueries;
+import io.quorumkeep.node.cluster.backup.BackupLogFeed;
 import io.quorumkeep.node.cluster.backup.BackupSessions;
 import io.quorumkeep.node.cluster.membership.MembershipServices;
 import io.quorumkeep.node.keys.material.CredentialSecretDeriver;
@@ -53,7 +54,8 @@ public record OperationBindings(
     UnsealShareCollector shares,
     SealCoordinator seals,
     MembershipServices roster,
-    BackupSessions backups) {
+    BackupSessions backups,
+    BackupLogFeed backupLog) {
 
   public OperationRouter router() {
     KeyValueStore store = ports.store();
@@ -87,6 +89,7 @@ public record OperationBindings(
         .bind(
             MemberOperations.group(), new MemberOperations.Dependencies(cluster, roster.changes()))
         .bind(BackupOperations.group(), backups)
+        .bind(BackupOperations.logGroup(), backupLog)
         .bind(
             CheckpointOperations.group(),
             new CheckpointOperations.Dependencies(proofs, checkpointer))

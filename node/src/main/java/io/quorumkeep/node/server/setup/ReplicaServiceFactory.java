@@ -3,6 +3,7 @@ package io.quorumkeep.node.server.setup;
 
 import io.quorumkeep.node.audit.checkpoint.AuditCheckpointer;
 import io.quorumkeep.node.audit.checkpoint.RollbackDetector;
+import io.quorumkeep.node.cluster.backup.BackupLogFeed;
 import io.quorumkeep.node.cluster.backup.BackupSessions;
 import io.quorumkeep.node.cluster.backup.OffsiteReporter;
 import io.quorumkeep.node.cluster.backup.OffsiteWaiters;
@@ -24,6 +25,7 @@ import io.quorumkeep.node.runtime.time.Scheduler;
 import io.quorumkeep.node.runtime.time.ThreadRole;
 import io.quorumkeep.node.state.commit.GroupCommit;
 import io.quorumkeep.node.state.commit.InternalCommands;
+import io.quorumkeep.node.state.commit.confirm.Confirmations;
 import io.quorumkeep.node.state.commit.confirm.ReplicaComparator;
 import io.quorumkeep.node.state.machine.ClusterStateMachine;
 import io.quorumkeep.node.state.query.AuditQueries;
@@ -59,16 +61,26 @@ public record ReplicaServiceFactory(
   }
 
   public BackupSessions newBackups() {
-    return new BackupSessions(
-        new BackupSessions.Dependencies(
-            settings.node(),
-            settings.place().cluster(),
-            ports.store(),
-            ports.vault().secrets(),
-            ports.sealer(),
-            ports.entropy(),
-            thread(ThreadRole.BACKUP),
-            ports.halt()));
+    return new BackupSessions(backupDependencies());
+  }
+
+  public BackupLogFeed newBackupLog(Supplier<RaftNode> raft, Confirmations confirmations) {
+    return new BackupLogFeed(
+        backupDependencies(),
+        new BackupLogFeed.Source(stateMachine, () -> raft.get().committed(), confirmations::await),
+        ports.time());
+  }
+
+  private BackupSessions.Dependencies backupDependencies() {
+    return new BackupSessions.Dependencies(
+        settings.node(),
+        settings.place().cluster(),
+        ports.store(),
+        ports.vault().secrets(),
+        ports.sealer(),
+        ports.entropy(),
+        thread(ThreadRole.BACKUP),
+        ports.halt());
   }
 
   public MembershipServices newMembership(Runnable removed, BooleanSupplier serving) {

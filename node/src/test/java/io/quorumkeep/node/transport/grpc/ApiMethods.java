@@ -14,6 +14,7 @@ import io.grpc.MethodDescriptor;
 import io.grpc.ServiceDescriptor;
 import io.grpc.stub.ClientCalls;
 import io.grpc.stub.StreamObserver;
+import io.quorumkeep.node.SingleNode;
 import io.quorumkeep.v1.AcceptCustodyRequest;
 import io.quorumkeep.v1.AcceptLossRequest;
 import io.quorumkeep.v1.ActivateKeyRequest;
@@ -75,6 +76,7 @@ import io.quorumkeep.v1.ProveUseRequest;
 import io.quorumkeep.v1.RaiseFeatureLevelRequest;
 import io.quorumkeep.v1.ReactivateKeyRequest;
 import io.quorumkeep.v1.ReadBackupRequest;
+import io.quorumkeep.v1.ReadLogRequest;
 import io.quorumkeep.v1.RecordDrillRequest;
 import io.quorumkeep.v1.RecordRootKeyRequest;
 import io.quorumkeep.v1.RemoveMemberRequest;
@@ -266,6 +268,12 @@ public final class ApiMethods {
 
   private static Map<String, Message> offsite() {
     return Map.of(
+        "ReadLog",
+        ReadLogRequest.newBuilder()
+            .setClusterId(SingleNode.CLUSTER_ID)
+            .setAuditHead("0".repeat(64))
+            .setEpoch(1)
+            .build(),
         "SetOffsitePolicy",
         SetOffsitePolicyRequest.getDefaultInstance(),
         "ConfirmOffsite",

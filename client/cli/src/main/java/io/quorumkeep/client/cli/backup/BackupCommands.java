@@ -46,12 +46,13 @@ public final class BackupCommands {
             .flag("--rate", "MIB", "The maximum read rate, in MiB per second. Default: no limit.")
             .field("--reason", CommonHelp.WHY)
             .does(invocation -> new BackupWriter(invocation).write()),
+        FollowCommand.command(),
         RecoveryKeyFlags.addTo(
             CliCommand.of(
                     "verify",
                     "Verifies the integrity of a backup. With the recovery key, also decrypts"
                         + " all of it.",
-                    "Works offline.")
+                    "For a backup archive, checks that the log is continuous. Works offline.")
                 .argument("BACKUP", BACKUP)
                 .does(BackupCommands::verify)),
         RecoveryKeyFlags.addTo(
@@ -95,7 +96,11 @@ public final class BackupCommands {
   }
 
   private static ExitCode verify(CommandContext invocation) throws IOException {
-    BackupFiles files = new BackupFiles(BackupLocations.at(invocation.argument(0)));
+    BackupArchive archive = new BackupArchive(BackupLocations.at(invocation.argument(0)));
+    if (archive.exists()) {
+      return VerifyArchiveCommand.run(invocation, archive);
+    }
+    BackupFiles files = new BackupFiles(archive.store());
     BackupDescription description = verify(invocation, files);
     boolean opens = invocation.has("--recovery-key") || invocation.has("--share");
     if (opens) {

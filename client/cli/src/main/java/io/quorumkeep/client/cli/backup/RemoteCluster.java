@@ -1,0 +1,126 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorumkeep.client.cli.backup;
+
+import com.google.protobuf.Message;
+import io.grpc.MethodDescriptor;
+import io.quorumkeep.backup.Folder;
+import io.quorumkeep.backup.FollowedCluster;
+import io.quorumkeep.client.ErrorCode;
+import io.quorumkeep.client.QuorumkeepException;
+import io.quorumkeep.client.admin.QuorumkeepAdmin;
+import io.quorumkeep.v1.BackupServiceGrpc;
+import io.quorumkeep.v1.ConfirmOffsiteRequest;
+import io.quorumkeep.v1.ConfirmOffsiteResponse;
+import io.quorumkeep.v1.CreateBackupRequest;
+import io.quorumkeep.v1.CreateBackupResponse;
+import io.quorumkeep.v1.OffsiteServiceGrpc;
+import io.quorumkeep.v1.ReadLogRequest;
+import io.quorumkeep.v1.ReadLogResponse;
+import java.io.IOException;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/** Connects a backup follower to a real cluster. */
+final class RemoteCluster implements FollowedCluster {
+  /** Longer than a node holds a poll. */
+  private static final long HEDGE_MILLIS = 700;
+
+  private static final int MAX_HEDGES = 2;
+  private static final Set<ErrorCode> PERMANENT =
+      Set.of(
+          ErrorCode.PERMISSION_DENIED,
+          ErrorCode.UNAUTHENTICATED,
+          ErrorCode.INVALID_ARGUMENT,
+          ErrorCode.FAILED_PRECONDITION,
+          ErrorCode.ALREADY_EXISTS,
+          ErrorCode.UNIMPLEMENTED);
+
+  private final QuorumkeepAdmin admin;
+  private final BackupDownload download;
+  private final Executor background;
+  private volatile @Nullable QuorumkeepException refusal;
+
+  RemoteCluster(QuorumkeepAdmin admin, long bytesPerSecond, Executor background) {
+    this.admin = admin;
+    this.download = new BackupDownload(admin, bytesPerSecond, (bytes, fraction) -> {});
+    this.background = background;
+  }
+
+  /** Throws if the cluster has refused a request that retrying would not help. */
+  void throwIfRefused() {
+    QuorumkeepException found = refusal;
+    if (found != null) {
+      throw found;
+    }
+  }
+
+  @Override
+  public CompletableFuture<ReadLogResponse> readLog(ReadLogRequest request) {
+    return call(BackupServiceGrpc.getReadLogMethod(), request, MAX_HEDGES);
+  }
+
+  @Override
+  public CompletableFuture<ConfirmOffsiteResponse> confirm(ConfirmOffsiteRequest request) {
+    return call(OffsiteServiceGrpc.getConfirmOffsiteMethod(), request, MAX_HEDGES);
+  }
+
+  @Override
+  public CompletableFuture<CreateBackupResponse> createBackup() {
+    CreateBackupRequest request =
+        CreateBackupRequest.newBuilder().setReason("base of a continuous backup").build();
+    return call(BackupServiceGrpc.getCreateBackupMethod(), request, 0);
+  }
+
+  @Override
+  public CompletableFuture<?> copyBackup(CreateBackupResponse backup, Folder target) {
+    return CompletableFuture.runAsync(
+        () -> {
+          try {
+            download.writeTo(target, backup);
+          } catch (IOException e) {
+            throw new CompletionException(e);
+          }
+        },
+        background);
+  }
+
+  private <Q extends Message, A extends Message> CompletableFuture<A> call(
+      MethodDescriptor<Q, A> method, Q request, int hedges) {
+    CompletableFuture<A> result = new CompletableFuture<>();
+    send(() -> admin.callAsync(method, request), result, hedges);
+    return result;
+  }
+
+  /** Repeats a slow request at the next node, so that new keys do not wait for one that hangs. */
+  private <A> void send(
+      Supplier<CompletableFuture<A>> call, CompletableFuture<A> result, int hedges) {
+    if (result.isDone()) {
+      return;
+    }
+    CompletableFuture<A> attempt = call.get();
+    var unused =
+        attempt.whenComplete(
+            (response, failure) -> {
+              if (failure == null) {
+                result.complete(response);
+                return;
+              }
+              if (failure instanceof QuorumkeepException refused
+                  && !refused.retryable()
+                  && PERMANENT.contains(refused.code())) {
+                refusal = refused;
+              }
+              result.completeExceptionally(failure);
+            });
+    var unusedCancel = result.whenComplete((response, failure) -> attempt.cancel(false));
+    if (hedges > 0) {
+      CompletableFuture.delayedExecutor(HEDGE_MILLIS, TimeUnit.MILLISECONDS, Runnable::run)
+          .execute(() -> send(call, result, hedges - 1));
+    }
+  }
+}

@@ -1,0 +1,250 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorumkeep.node;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.quorumkeep.backup.ArchiveCatalog;
+import io.quorumkeep.backup.ArchivePosition;
+import io.quorumkeep.backup.ArchiveSegment;
+import io.quorumkeep.backup.ArchiveVerifier;
+import io.quorumkeep.backup.BackupArchive;
+import io.quorumkeep.backup.DirectoryFolder;
+import io.quorumkeep.node.api.ApiException;
+import io.quorumkeep.node.cluster.backup.BackupArchiveReplay;
+import io.quorumkeep.node.crypto.EpochSecrets;
+import io.quorumkeep.node.crypto.SecretBytes;
+import io.quorumkeep.node.domain.Principal;
+import io.quorumkeep.node.server.setup.ReplicaSettings;
+import io.quorumkeep.node.state.store.InMemoryKeyValueStore;
+import io.quorumkeep.node.state.store.StateReader;
+import io.quorumkeep.v1.CreateGrantRequest;
+import io.quorumkeep.v1.CreateKeyRequest;
+import io.quorumkeep.v1.Effect;
+import io.quorumkeep.v1.KeyAlgorithm;
+import io.quorumkeep.v1.Permission;
+import io.quorumkeep.v1.ReadLogRequest;
+import io.quorumkeep.v1.RevokeGrantRequest;
+import io.quorumkeep.v1.SealRequest;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Locale;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** A real follower, node and directory. */
+class BackupFollowerTest {
+  private final SingleNode node = SingleNode.start();
+  private final Path root;
+  private final BackupArchive archive;
+  private final FollowerFixture follower;
+  private int keys;
+
+  BackupFollowerTest(@TempDir Path directory) throws IOException {
+    root = Files.createDirectory(directory.resolve("archive"));
+    archive = new BackupArchive(new DirectoryFolder(root));
+    follower = newFollower(2);
+    follower.catchUp();
+  }
+
+  @AfterEach
+  void stopNode() {
+    node.close();
+  }
+
+  @Test
+  void givenNoTimePasses_whenKeyIsCreatedAndClusterSealed_thenBothReachTheArchive()
+      throws IOException {
+    follower.pace = Duration.ZERO;
+    createKey();
+    follower.catchUp();
+    follower.call(SingleNode.ADMIN, SealRequest.newBuilder().setReason("test").build()).join();
+    follower.catchUp();
+
+    assertRestoresEverything();
+  }
+
+  @Test
+  void givenIdleCluster_whenFollowed_thenNoAuditRecordIsAdded() throws IOException {
+    long records = node.auditSequence();
+    writeSegments(follower, 5);
+
+    assertThat(node.auditSequence()).isEqualTo(records);
+  }
+
+  @Test
+  void givenPurgedLog_whenFollowerDiesDuringTheNewBase_thenOnlyItsSuccessorConfirms()
+      throws IOException {
+    long before = node.auditSequence();
+    createKey();
+    node.purgeLog();
+    FollowerFixture dying = newFollower(2);
+    dying.baseGate = new CompletableFuture<>();
+    writeSegments(dying, 3);
+    assertThat(dying.confirmedSequence).hasValue(before);
+
+    FollowerFixture next = newFollower(2);
+    next.catchUp();
+    next.runUntil(() -> archive.store().child("bases").children().size() == 2);
+
+    assertThat(ArchiveVerifier.verify(archive).ranges()).hasSize(2);
+    assertRestoresEverything();
+  }
+
+  @Test
+  void givenDirectoryThatIsAway_whenItReturns_thenFollowingResumes() throws IOException {
+    Path away = Files.move(root, root.resolveSibling("away"));
+    createKey();
+    follower.runUntil(() -> follower.log.toString().contains("cannot write to"));
+    assertThat(root).doesNotExist();
+    assertThat(follower.confirmedSequence).hasValueLessThan(node.auditSequence());
+
+    Files.move(away, root);
+    follower.catchUp();
+
+    assertRestoresEverything();
+  }
+
+  @Test
+  void givenTwoFollowers_whenTheyTakeTurns_thenThereIsOneChain() throws IOException {
+    FollowerFixture second = newFollower(2);
+    for (FollowerFixture each : List.of(second, follower, second, follower)) {
+      createKey();
+      each.catchUp();
+    }
+
+    assertRestoresEverything();
+  }
+
+  @Test
+  void givenPausedFollowerWhoseNextSegmentWasPruned_whenArchiveIsClosed_thenItIsFenced()
+      throws IOException {
+    Path next = segment(archive.requireHead().number() + 1);
+    FollowerFixture second = newFollower(1);
+    writeSegments(second, 2);
+    node.advance(Duration.ofDays(2));
+    second.runUntil(() -> Files.notExists(next));
+    second.catchUp();
+    assertRestoresEverything();
+    archive.close("successor");
+    createKey();
+
+    assertThatThrownBy(follower::catchUp).hasMessageContaining("closed by a restore (successor)");
+    assertThatThrownBy(second::catchUp).hasMessageContaining("closed by a restore");
+    assertThat(follower.confirmedSequence).hasValueLessThan(node.auditSequence());
+  }
+
+  @Test
+  void givenArchiveOfAnotherClusterOrHistory_whenFollowed_thenRefused() throws IOException {
+    createKey();
+    ArchivePosition end = archive.requireHead().catalog().end();
+    appendCatalog(
+        SingleNode.CLUSTER_ID,
+        new ArchivePosition(end.index(), end.time(), end.auditSequence(), "0".repeat(64)));
+    assertThatThrownBy(newFollower(2)::catchUp).hasMessageContaining("rolled back");
+
+    appendCatalog(new UUID(1, 1).toString(), end);
+    assertThatThrownBy(newFollower(2)::catchUp).hasMessageContaining("belongs to cluster");
+  }
+
+  @Test
+  void givenDamagedSegment_whenVerified_thenItIsNamed() throws IOException {
+    writeSegments(follower, 2);
+    ArchiveSegment second = archive.segment(2);
+    byte[] bytes = Files.readAllBytes(segment(2));
+    bytes[bytes.length / 2] ^= 1;
+    Files.write(segment(2), bytes);
+    assertThatThrownBy(() -> ArchiveVerifier.verify(archive)).hasMessageEndingWith("2 is corrupt");
+
+    Files.delete(segment(2));
+    assertThatThrownBy(() -> ArchiveVerifier.verify(archive)).hasMessageEndingWith("2 is missing");
+
+    archive.put(new ArchiveSegment(2, "", second.catalog(), "", second.chunk()));
+    assertThatThrownBy(() -> ArchiveVerifier.verify(archive)).hasMessageContaining("the chain");
+  }
+
+  @Test
+  void givenPollingSession_whenGrantIsRevoked_thenTheNextReadIsDeniedAndAudited() {
+    Principal reader = new Principal("spiffe://quorumkeep.test/reader");
+    CreateGrantRequest.Builder grant =
+        CreateGrantRequest.newBuilder()
+            .setGrantId("reader")
+            .setEffect(Effect.EFFECT_ALLOW)
+            .setPrincipal(reader.uri())
+            .setResource("*")
+            .addPermissions(Permission.PERMISSION_READ_LOG);
+    follower.call(SingleNode.ADMIN, grant.build()).join();
+    ReadLogRequest read =
+        ReadLogRequest.newBuilder()
+            .setClusterId(SingleNode.CLUSTER_ID)
+            .setAuditHead("0".repeat(64))
+            .setEpoch(1)
+            .build();
+    long before = node.auditSequence();
+    follower.call(reader, read).join();
+    follower.call(reader, read).join();
+    assertThat(node.auditSequence()).isEqualTo(before + 1);
+
+    follower
+        .call(SingleNode.ADMIN, RevokeGrantRequest.newBuilder().setName("grants/reader").build())
+        .join();
+
+    assertThatThrownBy(follower.call(reader, read)::join).hasCauseInstanceOf(ApiException.class);
+    assertThat(node.auditSequence()).isEqualTo(before + 3);
+  }
+
+  private FollowerFixture newFollower(int keepBases) {
+    return new FollowerFixture(node, archive.store(), keepBases);
+  }
+
+  private void createKey() {
+    follower
+        .call(
+            SingleNode.ADMIN,
+            CreateKeyRequest.newBuilder()
+                .setAlgorithm(KeyAlgorithm.KEY_ALGORITHM_AES_256)
+                .setParent("namespaces/pay")
+                .setKeyId("key-" + keys++)
+                .build())
+        .join();
+  }
+
+  private void writeSegments(FollowerFixture writer, int count) throws IOException {
+    long last = archive.requireHead().number() + count;
+    writer.runUntil(() -> archive.requireHead().number() >= last);
+  }
+
+  private Path segment(long number) {
+    return root.resolve(
+        String.format(Locale.ROOT, "log/%016d/%016d", number / 1000 * 1000, number));
+  }
+
+  private void appendCatalog(String clusterId, ArchivePosition end) throws IOException {
+    ArchiveSegment head = archive.requireHead();
+    ArchiveCatalog catalog =
+        new ArchiveCatalog(clusterId, 0, end, 1, 1, head.catalog().bases(), List.of());
+    archive.put(new ArchiveSegment(head.number() + 1, head.digest(), catalog, "", null));
+  }
+
+  private void assertRestoresEverything() throws IOException {
+    BackupArchiveReplay replay =
+        new BackupArchiveReplay(
+            archive,
+            ArchiveVerifier.verify(archive).head(),
+            keys -> SecretBytes.takeOwnership(SingleNode.RECOVERY.open(keys).orElseThrow()),
+            ReplicaSettings.rulesOfThisBuild(),
+            line -> {});
+    try (InMemoryKeyValueStore store = new InMemoryKeyValueStore();
+        EpochSecrets secrets = new EpochSecrets()) {
+      replay.restore(store, secrets);
+      assertThat(new StateReader(store).cluster().auditHead())
+          .isEqualTo(new StateReader(node.store()).cluster().auditHead());
+    }
+  }
+}

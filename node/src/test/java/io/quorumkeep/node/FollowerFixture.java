@@ -1,0 +1,125 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorumkeep.node;
+
+import static org.awaitility.Awaitility.await;
+
+import com.google.protobuf.Message;
+import io.quorumkeep.backup.BackupDescription;
+import io.quorumkeep.backup.BackupFiles;
+import io.quorumkeep.backup.BackupFollower;
+import io.quorumkeep.backup.Folder;
+import io.quorumkeep.backup.FollowedCluster;
+import io.quorumkeep.backup.ObjectStore;
+import io.quorumkeep.common.Hashing;
+import io.quorumkeep.node.api.ApiGateway;
+import io.quorumkeep.node.domain.Origin;
+import io.quorumkeep.node.domain.Principal;
+import io.quorumkeep.v1.ConfirmOffsiteRequest;
+import io.quorumkeep.v1.ConfirmOffsiteResponse;
+import io.quorumkeep.v1.CreateBackupRequest;
+import io.quorumkeep.v1.CreateBackupResponse;
+import io.quorumkeep.v1.ReadBackupRequest;
+import io.quorumkeep.v1.ReadBackupResponse;
+import io.quorumkeep.v1.ReadLogRequest;
+import io.quorumkeep.v1.ReadLogResponse;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.UUID;
+import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicLong;
+
+/** A real backup follower of a {@link SingleNode}, which runs only while a test steps it. */
+final class FollowerFixture implements FollowedCluster {
+  private static final Duration TIMEOUT = Duration.ofSeconds(30);
+
+  final List<String> log = new ArrayList<>();
+  final AtomicLong confirmedSequence = new AtomicLong();
+
+  /** A base is not complete before this is. */
+  CompletableFuture<?> baseGate = CompletableFuture.completedFuture(null);
+
+  /** The time that passes with each step. */
+  Duration pace = Duration.ofSeconds(11);
+
+  private final SingleNode node;
+  private final ApiGateway gateway;
+  private final BackupFollower follower;
+  private Instant now = Instant.EPOCH;
+
+  FollowerFixture(SingleNode node, ObjectStore store, int keepBases) {
+    this.node = node;
+    this.gateway = node.gateway();
+    this.follower =
+        new BackupFollower(
+            new BackupFollower.Ports(store, this, () -> now, Runnable::run, () -> {}, log::add),
+            new BackupFollower.Settings(
+                "main", UUID.randomUUID().toString(), Duration.ofDays(1), keepBases));
+  }
+
+  void runUntil(Callable<Boolean> condition) {
+    await()
+        .pollInSameThread()
+        .pollInterval(Duration.ofMillis(1))
+        .atMost(TIMEOUT)
+        .until(
+            () -> {
+              now = now.plus(pace);
+              follower.step();
+              return condition.call();
+            });
+  }
+
+  void catchUp() {
+    runUntil(() -> confirmedSequence.get() == node.auditSequence());
+  }
+
+  <A extends Message> CompletableFuture<A> call(Principal caller, Message request) {
+    return gateway.<A, A>answer(new Origin(caller, "test"), TIMEOUT, request, response -> response);
+  }
+
+  @Override
+  public CompletableFuture<ReadLogResponse> readLog(ReadLogRequest request) {
+    return call(SingleNode.ADMIN, request);
+  }
+
+  @Override
+  public CompletableFuture<CreateBackupResponse> createBackup() {
+    return call(SingleNode.ADMIN, CreateBackupRequest.getDefaultInstance());
+  }
+
+  @Override
+  public CompletableFuture<?> copyBackup(CreateBackupResponse backup, Folder target) {
+    ReadBackupRequest first = ReadBackupRequest.newBuilder().setBackup(backup.getBackup()).build();
+    byte[] part =
+        this.<ReadBackupResponse>call(SingleNode.ADMIN, first).join().getContent().toByteArray();
+    byte[] state =
+        ByteBuffer.allocate(Integer.BYTES + part.length).putInt(part.length).put(part).array();
+    byte[] keys = backup.getSealedKeys().toByteArray();
+    String manifest =
+        BackupFiles.manifestOf(
+            BackupDescription.parse(backup.getDescription()),
+            Hashing.sha256(keys),
+            Hashing.sha256(state));
+    try {
+      target.write(BackupFiles.KEYS, out -> out.write(keys));
+      target.write(BackupFiles.STATE, out -> out.write(state));
+      target.write(
+          BackupFiles.MANIFEST, out -> out.write(manifest.getBytes(StandardCharsets.UTF_8)));
+      return baseGate;
+    } catch (IOException e) {
+      return CompletableFuture.failedFuture(e);
+    }
+  }
+
+  @Override
+  public CompletableFuture<ConfirmOffsiteResponse> confirm(ConfirmOffsiteRequest request) {
+    confirmedSequence.accumulateAndGet(request.getAuditSequence(), Math::max);
+    return call(SingleNode.ADMIN, request);
+  }
+}

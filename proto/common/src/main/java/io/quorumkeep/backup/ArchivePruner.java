@@ -1,0 +1,112 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorumkeep.backup;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.Objects;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * Deletes what the catalog no longer lists, in the background. An outdated catalog is safe to use:
+ * what it has dropped never returns, and nothing newer than its newest base is touched.
+ */
+final class ArchivePruner {
+  private static final Duration MAX_BACKOFF = Duration.ofSeconds(30);
+
+  /** Catches what another follower wrote late. */
+  private static final Duration INTERVAL = Duration.ofMinutes(10);
+
+  private static final Pattern BASE_NAME = Pattern.compile("([0-9]{16})-[0-9a-f]{16}");
+
+  private final BackupArchive archive;
+  private final InstantSource clock;
+  private final FollowerTask<List<ArchiveCatalog.Base>> secrets;
+  private final FollowerTask<Long> segments;
+  private List<ArchiveCatalog.Base> retained = List.of();
+  private Instant due = Instant.MIN;
+  private long firstSegment;
+
+  ArchivePruner(BackupArchive archive, BackupFollower.Ports ports) {
+    this.archive = archive;
+    this.clock = ports.clock();
+    this.secrets = new FollowerTask<>("destroy old bases and key objects", MAX_BACKOFF, ports);
+    this.segments = new FollowerTask<>("delete old segments", MAX_BACKOFF, ports);
+  }
+
+  /** The store holds no secret of an earlier epoch; 0 if that was not checked yet. */
+  int oldestEpoch() {
+    return retained.isEmpty() ? 0 : retained.get(0).oldestEpoch();
+  }
+
+  /** For a base that another follower's has superseded. */
+  void runSoon() {
+    due = Instant.MIN;
+  }
+
+  /** Segments are a task of their own, so that an erasure does not wait for thousands of them. */
+  void step(List<ArchiveCatalog.Base> bases) {
+    List<ArchiveCatalog.Base> done = secrets.poll();
+    if (done != null) {
+      retained = done;
+      due = clock.instant().plus(INTERVAL);
+    }
+    if (secrets.isReady()
+        && !bases.isEmpty()
+        && (!bases.equals(retained) || clock.instant().isAfter(due))) {
+      secrets.start(secrets.inBackground(() -> destroyAllBut(bases)));
+    }
+    firstSegment = Objects.requireNonNullElse(segments.poll(), firstSegment);
+    long first = retained.isEmpty() ? 0 : retained.get(0).firstSegment();
+    if (segments.isReady() && first > firstSegment) {
+      segments.start(segments.inBackground(() -> deleteSegmentsBefore(first)));
+    }
+  }
+
+  private List<ArchiveCatalog.Base> destroyAllBut(List<ArchiveCatalog.Base> bases)
+      throws IOException {
+    long newest = bases.get(bases.size() - 1).index();
+    ObjectStore folders = archive.store().child(BackupArchive.BASES);
+    for (String name : folders.retainedChildren()) {
+      Matcher parts = BASE_NAME.matcher(name);
+      if (parts.matches()
+          && Long.parseLong(parts.group(1)) <= newest
+          && bases.stream().noneMatch(base -> base.name().equals(name))) {
+        destroyBase(folders.child(name));
+      }
+    }
+    ObjectStore epochs = archive.store().createChild(BackupArchive.EPOCHS);
+    for (long epoch : BackupArchive.numbers(epochs.retainedChildren())) {
+      if (epoch <= bases.get(0).newestEpoch()) {
+        ObjectStore folder = epochs.child(BackupArchive.padded(epoch));
+        folder.destroyAll("");
+        folder.remove();
+      }
+    }
+    return bases;
+  }
+
+  static void destroyBase(ObjectStore folder) throws IOException {
+    folder.abandon(BackupFiles.STATE);
+    folder.destroyAll(BackupFiles.KEYS);
+    folder.remove();
+  }
+
+  private long deleteSegmentsBefore(long first) throws IOException {
+    List<String> folders = archive.store().child(BackupArchive.LOG).children();
+    for (long start : BackupArchive.numbers(folders).headSet(first)) {
+      ObjectStore folder = archive.folderOf(start);
+      if (start + BackupArchive.SEGMENTS_PER_FOLDER <= first) {
+        folder.remove();
+      } else {
+        for (long number : BackupArchive.numbers(folder.files()).headSet(first)) {
+          folder.destroy(BackupArchive.padded(number));
+        }
+      }
+    }
+    return first;
+  }
+}

@@ -1,0 +1,123 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorumkeep.backup;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.NoSuchFileException;
+import java.util.Optional;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/** Appends to the chain of a backup archive, which other writers may be appending to as well. */
+final class ArchiveWriter {
+  private static final String ID = "id";
+  private static final int MAX_ID_BYTES = 64;
+
+  private final BackupArchive archive;
+  private final String newId;
+  private String id = "";
+  private @Nullable ArchiveSegment head;
+  private boolean current;
+
+  ArchiveWriter(BackupArchive archive, String newId) {
+    this.archive = archive;
+    this.newId = newId;
+  }
+
+  String id() {
+    return id;
+  }
+
+  /** The last segment known to be durable; 0 if there is none. */
+  long segments() {
+    return head == null ? 0 : head.number();
+  }
+
+  /** The catalog in that segment. */
+  @Nullable ArchiveCatalog catalog() {
+    return head == null ? null : head.catalog();
+  }
+
+  /** Reads the head, unless the last append is known to have written it. */
+  void refresh() throws IOException {
+    if (current) {
+      return;
+    }
+    ArchiveSegment last = readHead();
+    if (last != null && last.isClosingMarker()) {
+      throw new BackupException(
+          "the archive "
+              + archive.store()
+              + " was closed by a restore ("
+              + last.successor()
+              + "); shut the old cluster down, and follow its successor to a new location");
+    }
+    if ((last == null ? 0 : last.number()) < segments()) {
+      throw new IOException("segment " + segments() + " has disappeared from " + archive.store());
+    }
+    if (id.isEmpty()) {
+      id = identify();
+    }
+    if (last != null) {
+      if (!last.catalog().bases().isEmpty() && !hasNewestBase(last.catalog())) {
+        throw new IOException("the newest base has disappeared from " + archive.store());
+      }
+      archive.folderOf(last.number()).sync();
+    }
+    head = last;
+    current = true;
+  }
+
+  private @Nullable ArchiveSegment readHead() throws IOException {
+    try {
+      return archive.head().orElse(null);
+    } catch (BackupException e) {
+      // It was listed a moment ago, so the store has gone away, or it was just pruned.
+      if (e.getCause() instanceof NoSuchFileException missing) {
+        throw missing;
+      }
+      throw e;
+    }
+  }
+
+  /** Also proves that the store honors conditional puts: fencing depends on them. */
+  private String identify() throws IOException {
+    ObjectStore store = archive.store();
+    Set<String> files = store.files();
+    if (files.contains(BackupFiles.MANIFEST)) {
+      throw new BackupException(store + " holds a single backup; choose a new location");
+    }
+    if (!files.contains(ID)) {
+      store.putIfAbsent(ID, newId.getBytes(StandardCharsets.US_ASCII));
+    }
+    byte[] stored = store.get(ID, MAX_ID_BYTES);
+    if (store.putIfAbsent(ID, stored)) {
+      throw new BackupException(
+          store + " ignores conditional writes (If-None-Match); use a server that supports them");
+    }
+    return new String(stored, StandardCharsets.US_ASCII);
+  }
+
+  /** Tries to append a segment. If another writer was first, {@link #catalog} is that writer's. */
+  void append(ArchiveCatalog next, @Nullable LogChunk chunk) throws IOException {
+    ArchiveSegment before = head;
+    ArchiveSegment segment =
+        new ArchiveSegment(segments() + 1, before == null ? "" : before.digest(), next, "", chunk);
+    current = false;
+    // After a long pause, the number may be free because it was pruned. Bases are pruned first.
+    if (archive.put(segment) && before != null && hasNewestBase(before.catalog())) {
+      head = segment;
+      current = true;
+    }
+    refresh();
+  }
+
+  private boolean hasNewestBase(ArchiveCatalog catalog) throws IOException {
+    Optional<ArchiveCatalog.Base> base = catalog.newestBase();
+    try {
+      return base.isPresent() && archive.folderOf(base.get()).size(BackupFiles.KEYS) > 0;
+    } catch (NoSuchFileException e) {
+      return false;
+    }
+  }
+}

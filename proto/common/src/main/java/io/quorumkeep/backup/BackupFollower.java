@@ -1,0 +1,230 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorumkeep.backup;
+
+import com.google.protobuf.ByteString;
+import io.quorumkeep.v1.ConfirmOffsiteRequest;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.Objects;
+import java.util.concurrent.Executor;
+import java.util.function.Consumer;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Keeps a backup archive up to date, and confirms to the cluster what it holds.
+ *
+ * <p>It is a step machine without threads, clocks or randomness of its own, so the simulation runs
+ * it as it is. All of its durable state is in the archive. It confirms only what the catalog of a
+ * durable segment says, so it may die at any point, and several may run at once.
+ */
+public final class BackupFollower {
+  /** Every segment lists all bases. */
+  public static final int MAX_BASES = 32;
+
+  private static final int MAX_REPORTED_EPOCHS = 64;
+  private static final Duration TICK = Duration.ofMillis(100);
+  private static final Duration MAX_BACKOFF = Duration.ofSeconds(1);
+
+  private final Ports ports;
+  private final Settings settings;
+  private final ArchiveWriter writer;
+  private final LogShipper shipper;
+  private final BaseBackupJob baseJob;
+  private final ArchivePruner pruner;
+  private final FollowerTask<Void> write;
+  private final FollowerTask<Confirmed> confirm;
+  private Confirmed confirmed = new Confirmed(0, 0);
+
+  /**
+   * The follower's environment.
+   *
+   * @param clock only measures intervals, and must not run backward
+   * @param background runs slow work on the store, up to three tasks at a time
+   * @param wake asks for a step soon. It is called from any thread, and also during a step
+   * @param log takes lines for the operator
+   */
+  public record Ports(
+      ObjectStore store,
+      FollowedCluster cluster,
+      InstantSource clock,
+      Executor background,
+      Runnable wake,
+      Consumer<String> log) {}
+
+  /**
+   * The follower's configuration.
+   *
+   * @param name what the cluster calls the archive
+   * @param newArchiveId random; used if the archive is new
+   * @param baseInterval in log time
+   */
+  public record Settings(String name, String newArchiveId, Duration baseInterval, int keepBases) {
+    public Settings {
+      if (keepBases < 1 || keepBases > MAX_BASES) {
+        throw new IllegalArgumentException("an archive keeps 1 to " + MAX_BASES + " bases");
+      }
+    }
+  }
+
+  /** The last segment that the cluster knows of, and the oldest epoch that it still needs. */
+  private record Confirmed(long segment, int neededEpoch) {}
+
+  public BackupFollower(Ports ports, Settings settings) {
+    BackupArchive archive = new BackupArchive(ports.store());
+    this.ports = ports;
+    this.settings = settings;
+    this.writer = new ArchiveWriter(archive, settings.newArchiveId());
+    this.shipper = new LogShipper(archive, writer, ports);
+    this.baseJob = new BaseBackupJob(archive, ports);
+    this.pruner = new ArchivePruner(archive, ports);
+    this.write = new FollowerTask<>("write to " + ports.store(), MAX_BACKOFF, ports);
+    this.confirm = new FollowerTask<>("confirm to the cluster", MAX_BACKOFF, ports);
+  }
+
+  /**
+   * Does what is due. It blocks only for small requests to the store.
+   *
+   * @return when to call again, unless {@link Ports#wake} asks sooner
+   * @throws BackupException if following this cluster to this archive can never succeed
+   */
+  public Duration step() {
+    if (write.isReady()) {
+      try {
+        writer.refresh();
+        long before = writer.segments();
+        advance();
+        if (writer.segments() > before) {
+          write.succeeded();
+          return Duration.ZERO;
+        }
+      } catch (IOException | UncheckedIOException e) {
+        write.failed(e);
+      }
+    }
+    return TICK;
+  }
+
+  private void advance() throws IOException {
+    ArchiveCatalog.Base pending = baseJob.poll();
+    if (writer.catalog() == null) {
+      if (pending == null) {
+        baseJob.request(1);
+      } else {
+        writer.append(ArchiveCatalog.startingAt(pending), null);
+      }
+      return;
+    }
+    if (pending != null) {
+      shipper.requireSameCluster(catalog(), pending.description().clusterId());
+    }
+    shipper.receive(catalog());
+    if (shipper.hasCheckedCluster()) {
+      confirm();
+    }
+    // No secret is stored before the cluster knows the archive: an erasure would not wait for it.
+    if (confirmed.segment() > 0) {
+      maintain(pending);
+    }
+    shipper.request(catalog());
+  }
+
+  private void maintain(ArchiveCatalog.@Nullable Base pending) throws IOException {
+    if (pending != null && baseJob.isComplete()) {
+      commit(pending);
+    }
+    if (shipper.isPurged(catalog())) {
+      skipGap(pending);
+    } else if (needsBase()) {
+      baseJob.request(writer.segments() + 1);
+    }
+    baseJob.copy(Math.max(confirmed.neededEpoch(), catalog().oldestEpoch()));
+    ArchiveCatalog retained = catalog().retaining(settings.keepBases(), confirmed.neededEpoch());
+    if (!retained.equals(catalog())) {
+      writer.append(retained, null);
+    }
+    pruner.step(catalog().bases());
+    if (pruner.oldestEpoch() > catalog().oldestEpoch()) {
+      writer.append(catalog().withOldestEpoch(pruner.oldestEpoch()), null);
+      ports.log().accept("destroyed the secrets before epoch " + pruner.oldestEpoch());
+    }
+  }
+
+  private boolean needsBase() {
+    if (!catalog().isRestorableToEnd()) {
+      return true;
+    }
+    ArchiveCatalog.Base newest = catalog().newestBase().orElseThrow();
+    Instant due = newest.description().takenAt().plus(settings.baseInterval());
+    return newest.oldestEpoch() < confirmed.neededEpoch() || catalog().end().time().isAfter(due);
+  }
+
+  private void commit(ArchiveCatalog.Base base) throws IOException {
+    if (newestBaseIndex() < base.index()) {
+      writer.append(catalog().withBase(base), null);
+    }
+    if (newestBaseIndex() >= base.index()) {
+      baseJob.reset();
+      pruner.runSoon();
+      ports.log().accept("the archive has a new base at index " + newestBaseIndex());
+    }
+  }
+
+  private long newestBaseIndex() {
+    return catalog().newestBase().map(ArchiveCatalog.Base::index).orElse(-1L);
+  }
+
+  /** Does not wait for the base to complete: by then, the log after it might be purged too. */
+  private void skipGap(ArchiveCatalog.@Nullable Base pending) throws IOException {
+    long end = catalog().end().index();
+    ArchiveCatalog.Base base =
+        newestBaseIndex() > end ? catalog().newestBase().orElseThrow() : pending;
+    if (base == null || base.index() <= end) {
+      baseJob.request(writer.segments() + 1);
+    } else {
+      writer.append(catalog().skippingTo(base), null);
+      ports
+          .log()
+          .accept("the log after index " + end + " was purged; continuing at " + base.index());
+    }
+  }
+
+  /** A confirmation is a log entry, which leads to the next segment. That is the heartbeat. */
+  private void confirm() {
+    confirmed = Objects.requireNonNullElse(confirm.poll(), confirmed);
+    long segment = writer.segments();
+    if (confirm.isReady() && confirmed.segment() < segment) {
+      confirm.start(
+          ports
+              .cluster()
+              .confirm(confirmation(catalog()))
+              .thenApply(response -> new Confirmed(segment, response.getOldestNeededEpoch())));
+    }
+  }
+
+  private ConfirmOffsiteRequest confirmation(ArchiveCatalog catalog) {
+    ConfirmOffsiteRequest.Builder request =
+        ConfirmOffsiteRequest.newBuilder()
+            .setArchive(settings.name())
+            .setArchiveId(writer.id())
+            .setClusterId(catalog.clusterId())
+            .addEpochs(catalog.oldestEpoch());
+    int skipped = Math.max(catalog.oldestEpoch(), catalog.epoch() - MAX_REPORTED_EPOCHS + 1);
+    IntStream.rangeClosed(skipped + 1, catalog.epoch()).forEach(request::addEpochs);
+    if (catalog.isRestorableToEnd()) {
+      ArchivePosition end = catalog.end();
+      request
+          .setLogIndex(end.index())
+          .setAuditSequence(end.auditSequence())
+          .setChainHead(ByteString.fromHex(end.auditHead()));
+    }
+    return request.build();
+  }
+
+  private ArchiveCatalog catalog() {
+    return Objects.requireNonNull(writer.catalog());
+  }
+}

@@ -1,0 +1,99 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorumkeep.backup;
+
+import io.quorumkeep.v1.CreateBackupResponse;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import org.jspecify.annotations.Nullable;
+
+/** Takes one base backup at a time: starts it, copies it, and reads it back. */
+final class BaseBackupJob {
+  private static final Duration MAX_BACKOFF = Duration.ofMinutes(1);
+
+  private final BackupArchive archive;
+  private final FollowedCluster cluster;
+  private final FollowerTask<Started> start;
+  private final FollowerTask<BackupDescription> copy;
+  private @Nullable Started started;
+  private boolean complete;
+
+  private record Started(CreateBackupResponse response, ArchiveCatalog.Base base) {}
+
+  BaseBackupJob(BackupArchive archive, BackupFollower.Ports ports) {
+    this.archive = archive;
+    this.cluster = ports.cluster();
+    this.start = new FollowerTask<>("start a base backup", MAX_BACKOFF, ports);
+    this.copy = new FollowerTask<>("write a base backup", MAX_BACKOFF, ports);
+  }
+
+  /** Starts a base, unless one is in progress. */
+  void request(long firstSegment) {
+    if (started == null && start.isReady() && copy.isReady()) {
+      start.start(cluster.createBackup().thenApply(response -> describe(response, firstSegment)));
+    }
+  }
+
+  private static Started describe(CreateBackupResponse response, long firstSegment) {
+    BackupDescription description = BackupDescription.parse(response.getDescription());
+    String keysDigest = BinaryFormat.sha256(response.getSealedKeys().toByteArray());
+    return new Started(response, new ArchiveCatalog.Base(description, keysDigest, firstSegment));
+  }
+
+  /** The base in progress, which may be complete. */
+  ArchiveCatalog.@Nullable Base poll() {
+    if (started == null) {
+      started = start.poll();
+    } else if (copy.isRunning()) {
+      complete = copy.poll() != null;
+      if (!complete && !copy.isRunning()) {
+        reset();
+      }
+    }
+    return started == null ? null : started.base();
+  }
+
+  boolean isComplete() {
+    return complete;
+  }
+
+  /** Begins to copy, or gives the base up if it has a secret before {@code neededEpoch}. */
+  void copy(int neededEpoch) {
+    Started backup = started;
+    if (backup == null || complete || copy.isRunning()) {
+      return;
+    }
+    if (backup.base().oldestEpoch() < neededEpoch) {
+      reset();
+    } else {
+      copy.start(
+          copy.inBackground(() -> archive.createFolder(backup.base()))
+              .thenCompose(folder -> fill(folder, backup)));
+    }
+  }
+
+  private CompletableFuture<BackupDescription> fill(ObjectStore folder, Started backup) {
+    return cluster
+        .copyBackup(backup.response(), folder)
+        .thenCompose(
+            copied -> copy.inBackground(() -> archive.base(backup.base()).verify(read -> {})))
+        .exceptionallyCompose(failure -> copy.inBackground(() -> discard(folder, failure)));
+  }
+
+  private static BackupDescription discard(ObjectStore folder, Throwable failure) {
+    try {
+      ArchivePruner.destroyBase(folder);
+    } catch (IOException e) {
+      failure.addSuppressed(e);
+    }
+    throw failure instanceof CompletionException wrapped
+        ? wrapped
+        : new CompletionException(failure);
+  }
+
+  void reset() {
+    started = null;
+    complete = false;
+  }
+}
