@@ -13,7 +13,7 @@ import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 /** Threads that do the same repeatedly until they are stopped. */
-final class BackgroundLoops {
+public final class BackgroundLoops {
   private static final Duration END_TIMEOUT = Duration.ofSeconds(90);
 
   private final ExecutorService threads;
@@ -26,11 +26,11 @@ final class BackgroundLoops {
 
   /** What a thread does in one turn. */
   @FunctionalInterface
-  interface Iteration {
+  public interface Iteration {
     void take(int thread, int turn);
   }
 
-  static BackgroundLoops start(int count, Iteration turn) {
+  public static BackgroundLoops start(int count, Iteration turn) {
     BackgroundLoops loops = new BackgroundLoops(count);
     for (int i = 0; i < count; i++) {
       int thread = i;
@@ -46,7 +46,7 @@ final class BackgroundLoops {
   }
 
   /** Ends all threads, waits for them, and throws what ended one of them before. */
-  void stop() {
+  public void stop() {
     running.set(false);
     threads.shutdown();
     try {

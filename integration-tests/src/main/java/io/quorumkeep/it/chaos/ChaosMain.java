@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorumkeep.it.chaos;
 
+import io.quorumkeep.it.storm.StormCommand;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 
@@ -13,7 +14,8 @@ import picocli.CommandLine.Command;
       FailoverTrials.class,
       MembershipTrials.class,
       SiteLossTrials.class,
-      LargeDatasetTrial.class
+      LargeDatasetTrial.class,
+      StormCommand.class
     },
     description = {
       "Runs a cluster on this machine, injects faults under client load, and checks that every"

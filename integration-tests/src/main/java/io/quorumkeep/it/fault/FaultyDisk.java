@@ -33,7 +33,9 @@ public final class FaultyDisk implements AutoCloseable {
     /** Writes return ENOSPC. */
     FULL(3),
     /** Writes return EIO. */
-    WRITE_FAILS(4);
+    WRITE_FAILS(4),
+    /** Fsync reports success and does nothing. */
+    FSYNC_LIES(5);
 
     private final int code;
 

@@ -14,7 +14,10 @@
 #include <sys/uio.h>
 #include <unistd.h>
 
-enum mode { HEALTHY, FSYNC_FAILS, FSYNC_HANGS, FULL, WRITE_FAILS };
+enum mode { HEALTHY, FSYNC_FAILS, FSYNC_HANGS, FULL, WRITE_FAILS, FSYNC_LIES };
+
+// In place of an error number: skip the call and report success.
+#define SKIP (-1)
 
 static struct {
   atomic_int mode;
@@ -47,7 +50,7 @@ static int sync_error(int fd) {
   if (is_hit(fd, FSYNC_HANGS)) {
     while (control->mode == FSYNC_HANGS) usleep(20000);
   }
-  return is_hit(fd, FSYNC_FAILS) ? EIO : 0;
+  return is_hit(fd, FSYNC_FAILS) ? EIO : is_hit(fd, FSYNC_LIES) ? SKIP : 0;
 }
 
 static int write_error(int fd) {
@@ -58,6 +61,7 @@ static int write_error(int fd) {
   type name parameters {                              \
     static type(*_Atomic real) parameters;            \
     int error = check(fd);                            \
+    if (error == SKIP) return 0;                      \
     if (error != 0) {                                 \
       errno = error;                                  \
       return -1;                                      \

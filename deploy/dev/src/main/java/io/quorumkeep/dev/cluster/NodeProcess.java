@@ -79,7 +79,7 @@ public final class NodeProcess {
   private final Plan plan;
   private final Map<String, String> environment;
   private String classPath = CdsArchive.classPath();
-  private @Nullable Process process;
+  private volatile @Nullable Process process;
 
   /**
    * Where a node stands.
@@ -112,6 +112,11 @@ public final class NodeProcess {
   /** host:port of its client plane. */
   public String clientAddress() {
     return "127.0.0.1:" + plan.clientPort();
+  }
+
+  /** The port that it advertises to its peers. */
+  public int peerPort() {
+    return ConfigReader.read(config(), environment).self().peerAddress().port();
   }
 
   /** Gives it an HTTP plane on loopback from the next start on, unless it has one. */
