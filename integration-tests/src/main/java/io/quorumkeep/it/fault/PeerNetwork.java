@@ -4,7 +4,6 @@ package io.quorumkeep.it.fault;
 import io.quorumkeep.common.DaemonThreads;
 import io.quorumkeep.dev.cluster.Await;
 import io.quorumkeep.dev.cluster.NodeProcess;
-import io.quorumkeep.raft.local.Ports;
 import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -27,6 +26,7 @@ import java.util.stream.Stream;
  */
 public final class PeerNetwork implements AutoCloseable {
   private static final InetAddress LOOPBACK = InetAddress.getLoopbackAddress();
+  private static final String NODE_HOST = "127.0.0.2";
   private static final int BUFFER_BYTES = 32 << 10;
   private static final int INODE_COLUMN = 9;
   private static final Duration POLL = Duration.ofMillis(50);
@@ -64,14 +64,14 @@ public final class PeerNetwork implements AutoCloseable {
 
   /** Takes over the advertised peer port of a node that has not started yet. */
   public void attach(NodeProcess node) throws IOException {
-    int hidden = Ports.free(1).get(0);
-    ServerSocket listener = new ServerSocket(node.peerPort(), 0, LOOPBACK);
+    int port = node.peerPort();
+    ServerSocket listener = new ServerSocket(port, 0, LOOPBACK);
     listeners.add(listener);
     nodes.add(node);
     String peer = "\npeer:\n";
-    String listen = "  listen: \"127.0.0.1:" + hidden + "\"\n";
+    String listen = "  listen: \"" + NODE_HOST + ":" + port + "\"\n";
     Files.writeString(node.config(), Files.readString(node.config()).replace(peer, peer + listen));
-    DaemonThreads.create("proxy-" + node, () -> accept(listener, node, hidden)).start();
+    DaemonThreads.create("proxy-" + node, () -> accept(listener, node, port)).start();
   }
 
   public Partition block(Predicate<Flow> flows) {
@@ -95,7 +95,7 @@ public final class PeerNetwork implements AutoCloseable {
 
   private void connect(Socket inbound, NodeProcess to, int port) {
     try (inbound;
-        Socket outbound = new Socket(LOOPBACK, port)) {
+        Socket outbound = new Socket(NODE_HOST, port)) {
       NodeProcess from = owner(inbound);
       Flow responses = new Flow(to, from, false);
       DaemonThreads.create("proxy-responses", () -> copy(outbound, inbound, responses)).start();

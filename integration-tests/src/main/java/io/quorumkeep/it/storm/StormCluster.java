@@ -18,6 +18,7 @@ import io.quorumkeep.v1.GetClusterStatusRequest;
 import io.quorumkeep.v1.GetClusterStatusResponse;
 import io.quorumkeep.v1.Member;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.EnumMap;
@@ -174,9 +175,14 @@ final class StormCluster implements AutoCloseable {
     await(
         "three voters are ready",
         () ->
-            members().stream().allMatch(NodeProcess::isReady)
+            members().stream().allMatch(StormCluster::isSound)
                 && status().getMembersList().stream().filter(Member::getVoter).count() == VOTERS);
     supervisors.values().forEach(supervisor -> supervisor.mayFail(false));
+  }
+
+  /** A node that has healed is listed as a voter before it may vote again. */
+  private static boolean isSound(NodeProcess node) {
+    return node.isReady() && !Files.exists(node.data().resolve("rejoin"));
   }
 
   /** Waits for a condition, and restarts nodes that halt meanwhile. */
