@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Corrupts files and changes rows, on one replica at a time. Damage can stay latent, so the same
- * node remains the target until its data directory has been replaced.
+ * node remains the target until it has healed or left.
  */
 final class ReplicaDamage {
   /** One pattern per kind of file, so that small files are hit as often as large ones. */
@@ -38,7 +38,7 @@ final class ReplicaDamage {
   private final Consumer<String> log;
   private @Nullable StoreRows oldRows;
   private @Nullable NodeProcess damaged;
-  private String damagedDisk = "";
+  private String healsWhenDamaged = "";
 
   ReplicaDamage(StormCluster cluster, Consumer<String> log) {
     this.cluster = cluster;
@@ -58,8 +58,8 @@ final class ReplicaDamage {
   NodeProcess target(NodeProcess preferred) {
     if (damaged == null
         || !cluster.members().contains(damaged)
-        || !diskName(damaged).equals(damagedDisk)) {
-      // A node that has only just replaced its directory must first get its vote back.
+        || !healHistory(damaged).equals(healsWhenDamaged)) {
+      // A node that has only just healed must first get its vote back.
       cluster.awaitRecovery();
       damaged = preferred;
     }
@@ -78,7 +78,7 @@ final class ReplicaDamage {
     }
     List<Path> files = kinds.get(random.nextInt(kinds.size()));
     Path file = files.get(random.nextInt(files.size()));
-    damagedDisk = diskName(node);
+    healsWhenDamaged = healHistory(node);
     try {
       long offset = random.nextLong(Math.max(1, FileDamage.usedLength(file)));
       int bit = random.nextInt(Byte.SIZE);
@@ -111,7 +111,7 @@ final class ReplicaDamage {
       log.accept(node + " was killed, because it did not stop: " + e.getMessage());
     }
     cluster.supervisor(node).kill();
-    damagedDisk = diskName(node);
+    healsWhenDamaged = healHistory(node);
     try {
       return Files.exists(node.data().resolve("store/LIVE"))
           && Objects.requireNonNull(oldRows).putBack(node) > 0;
@@ -123,13 +123,13 @@ final class ReplicaDamage {
     }
   }
 
-  private static String diskName(NodeProcess node) {
+  private static String healHistory(NodeProcess node) {
     try {
-      return Files.readString(node.data().resolve("disk-name"));
-    } catch (NoSuchFileException beingReplaced) {
+      return Files.readString(node.data().resolve("heal-history"));
+    } catch (NoSuchFileException neverHealed) {
       return "";
     } catch (IOException e) {
-      throw new UncheckedIOException("cannot read the disk name of " + node, e);
+      throw new UncheckedIOException("cannot read the heal history of " + node, e);
     }
   }
 }
