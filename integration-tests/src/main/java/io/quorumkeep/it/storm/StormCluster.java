@@ -43,10 +43,11 @@ final class StormCluster implements AutoCloseable {
   private static final Duration POLL = Duration.ofMillis(400);
   private static final Duration CALL_TIMEOUT = Duration.ofSeconds(15);
 
-  /** Snapshots and log purges must happen often, even at a low request rate. */
+  /** Snapshots, log purges and heals must happen often, even at a low request rate. */
   private static final Map<String, String> SETTINGS =
       Map.of(
           "QUORUMKEEP_RAFT_SNAPSHOT_THRESHOLD", "300",
+          "QUORUMKEEP_STORE_MAX_HEALS_PER_DAY", "10000",
           "QUORUMKEEP_RAFT_SEGMENT_SIZE_BYTES", "1048576",
           "QUORUMKEEP_RAFT_ELECTION_TIMEOUT_MIN", "1500ms",
           "QUORUMKEEP_RAFT_ELECTION_TIMEOUT_MAX", "2500ms");
