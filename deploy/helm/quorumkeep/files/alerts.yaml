@@ -267,6 +267,15 @@ groups:
           description: "{{ $labels.instance }} uses {{ $value | humanizePercentage }} of its file descriptor limit."
           runbook_url: docs/operations/runbooks.md#quorumkeepfilesrunout
 
+      - alert: QuorumkeepDiskScrubOld
+        expr: quorumkeep_disk_scrub_age_seconds > 86400
+        for: 10m
+        labels: {severity: warning}
+        annotations:
+          summary: A node has not finished a disk scrub for a day.
+          description: "Corrupt files on {{ $labels.instance }} may go unnoticed."
+          runbook_url: docs/operations/runbooks.md#quorumkeepdiskscrubold
+
       - alert: QuorumkeepDiskFills
         expr: quorumkeep_disk_free_bytes / quorumkeep_disk_size_bytes < 0.2
         for: 10m

@@ -216,6 +216,13 @@ tests:
     promql_expr_test:
       - {expr: 'count(ALERTS{alertname="QuorumkeepFilesRunOut", alertstate="firing"})', eval_time: 20m, exp_samples: []}
       - {expr: 'count(ALERTS{alertname="QuorumkeepFilesRunOut", alertstate="firing"})', eval_time: 40m, exp_samples: [{labels: '{}', value: 1}]}
+  - name: QuorumkeepDiskScrubOld
+    interval: 1m
+    input_series:
+      - {series: 'quorumkeep_disk_scrub_age_seconds{job="pay/quorumkeep", instance="0"}', values: '5x20 90000x40'}
+    promql_expr_test:
+      - {expr: 'count(ALERTS{alertname="QuorumkeepDiskScrubOld", alertstate="firing"})', eval_time: 20m, exp_samples: []}
+      - {expr: 'count(ALERTS{alertname="QuorumkeepDiskScrubOld", alertstate="firing"})', eval_time: 40m, exp_samples: [{labels: '{}', value: 1}]}
   - name: QuorumkeepDiskFills
     interval: 1m
     input_series:

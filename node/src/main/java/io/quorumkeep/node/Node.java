@@ -36,6 +36,7 @@ import io.quorumkeep.node.server.setup.AuditExportRunner;
 import io.quorumkeep.node.server.setup.AuditTrailSources;
 import io.quorumkeep.node.server.setup.CheckpointExporter;
 import io.quorumkeep.node.server.setup.DataDirectoryId;
+import io.quorumkeep.node.server.setup.DiskScrubber;
 import io.quorumkeep.node.server.setup.FencingHaltPolicy;
 import io.quorumkeep.node.server.setup.HttpApiFactory;
 import io.quorumkeep.node.server.setup.NodeSettings;
@@ -160,6 +161,7 @@ public final class Node implements AutoCloseable {
         Optional.ofNullable(config.http().listen()).map(at -> httpPlane(config, at, gateway));
     http.ifPresent(resources::add);
     this.openingThread = resources.add(new ThreadScheduler("opening"));
+    startScrubber();
     watch(config);
     StartupGate startupGate =
         new StartupGate(
@@ -268,6 +270,11 @@ public final class Node implements AutoCloseable {
     replica.audit().endWaits();
     api.close(FENCED_GRACE);
     resources.close();
+  }
+
+  private void startScrubber() {
+    List<DiskScrubber.Target> files = List.of(replica.store()::scrub, replica.raft()::scrub);
+    metrics.watchDiskScrub(resources.add(DiskScrubber.start(files, context.halt()))::age);
   }
 
   private boolean leads() {

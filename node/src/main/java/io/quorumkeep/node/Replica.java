@@ -317,7 +317,7 @@ public final class Replica implements AutoCloseable {
 
   ReadinessChecks readiness() {
     return new ReadinessChecks(
-        raft.log()::status,
+        raft,
         this::whyNotFormed,
         () -> materials.isSealed() ? whySealed() : "",
         clocks,

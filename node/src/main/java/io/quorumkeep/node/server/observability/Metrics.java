@@ -264,6 +264,15 @@ public final class Metrics implements AutoCloseable {
         .register(registry);
   }
 
+  /** Shows how long ago all files were last read. To be called once. */
+  public void watchDiskScrub(Supplier<Duration> age) {
+    Gauge.builder("quorumkeep.disk.scrub.age", () -> age.get().toSeconds())
+        .description("Time since this node last finished a scrub of its store, log and snapshot")
+        .baseUnit("seconds")
+        .strongReference(true)
+        .register(registry);
+  }
+
   /** Shows whether the node lacks its root key. To be called once. */
   public void watchSeal(BooleanSupplier sealed) {
     gauge(

@@ -5,6 +5,7 @@ import io.quorumkeep.node.audit.checkpoint.RollbackDetector;
 import io.quorumkeep.node.cluster.health.ClockSkewMonitor;
 import io.quorumkeep.node.cluster.health.LeaderMonitor;
 import io.quorumkeep.node.state.commit.confirm.Confirmations;
+import io.quorumkeep.raft.RaftNode;
 import io.quorumkeep.raft.RaftStatus;
 import java.util.ArrayList;
 import java.util.List;
@@ -18,7 +19,7 @@ import java.util.function.Supplier;
  * @param whySealed empty if the node has all secrets that it needs
  */
 public record ReadinessChecks(
-    Supplier<RaftStatus> status,
+    RaftNode raft,
     Supplier<String> whyNotFormed,
     Supplier<String> whySealed,
     ClockSkewMonitor clocks,
@@ -46,8 +47,9 @@ public record ReadinessChecks(
   private List<HealthCheck> own() {
     return List.of(
         HealthCheck.required(
-            "leader", () -> status.get().leader() == null ? "no leader is known" : ""),
+            "leader", () -> raft.log().status().leader() == null ? "no leader is known" : ""),
         HealthCheck.required("caught-up", this::lag),
+        HealthCheck.required("disk", raft::diskProblem),
         HealthCheck.required("formed", whyNotFormed),
         HealthCheck.required("unsealed", whySealed),
         HealthCheck.required("confirmed", confirmations::problem),
@@ -59,7 +61,7 @@ public record ReadinessChecks(
   }
 
   private String lag() {
-    RaftStatus now = status.get();
+    RaftStatus now = raft.log().status();
     long lag = now.commitIndex() - now.appliedIndex();
     return lag > MAX_LAG_ENTRIES ? lag + " committed entries are not applied yet" : "";
   }
