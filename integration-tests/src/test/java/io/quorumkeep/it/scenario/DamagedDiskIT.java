@@ -37,8 +37,11 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInfo;
+import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
@@ -49,6 +52,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * Damages the disks of one cluster in turn. Each case must end with three equal, serving nodes. The
  * nodes are sealed by shares, which nobody enters.
  */
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class DamagedDiskIT {
   private static final String LOG = "raft/log/.*/current/log_inprogress_.*";
   private static final String VOTE = "raft/log/.*/current/raft-meta";
@@ -120,6 +124,7 @@ class DamagedDiskIT {
 
   @ParameterizedTest(name = "{0}")
   @MethodSource("damageAtRest")
+  @Order(2)
   void givenDamagedFile_whenTheNodeStarts_thenItHeals(String name, String files, Damage damage)
       throws IOException {
     NodeProcess node = follower();
@@ -135,6 +140,7 @@ class DamagedDiskIT {
   }
 
   @Test
+  @Order(4)
   void givenFlippedSnapshotManifestAndEpochSlot_whenTheNodeStarts_thenItNeedsNoHeal()
       throws IOException {
     erase();
@@ -150,6 +156,7 @@ class DamagedDiskIT {
   }
 
   @Test
+  @Order(8)
   void givenCorruptSnapshotOnARunningFollower_whenScrubbed_thenItHeals() throws IOException {
     erase();
     NodeProcess node = follower();
@@ -161,6 +168,7 @@ class DamagedDiskIT {
   }
 
   @Test
+  @Order(3)
   void givenLeaderWithCorruptTablesInNoSnapshot_whenItTakesOne_thenOnlyItHeals()
       throws IOException {
     NodeProcess node = follower();
@@ -184,6 +192,7 @@ class DamagedDiskIT {
   }
 
   @Test
+  @Order(1)
   void givenLeaderWithCorruptTables_whenBackedUp_thenItHealsAndItsAuditFileContinues()
       throws IOException {
     erase();
@@ -206,6 +215,7 @@ class DamagedDiskIT {
 
   @ParameterizedTest(name = "EIO on {0}")
   @ValueSource(strings = {"raft/log", "raft/high-water-mark", "store"})
+  @Order(5)
   void givenFailingFsync_whenTheNodeExits_thenARestartSuffices(String files) {
     NodeProcess node = files.equals("raft/log") ? cluster.leader() : follower();
     try (FaultyDisk disk = FaultyDisk.inject(node, FaultyDisk.Mode.FSYNC_FAILS, files)) {
@@ -220,6 +230,7 @@ class DamagedDiskIT {
 
   @ParameterizedTest(name = "hanging fsync, leader: {0}")
   @ValueSource(booleans = {true, false})
+  @Order(7)
   void givenHangingFsync_whenTheOthersServe_thenTheNodeIsNotReady(boolean leader) {
     NodeProcess node = leader ? cluster.leader() : follower();
     try (FaultyDisk disk = FaultyDisk.inject(node, FaultyDisk.Mode.FSYNC_HANGS);
@@ -231,6 +242,7 @@ class DamagedDiskIT {
   }
 
   @Test
+  @Order(6)
   void givenNoMajorityWithoutIt_whenANodeIsDamaged_thenItKeepsItsDataAndSaysWhy()
       throws IOException {
     NodeProcess node = follower();

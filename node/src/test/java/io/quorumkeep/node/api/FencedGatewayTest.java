@@ -9,6 +9,7 @@ import io.quorumkeep.node.SingleNode;
 import io.quorumkeep.node.crypto.SystemEntropy;
 import io.quorumkeep.node.domain.Origin;
 import io.quorumkeep.v1.CreateKeyRequest;
+import io.quorumkeep.v1.KeyAlgorithm;
 import io.quorumkeep.v1.RetrieveKeyRequest;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
@@ -30,7 +31,11 @@ class FencedGatewayTest {
               fenced::get);
       ask(
               gateway,
-              CreateKeyRequest.newBuilder().setParent("namespaces/pay").setKeyId("card").build())
+              CreateKeyRequest.newBuilder()
+                  .setParent("namespaces/pay")
+                  .setKeyId("card")
+                  .setAlgorithm(KeyAlgorithm.KEY_ALGORITHM_AES_256)
+                  .build())
           .join();
       node.holdLog();
       var release = ask(gateway, retrieve("card"));
