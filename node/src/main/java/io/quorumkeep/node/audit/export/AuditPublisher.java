@@ -5,6 +5,7 @@ import io.quorumkeep.node.audit.export.SinkException.Kind;
 import io.quorumkeep.node.domain.Sha256;
 import io.quorumkeep.node.domain.audit.ChainHead;
 import io.quorumkeep.node.state.store.KeyValueStore;
+import io.quorumkeep.node.state.store.StoreException;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -259,7 +260,12 @@ public final class AuditPublisher {
   private void halt() {
     ticket++;
     mayBeWoken = false;
-    cursor.flush();
+    try {
+      cursor.flush();
+    } catch (StoreException e) {
+      // The sink must be released all the same, because a healed node opens it again.
+      LOG.warn("cannot report the audit cursor", e);
+    }
     reopenLater();
     sink.close();
     listener.settled();
