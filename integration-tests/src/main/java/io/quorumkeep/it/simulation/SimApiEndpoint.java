@@ -98,6 +98,10 @@ final class SimApiEndpoint {
                 : deps);
   }
 
+  ApiGateway gateway() {
+    return gateway;
+  }
+
   Authenticator authentication() {
     return logins;
   }

@@ -3,6 +3,7 @@ package io.quorumkeep.it.simulation;
 
 import io.quorumkeep.node.crypto.EscrowPayload;
 import io.quorumkeep.node.crypto.EscrowSealer;
+import io.quorumkeep.node.crypto.MalformedEscrowException;
 import io.quorumkeep.node.crypto.SecretBytes;
 import io.quorumkeep.node.crypto.WrappingContext;
 import io.quorumkeep.node.domain.KeyName;
@@ -12,6 +13,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /**
  * The holder of the recovery key, outside of the cluster. An escrow copy is only a number there,
@@ -31,14 +33,29 @@ final class SimRecoveryKeyHolder implements EscrowSealer {
   @Override
   public byte[] seal(SecretBytes payload) {
     payloads.add(payload.lend(byte[]::clone));
-    numbers.computeIfAbsent(nameIn(payload), name -> new ArrayList<>()).add(payloads.size());
+    nameIn(payload)
+        .ifPresent(
+            name -> numbers.computeIfAbsent(name, first -> new ArrayList<>()).add(payloads.size()));
     return (IMAGE + payloads.size()).getBytes(StandardCharsets.US_ASCII);
   }
 
-  private static KeyVersionName nameIn(SecretBytes payload) {
+  static boolean isSealed(byte[] content) {
+    return new String(content, StandardCharsets.ISO_8859_1).startsWith(IMAGE);
+  }
+
+  byte[] open(byte[] sealed) {
+    String number = new String(sealed, StandardCharsets.US_ASCII).substring(IMAGE.length());
+    return payloads.get(Integer.parseInt(number) - 1).clone();
+  }
+
+  /** Empty for the keys of a backup. */
+  private static Optional<KeyVersionName> nameIn(SecretBytes payload) {
     try (EscrowPayload decoded = EscrowPayload.decode(payload)) {
       WrappingContext context = decoded.context();
-      return new KeyVersionName(new KeyName(context.namespace(), context.key()), context.version());
+      return Optional.of(
+          new KeyVersionName(new KeyName(context.namespace(), context.key()), context.version()));
+    } catch (MalformedEscrowException e) {
+      return Optional.empty();
     }
   }
 

@@ -52,7 +52,7 @@ public final class Simulation {
   private final SimWorkload workload;
   private final SimCredentialClient holder;
   private final RestoreDrill drill;
-  private final List<SimNode> nodes = new ArrayList<>();
+  private final List<SimNode> nodes;
   private final List<SimClient> clients = new ArrayList<>();
   private int events;
 
@@ -102,41 +102,17 @@ public final class Simulation {
     byte[] firstSecret = new byte[EpochSecrets.SECRET_BYTES];
     random.fill(firstSecret);
     this.plan = SimulationPlan.draw(random.split());
-    this.loop = new EventLoop(random.split());
-    this.journal = new SimulationTrace(loop, plan.faults(), random.split(), trace);
-    SimWallClock calendar = new SimWallClock(loop);
-    this.referenceReplica = new ReferenceReplica(journal, calendar, bug);
-    InvariantChecker checker = new InvariantChecker(journal, referenceReplica);
-    SimRecoveryKeyHolder safe = new SimRecoveryKeyHolder();
-    SimLog log = new SimLog(loop, journal, random.split(), referenceReplica, plan, bug);
-    SimNetwork peers = new SimNetwork(loop, journal, random.split(), plan.networkNanos());
-    SimTopic topic =
-        new SimTopic(
-            loop, journal, random.split(), referenceReplica, bug != SeededBug.TOPIC_WITHOUT_FENCE);
-    this.world =
-        new SimEnvironment(
-            loop,
-            calendar,
-            journal,
-            plan,
-            referenceReplica,
-            log,
-            peers,
-            topic,
-            checker,
-            new MemoryDisk(),
-            safe,
-            bug);
-    journal.note(plan::toString);
-    log.begin(bootstrap(firstSecret));
-    for (int i = 1; i <= plan.nodes(); i++) {
-      nodes.add(new SimNode(i, world, random.split(), firstSecret));
-    }
-    log.join(nodes);
-    peers.join(nodes);
-    checker.join(nodes);
+    this.world = newEnvironment(plan, random, bug, trace);
+    this.loop = world.loop();
+    this.journal = world.journal();
+    this.referenceReplica = world.truth();
+    this.nodes = newNodes(world, random, firstSecret);
     this.workload =
-        new SimWorkload(plan, calendar, new TargetVersionPicker(checker, safe), random.split());
+        new SimWorkload(
+            plan,
+            world.calendar(),
+            new TargetVersionPicker(world.checker(), world.safe()),
+            random.split());
     for (int i = 1; i <= plan.clients(); i++) {
       clients.add(new SimClient("c" + i, world, workload, nodes, random.split()));
     }
@@ -145,6 +121,47 @@ public final class Simulation {
     faultInjector.start();
     this.holder = new SimCredentialClient(world, nodes, random.split());
     this.drill = new RestoreDrill(world, nodes, random.split());
+  }
+
+  static SimEnvironment newEnvironment(
+      SimulationPlan plan, SeededRandom random, SeededBug bug, @Nullable Consumer<String> trace) {
+    EventLoop loop = new EventLoop(random.split());
+    SimulationTrace journal = new SimulationTrace(loop, plan.faults(), random.split(), trace);
+    SimWallClock calendar = new SimWallClock(loop);
+    ReferenceReplica referenceReplica = new ReferenceReplica(journal, calendar, bug);
+    InvariantChecker checker = new InvariantChecker(journal, referenceReplica);
+    SimRecoveryKeyHolder safe = new SimRecoveryKeyHolder();
+    SimLog log = new SimLog(loop, journal, random.split(), referenceReplica, plan, bug);
+    SimNetwork peers = new SimNetwork(loop, journal, random.split(), plan.networkNanos());
+    SimTopic topic =
+        new SimTopic(
+            loop, journal, random.split(), referenceReplica, bug != SeededBug.TOPIC_WITHOUT_FENCE);
+    journal.note(plan::toString);
+    return new SimEnvironment(
+        loop,
+        calendar,
+        journal,
+        plan,
+        referenceReplica,
+        log,
+        peers,
+        topic,
+        checker,
+        new MemoryDisk(),
+        safe,
+        bug);
+  }
+
+  static List<SimNode> newNodes(SimEnvironment world, SeededRandom random, byte[] firstSecret) {
+    world.log().begin(bootstrap(firstSecret));
+    List<SimNode> nodes = new ArrayList<>();
+    for (int i = 1; i <= world.plan().nodes(); i++) {
+      nodes.add(new SimNode(i, world, random.split(), firstSecret));
+    }
+    world.log().join(nodes);
+    world.peers().join(nodes);
+    world.checker().join(nodes);
+    return nodes;
   }
 
   private static ByteString bootstrap(byte[] firstSecret) {

@@ -7,6 +7,7 @@ import java.io.PrintStream;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.EnumMap;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.StringJoiner;
@@ -28,6 +29,7 @@ public final class SimulationMain {
         --seeds FROM..TO   all seeds from FROM to TO
         --seed S           one seed
         --trace            with --seed: every step on standard output
+        --disaster         short runs that lose all nodes and restore from the backup archive
         --records          also how many audit records there are of each operation
         --bug NAME         inject a bug that must be detected; --bug list lists them
         --help             this text
@@ -71,7 +73,8 @@ public final class SimulationMain {
     long to = 100;
     boolean trace = false;
     boolean records = false;
-    SeededBug bug = SeededBug.NONE;
+    boolean disaster = List.of(args).contains("--disaster");
+    Enum<?> bug = disaster ? DisasterBug.NONE : SeededBug.NONE;
     try {
       for (int i = 0; i < args.length; i++) {
         switch (args[i]) {
@@ -80,7 +83,7 @@ public final class SimulationMain {
             return 0;
           }
           case "--trace" -> trace = true;
-          case "--records" -> records = true;
+          case "--records", "--disaster" -> records = true;
           case "--seed" -> {
             from = Long.parseLong(value(args, ++i));
             to = from;
@@ -93,12 +96,12 @@ public final class SimulationMain {
           case "--bug" -> {
             String name = value(args, ++i);
             if (name.equals("list")) {
-              for (SeededBug each : SeededBug.values()) {
+              for (Enum<?> each : bug.getDeclaringClass().getEnumConstants()) {
                 out.println(each);
               }
               return 0;
             }
-            bug = SeededBug.valueOf(name);
+            bug = disaster ? DisasterBug.valueOf(name) : SeededBug.valueOf(name);
           }
           default -> throw new IllegalArgumentException("unknown option " + args[i]);
         }
@@ -121,7 +124,7 @@ public final class SimulationMain {
     return args[at];
   }
 
-  private int run(long from, long to, SeededBug bug, @Nullable Consumer<String> trace) {
+  private int run(long from, long to, Enum<?> bug, @Nullable Consumer<String> trace) {
     long started = System.nanoTime();
     int threads = Runtime.getRuntime().availableProcessors();
     ExecutorService pool = Executors.newFixedThreadPool(threads);
@@ -131,7 +134,12 @@ public final class SimulationMain {
       while (next <= to || !running.isEmpty()) {
         while (next <= to && running.size() < threads * SEEDS_AHEAD) {
           long seed = next++;
-          running.add(pool.submit(() -> Simulation.run(seed, bug, trace)));
+          running.add(
+              pool.submit(
+                  () ->
+                      bug instanceof DisasterBug planted
+                          ? DisasterSimulation.run(seed, planted, trace)
+                          : Simulation.run(seed, (SeededBug) bug, trace)));
         }
         // In the order of the seeds, whichever was ready first.
         tell(running.remove().get(), bug, started);
@@ -148,7 +156,7 @@ public final class SimulationMain {
     return violations == 0 ? 0 : 1;
   }
 
-  private void tell(Simulation.Result result, SeededBug bug, long started) {
+  private void tell(Simulation.Result result, Enum<?> bug, long started) {
     add(result);
     for (String violation : result.violations()) {
       news.println("seed " + result.seed() + ": " + violation);
@@ -166,8 +174,9 @@ public final class SimulationMain {
     }
   }
 
-  private static String withBug(SeededBug bug) {
-    return bug == SeededBug.NONE ? "" : " --bug " + bug;
+  private static String withBug(Enum<?> bug) {
+    return (bug instanceof DisasterBug ? " --disaster" : "")
+        + (bug.name().equals("NONE") ? "" : " --bug " + bug);
   }
 
   private void add(Simulation.Result result) {

@@ -62,6 +62,28 @@ record SimulationPlan(
         weights(random));
   }
 
+  /** For a {@link DisasterSimulation}, which has its own workload and moves the calendar itself. */
+  static SimulationPlan drawShort(SeededRandom random) {
+    Set<Fault> faults = faults(random);
+    // It takes longer to detect than the run lasts.
+    faults.remove(Fault.LEADER_STALLS);
+    return new SimulationPlan(
+        3,
+        1,
+        random.between(20, 50),
+        0,
+        random.between(50_000L, 2_000_000L),
+        random.between(200_000_000L, 900_000_000L),
+        Duration.ofDays(1).toNanos(),
+        random.chance(500) ? 2 : 1_000,
+        batches(random),
+        Long.MAX_VALUE,
+        random.chance(300) ? random.between(1, 20) : Long.MAX_VALUE,
+        faults,
+        /* erasesDaily= */ false,
+        Map.of());
+  }
+
   /** The names of all nodes. */
   List<PeerId> members() {
     return IntStream.rangeClosed(1, nodes).mapToObj(number -> new PeerId("n" + number)).toList();

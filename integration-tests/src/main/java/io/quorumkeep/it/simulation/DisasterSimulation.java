@@ -1,0 +1,243 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorumkeep.it.simulation;
+
+import com.google.protobuf.Message;
+import io.quorumkeep.backup.BackupArchive;
+import io.quorumkeep.backup.BackupFiles;
+import io.quorumkeep.backup.ObjectStore;
+import io.quorumkeep.it.simulation.EventLoop.Scope;
+import io.quorumkeep.node.crypto.EpochSecrets;
+import io.quorumkeep.node.domain.RejectionReason;
+import io.quorumkeep.node.domain.offsite.OffsiteState;
+import io.quorumkeep.node.state.store.StateReader;
+import io.quorumkeep.v1.SetOffsitePolicyRequest;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.NavigableMap;
+import java.util.TreeMap;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One short run under an off-site policy, in which the cluster, the followers and the bucket fail.
+ *
+ * <p>What callers were told only grows, and a restore depends only on the archive. So the worst
+ * moment to lose all nodes is just before a change to the archive, and a restore there stands for
+ * every step since the previous change.
+ */
+final class DisasterSimulation {
+  private static final long MILLISECOND = 1_000_000;
+  private static final long TIMEOUT_NANOS = 180_000 * MILLISECOND;
+
+  /** One seed in so many restores before every change; the others before one in so many. */
+  private static final int SAMPLING = 16;
+
+  private final long seed;
+  private final DisasterBug bug;
+  private final SeededRandom random;
+  private final byte[] firstSecret = new byte[EpochSecrets.SECRET_BYTES];
+  private final SimEnvironment world;
+  private final List<SimNode> nodes;
+  private final DisasterInvariants invariants;
+  private final NavigableMap<String, byte[]> objects = new TreeMap<>();
+  private final Scope outside = new Scope();
+  private long bucketDownUntil;
+  private boolean faulty;
+
+  static Simulation.Result run(long seed, DisasterBug bug, @Nullable Consumer<String> trace) {
+    DisasterSimulation simulation = new DisasterSimulation(seed, bug, trace);
+    try {
+      return simulation.run();
+    } finally {
+      simulation.nodes.forEach(SimNode::close);
+    }
+  }
+
+  private DisasterSimulation(long seed, DisasterBug bug, @Nullable Consumer<String> trace) {
+    this.seed = seed;
+    this.bug = bug;
+    this.random = new SeededRandom(seed);
+    random.fill(firstSecret);
+    this.world =
+        Simulation.newEnvironment(
+            SimulationPlan.drawShort(random.split()), random, SeededBug.NONE, trace);
+    this.invariants = new DisasterInvariants(world, random.split(), bug);
+    // These replace the reference model, which knows no off-site policy.
+    world
+        .truth()
+        .listen(
+            record -> {
+              if (record.reason().equals(RejectionReason.NOT_YET_OFF_SITE.name())) {
+                invariants.count("refused as not off-site");
+              }
+            });
+    world.truth().examine(() -> {});
+    this.nodes = Simulation.newNodes(world, random, firstSecret);
+  }
+
+  private Simulation.Result run() {
+    SimAdminClient admin = new SimAdminClient(world, nodes, random.split(), outside);
+    DisasterWorkload workload = new DisasterWorkload(admin, invariants);
+    try {
+      setUp(admin);
+      work(workload);
+      check(true);
+      if (seed % SAMPLING == 1) {
+        recover();
+      }
+    } catch (RuntimeException e) {
+      world.journal().violated("R18", "thrown: " + e);
+    }
+    SimulationTrace journal = world.journal();
+    return new Simulation.Result(
+        seed,
+        world.loop().nowNanos(),
+        workload.requests(),
+        workload.responses(),
+        invariants.uses(),
+        journal.injected(),
+        invariants.counts(),
+        journal.violations());
+  }
+
+  private void setUp(SimAdminClient admin) {
+    StateReader state = world.truth().state();
+    nodes.forEach(SimNode::pump);
+    world.log().watch();
+    await(
+        "the feature level",
+        () ->
+            nodes.stream()
+                .allMatch(
+                    node ->
+                        node.isUp()
+                            && new StateReader(node.store()).features().level()
+                                >= OffsiteState.SINCE));
+    startFollower();
+    if (random.chance(250)) {
+      startFollower();
+    }
+    await("the first base", () -> state.offsite().confirmedSequence() > 0);
+    await(
+        "the policy",
+        () -> {
+          boolean done = bug == DisasterBug.RULE_NOT_ENFORCED || state.offsite().hasPolicy();
+          if (!done) {
+            var unused =
+                admin.call(
+                    SetOffsitePolicyRequest.newBuilder().addCopies("archives/main").build(),
+                    Message.class);
+          }
+          return done;
+        });
+  }
+
+  private void work(DisasterWorkload workload) {
+    faulty = true;
+    new FaultInjector(world, nodes, random.split()).start();
+    int operations = world.plan().operations();
+    int erasure = random.below(operations);
+    int leap = random.below(3 * operations);
+    for (int i = 0; i < operations; i++) {
+      workload.next();
+      if (i == erasure) {
+        workload.erase();
+      }
+      if (i == leap) {
+        world.calendar().leap(Duration.ofDays(31));
+      }
+      if (random.chance(10)) {
+        invariants.count("bucket outages");
+        bucketDownUntil = world.loop().nowNanos() + random.between(50, 1_500) * MILLISECOND;
+      }
+      pass(random.between(1, 100));
+    }
+    if (random.chance(200)) {
+      workload.seal();
+    }
+    pass(random.between(0, 600));
+  }
+
+  /** Without faults, the archive must catch up, and an erasure must complete. */
+  private void recover() {
+    StateReader state = world.truth().state();
+    faulty = false;
+    world.journal().heal();
+    nodes.forEach(node -> node.setClock(0));
+    await(
+        "the archive to catch up",
+        () ->
+            state.seal().inForce()
+                || (!state.offsite().hasUnconfirmedChanges() && state.erasure().run() == null));
+    check(true);
+  }
+
+  private void startFollower() {
+    Scope life = new Scope();
+    ObjectStore store =
+        new SimObjectStore(objects, "", (path, content) -> write(life, path, content));
+    new SimBackupFollower(new SimAdminClient(world, nodes, random.split(), life), store, bug)
+        .stepAfter(Duration.ZERO);
+  }
+
+  private void write(Scope follower, String path, byte @Nullable [] content) throws IOException {
+    if (!follower.isAlive() || world.loop().nowNanos() < bucketDownUntil) {
+      throw new IOException("the bucket is unreachable");
+    }
+    boolean fails = faulty && random.chance(40);
+    if (!fails || random.chance(500)) {
+      check(seed % SAMPLING == 0 || random.below(SAMPLING) == 0);
+      change(path, content);
+    }
+    if (fails) {
+      invariants.count("failed writes");
+      if (random.chance(500)) {
+        invariants.count("follower crashes");
+        follower.end();
+        world.loop().after(random.between(1, 500) * MILLISECOND, outside, this::startFollower);
+      }
+      throw new IOException("the outcome of the write is unknown");
+    }
+  }
+
+  private void change(String path, byte @Nullable [] content) {
+    world.journal().note(() -> (content == null ? "deleted " : "stored ") + path);
+    if (content == null) {
+      byte[] deleted = objects.remove(path);
+      if (bug == DisasterBug.DESTROYED_KEYS_KEPT && deleted != null) {
+        objects.put("noncurrent/" + path, deleted);
+      }
+    } else if (bug != DisasterBug.EPOCH_SECRET_NOT_STORED
+        || !SimRecoveryKeyHolder.isSealed(content)
+        || path.endsWith(BackupFiles.KEYS)) {
+      objects.put(path, content);
+    }
+  }
+
+  private void check(boolean withRestore) {
+    invariants.checkErasure(objects, firstSecret);
+    if (withRestore && world.journal().isClean()) {
+      invariants.checkRestore(new BackupArchive(new SimObjectStore(objects, "", this::change)));
+    }
+  }
+
+  private void await(String what, BooleanSupplier done) {
+    long deadline = world.loop().nowNanos() + TIMEOUT_NANOS;
+    while (world.journal().isClean() && !done.getAsBoolean()) {
+      if (world.loop().nowNanos() > deadline) {
+        world.journal().violated("R6", "timed out waiting for " + what);
+      }
+      pass(50);
+    }
+  }
+
+  private void pass(int milliseconds) {
+    Scope pause = new Scope();
+    world.loop().after(milliseconds * MILLISECOND, outside, pause::end);
+    while (pause.isAlive() && world.journal().isClean()) {
+      var unused = world.loop().step();
+    }
+  }
+}
