@@ -3,6 +3,7 @@ package io.quorumkeep.it.simulation;
 
 import java.util.Comparator;
 import java.util.PriorityQueue;
+import java.util.function.Predicate;
 
 /**
  * Virtual time: tasks in the order of their moments, and at one moment in an order that the seed
@@ -23,7 +24,27 @@ final class EventLoop {
 
   /** A life: what was scheduled in it does not run after its end. */
   static final class Scope {
+    private final Predicate<RuntimeException> survives;
     private boolean ended;
+
+    Scope() {
+      this(failure -> false);
+    }
+
+    /** A scope that goes on after the task failures that {@code survives} accepts. */
+    Scope(Predicate<RuntimeException> survives) {
+      this.survives = survives;
+    }
+
+    private void run(Runnable task) {
+      try {
+        task.run();
+      } catch (RuntimeException e) {
+        if (!survives.test(e)) {
+          throw e;
+        }
+      }
+    }
 
     boolean isAlive() {
       return !ended;
@@ -54,7 +75,7 @@ final class EventLoop {
     }
     nowNanos = next.atNanos();
     if (next.scope().isAlive()) {
-      next.task().run();
+      next.scope().run(next.task());
     }
     return true;
   }

@@ -9,6 +9,14 @@ enum Fault {
   RESTART,
   /** A write finds the disk full and the process ends. */
   DISK_FULL,
+  /** Rows of a running node are put back or removed, as by bad memory. */
+  ROWS_CHANGED_WHILE_RUNNING,
+  /** Rows of a stopped node are put back or removed. */
+  ROWS_CHANGED_WHILE_STOPPED,
+  /** The same, by a writer who also recomputes the row digest. */
+  ROWS_AND_DIGEST_CHANGED,
+  /** A node finds a corrupt block. */
+  DISK_DAMAGED,
   /** Another node becomes leader, while entries are in progress. */
   LEADER_CHANGE,
   /** The leader's entries get nowhere and nobody says so, until another leads. */

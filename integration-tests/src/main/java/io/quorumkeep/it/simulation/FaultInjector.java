@@ -26,6 +26,9 @@ final class FaultInjector {
   private static final long MILLISECOND = 1_000_000;
   private static final Duration BETWEEN_STALLS = Duration.ofSeconds(20);
 
+  /** A heal needs all other nodes of three at once, which constant crashes would never allow. */
+  private static final Duration FAULTS_WHILE_FENCED = Duration.ofSeconds(1);
+
   private final SimEnvironment world;
   private final List<SimNode> nodes;
   private final SeededRandom random;
@@ -94,7 +97,9 @@ final class FaultInjector {
     if (!enabled.isEmpty()) {
       Fault fault = random.pick(enabled);
       SimNode node = random.pick(nodes);
-      if (happens(fault, node)) {
+      if (nodes.stream().anyMatch(each -> each.healer().isFencedFor(FAULTS_WHILE_FENCED))) {
+        nodes.forEach(each -> each.setClock(0));
+      } else if (happens(fault, node)) {
         world.journal().injected(fault);
       }
       strikeLater();
@@ -164,7 +169,9 @@ final class FaultInjector {
               if (node.isUp()) {
                 node.checkpoint();
               }
-              checkpointLater();
+              if (!world.journal().isHealed()) {
+                checkpointLater();
+              }
             });
   }
 }

@@ -111,6 +111,9 @@ final class InvariantChecker {
     if (record.source().equals(SimCredentialClient.SOURCE)) {
       return; // It changes no key and no grant, and checks its answers itself.
     }
+    if (record.operation().equals("FENCE_REPLICA")) {
+      return; // It changes nothing, and SimHealer has checked the verdict.
+    }
     checkOrigin(record);
     SimRequest call = sent.get(record.source());
     Situation request = Situation.of(record, call == null ? "" : call.associatedData());

@@ -14,18 +14,19 @@ import io.quorumkeep.node.state.codec.ClusterFacts;
 import io.quorumkeep.node.state.codec.JcaSha256;
 import io.quorumkeep.node.state.machine.BatchOwner;
 import io.quorumkeep.node.state.machine.ClusterStateMachine;
-import io.quorumkeep.node.state.machine.StateDigest;
 import io.quorumkeep.node.state.store.AuditRows;
 import io.quorumkeep.node.state.store.InMemoryKeyValueStore;
 import io.quorumkeep.node.state.store.RowReader;
 import io.quorumkeep.node.state.store.StateReader;
+import io.quorumkeep.node.state.store.Table;
 import io.quorumkeep.raft.LogPosition;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
+import java.util.EnumSet;
 import java.util.HashMap;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
@@ -35,7 +36,7 @@ import java.util.function.Consumer;
  * moment it is committed. It knows what was committed, and hence what may have been answered.
  */
 final class ReferenceReplica {
-  private static final int ENTRIES_BETWEEN_DIGESTS = 64;
+  private static final int ENTRIES_BETWEEN_COMPARISONS = 64;
 
   /** How far log time may be from the true time, however wrong the clocks of a minority are. */
   private static final Duration MOST_OFF =
@@ -51,7 +52,7 @@ final class ReferenceReplica {
   private final List<AuditRecord> records = new ArrayList<>();
   private final List<ChainHead> heads = new ArrayList<>(List.of(ChainHead.start()));
   private final Map<Long, ClusterFacts> factsByIndex = new HashMap<>();
-  private final Map<Long, String> digestByIndex = new HashMap<>();
+  private final Map<Long, Object[]> rowsByIndex = new HashMap<>();
   private Consumer<AuditRecord> listener = record -> {};
   private Runnable examiner = () -> {};
   private int entries;
@@ -93,15 +94,15 @@ final class ReferenceReplica {
     machine.apply(position, bytes);
     checkTime(proposedAt);
     factsByIndex.put(position.index(), machine.facts());
-    if (++entries % ENTRIES_BETWEEN_DIGESTS == 0) {
-      digestByIndex.put(position.index(), digest(store));
+    if (++entries % ENTRIES_BETWEEN_COMPARISONS == 0) {
+      rowsByIndex.put(position.index(), rowsOf(store));
     }
     AuditRows.read(store, sha256, records.size() + 1L, this::recorded);
-    if (entries % ENTRIES_BETWEEN_DIGESTS == 0) {
+    if (entries % ENTRIES_BETWEEN_COMPARISONS == 0) {
       examiner.run();
     }
     // Each batch is kept until then, in case of a crash that never comes.
-    if (entries % ENTRIES_BETWEEN_DIGESTS == 0) {
+    if (entries % ENTRIES_BETWEEN_COMPARISONS == 0) {
       store.close();
       store.reopen();
     }
@@ -134,8 +135,8 @@ final class ReferenceReplica {
       journal.violated("R8", node + " has " + facts + " where " + right + " is right");
       return;
     }
-    String digest = digestByIndex.get(index);
-    if (digest != null && !digest.equals(digest(rows))) {
+    Object[] expected = rowsByIndex.get(index);
+    if (expected != null && !Arrays.deepEquals(expected, rowsOf(rows))) {
       journal.violated("R8", node + " has another state at index " + index);
     }
   }
@@ -193,11 +194,17 @@ final class ReferenceReplica {
     return store;
   }
 
-  String digest() {
-    return digest(store);
+  boolean hasSameRows(RowReader other) {
+    return Arrays.deepEquals(rowsOf(store), rowsOf(other));
   }
 
-  static String digest(RowReader rows) {
-    return HexFormat.of().formatHex(StateDigest.ofReplica(rows));
+  /** All but the audit records, which the chain head covers. Comparing is faster than hashing. */
+  private static Object[] rowsOf(RowReader rows) {
+    List<Object> all = new ArrayList<>();
+    for (Table table : EnumSet.complementOf(EnumSet.of(Table.AUDIT))) {
+      all.add(table);
+      rows.scan(table, new byte[0], (key, value) -> Collections.addAll(all, key, value));
+    }
+    return all.toArray();
   }
 }

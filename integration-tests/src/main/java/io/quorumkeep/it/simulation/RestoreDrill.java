@@ -47,7 +47,10 @@ final class RestoreDrill {
   }
 
   private static @Nullable Backup backUp(SimNode node) {
-    if (!node.isUp() || node.isSealed() || node.facts().appliedIndex() == 0) {
+    if (!node.isUp()
+        || !node.healer().isHealthy()
+        || node.isSealed()
+        || node.facts().appliedIndex() == 0) {
       return null;
     }
     ErasureState erasure = new StateReader(node.store()).erasure();

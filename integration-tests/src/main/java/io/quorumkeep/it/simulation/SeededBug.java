@@ -97,6 +97,16 @@ enum SeededBug {
   LOGIN_JUDGED_AT_EDGE,
   /** A node refuses a secret or a token that it has not heard of yet. */
   LOGIN_REFUSED_WITHOUT_CATCHING_UP,
+  /** A node confirms whatever fingerprint it is asked about. */
+  FINGERPRINT_ECHOED,
+  /** The leader publishes records that no other voter has computed. */
+  PUBLISHED_UNCONFIRMED,
+  /** Nothing checks the rows in the background. */
+  ROWS_NOT_SCRUBBED,
+  /** A node takes snapshots of unchecked and unconfirmed rows. */
+  SNAPSHOT_NOT_CHECKED,
+  /** A fenced node discards its data whatever its peers respond. */
+  HEALED_WITHOUT_MAJORITY,
   /** A restore is not given the audit records that followed its backup. */
   RESTORE_WITHOUT_TRAIL
 }

@@ -88,6 +88,10 @@ final class SimLog {
     nodes = List.copyOf(all);
   }
 
+  List<SimNode> nodes() {
+    return nodes;
+  }
+
   int size() {
     return committed.size();
   }
@@ -254,7 +258,10 @@ final class SimLog {
       return;
     }
     settle();
-    SimNode elected = favourite.isUp() ? favourite : random.pick(candidates);
+    SimNode elected =
+        favourite.canVote()
+            ? favourite
+            : random.pick(nodes.stream().filter(SimNode::canVote).toList());
     term++;
     lastIndex++;
     leader = elected;
@@ -313,6 +320,6 @@ final class SimLog {
   }
 
   private boolean isQuorumUp() {
-    return nodes.stream().filter(SimNode::isUp).count() * 2 > nodes.size();
+    return nodes.stream().filter(SimNode::canVote).count() * 2 > nodes.size();
   }
 }

@@ -3,6 +3,7 @@ package io.quorumkeep.it.simulation;
 
 import com.google.protobuf.ByteString;
 import io.quorumkeep.it.simulation.EventLoop.Scope;
+import io.quorumkeep.node.crypto.EpochSecrets;
 import io.quorumkeep.node.domain.key.Key;
 import io.quorumkeep.node.domain.key.KeyVersion;
 import io.quorumkeep.node.domain.key.WrappedMaterial;
@@ -15,6 +16,7 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
@@ -29,10 +31,11 @@ final class SimNode {
   private final SeededRandom random;
   private final PeerId id;
   private final Scope outside = new Scope();
-  private final InMemoryKeyValueStore store;
+  private final SimHealer healer;
   private final SimEpochStore epochStore;
   private final long entropySeed;
   private final Deque<Checkpoint> kept = new ArrayDeque<>();
+  private InMemoryKeyValueStore store;
   private long clockOffsetSeconds;
   private int checkpoints;
   private SimProcess process;
@@ -44,6 +47,7 @@ final class SimNode {
     this.world = world;
     this.random = random;
     this.id = new PeerId("n" + number);
+    this.healer = new SimHealer(this, world);
     this.store = new InMemoryKeyValueStore(world.disk());
     this.epochStore =
         new SimEpochStore(this, world.journal(), random.split(), world.bug(), firstSecret);
@@ -61,6 +65,10 @@ final class SimNode {
 
   InMemoryKeyValueStore store() {
     return store;
+  }
+
+  SimHealer healer() {
+    return healer;
   }
 
   SimEpochStore epochStore() {
@@ -88,6 +96,10 @@ final class SimNode {
 
   boolean isUp() {
     return process.life().isAlive();
+  }
+
+  boolean canVote() {
+    return isUp() && !healer.isRejoining();
   }
 
   boolean believesToLead() {
@@ -154,11 +166,15 @@ final class SimNode {
         : random.split();
   }
 
-  void checkpoint() {
+  /** Returns whether the process took one. */
+  boolean checkpoint() {
     Path directory = Path.of("/" + id + "/" + checkpoints++);
-    process.checkpoint(directory);
+    if (!process.checkpoint(directory)) {
+      return false;
+    }
     kept.add(new Checkpoint(directory, facts().appliedIndex()));
     keep(CHECKPOINTS_KEPT);
+    return true;
   }
 
   private void keep(int newest) {
@@ -167,20 +183,22 @@ final class SimNode {
     }
   }
 
-  /** Takes a checkpoint, and gives up all others. */
-  RetainedHistory dropHistory() {
+  /** Takes a checkpoint, and gives up all others. Returns null if it took none. */
+  @Nullable RetainedHistory dropHistory() {
     long index = facts().appliedIndex();
     if (world.bug() != SeededBug.ATTESTED_WITH_OLD_SNAPSHOTS) {
-      checkpoint();
+      if (!checkpoint()) {
+        return null;
+      }
       keep(1);
     }
     return new RetainedHistory(index, index + 1);
   }
 
-  /** The index of the oldest checkpoint; 0 if there is none. */
+  /** The index of the oldest checkpoint; the greatest index if there is none. */
   long oldestCheckpoint() {
     Checkpoint oldest = kept.peekFirst();
-    return oldest == null ? 0 : oldest.index();
+    return oldest == null ? Long.MAX_VALUE : oldest.index();
   }
 
   /** Takes the checkpoint of another node if that is ahead. Whether it was. */
@@ -207,6 +225,22 @@ final class SimNode {
     startLater(believed, random.between(5 * MILLISECOND, 1_500 * MILLISECOND));
   }
 
+  /** The process ends, and stays down until the node is healed. */
+  void fence() {
+    process.end();
+  }
+
+  /** Discards the store and the checkpoints, keeps the epoch file, and rejoins. */
+  void startEmpty(List<SimNode> others) {
+    store = new InMemoryKeyValueStore(world.disk());
+    keep(0);
+    start(-1);
+    // The log is complete only until an erasure purges it.
+    if (world.truth().state().erasure().epoch() > EpochSecrets.FIRST || random.chance(700)) {
+      others.forEach(this::install);
+    }
+  }
+
   /** The process stops taking requests, and ends a little later. */
   void restart() {
     SimProcess stopping = process;
@@ -217,21 +251,22 @@ final class SimNode {
   }
 
   private void startLater(long believedIndex, long delayNanos) {
-    world
-        .loop()
-        .after(
-            delayNanos,
-            outside,
-            () -> {
-              BugInjector.beforeStart(world.bug(), store);
-              process = new SimProcess(this, world, random.split());
-              BugInjector.afterRestart(world.bug(), process);
-              process.startFrom(
-                  BugInjector.firstEntry(
-                      world.bug(), world.log(), facts().appliedIndex(), believedIndex));
-              world.log().greet(this);
-              pump();
-            });
+    world.loop().after(delayNanos, outside, () -> start(believedIndex));
+  }
+
+  private void start(long believedIndex) {
+    BugInjector.beforeStart(world.bug(), store);
+    try {
+      process = new SimProcess(this, world, random.split());
+    } catch (RuntimeException e) {
+      healer.halt("starting", e);
+      return;
+    }
+    BugInjector.afterRestart(world.bug(), process);
+    process.startFrom(
+        BugInjector.firstEntry(world.bug(), world.log(), facts().appliedIndex(), believedIndex));
+    world.log().greet(this);
+    pump();
   }
 
   /** The run is over. */

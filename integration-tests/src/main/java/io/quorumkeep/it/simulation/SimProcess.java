@@ -33,6 +33,7 @@ import io.quorumkeep.raft.Peer;
 import io.quorumkeep.raft.PeerChannel;
 import io.quorumkeep.raft.PeerId;
 import io.quorumkeep.raft.RaftStatus;
+import io.quorumkeep.raft.ReplicaFaultException;
 import io.quorumkeep.raft.ReplicatedLog;
 import io.quorumkeep.raft.ReplicatedStateMachine;
 import io.quorumkeep.raft.ReplicatedStateMachine.Role;
@@ -65,9 +66,9 @@ final class SimProcess {
   private final SimNode node;
   private final SimEnvironment world;
   private final SeededRandom random;
-  private final Scope life = new Scope();
+  private final Scope life = new Scope(this::survives);
   private final Map<ThreadRole, Scheduler> threads = new EnumMap<>(ThreadRole.class);
-  private final Scope dueLife = new Scope();
+  private final Scope dueLife = new Scope(this::survives);
   private final EpochKeyring keyring;
   private final Replica replica;
   private final NodeMember member;
@@ -87,12 +88,17 @@ final class SimProcess {
     this.random = random;
     this.roleThread = newThread(life);
     this.keyring = new EpochKeyring(node.epochStore(), random.split()::fill);
-    this.replica =
-        Replica.start(
-            ports(),
-            settings(),
-            new Replica.Listeners(
-                BatchObserver.NONE, this::roleChanged, this::wakePublisher, () -> {}));
+    try {
+      this.replica =
+          Replica.start(
+              ports(),
+              settings(),
+              new Replica.Listeners(
+                  BatchObserver.NONE, this::roleChanged, this::wakePublisher, () -> {}));
+    } catch (RuntimeException e) {
+      end();
+      throw e;
+    }
     this.member = (NodeMember) replica.raft();
     this.publisher = new SimPublisher(node, world, random.split(), life, replica);
     this.edge =
@@ -120,9 +126,7 @@ final class SimProcess {
         new NodeThreads(),
         new NodeTime(),
         entropy,
-        (reason, cause) -> {
-          throw new AssertionError(reason, cause);
-        });
+        node.healer());
   }
 
   private ReplicaSettings settings() {
@@ -150,6 +154,12 @@ final class SimProcess {
     publisher.wake();
   }
 
+  /** A real thread logs a failed task and goes on. Here, only changed rows excuse the failure. */
+  private boolean survives(RuntimeException failure) {
+    world.journal().note(() -> "a task of " + node + " fails: " + failure);
+    return node.healer().isCorrupt();
+  }
+
   private long readUpTo() {
     return publisher.readUpTo();
   }
@@ -168,6 +178,9 @@ final class SimProcess {
         && method.equals(SealCoordinator.CONFIRM_METHOD)) {
       return CompletableFuture.completedFuture(ByteString.EMPTY);
     }
+    if (world.bug() == SeededBug.FINGERPRINT_ECHOED && method.equals("CompareFingerprint")) {
+      return CompletableFuture.completedFuture(request);
+    }
     return Objects.requireNonNull(member.handlers.get(method)).handle(caller, request);
   }
 
@@ -180,10 +193,11 @@ final class SimProcess {
             random.between(MILLISECOND, 200 * MILLISECOND),
             life,
             () -> {
-              if (fails) {
+              RetainedHistory retained = fails ? null : node.dropHistory();
+              if (retained == null) {
                 dropped.completeExceptionally(new StoreException("history stays"));
               } else {
-                dropped.complete(node.dropHistory());
+                dropped.complete(retained);
               }
             });
     return dropped;
@@ -302,14 +316,17 @@ final class SimProcess {
       node.crash(false);
       return;
     } catch (RuntimeException e) {
-      world.journal().violated("R8", node + " cannot apply " + position + ": " + e);
+      node.healer().halt("applying " + position, e);
       return;
     }
     applied();
   }
 
   private void applied() {
-    world.truth().compare(node, facts(), node.store());
+    node.healer().applied(facts().appliedIndex());
+    if (!node.healer().isCorrupt()) {
+      world.truth().compare(node, facts(), node.store());
+    }
     var done = whenApplied.headMap(facts().appliedIndex(), true);
     List<Runnable> told = List.copyOf(done.values());
     done.clear();
@@ -323,8 +340,22 @@ final class SimProcess {
     }
   }
 
-  void checkpoint(Path directory) {
-    member.machine.checkpoint(directory);
+  /** Returns whether the checkpoint was taken. */
+  boolean checkpoint(Path directory) {
+    if (world.bug() == SeededBug.SNAPSHOT_NOT_CHECKED) {
+      node.store().checkpoint(directory);
+      return true;
+    }
+    if (!member.machine.mayCheckpoint()) {
+      return false;
+    }
+    try {
+      member.machine.checkpoint(directory);
+      return true;
+    } catch (ReplicaFaultException e) {
+      node.healer().halt("taking a snapshot", e);
+      return false;
+    }
   }
 
   void restore(Path directory) {
@@ -341,6 +372,10 @@ final class SimProcess {
           first ->
               switch (job) {
                 case MEMBERS -> new IdleScheduler();
+                case ROW_SCRUB ->
+                    world.bug() == SeededBug.ROWS_NOT_SCRUBBED
+                        ? new IdleScheduler()
+                        : newThread(life);
                 case FORMATION -> new AfterBootstrap();
                 case DUE_WORK -> newThread(dueLife);
                 default -> newThread(life);

@@ -45,7 +45,10 @@ final class SimPublisher {
                 node.store(),
                 new JcaSha256(),
                 new AuditJsonEncoder(new AuditChainId(Simulation.CLUSTER, 0)),
-                () -> replica.confirmations().confirmed().auditHead()),
+                () ->
+                    world.bug() == SeededBug.PUBLISHED_UNCONFIRMED
+                        ? node.facts().auditHead()
+                        : replica.confirmations().confirmed().auditHead()),
             BugInjector.sink(world.bug(), world.topic().sink(node)),
             new AuditPublisher.Drive(
                 thread,
@@ -87,7 +90,9 @@ final class SimPublisher {
 
     @Override
     public void halted(RuntimeException cause) {
-      world.journal().violated("A2", node + " gave up publishing: " + cause);
+      if (!node.healer().isCorrupt()) {
+        world.journal().violated("A2", node + " gave up publishing: " + cause);
+      }
     }
 
     @Override

@@ -52,6 +52,7 @@ public final class Simulation {
   private final SimWorkload workload;
   private final SimCredentialClient holder;
   private final RestoreDrill drill;
+  private final CorruptionInjector corruption;
   private final List<SimNode> nodes;
   private final List<SimClient> clients = new ArrayList<>();
   private int events;
@@ -121,6 +122,8 @@ public final class Simulation {
     faultInjector.start();
     this.holder = new SimCredentialClient(world, nodes, random.split());
     this.drill = new RestoreDrill(world, nodes, random.split());
+    this.corruption = new CorruptionInjector(world, nodes, random.split());
+    corruption.start();
   }
 
   static SimEnvironment newEnvironment(
@@ -189,6 +192,7 @@ public final class Simulation {
       holder.goOn();
     }
     runUntil(LONGEST_RUN_NANOS, "the work was not done", workload::isExhausted);
+    corruption.end();
     faultInjector.end();
     runUntil(loop.nowNanos() + TIME_TO_REST_NANOS, "the cluster did not come to rest", this::rests);
     if (journal.isClean()) {
@@ -250,6 +254,11 @@ public final class Simulation {
         return node + " lacks an epoch secret";
       }
     }
+    for (SimNode node : nodes) {
+      if (node.healer().isCorrupt() && !referenceReplica.hasSameRows(node.store())) {
+        return node + " has changed rows";
+      }
+    }
     ErasureRun erasure = referenceReplica.state().erasure().run();
     if (erasure != null) {
       return "an erasure is " + erasure;
@@ -271,9 +280,8 @@ public final class Simulation {
   private void checkTheEnd() {
     world.checker().compareState();
     world.checker().checkMaterials(nodes);
-    String right = referenceReplica.digest();
     for (SimNode node : nodes) {
-      if (!ReferenceReplica.digest(node.store()).equals(right)) {
+      if (!referenceReplica.hasSameRows(node.store())) {
         journal.violated("R8", node + " ends with another state");
       }
     }

@@ -54,6 +54,7 @@ class SimulationTest {
           "DESTROY_KEY by itself",
           "ENCRYPT",
           "EXPORT_ARCHIVE",
+          "FENCE_REPLICA",
           "FINALIZE_DESTRUCTION",
           "FINALIZE_DESTRUCTION ERASURE_RUNNING",
           "FINALIZE_DESTRUCTION by itself",

@@ -77,6 +77,10 @@ public final class InMemoryKeyValueStore implements KeyValueStore {
     failNextCommit = true;
   }
 
+  public synchronized boolean willFailNextCommit() {
+    return failNextCommit;
+  }
+
   @Override
   public byte @Nullable [] get(Table table, byte[] key) {
     return usable().of(table).get(key);
