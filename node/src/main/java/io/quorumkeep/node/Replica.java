@@ -213,7 +213,8 @@ public final class Replica implements AutoCloseable {
         ports
             .log()
             .start(
-                new NotifyingStateMachine(stateMachine, applied, comparator::isInAgreement),
+                new NotifyingStateMachine(
+                    stateMachine, applied, comparator::isInAgreement, comparator::await),
                 handlers);
     this.fitness = newLeaderMonitor();
   }

@@ -3,6 +3,7 @@ package io.quorumkeep.raft;
 
 import com.google.protobuf.ByteString;
 import java.nio.file.Path;
+import java.util.concurrent.CompletableFuture;
 
 /**
  * The state machine that the cluster replicates.
@@ -37,6 +38,14 @@ public interface ReplicatedStateMachine {
    */
   default boolean mayCheckpoint() {
     return true;
+  }
+
+  /**
+   * Completes when the checkpoint at {@code position} is known to be correct, and fails after a
+   * bounded time otherwise. The checkpoint is discarded then.
+   */
+  default CompletableFuture<Void> confirmCheckpoint(LogPosition position) {
+    return CompletableFuture.completedFuture(null);
   }
 
   /**

@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.apache.ratis.server.protocol.TermIndex;
@@ -181,6 +182,13 @@ final class SnapshotStore implements StateMachineStorage {
    * @return the newest snapshot; null if the leader's is about to take the place of all others
    */
   @Nullable Checkpoint take(ReplicatedStateMachine stateMachine, Runnable pace) throws IOException {
+    return take(stateMachine, pace, position -> {});
+  }
+
+  /** As above, but {@code approval} can discard the snapshot by throwing. */
+  @Nullable Checkpoint take(
+      ReplicatedStateMachine stateMachine, Runnable pace, Consumer<LogPosition> approval)
+      throws IOException {
     SnapshotDirectory own = new SnapshotDirectory(incomingSnapshots.own());
     own.delete();
     Files.createDirectories(own.path());
@@ -196,9 +204,12 @@ final class SnapshotStore implements StateMachineStorage {
         pace.run();
       }
     }
-    Checkpoint newest = publish(own, manifest);
-    own.delete();
-    return newest;
+    try {
+      approval.accept(position);
+      return publish(own, manifest);
+    } finally {
+      own.delete();
+    }
   }
 
   private synchronized @Nullable Checkpoint publish(

@@ -2,6 +2,7 @@
 package io.quorumkeep.raft.ratis;
 
 import io.quorumkeep.common.DaemonThreads;
+import io.quorumkeep.raft.LogPosition;
 import io.quorumkeep.raft.ReplicaFaultException;
 import io.quorumkeep.raft.ReplicatedStateMachine;
 import io.quorumkeep.raft.RetainedHistory;
@@ -11,6 +12,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.Executors;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
@@ -18,6 +20,7 @@ import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 import java.util.function.LongConsumer;
 import java.util.function.Supplier;
 import org.apache.ratis.server.raftlog.RaftLog;
@@ -82,7 +85,8 @@ final class Snapshotter implements AutoCloseable {
       return;
     }
     LOG.error("the snapshot {} is damaged; taking a new one", damage.snapshot().directory().path());
-    if (takeNow() == RaftLog.INVALID_LOG_INDEX) {
+    // A repair is not confirmed: the only voter that could do so may need the snapshot first.
+    if (takeNow(position -> {}) == RaftLog.INVALID_LOG_INDEX) {
       return;
     }
     Checkpoint next = snapshotStore.latest();
@@ -124,22 +128,30 @@ final class Snapshotter implements AutoCloseable {
 
   /** Takes a snapshot of the state as it is now or a little later, and returns its index. */
   CompletableFuture<Long> take() {
-    // A repair does not wait: the only voter that could confirm may need the snapshot first.
     if (!stateMachine.mayCheckpoint()) {
       return CompletableFuture.failedFuture(
           new IllegalStateException("no other voter has confirmed this node's state"));
     }
     try {
-      return CompletableFuture.supplyAsync(this::takeNow, thread);
+      return CompletableFuture.supplyAsync(() -> takeNow(this::awaitConfirmation), thread);
     } catch (RejectedExecutionException e) {
       return CompletableFuture.failedFuture(e);
     }
   }
 
-  private long takeNow() {
+  private void awaitConfirmation(LogPosition position) {
+    try {
+      stateMachine.confirmCheckpoint(position).join();
+    } catch (CompletionException e) {
+      LOG.debug("discarding the snapshot at {}", position, e);
+      throw new CancellationException("no other voter has confirmed the state at " + position);
+    }
+  }
+
+  private long takeNow(Consumer<LogPosition> approval) {
     try {
       pace();
-      Checkpoint newest = snapshotStore.take(stateMachine, this::pace);
+      Checkpoint newest = snapshotStore.take(stateMachine, this::pace, approval);
       if (newest == null) {
         return RaftLog.INVALID_LOG_INDEX;
       }

@@ -16,6 +16,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -121,8 +122,10 @@ class SnapshotterTest {
     }
 
     @Override
-    public boolean mayCheckpoint() {
-      return confirmed;
+    public CompletableFuture<Void> confirmCheckpoint(LogPosition position) {
+      return confirmed
+          ? CompletableFuture.completedFuture(null)
+          : CompletableFuture.failedFuture(new IllegalStateException("timed out"));
     }
 
     @Override

@@ -29,6 +29,7 @@ import io.quorumkeep.node.state.digest.RowDigestTracker;
 import io.quorumkeep.node.state.store.CachedRows;
 import io.quorumkeep.node.state.store.KeyValueStore;
 import io.quorumkeep.node.state.store.StateReader;
+import io.quorumkeep.node.state.store.StoreException;
 import io.quorumkeep.raft.LogPosition;
 import io.quorumkeep.raft.ReplicatedStateMachine;
 import java.nio.file.Path;
@@ -264,15 +265,23 @@ public final class ClusterStateMachine implements ReplicatedStateMachine {
     EntryWriteSet writes = new EntryWriteSet(state, position, entry.proposedAt(), rules.sha256());
     List<Applied> own = new ArrayList<>(1);
     List<Batch> again = new ArrayList<>(0);
-    for (Batch batch : entry.batches()) {
-      if (seen.take(batch, position.index())) {
-        evaluate(batch, writes, own);
-      } else if (owner.owns(batch)) {
-        again.add(batch);
+    try {
+      for (Batch batch : entry.batches()) {
+        if (seen.take(batch, position.index())) {
+          evaluate(batch, writes, own);
+        } else if (owner.owns(batch)) {
+          again.add(batch);
+        }
       }
+      writes.commit(
+          store, () -> digest.begin(state.features().level()), expiry, seen, capacity.audit());
+    } catch (StoreException | CorruptLogException e) {
+      throw e;
+    } catch (RuntimeException e) {
+      // Changed rows can break any assertion. A restart would fail on the same entry again.
+      throw new CorruptLogException(
+          "the entry at " + position + " does not fit the state: " + e, e);
     }
-    writes.commit(
-        store, () -> digest.begin(state.features().level()), expiry, seen, capacity.audit());
     publish();
     owner.listener().entryApplied(appliedState());
     for (Applied batch : own) {

@@ -5,16 +5,22 @@ import com.google.protobuf.ByteString;
 import io.quorumkeep.raft.LogPosition;
 import io.quorumkeep.raft.ReplicatedStateMachine;
 import java.nio.file.Path;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
+import java.util.function.LongFunction;
 
 /**
  * A state machine that notifies a listener after each entry.
  *
  * @param confirmed whether another voter agrees with the state. A diverged node must take no
  *     snapshot, because it would form a majority with the member that installs it
+ * @param confirmation completes when another voter has computed the same state at an index
  */
 public record NotifyingStateMachine(
-    ReplicatedStateMachine inner, Runnable listener, BooleanSupplier confirmed)
+    ReplicatedStateMachine inner,
+    Runnable listener,
+    BooleanSupplier confirmed,
+    LongFunction<CompletableFuture<Void>> confirmation)
     implements ReplicatedStateMachine {
   @Override
   public LogPosition applied() {
@@ -35,6 +41,11 @@ public record NotifyingStateMachine(
   @Override
   public boolean mayCheckpoint() {
     return confirmed.getAsBoolean();
+  }
+
+  @Override
+  public CompletableFuture<Void> confirmCheckpoint(LogPosition position) {
+    return confirmation.apply(position.index());
   }
 
   @Override
