@@ -111,6 +111,15 @@ final class BugInjector {
         : bytes;
   }
 
+  /** An entry as {@link Fault#USES_MISJUDGED} makes one node see it. */
+  static ByteString withUsesByAdmin(ByteString bytes) {
+    return rewrite(
+        bytes,
+        null,
+        command ->
+            command.body() instanceof CommandBody.Use ? as(Simulation.ADMIN, command) : command);
+  }
+
   /** An entry as every node applies it. */
   static ByteString entryAsCommitted(SeededBug bug, ByteString bytes, StateReader state) {
     return switch (bug) {

@@ -23,6 +23,7 @@ final class CorruptionInjector {
           Fault.ROWS_CHANGED_WHILE_RUNNING,
           Fault.ROWS_CHANGED_WHILE_STOPPED,
           Fault.ROWS_AND_DIGEST_CHANGED,
+          Fault.USES_MISJUDGED,
           Fault.DISK_DAMAGED);
   private static final List<Table> TABLES =
       List.of(
@@ -59,10 +60,10 @@ final class CorruptionInjector {
     world.loop().after(random.between(20 * MILLISECOND, 300 * MILLISECOND), life, this::tick);
   }
 
-  /** No request will read a row that changes now, so only a check of the store can find it. */
-  void end() {
+  /** Sometimes changes rows of the idle cluster, where only the scrubber can find them. */
+  void strikeAtRest() {
     life.end();
-    if (world.journal().isEnabled(Fault.ROWS_CHANGED_WHILE_RUNNING) && random.chance(300)) {
+    if (world.plan().faults().contains(Fault.ROWS_CHANGED_WHILE_RUNNING) && random.chance(200)) {
       strike(Fault.ROWS_CHANGED_WHILE_RUNNING);
     }
   }
@@ -111,7 +112,13 @@ final class CorruptionInjector {
     node.healer().markCorrupt();
     switch (fault) {
       case DISK_DAMAGED -> damage(node);
-      case ROWS_CHANGED_WHILE_RUNNING -> changeRows(node.store());
+      case USES_MISJUDGED -> node.misjudgeUses();
+      case ROWS_CHANGED_WHILE_RUNNING -> {
+        changeRows(node.store());
+        if (life.isAlive() && random.chance(400)) {
+          offerSnapshot(node);
+        }
+      }
       default -> {
         node.crash(false);
         changeRows(node.store());
@@ -122,6 +129,19 @@ final class CorruptionInjector {
         node.store().reopen();
       }
     }
+  }
+
+  private void offerSnapshot(SimNode sender) {
+    var unused =
+        sender
+            .checkpoint()
+            .thenRun(() -> world.loop().after(0, life, () -> installEverywhere(sender)));
+  }
+
+  private void installEverywhere(SimNode sender) {
+    nodes.stream()
+        .filter(node -> node != sender && node.isUp())
+        .forEach(node -> node.install(sender));
   }
 
   /** The store has no blocks, so this stands in for a failed block checksum. */

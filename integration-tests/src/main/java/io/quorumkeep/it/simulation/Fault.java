@@ -15,6 +15,8 @@ enum Fault {
   ROWS_CHANGED_WHILE_STOPPED,
   /** The same, by a writer who also recomputes the row digest. */
   ROWS_AND_DIGEST_CHANGED,
+  /** Bad memory makes a running node apply key uses with the rights of the administrator. */
+  USES_MISJUDGED,
   /** A node finds a corrupt block. */
   DISK_DAMAGED,
   /** Another node becomes leader, while entries are in progress. */

@@ -167,7 +167,7 @@ final class FaultInjector {
             () -> {
               SimNode node = random.pick(nodes);
               if (node.isUp()) {
-                node.checkpoint();
+                var unused = node.checkpoint();
               }
               if (!world.journal().isHealed()) {
                 checkpointLater();

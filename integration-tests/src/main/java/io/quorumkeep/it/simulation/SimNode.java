@@ -114,6 +114,10 @@ final class SimNode {
     process.learn(leader, term);
   }
 
+  void misjudgeUses() {
+    process.misjudgeUses();
+  }
+
   void pump() {
     if (isUp()) {
       process.pump();
@@ -166,15 +170,18 @@ final class SimNode {
         : random.split();
   }
 
-  /** Returns whether the process took one. */
-  boolean checkpoint() {
+  /** Fails if the state is not confirmed. */
+  CompletableFuture<Void> checkpoint() {
     Path directory = Path.of("/" + id + "/" + checkpoints++);
-    if (!process.checkpoint(directory)) {
-      return false;
+    Checkpoint taken = new Checkpoint(directory, facts().appliedIndex());
+    return process.checkpoint(directory).thenRun(() -> publish(taken));
+  }
+
+  private void publish(Checkpoint taken) {
+    if (kept.isEmpty() || kept.getLast().index() <= taken.index()) {
+      kept.add(taken);
+      keep(CHECKPOINTS_KEPT);
     }
-    kept.add(new Checkpoint(directory, facts().appliedIndex()));
-    keep(CHECKPOINTS_KEPT);
-    return true;
   }
 
   private void keep(int newest) {
@@ -183,16 +190,13 @@ final class SimNode {
     }
   }
 
-  /** Takes a checkpoint, and gives up all others. Returns null if it took none. */
-  @Nullable RetainedHistory dropHistory() {
+  /** Takes a checkpoint, and gives up all others. */
+  CompletableFuture<RetainedHistory> dropHistory() {
     long index = facts().appliedIndex();
-    if (world.bug() != SeededBug.ATTESTED_WITH_OLD_SNAPSHOTS) {
-      if (!checkpoint()) {
-        return null;
-      }
-      keep(1);
-    }
-    return new RetainedHistory(index, index + 1);
+    RetainedHistory retained = new RetainedHistory(index, index + 1);
+    return world.bug() == SeededBug.ATTESTED_WITH_OLD_SNAPSHOTS
+        ? CompletableFuture.completedFuture(retained)
+        : checkpoint().thenRun(() -> keep(1)).thenApply(done -> retained);
   }
 
   /** The index of the oldest checkpoint; the greatest index if there is none. */

@@ -33,7 +33,6 @@ import io.quorumkeep.raft.Peer;
 import io.quorumkeep.raft.PeerChannel;
 import io.quorumkeep.raft.PeerId;
 import io.quorumkeep.raft.RaftStatus;
-import io.quorumkeep.raft.ReplicaFaultException;
 import io.quorumkeep.raft.ReplicatedLog;
 import io.quorumkeep.raft.ReplicatedStateMachine;
 import io.quorumkeep.raft.ReplicatedStateMachine.Role;
@@ -81,6 +80,7 @@ final class SimProcess {
   private Role role = Role.FOLLOWER;
   private int nextEntry;
   private boolean pumping;
+  private boolean misjudgesUses;
 
   SimProcess(SimNode node, SimEnvironment world, SeededRandom random) {
     this.node = node;
@@ -185,22 +185,15 @@ final class SimProcess {
   }
 
   private CompletableFuture<RetainedHistory> dropHistoryLater() {
-    CompletableFuture<RetainedHistory> dropped = new CompletableFuture<>();
+    CompletableFuture<Void> due = new CompletableFuture<>();
     boolean fails = world.journal().strikes(Fault.HISTORY_STAYS, 100);
-    world
-        .loop()
-        .after(
-            random.between(MILLISECOND, 200 * MILLISECOND),
-            life,
-            () -> {
-              RetainedHistory retained = fails ? null : node.dropHistory();
-              if (retained == null) {
-                dropped.completeExceptionally(new StoreException("history stays"));
-              } else {
-                dropped.complete(retained);
-              }
-            });
-    return dropped;
+    long delay = random.between(MILLISECOND, 200 * MILLISECOND);
+    world.loop().after(delay, life, () -> due.complete(null));
+    return due.thenCompose(
+        now ->
+            fails
+                ? CompletableFuture.failedFuture(new StoreException("history stays"))
+                : node.dropHistory());
   }
 
   /** Takes no more requests, and looks for nothing that is due. */
@@ -218,6 +211,10 @@ final class SimProcess {
 
   void close() {
     keyring.close();
+  }
+
+  void misjudgeUses() {
+    misjudgesUses = true;
   }
 
   void stopDueWork() {
@@ -301,7 +298,9 @@ final class SimProcess {
     int last = Math.min(world.log().size(), nextEntry + random.between(1, MOST_ENTRIES_AT_ONCE));
     while (life.isAlive() && nextEntry < last) {
       SimLog.Committed entry = world.log().at(nextEntry++);
-      apply(entry.position(), entry.bytes());
+      apply(
+          entry.position(),
+          misjudgesUses ? BugInjector.withUsesByAdmin(entry.bytes()) : entry.bytes());
     }
     if (life.isAlive()) {
       pump();
@@ -340,21 +339,19 @@ final class SimProcess {
     }
   }
 
-  /** Returns whether the checkpoint was taken. */
-  boolean checkpoint(Path directory) {
+  /** Completes if the checkpoint may be kept. */
+  CompletableFuture<Void> checkpoint(Path directory) {
     if (world.bug() == SeededBug.SNAPSHOT_NOT_CHECKED) {
       node.store().checkpoint(directory);
-      return true;
-    }
-    if (!member.machine.mayCheckpoint()) {
-      return false;
+      return CompletableFuture.completedFuture(null);
     }
     try {
-      member.machine.checkpoint(directory);
-      return true;
-    } catch (ReplicaFaultException e) {
+      return member.machine.mayCheckpoint()
+          ? member.machine.confirmCheckpoint(member.machine.checkpoint(directory))
+          : CompletableFuture.failedFuture(new IllegalStateException("unconfirmed"));
+    } catch (RuntimeException e) {
       node.healer().halt("taking a snapshot", e);
-      return false;
+      return CompletableFuture.failedFuture(e);
     }
   }
 

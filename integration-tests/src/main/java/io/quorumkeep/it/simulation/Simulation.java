@@ -192,9 +192,10 @@ public final class Simulation {
       holder.goOn();
     }
     runUntil(LONGEST_RUN_NANOS, "the work was not done", workload::isExhausted);
-    corruption.end();
     faultInjector.end();
     runUntil(loop.nowNanos() + TIME_TO_REST_NANOS, "the cluster did not come to rest", this::rests);
+    corruption.strikeAtRest();
+    runUntil(loop.nowNanos() + TIME_TO_REST_NANOS, "an idle node did not heal", this::rests);
     if (journal.isClean()) {
       checkTheEnd();
     }
