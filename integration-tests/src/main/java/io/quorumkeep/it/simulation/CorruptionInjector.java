@@ -115,8 +115,8 @@ final class CorruptionInjector {
       case USES_MISJUDGED -> node.misjudgeUses();
       case ROWS_CHANGED_WHILE_RUNNING -> {
         changeRows(node.store());
-        if (life.isAlive() && random.chance(400)) {
-          offerSnapshot(node);
+        if (life.isAlive() && random.chance(300)) {
+          var unused = node.checkpoint();
         }
       }
       default -> {
@@ -129,19 +129,6 @@ final class CorruptionInjector {
         node.store().reopen();
       }
     }
-  }
-
-  private void offerSnapshot(SimNode sender) {
-    var unused =
-        sender
-            .checkpoint()
-            .thenRun(() -> world.loop().after(0, life, () -> installEverywhere(sender)));
-  }
-
-  private void installEverywhere(SimNode sender) {
-    nodes.stream()
-        .filter(node -> node != sender && node.isUp())
-        .forEach(node -> node.install(sender));
   }
 
   /** The store has no blocks, so this stands in for a failed block checksum. */

@@ -24,6 +24,7 @@ import io.quorumkeep.v1.RevokeCredentialRequest;
 import io.quorumkeep.v1.RevokeTokenRequest;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Comparator;
 import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
@@ -179,7 +180,8 @@ final class SimCredentialClient {
       goOn();
       return;
     }
-    SimNode node = random.pick(nodes);
+    SimNode node =
+        request.equals(USE) && attempts == MAX_ATTEMPTS ? mostLagging() : random.pick(nodes);
     String what = request.getDescriptorForType().getName();
     world.journal().note(() -> SOURCE + ": " + what + " to " + node);
     CompletableFuture<Decided> decided = new CompletableFuture<>();
@@ -203,6 +205,14 @@ final class SimCredentialClient {
                 ask(proof, request, attempts - 1, next);
               }
             });
+  }
+
+  /** The node that is least likely to know of the last change. */
+  private SimNode mostLagging() {
+    return nodes.stream()
+        .filter(SimNode::isUp)
+        .min(Comparator.comparingLong(node -> node.facts().appliedIndex()))
+        .orElseGet(() -> random.pick(nodes));
   }
 
   private void take(

@@ -8,9 +8,13 @@ import io.quorumkeep.node.domain.key.Key;
 import io.quorumkeep.node.domain.key.KeyVersion;
 import io.quorumkeep.node.domain.key.WrappedMaterial;
 import io.quorumkeep.node.state.codec.ClusterFacts;
+import io.quorumkeep.node.state.digest.RowDigest;
 import io.quorumkeep.node.state.store.InMemoryKeyValueStore;
+import io.quorumkeep.node.state.store.KeyValueStore;
+import io.quorumkeep.node.state.store.StateReader;
 import io.quorumkeep.raft.LogPosition;
 import io.quorumkeep.raft.PeerId;
+import io.quorumkeep.raft.ReplicaFaultException;
 import io.quorumkeep.raft.RetainedHistory;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -178,6 +182,15 @@ final class SimNode {
   }
 
   private void publish(Checkpoint taken) {
+    if (healer.isCorrupt()) {
+      try (KeyValueStore.View rows =
+          new InMemoryKeyValueStore(world.disk()).view(taken.directory())) {
+        world.truth().compare(this, new StateReader(rows).cluster(), rows);
+        RowDigest.verify(rows, "a snapshot that " + id + " keeps");
+      } catch (ReplicaFaultException e) {
+        world.journal().violated("R8", e.toString());
+      }
+    }
     if (kept.isEmpty() || kept.getLast().index() <= taken.index()) {
       kept.add(taken);
       keep(CHECKPOINTS_KEPT);
