@@ -33,6 +33,7 @@ import io.quorumkeep.node.server.observability.HealthCheck;
 import io.quorumkeep.node.server.observability.LogGuard;
 import io.quorumkeep.node.server.observability.Metrics;
 import io.quorumkeep.node.server.setup.AuditExportRunner;
+import io.quorumkeep.node.server.setup.AuditTrailEvidence;
 import io.quorumkeep.node.server.setup.AuditTrailSources;
 import io.quorumkeep.node.server.setup.CheckpointExporter;
 import io.quorumkeep.node.server.setup.DataDirectoryId;
@@ -207,7 +208,10 @@ public final class Node implements AutoCloseable {
     resources.onClose(() -> EnumSet.allOf(ThreadRole.class).forEach(threads::end));
     ReplicaPorts ports =
         new ReplicaPorts(
-            (machine, handlers) -> resources.add(RatisNode.start(raft, machine, handlers, halt)),
+            (machine, handlers) ->
+                resources.add(
+                    RatisNode.start(
+                        raft, machine, handlers, halt, AuditTrailEvidence.of(config, store))),
             store,
             keyring,
             root.shares(),

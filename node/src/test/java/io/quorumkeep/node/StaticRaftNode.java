@@ -120,4 +120,9 @@ public class StaticRaftNode implements RaftNode {
 
   @Override
   public void scrub(LongConsumer pace) {}
+
+  @Override
+  public String electionProblem() {
+    return "";
+  }
 }

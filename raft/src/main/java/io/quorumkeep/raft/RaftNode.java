@@ -74,7 +74,7 @@ public interface RaftNode extends AutoCloseable {
 
   /**
    * Whether this node's committed log ends before {@code entry}, or is known to have another entry
-   * there. Compacted entries cannot be compared.
+   * there. Compacted entries of old terms cannot be compared.
    */
   default boolean lacks(LogPosition entry) {
     return entry.index() > log().status().commitIndex();
@@ -85,6 +85,9 @@ public interface RaftNode extends AutoCloseable {
 
   /** Why this node cannot write its log at the moment; empty if it can. */
   String diskProblem();
+
+  /** Why this node's log is too old to vote or lead with; empty if nothing shows that. */
+  String electionProblem();
 
   /**
    * Reads the log, its metadata and the newest snapshot once, on the caller's thread. It repairs

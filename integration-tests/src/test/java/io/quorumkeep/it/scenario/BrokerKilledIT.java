@@ -73,7 +73,7 @@ class BrokerKilledIT {
   }
 
   /** Reads the topic to its end; every record continues the chain of the one before it. */
-  private static ChainSummary topic(KafkaBroker broker) {
+  static ChainSummary topic(KafkaBroker broker) {
     AuditChainVerifier verifier = new AuditChainVerifier();
     JsonAuditRecords records = new JsonAuditRecords();
     new AuditTopic(AuditTopic.DEFAULT_NAME, Map.of("bootstrap.servers", broker.bootstrapServers()))

@@ -41,7 +41,8 @@ final class EagerCommitAppender extends GrpcLogAppender {
     super(server, state, follower);
     this.deps = deps;
     this.welcome = new ListenerCatchUpWorkaround(server, follower);
-    this.snapshots = new SnapshotSender(this, () -> connect.apply(follower.getPeer()));
+    this.snapshots =
+        new SnapshotSender(this, deps.terms(), () -> connect.apply(follower.getPeer()));
   }
 
   /** Sends a heartbeat as soon as it would teach the follower {@code commitIndex}. */
@@ -108,7 +109,9 @@ final class EagerCommitAppender extends GrpcLogAppender {
         && (request.getEntriesCount() > 0 || request.hasPreviousLog() || !unanswered)) {
       told = Math.max(told, request.getLeaderCommit());
     }
-    return request;
+    return request == null || getFollower().getMatchIndex() >= 0
+        ? request
+        : request.toBuilder().setUnknownFields(LostEntriesGuard.attachment(deps.terms())).build();
   }
 
   /**

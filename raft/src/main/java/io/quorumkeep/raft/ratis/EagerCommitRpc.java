@@ -29,6 +29,7 @@ final class EagerCommitRpc implements RpcType {
       CommitNotifier news,
       PeerCredentials credentials,
       RaftMembership members,
+      TermHistory terms,
       Runnable logUnreadable) {}
 
   public EagerCommitRpc() {}

@@ -127,6 +127,21 @@ final class LogSegmentInspector {
     return null;
   }
 
+  /** Reads the file that holds an index, up to that entry. */
+  void readFileUpTo(long index, Consumer<LogEntryProto> reader) {
+    for (Segment segment : segments) {
+      if (segment.first() <= index && index <= segment.last()) {
+        read(
+            segment,
+            entry -> {
+              if (entry.getIndex() <= index) {
+                reader.accept(entry);
+              }
+            });
+      }
+    }
+  }
+
   /** Applies every entry that the state does not hold yet. */
   void applyTo(ReplicatedStateMachine stateMachine) {
     for (int i = 0; i < segments.size(); i++) {

@@ -55,7 +55,7 @@ final class PeerAuthorizer extends ServerTransportFilter implements ServerInterc
       Set.of(RaftServerProtocolServiceGrpc.SERVICE_NAME, PeerService.NAME);
 
   private final PeerCertificateVerifier certificates;
-  private final VoteGuard voteGuard;
+  private final RaftMessageFilter filter;
   private final RatisStorageDirectory current;
   private final Set<String> openMethods;
 
@@ -66,11 +66,11 @@ final class PeerAuthorizer extends ServerTransportFilter implements ServerInterc
    */
   PeerAuthorizer(
       PeerCertificateVerifier certificates,
-      VoteGuard voteGuard,
+      RaftMessageFilter filter,
       RatisStorageDirectory current,
       Set<String> openMethods) {
     this.certificates = certificates;
-    this.voteGuard = voteGuard;
+    this.filter = filter;
     this.current = current;
     this.openMethods = Set.copyOf(openMethods);
   }
@@ -105,7 +105,7 @@ final class PeerAuthorizer extends ServerTransportFilter implements ServerInterc
           Context.current().withValue(CALLER, peer.id()), call, headers, next);
     }
     return new SameSender<>(
-        next.startCall(new DurableReplies<>(call, current), headers), call, peer, voteGuard);
+        next.startCall(new DurableReplies<>(call, current), headers), call, peer, filter);
   }
 
   private PeerCertificateVerifier.@Nullable Caller identity(@Nullable SSLSession session) {
@@ -159,16 +159,16 @@ final class PeerAuthorizer extends ServerTransportFilter implements ServerInterc
     private final ServerCall<Q, A> call;
     private final PeerCertificateVerifier.Caller peer;
     private final ByteString sender;
-    private final VoteGuard voteGuard;
+    private final RaftMessageFilter filter;
     private boolean closed;
 
     SameSender(
         ServerCall.Listener<Q> next,
         ServerCall<Q, A> call,
         PeerCertificateVerifier.Caller peer,
-        VoteGuard voteGuard) {
+        RaftMessageFilter filter) {
       super(next);
-      this.voteGuard = voteGuard;
+      this.filter = filter;
       this.call = call;
       this.peer = peer;
       this.sender = ByteString.copyFromUtf8(peer.id().value());
@@ -181,10 +181,7 @@ final class PeerAuthorizer extends ServerTransportFilter implements ServerInterc
       }
       RaftRpcRequestProto request = requestOf(message);
       if (request != null && sender.equals(request.getRequestorId()) && peer.isTrusted()) {
-        if (message instanceof AppendEntriesRequestProto append) {
-          voteGuard.heard(append);
-        }
-        if (message instanceof RequestVoteRequestProto vote && voteGuard.refuses(vote)) {
+        if (!filter.admits(peer.id(), message)) {
           close(Status.FAILED_PRECONDITION);
         } else {
           super.onMessage(message);

@@ -32,7 +32,7 @@ public record RaftStorageSummary(
     return new RaftStorageSummary(
         HighWaterMark.peek(directory.resolve("high-water-mark")),
         readVoters(RatisNode.groupDirectory(settings).resolve("current/raft-meta.conf")),
-        Files.exists(directory.resolve("holds-lost-entries")));
+        Files.exists(directory.resolve(LostEntriesGuard.MARKER)));
   }
 
   private static List<Peer> readVoters(Path file) {

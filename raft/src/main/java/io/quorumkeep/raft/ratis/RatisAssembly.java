@@ -2,6 +2,7 @@
 package io.quorumkeep.raft.ratis;
 
 import com.google.protobuf.ByteString;
+import io.quorumkeep.raft.CommitEvidence;
 import io.quorumkeep.raft.HaltPolicy;
 import io.quorumkeep.raft.LogPosition;
 import io.quorumkeep.raft.PeerChannel;
@@ -33,7 +34,8 @@ record RatisAssembly(
     RatisStateMachine stateMachine,
     HighWaterMark mark,
     RatisStorageDirectory current,
-    VoteGuard ballot,
+    RaftMessageFilter guards,
+    HistoryFile historyFile,
     LogScrubber logScrubber,
     HaltPolicy haltPolicy) {
 
@@ -41,6 +43,7 @@ record RatisAssembly(
   static RatisAssembly of(
       RaftSettings settings,
       ReplicatedStateMachine stateMachine,
+      CommitEvidence evidence,
       HighWaterMark mark,
       RatisStorageDirectory current,
       HaltPolicy haltPolicy)
@@ -52,6 +55,18 @@ record RatisAssembly(
     current.verify(last);
     // Last, because a member that is refused must not lose its vote.
     VoteGuard ballot = VoteGuard.open(settings.directory(), Files.exists(group.resolve("current")));
+    HistoryFile history = HistoryFile.open(settings.directory(), last.index() >= 0);
+    recordLastEntries(history.terms(), group, snapshotStore.latestIndex(), mark.position());
+    RaftMessageFilter guards =
+        new RaftMessageFilter(
+            ballot,
+            new StaleDiskGuard(
+                settings.self().id(), members, history, ballot, new EvidenceCheck(evidence, last)),
+            new LostEntriesGuard(
+                settings.directory(),
+                history.terms(),
+                () -> current.getMetadata().getTerm(),
+                haltPolicy));
     return new RatisAssembly(
         members,
         new PeerCredentials(settings.tls(), settings.self().id(), members),
@@ -61,15 +76,33 @@ record RatisAssembly(
             stateMachine,
             snapshotStore,
             mark,
+            history.terms(),
             current,
             haltPolicy,
             settings.limits()),
         mark,
         current,
-        ballot,
+        guards,
+        history,
         new LogScrubber(
             group.resolve("current"), () -> mark.position().index(), snapshotStore::coveredIndex),
         haltPolicy);
+  }
+
+  /** After a crash or an upgrade, the saved history ends before the high-water mark. */
+  private static void recordLastEntries(
+      TermHistory terms, Path group, long snapshot, LogPosition mark) throws IOException {
+    if (mark.index() >= 0) {
+      terms.record(TermHistory.Span.of(mark.term(), mark.index()));
+      LogSegmentInspector.in(group.resolve("current"))
+          .readFileUpTo(
+              mark.index(),
+              entry -> {
+                if (entry.getIndex() > snapshot) {
+                  terms.record(TermHistory.Span.of(entry));
+                }
+              });
+    }
   }
 
   /** Something, if this member has ever had a part in a cluster. */
@@ -93,17 +126,20 @@ record RatisAssembly(
       throws IOException {
     Map<String, PeerChannel.Handler> handlers = new TreeMap<>(others);
     handlers.put(VoteEligibilityCheck.METHOD, (caller, nothing) -> history());
+    handlers.put(StaleDiskGuard.METHOD, guards.staleDisks()::onExchange);
     // Where Ratis would end the process, such as for a port in use, it throws instead.
     ExitUtils.disableSystemExit();
     RaftProperties properties = RatisProperties.of(settings, RatisNode.logDirectory(settings));
     Parameters parameters = new Parameters();
     EagerCommitRpc.set(
-        parameters, new EagerCommitRpc.Dependencies(news, credentials, members, this::diagnose));
+        parameters,
+        new EagerCommitRpc.Dependencies(
+            news, credentials, members, historyFile.terms(), this::diagnose));
     GrpcConfigKeys.Server.setServicesCustomizer(
         parameters,
         new PeerServerCustomizer(
             new PeerAuthorizer(
-                credentials.certificates(), ballot, current, PeerService.openMethods(handlers)),
+                credentials.certificates(), guards, current, PeerService.openMethods(handlers)),
             handlers));
     RaftServer server =
         RaftServer.newBuilder()

@@ -3,6 +3,7 @@ package io.quorumkeep.raft.ratis;
 
 import io.quorumkeep.common.DaemonThreads;
 import io.quorumkeep.common.Fsync;
+import io.quorumkeep.raft.CommitEvidence;
 import io.quorumkeep.raft.CommittedLog;
 import io.quorumkeep.raft.HaltPolicy;
 import io.quorumkeep.raft.LogPosition;
@@ -70,6 +71,8 @@ public final class RatisNode implements RaftNode {
   private final ServerShutdownWatchdog life;
   private final RaftMembership members;
   private final VoteGuard ballot;
+  private final StaleDiskGuard staleDisks;
+  private final HistoryFile history;
   private final RatisStateMachine stateMachine;
   private final HighWaterMark mark;
   private final RatisStorageDirectory current;
@@ -90,7 +93,9 @@ public final class RatisNode implements RaftNode {
     this.server = division.getRaftServer();
     this.division = division;
     this.members = parts.members();
-    this.ballot = parts.ballot();
+    this.ballot = parts.guards().votes();
+    this.staleDisks = parts.guards().staleDisks();
+    this.history = parts.historyFile();
     this.stateMachine = parts.stateMachine();
     this.mark = parts.mark();
     this.current = parts.current();
@@ -124,11 +129,17 @@ public final class RatisNode implements RaftNode {
       ballot.begin();
     }
     this.longestSilenceMillis = 2 * settings.electionTimeouts().max().toMillis();
+    startWatches(settings, otherFirst, haltPolicy);
+  }
+
+  private void startWatches(RaftSettings settings, List<Peer> otherFirst, HaltPolicy haltPolicy) {
+    RatisLogTail tail = new RatisLogTail(division.getRaftLog(), stateMachine::appliedIndex);
     long pollMillis = settings.electionTimeouts().min().toMillis() / 2;
     List<Runnable> watches =
         List.of(
             life,
             diskStall,
+            () -> staleDisks.poll(division, channel, tail),
             new LeadershipWatchdog(division, stepDown, settings.electionTimeouts()),
             new VoteEligibilityCheck(ballot, division, requests, channel, otherFirst),
             new PeerAddressUpdater(server, members),
@@ -136,6 +147,18 @@ public final class RatisNode implements RaftNode {
     for (Runnable watch : watches) {
       ScheduledFuture<?> unused =
           background.scheduleWithFixedDelay(watch, 0, pollMillis, TimeUnit.MILLISECONDS);
+    }
+    ScheduledFuture<?> unused =
+        background.scheduleWithFixedDelay(() -> saveHistory(haltPolicy), 1, 1, TimeUnit.SECONDS);
+  }
+
+  private void saveHistory(HaltPolicy haltPolicy) {
+    try {
+      history.update(division);
+    } catch (IOException e) {
+      haltPolicy.halt("saving the progress of the members", e);
+    } catch (RuntimeException e) {
+      LOG.warn("cannot read the progress of the members", e);
     }
   }
 
@@ -152,7 +175,17 @@ public final class RatisNode implements RaftNode {
       ReplicatedStateMachine stateMachine,
       Map<String, PeerChannel.Handler> handlers,
       HaltPolicy haltPolicy) {
-    return start(settings, stateMachine, handlers, haltPolicy, DurableDirectories::force);
+    return start(settings, stateMachine, handlers, haltPolicy, CommitEvidence.NONE);
+  }
+
+  /** The same, with evidence that keeps a member that lacks committed entries from leading. */
+  public static RaftNode start(
+      RaftSettings settings,
+      ReplicatedStateMachine stateMachine,
+      Map<String, PeerChannel.Handler> handlers,
+      HaltPolicy haltPolicy,
+      CommitEvidence evidence) {
+    return start(settings, stateMachine, handlers, haltPolicy, evidence, DurableDirectories::force);
   }
 
   /** For a test that sees the order in which things are made durable and sent. */
@@ -161,15 +194,18 @@ public final class RatisNode implements RaftNode {
       ReplicatedStateMachine stateMachine,
       Map<String, PeerChannel.Handler> handlers,
       HaltPolicy onFailure,
+      CommitEvidence evidence,
       Consumer<Path> force) {
     HaltPolicy haltPolicy = onFailure.once();
     HighWaterMark mark = null;
     RaftServer server = null;
     try {
+      LostEntriesGuard.requireNoMarker(settings.directory());
       mark = openMark(settings, haltPolicy);
       RatisStorageDirectory current =
           new RatisStorageDirectory(groupDirectory(settings), force, haltPolicy);
-      RatisAssembly parts = RatisAssembly.of(settings, stateMachine, mark, current, haltPolicy);
+      RatisAssembly parts =
+          RatisAssembly.of(settings, stateMachine, evidence, mark, current, haltPolicy);
       server = parts.newServer(settings, handlers);
       server.start();
       RaftServer.Division division = server.getDivision(groupId(settings));
@@ -273,12 +309,19 @@ public final class RatisNode implements RaftNode {
   @Override
   public boolean lacks(LogPosition entry) {
     TermIndex own = entry.index() < 0 ? null : division.getRaftLog().getTermIndex(entry.index());
-    return RaftNode.super.lacks(entry) || (own != null && own.getTerm() != entry.term());
+    return RaftNode.super.lacks(entry)
+        || history.terms().conflictWith(TermHistory.Span.of(entry.term(), entry.index())) != null
+        || (own != null && own.getTerm() != entry.term());
   }
 
   @Override
   public String problem() {
     return life.problem();
+  }
+
+  @Override
+  public String electionProblem() {
+    return staleDisks.problem();
   }
 
   @Override
@@ -291,6 +334,7 @@ public final class RatisNode implements RaftNode {
     try {
       mark.scrub();
       current.scrub();
+      history.scrub();
     } catch (IOException e) {
       throw new UncheckedIOException("cannot scrub the metadata of the log", e);
     }
@@ -303,6 +347,7 @@ public final class RatisNode implements RaftNode {
     if (!life.beginClosing()) {
       return;
     }
+    history.close(division);
     background.shutdownNow();
     credentials.close();
     channel.close();
@@ -362,9 +407,9 @@ public final class RatisNode implements RaftNode {
         || role.getFollowerInfo().getLeaderInfo().getLastRpcElapsedTimeMs() > longestSilenceMillis;
   }
 
-  /** Three threads, because closing a dead connection can take seconds, and so can the disk. */
+  /** Four threads, because closing a dead connection can take seconds, and so can the disk. */
   private static ScheduledExecutorService newBackground(PeerId self) {
-    return Executors.newScheduledThreadPool(3, DaemonThreads.factory(self + "-raft-background"));
+    return Executors.newScheduledThreadPool(4, DaemonThreads.factory(self + "-raft-background"));
   }
 
   static HighWaterMark openMark(RaftSettings settings, HaltPolicy haltPolicy) throws IOException {

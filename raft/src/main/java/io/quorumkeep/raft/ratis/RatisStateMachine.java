@@ -49,6 +49,7 @@ final class RatisStateMachine extends BaseStateMachine {
   private final ReplicatedStateMachine stateMachine;
   private final SnapshotStore snapshotStore;
   private final HighWaterMark mark;
+  private final TermHistory terms;
   private final RatisStorageDirectory current;
   private final HaltPolicy haltPolicy;
   private final RoleChangeNotifier roles;
@@ -70,12 +71,14 @@ final class RatisStateMachine extends BaseStateMachine {
       ReplicatedStateMachine stateMachine,
       SnapshotStore snapshotStore,
       HighWaterMark mark,
+      TermHistory terms,
       RatisStorageDirectory current,
       HaltPolicy haltPolicy,
       LogLimits limits) {
     this.stateMachine = stateMachine;
     this.snapshotStore = snapshotStore;
     this.mark = mark;
+    this.terms = terms;
     this.current = current;
     this.haltPolicy = haltPolicy;
     this.turns = new SnapshotSchedule(self, this::members, limits);
@@ -125,6 +128,7 @@ final class RatisStateMachine extends BaseStateMachine {
     ByteString data = ByteStrings.fromRatis(entry.getStateMachineLogEntry().getLogData());
     try {
       requireRunning();
+      terms.record(TermHistory.Span.of(entry));
       if (position.index() > appliedIndex) {
         stateMachine.apply(position, data);
         appliedIndex = position.index();
@@ -146,6 +150,7 @@ final class RatisStateMachine extends BaseStateMachine {
 
   @Override
   public void notifyTermIndexUpdated(long term, long index) {
+    terms.record(TermHistory.Span.of(term, index));
     see(new LogPosition(term, index));
   }
 
@@ -221,6 +226,7 @@ final class RatisStateMachine extends BaseStateMachine {
       LogPosition position = latest.manifest().position();
       seen = TermIndex.valueOf(position.term(), position.index());
       mark.raise(position);
+      terms.record(TermHistory.Span.of(position.term(), position.index()));
     } catch (Throwable t) {
       throw halt("restoring the snapshot from the leader", t);
     }

@@ -36,11 +36,13 @@ final class SnapshotSender {
   private static final long PAUSE_AFTER_FAILURE_MILLIS = 1000;
 
   private final LogAppender appender;
+  private final TermHistory terms;
   private final Supplier<ManagedChannel> connect;
   private volatile boolean busy;
 
-  SnapshotSender(LogAppender appender, Supplier<ManagedChannel> connect) {
+  SnapshotSender(LogAppender appender, TermHistory terms, Supplier<ManagedChannel> connect) {
     this.appender = appender;
+    this.terms = terms;
     this.connect = connect;
   }
 
@@ -84,7 +86,10 @@ final class SnapshotSender {
         if (!answers.await(1)) {
           break;
         }
-        call.onNext(chunk);
+        call.onNext(
+            chunk.getSnapshotChunk().getRequestIndex() > 0
+                ? chunk
+                : chunk.toBuilder().setUnknownFields(LostEntriesGuard.attachment(terms)).build());
       }
       answers.await(MAX_UNANSWERED_CHUNKS);
       call.onCompleted();

@@ -66,7 +66,7 @@ final class VoteEligibilityCheck implements Runnable {
   @Override
   public void run() {
     try {
-      if (voteGuard.poll(division.getInfo().getLastAppliedIndex())) {
+      if (voteGuard.poll(division.getStateMachine().getLastAppliedTermIndex())) {
         setPause(!votes());
         return;
       }

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorumkeep.raft.ratis;
 
+import io.quorumkeep.common.Fsync;
 import io.quorumkeep.raft.storage.DurableDirectories;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -9,14 +10,15 @@ import java.nio.file.Path;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
 import org.apache.ratis.proto.RaftProtos.CommitInfoProto;
 import org.apache.ratis.proto.RaftProtos.RequestVoteRequestProto;
+import org.apache.ratis.server.protocol.TermIndex;
 import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Keeps a member with a new disk from voting. The disk that it had before may have held entries
- * that only a minority has besides, and votes that it has forgotten. With its vote, a leader could
- * be elected that lacks what was acknowledged.
+ * Keeps a member with a new disk, or an old copy of its disk, from voting. The disk that it had
+ * before may have held entries that only a minority has besides, and votes that it has forgotten.
+ * With its vote, a leader could be elected that lacks what was acknowledged.
  *
  * <p>It may vote as soon as it has everything that a leader had committed, in later terms than that
  * one. Where all first members are new there is nothing to forget, and all may vote. The response
@@ -30,6 +32,7 @@ final class VoteGuard {
   private boolean isNew;
   private long leaderCommit = -1;
   private long leaderTerm;
+  private String suspension = "";
 
   /** Votes asked for in this term or before are refused. */
   private long lastForeignTerm = -1;
@@ -80,9 +83,38 @@ final class VoteGuard {
     return isNew || (!request.getPreVote() && request.getCandidateTerm() <= lastForeignTerm);
   }
 
-  /** Lets this member vote if it has what the leader had. Returns whether it may vote. */
-  synchronized boolean poll(long appliedIndex) {
-    if (isNew && leaderCommit >= 0 && appliedIndex >= leaderCommit) {
+  /** Treats the disk as new, because it has lost entries. */
+  synchronized void suspend(String evidence) {
+    if (isNew) {
+      return;
+    }
+    isNew = true;
+    leaderCommit = -1;
+    suspension =
+        "this node has an old copy of its data, and does not vote until it has caught up: "
+            + evidence;
+    LOG.warn("{}", suspension);
+    try {
+      Fsync.replace(marker, new byte[0]);
+    } catch (IOException e) {
+      throw new UncheckedIOException("cannot create " + marker, e);
+    }
+  }
+
+  /** Why the vote was suspended; empty if it is not. */
+  synchronized String suspension() {
+    return isNew ? suspension : "";
+  }
+
+  /**
+   * Lets this member vote if it has what the leader had. A leader's commit index may be too low
+   * until it has committed an entry of its own term. Returns whether the member may vote.
+   */
+  synchronized boolean poll(TermIndex applied) {
+    if (isNew
+        && leaderCommit >= 0
+        && applied.getIndex() >= leaderCommit
+        && applied.getTerm() >= leaderTerm) {
       lastForeignTerm = leaderTerm;
       open("it has every entry committed by term " + leaderTerm);
     }

@@ -3,6 +3,7 @@ package io.quorumkeep.raft.ratis;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorumkeep.raft.CommitEvidence;
 import io.quorumkeep.raft.PeerId;
 import io.quorumkeep.raft.RaftNode;
 import io.quorumkeep.raft.config.LogLimits;
@@ -33,7 +34,9 @@ import org.apache.ratis.proto.RaftProtos.TermIndexProto;
 import org.apache.ratis.proto.grpc.RaftServerProtocolServiceGrpc;
 import org.apache.ratis.protocol.RaftGroupId;
 import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
+import org.apache.ratis.thirdparty.io.grpc.CallOptions;
 import org.apache.ratis.thirdparty.io.grpc.ManagedChannel;
+import org.apache.ratis.thirdparty.io.grpc.stub.ClientCalls;
 import org.apache.ratis.thirdparty.io.grpc.stub.StreamObserver;
 import org.awaitility.Awaitility;
 import org.awaitility.core.ConditionTimeoutException;
@@ -146,6 +149,7 @@ class DurableVoteTest {
         (reason, cause) -> {
           throw new IllegalStateException(reason, cause);
         },
+        CommitEvidence.NONE,
         force);
   }
 
@@ -168,6 +172,16 @@ class DurableVoteTest {
   }
 
   private RequestVoteReplyProto vote(ManagedChannel channel) {
+    Awaitility.await()
+        .atMost(TestCluster.TIMEOUT)
+        .until(
+            () ->
+                !ClientCalls.blockingUnaryCall(
+                        channel,
+                        PeerService.method(StaleDiskGuard.METHOD),
+                        CallOptions.DEFAULT,
+                        ProgressReport.NOTHING_KNOWN.encode())
+                    .isEmpty());
     return RaftServerProtocolServiceGrpc.newBlockingStub(channel)
         .requestVote(
             RequestVoteRequestProto.newBuilder()

@@ -3,6 +3,7 @@ package io.quorumkeep.raft.testing;
 
 import com.google.protobuf.ByteString;
 import io.quorumkeep.raft.AppendException;
+import io.quorumkeep.raft.CommitEvidence;
 import io.quorumkeep.raft.HaltPolicy;
 import io.quorumkeep.raft.LogPosition;
 import io.quorumkeep.raft.Peer;
@@ -156,8 +157,13 @@ public final class TestCluster implements AutoCloseable {
   }
 
   public RaftNode start(String node) {
+    return start(node, CommitEvidence.NONE);
+  }
+
+  public RaftNode start(String node, CommitEvidence evidence) {
     RaftNode started =
-        RatisNode.start(settings(node), stateMachine(node), handlers, recordingHaltPolicy(node));
+        RatisNode.start(
+            settings(node), stateMachine(node), handlers, recordingHaltPolicy(node), evidence);
     running.put(node, started);
     return started;
   }

@@ -46,8 +46,7 @@ public record ReadinessChecks(
 
   private List<HealthCheck> own() {
     return List.of(
-        HealthCheck.required(
-            "leader", () -> raft.log().status().leader() == null ? "no leader is known" : ""),
+        HealthCheck.required("leader", this::whyNoLeader),
         HealthCheck.required("caught-up", this::lag),
         HealthCheck.required("disk", raft::diskProblem),
         HealthCheck.required("formed", whyNotFormed),
@@ -58,6 +57,14 @@ public record ReadinessChecks(
             "clock", () -> Objects.requireNonNullElse(clocks.compare().problem(), "")),
         HealthCheck.required(
             "fit-to-lead", () -> Objects.requireNonNullElse(fitness.problem(), "")));
+  }
+
+  private String whyNoLeader() {
+    if (raft.log().status().leader() != null) {
+      return "";
+    }
+    String cause = raft.electionProblem();
+    return "no leader is known" + (cause.isEmpty() ? "" : "; " + cause);
   }
 
   private String lag() {

@@ -1,0 +1,129 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorumkeep.it.scenario;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
+
+import io.quorumkeep.client.QuorumkeepClient;
+import io.quorumkeep.client.QuorumkeepException;
+import io.quorumkeep.client.audit.AuditTopic;
+import io.quorumkeep.dev.cluster.ClusterOptions;
+import io.quorumkeep.dev.cluster.CommonRequests;
+import io.quorumkeep.dev.cluster.KafkaBroker;
+import io.quorumkeep.dev.cluster.LocalCluster;
+import io.quorumkeep.dev.cluster.NodeProcess;
+import io.quorumkeep.it.chaos.ChaosInvariants;
+import io.quorumkeep.it.fault.FileDamage;
+import io.quorumkeep.v1.SuspendKeyRequest;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/**
+ * Node 2 is down while nodes 1 and 3 acknowledge a change. Then node 1 freezes, and node 2 starts
+ * with an earlier copy of node 3. The copy is newer than all that node 2 remembers.
+ */
+class StaleDirectoryIT {
+  private static final String KEY = "namespaces/pay/keys/card";
+
+  @TempDir Path directory;
+
+  @Test
+  void givenOldDirectory_whenItsVoteWouldDecide_thenNoAcknowledgedChangeIsDestroyed()
+      throws Exception {
+    try (KafkaBroker broker = KafkaBroker.start(directory.resolve("kafka"));
+        LocalCluster cluster =
+            LocalCluster.create(
+                directory.resolve("cluster"),
+                ClusterOptions.threeNodes().withKafka(broker.bootstrapServers()))) {
+      broker.createTopic(AuditTopic.DEFAULT_NAME);
+      try (LocalWitness witness = new LocalWitness(directory)) {
+        for (NodeProcess node : cluster.nodes()) {
+          witness.configure(node);
+        }
+        cluster.start();
+        assertTwoWaitForTheThird(cluster, witness, broker);
+      }
+      broker.kill();
+      assertTheThirdKeepsWhatTwoCouldNotKnow(cluster);
+    }
+  }
+
+  private void assertTwoWaitForTheThird(
+      LocalCluster cluster, LocalWitness witness, KafkaBroker broker) throws IOException {
+    try (QuorumkeepClient client = cluster.client(LocalCluster.ADMIN, ChaosInvariants.TIMEOUT)) {
+      client.admin().createKey(CommonRequests.createKey(KEY));
+      Path copy = stopNode2AndCopyNode3(cluster);
+      client.admin().suspendKey(SuspendKeyRequest.newBuilder().setName(KEY).build());
+      long sequence = witness.cosign(client).sequence();
+      await()
+          .atMost(ChaosInvariants.TIMEOUT)
+          .until(() -> BrokerKilledIT.topic(broker).lastSequence() >= sequence);
+
+      startWithoutNode1(cluster, copy);
+
+      for (String name : List.of("node-2", "node-3")) {
+        awaitReadiness(
+            cluster.node(name),
+            "no leader is known; this node lacks committed entries: the witness");
+      }
+      awaitReadiness(
+          cluster.node("node-3"), AuditTopic.DEFAULT_NAME + " has seen a later audit record");
+      cluster.node("node-1").resume();
+      cluster.awaitReady();
+      assertThatThrownBy(() -> client.retrieve(KEY).close())
+          .isInstanceOfSatisfying(
+              QuorumkeepException.class,
+              e -> assertThat(e.reason()).isEqualTo("KEY_STATE_FORBIDS"));
+    }
+  }
+
+  private void assertTheThirdKeepsWhatTwoCouldNotKnow(LocalCluster cluster) throws IOException {
+    NodeProcess holder = cluster.node("node-1");
+    Path copy = stopNode2AndCopyNode3(cluster);
+    try (QuorumkeepClient client = cluster.client(LocalCluster.ADMIN, holder.clientAddress())) {
+      client
+          .withDeadline(ChaosInvariants.TIMEOUT)
+          .admin()
+          .createKey(CommonRequests.createKey(KEY + "-new"));
+    }
+    startWithoutNode1(cluster, copy);
+    awaitReadiness(cluster.node("node-2"), "[+]leader ok");
+
+    holder.resume();
+
+    awaitReadiness(holder, "It may have the only copy");
+    assertThat(holder.isReady()).isFalse();
+    assertThat(holder.data().resolve("quarantine")).doesNotExist();
+  }
+
+  private Path stopNode2AndCopyNode3(LocalCluster cluster) {
+    Path copy = directory.resolve("yesterday");
+    cluster.node("node-2").stop();
+    NodeProcess node = cluster.node("node-3");
+    node.pause();
+    FileDamage.copy(node.data(), copy);
+    node.resume();
+    return copy;
+  }
+
+  private static void startWithoutNode1(LocalCluster cluster, Path copy) throws IOException {
+    cluster.node("node-1").pause();
+    NodeProcess stale = cluster.node("node-3");
+    stale.kill();
+    stale.loseDisk();
+    Files.move(copy, stale.data());
+    stale.start();
+    cluster.node("node-2").start();
+  }
+
+  private static void awaitReadiness(NodeProcess node, String text) {
+    await()
+        .atMost(ChaosInvariants.TIMEOUT)
+        .untilAsserted(() -> assertThat(node.readiness()).as(node::lastOutput).contains(text));
+  }
+}

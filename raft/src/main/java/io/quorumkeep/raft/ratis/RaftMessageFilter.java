@@ -1,0 +1,21 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorumkeep.raft.ratis;
+
+import io.quorumkeep.raft.PeerId;
+import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
+import org.apache.ratis.proto.RaftProtos.RequestVoteRequestProto;
+
+/** Decides which authenticated Raft messages reach Ratis. */
+record RaftMessageFilter(VoteGuard votes, StaleDiskGuard staleDisks, LostEntriesGuard lostEntries) {
+  boolean admits(PeerId sender, Object message) {
+    if (!lostEntries.admits(sender, message)) {
+      return false;
+    }
+    if (message instanceof AppendEntriesRequestProto append) {
+      votes.heard(append);
+    }
+    // In this order, because the report that the first waits for may suspend the vote.
+    return !(message instanceof RequestVoteRequestProto vote)
+        || !(staleDisks.refuses(sender) || votes.refuses(vote));
+  }
+}
