@@ -50,6 +50,7 @@ record Libraries(String root) {
             "state.commit..",
             "state.query..",
             "state.digest..",
+            "state.store.rocksdb..",
             "keys.lifecycle..",
             "keys.erasure..",
             "keys.unseal..",
