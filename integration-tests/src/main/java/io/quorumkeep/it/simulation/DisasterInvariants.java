@@ -1,154 +1,219 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorumkeep.it.simulation;
 
-import io.quorumkeep.node.crypto.algorithm.SchemeRegistry;
-import java.util.HexFormat;
-import io.quorumkeep.backup.ArchiveSegment;
-import io.quorumkeep.node.domain.KeyName;
-import org.jspecify.annotations.Nullable;
-import io.quorumkeep.node.keys.seal.EpochStore;
-import java.util.TreeMap;
-import java.io.IOException;
-import io.quorumkeep.node.keys.seal.EmptyEpochStore;
-import io.quorumkeep.node.domain.key.Key;
-import io.quorumkeep.node.domain.KeyVersionName;
-import io.quorumkeep.node.crypto.KeyMaterialWrapper;
-import io.quorumkeep.node.cluster.backup.SuccessorClusterState;
-import io.quorumkeep.node.crypto.WrappingContext;
-import java.nio.charset.StandardCharsets;
-import io.quorumkeep.node.state.codec.JcaSha256;
-import io.quorumkeep.backup.BackupArchive;
-import io.quorumkeep.node.domain.key.WrappedMaterial;
-import java.util.function.Predicate;
-import io.quorumkeep.v1.OffsiteConfirmation;
-import io.quorumkeep.node.crypto.UnwrapException;
-import io.quorumkeep.node.crypto.EpochSecrets;
-import io.quorumkeep.node.domain.key.KeyVersion;
-import io.quorumkeep.node.state.machine.LostAuditRecords;
-import io.quorumkeep.node.crypto.SecretBytes;
 import com.google.protobuf.ByteString;
-import io.quorumkeep.v1.EncryptResponse;
-import io.quorumkeep.node.state.machine.RestoreEntry;
-import io.quorumkeep.node.state.store.KeyValueStore;
-import java.util.Map;
-import io.quorumkeep.node.cluster.backup.BackupArchiveReplay;
-import io.quorumkeep.node.state.machine.ClusterStateMachine;
-import io.quorumkeep.node.crypto.algorithm.EncryptionScheme;
+import io.quorumkeep.backup.ArchiveSegment;
+import io.quorumkeep.backup.BackupArchive;
 import io.quorumkeep.node.api.operations.OperationRegistry;
-import java.util.ArrayList;
-import java.util.List;
+import io.quorumkeep.node.cluster.backup.BackupArchiveReplay;
+import io.quorumkeep.node.cluster.backup.SuccessorClusterState;
+import io.quorumkeep.node.crypto.EpochSecrets;
+import io.quorumkeep.node.crypto.KeyMaterialWrapper;
+import io.quorumkeep.node.crypto.SecretBytes;
+import io.quorumkeep.node.crypto.WrappingContext;
+import io.quorumkeep.node.crypto.algorithm.EncryptionScheme;
+import io.quorumkeep.node.crypto.algorithm.SchemeRegistry;
+import io.quorumkeep.node.domain.KeyName;
+import io.quorumkeep.node.domain.KeyVersionName;
+import io.quorumkeep.node.domain.key.Key;
+import io.quorumkeep.node.domain.key.KeyVersion;
+import io.quorumkeep.node.domain.key.WrappedMaterial;
+import io.quorumkeep.node.keys.seal.EmptyEpochStore;
+import io.quorumkeep.node.keys.seal.EpochStore;
+import io.quorumkeep.node.state.codec.JcaSha256;
+import io.quorumkeep.node.state.machine.ClusterStateMachine;
+import io.quorumkeep.node.state.machine.LostAuditRecords;
+import io.quorumkeep.node.state.machine.RestoreEntry;
 import io.quorumkeep.node.state.store.InMemoryKeyValueStore;
+import io.quorumkeep.node.state.store.KeyValueStore;
 import io.quorumkeep.node.state.store.StateReader;
+import io.quorumkeep.v1.EncryptResponse;
+import io.quorumkeep.v1.OffsiteConfirmation;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.HexFormat;
 import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
 /** What callers were told, checked against a restore that reads nothing but the archive. */
 final class DisasterInvariants {
-private final ClusterStateMachine.Rules rules = Simulation.rules(OperationRegistry.all());
+  private final ClusterStateMachine.Rules rules = Simulation.rules(OperationRegistry.all());
 
-private final SimEnvironment world;
-private final SeededRandom random;
-private final DisasterBug bug;
-private final List<Use> uses = new ArrayList<>();
-private final Map<String, Predicate<StateReader>> restrictions = new LinkedHashMap<>();
-private final Map<String, Integer> counts = new TreeMap<>();
+  private final SimEnvironment world;
+  private final SeededRandom random;
+  private final DisasterBug bug;
+  private final List<Use> uses = new ArrayList<>();
+  private final Map<String, Predicate<StateReader>> restrictions = new LinkedHashMap<>();
+  private final Map<String, Integer> counts = new TreeMap<>();
 
-private record Use(KeyVersionName version, String kind, Predicate<SecretBytes> matches) {}
+  private record Use(KeyVersionName version, String kind, Predicate<SecretBytes> matches) {}
 
-DisasterInvariants(SimEnvironment world, SeededRandom random, DisasterBug bug) {
-this.world = world;
-this.random = random;
-this.bug = bug;
-}
+  DisasterInvariants(SimEnvironment world, SeededRandom random, DisasterBug bug) {
+    this.world = world;
+    this.random = random;
+    this.bug = bug;
+  }
 
-void count(String what) { counts.merge(what, 1, Integer::sum); }
+  void count(String what) {
+    counts.merge(what, 1, Integer::sum);
+  }
 
-Map<String, Integer> counts() { return counts; }
+  Map<String, Integer> counts() {
+    return counts;
+  }
 
-int uses() { return uses.size(); }
+  int uses() {
+    return uses.size();
+  }
 
-void encrypted(EncryptResponse response, String plaintext) {
-KeyVersionName name = KeyVersionName.parse(response.getName());
-uses.add(new Use(name, "ciphertexts", material -> plaintext.equals(decrypt(name.key(), response.getCiphertext(), material))));
-}
+  void encrypted(EncryptResponse response, String plaintext) {
+    KeyVersionName name = KeyVersionName.parse(response.getName());
+    uses.add(
+        new Use(
+            name,
+            "ciphertexts",
+            material -> plaintext.equals(decrypt(name.key(), response.getCiphertext(), material))));
+  }
 
-void released(String version, ByteString released) {
-uses.add(new Use(KeyVersionName.parse(version), "released keys", material -> released.equals(material.lend(bytes -> ByteString.copyFrom(bytes)))));
-}
+  void released(String version, ByteString released) {
+    uses.add(
+        new Use(
+            KeyVersionName.parse(version),
+            "released keys",
+            material -> released.equals(material.lend(bytes -> ByteString.copyFrom(bytes)))));
+  }
 
-void restricted(OffsiteConfirmation reported, String what, Predicate<StateReader> holds) {
-if (reported == OffsiteConfirmation.OFFSITE_CONFIRMATION_CONFIRMED || bug == DisasterBug.PENDING_REPORTED_AS_CONFIRMED) {
-restrictions.put(what, holds);
-} else { count("restrictions reported as pending"); }
-}
+  void restricted(OffsiteConfirmation reported, String what, Predicate<StateReader> holds) {
+    if (reported == OffsiteConfirmation.OFFSITE_CONFIRMATION_CONFIRMED
+        || bug == DisasterBug.PENDING_REPORTED_AS_CONFIRMED) {
+      restrictions.put(what, holds);
+    } else {
+      count("restrictions reported as pending");
+    }
+  }
 
-/** Restores as if all nodes were lost now. The run continues unchanged. */
-void checkRestore(BackupArchive archive) {
-if (uses.isEmpty() && restrictions.isEmpty()) { return; }
-count("restores");
-InMemoryKeyValueStore store = new InMemoryKeyValueStore();
-try (EpochSecrets secrets = new EpochSecrets()) {
-restore(archive, store, secrets);
-StateReader restored = new StateReader(store);
-KeyMaterialWrapper wrapper = new KeyMaterialWrapper(secrets, random::fill);
-for (Use use : uses) { check(use, restored, wrapper); }
-restrictions.forEach((what, holds) -> {
-count("restrictions checked");
-if (!holds.test(restored)) { world.journal().violated("R18", what + " was reported as off-site, and is lost"); }
-});
-} catch (IOException |  RuntimeException e) {
-world.journal().violated("R18", "the restore fails: " + e);
-}
-}
+  /** Restores as if all nodes were lost now. The run continues unchanged. */
+  void checkRestore(BackupArchive archive) {
+    if (uses.isEmpty() && restrictions.isEmpty()) {
+      return;
+    }
+    count("restores");
+    InMemoryKeyValueStore store = new InMemoryKeyValueStore();
+    try (EpochSecrets secrets = new EpochSecrets()) {
+      restore(archive, store, secrets);
+      StateReader restored = new StateReader(store);
+      KeyMaterialWrapper wrapper = new KeyMaterialWrapper(secrets, random::fill);
+      for (Use use : uses) {
+        check(use, restored, wrapper);
+      }
+      restrictions.forEach(
+          (what, holds) -> {
+            count("restrictions checked");
+            if (!holds.test(restored)) {
+              world.journal().violated("R18", what + " was reported as off-site, and is lost");
+            }
+          });
+    } catch (IOException | RuntimeException e) {
+      world.journal().violated("R18", "the restore fails: " + e);
+    }
+  }
 
-private void restore(BackupArchive archive, KeyValueStore store, EpochSecrets secrets) throws IOException {
-ArchiveSegment head = archive.requireHead();
-if (bug == DisasterBug.LAST_SEGMENT_IGNORED) { head = archive.segment(head.number() - 1); }
-var unusedEnd = new BackupArchiveReplay(archive, head, sealed -> SecretBytes.takeOwnership(world.safe().open(sealed)), rules, line -> {}).restore(store, secrets);
-EpochStore file = new EmptyEpochStore() {
-@Override public void store(String clusterId, EpochSecrets stored) {
-// No node starts from this file.
-}
-};
-RestoreEntry.Cause cause = new RestoreEntry.Cause("RESTORE_BACKUP", "n1", Simulation.ADMIN, List.of(), world.calendar().now(), /* hold= */ false);
-var unused = new SuccessorClusterState(store, file, random::fill, rules).begin(cause, new LostAuditRecords(store, new JcaSha256()), secrets);
-}
+  private void restore(BackupArchive archive, KeyValueStore store, EpochSecrets secrets)
+      throws IOException {
+    ArchiveSegment head = archive.requireHead();
+    if (bug == DisasterBug.LAST_SEGMENT_IGNORED) {
+      head = archive.segment(head.number() - 1);
+    }
+    var unusedEnd =
+        new BackupArchiveReplay(
+                archive,
+                head,
+                keys -> SecretBytes.takeOwnership(world.safe().open(keys)),
+                rules,
+                line -> {})
+            .restore(store, secrets);
+    EpochStore file =
+        new EmptyEpochStore() {
+          @Override
+          public void store(String clusterId, EpochSecrets stored) {
+            // No node starts from this file.
+          }
+        };
+    RestoreEntry.Cause cause =
+        new RestoreEntry.Cause(
+            "RESTORE_BACKUP",
+            "n1",
+            Simulation.ADMIN,
+            List.of(),
+            world.calendar().now(),
+            /* hold= */ false);
+    var unused =
+        new SuccessorClusterState(store, file, random::fill, rules)
+            .begin(cause, new LostAuditRecords(store, new JcaSha256()), secrets);
+  }
 
-private void check(Use use, StateReader restored, KeyMaterialWrapper wrapper)  {
-KeyVersionName name = use.version();
-if (material(world.truth().state(), name) == null) { return; }
-count(use.kind() + " checked");
-Key key = restored.key(name.key());
-WrappedMaterial material = material(restored, name);
-if (key == null || material == null) {
-world.journal().violated("R18", name + " was used, and is lost");
-return;
-}
-WrappingContext context = new WrappingContext(Simulation.CLUSTER, name.key().namespace(), name.key().key(), name.version(), key.algorithm().name(), key.usages().boundMask());
-try (SecretBytes open = wrapper.unwrap(context, material.epoch(), material.blob())) {
-if (!use.matches().test(open)) { world.journal().violated("R18", name + " is restored with other material"); }
-}
-}
+  private void check(Use use, StateReader restored, KeyMaterialWrapper wrapper) {
+    KeyVersionName name = use.version();
+    if (material(world.truth().state(), name) == null) {
+      return;
+    }
+    count(use.kind() + " checked");
+    Key key = restored.key(name.key());
+    WrappedMaterial material = material(restored, name);
+    if (key == null || material == null) {
+      world.journal().violated("R18", name + " was used, and is lost");
+      return;
+    }
+    WrappingContext context =
+        new WrappingContext(
+            Simulation.CLUSTER,
+            name.key().namespace(),
+            name.key().key(),
+            name.version(),
+            key.algorithm().name(),
+            key.usages().boundMask());
+    try (SecretBytes open = wrapper.unwrap(context, material.epoch(), material.blob())) {
+      if (!use.matches().test(open)) {
+        world.journal().violated("R18", name + " is restored with other material");
+      }
+    }
+  }
 
-private static @Nullable WrappedMaterial material(StateReader state, KeyVersionName name) {
-KeyVersion version = state.version(name.key(), name.version());
-return version == null ? null : version.material();
-}
+  private static @Nullable WrappedMaterial material(StateReader state, KeyVersionName name) {
+    KeyVersion version = state.version(name.key(), name.version());
+    return version == null ? null : version.material();
+  }
 
-/** Bypasses the API, which refuses a suspended version although it is alive. */
-private static String decrypt(KeyName key, ByteString ciphertext, SecretBytes material) {
-int header = 8 + key.namespace().length() + key.key().length();
-EncryptionScheme scheme = SchemeRegistry.encryption(Byte.toUnsignedInt(ciphertext.byteAt(1)));
-return new String(scheme.decrypt(material, ciphertext.substring(0, header).toByteArray(), ciphertext.substring(header).toByteArray()), StandardCharsets.UTF_8);
-}
+  /** Bypasses the API, which refuses a suspended version although it is alive. */
+  private static String decrypt(KeyName key, ByteString ciphertext, SecretBytes material) {
+    int header = 8 + key.namespace().length() + key.key().length();
+    EncryptionScheme scheme = SchemeRegistry.encryption(Byte.toUnsignedInt(ciphertext.byteAt(1)));
+    return new String(
+        scheme.decrypt(
+            material,
+            ciphertext.substring(0, header).toByteArray(),
+            ciphertext.substring(header).toByteArray()),
+        StandardCharsets.UTF_8);
+  }
 
-/** After the first erasure, the recovery key must find the first secret in no object. */
-void checkErasure(Map<String, byte[]> objects, byte[] firstSecret) {
-if (world.truth().state().erasure().certificates() == 0) { return; }
-count("erasure checks");
-String secret = HexFormat.of().formatHex(firstSecret);
-objects.forEach((path, content) -> {
-if (SimRecoveryKeyHolder.isSealed(content) && HexFormat.of().formatHex(world.safe().open(content)).contains(secret)) {
-world.journal().violated("S9", path + " holds the secret of an erased epoch");
-}
-});
-}
+  /** After the first erasure, the recovery key must find the first secret in no object. */
+  void checkErasure(Map<String, byte[]> objects, byte[] firstSecret) {
+    if (world.truth().state().erasure().certificates() == 0) {
+      return;
+    }
+    count("erasure checks");
+    String secret = HexFormat.of().formatHex(firstSecret);
+    objects.forEach(
+        (path, content) -> {
+          if (SimRecoveryKeyHolder.isSealed(content)
+              && HexFormat.of().formatHex(world.safe().open(content)).contains(secret)) {
+            world.journal().violated("S9", path + " holds the secret of an erased epoch");
+          }
+        });
+  }
 }
