@@ -41,6 +41,15 @@ public record BackupArchive(ObjectStore store) {
       return store.children().contains(LOG);
     } catch (NoSuchFileException | NotDirectoryException e) {
       return false;
+    } catch (IOException e) {
+      // Reading a single backup needs no permission to list.
+      try {
+        store.size(BackupFiles.MANIFEST);
+        return false;
+      } catch (IOException noManifest) {
+        e.addSuppressed(noManifest);
+        throw e;
+      }
     }
   }
 
