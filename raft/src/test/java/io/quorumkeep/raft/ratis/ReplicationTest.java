@@ -64,6 +64,11 @@ class ReplicationTest {
               ByteString.copyFromUtf8("entry 0"), ByteString.copyFromUtf8("entry 250"))
           .endsWith(ByteString.copyFromUtf8("entry 499"))
           .isEqualTo(cluster.stateMachine(leader).entries());
+      List<ByteString> read = new ArrayList<>();
+      assertThat(
+              cluster.node(node).committed().scan(-1, last.index(), (at, entry) -> read.add(entry)))
+          .isTrue();
+      assertThat(read).isEqualTo(cluster.stateMachine(node).entries());
     }
     assertThat(cluster.halts()).isEmpty();
   }

@@ -35,6 +35,9 @@ class SnapshotSenderTest {
 
       assertThat(usedHeapBytes() - before).isLessThan(LARGE_BYTES / 2);
       assertThat(cluster.stateMachine(follower).restores()).isEqualTo(1);
+      assertThat(cluster.node(follower).committed().scan(0, last.index(), (at, entry) -> true))
+          .as("has the log before the snapshot")
+          .isFalse();
     }
   }
 

@@ -17,9 +17,11 @@ import io.quorumkeep.v1.OffsiteServiceGrpc;
 import io.quorumkeep.v1.ReadLogRequest;
 import io.quorumkeep.v1.ReadLogResponse;
 import java.io.IOException;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
@@ -31,6 +33,10 @@ final class RemoteCluster implements FollowedCluster {
   private static final long HEDGE_MILLIS = 700;
 
   private static final int MAX_HEDGES = 2;
+
+  /** In a row. A single one may come from a node that is still catching up. */
+  private static final int MAX_REFUSALS = 5;
+
   private static final Set<ErrorCode> PERMANENT =
       Set.of(
           ErrorCode.PERMISSION_DENIED,
@@ -43,6 +49,7 @@ final class RemoteCluster implements FollowedCluster {
   private final QuorumkeepAdmin admin;
   private final BackupDownload download;
   private final Executor background;
+  private final Map<MethodDescriptor<?, ?>, Integer> refusals = new ConcurrentHashMap<>();
   private volatile @Nullable QuorumkeepException refusal;
 
   RemoteCluster(QuorumkeepAdmin admin, long bytesPerSecond, Executor background) {
@@ -93,7 +100,18 @@ final class RemoteCluster implements FollowedCluster {
       MethodDescriptor<Q, A> method, Q request, int hedges) {
     CompletableFuture<A> result = new CompletableFuture<>();
     send(() -> admin.callAsync(method, request), result, hedges);
-    return result;
+    return result.whenComplete((response, failure) -> countRefusals(method, failure));
+  }
+
+  private void countRefusals(MethodDescriptor<?, ?> method, @Nullable Throwable failure) {
+    if (failure == null) {
+      refusals.remove(method);
+    } else if (failure instanceof QuorumkeepException refused
+        && !refused.retryable()
+        && PERMANENT.contains(refused.code())
+        && refusals.merge(method, 1, Integer::sum) >= MAX_REFUSALS) {
+      refusal = refused;
+    }
   }
 
   /** Repeats a slow request at the next node, so that new keys do not wait for one that hangs. */
@@ -108,14 +126,9 @@ final class RemoteCluster implements FollowedCluster {
             (response, failure) -> {
               if (failure == null) {
                 result.complete(response);
-                return;
+              } else {
+                result.completeExceptionally(failure);
               }
-              if (failure instanceof QuorumkeepException refused
-                  && !refused.retryable()
-                  && PERMANENT.contains(refused.code())) {
-                refusal = refused;
-              }
-              result.completeExceptionally(failure);
             });
     var unusedCancel = result.whenComplete((response, failure) -> attempt.cancel(false));
     if (hedges > 0) {

@@ -4,6 +4,7 @@ package io.quorumkeep.client.cli.backup;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.net.httpserver.HttpExchange;
+import io.grpc.Status;
 import io.quorumkeep.backup.BackupFiles;
 import io.quorumkeep.client.cli.CliRun;
 import io.quorumkeep.client.cli.s3.CommonS3Server;
@@ -60,6 +61,41 @@ class BucketBackupTest {
   @AfterEach
   void stop() {
     cluster.close();
+  }
+
+  @Test
+  void givenServerThatIgnoresConditionalWrites_whenFollowedTo_thenRefused() {
+    s3.gate().obey(request -> Fate.UNCONDITIONAL);
+
+    assertThat(cli.run("backup", "follow", "--to", in("unconditional"))).isEqualTo(7);
+    assertThat(cli.err()).contains("ignores conditional writes");
+  }
+
+  @Test
+  void givenClusterThatKeepsRefusing_whenFollowed_thenTheCommandEnds() {
+    cluster.onAll(
+        "CreateBackup",
+        request -> {
+          throw Status.PERMISSION_DENIED.asRuntimeException();
+        });
+
+    assertThat(cli.run("backup", "follow", "--to", home.resolve("archive").toString()))
+        .as(cli.err())
+        .isEqualTo(4);
+  }
+
+  @Test
+  void givenNoPermissionToList_whenSingleBackupIsVerified_thenItWorks() {
+    backups.gives(1, Instant.EPOCH, 1, PART_BYTES);
+    assertThat(cli.run("backup", "create", "--to", in("unlisted"))).isZero();
+    s3.gate()
+        .obey(
+            request ->
+                request.getRequestURI().toString().contains("list-type")
+                    ? Fate.FORBIDDEN
+                    : Fate.PASSES);
+
+    assertThat(cli.run("backup", "verify", in("unlisted"))).as(cli.err()).isZero();
   }
 
   @Test

@@ -29,6 +29,8 @@ public final class S3FaultProxy implements AutoCloseable {
   /** What becomes of a request. */
   public enum Fate {
     PASSES(200),
+    /** As by servers that ignore If-None-Match. */
+    UNCONDITIONAL(200),
     /** The server does what it is asked for, but the caller hears of a time-out. */
     ANSWER_IS_LOST(504),
     /** As by a lock, or by what a user may not do. */
@@ -79,24 +81,31 @@ public final class S3FaultProxy implements AutoCloseable {
 
   private void handle(HttpExchange request) throws IOException {
     byte[] content = request.getRequestBody().readAllBytes();
-    Fate appendOutcome = rule.of(request);
-    if (appendOutcome == Fate.PASSES || appendOutcome == Fate.ANSWER_IS_LOST) {
-      HttpURLConnection forwarded = forward(request, content);
+    Fate fate = rule.of(request);
+    if (fate.status == HttpURLConnection.HTTP_OK || fate == Fate.ANSWER_IS_LOST) {
+      HttpURLConnection forwarded = forward(request, content, fate);
       int status = forwarded.getResponseCode();
-      if (appendOutcome == Fate.PASSES) {
+      if (fate != Fate.ANSWER_IS_LOST) {
         answer(request, forwarded, status);
         return;
       }
     }
-    request.sendResponseHeaders(appendOutcome.status, -1);
+    request.sendResponseHeaders(fate.status, -1);
     request.close();
   }
 
-  private HttpURLConnection forward(HttpExchange request, byte[] content) throws IOException {
+  private HttpURLConnection forward(HttpExchange request, byte[] content, Fate fate)
+      throws IOException {
     HttpURLConnection to =
         (HttpURLConnection) new URL(behind + request.getRequestURI()).openConnection();
     to.setRequestMethod(request.getRequestMethod());
-    copy(request.getRequestHeaders(), to::addRequestProperty);
+    copy(
+        request.getRequestHeaders(),
+        (name, value) -> {
+          if (fate != Fate.UNCONDITIONAL || !name.equalsIgnoreCase("If-None-Match")) {
+            to.addRequestProperty(name, value);
+          }
+        });
     if (content.length > 0) {
       to.setDoOutput(true);
       to.setFixedLengthStreamingMode(content.length);
