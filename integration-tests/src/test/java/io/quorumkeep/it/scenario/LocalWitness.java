@@ -22,13 +22,13 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /** A witness in this process, on loopback. */
-final class LocalWitness implements AutoCloseable {
+public final class LocalWitness implements AutoCloseable {
   private final Set<String> trusted = new TreeSet<>();
   private final Path trust;
   private final Witness witness;
   private final WitnessServer server;
 
-  LocalWitness(Path directory) throws IOException {
+  public LocalWitness(Path directory) throws IOException {
     Path memory = Files.createDirectory(directory.resolve("witness"));
     trust = Files.createFile(directory.resolve("trusted.keys"));
     witness =
@@ -41,7 +41,7 @@ final class LocalWitness implements AutoCloseable {
   }
 
   /** Adds the section {@code audit} to a node's configuration: this witness, and more settings. */
-  void configure(NodeProcess node, String... more) throws IOException {
+  public void configure(NodeProcess node, String... more) throws IOException {
     String own = "witnesses: [{url: \"" + server.address() + "\", key: \"" + witness.key() + "\"}]";
     StringBuilder section = new StringBuilder("audit:\n  " + own + "\n");
     for (String setting : more) {
@@ -51,7 +51,7 @@ final class LocalWitness implements AutoCloseable {
   }
 
   /** Trusts the keys of a cluster, and returns its checkpoint of now, cosigned. */
-  Checkpoint cosign(QuorumkeepClient admin) throws IOException {
+  public Checkpoint cosign(QuorumkeepClient admin) throws IOException {
     trusted.addAll(
         admin
             .admin()

@@ -7,6 +7,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
 /**
@@ -23,10 +24,16 @@ public record CommandRun(int exitCode, String output) {
    * What a command may take.
    *
    * @param jvmFlags after the usual ones
+   * @param environment added to that of this process
    */
-  public record Room(List<String> jvmFlags, Duration timeout) {
+  public record Room(List<String> jvmFlags, Duration timeout, Map<String, String> environment) {
     public Room {
       jvmFlags = List.copyOf(jvmFlags);
+      environment = Map.copyOf(environment);
+    }
+
+    public Room(List<String> jvmFlags, Duration timeout) {
+      this(jvmFlags, timeout, Map.of());
     }
   }
 
@@ -69,7 +76,15 @@ public record CommandRun(int exitCode, String output) {
     return run(SERVER, quota, List.of(arguments));
   }
 
-  private static CommandRun run(String main, Room quota, List<String> arguments)
+  /** Starts a client command that runs until it is stopped. */
+  static Process startClient(LocalCluster cluster, Room quota, Path output, String... arguments)
+      throws IOException {
+    List<String> all = new ArrayList<>(List.of(arguments));
+    all.addAll(connection(cluster));
+    return start(CLIENT, quota, all, output);
+  }
+
+  private static Process start(String main, Room quota, List<String> arguments, Path output)
       throws IOException {
     List<String> command = new ArrayList<>();
     command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
@@ -78,13 +93,19 @@ public record CommandRun(int exitCode, String output) {
     command.addAll(CdsArchive.flags(CdsArchive.classPath()));
     command.addAll(List.of("-cp", CdsArchive.classPath(), main));
     command.addAll(arguments);
+    ProcessBuilder builder =
+        new ProcessBuilder(command).redirectErrorStream(true).redirectOutput(output.toFile());
+    // As the launchers set it.
+    builder.environment().put("LC_ALL", "C.UTF-8");
+    builder.environment().putAll(quota.environment());
+    return builder.start();
+  }
+
+  private static CommandRun run(String main, Room quota, List<String> arguments)
+      throws IOException {
     Path output = Files.createTempFile("command", ".log");
     try {
-      ProcessBuilder builder =
-          new ProcessBuilder(command).redirectErrorStream(true).redirectOutput(output.toFile());
-      // As the launchers set it.
-      builder.environment().put("LC_ALL", "C.UTF-8");
-      Process process = builder.start();
+      Process process = start(main, quota, arguments, output);
       if (!process.waitFor(quota.timeout().toSeconds(), TimeUnit.SECONDS)) {
         process.destroyForcibly();
         throw new IllegalStateException(main + " does not end:\n" + Files.readString(output));

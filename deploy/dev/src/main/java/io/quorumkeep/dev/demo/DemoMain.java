@@ -4,6 +4,8 @@ package io.quorumkeep.dev.demo;
 import io.quorumkeep.client.QuorumkeepClient;
 import io.quorumkeep.client.admin.QuorumkeepAdmin;
 import io.quorumkeep.dev.cluster.ClusterOptions;
+import io.quorumkeep.dev.cluster.CommandRun;
+import io.quorumkeep.dev.cluster.ContinuousBackup;
 import io.quorumkeep.dev.cluster.KafkaBroker;
 import io.quorumkeep.dev.cluster.LocalCluster;
 import java.io.IOException;
@@ -44,6 +46,7 @@ public final class DemoMain implements Callable<Integer> {
       description =
           "One or more of: tour (the default); lifecycle: a key from creation to crypto-shredding;"
               + " crypto: encryption and signing; siem: a key compromise raises an alert;"
+              + " disaster: all disks are lost under load, and no key is;"
               + " operate: scale-out, disk loss and restore; clients: curl, Vault and AWS clients.")
   private Set<DemoName> wanted = EnumSet.noneOf(DemoName.class);
 
@@ -54,6 +57,7 @@ public final class DemoMain implements Callable<Integer> {
     CRYPTO,
     SIEM,
     OPERATE,
+    DISASTER,
     CLIENTS
   }
 
@@ -73,6 +77,9 @@ public final class DemoMain implements Callable<Integer> {
       }
       if (wanted.contains(DemoName.OPERATE)) {
         operate(directory.resolve("operate"));
+      }
+      if (wanted.contains(DemoName.DISASTER)) {
+        disaster(directory.resolve("disaster"));
       }
       if (wanted.contains(DemoName.CLIENTS)) {
         clients(directory.resolve("clients"));
@@ -145,6 +152,17 @@ public final class DemoMain implements Callable<Integer> {
     ClusterOptions one = new ClusterOptions(1, null, List.of(), Map.of());
     try (LocalCluster cluster = LocalCluster.create(directory.resolve("cluster"), one).start()) {
       new OperationsDemo(steps, cluster, directory).run(one);
+    }
+  }
+
+  private void disaster(Path directory) throws IOException {
+    steps.step("start three nodes");
+    CommandRun.Room room = new CommandRun.Room(List.of(), Duration.ofMinutes(2));
+    try (LocalCluster cluster =
+            LocalCluster.create(directory.resolve("site"), ClusterOptions.threeNodes()).start();
+        ContinuousBackup backup =
+            new ContinuousBackup(cluster, directory.resolve("archive").toString(), room)) {
+      new DisasterDemo(steps, cluster, backup).run();
     }
   }
 
