@@ -11,6 +11,7 @@ import picocli.CommandLine.Command;
     mixinStandardHelpOptions = true,
     subcommands = {
       SoakTrial.class,
+      BackupArchiveTrial.class,
       FailoverTrials.class,
       MembershipTrials.class,
       SiteLossTrials.class,

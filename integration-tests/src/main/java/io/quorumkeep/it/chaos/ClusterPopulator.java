@@ -121,7 +121,7 @@ final class ClusterPopulator {
     }
   }
 
-  private static String name(long number) {
+  static String name(long number) {
     return NAMESPACE + "/keys/k" + number;
   }
 

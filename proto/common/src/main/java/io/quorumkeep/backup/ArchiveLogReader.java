@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorumkeep.backup;
 
-import java.util.concurrent.Executor;
 import java.io.IOException;
+import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
 
 /** Reads the log that follows a base, and checks the chain of its segments. */
@@ -16,11 +16,12 @@ public final class ArchiveLogReader {
 
   /** Reads from {@code base} up to {@code head}. */
   public ArchiveLogReader(BackupArchive archive, ArchiveCatalog.Base base, ArchiveSegment head) {
-this(archive, base, head, Runnable::run);
-}
+    this(archive, base, head, Runnable::run);
+  }
 
-/** The same, with an executor that fetches several segments at a time. */
-public ArchiveLogReader(BackupArchive archive, ArchiveCatalog.Base base, ArchiveSegment head, Executor fetcher) {
+  /** The same, with an executor that fetches several segments at a time. */
+  public ArchiveLogReader(
+      BackupArchive archive, ArchiveCatalog.Base base, ArchiveSegment head, Executor fetcher) {
     this.archive = archive;
     this.head = head;
     this.segments = new SegmentPrefetcher(archive, base.firstSegment(), head.number(), fetcher);

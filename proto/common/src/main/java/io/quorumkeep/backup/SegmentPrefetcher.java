@@ -7,6 +7,7 @@ import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.Executor;
+
 /** Reads consecutive segments a few at a time, so that each does not cost a round trip. */
 final class SegmentPrefetcher {
   private static final int WINDOW = 8;
