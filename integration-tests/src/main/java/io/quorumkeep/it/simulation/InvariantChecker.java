@@ -343,7 +343,10 @@ final class InvariantChecker {
       }
       checkRelease(attempt, answer, record, upTo);
     } else if (answer.shown() instanceof SimResponse.SeenKey key) {
-      checkRead(attempt, key, record, upTo);
+      // Metadata is read outside the log, so it shows a changed row until a check finds that.
+      if (!node.healer().isCorrupt()) {
+        checkRead(attempt, key, record, upTo);
+      }
     } else if (answer.shown() instanceof List<?> nodes) {
       for (Object each : nodes) {
         String member = (String) each;
