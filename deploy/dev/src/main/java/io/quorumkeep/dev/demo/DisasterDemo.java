@@ -93,6 +93,7 @@ public final class DisasterDemo {
         .lines()
         .filter(line -> !line.startsWith("replayed "))
         .forEach(steps::show);
+    steps.show("only unconfirmed records are lost, such as those of the last key uses");
     restored.start();
     LocalCluster.awaitReady(restored);
     steps.step("check that no key was lost");
