@@ -43,7 +43,7 @@ final class Workload implements AutoCloseable {
               Collections.nCopies(3, Operation.ROTATE_KEY),
               Collections.nCopies(4, Operation.REACTIVATE_KEY),
               Collections.nCopies(4, Operation.CREATE_GRANT),
-              List.of(Operation.SUSPEND_KEY, Operation.REVOKE_GRANT))
+              List.of(Operation.CREATE_KEY, Operation.SUSPEND_KEY, Operation.REVOKE_GRANT))
           .flatMap(List::stream)
           .toList();
 
