@@ -2,6 +2,7 @@
 package io.quorumkeep.node.api;
 
 import com.google.protobuf.Message;
+import io.quorumkeep.common.CompletionExceptions;
 import io.quorumkeep.http.HttpRefusal;
 import io.quorumkeep.node.api.operations.ErrorCatalog;
 import io.quorumkeep.node.api.operations.OperationRegistry;
@@ -13,6 +14,7 @@ import io.quorumkeep.node.domain.Login;
 import io.quorumkeep.node.domain.Origin;
 import io.quorumkeep.node.domain.RequestId;
 import io.quorumkeep.node.domain.credential.DualControlEligibility;
+import io.quorumkeep.node.domain.feature.Features;
 import io.quorumkeep.node.keys.material.KeyRetriever;
 import io.quorumkeep.node.state.commit.RequestFailure;
 import io.quorumkeep.v1.BatchRetrieveKeysRequest;
@@ -75,7 +77,7 @@ public final class ApiGateway {
       return CompletableFuture.failedFuture(
           new ApiException(ErrorStatusMapper.of(RequestFailure.SHUTTING_DOWN, null)));
     }
-    Response<A, T> reply = new Response<>(reader);
+    Response<A, T> reply = new Response<>(reader, timeout);
     try {
       limits.check(request, request instanceof ComputeRequest || cryptoDispatcher.takes(request));
       Origin admitted = admit(origin, request);
@@ -101,7 +103,7 @@ public final class ApiGateway {
   private CompletableFuture<? extends Message> send(
       OperationDispatcher.Caller caller, Message request) {
     if (request instanceof ComputeRequest many) {
-      return items.answer(caller, many);
+      return compute(caller, many);
     }
     if (!cryptoDispatcher.takes(request)) {
       return api.answer(caller, request);
@@ -111,6 +113,17 @@ public final class ApiGateway {
     return cryptoDispatcher
         .answer(caller.origin(), one, caller.timeout())
         .thenCompose(answers -> answers.get(0));
+  }
+
+  /** Items fail one by one, and a node without state would refuse each for its feature level. */
+  private CompletableFuture<? extends Message> compute(
+      OperationDispatcher.Caller caller, ComputeRequest request) {
+    if (api.featureLevel() > Features.FIRST) {
+      return items.answer(caller, request);
+    }
+    return api.confirmLevel(Features.FIRST, caller.timeout())
+        .thenCompose(confirmed -> items.answer(caller, request))
+        .whenComplete((response, failure) -> SecretFields.wipeAll(request));
   }
 
   /** The origin as every member can read it in the log. */
@@ -155,11 +168,14 @@ public final class ApiGateway {
   private final class Response<A extends Message, T> {
     private final CompletableFuture<T> done = new CompletableFuture<>();
     private final Function<A, T> reader;
+    private final Duration timeout;
+    private final int levelOnArrival = api.featureLevel();
 
     /** Set before the request is sent on. */
     private @Nullable RequestId id;
 
-    Response(Function<A, T> reader) {
+    Response(Function<A, T> reader, Duration timeout) {
+      this.timeout = timeout;
       this.reader = reader;
     }
 
@@ -196,7 +212,20 @@ public final class ApiGateway {
       done.complete(result);
     }
 
+    /** Callers do not retry FEATURE_NOT_ENABLED, so it must not come from a stale level. */
     void fail(Throwable failure) {
+      if (CompletionExceptions.unwrap(failure) instanceof RequestRejectedException rejected
+          && rejected.error() == ErrorCatalog.FEATURE_NOT_ENABLED
+          && levelOnArrival < OperationRegistry.all().highestLevel()) {
+        var unused =
+            api.confirmLevel(levelOnArrival, timeout)
+                .whenComplete((confirmed, stale) -> report(stale == null ? failure : stale));
+      } else {
+        report(failure);
+      }
+    }
+
+    private void report(Throwable failure) {
       done.completeExceptionally(
           fenced.getAsBoolean() ? withheld() : new ApiException(ErrorStatusMapper.of(failure, id)));
     }

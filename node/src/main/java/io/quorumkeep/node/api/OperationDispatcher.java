@@ -54,6 +54,10 @@ public final class OperationDispatcher {
   /** New key pairs that may wait to be made: each takes up to seconds. */
   private static final int MAX_SLOW = 32;
 
+  /** Stands in for a caller whose own origin may be what the feature level does not allow. */
+  private static final Origin LEVEL_CHECK =
+      new Origin(new Principal("spiffe://quorumkeep.invalid/feature-level"), "");
+
   private final OperationRouter operations;
   private final RequestSubmitter submitter;
   private final IntSupplier featureLevel;
@@ -244,6 +248,22 @@ public final class OperationDispatcher {
   /** The feature level that is in force here. */
   public int featureLevel() {
     return featureLevel.getAsInt();
+  }
+
+  /**
+   * Completes if the cluster is at this level. Fails with a retryable error if this node only
+   * thought so because it was behind, or if it cannot find out.
+   */
+  CompletableFuture<Void> confirmLevel(int level, Duration timeout) {
+    return barrier(LEVEL_CHECK, new RequestId(0, 0), timeout)
+        .handle(
+            (outcome, failure) -> {
+              if (failure != null || featureLevel() != level) {
+                // Whatever became of the barrier, the caller's request had no effect.
+                throw new RequestFailedException(RequestFailure.NO_LEADER);
+              }
+              return null;
+            });
   }
 
   /** Sends a request through the log, and returns what became of it there. For tests and tools. */
