@@ -37,13 +37,12 @@ class StaleDirectoryIT {
       throws Exception {
     try (KafkaBroker broker = KafkaBroker.start(directory.resolve("kafka"));
         LocalCluster cluster =
-            LocalCluster.create(
-                directory.resolve("cluster"),
-                ClusterOptions.threeNodes().withKafka(broker.bootstrapServers()))) {
+            LocalCluster.create(directory.resolve("cluster"), ClusterOptions.threeNodes())) {
       broker.createTopic(AuditTopic.DEFAULT_NAME);
       try (LocalWitness witness = new LocalWitness(directory)) {
         for (NodeProcess node : cluster.nodes()) {
-          witness.configure(node);
+          witness.configure(
+              node, "kafka: {bootstrapServers: \"" + broker.bootstrapServers() + "\"}");
         }
         cluster.start();
         assertTwoWaitForTheThird(cluster, witness, broker);

@@ -33,7 +33,10 @@ import org.slf4j.LoggerFactory;
  */
 public final class AuditTrailEvidence implements CommitEvidence {
   private static final Logger LOG = LoggerFactory.getLogger(AuditTrailEvidence.class);
-  private static final Duration TIMEOUT = Duration.ofSeconds(5);
+
+  /** Enough for a process that has just started on a busy machine to read the topic. */
+  private static final Duration TIMEOUT = Duration.ofSeconds(15);
+
   private static final Pattern RECORD_TIME = Pattern.compile(",\"time\":(\\d{1,18})");
 
   private final NodeConfig config;
