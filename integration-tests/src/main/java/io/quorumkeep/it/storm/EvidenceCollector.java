@@ -53,7 +53,10 @@ final class EvidenceCollector {
     cluster.await("no request of a caller is still in flight", this::readKeysAndTrail);
     keys.forEach(this::readMaterial);
     // After a timeout, the checker reports what is missing or differs.
-    var unused = cluster.eventually(() -> readTopic() && readDigests()) || readDigests();
+    if (!cluster.eventually(() -> isPublished() && readTopic() && readDigests())) {
+      readTopic();
+      readDigests();
+    }
     return new Evidence(trail, topic, keys, material, digests);
   }
 
@@ -125,6 +128,10 @@ final class EvidenceCollector {
       }
     }
     return fingerprints;
+  }
+
+  private boolean isPublished() {
+    return cluster.status().getPublishedSequence() >= trail.size();
   }
 
   /** Verifies the topic's hash chain, and returns whether it has caught up with the trail. */
