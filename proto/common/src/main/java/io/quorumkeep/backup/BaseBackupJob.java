@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorumkeep.backup;
 
+import io.quorumkeep.common.CompletionExceptions;
 import io.quorumkeep.v1.CreateBackupResponse;
 import java.io.IOException;
 import java.time.Duration;
@@ -85,11 +86,9 @@ final class BaseBackupJob {
     try {
       ArchivePruner.destroyBase(folder);
     } catch (IOException e) {
-      failure.addSuppressed(e);
+      CompletionExceptions.unwrap(failure).addSuppressed(e);
     }
-    throw failure instanceof CompletionException wrapped
-        ? wrapped
-        : new CompletionException(failure);
+    throw new CompletionException(CompletionExceptions.unwrap(failure));
   }
 
   void reset() {

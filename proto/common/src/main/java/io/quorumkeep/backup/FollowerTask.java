@@ -1,13 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorumkeep.backup;
 
+import io.quorumkeep.common.CompletionExceptions;
 import java.io.IOException;
 import java.nio.file.FileSystemException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collections;
 import java.util.List;
-import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import org.jspecify.annotations.Nullable;
@@ -75,7 +75,7 @@ final class FollowerTask<T> {
       succeeded();
       return result;
     } catch (CompletionException e) {
-      failed(Objects.requireNonNullElse(e.getCause(), e));
+      failed(CompletionExceptions.unwrap(e));
       return null;
     }
   }
