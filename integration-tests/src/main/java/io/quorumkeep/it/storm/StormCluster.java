@@ -156,7 +156,10 @@ final class StormCluster implements AutoCloseable {
         return call.apply(client);
       } catch (QuorumkeepException e) {
         boolean isTransient =
-            e.retryable() || e.outcomeUnknown() || e.code() == ErrorCode.UNAVAILABLE;
+            e.retryable()
+                || e.outcomeUnknown()
+                || e.code() == ErrorCode.UNAVAILABLE
+                || e.code() == ErrorCode.DEADLINE_EXCEEDED;
         if (!isTransient || System.nanoTime() > deadline) {
           throw e;
         }
