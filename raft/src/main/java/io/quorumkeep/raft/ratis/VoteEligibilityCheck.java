@@ -66,6 +66,9 @@ final class VoteEligibilityCheck implements Runnable {
   @Override
   public void run() {
     try {
+      if (division.getInfo().isLeaderReady()) {
+        voteGuard.elected();
+      }
       if (voteGuard.poll(division.getStateMachine().getLastAppliedTermIndex())) {
         setPause(!votes());
         return;

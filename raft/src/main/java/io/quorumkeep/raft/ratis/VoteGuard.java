@@ -121,6 +121,13 @@ final class VoteGuard {
     return !isNew;
   }
 
+  /** A first member can win the first election before it learns that the cluster is new. */
+  synchronized void elected() {
+    if (isNew && suspension.isEmpty()) {
+      open("it leads, and has committed an entry");
+    }
+  }
+
   /** All first members are new. */
   synchronized void begin() {
     if (isNew) {
