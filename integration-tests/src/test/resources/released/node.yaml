@@ -80,8 +80,9 @@ raft:
   segmentSizeBytes: 1048576
   allowNonDurableDirectories: true
   maxClockOffset: 2s
-store: {blockCacheBytes: 268435456, rowCacheBytes: 134217728, cachedKeys: 250000}
+store: {blockCacheBytes: 268435456, rowCacheBytes: 134217728, cachedKeys: 250000, maxHealsPerDay: 5}
 archive:
   recipients: [files/recovery-1.pem, files/recovery-2.pem]
 erasure: {schedule: daily}
+site: {name: eu-west-1a, preferred: eu-west-1b}
 kubernetes: {statefulSet: quorumkeep, listeners: quorumkeep-listeners}

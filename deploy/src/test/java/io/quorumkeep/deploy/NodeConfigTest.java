@@ -203,7 +203,11 @@ class NodeConfigTest {
       String value =
           variable.getValueFrom() == null
               ? variable.getValue()
-              : Map.of("metadata.name", pod)
+              : Map.of(
+                      "metadata.name",
+                      pod,
+                      "metadata.labels['topology.kubernetes.io/zone']",
+                      "eu-west-1a")
                   .get(variable.getValueFrom().getFieldRef().getFieldPath());
       for (Map.Entry<String, String> earlier : environment.entrySet()) {
         value = value.replace("$(" + earlier.getKey() + ")", earlier.getValue());

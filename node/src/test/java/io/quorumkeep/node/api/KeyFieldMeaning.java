@@ -32,6 +32,8 @@ final class KeyFieldMeaning {
       case "scheduled_destruction_time" -> "When the key is destroyed, if scheduled.";
       case "revocation_reason" -> "Why the key was revoked, if it was.";
       case "compromise_time" -> "When it was compromised, if it was.";
+      case "waiting_version" ->
+          "The newest version, while it waits to be [off-site](../operations/offsite.md).";
       default -> throw new AssertionError("say what " + field + " means");
     };
   }

@@ -45,7 +45,7 @@ public final class RestoreCommand implements Callable<Integer> {
   @Option(
       names = "--from",
       required = true,
-      paramLabel = "PLACE",
+      paramLabel = "DIR",
       description = "The backup or backup archive: a directory, or s3://BUCKET/PREFIX.")
   private String from = "backup";
 

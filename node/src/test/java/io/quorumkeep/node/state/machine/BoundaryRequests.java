@@ -213,7 +213,9 @@ final class BoundaryRequests {
                 ? message.getRepeatedField(field, 0)
                 : field.getJavaType() == FieldDescriptor.JavaType.ENUM
                     ? field.getEnumType().getValues().get(1)
-                    : GOOD_ITEMS.getOrDefault(field.getName(), "x");
+                    : field.getJavaType() == FieldDescriptor.JavaType.INT
+                        ? 1
+                        : GOOD_ITEMS.getOrDefault(field.getName(), "x");
     for (int count : COUNTS) {
       add(
           path,

@@ -131,7 +131,7 @@ class ErasureCommandTest {
     assertThat(cli.out())
         .startsWith("{\"phase\":\"ERASURE_PHASE_PURGING\",\"epoch\":4,\"materials\":\"900\",")
         .contains("{\"node\":\"node-1\",\"holdsSecret\":true,\"attestation\":{")
-        .endsWith("{\"node\":\"node-3\",\"holdsSecret\":false}]}\n");
+        .endsWith("{\"node\":\"node-3\",\"holdsSecret\":false}],\"skippedListeners\":[]}\n");
   }
 
   @Test
