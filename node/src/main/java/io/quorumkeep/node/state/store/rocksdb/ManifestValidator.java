@@ -10,6 +10,7 @@ import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 import java.util.zip.CRC32C;
 
 /**
@@ -95,10 +96,20 @@ final class ManifestValidator {
           throw RocksFailures.damaged(
               manifest + " is damaged: the record at " + at + " fails its checksum");
         }
+        if (end > bytes.limit() && endsEarlier(bytes, at)) {
+          throw RocksFailures.damaged(
+              manifest + " is damaged: the record at " + at + " has a wrong length");
+        }
         at = end;
       }
     }
     return at;
+  }
+
+  /** The checksum does not cover the length. Unlike a torn record, a whole one still matches it. */
+  private static boolean endsEarlier(ByteBuffer bytes, int at) {
+    return IntStream.rangeClosed(at + HEADER_BYTES, bytes.limit())
+        .anyMatch(end -> bytes.getInt(at) == maskedCrc(bytes, at + KIND_AT, end));
   }
 
   private static int maskedCrc(ByteBuffer bytes, int from, int to) {

@@ -159,6 +159,25 @@ class RocksDamageTest {
     assertThat(silent).isEmpty();
   }
 
+  @Test
+  void givenAnyBitOfTheManifestFlipped_whenChecked_thenItIsNotMistakenForATornWrite()
+      throws Exception {
+    open().close();
+    Path manifest = manifest();
+    Path database = root.resolve("store/db-000001");
+    long size = Files.size(manifest);
+
+    for (int bit = 0; bit < size * Byte.SIZE; bit++) {
+      flip(manifest, bit);
+      assertThatThrownBy(() -> ManifestValidator.check(database), "bit %d", bit)
+          .matches(RocksDamageTest::isDamage);
+      flip(manifest, bit);
+    }
+
+    truncate(manifest, size - 1);
+    assertThatCode(() -> ManifestValidator.check(database)).doesNotThrowAnyException();
+  }
+
   /** RocksDB itself reads some of these forever. */
   @Test
   void givenRecordOfTheManifestOfAnotherKind_whenOpened_thenRefusedAtOnce() throws Exception {
