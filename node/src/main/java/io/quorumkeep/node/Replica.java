@@ -195,27 +195,8 @@ public final class Replica implements AutoCloseable {
     this.faults = factory.newFaultReports(this::raft);
     this.checkpointer = factory.newCheckpointer();
 
-    Runnable applied =
-        () -> {
-          backupLog.onApplied();
-          seals.poll();
-          offsiteWaiters.applied();
-          offsiteReporter.applied();
-          listeners.applied().run();
-        };
     this.catchUp = new ReadBarrier(this::raft, thread(ThreadRole.CATCH_UP));
-    Map<String, PeerChannel.Handler> handlers =
-        new PeerRoutes(commit, clocks, erasure, members, backups, shares, seals, formation, catchUp)
-            .handlers(ports.threads(), this::raft, comparator.exchange());
-    handlers.put(FaultReportHandler.METHOD, faults);
-    handlers.replaceAll((method, handler) -> fence.guard(handler));
-    this.raft =
-        ports
-            .log()
-            .start(
-                new NotifyingStateMachine(
-                    stateMachine, applied, comparator::isInAgreement, comparator::await),
-                handlers);
+    this.raft = startLog(listeners);
     this.fitness = newLeaderMonitor();
   }
 
@@ -224,6 +205,28 @@ public final class Replica implements AutoCloseable {
     Replica replica = new Replica(ports, settings, listeners);
     replica.startParts();
     return replica;
+  }
+
+  private RaftNode startLog(Listeners listeners) {
+    Runnable applied =
+        () -> {
+          backupLog.onApplied();
+          seals.poll();
+          offsiteWaiters.applied();
+          offsiteReporter.applied();
+          listeners.applied().run();
+        };
+    Map<String, PeerChannel.Handler> handlers =
+        new PeerRoutes(commit, clocks, erasure, members, backups, shares, seals, formation, catchUp)
+            .handlers(ports.threads(), this::raft, comparator.exchange());
+    handlers.put(FaultReportHandler.METHOD, faults);
+    handlers.replaceAll((method, handler) -> fence.guard(handler));
+    return ports
+        .log()
+        .start(
+            new NotifyingStateMachine(
+                stateMachine, applied, comparator::isInAgreement, comparator::await),
+            handlers);
   }
 
   private void startParts() {

@@ -43,7 +43,9 @@ public final class OfflineRaftStorage {
       UUID clusterId = UUID.fromString(group.getFileName().toString());
       try (HighWaterMark mark =
           HighWaterMark.open(
-              directory.resolve("high-water-mark"), Files.exists(current), HaltPolicy.process())) {
+              directory.resolve(HighWaterMark.FILE_NAME),
+              Files.exists(current),
+              HaltPolicy.process())) {
         new StartupRecovery(group, copy, new SnapshotStore(clusterId, group)).run(mark);
       }
       LogSegmentInspector.in(current).applyTo(copy);

@@ -30,7 +30,7 @@ public record RaftStorageSummary(
   public static RaftStorageSummary read(RaftSettings settings) {
     Path directory = settings.directory();
     return new RaftStorageSummary(
-        HighWaterMark.peek(directory.resolve("high-water-mark")),
+        HighWaterMark.peek(directory.resolve(HighWaterMark.FILE_NAME)),
         readVoters(RatisNode.groupDirectory(settings).resolve("current/raft-meta.conf")),
         Files.exists(directory.resolve(LostEntriesGuard.MARKER)));
   }

@@ -417,7 +417,7 @@ public final class RatisNode implements RaftNode {
     DurableDirectories.require(settings.directory(), settings.allowNonDurableDirectories());
     DurableDirectories.force(settings.directory().resolveSibling("."));
     return HighWaterMark.open(
-        settings.directory().resolve("high-water-mark"),
+        settings.directory().resolve(HighWaterMark.FILE_NAME),
         Files.exists(groupDirectory(settings).resolve("current")),
         haltPolicy);
   }

@@ -37,6 +37,8 @@ import org.slf4j.LoggerFactory;
  * of the bytes before (4).
  */
 public final class HighWaterMark implements AutoCloseable {
+  public static final String FILE_NAME = "high-water-mark";
+
   private static final Logger LOG = LoggerFactory.getLogger(HighWaterMark.class);
   private static final long MAGIC = 0x514b_4857_4d31_0a00L;
   private static final int SLOT_BYTES = 512;
