@@ -31,7 +31,8 @@ final class RetirementEvidence {
         fact -> fact.did("ATTEST_ERASURE"),
         fact ->
             attested.getOrDefault(fact.detail("epoch"), new ArrayList<>()).add(fact.sequence()));
-    section.note("This report does not cover copies in backups or in the archive.");
+    section.note(
+        "A certificate covers no escrow copy, and only the backup archives that it names.");
     section.events(
         "Suspensions and revocations",
         fact -> fact.did("SUSPEND_KEY", "REACTIVATE_KEY", "REVOKE_KEY"));

@@ -6,8 +6,8 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * What is kept of an erasure forever: that every member has overwritten the secret of an epoch, and
- * so that no material of it can be opened any more.
+ * What is kept of an erasure forever: that the attesting members have overwritten the secret of an
+ * epoch, and so, unless a listener was skipped, that no material of it can be opened any more.
  *
  * @param number from 1, without gaps
  * @param epoch whose secret is gone, as are those of all epochs before it

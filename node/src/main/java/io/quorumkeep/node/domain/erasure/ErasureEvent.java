@@ -120,7 +120,7 @@ public sealed interface ErasureEvent extends DomainEvent {
     }
   }
 
-  /** Every member has forgotten the old epoch. */
+  /** Every member that was not skipped has forgotten the old epoch. */
   record Erased(ErasureCertificate certificate) implements ErasureEvent {
     @Override
     public Instant occurredAt() {
