@@ -16,6 +16,7 @@ import software.amazon.awssdk.auth.credentials.StaticCredentialsProvider;
 import software.amazon.awssdk.core.checksums.RequestChecksumCalculation;
 import software.amazon.awssdk.core.checksums.ResponseChecksumValidation;
 import software.amazon.awssdk.core.exception.SdkException;
+import software.amazon.awssdk.core.sync.RequestBody;
 import software.amazon.awssdk.http.urlconnection.UrlConnectionHttpClient;
 import software.amazon.awssdk.regions.Region;
 import software.amazon.awssdk.services.s3.S3Client;
@@ -62,13 +63,21 @@ public final class SeaweedS3Server implements AutoCloseable {
                 StaticCredentialsProvider.create(
                     AwsBasicCredentials.create(ACCESS_KEY, SECRET_KEY)))
             .build();
-    Await.until("the S3 server responds", Duration.ofMinutes(2), this::responds);
+    Await.until(
+        "the S3 server responds", Duration.ofMinutes(2), () -> succeeds(client::listBuckets));
     client.createBucket(create -> create.bucket(BUCKET));
     client.putBucketVersioning(
         put ->
             put.bucket(BUCKET)
                 .versioningConfiguration(
                     versioning -> versioning.status(BucketVersioningStatus.ENABLED)));
+    // The gateway can respond before it has a volume to write to.
+    Await.until(
+        "the S3 server accepts writes", Duration.ofMinutes(2), () -> succeeds(this::writeProbe));
+  }
+
+  private void writeProbe() {
+    client.putObject(put -> put.bucket(BUCKET).key("probe"), RequestBody.fromString("ready"));
   }
 
   private static String command(List<Integer> ports) {
@@ -86,9 +95,9 @@ public final class SeaweedS3Server implements AutoCloseable {
         ports.toArray());
   }
 
-  private boolean responds() {
+  private boolean succeeds(Runnable request) {
     try {
-      client.listBuckets();
+      request.run();
       return true;
     } catch (SdkException e) {
       if (!job.isAlive()) {
