@@ -199,8 +199,12 @@ class UnsealIT {
     cluster.nodes().forEach(NodeProcess::start);
   }
 
+  /** A node reports that it is sealed before it has opened its client port. */
   private static void awaitSealed(NodeProcess node, String why) {
-    await().atMost(ChaosInvariants.TIMEOUT).until(() -> node.readiness().contains(why));
+    await()
+        .atMost(ChaosInvariants.TIMEOUT)
+        .untilAsserted(
+            () -> assertThat(node.readiness()).as(node::lastOutput).contains(why, "[+]open ok"));
   }
 
   /** All nodes say that they are sealed. */
@@ -222,7 +226,8 @@ class UnsealIT {
   private static SealStatus enter(LocalCluster cluster, int who, ByteString share) {
     try (QuorumkeepClient person =
         cluster.client(PEOPLE.get(who), cluster.nodes().get(who).clientAddress())) {
-      return person.admin().unseal(UnsealRequest.newBuilder().setShare(share).build()).getStatus();
+      UnsealRequest request = UnsealRequest.newBuilder().setShare(share).build();
+      return person.withDeadline(ChaosInvariants.TIMEOUT).admin().unseal(request).getStatus();
     }
   }
 
