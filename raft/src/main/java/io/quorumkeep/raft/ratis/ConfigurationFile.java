@@ -8,14 +8,23 @@ import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
+import java.util.List;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.thirdparty.com.google.protobuf.InvalidProtocolBufferException;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Ratis's {@code raft-meta.conf}, the log entry that lists the members. Ratis writes it without a
  * checksum, so one is put in front, as a protobuf field that Ratis skips.
+ *
+ * <p>Ratis only logs a failed write, and on a full disk it replaces the file with an empty one. So
+ * the file has a copy, which is durable before the entry counts as applied.
  */
 record ConfigurationFile(Path path) {
+  private static final Logger LOG = LoggerFactory.getLogger(ConfigurationFile.class);
+
   /** Field 1000, of type fixed32. */
   private static final short TAG = (short) 0xc53e;
 
@@ -25,29 +34,52 @@ record ConfigurationFile(Path path) {
     return new ConfigurationFile(current.resolve("raft-meta.conf"));
   }
 
-  /** Adds the checksum to what Ratis has just written. */
-  void seal() throws IOException {
-    if (Files.exists(path)) {
-      byte[] bytes = Files.readAllBytes(path);
-      if (isBareEntry(bytes)) {
-        Fsync.replace(path, withChecksum(bytes));
+  /** Makes the entry durable, in place of whatever Ratis has written. */
+  void write(LogEntryProto entry) throws IOException {
+    byte[] bytes = withChecksum(entry.toByteArray());
+    Fsync.replace(copy(), bytes);
+    Fsync.replace(path, bytes);
+  }
+
+  /**
+   * Restores the file from its copy, or the copy from the file, if there is either.
+   *
+   * @throws ReplicaFaultException if neither is intact
+   */
+  void repair() throws IOException {
+    if (Files.notExists(path) && Files.notExists(copy())) {
+      return;
+    }
+    byte[] intact = readIntact(path);
+    if (intact == null) {
+      intact = readIntact(copy());
+      if (intact == null) {
+        throw ReplicaFaultException.damaged(path + " is damaged, and has no intact copy");
+      }
+      LOG.error("{} was damaged on disk; restoring it from its copy", path);
+    }
+    for (Path file : List.of(copy(), path)) {
+      if (Files.notExists(file) || !Arrays.equals(Files.readAllBytes(file), intact)) {
+        Fsync.replace(file, intact);
       }
     }
   }
 
-  /**
-   * Checks the file, if there is one.
-   *
-   * @throws ReplicaFaultException if it is damaged
-   */
-  void verify() throws IOException {
-    if (Files.exists(path)) {
-      byte[] bytes = Files.readAllBytes(path);
-      byte[] entry = Arrays.copyOfRange(bytes, Math.min(PREFIX_BYTES, bytes.length), bytes.length);
-      if (!Arrays.equals(bytes, withChecksum(entry)) && !isBareEntry(bytes)) {
-        throw ReplicaFaultException.damaged(path + " is damaged");
-      }
+  private Path copy() {
+    return path.resolveSibling(path.getFileName() + ".copy");
+  }
+
+  /** The content with its checksum, or null if the file is missing or damaged. */
+  private static byte @Nullable [] readIntact(Path file) throws IOException {
+    if (Files.notExists(file)) {
+      return null;
     }
+    byte[] bytes = Files.readAllBytes(file);
+    byte[] entry = Arrays.copyOfRange(bytes, Math.min(PREFIX_BYTES, bytes.length), bytes.length);
+    if (Arrays.equals(bytes, withChecksum(entry))) {
+      return bytes;
+    }
+    return isBareEntry(bytes) ? withChecksum(bytes) : null;
   }
 
   private static byte[] withChecksum(byte[] entry) {

@@ -245,11 +245,16 @@ final class RatisStateMachine extends BaseStateMachine {
     }
   }
 
-  /** Ratis has just replaced the file that says who the members are. */
+  /** Ratis has just tried to replace the file that says who the members are. */
   @Override
   public void notifyConfigurationChanged(long term, long index, RaftConfigurationProto members) {
     try {
-      current.sealConfiguration();
+      current.persistConfiguration(
+          LogEntryProto.newBuilder()
+              .setTerm(term)
+              .setIndex(index)
+              .setConfigurationEntry(members)
+              .build());
     } catch (IOException | RuntimeException e) {
       throw halt("making the list of members durable", e);
     }

@@ -15,6 +15,7 @@ import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
+import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.server.storage.RaftStorage;
 import org.apache.ratis.server.storage.RaftStorageImpl;
 import org.apache.ratis.server.storage.RaftStorageMetadata;
@@ -123,13 +124,13 @@ final class RatisStorageDirectory implements RaftStorageMetadataFile, AutoClosea
   /** Checks what Ratis is about to read. {@code last} is the last entry of this member. */
   void verify(LogPosition last) throws IOException {
     file.verify(last);
-    ConfigurationFile.in(directory).verify();
+    ConfigurationFile.in(directory).repair();
     LogSegmentInspector.in(directory).verifyClosed();
   }
 
   /** Checks the metadata of a running member. The vote is in memory, so it can be rewritten. */
   synchronized void scrub() throws IOException {
-    ConfigurationFile.in(directory).verify();
+    ConfigurationFile.in(directory).repair();
     if (!file.holds(durable)) {
       LOG.error("{} was damaged on disk; rewriting it", file.path());
       file.write(durable);
@@ -137,9 +138,9 @@ final class RatisStorageDirectory implements RaftStorageMetadataFile, AutoClosea
     }
   }
 
-  /** Adds a checksum to the list of members that Ratis has just written, and makes it durable. */
-  synchronized void sealConfiguration() throws IOException {
-    ConfigurationFile.in(directory).seal();
+  /** Makes the list of members durable. Ratis has just tried to write it. */
+  synchronized void persistConfiguration(LogEntryProto entry) throws IOException {
+    ConfigurationFile.in(directory).write(entry);
     force();
   }
 

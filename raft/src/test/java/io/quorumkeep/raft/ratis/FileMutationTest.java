@@ -96,7 +96,7 @@ class FileMutationTest {
       byte[] damaged = intact.clone();
       damaged[20] ^= 1;
       overwrite(file, damaged);
-      if (file.endsWith("raft-meta")) {
+      if (file.getFileName().toString().startsWith("raft-meta")) {
         node.scrub(bytes -> {});
         assertThat(file).hasBinaryContent(intact);
       } else {
@@ -115,6 +115,25 @@ class FileMutationTest {
 
     Files.delete(LogSegmentInspector.in(current).segments().get(1).file());
     assertThatThrownBy(() -> node.scrub(bytes -> {})).hasMessageContaining("is missing");
+  }
+
+  /** Ratis leaves an empty file if the disk is full when a leader is elected. */
+  @Test
+  void givenEmptyListOfMembers_whenTheMemberStarts_thenItsCopyIsUsed() throws IOException {
+    cluster.stop("n1");
+    Path members = current.resolve("raft-meta.conf");
+    byte[] intact = Files.readAllBytes(members);
+    overwrite(members, new byte[0]);
+
+    checkAsAtStartup();
+
+    assertThat(members).hasBinaryContent(intact);
+
+    overwrite(members, new byte[0]);
+    overwrite(current.resolve("raft-meta.conf.copy"), new byte[0]);
+    assertThatThrownBy(this::checkAsAtStartup)
+        .isInstanceOf(ReplicaFaultException.class)
+        .hasMessageContaining("has no intact copy");
   }
 
   private void checkAsAtStartup() throws IOException {
