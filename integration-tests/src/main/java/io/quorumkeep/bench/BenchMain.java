@@ -179,6 +179,12 @@ public final class BenchMain implements Callable<Integer> {
   private Map<String, String> against = new LinkedHashMap<>();
 
   @Option(
+      names = "--against-build",
+      paramLabel = "CLONE",
+      description = "With --interleave: compare with the nodes of another clone that is built.")
+  private List<Path> otherBuilds = new ArrayList<>();
+
+  @Option(
       names = "--profile",
       paramLabel = "FOLDER",
       description = "Write flame graphs of the leader and of a follower there, for each run.")
@@ -263,6 +269,14 @@ public final class BenchMain implements Callable<Integer> {
     if (peer != null && !peer.equals(ETCD) && !peer.equals(VAULT)) {
       throw new IllegalArgumentException("--peer takes etcd or vault");
     }
+    if (interleave == 0 && !(otherBuilds.isEmpty() && against.isEmpty())) {
+      throw new IllegalArgumentException("--against and --against-build need --interleave");
+    }
+    for (Path clone : otherBuilds) {
+      if (!Files.isDirectory(clone.resolve(ComparedClusters.JARS))) {
+        throw new IllegalArgumentException(clone + " is not built: run deploy/bin/demo there");
+      }
+    }
     boolean overHttp = !allAdapters().isEmpty() || VAULT.equals(peer);
     if (overHttp && (interleave == 0 || computed.isEmpty())) {
       throw new IllegalArgumentException(
@@ -306,6 +320,9 @@ public final class BenchMain implements Callable<Integer> {
         other.putAll(against);
         contenders.addCluster(
             against.toString(), options(null, other, /* asked= */ false), allNodes());
+      }
+      for (Path clone : otherBuilds) {
+        contenders.addBuild(clone, options(null, settings, /* asked= */ false), allNodes());
       }
       if (kafka != null) {
         contenders.addCluster("kafka", options(kafka, settings, /* asked= */ false), allNodes());

@@ -21,6 +21,9 @@ import java.util.Map;
  * turn.
  */
 final class ComparedClusters implements AutoCloseable {
+  /** Where a clone has the jars of its nodes. */
+  static final String JARS = "deploy/dev/target/lib";
+
   /** Neither etcd nor Vault compiles while it runs. */
   private static final double PEER_WARMUP_SECONDS = 3;
 
@@ -101,8 +104,25 @@ final class ComparedClusters implements AutoCloseable {
    */
   void addCluster(String name, ClusterOptions options, List<ClusterTarget.Nodes> to)
       throws IOException, InterruptedException {
+    start(name, create(options), to);
+  }
+
+  /** Starts a cluster whose nodes are from another clone. */
+  void addBuild(Path clone, ClusterOptions options, List<ClusterTarget.Nodes> to)
+      throws IOException, InterruptedException {
+    LocalCluster cluster = create(options);
+    cluster.nodes().forEach(node -> node.install(clone.toAbsolutePath().resolve(JARS) + "/*"));
+    start(clone.toString(), cluster, to);
+  }
+
+  private LocalCluster create(ClusterOptions options) {
     LocalCluster cluster = LocalCluster.create(directory.resolve("cluster-" + all.size()), options);
     open.push(cluster::close);
+    return cluster;
+  }
+
+  private void start(String name, LocalCluster cluster, List<ClusterTarget.Nodes> to)
+      throws IOException, InterruptedException {
     if (!loads.adapters().isEmpty()) {
       cluster.openHttp();
     }
