@@ -102,6 +102,6 @@ final class GeneratedLog {
     Command use =
         new Command(
             CALLER, new RequestId(random.nextLong(), index), 0, new CommandBody.Use(name, 0));
-    return LogCodec.encodeBatch(new Batch("generator", 1, index, List.of(use)));
+    return LogCodec.encodeBatch(new Batch("generator", 1, index, index, List.of(use)));
   }
 }
