@@ -63,7 +63,8 @@ final class BenchRunner {
     ResourceUsage usage = ResourceUsage.soFar(target).since(spentBefore);
     if (profiler != null) {
       String name = String.format(Locale.ROOT, "%s-%s-%d", workload, mode.label(), concurrency);
-      profiler.stop(name).forEach(file -> say("flame graph: " + file));
+      // The label of another build has its path.
+      profiler.stop(name.replace('/', '_')).forEach(file -> say("flame graph: " + file));
     }
     load.stop();
     long unpublished = target.unpublished();
