@@ -234,7 +234,11 @@ final class SimApiEndpoint {
         ConditionalGrantGenerator.origin(principalOf(call), attempt.source()),
         List.of(
             new KeyRetriever.Item(
-                call.name(), call.id(), BugInjector.usesCounted(bug, call.uses()), call.bytes())),
+                call.name(),
+                call.id(),
+                BugInjector.usesCounted(bug, call.uses()),
+                call.bytes(),
+                false)),
         attempt.timeout(),
         (results, material) -> {
           SimResponse reply = replyOf(results.get(0), material);

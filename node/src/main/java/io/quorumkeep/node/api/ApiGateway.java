@@ -65,7 +65,7 @@ public final class ApiGateway {
     this.leases = leases;
     this.cryptoDispatcher = cryptoDispatcher;
     this.items = new BatchComputeHandler(cryptoDispatcher, ids);
-    this.retrievals = new RetrievalMessages(retrieval, ids);
+    this.retrievals = new RetrievalMessages(retrieval, ids, api::featureLevel);
   }
 
   /**

@@ -17,7 +17,7 @@ import java.util.concurrent.CompletionException;
 
 /** Serves {@code Compute}: many computations in one call, each with an outcome of its own. */
 final class BatchComputeHandler {
-  static final int MAX_ITEMS = 256;
+  static final int MAX_ITEMS = 1_000;
 
   private final CryptoDispatcher cryptoDispatcher;
   private final RequestIdReader ids;

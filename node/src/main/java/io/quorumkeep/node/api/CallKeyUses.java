@@ -6,6 +6,7 @@ import io.quorumkeep.node.domain.KeyName;
 import io.quorumkeep.node.domain.RequestId;
 import io.quorumkeep.node.domain.batch.CommandBody;
 import io.quorumkeep.node.domain.key.KeyUseKind;
+import io.quorumkeep.node.domain.key.KeyUseVariant;
 import io.quorumkeep.node.domain.policy.FieldsMet;
 import io.quorumkeep.node.keys.material.KeyUseSubmitter;
 import java.time.Duration;
@@ -22,6 +23,9 @@ import org.jspecify.annotations.Nullable;
  */
 final class CallKeyUses {
 
+  /** A nonce has one byte for the number of its item. */
+  private static final int MAX_SHARING = 256;
+
   private final int featureLevel;
   private final List<KeyUseSubmitter.Item> items = new ArrayList<>();
   private final List<Integer> counts = new ArrayList<>();
@@ -33,7 +37,7 @@ final class CallKeyUses {
    * @param index among the results of {@link #items()}
    * @param number of this item among those that share it, from 0
    */
-  record Place(int index, int number) {}
+  record Place(int index, int number, CommandBody.Use use) {}
 
   /** Items that differ in what a grant asks of their associated data are evaluated apart. */
   private record Same(
@@ -42,7 +46,8 @@ final class CallKeyUses {
       KeyUseKind kind,
       RequestId id,
       @Nullable FieldsMet fieldsMet,
-      @Nullable Duration lease) {}
+      @Nullable Duration lease,
+      KeyUseVariant variant) {}
 
   CallKeyUses(int featureLevel) {
     this.featureLevel = featureLevel;
@@ -54,9 +59,10 @@ final class CallKeyUses {
         || (!kind.protects() && featureLevel < OperationRegistry.SHARED_PROCESSING_SINCE)) {
       return addAlone(use, id);
     }
-    Same same = new Same(use.name(), use.version(), kind, id, use.fieldsMet(), use.lease());
+    Same same =
+        new Same(use.name(), use.version(), kind, id, use.fieldsMet(), use.lease(), use.variant());
     Integer index = known.get(same);
-    if (index == null) {
+    if (index == null || counts.get(index) == MAX_SHARING) {
       Place place = addAlone(use, id);
       known.put(same, place.index());
       return place;
@@ -64,13 +70,13 @@ final class CallKeyUses {
     int number = counts.get(index);
     counts.set(index, number + 1);
     items.set(index, new KeyUseSubmitter.Item(items.get(index).use().and(use), id));
-    return new Place(index, number);
+    return new Place(index, number, use);
   }
 
   private Place addAlone(CommandBody.Use use, RequestId id) {
     items.add(new KeyUseSubmitter.Item(use, id));
     counts.add(1);
-    return new Place(items.size() - 1, 0);
+    return new Place(items.size() - 1, 0, use);
   }
 
   /** All uses, in the order in which the first item of each came. */

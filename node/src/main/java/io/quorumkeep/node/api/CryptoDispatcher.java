@@ -15,8 +15,10 @@ import io.quorumkeep.node.domain.Origin;
 import io.quorumkeep.node.domain.Rejection;
 import io.quorumkeep.node.domain.RequestId;
 import io.quorumkeep.node.domain.batch.CommandBody;
+import io.quorumkeep.node.domain.key.KeyTrait;
 import io.quorumkeep.node.domain.key.KeyUseKind;
 import io.quorumkeep.node.domain.key.KeyUseRules;
+import io.quorumkeep.node.domain.key.KeyUseVariant;
 import io.quorumkeep.node.domain.policy.FieldsMet;
 import io.quorumkeep.node.domain.policy.Grant;
 import io.quorumkeep.node.domain.policy.GrantSet;
@@ -57,6 +59,9 @@ public final class CryptoDispatcher {
   private static final List<String> ASSOCIATED_DATA =
       List.of("associated_data", "new_associated_data");
 
+  /** The same for the context, which stands in for associated data that is empty. */
+  private static final List<String> CONTEXTS = List.of("context", "new_context");
+
   /** The same for the schemes that the caller takes. */
   private static final List<String> SCHEMES = List.of("schemes", "new_schemes");
 
@@ -92,6 +97,7 @@ public final class CryptoDispatcher {
     this.featureLevel = featureLevel;
     this.grants = grants;
     CryptoOperations.declare(this);
+    SigningOperations.declare(this);
     KeyImportExportOperations.declare(this, keys.materials());
   }
 
@@ -356,6 +362,7 @@ public final class CryptoDispatcher {
           boolean expects =
               expected != 0 && asked.kind().protects() && level >= CommandBody.Use.EXPECTS_SINCE;
           CommandBody.Use use = expects ? asked.expecting(expected) : asked;
+          use = level < KeyTrait.SINCE ? use.as(KeyUseVariant.PLAIN) : use;
           CommandBody.Use told = known.lookIntoUses() ? compared(use, places.size(), known) : use;
           places.add(shared.add(told, submission.id()));
         }
@@ -380,10 +387,15 @@ public final class CryptoDispatcher {
       if (asking.isEmpty()) {
         return use;
       }
-      FieldDescriptor field =
-          request.getDescriptorForType().findFieldByName(ASSOCIATED_DATA.get(number));
+      ByteString data = bytesOf(ASSOCIATED_DATA.get(number));
       return use.meeting(
-          FieldsMet.compare(((ByteString) request.getField(field)).toByteArray(), asking));
+          FieldsMet.compare(
+              (data.isEmpty() ? bytesOf(CONTEXTS.get(number)) : data).toByteArray(), asking));
+    }
+
+    private ByteString bytesOf(String name) {
+      FieldDescriptor field = request.getDescriptorForType().findFieldByName(name);
+      return field == null ? ByteString.EMPTY : (ByteString) request.getField(field);
     }
 
     boolean wasNotJudged(List<KeyUseResult> results) {
@@ -418,7 +430,7 @@ public final class CryptoDispatcher {
       try {
         List<KeyHandle> lent = new ArrayList<>(places.size());
         for (int i = 0; i < places.size(); i++) {
-          lent.add(loan.keyOf(allowed.get(i), places.get(i).number()));
+          lent.add(loan.keyOf(allowed.get(i), places.get(i)));
         }
         answer.complete(entry.answer(request, lent));
       } catch (InvalidCryptoInputException e) {

@@ -3,8 +3,8 @@ package io.quorumkeep.node.api;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.UnsafeByteOperations;
+import io.quorumkeep.node.api.EncryptionOperations.Form;
 import io.quorumkeep.node.api.operations.ErrorCatalog;
-import io.quorumkeep.node.api.operations.KeyUsageMessages;
 import io.quorumkeep.node.api.operations.RequestFieldParser;
 import io.quorumkeep.node.api.operations.RequestRejectedException;
 import io.quorumkeep.node.api.operations.TimeMessages;
@@ -15,8 +15,6 @@ import io.quorumkeep.node.crypto.algorithm.KemScheme;
 import io.quorumkeep.node.crypto.algorithm.KeyAgreementScheme;
 import io.quorumkeep.node.crypto.algorithm.KeyDerivationScheme;
 import io.quorumkeep.node.crypto.algorithm.KeyWrapScheme;
-import io.quorumkeep.node.crypto.algorithm.MacScheme;
-import io.quorumkeep.node.crypto.algorithm.SignatureScheme;
 import io.quorumkeep.node.domain.KeyVersionName;
 import io.quorumkeep.node.domain.batch.CommandBody;
 import io.quorumkeep.node.domain.key.KeyUseKind;
@@ -34,20 +32,10 @@ import io.quorumkeep.v1.EncryptRequest;
 import io.quorumkeep.v1.EncryptResponse;
 import io.quorumkeep.v1.GenerateDataKeyRequest;
 import io.quorumkeep.v1.GenerateDataKeyResponse;
-import io.quorumkeep.v1.GenerateMacRequest;
-import io.quorumkeep.v1.GenerateMacResponse;
-import io.quorumkeep.v1.GetPublicKeyRequest;
-import io.quorumkeep.v1.GetPublicKeyResponse;
 import io.quorumkeep.v1.ReEncryptRequest;
 import io.quorumkeep.v1.ReEncryptResponse;
-import io.quorumkeep.v1.SignRequest;
-import io.quorumkeep.v1.SignResponse;
 import io.quorumkeep.v1.UnwrapKeyRequest;
 import io.quorumkeep.v1.UnwrapKeyResponse;
-import io.quorumkeep.v1.VerifyMacRequest;
-import io.quorumkeep.v1.VerifyMacResponse;
-import io.quorumkeep.v1.VerifyRequest;
-import io.quorumkeep.v1.VerifyResponse;
 import io.quorumkeep.v1.WrapKeyRequest;
 import io.quorumkeep.v1.WrapKeyResponse;
 import java.util.Arrays;
@@ -71,7 +59,6 @@ final class CryptoOperations {
   static void declare(CryptoDispatcher all) {
     encryption(all);
     keys(all);
-    signatures(all);
     establishment(all);
   }
 
@@ -81,16 +68,15 @@ final class CryptoOperations {
         request -> protect(KeyUseKind.ENCRYPT, request.getName(), request.getPlaintext().size()),
         (request, key) -> {
           byte[] plaintext = bytes(request.getPlaintext());
-          byte[] associatedData = bytes(request.getAssociatedData());
+          Binding binding = Binding.of(request.getAssociatedData(), request.getContext());
+          Form form = new Form(request.getDeterministic(), request.getAllowCompact());
           try {
             EncryptResponse.Builder response = EncryptResponse.newBuilder();
             if (all.featureLevel() >= VERSION_TIME_SINCE) {
               response.setVersionCreateTime(TimeMessages.of(key.createdAt()));
             }
             return response.setCiphertext(
-                wrap(
-                    EncryptionOperations.encrypt(
-                        key, request.getDeterministic(), associatedData, plaintext)));
+                wrap(EncryptionOperations.encrypt(key, form, binding, plaintext)));
           } finally {
             Arrays.fill(plaintext, (byte) 0);
           }
@@ -143,7 +129,9 @@ final class CryptoOperations {
     return response.setPlaintext(
         wrap(
             EncryptionOperations.decrypt(
-                key, bytes(request.getAssociatedData()), bytes(request.getCiphertext()))));
+                key,
+                Binding.of(request.getAssociatedData(), request.getContext()),
+                bytes(request.getCiphertext()))));
   }
 
   private static GenerateDataKeyResponse.Builder dataKey(
@@ -154,7 +142,10 @@ final class CryptoOperations {
             .setCiphertext(
                 wrap(
                     EncryptionOperations.encrypt(
-                        key, false, bytes(request.getAssociatedData()), fresh)));
+                        key,
+                        new Form(false, request.getAllowCompact()),
+                        Binding.of(request.getAssociatedData(), request.getContext()),
+                        fresh)));
     key.lease().map(TimeMessages::of).ifPresent(answer::setLease);
     if (request.getWithoutPlaintext()) {
       Arrays.fill(fresh, (byte) 0);
@@ -197,61 +188,6 @@ final class CryptoOperations {
                                 bytes(request.getSalt()),
                                 bytes(request.getInfo()),
                                 keyLength(request.getLength())))));
-    all.add(
-        GetPublicKeyRequest.getDefaultInstance(),
-        request -> process(KeyUseKind.GET_PUBLIC_KEY, request.getName()),
-        (request, key) ->
-            GetPublicKeyResponse.newBuilder()
-                .setAlgorithmValue(key.algorithm().number())
-                .addAllUsages(KeyUsageMessages.usages(key.usages()))
-                .setPublicKey(wrap(key.publicKey())));
-  }
-
-  private static void signatures(CryptoDispatcher all) {
-    all.add(
-        SignRequest.getDefaultInstance(),
-        request -> protect(KeyUseKind.SIGN, request.getName(), 0),
-        (request, key) -> {
-          SignatureScheme scheme = key.scheme(SignatureScheme.class);
-          byte[] signature =
-              request.hasDigest()
-                  ? scheme.signDigest(
-                      key.privateKey(), key.entropy(), digest(scheme, request.getDigest()))
-                  : scheme.sign(key.privateKey(), key.entropy(), bytes(request.getMessage()));
-          return SignResponse.newBuilder().setSignature(wrap(signature));
-        });
-    all.add(
-        VerifyRequest.getDefaultInstance(),
-        request -> process(KeyUseKind.VERIFY, request.getName()),
-        (request, key) -> {
-          SignatureScheme usual = key.scheme(SignatureScheme.class);
-          SignatureScheme scheme = request.getAnySaltLength() ? usual.withAnySalt() : usual;
-          byte[] signature = bytes(request.getSignature());
-          requireValid(
-              request.hasDigest()
-                  ? scheme.verifyDigest(
-                      key.publicKey(), digest(scheme, request.getDigest()), signature)
-                  : scheme.verify(key.publicKey(), bytes(request.getMessage()), signature));
-          return VerifyResponse.newBuilder();
-        });
-    all.add(
-        GenerateMacRequest.getDefaultInstance(),
-        request -> protect(KeyUseKind.GENERATE_MAC, request.getName(), request.getData().size()),
-        (request, key) ->
-            GenerateMacResponse.newBuilder()
-                .setMac(
-                    wrap(
-                        key.scheme(MacScheme.class)
-                            .mac(key.material(), bytes(request.getData())))));
-    all.add(
-        VerifyMacRequest.getDefaultInstance(),
-        request -> process(KeyUseKind.VERIFY_MAC, request.getName()),
-        (request, key) -> {
-          requireValid(
-              key.scheme(MacScheme.class)
-                  .verify(key.material(), bytes(request.getData()), bytes(request.getMac())));
-          return VerifyMacResponse.newBuilder();
-        });
   }
 
   private static void establishment(CryptoDispatcher all) {
@@ -306,27 +242,11 @@ final class CryptoOperations {
     return asked == 0 ? DEFAULT_KEY_BYTES : asked;
   }
 
-  private static byte[] digest(SignatureScheme scheme, ByteString digest) {
-    if (scheme.digest() == null) {
-      throw RequestRejectedException.ofField(
-          ErrorCatalog.INVALID_ARGUMENT,
-          "digest",
-          scheme.name() + " signs the message itself: send the message, not its digest");
-    }
-    return bytes(digest);
-  }
-
-  private static void requireValid(boolean valid) {
-    if (!valid) {
-      throw new InvalidCryptoInputException();
-    }
-  }
-
-  private static byte[] bytes(ByteString bytes) {
+  static byte[] bytes(ByteString bytes) {
     return bytes.toByteArray();
   }
 
-  private static ByteString wrap(byte[] bytes) {
+  static ByteString wrap(byte[] bytes) {
     return UnsafeByteOperations.unsafeWrap(bytes);
   }
 
@@ -351,14 +271,19 @@ final class CryptoOperations {
       KeyHandle target = keys.get(1);
       byte[] plaintext =
           EncryptionOperations.decrypt(
-              keys.get(0), bytes(request.getAssociatedData()), bytes(request.getCiphertext()));
+              keys.get(0),
+              Binding.of(request.getAssociatedData(), request.getContext()),
+              bytes(request.getCiphertext()));
       try {
         return ReEncryptResponse.newBuilder()
             .setSource(keys.get(0).name().toString())
             .setCiphertext(
                 wrap(
                     EncryptionOperations.encrypt(
-                        target, false, bytes(request.getNewAssociatedData()), plaintext)));
+                        target,
+                        new Form(false, request.getAllowCompact()),
+                        Binding.of(request.getNewAssociatedData(), request.getNewContext()),
+                        plaintext)));
       } finally {
         Arrays.fill(plaintext, (byte) 0);
       }

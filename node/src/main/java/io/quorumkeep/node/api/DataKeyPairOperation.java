@@ -65,7 +65,10 @@ final class DataKeyPairOperation implements CryptoOperation<GenerateDataKeyPairR
               .setCiphertext(
                   UnsafeByteOperations.unsafeWrap(
                       EncryptionOperations.encrypt(
-                          key, false, request.getAssociatedData().toByteArray(), privateKey)));
+                          key,
+                          EncryptionOperations.Form.USUAL,
+                          Binding.of(request.getAssociatedData(), ByteString.EMPTY),
+                          privateKey)));
       if (request.getWithoutPrivateKey()) {
         Arrays.fill(privateKey, (byte) 0);
       } else {

@@ -5,39 +5,68 @@ import io.quorumkeep.node.api.operations.ErrorCatalog;
 import io.quorumkeep.node.api.operations.RequestFieldParser;
 import io.quorumkeep.node.api.operations.RequestRejectedException;
 import io.quorumkeep.node.crypto.InvalidCryptoInputException;
+import io.quorumkeep.node.crypto.SecretBytes;
+import io.quorumkeep.node.crypto.algorithm.ConvergentEncryption;
 import io.quorumkeep.node.crypto.algorithm.EncryptionScheme;
 import io.quorumkeep.node.crypto.algorithm.SchemeRegistry;
 import io.quorumkeep.node.domain.KeyVersionName;
 import io.quorumkeep.node.domain.batch.CommandBody;
+import io.quorumkeep.node.domain.key.KeyTrait;
 import io.quorumkeep.node.domain.key.KeyUseKind;
+import io.quorumkeep.node.domain.key.KeyUseVariant;
 import java.util.List;
-import org.jspecify.annotations.Nullable;
 
 /**
- * Encrypts and decrypts. What a secret key encrypts has a header ({@link Ciphertext}). What a
- * public key encrypts has none, so that others who hold the public key can do the same without this
- * cluster.
+ * Encrypts and decrypts. What a secret key encrypts has a header ({@link Ciphertext}), unless it is
+ * compact or in Vault's format. What a public key encrypts has none, so that others who hold the
+ * public key can do the same without this cluster.
  */
 final class EncryptionOperations {
   private static final byte[] NO_NONCE = new byte[EncryptionScheme.NONCE_BYTES];
 
   private EncryptionOperations() {}
 
-  static byte[] encrypt(
-      KeyHandle key, boolean deterministic, byte[] associatedData, byte[] plaintext) {
-    EncryptionScheme scheme = scheme(key, deterministic);
+  /** How the caller wants its ciphertext. */
+  record Form(boolean deterministic, boolean allowsCompact) {
+    static final Form USUAL = new Form(false, false);
+  }
+
+  static byte[] encrypt(KeyHandle key, Form form, Binding binding, byte[] plaintext) {
+    boolean isConvergent = key.usages().has(KeyTrait.CONVERGENT);
+    EncryptionScheme scheme = scheme(key, form.deterministic() && !isConvergent);
     if (!key.algorithm().isSecretKey()) {
-      return scheme.encrypt(key.material(), key.nonce(), key.entropy(), associatedData, plaintext);
+      return scheme.encrypt(
+          key.material(), key.nonce(), key.entropy(), binding.authenticated(key), plaintext);
     }
+    boolean isCompact =
+        form.allowsCompact() && key.hasCompactCiphertexts() && !scheme.deterministic();
+    // Nothing tells two forms without a header apart, so a version has only one.
+    boolean asVault = isCompact && key.isImported();
+    SecretBytes material = binding.material(key);
     byte[] header = Ciphertext.header(key.name(), scheme.number());
-    byte[] body =
-        scheme.encrypt(
-            key.material(),
-            deterministic ? NO_NONCE : key.nonce(),
-            key.entropy(),
-            Ciphertext.bound(header, associatedData),
-            plaintext);
-    return Ciphertext.bound(header, body);
+    byte[] bound =
+        asVault
+            ? binding.authenticatedByVault(key)
+            : Ciphertext.bound(header, binding.authenticated(key));
+    byte[] body;
+    if (isConvergent) {
+      ConvergentEncryption convergent =
+          new ConvergentEncryption(scheme, key.open(), binding.context());
+      body = asVault ? asVault(convergent, bound, plaintext) : convergent.encrypt(bound, plaintext);
+    } else {
+      byte[] nonce = scheme.deterministic() ? NO_NONCE : key.nonce();
+      body = scheme.encrypt(material, nonce, key.entropy(), bound, plaintext);
+    }
+    return isCompact ? body : Ciphertext.bound(header, body);
+  }
+
+  private static byte[] asVault(ConvergentEncryption convergent, byte[] bound, byte[] plaintext) {
+    if (bound.length != 0) {
+      throw Binding.refused(
+          "associated_data",
+          "Vault's convergent format would reuse a nonce with other associated data: omit it, or rotate the key first");
+    }
+    return convergent.encryptAsVault(plaintext);
   }
 
   private static EncryptionScheme scheme(KeyHandle key, boolean deterministic) {
@@ -52,9 +81,20 @@ final class EncryptionOperations {
         "a key of type " + key.label() + " does not support deterministic encryption");
   }
 
-  static byte[] decrypt(KeyHandle key, byte[] associatedData, byte[] ciphertext) {
+  static byte[] decrypt(KeyHandle key, Binding binding, byte[] ciphertext) {
     if (!key.algorithm().isSecretKey()) {
-      return key.scheme(EncryptionScheme.class).decrypt(key.material(), associatedData, ciphertext);
+      return key.scheme(EncryptionScheme.class)
+          .decrypt(key.material(), binding.authenticated(key), ciphertext);
+    }
+    SecretBytes material = binding.material(key);
+    if (key.variant() == KeyUseVariant.HEADERLESS) {
+      EncryptionScheme usual = key.scheme(EncryptionScheme.class);
+      byte[] bound =
+          key.readsVaultFormat()
+              ? binding.authenticatedByVault(key)
+              : Ciphertext.bound(
+                  Ciphertext.header(key.name(), usual.number()), binding.authenticated(key));
+      return usual.decrypt(material, bound, ciphertext);
     }
     List<EncryptionScheme> taken = key.schemes(EncryptionScheme.class);
     Ciphertext read = Ciphertext.read(ciphertext);
@@ -63,7 +103,7 @@ final class EncryptionOperations {
       throw new InvalidCryptoInputException();
     }
     return scheme.decrypt(
-        key.material(), Ciphertext.bound(read.header(), associatedData), read.body());
+        material, Ciphertext.bound(read.header(), binding.authenticated(key)), read.body());
   }
 
   /**
@@ -72,19 +112,16 @@ final class EncryptionOperations {
    * @param asked what the caller says; may be empty if the ciphertext has a header
    */
   static CommandBody.Use use(KeyUseKind kind, String asked, byte[] ciphertext) {
-    KeyVersionName name =
-        asked.isEmpty()
-            ? Ciphertext.read(ciphertext).name()
-            : version(RequestFieldParser.keyVersionName(asked), Ciphertext.readOrNull(ciphertext));
-    return new CommandBody.Use(name.key(), name.version(), kind, 0, 0);
-  }
-
-  /** The version that the header names, if it is one of what the caller named. */
-  private static KeyVersionName version(KeyVersionName named, @Nullable Ciphertext read) {
-    return read != null
-            && read.name().key().equals(named.key())
-            && (named.version() == 0 || named.version() == read.name().version())
-        ? read.name()
-        : named;
+    Ciphertext read =
+        asked.isEmpty() ? Ciphertext.read(ciphertext) : Ciphertext.readOrNull(ciphertext);
+    KeyVersionName named =
+        read != null && asked.isEmpty() ? read.name() : RequestFieldParser.keyVersionName(asked);
+    // A nonce may look like a header by chance, but not like one of this key.
+    if (read == null || !read.name().key().equals(named.key())) {
+      return new CommandBody.Use(named.key(), named.version(), kind, 0, 0)
+          .as(KeyUseVariant.HEADERLESS);
+    }
+    return new CommandBody.Use(
+        named.key(), named.version() == 0 ? read.name().version() : named.version(), kind, 0, 0);
   }
 }

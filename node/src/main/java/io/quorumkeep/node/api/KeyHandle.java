@@ -4,14 +4,20 @@ package io.quorumkeep.node.api;
 import io.quorumkeep.node.api.operations.ErrorCatalog;
 import io.quorumkeep.node.api.operations.RequestRejectedException;
 import io.quorumkeep.node.crypto.EntropySource;
+import io.quorumkeep.node.crypto.MacSecret;
 import io.quorumkeep.node.crypto.SecretBytes;
+import io.quorumkeep.node.crypto.algorithm.DerivedKeys;
 import io.quorumkeep.node.crypto.algorithm.EncryptionScheme;
 import io.quorumkeep.node.crypto.algorithm.PlaintextKey;
 import io.quorumkeep.node.crypto.algorithm.Scheme;
 import io.quorumkeep.node.crypto.algorithm.SchemeRegistry;
 import io.quorumkeep.node.domain.KeyVersionName;
+import io.quorumkeep.node.domain.batch.CommandBody;
 import io.quorumkeep.node.domain.key.KeyAlgorithm;
+import io.quorumkeep.node.domain.key.KeyTrait;
 import io.quorumkeep.node.domain.key.KeyUsages;
+import io.quorumkeep.node.domain.key.KeyUseKind;
+import io.quorumkeep.node.domain.key.KeyUseVariant;
 import io.quorumkeep.node.keys.material.KeyUseResult;
 import java.nio.ByteBuffer;
 import java.time.Duration;
@@ -28,6 +34,8 @@ import org.jspecify.annotations.Nullable;
  */
 final class KeyHandle implements AutoCloseable {
   private final KeyUseResult.Allowed use;
+  private final CommandBody.Use asked;
+  private final boolean isMacSecret;
   private final KeyVersionName name;
   private final String fullName;
   private final KeyHandleProvider keys;
@@ -36,9 +44,15 @@ final class KeyHandle implements AutoCloseable {
   private List<?> wanted = List.of();
   private @Nullable PlaintextKey open;
   private @Nullable PlaintextKey expanded;
+  private @Nullable PlaintextKey derived;
 
-  KeyHandle(KeyUseResult.Allowed use, KeyHandleProvider keys, NonceSource nonces) {
+  KeyHandle(
+      KeyUseResult.Allowed use, CommandBody.Use asked, KeyHandleProvider keys, NonceSource nonces) {
     this.use = use;
+    this.asked = asked;
+    this.isMacSecret =
+        use.key().usages().has(KeyTrait.MAC_SECRET)
+            && (asked.kind().isMac() || asked.variant() == KeyUseVariant.MAC_SECRET);
     this.name = new KeyVersionName(use.key().name(), use.version().number());
     this.fullName = name.toString();
     this.keys = keys;
@@ -97,6 +111,12 @@ final class KeyHandle implements AutoCloseable {
   /** The ways to do something that the caller takes, the usual one first. There is at least one. */
   <T extends Scheme> List<T> schemes(Class<T> purpose) {
     List<T> all = SchemeRegistry.forKey(purpose, label());
+    if (asked.kind() == KeyUseKind.SIGN
+        && variant() != KeyUseVariant.PKCS1
+        && algorithm().withPkcs1() != null) {
+      // The log has not judged this padding.
+      all = all.stream().filter(each -> !SigningOperations.isPkcs1(each.name())).toList();
+    }
     List<T> taken =
         wanted.isEmpty() ? all : all.stream().filter(each -> wanted.contains(each.name())).toList();
     if (taken.isEmpty()) {
@@ -131,8 +151,56 @@ final class KeyHandle implements AutoCloseable {
     return use.key().algorithm();
   }
 
+  /** The type of the secret that this use gets. */
   String label() {
-    return algorithm().label();
+    return isMacSecret ? MacSecret.KEY_TYPE : algorithm().label();
+  }
+
+  KeyUseVariant variant() {
+    return asked.variant();
+  }
+
+  boolean isImported() {
+    return use.version().imported();
+  }
+
+  boolean readsVaultFormat() {
+    return asked.variant().readsVaultFormat(use.key(), use.version());
+  }
+
+  boolean hasCompactCiphertexts() {
+    return use.key().attributes().compactCiphertexts() || usages().has(KeyTrait.CONVERGENT);
+  }
+
+  /** Whether a grant asks for fields in the associated data of this use. */
+  boolean hasFieldConditions() {
+    return asked.fieldsMet() != null;
+  }
+
+  /**
+   * The key for a context, which lives until the next item; null if this key is not derived.
+   *
+   * @throws RequestRejectedException if it is, and the context is empty
+   */
+  @Nullable PlaintextKey derived(byte[] context) {
+    if (!usages().has(KeyTrait.DERIVED)) {
+      return null;
+    }
+    if (context.length == 0) {
+      throw RequestRejectedException.ofField(
+          ErrorCatalog.INVALID_ARGUMENT,
+          "context",
+          "missing 'context' for key derivation: this key is derived, so each request needs one");
+    }
+    closeDerived();
+    derived = new PlaintextKey(label(), DerivedKeys.material(open(), context), entropy());
+    return derived;
+  }
+
+  private void closeDerived() {
+    if (derived != null) {
+      derived.close();
+    }
   }
 
   /** The number of the audit record of the use. */
@@ -148,7 +216,7 @@ final class KeyHandle implements AutoCloseable {
   /** The key itself. */
   PlaintextKey open() {
     if (open == null) {
-      open = keys.open(use);
+      open = keys.open(use, isMacSecret);
     }
     return open;
   }
@@ -186,6 +254,7 @@ final class KeyHandle implements AutoCloseable {
 
   @Override
   public void close() {
+    closeDerived();
     if (open != null) {
       open.close();
     }

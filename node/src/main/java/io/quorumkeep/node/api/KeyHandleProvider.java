@@ -2,6 +2,7 @@
 package io.quorumkeep.node.api;
 
 import io.quorumkeep.node.crypto.EntropySource;
+import io.quorumkeep.node.crypto.MacSecret;
 import io.quorumkeep.node.crypto.SecretBytes;
 import io.quorumkeep.node.crypto.algorithm.PlaintextKey;
 import io.quorumkeep.node.keys.material.ExpandedKeyCache;
@@ -35,17 +36,21 @@ public final class KeyHandleProvider {
     /**
      * The key of a use, for the next item.
      *
-     * @param number of the item among those that share the use, from 0
      * @throws RequestFailedException if this node does not compute right with such keys
      */
-    KeyHandle keyOf(KeyUseResult.Allowed use, int number) {
+    KeyHandle keyOf(KeyUseResult.Allowed use, CallKeyUses.Place place) {
       KeyHandle key = bySequence.get(use.sequence());
       if (key == null) {
         materials.requireTested(use.key().algorithm());
-        key = new KeyHandle(use, KeyHandleProvider.this, KeyHandle.NonceSource.of(clusterId.get()));
+        key =
+            new KeyHandle(
+                use,
+                place.use(),
+                KeyHandleProvider.this,
+                KeyHandle.NonceSource.of(clusterId.get()));
         bySequence.put(use.sequence(), key);
       }
-      key.beginItem(number);
+      key.beginItem(place.number());
       return key;
     }
   }
@@ -73,12 +78,13 @@ public final class KeyHandleProvider {
     return expanded;
   }
 
-  PlaintextKey open(KeyUseResult.Allowed use) {
-    SecretBytes material = materials.openOrNull(use);
+  PlaintextKey open(KeyUseResult.Allowed use, boolean macSecret) {
+    SecretBytes material = materials.openOrNull(use, macSecret);
     if (material == null) {
       throw new RequestFailedException(materials.unopened(use.version()));
     }
-    return new PlaintextKey(use.key().algorithm().label(), material, entropy);
+    return new PlaintextKey(
+        macSecret ? MacSecret.KEY_TYPE : use.key().algorithm().label(), material, entropy);
   }
 
   EntropySource entropy() {

@@ -4,20 +4,24 @@ package io.quorumkeep.node.api;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.UnsafeByteOperations;
 import io.quorumkeep.common.Hashing;
+import io.quorumkeep.node.api.operations.CreateKeyParser;
 import io.quorumkeep.node.api.operations.ErrorCatalog;
 import io.quorumkeep.node.api.operations.KeyMessages;
 import io.quorumkeep.node.api.operations.KeyUsageMessages;
 import io.quorumkeep.node.api.operations.RequestFieldParser;
 import io.quorumkeep.node.api.operations.RequestRejectedException;
 import io.quorumkeep.node.crypto.InvalidMaterialException;
+import io.quorumkeep.node.crypto.MacSecret;
 import io.quorumkeep.node.crypto.SecretBytes;
 import io.quorumkeep.node.crypto.algorithm.KeyKind;
 import io.quorumkeep.node.crypto.algorithm.KeyKindRegistry;
 import io.quorumkeep.node.crypto.algorithm.KeyTransport;
 import io.quorumkeep.node.domain.KeyName;
+import io.quorumkeep.node.domain.KeyVersionName;
 import io.quorumkeep.node.domain.key.KeyAlgorithm;
 import io.quorumkeep.node.domain.key.KeyUsages;
 import io.quorumkeep.node.domain.key.KeyUseKind;
+import io.quorumkeep.node.domain.key.KeyUseVariant;
 import io.quorumkeep.node.keys.material.KeyMaterialService;
 import io.quorumkeep.v1.ExportKeyRequest;
 import io.quorumkeep.v1.ExportKeyResponse;
@@ -41,20 +45,27 @@ final class KeyImportExportOperations {
         ExportKeyRequest.getDefaultInstance(),
         request -> {
           var unused = recipient(request);
-          return CryptoOperations.process(KeyUseKind.EXPORT_KEY, request.getName());
+          return CryptoOperations.process(KeyUseKind.EXPORT_KEY, request.getName())
+              .as(request.getMacSecret() ? KeyUseVariant.MAC_SECRET : KeyUseVariant.PLAIN);
         },
         KeyImportExportOperations::export);
     all.add(GenerateDataKeyPairRequest.getDefaultInstance(), new DataKeyPairOperation(materials));
   }
 
   /** What the material is for. */
-  private record NewKey(KeyName name, KeyAlgorithm algorithm, KeyUsages usages) {
+  private record NewKey(KeyVersionName name, KeyAlgorithm algorithm, KeyUsages usages) {
     static NewKey of(ImportMaterialRequest request) {
       KeyAlgorithm algorithm = KeyMessages.algorithm("algorithm", request.getAlgorithmValue());
+      if (!request.getWrappedMacSecret().isEmpty() && !request.getTraits().getMacSecret()) {
+        throw Binding.refused(
+            "wrapped_mac_secret", "wrapped_mac_secret needs the trait mac_secret");
+      }
       return new NewKey(
-          RequestFieldParser.value("key", () -> KeyName.parse(request.getKey())),
+          new KeyVersionName(
+              RequestFieldParser.value("key", () -> KeyName.parse(request.getKey())),
+              Math.max(1, CreateKeyParser.importedVersion("version", request.getVersion()))),
           algorithm,
-          KeyUsageMessages.usages(algorithm, request.getUsagesValueList()));
+          KeyUsageMessages.usages(algorithm, request.getUsagesValueList(), request.getTraits()));
     }
   }
 
@@ -63,12 +74,20 @@ final class KeyImportExportOperations {
     NewKey target = NewKey.of(request);
     KeyKind kind = KeyKindRegistry.of(target.algorithm().label());
     try (SecretBytes material =
-        KeyTransport.unwrap(key.open(), request.getWrappedMaterial().toByteArray())) {
+            KeyTransport.unwrap(key.open(), request.getWrappedMaterial().toByteArray());
+        SecretBytes macSecret =
+            request.getWrappedMacSecret().isEmpty()
+                ? null
+                : KeyTransport.unwrap(key.open(), request.getWrappedMacSecret().toByteArray())) {
       kind.check(material);
+      if (macSecret != null) {
+        KeyKindRegistry.of(MacSecret.KEY_TYPE).check(macSecret);
+      }
       return ImportMaterialResponse.newBuilder()
           .setSealedMaterial(
               UnsafeByteOperations.unsafeWrap(
-                  materials.sealFor(target.name(), target.algorithm(), target.usages(), material)))
+                  materials.sealFor(
+                      target.name(), target.algorithm(), target.usages(), material, macSecret)))
           .setFingerprint(fingerprint(kind, material));
     } catch (InvalidMaterialException e) {
       throw RequestRejectedException.ofField(ErrorCatalog.INVALID_ARGUMENT, "wrapped_material", e);

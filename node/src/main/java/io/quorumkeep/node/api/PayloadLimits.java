@@ -25,11 +25,13 @@ import java.util.List;
 public record PayloadLimits(int maxMessageBytes) {
   public static final PayloadLimits DEFAULTS = new PayloadLimits(256 << 10);
 
-  /** What the results of a full batch add to its data: headers, tags, data keys or signatures. */
-  private static final int RESULT_BYTES = BatchComputeHandler.MAX_ITEMS * (5 << 10);
+  /**
+   * What the results of a batch add to its data: 1,000 headers and tags, or 256 ML-DSA signatures.
+   */
+  private static final int RESULT_BYTES = 1_280 << 10;
 
   /** The names, request ids and framing of a full batch. */
-  private static final int ENVELOPE_BYTES = BatchComputeHandler.MAX_ITEMS << 10;
+  private static final int ENVELOPE_BYTES = 256 << 10;
 
   private static final List<Class<?>> PROTECTING =
       List.of(
@@ -83,8 +85,9 @@ public record PayloadLimits(int maxMessageBytes) {
       } else if (item instanceof ReEncryptRequest again) {
         // Counted twice, so that there is room for a result with a longer header.
         all += again.getCiphertext().size();
-        if (again.getNewAssociatedData().size() > again.getAssociatedData().size()) {
-          toProtect += bytes - again.getAssociatedData().size();
+        int bound = again.getAssociatedData().size() + again.getContext().size();
+        if (again.getNewAssociatedData().size() + again.getNewContext().size() > bound) {
+          toProtect += bytes - bound;
         }
       }
     }

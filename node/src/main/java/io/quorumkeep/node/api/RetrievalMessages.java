@@ -5,12 +5,14 @@ import com.google.protobuf.ByteString;
 import com.google.protobuf.UnsafeByteOperations;
 import com.google.rpc.Status;
 import io.quorumkeep.node.api.operations.ErrorCatalog;
+import io.quorumkeep.node.api.operations.FeatureGate;
 import io.quorumkeep.node.api.operations.RequestFieldParser;
 import io.quorumkeep.node.api.operations.RequestRejectedException;
 import io.quorumkeep.node.domain.KeyVersionName;
 import io.quorumkeep.node.domain.Origin;
 import io.quorumkeep.node.domain.RequestId;
 import io.quorumkeep.node.domain.key.Key;
+import io.quorumkeep.node.domain.key.KeyTrait;
 import io.quorumkeep.node.domain.key.UsageBudget;
 import io.quorumkeep.node.keys.material.KeyRetriever;
 import io.quorumkeep.node.keys.material.KeyUseResult;
@@ -23,6 +25,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.function.IntSupplier;
 
 /**
  * Retrievals as protobuf messages.
@@ -37,8 +40,10 @@ final class RetrievalMessages {
 
   private final KeyRetriever retrieval;
   private final RequestIdReader ids;
+  private final IntSupplier featureLevel;
 
-  RetrievalMessages(KeyRetriever retrieval, RequestIdReader ids) {
+  RetrievalMessages(KeyRetriever retrieval, RequestIdReader ids, IntSupplier featureLevel) {
+    this.featureLevel = featureLevel;
     this.retrieval = retrieval;
     this.ids = ids;
   }
@@ -134,8 +139,11 @@ final class RetrievalMessages {
     if (operations != 0 || bytes != 0) {
       checkAmounts(name, operations, bytes);
     }
+    if (request.getMacSecret() && featureLevel.getAsInt() < KeyTrait.SINCE) {
+      throw FeatureGate.refused("mac_secret", KeyTrait.SINCE, featureLevel.getAsInt());
+    }
     return new KeyRetriever.Item(
-        name, id, name.version() == 0 ? Math.max(1, operations) : 0, bytes);
+        name, id, name.version() == 0 ? Math.max(1, operations) : 0, bytes, request.getMacSecret());
   }
 
   private static void checkAmounts(KeyVersionName name, long operations, long bytes) {

@@ -53,7 +53,7 @@ public final class ApiClient {
   }
 
   public CompletableFuture<CommandOutcome> rotate(RequestSubmitter.Request request, KeyName name) {
-    return change(request, new KeyCommand.Rotate(name, 1, new WrappedMaterial(1, new byte[1]), ""));
+    return change(request, new KeyCommand.Rotate(name, 1, new WrappedMaterial(1, new byte[1])));
   }
 
   public CompletableFuture<CommandOutcome> archive(

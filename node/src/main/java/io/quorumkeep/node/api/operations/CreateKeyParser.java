@@ -13,6 +13,9 @@ import org.jspecify.annotations.Nullable;
 
 /** Reads requests to create a key. */
 public final class CreateKeyParser {
+  /** Destroying a key visits the skipped numbers too. */
+  private static final int MAX_IMPORTED_VERSION = 1_000_000;
+
   private CreateKeyParser() {}
 
   static KeyName name(CreateKeyRequest request) {
@@ -74,7 +77,19 @@ public final class CreateKeyParser {
         request.getPreActive(),
         activation(request),
         attributes(request),
-        material);
+        material,
+        importedVersion("first_version", request.getFirstVersion()));
+  }
+
+  /** The number of an imported version; 0 if there is none. */
+  public static int importedVersion(String field, int number) {
+    if (number < 0 || number > MAX_IMPORTED_VERSION) {
+      throw RequestRejectedException.ofField(
+          ErrorCatalog.INVALID_ARGUMENT,
+          field,
+          field + " must be from 1 to " + MAX_IMPORTED_VERSION);
+    }
+    return number;
   }
 
   private static @Nullable Instant activation(CreateKeyRequest request) {
@@ -101,7 +116,9 @@ public final class CreateKeyParser {
         !request.hasExportable() || request.getExportable(),
         request.getMirrored(),
         KeyUsageMessages.rotation(request.getRotationPolicy()),
-        KeyUsageMessages.budget(request.getUsageBudget()));
+        KeyUsageMessages.budget(request.getUsageBudget()),
+        KeyUsageMessages.limits(request.getVersionLimits()),
+        request.getCompactCiphertexts());
   }
 
   private static UsagePeriods periods(CreateKeyRequest request) {

@@ -15,7 +15,9 @@ import io.quorumkeep.node.domain.key.RotationPolicy;
 import io.quorumkeep.node.domain.key.Usage;
 import io.quorumkeep.node.domain.key.UsageBudget;
 import io.quorumkeep.node.domain.key.UsagePeriods;
+import io.quorumkeep.node.domain.key.VersionLimits;
 import io.quorumkeep.node.state.query.StateQueries;
+import io.quorumkeep.v1.KeyTraits;
 import java.time.Duration;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -57,7 +59,16 @@ public final class KeyMessages {
         .setDescription(attributes.description())
         .setDeletable(attributes.deletable())
         .setExportable(attributes.exportable())
-        .setMirrored(attributes.mirrored());
+        .setMirrored(attributes.mirrored())
+        .setCompactCiphertexts(attributes.compactCiphertexts());
+    // Left out if empty, so that a key can be sent back to a cluster at a lower feature level.
+    KeyTraits traits = KeyUsageMessages.traits(key.usages());
+    if (!traits.equals(KeyTraits.getDefaultInstance())) {
+      out.setTraits(traits);
+    }
+    if (!attributes.versionLimits().equals(VersionLimits.DEFAULT)) {
+      out.setVersionLimits(KeyUsageMessages.limits(attributes.versionLimits()));
+    }
     if (!attributes.rotation().equals(RotationPolicy.MANUAL)) {
       out.setRotationPolicy(KeyUsageMessages.rotation(attributes.rotation()));
     }
@@ -93,6 +104,9 @@ public final class KeyMessages {
             .setUseCount(usage.count())
             .setProtectOperations(usage.operations())
             .setProtectBytes(usage.bytes());
+    if (version.imported()) {
+      out.setImported(true);
+    }
     StateQueries.LastUse lastUse = found.lastUse();
     if (lastUse != null) {
       out.setLastUseTime(TimeMessages.of(usage.lastUsedAt()))

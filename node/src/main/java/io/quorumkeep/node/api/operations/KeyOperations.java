@@ -11,6 +11,7 @@ import io.quorumkeep.node.domain.batch.Settled;
 import io.quorumkeep.node.domain.key.Key;
 import io.quorumkeep.node.domain.key.KeyAlgorithm;
 import io.quorumkeep.node.domain.key.KeyCommand;
+import io.quorumkeep.node.domain.key.KeyTrait;
 import io.quorumkeep.node.domain.key.KeyUsages;
 import io.quorumkeep.node.domain.key.RevocationReason;
 import io.quorumkeep.node.domain.key.WrappedMaterial;
@@ -49,6 +50,7 @@ import java.time.Instant;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
+import java.util.function.IntSupplier;
 import org.jspecify.annotations.Nullable;
 
 /** The operations of {@code KeyService}. */
@@ -62,7 +64,8 @@ public final class KeyOperations {
   private KeyOperations() {}
 
   /** What these operations use on the node that takes the request. */
-  public record Dependencies(KeyMaterialService materials, StateQueries queries) {}
+  public record Dependencies(
+      KeyMaterialService materials, StateQueries queries, IntSupplier featureLevel) {}
 
   public static OperationGroup<Dependencies> group() {
     OperationGroup<Dependencies> to = new OperationGroup<>();
@@ -94,10 +97,10 @@ public final class KeyOperations {
         RevokeKeyRequest.getDefaultInstance(),
         RevokeKeyResponse.getDefaultInstance(),
         key(KeyOperations::revoke));
-    to.change(
+    to.add(
         UpdateKeyRequest.getDefaultInstance(),
         UpdateKeyResponse.getDefaultInstance(),
-        key(UpdateKeyParser::of));
+        new Update());
     to.add(
         ScheduleDestructionRequest.getDefaultInstance(),
         ScheduleDestructionResponse.getDefaultInstance(),
@@ -219,7 +222,18 @@ public final class KeyOperations {
       implements Operation<CreateKeyRequest, CreateKeyResponse, Dependencies> {
     @Override
     public CreateKeyRequest complete(CreateKeyRequest request, Dependencies deps) {
-      return CreateKeyParser.complete(request);
+      boolean isImported = !request.getSealedMaterial().isEmpty();
+      if (!isImported && request.getFirstVersion() != 0) {
+        throw RequestRejectedException.ofField(
+            ErrorCatalog.INVALID_ARGUMENT, "first_version", "first_version needs sealed_material");
+      }
+      // The log gets no secret field, so the number is what tells it of the import.
+      boolean isUnmarked =
+          isImported
+              && request.getFirstVersion() == 0
+              && deps.featureLevel().getAsInt() >= KeyTrait.SINCE;
+      return CreateKeyParser.complete(
+          isUnmarked ? request.toBuilder().setFirstVersion(1).build() : request);
     }
 
     @Override
@@ -241,11 +255,12 @@ public final class KeyOperations {
       KeyUsages usages = KeyUsageMessages.usages(request);
       KeyMaterialService materials = deps.materials();
       byte[] sealed = request.getSealedMaterial().toByteArray();
+      KeyVersionName first = new KeyVersionName(name, Math.max(1, request.getFirstVersion()));
       WrappedMaterial material =
           sealed.length == 0
               ? materials.generate(name, 1, algorithm, usages)
               : RequestFieldParser.value(
-                  "sealed_material", () -> materials.adopt(name, algorithm, usages, sealed));
+                  "sealed_material", () -> materials.adopt(first, algorithm, usages, sealed));
       return Settled.ofMaterial(material, 0);
     }
 
@@ -270,6 +285,19 @@ public final class KeyOperations {
   private static final class Rotate
       implements Operation<RotateKeyRequest, RotateKeyResponse, Dependencies> {
     @Override
+    public RotateKeyRequest complete(RotateKeyRequest request, Dependencies deps) {
+      int version =
+          CreateKeyParser.importedVersion("imported_version", request.getImportedVersion());
+      if (request.getSealedMaterial().isEmpty() != (version == 0)) {
+        throw RequestRejectedException.ofField(
+            ErrorCatalog.INVALID_ARGUMENT,
+            "imported_version",
+            "set both sealed_material and imported_version, or neither");
+      }
+      return request;
+    }
+
+    @Override
     public Settled standIn() {
       return Settled.ofMaterial(NO_MATERIAL, 1);
     }
@@ -285,6 +313,10 @@ public final class KeyOperations {
         RotateKeyRequest request, Dependencies deps, @Nullable RejectionReason refused) {
       KeyName name = RequestFieldParser.keyName(request.getName());
       Key key = deps.queries().stored(name);
+      if (request.getImportedVersion() != 0) {
+        return Settled.ofMaterial(
+            key == null ? NO_MATERIAL : imported(request, key, deps), request.getImportedVersion());
+      }
       int next = key == null ? 1 : deps.queries().nextVersion(key);
       // If there is no such key, the log says so, after it has evaluated the permission.
       return key == null
@@ -294,14 +326,24 @@ public final class KeyOperations {
           : Settled.ofMaterial(deps.materials().generateNext(key, next), next);
     }
 
+    private static WrappedMaterial imported(RotateKeyRequest request, Key key, Dependencies deps) {
+      KeyVersionName name = new KeyVersionName(key.name(), request.getImportedVersion());
+      byte[] sealed = request.getSealedMaterial().toByteArray();
+      return RequestFieldParser.value(
+          "sealed_material",
+          () -> deps.materials().adopt(name, key.algorithm(), key.usages(), sealed));
+    }
+
     @Override
     public ParsedRequest.Change read(RotateKeyRequest request, Settled settled) {
+      boolean isImported = request.getImportedVersion() != 0;
       return new ParsedRequest.ChangeKey(
           new KeyCommand.Rotate(
               RequestFieldParser.keyName(request.getName()),
-              settled.newVersion(),
+              isImported ? request.getImportedVersion() : settled.newVersion(),
               RequestFieldParser.settled(settled.material()),
-              RequestFieldParser.reason(request.getReason())));
+              RequestFieldParser.reason(request.getReason()),
+              isImported));
     }
 
     @Override
@@ -309,6 +351,26 @@ public final class KeyOperations {
         RotateKeyRequest request, CommandOutcome outcome, Dependencies deps) {
       return CompletableFuture.completedFuture(
           OperationRegistry.showing(RotateKeyResponse.getDefaultInstance(), outcome));
+    }
+  }
+
+  private static final class Update
+      implements Operation<UpdateKeyRequest, UpdateKeyResponse, Dependencies> {
+    @Override
+    public UpdateKeyRequest complete(UpdateKeyRequest request, Dependencies deps) {
+      return UpdateKeyParser.requireLevel(request, deps.featureLevel().getAsInt());
+    }
+
+    @Override
+    public ParsedRequest.Change read(UpdateKeyRequest request, Settled settled) {
+      return new ParsedRequest.ChangeKey(UpdateKeyParser.of(request));
+    }
+
+    @Override
+    public CompletableFuture<UpdateKeyResponse> answer(
+        UpdateKeyRequest request, CommandOutcome outcome, Dependencies deps) {
+      return CompletableFuture.completedFuture(
+          OperationRegistry.showing(UpdateKeyResponse.getDefaultInstance(), outcome));
     }
   }
 

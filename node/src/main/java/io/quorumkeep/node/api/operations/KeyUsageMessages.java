@@ -3,10 +3,13 @@ package io.quorumkeep.node.api.operations;
 
 import com.google.protobuf.Duration;
 import io.quorumkeep.node.domain.key.KeyAlgorithm;
+import io.quorumkeep.node.domain.key.KeyTrait;
 import io.quorumkeep.node.domain.key.KeyUsages;
 import io.quorumkeep.node.domain.key.RotationPolicy;
 import io.quorumkeep.node.domain.key.UsageBudget;
+import io.quorumkeep.node.domain.key.VersionLimits;
 import io.quorumkeep.v1.CreateKeyRequest;
+import io.quorumkeep.v1.KeyTraits;
 import io.quorumkeep.v1.KeyUsage;
 import java.util.ArrayList;
 import java.util.List;
@@ -25,11 +28,54 @@ public final class KeyUsageMessages {
   public static KeyUsages usages(CreateKeyRequest request) {
     return usages(
         KeyMessages.algorithm("algorithm", request.getAlgorithmValue()),
-        request.getUsagesValueList());
+        request.getUsagesValueList(),
+        request.getTraits());
   }
 
   /** The same of any request that speaks of a new key. */
-  public static KeyUsages usages(KeyAlgorithm algorithm, List<Integer> named) {
+  public static KeyUsages usages(KeyAlgorithm algorithm, List<Integer> named, KeyTraits traits) {
+    KeyUsages usages = usages(algorithm, named);
+    usages = with(usages, algorithm, KeyTrait.MAC_SECRET, traits.getMacSecret());
+    usages = with(usages, algorithm, KeyTrait.DERIVED, traits.getDerived());
+    return with(usages, algorithm, KeyTrait.CONVERGENT, traits.getConvergent());
+  }
+
+  private static KeyUsages with(
+      KeyUsages usages, KeyAlgorithm algorithm, KeyTrait trait, boolean isWanted) {
+    String conflict = isWanted ? trait.conflict(algorithm, usages) : null;
+    if (conflict != null) {
+      throw RequestRejectedException.ofField(ErrorCatalog.INVALID_ARGUMENT, "traits", conflict);
+    }
+    return isWanted ? usages.with(trait) : usages;
+  }
+
+  public static KeyTraits traits(KeyUsages usages) {
+    return KeyTraits.newBuilder()
+        .setMacSecret(usages.has(KeyTrait.MAC_SECRET))
+        .setDerived(usages.has(KeyTrait.DERIVED))
+        .setConvergent(usages.has(KeyTrait.CONVERGENT))
+        .build();
+  }
+
+  static VersionLimits limits(io.quorumkeep.v1.VersionLimits limits) {
+    return RequestFieldParser.value(
+        "version_limits",
+        () ->
+            new VersionLimits(
+                limits.getOlderVersionsProtect(),
+                limits.getMinProtectVersion(),
+                limits.getMinProcessVersion()));
+  }
+
+  public static io.quorumkeep.v1.VersionLimits limits(VersionLimits limits) {
+    return io.quorumkeep.v1.VersionLimits.newBuilder()
+        .setOlderVersionsProtect(limits.olderVersionsProtect())
+        .setMinProtectVersion(limits.minProtect())
+        .setMinProcessVersion(limits.minProcess())
+        .build();
+  }
+
+  private static KeyUsages usages(KeyAlgorithm algorithm, List<Integer> named) {
     List<KeyUsages.Purpose> purposes = algorithm.purposes();
     if (named.isEmpty()) {
       return new KeyUsages(purposes.get(0).mask());

@@ -4,6 +4,7 @@ package io.quorumkeep.node.api.operations;
 import io.quorumkeep.node.domain.key.KeyAttributes;
 import io.quorumkeep.node.domain.key.KeyCommand;
 import io.quorumkeep.node.domain.key.KeyEdit;
+import io.quorumkeep.node.domain.key.KeyTrait;
 import io.quorumkeep.node.domain.key.UsagePeriods;
 import io.quorumkeep.v1.Key;
 import io.quorumkeep.v1.UpdateKeyRequest;
@@ -27,6 +28,8 @@ public final class UpdateKeyParser {
   private static final String ROTATION = "rotation_policy";
   private static final String BUDGET = "usage_budget";
   private static final String ACTIVATION = "scheduled_activation_time";
+  private static final String LIMITS = "version_limits";
+  private static final String COMPACT = "compact_ciphertexts";
   private static final List<String> EDITABLE =
       List.of(
           LABELS,
@@ -39,7 +42,9 @@ public final class UpdateKeyParser {
           MIRRORED,
           ROTATION,
           BUDGET,
-          ACTIVATION);
+          ACTIVATION,
+          LIMITS,
+          COMPACT);
   private static final String NO_ETAG = "the etag must be exactly as it was returned with the key";
 
   private UpdateKeyParser() {}
@@ -59,8 +64,22 @@ public final class UpdateKeyParser {
         RequestFieldParser.text("reason", request.getReason(), KeyCommand.MAX_REASON_LENGTH));
   }
 
+  /** The schema's gate misses a field that the mask names and the request leaves empty. */
+  static UpdateKeyRequest requireLevel(UpdateKeyRequest request, int level) {
+    for (String path : request.getUpdateMask().getPathsList()) {
+      if (level < KeyTrait.SINCE && (path.equals(LIMITS) || path.equals(COMPACT))) {
+        throw FeatureGate.refused(path, KeyTrait.SINCE, level);
+      }
+    }
+    return request;
+  }
+
   private static KeyEdit edit(Key key, Set<String> paths) {
-    KeyEdit edit = attributes(key, paths);
+    KeyEdit edit =
+        attributes(key, paths)
+            .with(
+                paths.contains(LIMITS) ? KeyUsageMessages.limits(key.getVersionLimits()) : null,
+                paths.contains(COMPACT) ? (Boolean) key.getCompactCiphertexts() : null);
     return paths.contains(ACTIVATION) ? edit.withActivation(activation(key)) : edit;
   }
 

@@ -48,9 +48,19 @@ record AeadEncryption(
       whole = Arrays.copyOf(entropy.bytes(nonceBytes - NONCE_BYTES), nonceBytes);
       System.arraycopy(nonce, 0, whole, nonceBytes - NONCE_BYTES, NONCE_BYTES);
     }
-    byte[] used = whole;
-    byte[] sealed = key.lend(bytes -> sealer.seal(bytes, used, associatedData, plaintext));
-    byte[] body = Arrays.copyOf(used, nonceBytes + sealed.length);
+    return seal(key, whole, associatedData, plaintext);
+  }
+
+  /** Encrypts a message that this thread may have just encrypted with the same key and nonce. */
+  byte[] encryptAgain(SecretBytes key, byte[] nonce, byte[] associatedData, byte[] plaintext) {
+    // SunJCE refuses the key and nonce of its last encryption, so another one comes in between.
+    var unused = sealer.seal(new byte[key.length()], nonce, new byte[0], new byte[0]);
+    return seal(key, nonce, associatedData, plaintext);
+  }
+
+  private byte[] seal(SecretBytes key, byte[] nonce, byte[] associatedData, byte[] plaintext) {
+    byte[] sealed = key.lend(bytes -> sealer.seal(bytes, nonce, associatedData, plaintext));
+    byte[] body = Arrays.copyOf(nonce, nonceBytes + sealed.length);
     System.arraycopy(sealed, 0, body, nonceBytes, sealed.length);
     return body;
   }

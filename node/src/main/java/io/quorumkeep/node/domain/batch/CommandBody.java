@@ -7,6 +7,7 @@ import io.quorumkeep.node.domain.checkpoint.KeptCheckpoint;
 import io.quorumkeep.node.domain.erasure.EpochOffer;
 import io.quorumkeep.node.domain.erasure.ErasureCommand;
 import io.quorumkeep.node.domain.key.KeyUseKind;
+import io.quorumkeep.node.domain.key.KeyUseVariant;
 import io.quorumkeep.node.domain.key.ScheduledActionDecider;
 import io.quorumkeep.node.domain.key.WrappedMaterial;
 import io.quorumkeep.node.domain.member.Contact;
@@ -25,9 +26,8 @@ public sealed interface CommandBody {
   /**
    * The use of a key by a caller. Each one that arrives is evaluated and recorded again.
    *
-   * @param version 0 for the current one, which is the only one that protects; only a release for
-   *     processing always names its version. A computation that protects may name the one that it
-   *     expects
+   * @param version 0 for the current one; only a release for processing always names its version. A
+   *     computation that protects may name one too
    * @param operations how many operations the use is for. If it protects nothing, 0 stands for one,
    *     and only what releases no material can be for several
    * @param bytes how many bytes it is to protect, if the caller knows
@@ -41,7 +41,8 @@ public sealed interface CommandBody {
       long operations,
       long bytes,
       @Nullable FieldsMet fieldsMet,
-      @Nullable Duration lease)
+      @Nullable Duration lease,
+      KeyUseVariant variant)
       implements CommandBody {
     /** From this feature level on, a computation that protects may name a version. */
     public static final int EXPECTS_SINCE = 11;
@@ -59,20 +60,24 @@ public sealed interface CommandBody {
     }
 
     public Use(KeyName name, int version, KeyUseKind kind, long operations, long bytes) {
-      this(name, version, kind, operations, bytes, null, null);
+      this(name, version, kind, operations, bytes, null, null, KeyUseVariant.PLAIN);
     }
 
-    /** This use, to be refused unless the current version has this number. */
+    /** This use, by the version of this number or not at all. */
     public Use expecting(int number) {
-      return new Use(name, number, kind, operations, bytes, fieldsMet, lease);
+      return new Use(name, number, kind, operations, bytes, fieldsMet, lease, variant);
     }
 
     public Use meeting(FieldsMet met) {
-      return new Use(name, version, kind, operations, bytes, met, lease);
+      return new Use(name, version, kind, operations, bytes, met, lease, variant);
     }
 
     public Use leasing(Duration wanted) {
-      return new Use(name, version, kind, operations, bytes, fieldsMet, wanted);
+      return new Use(name, version, kind, operations, bytes, fieldsMet, wanted, variant);
+    }
+
+    public Use as(KeyUseVariant next) {
+      return new Use(name, version, kind, operations, bytes, fieldsMet, lease, next);
     }
 
     /** This use and another one of the same key, kind and lease, which met the same fields. */
@@ -84,7 +89,8 @@ public sealed interface CommandBody {
           Math.addExact(Math.max(1, operations), Math.max(1, other.operations)),
           Math.addExact(bytes, other.bytes),
           fieldsMet,
-          lease);
+          lease,
+          variant);
     }
 
     /** How many protecting operations it is for, which count against the budget of the key. */

@@ -142,6 +142,14 @@ public record NamespacePolicy(
     return algorithms.isEmpty() ? !algorithm.isLegacy() : algorithms.contains(algorithm);
   }
 
+  /**
+   * Why a key may not sign with PKCS#1 v1.5, or null if it may. Only a list of algorithms forbids.
+   */
+  public @Nullable Rejection pkcs1Refusal(KeyAlgorithm algorithm) {
+    KeyAlgorithm legacy = algorithm.withPkcs1();
+    return legacy == null || algorithms.isEmpty() || allows(legacy) ? null : refusal(legacy);
+  }
+
   /** Why there can be no new key of this algorithm, or null if there can. */
   public @Nullable Rejection refusal(KeyAlgorithm algorithm) {
     if (!allows(algorithm)) {

@@ -5,6 +5,7 @@ import io.quorumkeep.node.domain.key.KeyUsages.Purpose;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /**
  * What kind of key. What can be done with it, and how its material is made, is in {@code
@@ -101,6 +102,16 @@ public enum KeyAlgorithm {
   /** Whether it is only for partners who know nothing newer, so that a policy must name it. */
   public boolean isLegacy() {
     return LEGACY.contains(this);
+  }
+
+  /** The PKCS#1 v1.5 type of a plain RSA key's size; null for all other keys. */
+  public @Nullable KeyAlgorithm withPkcs1() {
+    return switch (this) {
+      case RSA_2048 -> RSA_2048_PKCS1;
+      case RSA_3072 -> RSA_3072_PKCS1;
+      case RSA_4096 -> RSA_4096_PKCS1;
+      default -> null;
+    };
   }
 
   /** What a key of this kind can be for; the first is what it is for if nothing was said. */

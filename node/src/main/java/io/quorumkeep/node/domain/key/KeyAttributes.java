@@ -15,6 +15,7 @@ import java.util.List;
  * @param exportable whether its material may leave the cluster
  * @param mirrored whether a version must have an escrow copy in the archive before it is
  *     deactivated or destroyed
+ * @param compactCiphertexts whether ciphertexts have no header if the caller allows that
  */
 public record KeyAttributes(
     UsagePeriods usagePeriods,
@@ -25,7 +26,9 @@ public record KeyAttributes(
     boolean exportable,
     boolean mirrored,
     RotationPolicy rotation,
-    UsageBudget budget) {
+    UsageBudget budget,
+    VersionLimits versionLimits,
+    boolean compactCiphertexts) {
   /** Characters of an owner. */
   public static final int MAX_OWNER_LENGTH = 256;
 
@@ -41,6 +44,31 @@ public record KeyAttributes(
               + " characters, a description "
               + MAX_DESCRIPTION_LENGTH);
     }
+  }
+
+  /** With the default version limits and ciphertexts. */
+  public KeyAttributes(
+      UsagePeriods usagePeriods,
+      List<Label> labels,
+      String owner,
+      String description,
+      boolean deletable,
+      boolean exportable,
+      boolean mirrored,
+      RotationPolicy rotation,
+      UsageBudget budget) {
+    this(
+        usagePeriods,
+        labels,
+        owner,
+        description,
+        deletable,
+        exportable,
+        mirrored,
+        rotation,
+        budget,
+        VersionLimits.DEFAULT,
+        false);
   }
 
   /** Attributes of which only these are not as they are by default. */

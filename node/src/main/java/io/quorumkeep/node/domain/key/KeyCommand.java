@@ -37,6 +37,7 @@ public sealed interface KeyCommand {
    * @param preActive leaves it PRE_ACTIVE until it is activated
    * @param activation when it becomes ACTIVE by itself; null for at once, or for never if {@code
    *     preActive}
+   * @param importedVersion the number of the first version if its material was imported, else 0
    */
   record Create(
       KeyName name,
@@ -45,8 +46,21 @@ public sealed interface KeyCommand {
       boolean preActive,
       @Nullable Instant activation,
       KeyAttributes attributes,
-      WrappedMaterial material)
+      WrappedMaterial material,
+      int importedVersion)
       implements KeyCommand {
+    /** With generated material. */
+    public Create(
+        KeyName name,
+        KeyAlgorithm algorithm,
+        KeyUsages usages,
+        boolean preActive,
+        @Nullable Instant activation,
+        KeyAttributes attributes,
+        WrappedMaterial material) {
+      this(name, algorithm, usages, preActive, activation, attributes, material, 0);
+    }
+
     @Override
     public int version() {
       return 0;
@@ -76,7 +90,8 @@ public sealed interface KeyCommand {
    * @param newVersion the number that the material is bound to
    * @param reason why; may be empty
    */
-  record Rotate(KeyName name, int newVersion, WrappedMaterial material, String reason)
+  record Rotate(
+      KeyName name, int newVersion, WrappedMaterial material, String reason, boolean imported)
       implements KeyCommand {
     public Rotate {
       checkReason(reason);
@@ -84,7 +99,7 @@ public sealed interface KeyCommand {
 
     /** Without a reason. */
     public Rotate(KeyName name, int newVersion, WrappedMaterial material) {
-      this(name, newVersion, material, "");
+      this(name, newVersion, material, "", false);
     }
 
     @Override

@@ -81,6 +81,10 @@ public final class KeyDecider {
       Instant activation = command.activation();
       boolean later = activation != null && activation.isAfter(now);
       KeyAttributes attributes = command.attributes();
+      int first = Math.max(1, command.importedVersion());
+      if (attributes.versionLimits().minimum(true) > first) {
+        return aboveCurrent(first);
+      }
       List<KeyEvent> events = new ArrayList<>();
       events.add(
           new KeyEvent.Created(
@@ -91,9 +95,10 @@ public final class KeyDecider {
               principal.uri(),
               later ? activation : null,
               attributes,
-              command.material()));
+              command.material(),
+              command.importedVersion()));
       if (!later && !command.preActive()) {
-        events.add(activation(command.name(), now, attributes));
+        events.add(activation(command.name(), first, now, attributes));
       }
       return new KeyDecision.Accepted(events);
     }
@@ -109,7 +114,7 @@ public final class KeyDecider {
       if (key.schedule().destruction() != null) {
         return destructionPlanned();
       }
-      return accepted(activation(key.name(), now, key.attributes()));
+      return accepted(activation(key.name(), key.currentVersion(), now, key.attributes()));
     }
 
     @Override
@@ -128,10 +133,15 @@ public final class KeyDecider {
       if (key.currentVersion() >= MAX_VERSIONS - lost) {
         return rejected(RejectionReason.TOO_MANY_VERSIONS, "key has " + MAX_VERSIONS + " versions");
       }
-      if (command.newVersion() != key.currentVersion() + 1 + lost) {
-        return rejected(RejectionReason.VERSION_TAKEN, "the next version is not the one submitted");
+      int next = key.currentVersion() + 1 + lost;
+      if (command.newVersion() != next) {
+        return command.imported()
+            ? rejected(
+                RejectionReason.INVALID_ARGUMENT,
+                "the next version is " + next + ", but the material is for " + command.newVersion())
+            : rejected(RejectionReason.VERSION_TAKEN, "the next version is not the one submitted");
       }
-      return accepted(rotation(key, now, command.material(), command.reason(), lost));
+      return accepted(rotation(key, now, command));
     }
 
     @Override
@@ -222,6 +232,9 @@ public final class KeyDecider {
       }
       KeyAttributes before = key.attributes();
       KeyAttributes after = command.edit().appliedTo(before);
+      if (after.versionLimits().minimum(true) > key.currentVersion()) {
+        return aboveCurrent(key.currentVersion());
+      }
       return accepted(
           new KeyEvent.Updated(
               key.name(),
@@ -394,22 +407,28 @@ public final class KeyDecider {
         version == 0 ? Math.max(0, key.currentVersion() - done) : 0);
   }
 
-  static KeyEvent activation(KeyName name, Instant now, KeyAttributes attributes) {
+  static KeyEvent activation(KeyName name, int version, Instant now, KeyAttributes attributes) {
     return new KeyEvent.Activated(
-        name, now, attributes.usagePeriods(), attributes.rotation().firstAfter(now));
+        name, now, attributes.usagePeriods(), attributes.rotation().firstAfter(now), version - 1);
   }
 
-  static KeyEvent rotation(
-      Key key, Instant now, WrappedMaterial material, String reason, int lost) {
+  static KeyEvent rotation(Key key, Instant now, KeyCommand.Rotate command) {
     return new KeyEvent.Rotated(
         key.name(),
         now,
-        key.currentVersion() + 1 + lost,
+        command.newVersion(),
         key.usagePeriods(),
         key.attributes().rotation().nextAfter(key.schedule().rotation(), now),
-        material,
-        reason,
-        lost);
+        command.material(),
+        command.reason(),
+        command.newVersion() - key.currentVersion() - 1,
+        command.imported());
+  }
+
+  private static KeyDecision aboveCurrent(int current) {
+    return rejected(
+        RejectionReason.INVALID_ARGUMENT,
+        "a minimum version cannot exceed the current version, " + current);
   }
 
   private static KeyDecision versionNotFound() {

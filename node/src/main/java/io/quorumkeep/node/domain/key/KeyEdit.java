@@ -21,6 +21,8 @@ public record KeyEdit(
     @Nullable Boolean mirrored,
     @Nullable RotationPolicy rotation,
     @Nullable UsageBudget budget,
+    @Nullable VersionLimits versionLimits,
+    @Nullable Boolean compactCiphertexts,
     @Nullable Activation activation) {
   /** Changes nothing. */
   public static final KeyEdit NOTHING =
@@ -37,7 +39,7 @@ public record KeyEdit(
     labels = labels == null ? null : List.copyOf(labels);
   }
 
-  /** An edit that leaves the planned activation as it is. */
+  /** An edit that leaves version limits, ciphertexts and the planned activation as they are. */
   public KeyEdit(
       @Nullable UsagePeriods usagePeriods,
       @Nullable List<Label> labels,
@@ -58,7 +60,26 @@ public record KeyEdit(
         mirrored,
         rotation,
         budget,
+        null,
+        null,
         null);
+  }
+
+  /** This, and new version limits or another ciphertext form. */
+  public KeyEdit with(@Nullable VersionLimits limits, @Nullable Boolean compact) {
+    return new KeyEdit(
+        usagePeriods,
+        labels,
+        owner,
+        description,
+        deletable,
+        exportable,
+        mirrored,
+        rotation,
+        budget,
+        limits,
+        compact,
+        activation);
   }
 
   /** This, and the planned activation is moved, or taken back with null. */
@@ -73,6 +94,8 @@ public record KeyEdit(
         mirrored,
         rotation,
         budget,
+        versionLimits,
+        compactCiphertexts,
         new Activation(at));
   }
 
@@ -86,7 +109,9 @@ public record KeyEdit(
         orElse(exportable, before.exportable()),
         orElse(mirrored, before.mirrored()),
         orElse(rotation, before.rotation()),
-        orElse(budget, before.budget()));
+        orElse(budget, before.budget()),
+        orElse(versionLimits, before.versionLimits()),
+        orElse(compactCiphertexts, before.compactCiphertexts()));
   }
 
   private static <T> T orElse(@Nullable T edited, T before) {

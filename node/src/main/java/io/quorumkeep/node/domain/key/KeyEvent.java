@@ -28,9 +28,10 @@ public sealed interface KeyEvent extends DomainEvent {
   <R> R match(Cases<R> cases);
 
   /**
-   * The key exists, PRE_ACTIVE, with version 1.
+   * The key exists, PRE_ACTIVE, with its first version.
    *
    * @param activation when it becomes ACTIVE by itself, or null
+   * @param importedVersion the number of the first version if it was imported, else 0
    */
   record Created(
       KeyName name,
@@ -40,11 +41,25 @@ public sealed interface KeyEvent extends DomainEvent {
       String creator,
       @Nullable Instant activation,
       KeyAttributes attributes,
-      WrappedMaterial material)
+      WrappedMaterial material,
+      int importedVersion)
       implements KeyEvent {
+    /** With generated material. */
+    public Created(
+        KeyName name,
+        Instant occurredAt,
+        KeyAlgorithm algorithm,
+        KeyUsages usages,
+        String creator,
+        @Nullable Instant activation,
+        KeyAttributes attributes,
+        WrappedMaterial material) {
+      this(name, occurredAt, algorithm, usages, creator, activation, attributes, material, 0);
+    }
+
     @Override
     public int version() {
-      return 1;
+      return Math.max(1, importedVersion);
     }
 
     @Override
@@ -57,13 +72,27 @@ public sealed interface KeyEvent extends DomainEvent {
    * The key and its first version are ACTIVE.
    *
    * @param nextRotation when it is rotated by itself, or null
+   * @param skipped how many numbers before the first version an import left out
    */
   record Activated(
-      KeyName name, Instant occurredAt, UsagePeriods usagePeriods, @Nullable Instant nextRotation)
+      KeyName name,
+      Instant occurredAt,
+      UsagePeriods usagePeriods,
+      @Nullable Instant nextRotation,
+      int skipped)
       implements KeyEvent {
+    /** Of version 1. */
+    public Activated(
+        KeyName name,
+        Instant occurredAt,
+        UsagePeriods usagePeriods,
+        @Nullable Instant nextRotation) {
+      this(name, occurredAt, usagePeriods, nextRotation, 0);
+    }
+
     @Override
     public int version() {
-      return 1;
+      return 1 + skipped;
     }
 
     @Override
@@ -87,7 +116,8 @@ public sealed interface KeyEvent extends DomainEvent {
       @Nullable Instant nextRotation,
       WrappedMaterial material,
       String reason,
-      int skipped)
+      int skipped,
+      boolean imported)
       implements KeyEvent {
     /** Without a reason, and with the next number. */
     public Rotated(
@@ -97,7 +127,7 @@ public sealed interface KeyEvent extends DomainEvent {
         UsagePeriods usagePeriods,
         @Nullable Instant nextRotation,
         WrappedMaterial material) {
-      this(name, occurredAt, version, usagePeriods, nextRotation, material, "", 0);
+      this(name, occurredAt, version, usagePeriods, nextRotation, material, "", 0, false);
     }
 
     @Override

@@ -50,7 +50,7 @@ public final class KeyEvolution {
   /**
    * The versions that {@code event} changes beside {@link KeyEvent#version()}, in their order:
    * those that give up their material with their key. The ones that have none any more stay as they
-   * are, and numbers that a restore left out have no version.
+   * are, and numbers that a restore or an import left out have no version.
    *
    * @param before the key before the event, or null if there was none
    */
@@ -74,13 +74,14 @@ public final class KeyEvolution {
           event.algorithm(),
           event.usages(),
           PRE_ACTIVE,
-          1,
+          event.version(),
           event.occurredAt(),
           event.creator(),
           event.attributes(),
           new KeySchedule(event.activation(), null, null),
           null,
-          1);
+          1,
+          event.version() - 1);
     }
 
     @Override
@@ -269,7 +270,9 @@ public final class KeyEvolution {
       if (before != null) {
         throw impossible(event, before.state());
       }
-      return new KeyVersion(1, PRE_ACTIVE, event.occurredAt(), null, null, event.material());
+      return new KeyVersion(
+              event.version(), PRE_ACTIVE, event.occurredAt(), null, null, event.material())
+          .withImported(event.importedVersion() != 0);
     }
 
     @Override
@@ -286,12 +289,13 @@ public final class KeyEvolution {
         throw impossible(event, before.state());
       }
       return new KeyVersion(
-          event.version(),
-          ACTIVE,
-          event.occurredAt(),
-          event.usagePeriods().startingAt(event.occurredAt()),
-          null,
-          event.material());
+              event.version(),
+              ACTIVE,
+              event.occurredAt(),
+              event.usagePeriods().startingAt(event.occurredAt()),
+              null,
+              event.material())
+          .withImported(event.imported());
     }
 
     @Override

@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  * one purpose, because a key that serves two weakens both (NIST SP 800-57 Part 1 Rev. 5, section
  * 5.2), and they are fixed for the life of the key.
  *
- * @param mask the bits, without EXPORT
+ * @param mask the bits, without EXPORT, and those of its {@link KeyTrait}s
  */
 public record KeyUsages(int mask) {
   public static final int SIGN = 0x1;
@@ -42,6 +42,14 @@ public record KeyUsages(int mask) {
     return Objects.requireNonNull(purposeOf(mask));
   }
 
+  public boolean has(KeyTrait trait) {
+    return (mask & trait.bit()) != 0;
+  }
+
+  public KeyUsages with(KeyTrait trait) {
+    return new KeyUsages(mask | trait.bit());
+  }
+
   /**
    * The mask that material is bound to. EXPORT (0x40) is part of it, since material is dispensed;
    * whether it may be at the moment is an attribute of the key.
@@ -51,8 +59,9 @@ public record KeyUsages(int mask) {
   }
 
   private static @Nullable Purpose purposeOf(int mask) {
+    int usages = mask & ~KeyTrait.ALL_BITS;
     for (Purpose purpose : List.of(Purpose.values())) {
-      if (mask != 0 && (mask & ~purpose.mask) == 0) {
+      if (usages != 0 && (usages & ~purpose.mask) == 0) {
         return purpose;
       }
     }

@@ -93,6 +93,10 @@ public enum KeyUseKind {
 
   /** Whether the usages of a key include what is asked. */
   public boolean isAmong(KeyUsages usages) {
-    return (usages.mask() & usage) == usage;
+    return (usages.mask() & usage) == usage || (isMac() && usages.has(KeyTrait.MAC_SECRET));
+  }
+
+  public boolean isMac() {
+    return this == GENERATE_MAC || this == VERIFY_MAC;
   }
 }

@@ -10,10 +10,10 @@ import org.jspecify.annotations.Nullable;
  * Evaluates the use of a key against its attributes, and the state and the dates of a version. Who
  * may ask is evaluated before.
  *
- * <p>Only the current version protects, and only while it is ACTIVE. A version processes while it
- * is ACTIVE or DEACTIVATED, and COMPROMISED with the right to it. SUSPENDED, PRE_ACTIVE and
- * DESTROYED allow nothing, and neither does what is to be destroyed: whoever needs it still shall
- * notice while that can be cancelled.
+ * <p>A version protects only while it is ACTIVE, and by default only the current one does. A
+ * version processes while it is ACTIVE or DEACTIVATED, and COMPROMISED with the right to it.
+ * SUSPENDED, PRE_ACTIVE and DESTROYED allow nothing, and neither does what is to be destroyed:
+ * whoever needs it still shall notice while that can be cancelled.
  */
 public final class KeyUseRules {
   private static final Rejection KEY_NOT_FOUND =
@@ -58,6 +58,15 @@ public final class KeyUseRules {
     }
     if (!kind.isAmong(key.usages())) {
       return USAGE_FORBIDS;
+    }
+    int minimum = key.attributes().versionLimits().minimum(kind.protects());
+    if (version.number() < minimum) {
+      return new Rejection(
+          RejectionReason.KEY_STATE_FORBIDS,
+          "version "
+              + version.number()
+              + " is too old: the key's minimum version for this is "
+              + minimum);
     }
     if (key.schedule().destruction() != null || version.destruction() != null) {
       return TO_BE_DESTROYED;

@@ -13,6 +13,7 @@ import org.jspecify.annotations.Nullable;
  * @param destruction when it is to be destroyed, or null
  * @param warnings how many of the warnings of {@link ExpiryWarnings} were given or skipped
  * @param archive what is known of its escrow copy in the archive; null if there is none
+ * @param imported whether its material came from outside, so that it reads Vault's ciphertexts
  */
 public record KeyVersion(
     int number,
@@ -23,7 +24,8 @@ public record KeyVersion(
     @Nullable WrappedMaterial material,
     @Nullable Instant destruction,
     int warnings,
-    @Nullable Archive archive) {
+    @Nullable Archive archive,
+    boolean imported) {
   public KeyVersion {
     if (number < 1 || warnings < 0) {
       throw new IllegalArgumentException("versions of a key count from 1, warnings from 0");
@@ -41,18 +43,50 @@ public record KeyVersion(
       @Nullable Cryptoperiod cryptoperiod,
       @Nullable Revocation revocation,
       @Nullable WrappedMaterial material) {
-    this(number, state, createdAt, cryptoperiod, revocation, material, null, 0, null);
+    this(number, state, createdAt, cryptoperiod, revocation, material, null, 0, null, false);
   }
 
   /** The version with the same material, rewrapped. */
   public KeyVersion withMaterial(WrappedMaterial next) {
     return new KeyVersion(
-        number, state, createdAt, cryptoperiod, revocation, next, destruction, warnings, archive);
+        number,
+        state,
+        createdAt,
+        cryptoperiod,
+        revocation,
+        next,
+        destruction,
+        warnings,
+        archive,
+        imported);
+  }
+
+  KeyVersion withImported(boolean is) {
+    return new KeyVersion(
+        number,
+        state,
+        createdAt,
+        cryptoperiod,
+        revocation,
+        material,
+        destruction,
+        warnings,
+        archive,
+        is);
   }
 
   KeyVersion withState(KeyState next, @Nullable Revocation why) {
     return new KeyVersion(
-        number, next, createdAt, cryptoperiod, why, material, destruction, warnings, archive);
+        number,
+        next,
+        createdAt,
+        cryptoperiod,
+        why,
+        material,
+        destruction,
+        warnings,
+        archive,
+        imported);
   }
 
   KeyVersion activated(Cryptoperiod period) {
@@ -65,17 +99,36 @@ public record KeyVersion(
         material,
         destruction,
         warnings,
-        archive);
+        archive,
+        imported);
   }
 
   KeyVersion withDestruction(@Nullable Instant at) {
     return new KeyVersion(
-        number, state, createdAt, cryptoperiod, revocation, material, at, warnings, archive);
+        number,
+        state,
+        createdAt,
+        cryptoperiod,
+        revocation,
+        material,
+        at,
+        warnings,
+        archive,
+        imported);
   }
 
   KeyVersion withWarnings(int given) {
     return new KeyVersion(
-        number, state, createdAt, cryptoperiod, revocation, material, destruction, given, archive);
+        number,
+        state,
+        createdAt,
+        cryptoperiod,
+        revocation,
+        material,
+        destruction,
+        given,
+        archive,
+        imported);
   }
 
   /** Without its material; the compromise stays on record. */
@@ -89,12 +142,22 @@ public record KeyVersion(
         null,
         null,
         warnings,
-        archive);
+        archive,
+        imported);
   }
 
   KeyVersion archived(@Nullable Archive next) {
     return new KeyVersion(
-        number, state, createdAt, cryptoperiod, revocation, material, destruction, warnings, next);
+        number,
+        state,
+        createdAt,
+        cryptoperiod,
+        revocation,
+        material,
+        destruction,
+        warnings,
+        next,
+        imported);
   }
 
   /** With its material again, but not in use: a compromise is still on record. */
@@ -109,6 +172,7 @@ public record KeyVersion(
         recovered,
         null,
         warnings,
-        archive);
+        archive,
+        imported);
   }
 }

@@ -42,7 +42,8 @@ public final class ScheduledActionDecider {
     }
     return switch (due.kind()) {
       case ACTIVATE ->
-          KeyDecider.accepted(KeyDecider.activation(key.name(), now, key.attributes()));
+          KeyDecider.accepted(
+              KeyDecider.activation(key.name(), key.currentVersion(), now, key.attributes()));
       case ROTATE -> rotate(key, due, now, lost);
       case WARN -> version == null ? NOT_DUE : warn(key, version, now);
       case DEACTIVATE -> deactivate(key, version, due, now);
@@ -148,7 +149,9 @@ public final class ScheduledActionDecider {
       return NOT_DUE;
     }
     return due.newVersion() == key.currentVersion() + 1 + lost
-        ? KeyDecider.accepted(KeyDecider.rotation(key, now, material, "", lost))
+        ? KeyDecider.accepted(
+            KeyDecider.rotation(
+                key, now, new KeyCommand.Rotate(key.name(), due.newVersion(), material)))
         : NOT_DUE;
   }
 

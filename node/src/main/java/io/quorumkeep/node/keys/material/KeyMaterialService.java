@@ -6,6 +6,7 @@ import io.quorumkeep.node.crypto.EntropySource;
 import io.quorumkeep.node.crypto.EpochSecrets;
 import io.quorumkeep.node.crypto.EscrowPayload;
 import io.quorumkeep.node.crypto.KeyMaterialWrapper;
+import io.quorumkeep.node.crypto.MacSecret;
 import io.quorumkeep.node.crypto.MalformedEscrowException;
 import io.quorumkeep.node.crypto.SecretBytes;
 import io.quorumkeep.node.crypto.UnwrapException;
@@ -18,6 +19,7 @@ import io.quorumkeep.node.domain.batch.Settled;
 import io.quorumkeep.node.domain.erasure.ErasureState;
 import io.quorumkeep.node.domain.key.Key;
 import io.quorumkeep.node.domain.key.KeyAlgorithm;
+import io.quorumkeep.node.domain.key.KeyTrait;
 import io.quorumkeep.node.domain.key.KeyUsages;
 import io.quorumkeep.node.domain.key.KeyVersion;
 import io.quorumkeep.node.domain.key.WrappedMaterial;
@@ -159,8 +161,19 @@ public final class KeyMaterialService {
    * must not keep the others of a call from their response.
    */
   public @Nullable SecretBytes openOrNull(KeyUseResult.Allowed use) {
+    return openOrNull(use, false);
+  }
+
+  /** The same, or with {@code macSecret} the second secret of a key that has one. */
+  public @Nullable SecretBytes openOrNull(KeyUseResult.Allowed use, boolean macSecret) {
     try {
-      return open(use.key(), use.version(), wrapper::unwrapForUse);
+      SecretBytes stored = open(use.key(), use.version(), wrapper::unwrapForUse);
+      if (!use.key().usages().has(KeyTrait.MAC_SECRET)) {
+        return stored;
+      }
+      try (stored) {
+        return macSecret ? MacSecret.secretOf(stored) : MacSecret.keyOf(stored);
+      }
     } catch (UnwrapException | CryptoException e) {
       LOG.error(
           "material of {} version {} cannot be unwrapped",
@@ -182,31 +195,58 @@ public final class KeyMaterialService {
     requireTested(algorithm);
     try (SecretBytes material = wrapper.generate(KeyKindRegistry.of(algorithm.label())::generate)) {
       return new WrappedMaterial(
-          epoch, wrapper.wrap(context(name, version, algorithm, usages), epoch, material));
+          epoch, wrap(context(name, version, algorithm, usages), usages, epoch, material, null));
+    }
+  }
+
+  /** Adds the MAC secret if the key has one: the given one, or else a new one. */
+  private byte[] wrap(
+      WrappingContext context,
+      KeyUsages usages,
+      int epoch,
+      SecretBytes key,
+      @Nullable SecretBytes macSecret) {
+    if (!usages.has(KeyTrait.MAC_SECRET)) {
+      return wrapper.wrap(context, epoch, key);
+    }
+    try (SecretBytes fresh = wrapper.generate(KeyKindRegistry.of(MacSecret.KEY_TYPE)::generate);
+        SecretBytes both = MacSecret.join(Objects.requireNonNullElse(macSecret, fresh), key)) {
+      return wrapper.wrap(context, epoch, both);
     }
   }
 
   /**
-   * Seals material that somebody brings along for the first version of a new key.
+   * Seals material that somebody brings along for a new version.
    *
-   * @return for {@link #adopt}; useless for every other key, and outside of this cluster
+   * @param macSecret null for a new one, if the key has one
+   * @return for {@link #adopt}; useless for every other version, and outside of this cluster
    */
   public byte[] sealFor(
-      KeyName name, KeyAlgorithm algorithm, KeyUsages usages, SecretBytes material) {
+      KeyVersionName name,
+      KeyAlgorithm algorithm,
+      KeyUsages usages,
+      SecretBytes material,
+      @Nullable SecretBytes macSecret) {
     int epoch = currentEpoch();
-    byte[] blob = wrapper.wrap(context(name, 1, algorithm, usages), epoch, material);
+    byte[] blob =
+        wrap(
+            context(name.key(), name.version(), algorithm, usages),
+            usages,
+            epoch,
+            material,
+            macSecret);
     return ByteBuffer.allocate(Integer.BYTES + blob.length).putInt(epoch).put(blob).array();
   }
 
   /**
-   * Takes over what {@link #sealFor} made for the same key.
+   * Takes over what {@link #sealFor} made for the same version.
    *
    * @throws IllegalArgumentException if it was made for another one, or too long ago
    */
   public WrappedMaterial adopt(
-      KeyName name, KeyAlgorithm algorithm, KeyUsages usages, byte[] sealed) {
+      KeyVersionName name, KeyAlgorithm algorithm, KeyUsages usages, byte[] sealed) {
     int epoch = currentEpoch();
-    WrappingContext context = context(name, 1, algorithm, usages);
+    WrappingContext context = context(name.key(), name.version(), algorithm, usages);
     ByteBuffer in = ByteBuffer.wrap(sealed);
     if (sealed.length <= Integer.BYTES) {
       throw new IllegalArgumentException("this is not sealed material");
@@ -217,8 +257,8 @@ public final class KeyMaterialService {
       return new WrappedMaterial(epoch, wrapper.wrap(context, epoch, material));
     } catch (UnwrapException e) {
       throw new IllegalArgumentException(
-          "the material was sealed for a key of another name, algorithm or usage, or too long ago:"
-              + " import it again",
+          "the material was sealed for a key of another name, algorithm or usage, for other traits or"
+              + " another version, or too long ago: import it again",
           e);
     }
   }

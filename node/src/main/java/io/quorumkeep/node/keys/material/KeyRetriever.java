@@ -6,6 +6,7 @@ import io.quorumkeep.node.domain.KeyVersionName;
 import io.quorumkeep.node.domain.Origin;
 import io.quorumkeep.node.domain.RequestId;
 import io.quorumkeep.node.domain.batch.CommandBody;
+import io.quorumkeep.node.domain.key.KeyUseVariant;
 import io.quorumkeep.node.state.commit.RequestSubmitter;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -32,16 +33,19 @@ public final class KeyRetriever {
    * @param name with version 0 for the current one
    * @param operations how many protecting operations it is for, from 1; 0 for a version by number
    * @param bytes how many bytes it is to protect, if the caller knows
+   * @param macSecret whether it asks for the second secret, and not the key itself
    */
-  public record Item(KeyVersionName name, RequestId requestId, long operations, long bytes) {
+  public record Item(
+      KeyVersionName name, RequestId requestId, long operations, long bytes, boolean macSecret) {
     /** One operation, if it is the current version. */
     public Item(KeyVersionName name, RequestId requestId) {
-      this(name, requestId, name.version() == 0 ? 1 : 0, 0);
+      this(name, requestId, name.version() == 0 ? 1 : 0, 0, false);
     }
 
     private KeyUseSubmitter.Item use() {
+      CommandBody.Use use = new CommandBody.Use(name.key(), name.version(), operations, bytes);
       return new KeyUseSubmitter.Item(
-          new CommandBody.Use(name.key(), name.version(), operations, bytes), requestId);
+          macSecret ? use.as(KeyUseVariant.MAC_SECRET) : use, requestId);
     }
   }
 
@@ -59,18 +63,20 @@ public final class KeyRetriever {
         results ->
             materials.use(
                 () -> {
-                  answer(results, receiver);
+                  answer(items, results, receiver);
                   return results;
                 }));
   }
 
-  private void answer(List<KeyUseResult> results, RetrievalCallback receiver) {
+  private void answer(List<Item> items, List<KeyUseResult> results, RetrievalCallback receiver) {
     List<KeyUseResult> all = new ArrayList<>(results.size());
     List<@Nullable SecretBytes> open = new ArrayList<>(results.size());
     try {
       for (KeyUseResult result : results) {
         SecretBytes secret =
-            result instanceof KeyUseResult.Allowed allowed ? materials.openOrNull(allowed) : null;
+            result instanceof KeyUseResult.Allowed allowed
+                ? materials.openOrNull(allowed, items.get(all.size()).macSecret())
+                : null;
         open.add(secret);
         all.add(
             secret == null && result instanceof KeyUseResult.Allowed allowed

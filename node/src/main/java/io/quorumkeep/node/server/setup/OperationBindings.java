@@ -70,7 +70,10 @@ public record OperationBindings(
     CredentialSecretDeriver secrets =
         new CredentialSecretDeriver(materials, new StateReader(store));
     return new OperationRouter(reader)
-        .bind(KeyOperations.group(), new KeyOperations.Dependencies(materials, queries))
+        .bind(
+            KeyOperations.group(),
+            new KeyOperations.Dependencies(
+                materials, queries, () -> stateMachine.features().rules()))
         .bind(AliasOperations.group(), queries)
         .bind(GrantOperations.group(), OperationGroup.NoDependencies.INSTANCE)
         .bind(CredentialOperations.group(), new CredentialOperations.Dependencies(secrets, queries))

@@ -6,7 +6,10 @@ import io.quorumkeep.node.domain.audit.AuditDecision;
 import io.quorumkeep.node.domain.audit.AuditRecord;
 import io.quorumkeep.node.domain.audit.AuditRecord.Detail;
 import io.quorumkeep.node.domain.batch.CommandBody;
+import io.quorumkeep.node.domain.key.Key;
 import io.quorumkeep.node.domain.key.KeyUseKind;
+import io.quorumkeep.node.domain.key.KeyUseVariant;
+import io.quorumkeep.node.domain.key.KeyVersion;
 import io.quorumkeep.node.domain.policy.FieldsMet;
 import io.quorumkeep.node.domain.policy.KeyUseContext;
 import java.util.LinkedHashMap;
@@ -47,6 +50,17 @@ record AuditedKeyUse(VersionId version, long operations, long bytes) {
     return met == null
         ? size(use)
         : Stream.concat(size(use).stream(), met.details().stream()).toList();
+  }
+
+  /** What the record says about the variant of a use; null if it means nothing for this version. */
+  static @Nullable Detail detail(KeyUseVariant variant, Key key, KeyVersion version) {
+    return switch (variant) {
+      case PLAIN -> null;
+      case HEADERLESS ->
+          variant.readsVaultFormat(key, version) ? new Detail("ciphertext_format", "vault") : null;
+      case PKCS1 -> key.algorithm().withPkcs1() == null ? null : new Detail("padding", "pkcs1v15");
+      case MAC_SECRET -> new Detail("secret", "mac");
+    };
   }
 
   private static List<Detail> size(CommandBody.Use use) {

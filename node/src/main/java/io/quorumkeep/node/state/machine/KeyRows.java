@@ -81,10 +81,8 @@ final class KeyRows {
     state.versionsOnce(ids, before::put);
     for (VersionId id : ids) {
       KeyVersion version = before.get(id);
-      // Only a restore leaves numbers without a version.
-      if (version == null
-          ? state.ancestors().restores().isEmpty()
-          : version.state() != KeyState.DESTROYED) {
+      // A restore or an import leaves numbers without a version.
+      if (version != null && version.state() != KeyState.DESTROYED) {
         state.putOnce(id, evolveVersion(id, version, event));
       }
     }

@@ -16,7 +16,9 @@ import io.quorumkeep.node.domain.credential.LoginLookup;
 import io.quorumkeep.node.domain.key.Key;
 import io.quorumkeep.node.domain.key.KeyDecider;
 import io.quorumkeep.node.domain.key.KeyState;
+import io.quorumkeep.node.domain.key.KeyTrait;
 import io.quorumkeep.node.domain.key.KeyUseRules;
+import io.quorumkeep.node.domain.key.KeyUseVariant;
 import io.quorumkeep.node.domain.key.KeyVersion;
 import io.quorumkeep.node.domain.key.Usage;
 import io.quorumkeep.node.domain.lease.Lease;
@@ -55,6 +57,9 @@ final class KeyUseHandler {
           "the cluster was restored, and serves no key until an administrator accepts"
               + " the loss");
 
+  private static final Rejection NO_MAC_SECRET =
+      new Rejection(RejectionReason.KEY_USAGE_FORBIDS, "the key has no MAC secret");
+
   private final WorkingState state;
   private final EntryWriteSet writes;
   private final AuditRecordWriter records;
@@ -68,8 +73,7 @@ final class KeyUseHandler {
   CommandOutcome evaluate(Command command, CommandBody.Use use) {
     String resource = use.name().toString();
     Key key = state.key(use.name());
-    boolean isOfCurrent = use.version() == 0 || use.kind().protects();
-    int number = key != null && isOfCurrent ? current(key, use) : use.version();
+    int number = key == null ? use.version() : versionNumber(key, use);
     KeyVersion version = state.versionOf(key, number);
     Principal principal = command.origin().principal();
     Permission permission = use.kind().permission();
@@ -106,8 +110,9 @@ final class KeyUseHandler {
       details = Verdict.notPermitted(state, denial, details).details();
     }
     Duration lease = rejection == null ? grantedLease(use) : null;
-    if (lease != null) {
-      details = Stream.concat(details.stream(), Stream.of(Lease.detail(lease))).toList();
+    details = with(details, lease == null ? null : Lease.detail(lease));
+    if (use.variant() != KeyUseVariant.PLAIN && key != null && version != null) {
+      details = with(details, AuditedKeyUse.detail(use.variant(), key, version));
     }
     long sequence = records.write(command, permission.name(), resource, number, rejection, details);
     if (rejection != null || key == null) {
@@ -131,6 +136,12 @@ final class KeyUseHandler {
   private @Nullable Duration grantedLease(CommandBody.Use use) {
     Duration wanted = use.lease();
     return wanted == null ? null : state.policy(use.name().namespace()).leaseFor(wanted);
+  }
+
+  private int versionNumber(Key key, CommandBody.Use use) {
+    boolean mayBeOlder =
+        !use.kind().protects() || key.attributes().versionLimits().olderVersionsProtect();
+    return use.version() != 0 && mayBeOlder ? use.version() : current(key, use);
   }
 
   /** The newest version that is off-site, unless the caller expects the one that waits. */
@@ -165,7 +176,11 @@ final class KeyUseHandler {
   private List<Detail> withWaiver(Key key, int number, List<Detail> details) {
     return state.waiting().find(key.name(), number) == null
         ? details
-        : Stream.concat(details.stream(), Stream.of(new Detail("offsite", "waived"))).toList();
+        : with(details, new Detail("offsite", "waived"));
+  }
+
+  private static List<Detail> with(List<Detail> details, @Nullable Detail more) {
+    return more == null ? details : Stream.concat(details.stream(), Stream.of(more)).toList();
   }
 
   private static long uses(CommandBody.Use use) {
@@ -222,10 +237,21 @@ final class KeyUseHandler {
             && grants.allow(principal, Permission.RETRIEVE_COMPROMISED_KEY, use.name().toString());
     Rejection rejection =
         KeyUseRules.check(key, version, use.kind(), mayUseCompromised, writes.now());
+    if (rejection == null && key != null) {
+      rejection = variantRejection(use.variant(), key);
+    }
     if (rejection != null || key == null || version == null || !use.kind().protects()) {
       return rejection;
     }
     Usage usage = state.uses().get(new VersionId(key.name(), version.number()));
     return key.attributes().budget().check(usage, use.operations(), use.bytes());
+  }
+
+  private @Nullable Rejection variantRejection(KeyUseVariant variant, Key key) {
+    return switch (variant) {
+      case PLAIN, HEADERLESS -> null;
+      case PKCS1 -> state.policy(key.name().namespace()).pkcs1Refusal(key.algorithm());
+      case MAC_SECRET -> key.usages().has(KeyTrait.MAC_SECRET) ? null : NO_MAC_SECRET;
+    };
   }
 }

@@ -20,6 +20,7 @@ import io.quorumkeep.node.domain.key.RotationPolicy;
 import io.quorumkeep.node.domain.key.ScheduledActionKind;
 import io.quorumkeep.node.domain.key.UsageBudget;
 import io.quorumkeep.node.domain.key.UsagePeriods;
+import io.quorumkeep.node.domain.key.VersionLimits;
 import io.quorumkeep.node.state.store.StateReader;
 import java.time.Duration;
 import java.time.Instant;
@@ -34,6 +35,8 @@ final class LostKeyChangeReplayer {
   private static final Duration RESPITE = KeyCommand.ScheduleDestruction.SHORTEST;
   private static final String WHY = "repeated by a restore";
   private static final int PAGE = 1_000;
+  private static final String MIN_PROTECT = "version_limits.min_protect_version";
+  private static final String MIN_PROCESS = "version_limits.min_process_version";
 
   private final WorkingState state;
   private final EntryWriteSet writes;
@@ -219,13 +222,31 @@ final class LostKeyChangeReplayer {
             (!had.mirrored() && change.detail("mirrored").equals("true")) ? true : null,
             rotation.equals(had.rotation()) ? null : rotation,
             budget.equals(had.budget()) ? null : budget);
+    VersionLimits limits = stricter(had.versionLimits(), change, key.currentVersion());
+    edit = edit.with(limits.equals(had.versionLimits()) ? null : limits, null);
     if (key.schedule().activation() != null
         && !change.detail("scheduled_activation_time").isEmpty()) {
       edit = edit.withActivation(null);
     }
-    return edit.equals(KeyEdit.NOTHING)
-        ? LostChangeOutcome.LOST
-        : first(change, new KeyCommand.Update(key.name(), edit, 0, WHY));
+    LostChangeOutcome outcome =
+        edit.equals(KeyEdit.NOTHING)
+            ? LostChangeOutcome.LOST
+            : first(change, new KeyCommand.Update(key.name(), edit, 0, WHY));
+    // The current version was ruled out too, and its successor is lost.
+    boolean isBeyond =
+        Math.max(change.number(MIN_PROTECT), change.number(MIN_PROCESS)) > key.currentVersion();
+    return isBeyond ? LostChangeOutcome.FAILED : outcome;
+  }
+
+  private static VersionLimits stricter(VersionLimits had, LostChange change, int current) {
+    boolean isEdited =
+        change.number(MIN_PROTECT) + change.number(MIN_PROCESS) > 0
+            || !change.detail("version_limits").isEmpty();
+    return new VersionLimits(
+        had.olderVersionsProtect()
+            && (!isEdited || !change.detail("version_limits.older_versions_protect").isEmpty()),
+        Math.max(had.minProtect(), (int) Math.min(current, change.number(MIN_PROTECT))),
+        Math.max(had.minProcess(), (int) Math.min(current, change.number(MIN_PROCESS))));
   }
 
   /** The shorter of a period and a lost edit of it, where null is unlimited. */

@@ -80,10 +80,13 @@ public final class StateReader implements LoginLookup {
     return found;
   }
 
-  /** How many numbers a restore skipped just before this version. */
+  /** How many numbers a restore or an import skipped just before this version. */
   public int skippedBefore(KeyName name, KeyVersion version) {
     KeyVersion previous = version.number() > 1 ? before(name, version) : null;
-    return previous == null ? 0 : version.number() - previous.number() - 1;
+    if (previous == null) {
+      return version.imported() ? version.number() - 1 : 0;
+    }
+    return version.number() - previous.number() - 1;
   }
 
   private @Nullable KeyVersion before(KeyName name, KeyVersion later) {

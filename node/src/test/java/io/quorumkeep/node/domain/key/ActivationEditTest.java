@@ -44,7 +44,7 @@ class ActivationEditTest {
     ScheduledActionDecider.Due due =
         new ScheduledActionDecider.Due(ScheduledActionKind.ACTIVATE, 0, 0, null);
     assertThat(ScheduledActionDecider.decide(after, null, due, NOON))
-        .isEqualTo(KeyDecider.accepted(KeyDecider.activation(NAME, NOON, ATTRIBUTES)));
+        .isEqualTo(KeyDecider.accepted(KeyDecider.activation(NAME, 1, NOON, ATTRIBUTES)));
   }
 
   @Test

@@ -19,13 +19,13 @@ class ReasonTest {
 
   @Test
   void givenReason_whenRotated_thenTheEventHasIt() {
-    KeyCommand command = new KeyCommand.Rotate(NAME, 4, material(4), WHY);
+    KeyCommand command = new KeyCommand.Rotate(NAME, 4, material(4), WHY, false);
 
     assertThat(decided(keyThatIs(KeyState.ACTIVE), command))
         .isEqualTo(
             KeyDecider.accepted(
                 new KeyEvent.Rotated(
-                    NAME, NOON, 4, KeyFixtures.PERIODS, null, material(4), WHY, 0)));
+                    NAME, NOON, 4, KeyFixtures.PERIODS, null, material(4), WHY, 0, false)));
   }
 
   @Test
@@ -44,7 +44,7 @@ class ReasonTest {
   void givenReasonThatIsTooLong_whenACommandIsMade_thenRefused() {
     List<Function<String, KeyCommand>> commands =
         List.of(
-            why -> new KeyCommand.Rotate(NAME, 4, material(4), why),
+            why -> new KeyCommand.Rotate(NAME, 4, material(4), why, false),
             why -> new KeyCommand.Suspend(NAME, 0, why),
             why -> new KeyCommand.Reactivate(NAME, 0, why));
     String longest = "x".repeat(KeyCommand.MAX_REASON_LENGTH);

@@ -16,6 +16,7 @@ import io.quorumkeep.node.domain.batch.CommandBody;
 import io.quorumkeep.node.domain.batch.CommandOutcome;
 import io.quorumkeep.node.domain.batch.Settled;
 import io.quorumkeep.node.domain.key.KeyUseKind;
+import io.quorumkeep.node.domain.key.KeyUseVariant;
 import io.quorumkeep.node.domain.policy.FieldsMet;
 import io.quorumkeep.node.domain.policy.Grant;
 import io.quorumkeep.node.state.store.RowKeys;
@@ -176,6 +177,7 @@ class ConditionsInLogTest {
             .grants()
             .askingForFields(APP, KeyUseKind.ENCRYPT.permission(), KEY.toString());
     FieldsMet met = FieldsMet.compare(associatedData.getBytes(UTF_8), asking);
-    return requests.of(APP, new CommandBody.Use(KEY, 0, KeyUseKind.ENCRYPT, 1, 0, met, null));
+    return requests.of(
+        APP, new CommandBody.Use(KEY, 0, KeyUseKind.ENCRYPT, 1, 0, met, null, KeyUseVariant.PLAIN));
   }
 }

@@ -27,10 +27,12 @@ import java.util.stream.Stream;
 /** Compares a manifest with the cluster. It only reads. */
 final class Planner {
   private static final int PROGRESS_INTERVAL = 500;
-  private static final Set<String> IMMUTABLE = Set.of("algorithm", "usages");
+  private static final Set<String> IMMUTABLE =
+      Set.of("algorithm", "usages", "macSecret", "derived", "convergent");
 
   /** The defaults of these are the less safe values, so omitting one never resets it. */
-  private static final Set<String> PROTECTIONS = Set.of("exportable", "deletable", "mirrored");
+  private static final Set<String> PROTECTIONS =
+      Set.of("exportable", "deletable", "mirrored", "compactCiphertexts");
 
   private final CommandContext invocation;
   private final Manifest manifest;

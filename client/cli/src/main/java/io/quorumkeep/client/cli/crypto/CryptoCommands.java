@@ -12,6 +12,8 @@ import java.util.List;
 /** Commands that have the cluster compute with a key. The key itself stays there. */
 public final class CryptoCommands {
   private static final String CONTEXT =
+      "For a derived key, what the key is derived for: TEXT, or @FILE to read a file.";
+  private static final String ASSOCIATED =
       "Associated data (AAD), which must match on decryption: TEXT, or @FILE to read a file.";
   private static final String INPUT = "The input file. Default: standard input.";
 
@@ -27,7 +29,8 @@ public final class CryptoCommands {
                         "Encrypts data with the current version of a key.")
                     .about("KEY", ResourceNameExpander::key, CommonHelp.KEY),
                 "plaintext")
-            .field("--associated-data", CONTEXT)
+            .field("--associated-data", ASSOCIATED)
+            .field("--context", CONTEXT)
             .sets(
                 "--deterministic",
                 "deterministic",
@@ -44,18 +47,20 @@ public final class CryptoCommands {
                 new Flag(
                         "--with-key",
                         "KEY",
-                        "Required if it was encrypted with a public key.",
+                        "Required if the ciphertext has no header: public-key, compact or Vault's.",
                         "name")
                     .named(ResourceNameExpander::keyOrVersion))
-            .field("--associated-data", CONTEXT),
+            .field("--associated-data", ASSOCIATED)
+            .field("--context", CONTEXT),
         input(
-            CliCommand.computing(
-                    "sign",
-                    CryptoServiceGrpc.getSignMethod(),
-                    "signature",
-                    "Signs a message with the current version of a key.")
-                .about("KEY", ResourceNameExpander::key, CommonHelp.KEY),
-            "message"),
+                CliCommand.computing(
+                        "sign",
+                        CryptoServiceGrpc.getSignMethod(),
+                        "signature",
+                        "Signs a message with the current version of a key.")
+                    .about("KEY", ResourceNameExpander::key, CommonHelp.KEY),
+                "message")
+            .field("--context", CONTEXT),
         input(
                 CliCommand.calling(
                         "verify",
@@ -63,7 +68,8 @@ public final class CryptoCommands {
                         "Verifies a signature. Fails if it is not valid.")
                     .about("KEY", ResourceNameExpander::keyOrVersion, CommonHelp.KEY_OR_VERSION),
                 "message")
-            .with(file("--signature", "signature", "The signature file.").required()),
+            .with(file("--signature", "signature", "The signature file.").required())
+            .field("--context", CONTEXT),
         CliCommand.computing(
                 "export",
                 CryptoServiceGrpc.getExportKeyMethod(),
@@ -74,7 +80,8 @@ public final class CryptoCommands {
                 file("--recipient", "recipient_public_key", "The public key, as DER or PEM.")
                     .required())
             .field("--recipient-algorithm", "RSA_3072, EC_P256, X25519 …")
-            .last(Flag::required),
+            .last(Flag::required)
+            .sets("--mac-secret", "mac_secret", "true", "Export the version's MAC secret instead."),
         ReEncryptCommand.command(),
         KeyPairCommands.publicKey(),
         KeyPairCommands.certificateRequest());

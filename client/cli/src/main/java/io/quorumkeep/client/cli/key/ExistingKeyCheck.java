@@ -40,7 +40,13 @@ final class ExistingKeyCheck {
         }
       }
     }
-    Stream.of("--pre-active", "--activate-at", "--wrapped-material")
+    Stream.of(
+            "--pre-active",
+            "--activate-at",
+            "--wrapped-material",
+            "--older-versions-protect",
+            "--min-protect-version",
+            "--min-process-version")
         .filter(invocation::has)
         .forEach(flag -> differences.add(flag + " has no effect on the existing key"));
     return differences;

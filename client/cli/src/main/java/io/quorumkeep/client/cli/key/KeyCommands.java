@@ -6,8 +6,6 @@ import static io.quorumkeep.client.cli.args.CommonHelp.KEY_OR_VERSION;
 import static io.quorumkeep.client.cli.args.CommonHelp.VERSION;
 import static io.quorumkeep.client.cli.args.CommonHelp.WHY;
 
-import com.google.protobuf.ByteString;
-import com.google.protobuf.UnsafeByteOperations;
 import io.quorumkeep.client.QuorumkeepException;
 import io.quorumkeep.client.admin.Scans;
 import io.quorumkeep.client.cli.args.Flag;
@@ -16,20 +14,14 @@ import io.quorumkeep.client.cli.args.ResourceNameExpander;
 import io.quorumkeep.client.cli.args.UsageException;
 import io.quorumkeep.client.cli.command.CliCommand;
 import io.quorumkeep.client.cli.command.CommandContext;
-import io.quorumkeep.client.cli.io.BinaryInputDecoder;
 import io.quorumkeep.client.cli.io.ExitCode;
-import io.quorumkeep.v1.CreateKeyRequest;
-import io.quorumkeep.v1.CryptoServiceGrpc;
 import io.quorumkeep.v1.GetKeyAtRequest;
 import io.quorumkeep.v1.GetKeyRequest;
 import io.quorumkeep.v1.GetKeyResponse;
 import io.quorumkeep.v1.HistoryServiceGrpc;
-import io.quorumkeep.v1.ImportMaterialRequest;
-import io.quorumkeep.v1.ImportMaterialResponse;
 import io.quorumkeep.v1.Key;
 import io.quorumkeep.v1.KeyServiceGrpc;
 import io.quorumkeep.v1.Recipient;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -65,12 +57,17 @@ public final class KeyCommands {
                 "activate", KeyServiceGrpc.getActivateKeyMethod(), "Makes a pre-active key usable.")
             .about("KEY", ResourceNameExpander::key, KEY)
             .field("--reason", WHY),
-        CliCommand.calling(
-                "rotate",
-                KeyServiceGrpc.getRotateKeyMethod(),
-                "Creates a new version and makes it current.")
-            .about("KEY", ResourceNameExpander::key, KEY)
-            .field("--reason", WHY),
+        KeyImport.flags(
+                CliCommand.calling(
+                        "rotate",
+                        KeyServiceGrpc.getRotateKeyMethod(),
+                        "Creates a new version and makes it current.")
+                    .about("KEY", ResourceNameExpander::key, KEY))
+            .field(
+                "--imported-version",
+                "The number of the imported version. Default: the one after the current.")
+            .field("--reason", WHY)
+            .does(KeyImport::rotate),
         CliCommand.calling(
                 "suspend",
                 KeyServiceGrpc.getSuspendKeyMethod(),
@@ -161,17 +158,28 @@ public final class KeyCommands {
                 "true",
                 "Use no cryptoperiod instead of the NIST SP 800-57 defaults.")
             .field("--label", "labels", "May be repeated.")
-            .flag(
-                "--wrapped-material",
-                "FILE",
-                "Import this key material (BYOK) instead of generating it.")
-            .flag("--wrapped-for", "KEY", "The key pair that it was wrapped for.")
+            .sets(
+                "--mac-secret",
+                "traits.mac_secret",
+                "true",
+                "Give each version a second secret, for HMACs.")
+            .sets(
+                "--derived",
+                "traits.derived",
+                "true",
+                "Use a key derived for each request's context.")
+            .sets(
+                "--convergent",
+                "traits.convergent",
+                "true",
+                "Encrypt equal plaintexts to equal ciphertexts; needs --derived.")
+            .field("--first-version", "The number of the imported version. Default: 1.")
             .flag(
                 "--if-missing",
                 "",
                 "If the key already exists, show it, warn of differences and change nothing.")
             .field("--reason", WHY);
-    return attributes(command).does(KeyCommands::create);
+    return attributes(KeyImport.flags(command)).does(KeyCommands::create);
   }
 
   private static ExitCode create(CommandContext invocation) {
@@ -180,7 +188,7 @@ public final class KeyCommands {
       throw new UsageException("a new key that never expires needs --without-end");
     }
     try {
-      return createNew(invocation);
+      return KeyImport.create(invocation);
     } catch (QuorumkeepException e) {
       if (!invocation.has("--if-missing") || !e.reason().equals("KEY_ALREADY_EXISTS")) {
         throw e;
@@ -194,42 +202,6 @@ public final class KeyCommands {
           .forEach(difference -> invocation.message("warning: " + difference));
       return ExitCode.OK;
     }
-  }
-
-  private static ExitCode createNew(CommandContext invocation) {
-    if (!invocation.has("--wrapped-material")) {
-      return invocation.call(KeyServiceGrpc.getCreateKeyMethod());
-    }
-    CreateKeyRequest.Builder request = invocation.fill(CreateKeyRequest.newBuilder());
-    return invocation.call(
-        KeyServiceGrpc.getCreateKeyMethod(),
-        request.setSealedMaterial(imported(invocation, request)).build());
-  }
-
-  /** Has the material opened and sealed for the new key, and shows how to recognize it. */
-  private static ByteString imported(CommandContext invocation, CreateKeyRequest.Builder request) {
-    String pair =
-        invocation
-            .text("--wrapped-for")
-            .orElseThrow(() -> new UsageException("--wrapped-material needs --wrapped-for"));
-    byte[] wrapped = invocation.inputs().read(invocation.text("--wrapped-material").orElseThrow());
-    ImportMaterialResponse opened =
-        invocation
-            .admin()
-            .call(
-                CryptoServiceGrpc.getImportMaterialMethod(),
-                ImportMaterialRequest.newBuilder()
-                    .setName(ResourceNameExpander.keyOrVersion(pair))
-                    .setWrappedMaterial(
-                        UnsafeByteOperations.unsafeWrap(BinaryInputDecoder.of(wrapped)))
-                    .setKey(invocation.subject())
-                    .setAlgorithm(request.getAlgorithm())
-                    .addAllUsages(request.getUsagesList())
-                    .build());
-    invocation.message(
-        "SHA-256 of the material, or of the public key: "
-            + HexFormat.of().formatHex(opened.getFingerprint().toByteArray()));
-    return opened.getSealedMaterial();
   }
 
   /** The attributes that can be given to a new key and changed later. */
@@ -271,7 +243,22 @@ public final class KeyCommands {
         .field(
             "--max-bytes",
             "usage_budget.max_bytes",
-            "The maximum number of bytes that a version protects; 0 for no limit.");
+            "The maximum number of bytes that a version protects; 0 for no limit.")
+        .field(
+            "--older-versions-protect",
+            "version_limits.older_versions_protect",
+            "Whether a request may name an older version to encrypt, sign or generate a MAC.")
+        .field(
+            "--min-protect-version",
+            "version_limits.min_protect_version",
+            "Older versions do not protect data; 0 for no minimum.")
+        .field(
+            "--min-process-version",
+            "version_limits.min_process_version",
+            "Older versions cannot be used at all; 0 for no minimum.")
+        .field(
+            "--compact-ciphertexts",
+            "Whether the Vault API omits the ciphertext header, so that ciphertexts are as long as Vault's.");
   }
 
   private static ExitCode get(CommandContext invocation) {

@@ -52,6 +52,16 @@ public enum ResourceKind {
       List.of(
           KEY.field("algorithm", "algorithm", "Immutable. Default: AES_256."),
           KEY.field("usages", "usages", "Immutable. The default depends on the algorithm."),
+          KEY.field("macSecret", "traits.mac_secret", "Immutable. A second secret for HMACs."),
+          KEY.field("derived", "traits.derived", "Immutable. A key is derived for each context."),
+          KEY.field(
+              "convergent",
+              "traits.convergent",
+              "Immutable. Equal plaintexts give equal ciphertexts."),
+          KEY.field(
+              "compactCiphertexts",
+              "compact_ciphertexts",
+              "Whether the Vault API omits the ciphertext header."),
           KEY.field("owner", "owner", "Who is responsible for the key."),
           KEY.field("description", "description", "One line of text."),
           KEY.field("labels", "labels", "Up to 32 names with values."),

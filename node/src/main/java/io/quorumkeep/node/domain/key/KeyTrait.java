@@ -1,0 +1,52 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorumkeep.node.domain.key;
+
+import org.jspecify.annotations.Nullable;
+
+/**
+ * How the material of a key is used. Traits are extension bits of its {@link KeyUsages}, so they
+ * are fixed for life, and the material does not open with other traits.
+ */
+public enum KeyTrait {
+  /** Each version has a second, independent secret for HMACs. */
+  MAC_SECRET(1 << 24),
+  /** Each use names a context, and gets a key that is derived for it. */
+  DERIVED(1 << 25),
+  /** The nonce is computed from the plaintext, so equal plaintexts give equal ciphertexts. */
+  CONVERGENT(1 << 26);
+
+  /** The feature level of traits, version limits, imported versions and compact ciphertexts. */
+  public static final int SINCE = 14;
+
+  static final int ALL_BITS = MAC_SECRET.bit | DERIVED.bit | CONVERGENT.bit;
+
+  private final int bit;
+
+  KeyTrait(int bit) {
+    this.bit = bit;
+  }
+
+  int bit() {
+    return bit;
+  }
+
+  /** Why a key cannot have this trait, or null if it can. */
+  public @Nullable String conflict(KeyAlgorithm algorithm, KeyUsages usages) {
+    boolean isCipher =
+        algorithm.isSecretKey() && usages.purpose() == KeyUsages.Purpose.DATA_ENCRYPTION;
+    return switch (this) {
+      case MAC_SECRET ->
+          usages.purpose() != KeyUsages.Purpose.AUTHENTICATION
+              ? null
+              : "a key for MACs needs no second secret for them";
+      case DERIVED ->
+          isCipher || algorithm == KeyAlgorithm.ED25519
+              ? null
+              : "only AES and ChaCha20 encryption keys and Ed25519 keys can be derived";
+      case CONVERGENT ->
+          isCipher && usages.has(DERIVED)
+              ? null
+              : "convergent encryption needs a derived AES or ChaCha20 key";
+    };
+  }
+}

@@ -1,0 +1,31 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorumkeep.node.domain.key;
+
+/**
+ * What the log must know of a use beside its kind. All but the first came with feature level 14.
+ */
+public enum KeyUseVariant {
+  PLAIN(0),
+  /** The ciphertext has no header. An imported version reads it in Vault's format. */
+  HEADERLESS(1),
+  /** An RSA key is to sign with PKCS#1 v1.5, which a namespace policy may forbid. */
+  PKCS1(2),
+  /** The MAC secret is released, and not the key itself. */
+  MAC_SECRET(3);
+
+  private final int number;
+
+  KeyUseVariant(int number) {
+    this.number = number;
+  }
+
+  /** The number by which the log knows it; permanent. */
+  public int number() {
+    return number;
+  }
+
+  /** Whether a use of this variant reads a ciphertext in Vault's format. */
+  public boolean readsVaultFormat(Key key, KeyVersion version) {
+    return this == HEADERLESS && version.imported() && key.algorithm().isSecretKey();
+  }
+}
