@@ -79,6 +79,21 @@ public final class ApiGateway {
    */
   public <A extends Message, T> CompletableFuture<T> answer(
       Origin origin, Duration timeout, Message request, Function<A, T> reader) {
+    return answer(origin, timeout, request, null, reader);
+  }
+
+  /**
+   * As {@link #answer(Origin, Duration, Message, Function)}.
+   *
+   * @param defaultId under which the audit trail has a request that brings no id; null for a new
+   *     one
+   */
+  public <A extends Message, T> CompletableFuture<T> answer(
+      Origin origin,
+      Duration timeout,
+      Message request,
+      @Nullable RequestId defaultId,
+      Function<A, T> reader) {
     if (fenced.getAsBoolean()) {
       SecretFields.wipeAll(request);
       return CompletableFuture.failedFuture(
@@ -89,13 +104,13 @@ public final class ApiGateway {
       limits.check(request, request instanceof ComputeRequest || cryptoDispatcher.takes(request));
       Origin admitted = admit(origin, request);
       if (request instanceof RetrieveKeyRequest one) {
-        KeyRetriever.Item item = retrievals.item(one);
+        KeyRetriever.Item item = retrievals.item(one, defaultId);
         reply.id = item.requestId();
         retrievals.one(admitted, item, timeout, reply::lend, reply::fail);
       } else if (request instanceof BatchRetrieveKeysRequest many) {
         retrievals.many(admitted, many, timeout, reply::lend);
       } else {
-        reply.id = ids.of(request);
+        reply.id = ids.of(RequestIdReader.textOf(request), defaultId);
         var unused =
             send(new OperationDispatcher.Caller(admitted, reply.id, timeout), request)
                 .whenComplete(reply::end);
@@ -105,6 +120,18 @@ public final class ApiGateway {
       SecretFields.wipeAll(request);
     }
     return reply.done;
+  }
+
+  /** An id that no other request has. */
+  public RequestId newRequestId() {
+    return ids.next();
+  }
+
+  /**
+   * Whether the log remembers the result of a request under its id, which no other may then have.
+   */
+  public static boolean isRemembered(Message request) {
+    return OperationRegistry.all().isRemembered(request);
   }
 
   private CompletableFuture<? extends Message> send(

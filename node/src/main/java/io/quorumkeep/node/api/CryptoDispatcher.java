@@ -7,6 +7,7 @@ import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Descriptors.MethodDescriptor;
 import com.google.protobuf.Message;
 import io.quorumkeep.node.api.operations.ErrorCatalog;
+import io.quorumkeep.node.api.operations.ExtendedNamesCheck;
 import io.quorumkeep.node.api.operations.MethodSchema;
 import io.quorumkeep.node.api.operations.OperationRegistry;
 import io.quorumkeep.node.api.operations.RequestRejectedException;
@@ -359,6 +360,7 @@ public final class CryptoDispatcher {
         places.clear();
         int expected = entry.expectedVersion(request);
         for (CommandBody.Use asked : entry.computation().uses(request)) {
+          ExtendedNamesCheck.check(asked.name(), level);
           boolean expects =
               expected != 0 && asked.kind().protects() && level >= CommandBody.Use.EXPECTS_SINCE;
           CommandBody.Use use = expects ? asked.expecting(expected) : asked;

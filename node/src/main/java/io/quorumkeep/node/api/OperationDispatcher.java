@@ -4,6 +4,7 @@ package io.quorumkeep.node.api;
 import com.google.protobuf.Message;
 import io.quorumkeep.node.api.operations.CanonicalMessages;
 import io.quorumkeep.node.api.operations.ErrorCatalog;
+import io.quorumkeep.node.api.operations.ExtendedNamesCheck;
 import io.quorumkeep.node.api.operations.LocalOperation;
 import io.quorumkeep.node.api.operations.Operation;
 import io.quorumkeep.node.api.operations.OperationRouter;
@@ -294,6 +295,7 @@ public final class OperationDispatcher {
     int level = featureLevel.getAsInt();
     route.schema().gate().check(request, level);
     PrincipalLengthCheck.check(request, level);
+    ExtendedNamesCheck.check(request, level);
     long hash = route.schema().isRemembered() ? CanonicalMessages.hashOf(request) : 0;
     Q complete = route.complete(request);
     return new PendingCall<>(

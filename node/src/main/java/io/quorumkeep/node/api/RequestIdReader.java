@@ -13,6 +13,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Reads request ids, and makes them up where a request brings none: 60 random bits of this process
@@ -55,9 +56,9 @@ final class RequestIdReader {
     }
   }
 
-  /** The id of a request, or a new one. */
-  RequestId of(Message request) {
-    return of(textOf(request));
+  /** As {@link #of(String)}, but {@code defaultId}, unless null, stands in for an empty text. */
+  RequestId of(String text, @Nullable RequestId defaultId) {
+    return text.isEmpty() && defaultId != null ? defaultId : of(text);
   }
 
   /** The id as a request has it; empty if it has none. */

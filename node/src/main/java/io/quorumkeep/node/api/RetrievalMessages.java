@@ -6,6 +6,7 @@ import com.google.protobuf.UnsafeByteOperations;
 import com.google.rpc.Status;
 import io.quorumkeep.node.api.operations.ErrorCatalog;
 import io.quorumkeep.node.api.operations.FeatureGate;
+import io.quorumkeep.node.api.operations.ExtendedNamesCheck;
 import io.quorumkeep.node.api.operations.RequestFieldParser;
 import io.quorumkeep.node.api.operations.RequestRejectedException;
 import io.quorumkeep.node.domain.KeyVersionName;
@@ -26,6 +27,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.IntSupplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Retrievals as protobuf messages.
@@ -86,7 +88,7 @@ final class RetrievalMessages {
     for (int i = 0; i < size; i++) {
       try {
         places[items.size()] = i;
-        items.add(item(request.getRequests(i)));
+        items.add(item(request.getRequests(i), null));
         response.addResults(RetrieveKeyResult.getDefaultInstance());
       } catch (RequestRejectedException e) {
         response.addResults(RetrieveKeyResult.newBuilder().setError(ErrorStatusMapper.of(e, null)));
@@ -129,11 +131,13 @@ final class RetrievalMessages {
   /**
    * What a request asks for.
    *
+   * @param defaultId stands in if the request has no id; null for a new one
    * @throws RequestRejectedException if a field is not as it must be
    */
-  KeyRetriever.Item item(RetrieveKeyRequest request) {
+  KeyRetriever.Item item(RetrieveKeyRequest request, @Nullable RequestId defaultId) {
     KeyVersionName name = RequestFieldParser.keyVersionName(request.getName());
-    RequestId id = ids.of(request.getRequestId());
+    ExtendedNamesCheck.check(name.key(), featureLevel.getAsInt());
+    RequestId id = ids.of(request.getRequestId(), defaultId);
     long operations = request.getProtectOperations();
     long bytes = request.getProtectBytes();
     if (operations != 0 || bytes != 0) {

@@ -13,7 +13,7 @@ public record AliasName(String namespace, String id) {
   private static final Pattern ID = Pattern.compile("[a-zA-Z0-9/_-]{1,250}");
 
   public AliasName {
-    ResourceId.check(namespace, "a namespace");
+    ResourceId.checkNamespace(namespace);
     if (!isId(id)) {
       throw new IllegalArgumentException(
           "an alias must have 1 to 250 characters of a-z, A-Z, 0-9, \"/\", \"_\" and \"-\"");

@@ -12,8 +12,8 @@ public record KeyName(String namespace, String key) implements Comparable<KeyNam
   private static final String KEYS = "/keys/";
 
   public KeyName {
-    ResourceId.check(namespace, "a namespace");
-    ResourceId.check(key, "a key");
+    ResourceId.checkNamespace(namespace);
+    ResourceId.checkKey(key, "a key");
   }
 
   /**

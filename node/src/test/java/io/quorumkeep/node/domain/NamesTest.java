@@ -28,8 +28,7 @@ class NamesTest {
         "-a",
         "_a",
         ".a",
-        "A",
-        "aB",
+        "~a",
         "a b",
         " a",
         "a ",
@@ -71,7 +70,6 @@ class NamesTest {
         .hasMessageStartingWith("a thing must have 1 to 63 characters");
     assertRefused(() -> new KeyName(id, "a"));
     assertRefused(() -> new KeyName("a", id));
-    assertRefused(() -> new Label(id, ""));
     assertRefused(() -> KeyName.parse("namespaces/" + id + "/keys/a"));
     assertRefused(() -> KeyName.parse("namespaces/a/keys/" + id));
     assertRefused(() -> KeyVersionName.parse("namespaces/a/keys/" + id + "/versions/1"));
@@ -161,8 +159,28 @@ class NamesTest {
   }
 
   @Test
+  void givenCapitalsAndTilde_whenUsed_thenOnlyKeysAndNamespacesHaveThem() {
+    KeyName name = KeyName.parse("namespaces/Billing~transit/keys/Card");
+
+    assertThat(name).isNotEqualTo(new KeyName("Billing~transit", "card"));
+    assertRefused(() -> new KeyName("a", "a~b"));
+    assertRefused(() -> ResourceId.check("Card", "a grant"));
+  }
+
+  @Test
+  void givenLabelName_whenMade_thenAnyTagOfAwsFits() {
+    for (String good : List.of("Name", "a b_.:/=+-@", "\ud840\udc00".repeat(128))) {
+      assertThat(new Label(good, "").name()).isEqualTo(good);
+    }
+    for (String bad :
+        List.of("", "a".repeat(129), "a,b", "a\\b", "a\"", "a\n", "\u0085", "\ud83d")) {
+      assertRefused(() -> new Label(bad, ""));
+    }
+  }
+
+  @Test
   void givenLabelValue_whenMade_thenPrintableAndShort() {
-    String longest = "ü".repeat(128);
+    String longest = "\ud83d\ude00".repeat(256);
 
     assertThat(new Label("a", longest).value()).isEqualTo(longest);
     assertThat(new Label("a", "Zürich 2 \ud83d\ude00").value()).endsWith("\ud83d\ude00");

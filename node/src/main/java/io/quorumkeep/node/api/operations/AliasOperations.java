@@ -140,6 +140,6 @@ public final class AliasOperations {
   }
 
   private static String keyId(String id) {
-    return RequestFieldParser.resourceId("key_id", id, "a key");
+    return RequestFieldParser.keyId(id);
   }
 }

@@ -21,7 +21,7 @@ public final class CreateKeyParser {
   static KeyName name(CreateKeyRequest request) {
     return new KeyName(
         RequestFieldParser.namespace(request.getParent()),
-        RequestFieldParser.resourceId("key_id", request.getKeyId(), "a key"));
+        RequestFieldParser.keyId(request.getKeyId()));
   }
 
   /** A key that names no usage period gets those that NIST suggests for its purpose. */
@@ -110,8 +110,7 @@ public final class CreateKeyParser {
         periods(request),
         RequestFieldParser.labels(request.getLabelsMap()),
         RequestFieldParser.text("owner", request.getOwner(), KeyAttributes.MAX_OWNER_LENGTH),
-        RequestFieldParser.text(
-            "description", request.getDescription(), KeyAttributes.MAX_DESCRIPTION_LENGTH),
+        RequestFieldParser.description(request.getDescription()),
         !request.hasDeletable() || request.getDeletable(),
         !request.hasExportable() || request.getExportable(),
         request.getMirrored(),

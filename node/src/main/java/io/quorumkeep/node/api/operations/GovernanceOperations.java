@@ -115,7 +115,7 @@ public final class GovernanceOperations {
   private static OperationGroup.Reply<ListNamespacePoliciesResponse, StateQueries> listPolicies(
       ListNamespacePoliciesRequest request) {
     PageRequest page = PageRequest.of(request, request.getPageSize(), request.getPageToken());
-    String after = page.afterId();
+    String after = page.afterName();
     return (visibility, queries) -> {
       var found =
           page.of(

@@ -23,7 +23,7 @@ record KeyListPager(PageRequest page, KeySearch search) {
             namespace,
             RequestFieldParser.filter(request.getFilter(), namespace),
             RequestFieldParser.isDescending(request.getOrderBy()),
-            page.afterId(),
+            page.afterName(),
             new KeyDates.Wanted(
                 request.getWithDates(),
                 request.hasDueBefore()

@@ -160,7 +160,7 @@ public final class KeyOperations {
   private static OperationGroup.Reply<ListNamespacesResponse, Dependencies> namespaces(
       ListNamespacesRequest request) {
     PageRequest asked = PageRequest.of(request, request.getPageSize(), request.getPageToken());
-    String after = asked.afterId();
+    String after = asked.afterName();
     return (visibility, deps) -> {
       Page<String, Namespace> page =
           asked.of(

@@ -14,6 +14,7 @@ import io.quorumkeep.node.domain.Principal;
 import io.quorumkeep.node.domain.Rejection;
 import io.quorumkeep.node.domain.RejectionReason;
 import io.quorumkeep.node.domain.Resource;
+import io.quorumkeep.node.domain.ResourceId;
 import io.quorumkeep.node.domain.audit.AuditRecord.Detail;
 import io.quorumkeep.node.domain.batch.CommandBody;
 import io.quorumkeep.node.domain.batch.CommandOutcome;
@@ -46,6 +47,7 @@ public final class OperationRegistry implements RequestReader {
               SHARED_PROCESSING_SINCE,
               Principal.LONG_SINCE,
               Denial.RECORDED_SINCE,
+              ResourceId.EXTENDED_SINCE,
               Origin.ADAPTERS_SINCE));
 
   private static final OperationRegistry ALL = declareAll();
@@ -166,6 +168,12 @@ public final class OperationRegistry implements RequestReader {
     return entry == null ? null : entry.schema().permissions().get(0);
   }
 
+  /** Whether a repetition of a request acts only once. That of a use of keys acts again. */
+  public boolean isRemembered(Message request) {
+    Entry<?, ?> entry = byRequest.get(request.getDescriptorForType());
+    return entry != null && entry.schema().isRemembered();
+  }
+
   /** What a method asks for; empty if the schema names nothing. */
   public static List<Permission> permissionsOf(MethodDescriptor method) {
     return new MethodSchema(method).permissions();
@@ -199,6 +207,7 @@ public final class OperationRegistry implements RequestReader {
     ParsedRequest.Subject subject = entry.schema().subject(message, details(request.settled()));
     try {
       PrincipalLengthCheck.check(message, featureLevel);
+      ExtendedNamesCheck.checkLogged(message, featureLevel);
       return new ParsedRequest(subject, entry.operation().read(message, request.settled()));
     } catch (RequestRejectedException e) {
       return new ParsedRequest(

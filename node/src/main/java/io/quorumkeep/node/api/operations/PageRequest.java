@@ -87,6 +87,21 @@ record PageRequest(String list, String afterText, int size) {
     }
   }
 
+  /** As {@link #afterId}, in a list of keys or namespaces. */
+  String afterName() {
+    try {
+      return afterText.isEmpty() ? "" : ResourceId.checkNamespace(afterText);
+    } catch (IllegalArgumentException e) {
+      throw invalid();
+    }
+  }
+
+  /** Where a token says to go on, whatever its list. */
+  static String placeOf(String token) {
+    String text = decode(token);
+    return text.startsWith(FORMAT) ? text.substring(text.indexOf('/', FORMAT.length()) + 1) : "";
+  }
+
   /** The numbers that a token carries beside its place; none for the first page. */
   List<Long> carried() {
     try {

@@ -9,6 +9,7 @@ import io.quorumkeep.node.domain.Label;
 import io.quorumkeep.node.domain.Principal;
 import io.quorumkeep.node.domain.ResourceId;
 import io.quorumkeep.node.domain.find.KeyFilter;
+import io.quorumkeep.node.domain.key.KeyAttributes;
 import io.quorumkeep.node.domain.key.KeyCommand;
 import io.quorumkeep.node.domain.key.UsagePeriods;
 import io.quorumkeep.node.domain.lease.Lease;
@@ -32,7 +33,6 @@ import org.jspecify.annotations.Nullable;
  * node at the edge does is elsewhere, such as the size of a page in {@link PageRequest}.
  */
 public final class RequestFieldParser {
-  private static final int MAX_LABELS = 32;
   private static final String NAMESPACES = "namespaces/";
   private static final String GRANTS = "grants/";
   private static final String PROPOSALS = "proposals/";
@@ -70,7 +70,7 @@ public final class RequestFieldParser {
           "parent",
           "a parent must have the form namespaces/{namespace}");
     }
-    return resourceId("parent", parent.substring(NAMESPACES.length()), "a namespace");
+    return name("parent", () -> ResourceId.checkNamespace(parent.substring(NAMESPACES.length())));
   }
 
   /** The id in the name of a grant. */
@@ -104,7 +104,7 @@ public final class RequestFieldParser {
           "name",
           "a namespace name must have the form namespaces/{namespace}");
     }
-    return resourceId("name", name.substring(NAMESPACES.length()), "a namespace");
+    return name("name", () -> ResourceId.checkNamespace(name.substring(NAMESPACES.length())));
   }
 
   /** The id in the name of a proposal. */
@@ -154,8 +154,17 @@ public final class RequestFieldParser {
   }
 
   static String resourceId(String field, String id, String what) {
+    return name(field, () -> ResourceId.check(id, what));
+  }
+
+  /** A {@code key_id} field. */
+  static String keyId(String id) {
+    return name("key_id", () -> ResourceId.checkKey(id, "a key"));
+  }
+
+  private static String name(String field, Supplier<String> checked) {
     try {
-      return ResourceId.check(id, what);
+      return checked.get();
     } catch (IllegalArgumentException e) {
       throw RequestRejectedException.ofField(ErrorCatalog.INVALID_NAME, field, e);
     }
@@ -163,11 +172,11 @@ public final class RequestFieldParser {
 
   /** Labels in the order of their names. */
   static List<Label> labels(Map<String, String> labels) {
-    if (labels.size() > MAX_LABELS) {
+    if (labels.size() > Label.MAX_COUNT) {
       throw RequestRejectedException.ofField(
           ErrorCatalog.INVALID_ARGUMENT,
           "labels",
-          "a key may have at most " + MAX_LABELS + " labels");
+          "a key may have at most " + Label.MAX_COUNT + " labels");
     }
     List<Label> sorted = new ArrayList<>(labels.size());
     new TreeMap<>(labels)
@@ -235,6 +244,20 @@ public final class RequestFieldParser {
           ErrorCatalog.INVALID_ARGUMENT,
           field,
           field + " may have at most " + maxLength + " characters, and no control characters");
+    }
+    return text;
+  }
+
+  /** The description of a key, which may have several lines. */
+  static String description(String text) {
+    if (text.codePointCount(0, text.length()) > KeyAttributes.MAX_DESCRIPTION_LENGTH
+        || text.chars().anyMatch(c -> Character.isISOControl(c) && "\t\n\r".indexOf(c) < 0)) {
+      throw RequestRejectedException.ofField(
+          ErrorCatalog.INVALID_ARGUMENT,
+          "description",
+          "description may have at most "
+              + KeyAttributes.MAX_DESCRIPTION_LENGTH
+              + " characters, and no control characters but tabs and line breaks");
     }
     return text;
   }

@@ -96,10 +96,7 @@ public final class UpdateKeyParser {
         paths.contains(OWNER)
             ? RequestFieldParser.text(OWNER, key.getOwner(), KeyAttributes.MAX_OWNER_LENGTH)
             : null,
-        paths.contains(DESCRIPTION)
-            ? RequestFieldParser.text(
-                DESCRIPTION, key.getDescription(), KeyAttributes.MAX_DESCRIPTION_LENGTH)
-            : null,
+        paths.contains(DESCRIPTION) ? RequestFieldParser.description(key.getDescription()) : null,
         paths.contains(DELETABLE) ? (Boolean) key.getDeletable() : null,
         paths.contains(EXPORTABLE) ? (Boolean) key.getExportable() : null,
         paths.contains(MIRRORED) ? (Boolean) key.getMirrored() : null,

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorumkeep.node.domain.find;
 
+import io.quorumkeep.node.domain.Label;
 import io.quorumkeep.node.domain.ResourceId;
 import io.quorumkeep.node.domain.key.KeyAlgorithm;
 import io.quorumkeep.node.domain.key.KeyState;
@@ -23,6 +24,7 @@ final class FilterParser {
   private final List<FilterToken> tokens;
   private final String namespace;
   private int at;
+  private boolean hasExtendedName;
 
   private FilterParser(List<FilterToken> tokens, String namespace) {
     this.tokens = tokens;
@@ -35,11 +37,11 @@ final class FilterParser {
    * @param namespace the one whose keys are asked for
    * @throws IllegalArgumentException if it is none, saying where and why
    */
-  static List<FilterTerm> terms(String text, String namespace) {
+  static KeyFilter parse(String text, String namespace) {
     FilterParser parser = new FilterParser(FilterLexer.tokens(text), namespace);
     List<FilterTerm> terms = new ArrayList<>();
     if (parser.peek().kind() == FilterToken.Kind.END) {
-      return terms;
+      return KeyFilter.ALL;
     }
     terms.add(parser.term());
     while (parser.peek().kind() != FilterToken.Kind.END) {
@@ -53,7 +55,7 @@ final class FilterParser {
       }
       terms.add(parser.term());
     }
-    return terms;
+    return new KeyFilter(terms, parser.hasExtendedName);
   }
 
   private FilterToken peek() {
@@ -121,9 +123,11 @@ final class FilterParser {
   }
 
   private FilterTerm label(FilterToken field) {
-    String name = field.text().substring(LABELS.length());
+    boolean isQuoted = field.text().equals(LABELS) && peek().kind() == FilterToken.Kind.STRING;
+    String name = isQuoted ? take().text() : field.text().substring(LABELS.length());
+    hasExtendedName |= isQuoted || !ResourceId.isBasic(name);
     try {
-      ResourceId.check(name, "a label name");
+      Label.checkName(name);
     } catch (IllegalArgumentException e) {
       throw FilterToken.error(field.position() + LABELS.length(), String.valueOf(e.getMessage()));
     }
@@ -174,11 +178,12 @@ final class FilterParser {
     String start = begins ? id.substring(0, id.length() - 1) : id;
     if (!begins || !start.isEmpty()) {
       try {
-        ResourceId.check(start, "a key name, before its *,");
+        ResourceId.checkKey(start, "a key name, before its *,");
       } catch (IllegalArgumentException e) {
         throw FilterToken.error(value.position(), String.valueOf(e.getMessage()));
       }
     }
+    hasExtendedName |= ResourceId.hasExtendedCharacter(start);
     return begins ? new FilterTerm.NameBegins(start) : new FilterTerm.Named(start);
   }
 

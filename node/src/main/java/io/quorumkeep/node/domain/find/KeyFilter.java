@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorumkeep.node.domain.find;
 
+import io.quorumkeep.node.domain.ResourceId;
 import io.quorumkeep.node.domain.key.Key;
 import java.util.List;
 
@@ -10,11 +11,13 @@ public final class KeyFilter {
   public static final int MAX_LENGTH = 1_024;
 
   /** Matches every key. */
-  public static final KeyFilter ALL = new KeyFilter(List.of());
+  public static final KeyFilter ALL = new KeyFilter(List.of(), /* hasExtendedName= */ false);
 
   private final List<FilterTerm> terms;
+  private final boolean hasExtendedName;
 
-  private KeyFilter(List<FilterTerm> terms) {
+  KeyFilter(List<FilterTerm> terms, boolean hasExtendedName) {
+    this.hasExtendedName = hasExtendedName;
     this.terms = List.copyOf(terms);
   }
 
@@ -32,8 +35,12 @@ public final class KeyFilter {
       throw new IllegalArgumentException(
           "a filter may have at most " + MAX_LENGTH + " characters, not " + text.length());
     }
-    List<FilterTerm> terms = FilterParser.terms(text, namespace);
-    return terms.isEmpty() ? ALL : new KeyFilter(terms);
+    return FilterParser.parse(text, namespace);
+  }
+
+  /** Whether it names a key or label in a way that needs {@link ResourceId#EXTENDED_SINCE}. */
+  public boolean hasExtendedName() {
+    return hasExtendedName;
   }
 
   /** Whether {@code key}, of that namespace, is asked for. */

@@ -21,7 +21,7 @@ public sealed interface GovernanceCommand {
       String namespace, NamespacePolicy policy, String proposal, String reason)
       implements GovernanceCommand {
     public SetNamespacePolicy {
-      ResourceId.check(namespace, "a namespace");
+      ResourceId.checkNamespace(namespace);
       checkOptional(proposal);
       checkReason(reason);
     }

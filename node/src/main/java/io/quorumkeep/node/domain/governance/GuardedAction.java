@@ -188,7 +188,7 @@ public record GuardedAction(
     if (!resource.startsWith(NAMESPACES)) {
       throw new IllegalArgumentException("a namespace must have the form namespaces/{namespace}");
     }
-    ResourceId.check(resource.substring(NAMESPACES.length()), "a namespace");
+    ResourceId.checkNamespace(resource.substring(NAMESPACES.length()));
   }
 
   private static void checkGrant(String resource) {

@@ -32,12 +32,13 @@ public record KeyAttributes(
   /** Characters of an owner. */
   public static final int MAX_OWNER_LENGTH = 256;
 
-  /** Characters of a description. */
-  public static final int MAX_DESCRIPTION_LENGTH = 1_024;
+  /** Code points of a description. */
+  public static final int MAX_DESCRIPTION_LENGTH = 8_192;
 
   public KeyAttributes {
     labels = List.copyOf(labels);
-    if (owner.length() > MAX_OWNER_LENGTH || description.length() > MAX_DESCRIPTION_LENGTH) {
+    if (owner.length() > MAX_OWNER_LENGTH
+        || description.codePointCount(0, description.length()) > MAX_DESCRIPTION_LENGTH) {
       throw new IllegalArgumentException(
           "an owner may have at most "
               + MAX_OWNER_LENGTH

@@ -56,7 +56,7 @@ public record ResourcePattern(String text) {
     int slash = stem.lastIndexOf('/');
     String prefix = stem.substring(slash + 1);
     if (!prefix.isEmpty()) {
-      ResourceId.check(prefix, "the prefix of a resource pattern");
+      ResourceId.checkKey(prefix, "the prefix of a resource pattern");
     }
     var unused = KeyName.parse(stem.substring(0, slash + 1) + "x");
   }

@@ -11,10 +11,12 @@ import io.quorumkeep.node.api.auth.AuthenticationException;
 import io.quorumkeep.node.api.auth.Authenticator;
 import io.quorumkeep.node.api.auth.CallerIdentity;
 import io.quorumkeep.node.domain.Origin;
+import io.quorumkeep.node.domain.RequestId;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -27,6 +29,8 @@ public final class HttpCall {
   private final HttpPeer peer;
   private final HttpApiServer.Dependencies deps;
   private final ProtocolAdapter adapter;
+  private final AtomicBoolean hasChanged = new AtomicBoolean();
+  private volatile RequestId requestId;
   private byte[] body = NO_BODY;
   private volatile String asked = "";
   private volatile @Nullable AuthenticationException failedLogin;
@@ -36,6 +40,7 @@ public final class HttpCall {
     this.target = QueryStringDecoder.builder().semicolonIsNormalChar(true).build(head.uri());
     this.peer = peer;
     this.deps = deps;
+    this.requestId = deps.gateway().newRequestId();
     List<ProtocolAdapter> adapters = deps.adapters();
     int taker = 0;
     while (taker < adapters.size() - 1 && !adapters.get(taker).takes(this)) {
@@ -124,13 +129,28 @@ public final class HttpCall {
     return peer.caller();
   }
 
-  /** Hands a request to the gateway, as {@link ApiGateway#answer} says. */
+  /** The id under which the audit trail has this call: see {@link #ask}. */
+  public RequestId requestId() {
+    return requestId;
+  }
+
+  /** Takes the client's id for this call, so that a retry acts once. Before the first request. */
+  public void useRequestId(RequestId id) {
+    requestId = id;
+  }
+
+  /**
+   * Hands a request to the gateway, as {@link ApiGateway#answer} says. Unless it brings an id, it
+   * gets that of this call. Only further changes get new ones, since an id stands for one change.
+   */
   public <A extends Message, T> CompletableFuture<T> ask(
       CallerIdentity who, Message request, Function<A, T> reader) {
     asked = request.getDescriptorForType().getName();
     Origin origin =
         new Origin(who.principal(), peer.source(), adapter.name(), peer.keyExchange(), who.login());
-    return deps.gateway().answer(origin, deps.settings().requestTimeout(), request, reader);
+    RequestId id =
+        ApiGateway.isRemembered(request) && hasChanged.getAndSet(true) ? null : requestId;
+    return deps.gateway().answer(origin, deps.settings().requestTimeout(), request, id, reader);
   }
 
   /**

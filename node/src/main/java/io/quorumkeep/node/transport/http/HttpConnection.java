@@ -247,7 +247,7 @@ final class HttpConnection extends ChannelInboundHandlerAdapter {
     HttpApiResponse sent = refusal == null ? answer : current.call().front().refusal(refusal);
     var unused =
         channel
-            .writeAndFlush(response(sent, goesOn))
+            .writeAndFlush(response(current.call(), sent, goesOn))
             .addListener(
                 written -> {
                   if (room != null) {
@@ -266,7 +266,7 @@ final class HttpConnection extends ChannelInboundHandlerAdapter {
     endExchange();
     count(call, refusal, stepBegan);
     go(Step.DISCARDING);
-    var unused = channel.writeAndFlush(response(call.front().refusal(refusal), false));
+    var unused = channel.writeAndFlush(response(call, call.front().refusal(refusal), false));
   }
 
   private void next() {
@@ -277,7 +277,7 @@ final class HttpConnection extends ChannelInboundHandlerAdapter {
     channel.config().setAutoRead(waiting.isEmpty());
   }
 
-  private FullHttpResponse response(HttpApiResponse answer, boolean goesOn) {
+  private FullHttpResponse response(HttpCall call, HttpApiResponse answer, boolean goesOn) {
     byte[] body = answer.body();
     FullHttpResponse response =
         new DefaultFullHttpResponse(
@@ -291,6 +291,10 @@ final class HttpConnection extends ChannelInboundHandlerAdapter {
     headers.set("Date", connections.date()).set("Cache-Control", "no-store");
     if (answer.code() == 429 || answer.code() == 503) {
       headers.set("Retry-After", "1");
+    }
+    String idHeader = call.front().requestIdHeader();
+    if (!idHeader.isEmpty()) {
+      headers.set(idHeader, call.requestId().toString());
     }
     answer.headers().forEach(headers::set);
     if (!goesOn) {

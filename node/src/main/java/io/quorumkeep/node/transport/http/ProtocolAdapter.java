@@ -18,6 +18,11 @@ public interface ProtocolAdapter {
   /** Answers a request. What it throws or fails with comes to {@link #refusal}. */
   CompletableFuture<HttpApiResponse> answer(HttpCall call);
 
+  /** The header that carries {@link HttpCall#requestId} in every response; empty for none. */
+  default String requestIdHeader() {
+    return "";
+  }
+
   /** An error as the clients of this protocol expect it. */
   HttpApiResponse refusal(HttpRefusal refusal);
 }

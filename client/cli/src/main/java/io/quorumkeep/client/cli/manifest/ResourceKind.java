@@ -64,7 +64,7 @@ public enum ResourceKind {
               "Whether the Vault API omits the ciphertext header."),
           KEY.field("owner", "owner", "Who is responsible for the key."),
           KEY.field("description", "description", "One line of text."),
-          KEY.field("labels", "labels", "Up to 32 names with values."),
+          KEY.field("labels", "labels", "Up to 50 names with values."),
           KEY.field(
               "exportable", "exportable", "Whether material may leave the cluster. Default: true."),
           KEY.field("deletable", "deletable", "Whether the key may be destroyed. Default: true."),

@@ -18,7 +18,7 @@ import java.util.function.Supplier;
 public final class VaultAdapter implements ProtocolAdapter {
   static final String TOKEN = "X-Vault-Token";
   private static final String ROOT = "/v1/";
-  private static final int MAX_SEGMENTS = 8;
+  private static final int MAX_SEGMENTS = 48;
   private static final Set<String> TRUE = Set.of("true", "True", "TRUE", "t", "T", "1");
 
   /** Each would change the response. */
@@ -60,8 +60,18 @@ public final class VaultAdapter implements ProtocolAdapter {
     return VaultResponses.error(refusal);
   }
 
+  /** Errors and empty responses have no envelope for it. */
+  @Override
+  public String requestIdHeader() {
+    return "X-Request-Id";
+  }
+
   @Override
   public CompletableFuture<HttpApiResponse> answer(HttpCall call) {
+    return route(call).thenApply(response -> VaultResponses.identified(response, call.requestId()));
+  }
+
+  private CompletableFuture<HttpApiResponse> route(HttpCall call) {
     for (String header : UNSUPPORTED_HEADERS) {
       if (call.headers(header).stream().anyMatch(value -> !value.isEmpty())) {
         throw HttpRefusal.invalid("", "the header " + header + " is not supported: omit it");
@@ -74,7 +84,8 @@ public final class VaultAdapter implements ProtocolAdapter {
     return switch (path.get(0)) {
       case "sys" -> system(call, String.join("/", path.subList(1, path.size())));
       case "auth" -> auth(call, path);
-      default -> tokens.caller(call).thenCompose(who -> transit(call, who, path));
+      default ->
+          tokens.caller(call).thenCompose(who -> transit(call, who, MountPath.resolve(path)));
     };
   }
 
@@ -95,7 +106,7 @@ public final class VaultAdapter implements ProtocolAdapter {
     String mounts = "internal/ui/mounts/";
     if (path.startsWith(mounts)) {
       requireRead(call);
-      String mount = path.substring(mounts.length()).split("/", 2)[0];
+      String mount = MountPath.mountOf(List.of(path.substring(mounts.length()).split("/", -1)));
       return tokens
           .caller(call)
           .thenApply(

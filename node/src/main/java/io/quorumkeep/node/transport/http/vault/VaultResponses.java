@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorumkeep.node.transport.http.vault;
 
+import static java.nio.charset.StandardCharsets.US_ASCII;
+
 import com.google.protobuf.Any;
 import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.rpc.ErrorInfo;
@@ -9,8 +11,10 @@ import io.quorumkeep.common.CompletionExceptions;
 import io.quorumkeep.http.HttpRefusal;
 import io.quorumkeep.http.JsonOutput;
 import io.quorumkeep.node.api.ApiException;
+import io.quorumkeep.node.domain.RequestId;
 import io.quorumkeep.node.transport.http.HttpApiResponse;
 import io.quorumkeep.node.transport.http.HttpErrors;
+import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -23,8 +27,21 @@ import java.util.function.Supplier;
 final class VaultResponses {
   static final String INPUT_REFUSED = "INPUT_REFUSED";
   static final String KEY_NOT_FOUND = "KEY_NOT_FOUND";
+  private static final String NO_ID = new RequestId(0, 0).toString();
+  private static final byte[] ENVELOPE_START = ("{\"request_id\":\"" + NO_ID).getBytes(US_ASCII);
 
   private VaultResponses() {}
+
+  /** Fills in the request id of an envelope. In place, because a body may hold secrets. */
+  static HttpApiResponse identified(HttpApiResponse response, RequestId id) {
+    byte[] body = response.body();
+    int end = ENVELOPE_START.length;
+    if (body.length > end && Arrays.equals(body, 0, end, ENVELOPE_START, 0, end)) {
+      byte[] text = id.toString().getBytes(US_ASCII);
+      System.arraycopy(text, 0, body, end - text.length, text.length);
+    }
+    return response;
+  }
 
   static HttpApiResponse data(Consumer<JsonOutput> data) {
     return envelope(200, "data", data, List.of());
@@ -41,7 +58,7 @@ final class VaultResponses {
         code,
         JsonOutput.object(
             out -> {
-              out.text("request_id", "")
+              out.text("request_id", NO_ID)
                   .text("lease_id", "")
                   .flag("renewable", false)
                   .number("lease_duration", 0)
