@@ -64,7 +64,11 @@ public final class ThirdPartyClients implements AutoCloseable {
             bin.toString(),
             clients.resolve("python/venv/bin").toString(),
             clients.resolve("programs/bin").toString(),
+            clients.resolve("extra/python/venv/bin").toString(),
+            clients.resolve("extra/programs/bin").toString(),
             "/usr/bin:/bin"));
+    set("EXTRA_CLIENTS", clients.resolve("extra"));
+    set("TOFU_PROVIDERS", clients.resolve("extra/programs/plugins"));
     stayOnLoopback();
     new ClientEnvFile(environment).write(ClientEnvFile.variables(cluster, node));
   }
