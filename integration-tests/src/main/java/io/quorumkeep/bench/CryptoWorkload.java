@@ -51,7 +51,7 @@ record CryptoWorkload(
               Arrays.stream(KeyAlgorithm.values())
                   .filter(
                       kind -> !SchemeRegistry.forKey(SignatureScheme.class, kind.label()).isEmpty())
-                  .filter(kind -> NamespacePolicy.DEFAULT.refusal(kind) == null)
+                  .filter(kind -> NamespacePolicy.DEFAULT.refusal("bench", kind) == null)
                   .flatMap(CryptoWorkload::signatures))
           .flatMap(Function.identity())
           .toList();

@@ -19,6 +19,7 @@ final class JsonWebKey {
       case "EC_P256" -> curve(key, "P-256", 32);
       case "EC_P384" -> curve(key, "P-384", 48);
       case "EC_P521" -> curve(key, "P-521", 66);
+      case "EC_SECP256K1" -> curve(key, "secp256k1", 32);
       case "ED25519" -> octets(key, "Ed25519");
       case "X25519" -> octets(key, "X25519");
       case "RSA_2048", "RSA_3072", "RSA_4096" -> rsa(key);

@@ -27,7 +27,9 @@ final class SchemeLookup {
           "secp521r1",
           "EC_P521",
           "P-521",
-          "EC_P521");
+          "EC_P521",
+          "secp256k1",
+          "EC_SECP256K1");
 
   private SchemeLookup() {}
 

@@ -128,6 +128,7 @@ final class WycheproofReader {
     UnsupportedVectorException.unless(
         test.text("encoding").equals("asn"), "points without their curve");
     String label = SchemeLookup.curve(test.text("curve"));
+    UnsupportedVectorException.unless(!label.equals("EC_SECP256K1"), "no ECDH on secp256k1");
     return KeyPairVectors.agree(
         label.replace("EC_", "ECDH-"),
         KeyEncoder.ecPrivate(label, number(test.test().path("private").asText())),

@@ -39,7 +39,7 @@ class KeyAlgorithmsTest {
   void givenKindOfKeyThatAReleasedBuildLacks_whenAdded_thenFiltersMustAskForItsFeatureLevel() {
     assertThat(KeyAlgorithm.values())
         .as("before you add a kind, make filters refuse its name below its feature level")
-        .hasSize(29);
+        .hasSize(31);
   }
 
   @ParameterizedTest

@@ -26,6 +26,7 @@ record SigningScheme(
           of("EC_P256", "EC", "SHA-256", "SHA256withECDSA"),
           of("EC_P384", "EC", "SHA-384", "SHA384withECDSA"),
           of("EC_P521", "EC", "SHA-512", "SHA512withECDSA"),
+          of("EC_SECP256K1", "EC", "SHA-256", "SHA256withECDSA"),
           of("ED25519", "EdDSA", null, "Ed25519", "EdDSA"),
           of("ML_DSA_44", "ML-DSA", null, "ML-DSA-44", "ML-DSA"),
           of("ML_DSA_65", "ML-DSA", null, "ML-DSA-65", "ML-DSA"),

@@ -3,23 +3,29 @@ package io.quorumkeep.client.report;
 
 import io.quorumkeep.v1.KeyAlgorithm;
 
-/** What a report says of an algorithm. The API tells only its name. */
-final class AlgorithmFacts {
+/** What clients know of an algorithm. The API tells only its name. */
+public final class AlgorithmFacts {
   private static final String UNKNOWN = "not known to this program";
 
   private AlgorithmFacts() {}
 
-  /** In bits, as the namespace policies count it. */
   static String strength(KeyAlgorithm algorithm) {
+    int bits = strengthBits(algorithm);
+    return bits == 0 ? UNKNOWN : Integer.toString(bits);
+  }
+
+  /** As the namespace policies count it; 0 if this program does not know the algorithm. */
+  public static int strengthBits(KeyAlgorithm algorithm) {
     return switch (ReportTextFormatter.constant(algorithm, "KEY_ALGORITHM_")) {
-      case "RSA_2048", "RSA_2048_PKCS1" -> "112";
-      case "AES_128", "RSA_3072", "RSA_4096", "RSA_3072_PKCS1", "RSA_4096_PKCS1" -> "128";
-      case "EC_P256", "ED25519", "X25519", "X_WING", "X_WING_AES_256" -> "128";
-      case "ML_DSA_44", "SLH_DSA_SHA2_128S" -> "128";
-      case "AES_192", "EC_P384", "ML_KEM_768", "ML_DSA_65", "SLH_DSA_SHA2_192S" -> "192";
-      case "AES_256", "CHACHA20", "XCHACHA20", "HMAC_SHA256", "HMAC_SHA384", "HMAC_SHA512" -> "256";
-      case "EC_P521", "ML_KEM_1024", "ML_DSA_87", "SLH_DSA_SHA2_256S" -> "256";
-      default -> UNKNOWN;
+      case "RSA_2048", "RSA_2048_PKCS1" -> 112;
+      case "AES_128", "RSA_3072", "RSA_4096", "RSA_3072_PKCS1", "RSA_4096_PKCS1" -> 128;
+      case "EC_P256", "ED25519", "X25519", "X_WING", "X_WING_AES_256" -> 128;
+      case "EC_SECP256K1", "ML_DSA_44", "SLH_DSA_SHA2_128S" -> 128;
+      case "AES_192", "EC_P384", "ML_KEM_768", "ML_DSA_65", "SLH_DSA_SHA2_192S" -> 192;
+      case "HMAC_SHA224" -> 192;
+      case "AES_256", "CHACHA20", "XCHACHA20", "HMAC_SHA256", "HMAC_SHA384", "HMAC_SHA512" -> 256;
+      case "EC_P521", "ML_KEM_1024", "ML_DSA_87", "SLH_DSA_SHA2_256S" -> 256;
+      default -> 0;
     };
   }
 

@@ -180,13 +180,13 @@ public enum ErrorCatalog {
       "Nothing. If more approvals are needed, ask other principals."),
   ALGORITHM_FORBIDDEN(
       Code.FAILED_PRECONDITION,
-      "The namespace policy does not allow new keys with this algorithm.",
-      "Choose an algorithm that GetNamespacePolicy lists."),
+      "The namespace policy does not allow this key type or signature padding.",
+      "Choose another algorithm, or run `quorumkeep namespace policy allow NAMESPACE KEY_TYPE`."),
   STRENGTH_TOO_LOW(
       Code.FAILED_PRECONDITION,
       "The namespace policy requires a higher security strength than this algorithm has (NIST"
           + " SP 800-57 Part 1 Rev. 5, section 5.6.1).",
-      "Choose a stronger algorithm."),
+      "Choose a stronger one, or run `quorumkeep namespace policy allow NAMESPACE KEY_TYPE`."),
   ARCHIVE_IMAGE_REQUIRED(
       Code.FAILED_PRECONDITION,
       "A version of the mirrored key has no escrow copy in the archive yet. The node creates it"

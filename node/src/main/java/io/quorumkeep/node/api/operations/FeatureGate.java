@@ -2,11 +2,14 @@
 package io.quorumkeep.node.api.operations;
 
 import com.google.protobuf.Descriptors.Descriptor;
+import com.google.protobuf.Descriptors.EnumDescriptor;
 import com.google.protobuf.Descriptors.EnumValueDescriptor;
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Message;
 import io.quorumkeep.node.domain.feature.Features;
+import io.quorumkeep.node.domain.key.KeyAlgorithm;
 import io.quorumkeep.v1.FeatureLevelProto;
+import io.quorumkeep.v1.ListKeysRequest;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -17,6 +20,11 @@ import java.util.Map;
  * that a caller asks for is left out in silence, and no member meets a request that it cannot read.
  */
 public final class FeatureGate {
+  /** Filters may name the key types of this level at any level: every released build has them. */
+  private static final int ALWAYS_IN_FILTERS = 13;
+
+  private static final EnumDescriptor KEY_TYPES = io.quorumkeep.v1.KeyAlgorithm.getDescriptor();
+
   private final int since;
   private final Type request;
 
@@ -35,8 +43,7 @@ public final class FeatureGate {
         latest = Math.max(latest, field.getOptions().getExtension(FeatureLevelProto.fieldSince));
         if (field.getJavaType() == FieldDescriptor.JavaType.ENUM) {
           for (EnumValueDescriptor value : field.getEnumType().getValues()) {
-            latest =
-                Math.max(latest, value.getOptions().getExtension(FeatureLevelProto.valueSince));
+            latest = Math.max(latest, since(value));
           }
         } else if (field.getJavaType() == FieldDescriptor.JavaType.MESSAGE) {
           inside.put(field, of(field.getMessageType()));
@@ -75,6 +82,28 @@ public final class FeatureGate {
       throw refused("this operation", since, level);
     }
     check(request, message, level);
+    if (message instanceof ListKeysRequest list) {
+      checkFilter(list, level);
+    }
+  }
+
+  /** A filter names key types in its text, where the schema does not show them. */
+  private static void checkFilter(ListKeysRequest list, int level) {
+    for (KeyAlgorithm algorithm : KeyAlgorithm.values()) {
+      int since = since(KEY_TYPES.findValueByNumber(algorithm.number()));
+      if (since > Math.max(level, ALWAYS_IN_FILTERS)
+          && list.getFilter().contains(algorithm.name())
+          && RequestFieldParser.filter(
+                  list.getFilter(), RequestFieldParser.namespace(list.getParent()))
+              .algorithms()
+              .contains(algorithm)) {
+        throw refused("a filter for " + algorithm, since, level);
+      }
+    }
+  }
+
+  private static int since(EnumValueDescriptor value) {
+    return value.getOptions().getExtension(FeatureLevelProto.valueSince);
   }
 
   private static void check(Type type, Message message, int level) {
@@ -108,7 +137,7 @@ public final class FeatureGate {
     }
     for (Object one : value instanceof List<?> all ? all : List.of(value)) {
       if (one instanceof EnumValueDescriptor named) {
-        int valueSince = named.getOptions().getExtension(FeatureLevelProto.valueSince);
+        int valueSince = since(named);
         if (valueSince > level) {
           throw refused(field.getName() + " = " + named.getName(), valueSince, level);
         }

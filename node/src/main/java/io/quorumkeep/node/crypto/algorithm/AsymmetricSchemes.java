@@ -28,12 +28,27 @@ final class AsymmetricSchemes {
           pss(50, "SHA-256", PssEncoding.SHA_256, "RSA_2048", "RSA_3072", "RSA_4096"),
           pss(51, "SHA-384", PssEncoding.SHA_384, "RSA_3072", "RSA_2048", "RSA_4096"),
           pss(52, "SHA-512", PssEncoding.SHA_512, "RSA_4096", "RSA_2048", "RSA_3072"),
+          pss(66, "SHA-224", PssEncoding.SHA_224, RSA),
           pkcs1(53, "SHA-256", RsaPkcs1.SHA_256, "RSA_2048", "RSA_3072", "RSA_4096"),
           pkcs1(54, "SHA-384", RsaPkcs1.SHA_384, "RSA_2048", "RSA_3072", "RSA_4096"),
           pkcs1(55, "SHA-512", RsaPkcs1.SHA_512, "RSA_4096", "RSA_2048", "RSA_3072"),
-          ecdsa(56, "EC_P256", "SHA-256", Ecdsa.P256),
-          ecdsa(57, "EC_P384", "SHA-384", Ecdsa.P384),
-          ecdsa(58, "EC_P521", "SHA-512", Ecdsa.P521),
+          pkcs1(67, "SHA-224", RsaPkcs1.SHA_224, RSA),
+          ecdsa(56, "EC_P256", "SHA-256", KeyPairFormats.EC_P256),
+          ecdsa(57, "EC_P384", "SHA-384", KeyPairFormats.EC_P384),
+          ecdsa(58, "EC_P521", "SHA-512", KeyPairFormats.EC_P521),
+          ecdsa(100, "EC_P256", "SHA-224", KeyPairFormats.EC_P256),
+          ecdsa(101, "EC_P256", "SHA-384", KeyPairFormats.EC_P256),
+          ecdsa(102, "EC_P256", "SHA-512", KeyPairFormats.EC_P256),
+          ecdsa(103, "EC_P384", "SHA-224", KeyPairFormats.EC_P384),
+          ecdsa(104, "EC_P384", "SHA-256", KeyPairFormats.EC_P384),
+          ecdsa(105, "EC_P384", "SHA-512", KeyPairFormats.EC_P384),
+          ecdsa(106, "EC_P521", "SHA-224", KeyPairFormats.EC_P521),
+          ecdsa(107, "EC_P521", "SHA-256", KeyPairFormats.EC_P521),
+          ecdsa(108, "EC_P521", "SHA-384", KeyPairFormats.EC_P521),
+          ecdsa(109, "EC_SECP256K1", "SHA-256", KeyPairFormats.EC_SECP256K1),
+          ecdsa(110, "EC_SECP256K1", "SHA-224", KeyPairFormats.EC_SECP256K1),
+          ecdsa(111, "EC_SECP256K1", "SHA-384", KeyPairFormats.EC_SECP256K1),
+          ecdsa(112, "EC_SECP256K1", "SHA-512", KeyPairFormats.EC_SECP256K1),
           new MessageSigning(
               SchemeId.of(59, "Ed25519", "ED25519"),
               Ed25519Signatures::sign,
@@ -64,13 +79,17 @@ final class AsymmetricSchemes {
         pss::verifyAnySalt);
   }
 
+  /** The plain RSA types come last, so that this is never their default. */
   private static Scheme pkcs1(int number, String digest, RsaPkcs1 pkcs1, String... sizes) {
-    String[] keyLabels = Stream.of(sizes).map(size -> size + "_PKCS1").toArray(String[]::new);
+    String[] keyLabels =
+        Stream.concat(Stream.of(sizes).map(size -> size + "_PKCS1"), Stream.of(RSA))
+            .toArray(String[]::new);
     return new DigestSigning(
         SchemeId.of(number, "RSA-PKCS1-" + digest, keyLabels), digest, pkcs1::sign, pkcs1::verify);
   }
 
-  private static Scheme ecdsa(int number, String label, String digest, Ecdsa ecdsa) {
+  private static Scheme ecdsa(int number, String label, String digest, KeyPairFormat curve) {
+    Ecdsa ecdsa = new Ecdsa(curve, digest);
     return new DigestSigning(
         SchemeId.of(number, "ECDSA-" + label.substring("EC_".length()) + "-" + digest, label),
         digest,

@@ -87,6 +87,13 @@ final class KnownAnswerVectors {
                   "00112233445566778899aabbccddeeff",
                   "64e8c3f9ce0f5ba263e9777905818a2a93c8191e7d6e8ae7")),
           Map.entry(
+              "HMAC-SHA-224",
+              new Answer(
+                  HMAC_KEY,
+                  "",
+                  HMAC_DATA,
+                  "a30e01098bc6dbbf45690f3a7e9e6d0f8bbea2a39e6148008fd05e44")),
+          Map.entry(
               "HMAC-SHA-256",
               new Answer(
                   HMAC_KEY,

@@ -16,6 +16,7 @@ import java.util.HexFormat;
  * @param prefix what stands before the digest: a DigestInfo without it
  */
 record RsaPkcs1(byte[] prefix) {
+  static final RsaPkcs1 SHA_224 = ofHex("302d300d06096086480165030402040500041c");
   static final RsaPkcs1 SHA_256 = ofHex("3031300d060960864801650304020105000420");
   static final RsaPkcs1 SHA_384 = ofHex("3041300d060960864801650304020205000430");
   static final RsaPkcs1 SHA_512 = ofHex("3051300d060960864801650304020305000440");

@@ -5,6 +5,7 @@ import io.quorumkeep.node.crypto.AesGcm;
 import io.quorumkeep.node.crypto.bc.Aead;
 import io.quorumkeep.node.crypto.bc.Hkdf;
 import java.util.List;
+import java.util.stream.IntStream;
 
 /** The rows of {@link SchemeRegistry} for secret keys. */
 final class SymmetricSchemes {
@@ -29,9 +30,10 @@ final class SymmetricSchemes {
               Aead.XCHACHA20_POLY1305::open),
           new AesKeyWrap(SchemeId.of(20, "AES-KWP", AES), "AES/KWP/NoPadding", 1, 1),
           new AesKeyWrap(SchemeId.of(21, "AES-KW", AES), "AES/KW/NoPadding", 8, 16),
-          new HmacAuthentication(SchemeId.of(30, "HMAC-SHA-256", "HMAC_SHA256"), "HmacSHA256"),
-          new HmacAuthentication(SchemeId.of(31, "HMAC-SHA-384", "HMAC_SHA384"), "HmacSHA384"),
-          new HmacAuthentication(SchemeId.of(32, "HMAC-SHA-512", "HMAC_SHA512"), "HmacSHA512"),
+          hmac(30, 256),
+          hmac(31, 384),
+          hmac(32, 512),
+          hmac(34, 224),
           new CmacAuthentication(SchemeId.of(33, "AES-CMAC", AES)),
           new HkdfDerivation(SchemeId.of(40, "HKDF-SHA-256", "HMAC_SHA256"), Hkdf.SHA_256),
           new HkdfDerivation(SchemeId.of(41, "HKDF-SHA-384", "HMAC_SHA384"), Hkdf.SHA_384),
@@ -39,6 +41,14 @@ final class SymmetricSchemes {
           new CounterDerivation(SchemeId.of(43, "KDF-CTR-HMAC-SHA-256", "HMAC_SHA256")));
 
   private SymmetricSchemes() {}
+
+  /** Works with every HMAC key, and is the default for the type that names its digest. */
+  private static Scheme hmac(int number, int bits) {
+    String[] keyLabels =
+        IntStream.of(bits, 224, 256, 384, 512).mapToObj(n -> "HMAC_SHA" + n).toArray(String[]::new);
+    return new HmacAuthentication(
+        SchemeId.of(number, "HMAC-SHA-" + bits, keyLabels), "HmacSHA" + bits);
+  }
 
   private static Scheme aead(
       SchemeId id, AeadEncryption.Sealer sealer, AeadEncryption.Opener opener) {

@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.math.BigInteger;
 import java.util.function.Supplier;
 import org.bouncycastle.crypto.Digest;
+import org.bouncycastle.crypto.digests.SHA224Digest;
 import org.bouncycastle.crypto.digests.SHA256Digest;
 import org.bouncycastle.crypto.digests.SHA384Digest;
 import org.bouncycastle.crypto.digests.SHA512Digest;
@@ -23,16 +24,20 @@ import org.bouncycastle.crypto.signers.StandardDSAEncoding;
  * away.
  */
 public final class Ecdsa {
-  public static final Ecdsa P256 = new Ecdsa(KeyPairFormats.EC_P256, SHA256Digest::new);
-  public static final Ecdsa P384 = new Ecdsa(KeyPairFormats.EC_P384, SHA384Digest::new);
-  public static final Ecdsa P521 = new Ecdsa(KeyPairFormats.EC_P521, SHA512Digest::new);
-
   private final KeyPairFormat format;
   private final Supplier<Digest> digest;
 
-  private Ecdsa(KeyPairFormat format, Supplier<Digest> digest) {
+  /** ECDSA on a curve of {@link KeyPairFormats}, with a SHA-2 digest such as {@code SHA-256}. */
+  public Ecdsa(KeyPairFormat format, String digest) {
     this.format = format;
-    this.digest = digest;
+    this.digest =
+        switch (digest) {
+          case "SHA-224" -> SHA224Digest::new;
+          case "SHA-256" -> SHA256Digest::new;
+          case "SHA-384" -> SHA384Digest::new;
+          case "SHA-512" -> SHA512Digest::new;
+          default -> throw new IllegalArgumentException("unknown digest " + digest);
+        };
   }
 
   /** Signs a digest. */

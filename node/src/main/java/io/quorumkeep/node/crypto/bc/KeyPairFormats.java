@@ -42,6 +42,7 @@ public final class KeyPairFormats {
   public static final KeyPairFormat EC_P256 = ec("1.2.840.10045.3.1.7");
   public static final KeyPairFormat EC_P384 = ec("1.3.132.0.34");
   public static final KeyPairFormat EC_P521 = ec("1.3.132.0.35");
+  public static final KeyPairFormat EC_SECP256K1 = ec("1.3.132.0.10");
 
   public static final KeyPairFormat ED25519 =
       new KeyPairFormat(

@@ -10,6 +10,7 @@ import java.util.function.Supplier;
 import org.bouncycastle.crypto.AsymmetricBlockCipher;
 import org.bouncycastle.crypto.CipherParameters;
 import org.bouncycastle.crypto.Digest;
+import org.bouncycastle.crypto.digests.SHA224Digest;
 import org.bouncycastle.crypto.digests.SHA256Digest;
 import org.bouncycastle.crypto.digests.SHA384Digest;
 import org.bouncycastle.crypto.digests.SHA512Digest;
@@ -24,6 +25,7 @@ import org.bouncycastle.crypto.signers.PSSSigner;
  * JDK cannot encode. The salt is as long as the digest. What RSA itself computes is the JDK's part.
  */
 public final class PssEncoding {
+  public static final PssEncoding SHA_224 = new PssEncoding(SHA224Digest::new);
   public static final PssEncoding SHA_256 = new PssEncoding(SHA256Digest::new);
   public static final PssEncoding SHA_384 = new PssEncoding(SHA384Digest::new);
   public static final PssEncoding SHA_512 = new PssEncoding(SHA512Digest::new);

@@ -3,6 +3,7 @@ package io.quorumkeep.node.domain.find;
 
 import io.quorumkeep.node.domain.ResourceId;
 import io.quorumkeep.node.domain.key.Key;
+import io.quorumkeep.node.domain.key.KeyAlgorithm;
 import java.util.List;
 
 /** Which keys of a namespace are asked for: those that all its terms match. */
@@ -51,6 +52,15 @@ public final class KeyFilter {
       }
     }
     return true;
+  }
+
+  /** The algorithms that the filter names. */
+  public List<KeyAlgorithm> algorithms() {
+    return terms.stream()
+        .map(term -> term instanceof FilterTerm.Not not ? not.term() : term)
+        .filter(FilterTerm.OfAlgorithm.class::isInstance)
+        .map(term -> ((FilterTerm.OfAlgorithm) term).algorithm())
+        .toList();
   }
 
   /** What the ids of all keys that match begin with; empty if that is not known. */

@@ -145,17 +145,22 @@ public record NamespacePolicy(
   /**
    * Why a key may not sign with PKCS#1 v1.5, or null if it may. Only a list of algorithms forbids.
    */
-  public @Nullable Rejection pkcs1Refusal(KeyAlgorithm algorithm) {
+  public @Nullable Rejection pkcs1Refusal(String namespace, KeyAlgorithm algorithm) {
     KeyAlgorithm legacy = algorithm.withPkcs1();
-    return legacy == null || algorithms.isEmpty() || allows(legacy) ? null : refusal(legacy);
+    return legacy == null || algorithms.isEmpty() || allows(legacy)
+        ? null
+        : refusal(namespace, legacy);
   }
 
-  /** Why there can be no new key of this algorithm, or null if there can. */
-  public @Nullable Rejection refusal(KeyAlgorithm algorithm) {
+  /**
+   * Why there can be no new key of this algorithm, or null if there can. The words are only for the
+   * caller: the state and the audit record keep just the reason.
+   */
+  public @Nullable Rejection refusal(String namespace, KeyAlgorithm algorithm) {
     if (!allows(algorithm)) {
       return new Rejection(
           RejectionReason.ALGORITHM_FORBIDDEN,
-          "the namespace policy does not allow " + algorithm + " keys");
+          "the namespace policy does not allow " + algorithm + advice(namespace, algorithm));
     }
     int strength = algorithm.strengthBits();
     return strength >= minimumStrengthBits
@@ -166,6 +171,11 @@ public record NamespacePolicy(
                 + " has a strength of "
                 + strength
                 + " bits, but the namespace requires "
-                + minimumStrengthBits);
+                + minimumStrengthBits
+                + advice(namespace, algorithm));
+  }
+
+  private static String advice(String namespace, KeyAlgorithm algorithm) {
+    return "; to allow it, run: quorumkeep namespace policy allow " + namespace + " " + algorithm;
   }
 }

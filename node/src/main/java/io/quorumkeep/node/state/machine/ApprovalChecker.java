@@ -53,7 +53,8 @@ final class ApprovalChecker {
   /** Whether the policies of its namespace let a key command go on to be decided. */
   ApprovalStatus clear(KeyCommand command, Permission permission, Principal principal) {
     if (command instanceof KeyCommand.Create create) {
-      Rejection weak = state.policy(create.name().namespace()).refusal(create.algorithm());
+      String namespace = create.name().namespace();
+      Rejection weak = state.policy(namespace).refusal(namespace, create.algorithm());
       return weak == null ? ApprovalStatus.Cleared.FREE : new ApprovalStatus.Refused(weak);
     }
     GuardedOperation operation = GuardedOperation.ofNumber(permission.number());

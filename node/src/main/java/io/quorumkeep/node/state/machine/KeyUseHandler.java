@@ -250,7 +250,10 @@ final class KeyUseHandler {
   private @Nullable Rejection variantRejection(KeyUseVariant variant, Key key) {
     return switch (variant) {
       case PLAIN, HEADERLESS -> null;
-      case PKCS1 -> state.policy(key.name().namespace()).pkcs1Refusal(key.algorithm());
+      case PKCS1 ->
+          state
+              .policy(key.name().namespace())
+              .pkcs1Refusal(key.name().namespace(), key.algorithm());
       case MAC_SECRET -> key.usages().has(KeyTrait.MAC_SECRET) ? null : NO_MAC_SECRET;
     };
   }

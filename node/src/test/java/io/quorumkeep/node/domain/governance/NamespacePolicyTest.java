@@ -38,7 +38,7 @@ class NamespacePolicyTest {
   @Test
   void givenNoPolicy_whenKeysAreMade_thenOnlyWeakAndLegacyOnesAreRefused() {
     for (KeyAlgorithm algorithm : KeyAlgorithm.values()) {
-      Rejection refusal = DEFAULT.refusal(algorithm);
+      Rejection refusal = DEFAULT.refusal("pay", algorithm);
       if (algorithm.isLegacy()) {
         assertThat(refusal)
             .extracting(Rejection::reason)
@@ -51,7 +51,7 @@ class NamespacePolicyTest {
             .isEqualTo(RejectionReason.STRENGTH_TOO_LOW);
       }
     }
-    assertThat(policy(List.of(), 112, Map.of()).refusal(KeyAlgorithm.RSA_2048)).isNull();
+    assertThat(policy(List.of(), 112, Map.of()).refusal("pay", KeyAlgorithm.RSA_2048)).isNull();
   }
 
   static Stream<Arguments> lowering() {
@@ -93,20 +93,21 @@ class NamespacePolicyTest {
   void givenAlgorithmList_whenKeyIsMade_thenOnlyThoseInIt() {
     NamespacePolicy policy = policy(List.of(AES_256), 128, Map.of());
 
-    assertThat(policy.refusal(AES_256)).isNull();
-    assertThat(reason(policy.refusal(AES_128))).isEqualTo(RejectionReason.ALGORITHM_FORBIDDEN);
+    assertThat(policy.refusal("pay", AES_256)).isNull();
+    assertThat(reason(policy.refusal("pay", AES_128)))
+        .isEqualTo(RejectionReason.ALGORITHM_FORBIDDEN);
   }
 
   @Test
   void givenMinimumStrength_whenWeakerKeyIsMade_thenRefused() {
     NamespacePolicy policy = policy(List.of(), 129, Map.of());
 
-    assertThat(policy.refusal(AES_256)).isNull();
-    assertThat(policy.refusal(AES_128))
+    assertThat(policy.refusal("pay", AES_256)).isNull();
+    assertThat(policy.refusal("pay", AES_128))
         .isEqualTo(
             new Rejection(
                 RejectionReason.STRENGTH_TOO_LOW,
-                "AES_128 has a strength of 128 bits, but the namespace requires 129"));
+                "AES_128 has a strength of 128 bits, but the namespace requires 129; to allow it, run: quorumkeep namespace policy allow pay AES_128"));
   }
 
   private static @Nullable RejectionReason reason(@Nullable Rejection rejection) {

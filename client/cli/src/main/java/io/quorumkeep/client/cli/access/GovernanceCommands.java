@@ -60,7 +60,8 @@ public final class GovernanceCommands {
             .guardedAs("set-namespace-policy")
             .field("--reason", CommonHelp.WHY)
             .flag("--dry-run", "", "Show the resulting policy without setting it.")
-            .does(GovernanceCommands::setPolicy));
+            .does(GovernanceCommands::setPolicy),
+        AllowKeyTypesCommand.command());
   }
 
   public static List<CliCommand> ofProposals() {

@@ -26,14 +26,14 @@ import java.util.Map;
 import java.util.UUID;
 import java.util.stream.Collectors;
 
-/** Finds the caller's open proposal for a step, and creates one only if there is none. */
-final class Proposals {
+/** Finds the caller's open proposal for a change, and creates one only if there is none. */
+public final class Proposals {
   private static final int MAX_REASON_LENGTH = 256;
 
   private final QuorumkeepAdmin admin;
   private final Map<String, Proposal> openByPrefix = new HashMap<>();
 
-  Proposals(QuorumkeepAdmin admin) {
+  public Proposals(QuorumkeepAdmin admin) {
     this.admin = admin;
     String caller = admin.getCaller(GetCallerRequest.getDefaultInstance()).getPrincipal();
     // In this order, a proposal that is approved between the two calls is not missed.
@@ -54,26 +54,38 @@ final class Proposals {
   }
 
   Proposal findOrCreate(ResourceChange change, String reason) {
+    ResourceKind kind = change.ref().kind();
+    String content =
+        change.ref() + " " + kind.values(change.before()) + kind.values(change.after());
+    return findOrCreateNamed(
+        prefix("apply", content.getBytes(StandardCharsets.UTF_8)),
+        action(change),
+        reason.isEmpty() ? summary(change) : reason);
+  }
+
+  /** For an action that describes the whole change. The proposal's name starts with the command. */
+  public Proposal findOrCreate(String command, GuardedAction action, String reason) {
+    return findOrCreateNamed(prefix(command, action.toByteArray()), action, reason);
+  }
+
+  private Proposal findOrCreateNamed(String namePrefix, GuardedAction action, String reason) {
     return openByPrefix.computeIfAbsent(
-        prefix(change),
+        namePrefix,
         prefix ->
             admin
                 .createProposal(
                     CreateProposalRequest.newBuilder()
                         .setProposalId(prefix + UUID.randomUUID().toString().substring(0, 8))
-                        .setAction(action(change))
-                        .setReason(reason.isEmpty() ? summary(change) : reason)
+                        .setAction(action)
+                        .setReason(reason)
                         .build())
                 .getProposal());
   }
 
   /** Identifies the exact change, so that an approval is not used for a later edit of the file. */
-  private static String prefix(ResourceChange change) {
-    ResourceKind kind = change.ref().kind();
-    String content =
-        change.ref() + " " + kind.values(change.before()) + kind.values(change.after());
-    byte[] hash = Hashing.newSha256().digest(content.getBytes(StandardCharsets.UTF_8));
-    return "apply-" + HexFormat.of().formatHex(hash, 0, 8) + "-";
+  private static String prefix(String command, byte[] change) {
+    byte[] hash = Hashing.newSha256().digest(change);
+    return command + "-" + HexFormat.of().formatHex(hash, 0, 8) + "-";
   }
 
   /** Tells the approver what replaces a grant, because the action only names its revocation. */
@@ -82,6 +94,11 @@ final class Proposals {
     if (change.after() instanceof CreateGrantRequest grant) {
       text += " to " + ResourceKind.GRANT.values(grant);
     }
+    return abridged(text);
+  }
+
+  /** A text that fits into the reason of a request. */
+  public static String abridged(String text) {
     return text.length() <= MAX_REASON_LENGTH
         ? text
         : text.substring(0, MAX_REASON_LENGTH - 1) + "…";

@@ -90,21 +90,27 @@ public final class CliCommand {
 
   /** Has to be given, in this order. */
   public CliCommand argument(String label, String text) {
-    return argument(label, text, /* required= */ true);
+    return argument(label, text, "1");
   }
 
   /** May follow the arguments that have to be given. If it does not, it is empty. */
   public CliCommand optionalArgument(String label, String text) {
-    return argument(label, text, /* required= */ false);
+    return argument(label, text, "0..1");
   }
 
-  private CliCommand argument(String label, String text, boolean required) {
+  /** The last argument, which has one or more values. */
+  public CliCommand arguments(String label, String text) {
+    return argument(label, text, "1..*");
+  }
+
+  private CliCommand argument(String label, String text, String arity) {
+    boolean repeats = arity.endsWith("*");
     arguments.add(
         PositionalParamSpec.builder()
-            .index(Integer.toString(arguments.size()))
-            .arity(required ? "1" : "0..1")
-            .required(required)
-            .type(String.class)
+            .index(arguments.size() + (repeats ? "..*" : ""))
+            .arity(arity)
+            .required(arity.startsWith("1"))
+            .type(repeats ? String[].class : String.class)
             .paramLabel(label)
             .description(text)
             .build());

@@ -138,6 +138,11 @@ public final class CommandContext implements AutoCloseable {
     return given.matchedPositionalValue(index, "");
   }
 
+  /** The values of a last argument that repeats. */
+  public List<String> arguments(int index) {
+    return List.of(given.matchedPositionalValue(index, new String[0]));
+  }
+
   /** The full name of what the command is about. */
   public String subject() {
     return command.subject(argument(0));

@@ -123,8 +123,8 @@ enum ErrorHints {
       "TOO_MANY_PROPOSALS"),
   OTHER_APPROVERS("if it needs more approvals, ask other principals", "ALREADY_APPROVED"),
   POLICY(
-      "choose another --algorithm; 'quorumkeep namespace policy get NAMESPACE' shows what is"
-          + " allowed",
+      "'quorumkeep namespace policy get NAMESPACE' shows what is allowed, and 'policy allow' adds"
+          + " key types",
       "ALGORITHM_FORBIDDEN",
       "STRENGTH_TOO_LOW"),
   IMAGE(

@@ -17,7 +17,7 @@ public enum ExitCode {
   VERIFICATION_FAILED(
       7, "the audit trail, a proof, an escrow copy or a backup failed verification"),
   DIFFERENT(8, "diff found differences"),
-  APPROVAL_PENDING(9, "apply left changes that wait for approval"),
+  APPROVAL_PENDING(9, "changes wait for approval"),
   INTERRUPTED(130, "interrupted");
 
   private final int number;

@@ -15,11 +15,13 @@ import io.quorumkeep.v1.ApproveProposalRequest;
 import io.quorumkeep.v1.ApproveProposalResponse;
 import io.quorumkeep.v1.CreateProposalRequest;
 import io.quorumkeep.v1.CreateProposalResponse;
+import io.quorumkeep.v1.GetCallerResponse;
 import io.quorumkeep.v1.GetNamespacePolicyResponse;
 import io.quorumkeep.v1.GetProposalResponse;
 import io.quorumkeep.v1.GuardedAction;
 import io.quorumkeep.v1.GuardedOperation;
 import io.quorumkeep.v1.KeyAlgorithm;
+import io.quorumkeep.v1.ListProposalsResponse;
 import io.quorumkeep.v1.NamespacePolicy;
 import io.quorumkeep.v1.Proposal;
 import io.quorumkeep.v1.ProposalState;
@@ -176,6 +178,45 @@ class GovernanceCommandTest {
   }
 
   @Test
+  void givenForbiddenType_whenAllowedTwice_thenTheSecondRunUsesTheApprovedProposal() {
+    answerForAllow();
+
+    assertThat(cli.run("namespace", "policy", "allow", "pay", "rsa-2048", "ED25519")).isEqualTo(9);
+
+    assertThat(cli.err()).contains("quorumkeep proposal approve lower-it\n");
+    assertThat(cluster.requests(SetNamespacePolicyRequest.class)).isEmpty();
+    CreateProposalRequest proposed = cluster.requests(CreateProposalRequest.class).get(0);
+    Proposal found =
+        approved().toBuilder().setName("proposals/" + proposed.getProposalId()).build();
+    answer("ListProposals", ListProposalsResponse.newBuilder().addProposals(found).build());
+
+    assertThat(cli.run("namespace", "policy", "allow", "pay", "ED25519", "RSA_2048")).isZero();
+
+    assertThat(cluster.requests(CreateProposalRequest.class)).hasSize(1);
+    SetNamespacePolicyRequest set = cluster.requests(SetNamespacePolicyRequest.class).get(0);
+    assertThat(set.getProposal()).isEqualTo(found.getName());
+    assertThat(set.getPolicy()).isEqualTo(proposed.getAction().getPolicy());
+  }
+
+  @Test
+  void givenWait_whenTheProposalIsApproved_thenThePolicyIsSet() {
+    answerForAllow();
+    answer("GetProposal", GetProposalResponse.newBuilder().setProposal(approved()).build());
+
+    assertThat(cli.run("namespace", "policy", "allow", "pay", "RSA_2048", "--wait")).isZero();
+
+    assertThat(cluster.requests(SetNamespacePolicyRequest.class))
+        .extracting(SetNamespacePolicyRequest::getProposal)
+        .containsExactly("proposals/lower-it");
+  }
+
+  private void answerForAllow() {
+    answer(
+        "GetCaller", GetCallerResponse.newBuilder().setPrincipal(proposal().getProposer()).build());
+    answer("ListProposals", ListProposalsResponse.getDefaultInstance());
+  }
+
+  @Test
   void givenOwnProposal_whenApproved_thenAnotherPrincipalIsAskedFor() {
     cluster
         .node(0)
@@ -196,6 +237,8 @@ class GovernanceCommandTest {
         "namespace policy set pay",
         "namespace policy set pay --approvals rotate-key=2 --proposal p",
         "namespace policy set pay --algorithms rot13",
+        "namespace policy allow pay",
+        "namespace policy allow pay rot13",
         "proposal",
         "proposal create rotate-key pay/card",
         "proposal create destroy-key pay",

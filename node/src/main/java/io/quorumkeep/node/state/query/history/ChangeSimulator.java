@@ -134,7 +134,7 @@ public final class ChangeSimulator {
             || realGrants.allow(caller, Permission.GET_NAMESPACE_POLICY, scope(name.namespace()));
     Rejection forbidden =
         seesPolicy && command instanceof KeyCommand.Create create
-            ? policy(name.namespace()).refusal(create.algorithm())
+            ? policy(name.namespace()).refusal(name.namespace(), create.algorithm())
             : null;
     if (forbidden != null) {
       return Outcome.rejected(forbidden);

@@ -18,6 +18,7 @@ record SignatureOptions(
   static final String HASH = "hash_algorithm";
   private static final String USUAL_HASH = "sha2-256";
   private static final int USUAL_HASH_BITS = 256;
+  private static final List<String> CURVES = List.of("P256", "P384", "P521", "SECP256K1");
 
   /** These have no hash to choose, so they fit only if the caller has left it as it is. */
   private static final List<String> OF_MESSAGES =
@@ -42,6 +43,7 @@ record SignatureOptions(
                 ? VaultParameters.merge(older, HASH, newer.text(), USUAL_HASH)
                 : older,
             USUAL_HASH,
+            "sha2-224",
             "sha2-384",
             "sha2-512");
     int bits = Integer.parseInt(hash.substring("sha2-".length()));
@@ -60,7 +62,7 @@ record SignatureOptions(
   List<String> signatureSchemes() {
     List<String> schemes = new ArrayList<>();
     schemes.add((isPkcs1 ? "RSA-PKCS1-SHA-" : "RSA-PSS-SHA-") + hashBits);
-    schemes.add("ECDSA-P" + (hashBits == 512 ? 521 : hashBits) + "-SHA-" + hashBits);
+    CURVES.forEach(curve -> schemes.add("ECDSA-" + curve + "-SHA-" + hashBits));
     if (hashBits == USUAL_HASH_BITS) {
       schemes.addAll(OF_MESSAGES);
     }

@@ -32,10 +32,12 @@ record TransitKeyType(String name, KeyAlgorithm algorithm, Family family, int by
           type("hmac", "HMAC_SHA256", Family.HMAC, 32),
           type("hmac", "HMAC_SHA384", Family.HMAC, 48),
           type("hmac", "HMAC_SHA512", Family.HMAC, 64),
+          type("hmac", "HMAC_SHA224", Family.HMAC, 28),
           type("ed25519", "ED25519", Family.OTHER_PAIR, 0),
           type("ecdsa-p256", "EC_P256", Family.ECDSA, 32),
           type("ecdsa-p384", "EC_P384", Family.ECDSA, 48),
           type("ecdsa-p521", "EC_P521", Family.ECDSA, 66),
+          type("ecdsa-secp256k1", "EC_SECP256K1", Family.ECDSA, 32),
           type("rsa-2048", "RSA_2048", Family.OTHER_PAIR, 0),
           type("rsa-3072", "RSA_3072", Family.OTHER_PAIR, 0),
           type("rsa-4096", "RSA_4096", Family.OTHER_PAIR, 0),
@@ -70,7 +72,7 @@ record TransitKeyType(String name, KeyAlgorithm algorithm, Family family, int by
         .filter(each -> each.name.equals(name))
         .filter(each -> asked == 0 || (each.family == Family.HMAC && each.bytes == asked))
         .findFirst()
-        .orElseThrow(() -> size.refusal("is only for the type hmac, and must be 32, 48 or 64"));
+        .orElseThrow(() -> size.refusal("is only for the type hmac, and must be 28, 32, 48 or 64"));
   }
 
   boolean isPair() {
