@@ -134,6 +134,11 @@ public final class ApiGateway {
     return OperationRegistry.all().isRemembered(request);
   }
 
+  /** The feature level that is in force on this node. */
+  public int featureLevel() {
+    return api.featureLevel();
+  }
+
   private CompletableFuture<? extends Message> send(
       OperationDispatcher.Caller caller, Message request) {
     if (request instanceof ComputeRequest many) {

@@ -34,6 +34,11 @@ final class KeyFieldMeaning {
       case "compromise_time" -> "When it was compromised, if it was.";
       case "waiting_version" ->
           "The newest version, while it waits to be [off-site](../operations/offsite.md).";
+      case "traits" -> "Its [traits](../guides/crypto.md#key-traits). Set when the key is created.";
+      case "version_limits" ->
+          "[Which versions](../guides/crypto.md#version-limits) may protect and process.";
+      case "compact_ciphertexts" ->
+          "Whether the Vault API [omits the header](../guides/crypto.md#ciphertexts-without-a-header).";
       default -> throw new AssertionError("say what " + field + " means");
     };
   }

@@ -236,6 +236,8 @@ final class KeyStatesDocument {
         plain.budget().equals(UsageBudget.SAFE)
             ? UsageBudget.MAX_OPERATIONS + " operations, also the maximum; no limit for bytes"
             : "some");
+    ofCreation.put("version_limits", "only the current version protects, and all process");
+    ofCreation.put("compact_ciphertexts", Boolean.toString(plain.compactCiphertexts()));
     ofCreation.put("scheduled_activation_time", "none; only while the key is `PRE_ACTIVE`");
     StringBuilder table =
         new StringBuilder("| field | meaning | can be changed | default and limits |\n" + line(4));

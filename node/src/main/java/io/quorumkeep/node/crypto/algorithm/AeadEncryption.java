@@ -54,7 +54,9 @@ record AeadEncryption(
   /** Encrypts a message that this thread may have just encrypted with the same key and nonce. */
   byte[] encryptAgain(SecretBytes key, byte[] nonce, byte[] associatedData, byte[] plaintext) {
     // SunJCE refuses the key and nonce of its last encryption, so another one comes in between.
-    var unused = sealer.seal(new byte[key.length()], nonce, new byte[0], new byte[0]);
+    byte[] other = nonce.clone();
+    other[nonceBytes - 1] ^= 1;
+    var unused = sealer.seal(new byte[key.length()], other, new byte[0], new byte[0]);
     return seal(key, nonce, associatedData, plaintext);
   }
 

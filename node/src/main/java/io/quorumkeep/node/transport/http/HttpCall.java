@@ -129,6 +129,11 @@ public final class HttpCall {
     return peer.caller();
   }
 
+  /** As this node knows it. */
+  public int featureLevel() {
+    return deps.gateway().featureLevel();
+  }
+
   /** The id under which the audit trail has this call: see {@link #ask}. */
   public RequestId requestId() {
     return requestId;

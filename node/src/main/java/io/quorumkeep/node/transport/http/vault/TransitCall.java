@@ -5,6 +5,8 @@ import com.google.protobuf.Message;
 import io.quorumkeep.http.JsonValue;
 import io.quorumkeep.node.api.auth.CallerIdentity;
 import io.quorumkeep.node.transport.http.HttpCall;
+import io.quorumkeep.v1.GetKeyRequest;
+import io.quorumkeep.v1.GetKeyResponse;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 
@@ -22,6 +24,22 @@ record TransitCall(HttpCall http, CallerIdentity who, String mount, String keyId
   /** The name of a key of this mount. The gateway checks it. */
   String keyName(String key) {
     return namespace() + "/keys/" + key;
+  }
+
+  /** The name of the key in the path. */
+  String keyName() {
+    return keyName(keyId);
+  }
+
+  String versionName(int number) {
+    return keyName() + "/versions/" + number;
+  }
+
+  /** Reads the key in the path with a version; 0 stands for the current one. */
+  CompletableFuture<GetKeyResponse> getKey(int version) {
+    return ask(
+        GetKeyRequest.newBuilder().setName(version == 0 ? keyName() : versionName(version)).build(),
+        (GetKeyResponse found) -> found);
   }
 
   /** Refuses a body or an item that names another key than the path. */

@@ -34,7 +34,9 @@ final class TransitEncryptionEndpoints {
 
   private static final TransitOperation ENCRYPT =
       new TransitOperation(
-          Set.of(VERSION, PADDING, "type"), Set.of("plaintext", CONTEXT, ASSOCIATED, VERSION), 400);
+          Set.of(VERSION, PADDING, "type", TransitKeyEndpoints.CONVERGENT),
+          Set.of("plaintext", CONTEXT, ASSOCIATED, VERSION),
+          400);
 
   private static final TransitOperation DECRYPT =
       new TransitOperation(
@@ -46,9 +48,36 @@ final class TransitEncryptionEndpoints {
 
   private TransitEncryptionEndpoints() {}
 
+  /** Creates the key if it is missing and the caller may create it. */
   static CompletableFuture<HttpApiResponse> encrypt(TransitCall call, String key) {
+    return VaultResponses.recover(
+        encryptOnce(call, key),
+        Set.of(VaultResponses.KEY_NOT_FOUND),
+        () -> create(call).thenCompose(done -> encryptOnce(call, key)));
+  }
+
+  /** As in Vault, the key is derived if the first item has a context. */
+  private static CompletableFuture<Boolean> create(TransitCall call) {
+    JsonValue body = call.body();
+    TransitKeyType type = TransitKeyType.read(body.get("type"), body.get("key_size"));
+    if (type.isPair()) {
+      throw body.get("type")
+          .refusal(
+              "must be a cipher to create the key: use \"quorumkeep key create\" for RSA encryption");
+    }
+    JsonValue batch = body.get("batch_input");
+    boolean isDerived = !context(batch.isPresent() ? batch.list().get(0) : body).isEmpty();
+    // Another caller may have been faster. One who may not create is told that there is no key.
+    return VaultResponses.recover(
+        call.ask(TransitKeyEndpoints.request(call, type, isDerived).build(), answer -> true),
+        Set.of(VaultResponses.KEY_EXISTS, "PERMISSION_DENIED"),
+        () -> CompletableFuture.completedFuture(false));
+  }
+
+  private static CompletableFuture<HttpApiResponse> encryptOnce(TransitCall call, String key) {
     requireOaep(call);
     int usual = VaultParameters.version(call.body(), 0);
+    boolean isConvergent = call.body().get(TransitKeyEndpoints.CONVERGENT).flag(false);
     List<String> schemes = schemesOf(call.body().get("type"));
     return ENCRYPT.answer(
         call,
@@ -57,8 +86,11 @@ final class TransitEncryptionEndpoints {
               EncryptRequest.newBuilder()
                   .setKeyVersion(VaultParameters.version(item, usual))
                   .addAllSchemes(schemes)
+                  .setAllowCompact(true)
+                  .setDeterministic(isConvergent)
                   .setName(call.keyName(key))
                   .setAssociatedData(associatedData(item))
+                  .setContext(context(item))
                   .setPlaintext(VaultParameters.bytes(item.get("plaintext")))
                   .build(),
               EncryptResponse.class,
@@ -67,7 +99,7 @@ final class TransitEncryptionEndpoints {
   }
 
   /**
-   * In Vault, "type" is the kind of key to create if there is none. Here the key must exist, and
+   * In Vault, "type" is the kind of key to create if there is none. Here a key that exists must
    * have that cipher. Generated clients send the default with every key, so it says nothing.
    */
   private static List<String> schemesOf(JsonValue type) {
@@ -101,6 +133,7 @@ final class TransitEncryptionEndpoints {
                   .setName(given.versionOf(call.keyName(key)))
                   .setCiphertext(given.bytes())
                   .setAssociatedData(associatedData(item))
+                  .setContext(context(item))
                   .build(),
               DecryptResponse.class,
               answer -> out -> out.base64("plaintext", answer.getPlaintext()));
@@ -126,6 +159,9 @@ final class TransitEncryptionEndpoints {
                   .setCiphertext(given.bytes())
                   .setAssociatedData(associatedData)
                   .setNewAssociatedData(associatedData)
+                  .setContext(context(item))
+                  .setNewContext(context(item))
+                  .setAllowCompact(true)
                   .build(),
               ReEncryptResponse.class,
               answer -> ciphertext(answer.getName(), answer.getCiphertext()));
@@ -147,6 +183,8 @@ final class TransitEncryptionEndpoints {
             .setName(call.keyName(key))
             .setLength(bits / Byte.SIZE)
             .setAssociatedData(associatedData(body))
+            .setContext(context(body))
+            .setAllowCompact(true)
             .setWithoutPlaintext(!isShown)
             .build(),
         (GenerateDataKeyResponse answer) -> {
@@ -192,17 +230,12 @@ final class TransitEncryptionEndpoints {
     Arrays.fill(digits, (byte) 0);
   }
 
-  /**
-   * Vault derives a key from a context, so that a ciphertext opens only with the same one.
-   * Associated data has that effect too.
-   */
+  static ByteString context(JsonValue item) {
+    return item.get(CONTEXT).base64(Base64Form.STANDARD_LINES);
+  }
+
   private static ByteString associatedData(JsonValue item) {
-    ByteString context = item.get(CONTEXT).base64(Base64Form.STANDARD_LINES);
-    ByteString associated = item.get(ASSOCIATED).base64(Base64Form.STANDARD_LINES);
-    if (!context.isEmpty() && !associated.isEmpty()) {
-      throw item.get(CONTEXT).refusal("counts as associated data here: give only one of the two");
-    }
-    return context.isEmpty() ? associated : context;
+    return item.get(ASSOCIATED).base64(Base64Form.STANDARD_LINES);
   }
 
   private static void requireOaep(TransitCall call) {

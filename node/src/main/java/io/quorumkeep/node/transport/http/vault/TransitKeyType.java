@@ -1,9 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorumkeep.node.transport.http.vault;
 
+import com.google.protobuf.ByteString;
 import io.quorumkeep.http.JsonValue;
 import io.quorumkeep.v1.KeyAlgorithm;
 import io.quorumkeep.v1.KeyUsage;
+import java.util.Base64;
 import java.util.List;
 import java.util.Locale;
 
@@ -45,6 +47,7 @@ record TransitKeyType(String name, KeyAlgorithm algorithm, Family family, int by
           type("rsa-3072", "RSA_3072_PKCS1", Family.OTHER_PAIR, 0),
           type("rsa-4096", "RSA_4096_PKCS1", Family.OTHER_PAIR, 0));
 
+  private static final int ED25519_BYTES = 32;
   private static final String PREFIX = "KEY_ALGORITHM_";
 
   private static TransitKeyType type(String name, String kind, Family family, int bytes) {
@@ -73,6 +76,16 @@ record TransitKeyType(String name, KeyAlgorithm algorithm, Family family, int by
         .filter(each -> asked == 0 || (each.family == Family.HMAC && each.bytes == asked))
         .findFirst()
         .orElseThrow(() -> size.refusal("is only for the type hmac, and must be 28, 32, 48 or 64"));
+  }
+
+  /** Vault gives the bare key of Ed25519, and PEM for all others. */
+  String publicKey(ByteString der) {
+    if (algorithm == KeyAlgorithm.KEY_ALGORITHM_ED25519) {
+      return Base64.getEncoder()
+          .encodeToString(der.substring(der.size() - ED25519_BYTES).toByteArray());
+    }
+    String lines = Base64.getMimeEncoder(64, new byte[] {'\n'}).encodeToString(der.toByteArray());
+    return "-----BEGIN PUBLIC KEY-----\n" + lines + "\n-----END PUBLIC KEY-----\n";
   }
 
   boolean isPair() {

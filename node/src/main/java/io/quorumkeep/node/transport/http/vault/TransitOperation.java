@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
  * @param failure the code of a batch in which an item failed; Vault has 200 for some operations
  */
 record TransitOperation(Set<String> options, Set<String> fields, int failure) {
-  private static final int MAX_ITEMS = 256;
+  private static final int MAX_ITEMS = 1_000;
   private static final String BATCH = "batch_input";
   private static final String PARTIAL = "partial_failure_response_code";
   private static final String REFERENCE = "reference";

@@ -24,6 +24,7 @@ import java.util.stream.Stream;
 /** The paths sign, hmac and verify of a mount. */
 final class TransitSigningEndpoints {
   private static final String INPUT = "input";
+  private static final String CONTEXT = "context";
   private static final String VERSION = "key_version";
   private static final Set<String> OPTIONS =
       Set.of(
@@ -36,12 +37,12 @@ final class TransitSigningEndpoints {
   private static final TransitOperation SIGN =
       new TransitOperation(
           Stream.concat(OPTIONS.stream(), Stream.of(VERSION)).collect(Collectors.toSet()),
-          Set.of(INPUT),
+          Set.of(INPUT, CONTEXT),
           200);
   private static final TransitOperation HMAC =
       new TransitOperation(Set.of(SignatureOptions.HASH, "algorithm", VERSION), Set.of(INPUT), 200);
   private static final TransitOperation VERIFY =
-      new TransitOperation(OPTIONS, Set.of(INPUT, "signature", "hmac", VERSION), 200);
+      new TransitOperation(OPTIONS, Set.of(INPUT, CONTEXT, "signature", "hmac", VERSION), 200);
 
   private final TransitCall call;
   private final String keyName;
@@ -85,6 +86,7 @@ final class TransitSigningEndpoints {
         SignRequest.newBuilder()
             .setName(keyName)
             .setKeyVersion(version)
+            .setContext(TransitEncryptionEndpoints.context(item))
             .addAllSchemes(options.signatureSchemes());
     ByteString input = input(item);
     return TransitItem.of(
@@ -134,13 +136,14 @@ final class TransitSigningEndpoints {
             .setName(given.versionOf(keyName))
             .addAllSchemes(options.signatureSchemes())
             .setAnySaltLength(options.isAnySalt())
+            .setContext(TransitEncryptionEndpoints.context(item))
             .setSignature(width == 0 ? given.bytes() : JwsSignatures.toDer(given.bytes(), width));
     ByteString input = input(item);
     return (options.isPrehashed() ? request.setDigest(input) : request.setMessage(input)).build();
   }
 
   private VerifyMacRequest ofMac(JsonValue item) {
-    requireNoSignatureOptions();
+    requireNoSignatureOptions(item);
     VersionedBytes given = VersionedBytes.read(item.get("hmac")).of(item);
     return VerifyMacRequest.newBuilder()
         .setName(given.versionOf(keyName))
@@ -150,10 +153,14 @@ final class TransitSigningEndpoints {
         .build();
   }
 
-  private void requireNoSignatureOptions() {
-    if (options.isPrehashed() || options.isPkcs1() || options.isJws()) {
+  private void requireNoSignatureOptions(JsonValue item) {
+    if (VaultParameters.isSet(item.get(CONTEXT))
+        || options.isPrehashed()
+        || options.isPkcs1()
+        || options.isJws()) {
       throw HttpRefusal.invalid(
-          "", "prehashed, signature_algorithm and marshaling_algorithm are only for signatures");
+          "",
+          "context, prehashed, signature_algorithm and marshaling_algorithm are only for signatures");
     }
   }
 

@@ -12,14 +12,12 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiFunction;
 import java.util.function.BooleanSupplier;
-import java.util.function.Supplier;
 
 /** Routes a request by its Vault path, and authenticates the caller. */
 public final class VaultAdapter implements ProtocolAdapter {
   static final String TOKEN = "X-Vault-Token";
   private static final String ROOT = "/v1/";
   private static final int MAX_SEGMENTS = 48;
-  private static final Set<String> TRUE = Set.of("true", "True", "TRUE", "t", "T", "1");
 
   /** Each would change the response. */
   private static final List<String> UNSUPPORTED_HEADERS =
@@ -85,7 +83,9 @@ public final class VaultAdapter implements ProtocolAdapter {
       case "sys" -> system(call, String.join("/", path.subList(1, path.size())));
       case "auth" -> auth(call, path);
       default ->
-          tokens.caller(call).thenCompose(who -> transit(call, who, MountPath.resolve(path)));
+          tokens
+              .caller(call)
+              .thenCompose(who -> TransitRoutes.answer(call, who, MountPath.resolve(path)));
     };
   }
 
@@ -142,85 +142,21 @@ public final class VaultAdapter implements ProtocolAdapter {
     return tokens.caller(call).thenCompose(who -> self.apply(call, who));
   }
 
-  private static CompletableFuture<HttpApiResponse> transit(
-      HttpCall http, CallerIdentity who, List<String> path) {
-    String first = path.size() > 2 ? path.get(2) : "";
-    String second = path.size() > 3 ? path.get(3) : "";
-    // The operation, and how many segments follow it.
-    String shape = path.get(1) + "/" + (path.size() - 2);
-    String key =
-        switch (path.get(1)) {
-          case "datakey" -> second;
-          case "random" -> "";
-          default -> first;
-        };
-    TransitCall call = new TransitCall(http, who, path.get(0), key, VaultParameters.of(http));
-    if (shape.equals("keys/0")) {
-      requireList(http);
-      return TransitKeyEndpoints.list(call);
-    }
-    if (shape.equals("keys/1") && http.verb().equals("GET")) {
-      requireNoOthers(call);
-      VaultParameters.requireOnly(call.body(), Set.of());
-      return TransitKeyDescription.read(call, first);
-    }
-    Supplier<CompletableFuture<HttpApiResponse>> write =
-        switch (shape) {
-          case "encrypt/1" -> () -> TransitEncryptionEndpoints.encrypt(call, first);
-          case "decrypt/1" -> () -> TransitEncryptionEndpoints.decrypt(call, first);
-          case "rewrap/1" -> () -> TransitEncryptionEndpoints.rewrap(call, first);
-          case "datakey/2" -> () -> TransitEncryptionEndpoints.dataKey(call, first, second);
-          case "random/0", "random/1", "random/2" ->
-              () -> TransitEncryptionEndpoints.random(call, first, second);
-          case "sign/1", "sign/2" -> () -> new TransitSigningEndpoints(call, first, second).sign();
-          case "verify/1", "verify/2" ->
-              () -> new TransitSigningEndpoints(call, first, second).verify();
-          case "hmac/1", "hmac/2" -> () -> new TransitSigningEndpoints(call, first, second).hmac();
-          case "keys/1" -> () -> TransitKeyEndpoints.create(call, first);
-          default -> {
-            if (!shape.equals("keys/2") || !second.equals("rotate")) {
-              throw HttpRefusal.unknownPath();
-            }
-            yield () -> TransitKeyEndpoints.rotate(call, first);
-          }
-        };
-    requireWrite(http);
-    requireNoOthers(call);
-    return write.get();
-  }
-
-  private static void requireNoOthers(TransitCall call) {
-    requireNoQuery(call.http());
-    call.requireOwnName(call.body());
-  }
-
-  private static void requireNoQuery(HttpCall call) {
+  static void requireNoQuery(HttpCall call) {
     if (!call.query().isEmpty()) {
       throw HttpRefusal.invalid("", "this path takes no query: put the parameters in the body");
     }
   }
 
-  private static void requireRead(HttpCall call) {
+  static void requireRead(HttpCall call) {
     if (!call.verb().equals("GET") && !call.verb().equals("HEAD")) {
       throw HttpRefusal.wrongVerb("GET, HEAD");
     }
   }
 
-  private static void requireWrite(HttpCall call) {
+  static void requireWrite(HttpCall call) {
     if (!call.verb().equals("POST") && !call.verb().equals("PUT")) {
       throw HttpRefusal.wrongVerb("POST, PUT");
-    }
-  }
-
-  private static void requireList(HttpCall call) {
-    if (!call.verb().equals("LIST") && !call.verb().equals("GET")) {
-      throw HttpRefusal.wrongVerb("LIST, GET");
-    }
-    if (!Set.of("list").containsAll(call.query().keySet())) {
-      throw HttpRefusal.invalid("", "lists are not paginated: omit all parameters but \"list\"");
-    }
-    if (!TRUE.containsAll(call.query().getOrDefault("list", List.of()))) {
-      throw HttpRefusal.invalid("list", "this path can only be listed: send list=true");
     }
   }
 }

@@ -8,6 +8,7 @@ import io.quorumkeep.text.Base64Form;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -20,6 +21,13 @@ final class VaultParameters {
   private static final Pattern PERIOD =
       Pattern.compile("(?:([0-9]{1,6})d)?(?:([0-9]{1,7})h)?(?:([0-9]{1,9})m)?(?:([0-9]{1,10})s?)?");
   private static final List<Integer> SECONDS_OF_UNITS = List.of(86_400, 3_600, 60, 1);
+
+  private static final Map<String, String> REFUSED =
+      Map.of(
+          "nonce",
+              "is not supported, because a nonce must never repeat: omit it, and use a convergent key for equal ciphertexts",
+          "allow_plaintext_backup",
+              "is not supported: omit it, and use \"quorumkeep backup\", which is encrypted");
 
   private VaultParameters() {}
 
@@ -50,7 +58,7 @@ final class VaultParameters {
               boolean isKnown =
                   known.contains(name) || knownToo.contains(name) || name.equals("name");
               if (!isKnown && isSet(value)) {
-                throw value.refusal("is not supported here: omit it");
+                throw value.refusal(REFUSED.getOrDefault(name, "is not supported here: omit it"));
               }
             });
   }

@@ -27,6 +27,7 @@ import java.util.function.Supplier;
 final class VaultResponses {
   static final String INPUT_REFUSED = "INPUT_REFUSED";
   static final String KEY_NOT_FOUND = "KEY_NOT_FOUND";
+  static final String KEY_EXISTS = "KEY_ALREADY_EXISTS";
   private static final String NO_ID = new RequestId(0, 0).toString();
   private static final byte[] ENVELOPE_START = ("{\"request_id\":\"" + NO_ID).getBytes(US_ASCII);
 
@@ -118,6 +119,15 @@ final class VaultResponses {
     return switch (reason(refusal.status())) {
       case INPUT_REFUSED -> "cipher: message authentication failed";
       case KEY_NOT_FOUND -> "encryption key not found";
+      case "KEY_NOT_DELETABLE" ->
+          "deletion is not allowed for this key: set deletion_allowed in its config first";
+      case "KEY_NOT_EXPORTABLE" ->
+          "private key material is not exportable: set exportable in the key's config first";
+      case "KEY_USAGE_FORBIDS" ->
+          !refusal.status().getMessage().contains("usages")
+              ? refusal.status().getMessage()
+              : refusal.status().getMessage()
+                  + "; a key has one purpose, so use another key, such as one from \"quorumkeep key create --usage\"";
       case "PATH_UNKNOWN" -> "unsupported path";
       default -> refusal.status().getMessage();
     };
@@ -126,6 +136,9 @@ final class VaultResponses {
   /** The reason for which the gateway refused; empty for every other failure. */
   static String reason(Throwable failure) {
     Throwable cause = CompletionExceptions.unwrap(failure);
+    if (cause instanceof HttpRefusal refusal) {
+      return reason(refusal.status());
+    }
     return cause instanceof ApiException refused ? reason(refused.status()) : "";
   }
 

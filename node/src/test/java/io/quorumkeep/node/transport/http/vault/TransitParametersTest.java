@@ -144,8 +144,8 @@ class TransitParametersTest {
           PUT | t/encrypt/aes | {'plaintext':'YQ==','batch_input':[{'plaintext':''}]} | "plaintext" is not
           PUT | t/decrypt/aes | {'ciphertext':'vault:v1:AAAA','key_version':2} | "key_version" differs
           PUT | t/decrypt/aes | {'ciphertext':'vault:v1:AAAA','plaintext':'YQ=='} | "plaintext" is not
-          PUT | t/datakey/wrapped/aes | {'key_version':2} | "key_version" must be 0 or 1
-          PUT | t/hmac/mac | {'input':'','key_version':2} | "key_version" must be 0 or 1
+          PUT | t/datakey/wrapped/aes | {'key_version':2} | no such version
+          PUT | t/hmac/mac | {'input':'','key_version':2} | no such version
           PUT | t/hmac/mac/sha2-256 | {'input':'','algorithm':'sha2-512'} | "algorithm" differs
           PUT | t/hmac/mac | {'input':'','hash_algorithm':'sha2-256','algorithm':'sha1'} | "algorithm" differs
           PUT | t/verify/mac | {'input':'','hmac':'vault:v1:AAAA','prehashed':true} | only for signatures

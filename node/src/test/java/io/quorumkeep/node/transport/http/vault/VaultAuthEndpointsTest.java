@@ -76,7 +76,7 @@ class VaultAuthEndpointsTest {
     VaultCaller holder = holder(login);
 
     assertThat(login.at("auth.lease_duration").number(0)).isEqualTo(3_600);
-    assertThat(holder.write("t/keys/k", "").code()).isEqualTo(204);
+    assertThat(holder.write("t/keys/k", "").code()).isEqualTo(200);
     VaultCaller.Reply self = holder.read("auth/token/lookup-self");
     assertThat(self.data("display_name")).isEqualTo(SingleNode.ADMIN.toString());
     assertThat(self.data("accessor")).isEqualTo(login.at("auth.accessor").text());

@@ -66,7 +66,7 @@ class VaultTransitTest {
   void givenRotatedKey_whenRewrapped_thenBothVersionsDecrypt(String type) {
     create(type, type);
     String old = encrypt(type, "'associated_data':'YQ=='");
-    assertThat(admin.write("t/keys/" + type + "/rotate", "null").code()).isEqualTo(204);
+    assertThat(admin.write("t/keys/" + type + "/rotate", "null").code()).isEqualTo(200);
 
     VaultCaller.Reply anew = with("rewrap/" + type, old, "'associated_data':'YQ=='");
 
@@ -80,8 +80,11 @@ class VaultTransitTest {
     VaultCaller.Reply key = admin.read("t/keys/" + type);
     assertThat(key.data("type")).isEqualTo(type);
     assertThat(key.at("data.keys").fields()).containsOnlyKeys("1", "2");
-    assertThat(admin.write("t/encrypt/" + type, "{'plaintext':'','key_version':'1'}").error())
-        .startsWith("400 \"key_version\" must be 0 or 2");
+    assertThat(
+            admin
+                .write("t/encrypt/" + type, "{'plaintext':'','key_version':'1'}")
+                .data("ciphertext"))
+        .startsWith("vault:v1:");
   }
 
   @ParameterizedTest
@@ -149,12 +152,12 @@ class VaultTransitTest {
 
   @Test
   void givenBatchAtItsBound_whenOneIsAdded_thenItIsRefused() {
-    String items = String.join(",", Collections.nCopies(256, "{'plaintext':''}"));
+    String items = String.join(",", Collections.nCopies(1_000, "{'plaintext':''}"));
 
     assertThat(admin.write("t/encrypt/aes", "{'batch_input':[" + items + "]}").code())
         .isEqualTo(200);
     assertThat(admin.write("t/encrypt/aes", "{'batch_input':[{}," + items + "]}").error())
-        .contains("400", "1 to 256 items");
+        .contains("400", "1 to 1000 items");
   }
 
   @ParameterizedTest
@@ -256,7 +259,7 @@ class VaultTransitTest {
     String settings = "{'exportable':true,'auto_rotate_period':'1d2h','derived':false}";
 
     for (String key : List.of("b", "a", "b")) {
-      assertThat(admin.write("list/keys/" + key, settings).code()).isEqualTo(204);
+      assertThat(admin.write("list/keys/" + key, settings).code()).isEqualTo(200);
     }
 
     assertThat(admin.send("LIST", "list/keys/", "").at("data.keys").list())
@@ -353,16 +356,15 @@ class VaultTransitTest {
       quoteCharacter = '`',
       textBlock =
           """
-          t/encrypt/aes | {'plaintext':'','convergent_encryption':true} | 400 "convergent_encryption" is not supported
           t/encrypt/aes | {'plaintext':'','nonce':'YQ=='} | 400 "nonce" is not supported
           t/encrypt/aes | {'plaintext':'','padding_scheme':'pkcs1v15'} | 400 "padding_scheme" must be oaep
-          t/encrypt/aes | {'plaintext':'','context':'YQ==','associated_data':'YQ=='} | 400 "context" counts as
+          t/encrypt/aes | {'plaintext':'','context':'YQ==','associated_data':'YQ=='} | 400 the key is not derived
           t/encrypt/aes | {'context':'YQ==','batch_input':[{'plaintext':''}]} | 400 "context" is not supported
           t/encrypt/aes | {'plaintext':'not base64'} | 400 "plaintext" must be base64
           t/encrypt/aes | {} | 400 "plaintext" is required
           t/encrypt/aes | {'batch_input':[]} | 400 "batch_input" must have
-          t/encrypt/none | {'plaintext':''} | 400 encryption key not found
-          t/encrypt/none | {'batch_input':[{'plaintext':''}]} | 400 encryption key not found
+          t/decrypt/none | {'ciphertext':'vault:v1:YQ=='} | 400 encryption key not found
+          t/decrypt/none | {'batch_input':[{'ciphertext':'vault:v1:YQ=='}]} | 400 encryption key not found
           t/encrypt/aes%2Fversions%2F1 | {'plaintext':''} | 400
           t/encrypt/ec | {'plaintext':''} | 400
           t/decrypt/aes | {'ciphertext':'YQ=='} | 400 "ciphertext" must begin with
@@ -372,21 +374,18 @@ class VaultTransitTest {
           t/sign/ec/sha1 | {'input':''} | 400 "algorithm" must be sha2-256 or
           t/sign/ec | {'input':'','hash_algorithm':'sha2-512'} | 400 a key of type EC_P256 supports this only
           t/sign/ec | {'input':'YQ==','prehashed':true} | 400 "input" must be a digest
-          t/sign/ec | {'input':'','context':'YQ=='} | 400 "context" is not supported
+          t/sign/ec | {'input':'','context':'YQ=='} | 400 the key is not derived
           t/sign/ec | {'input':'','salt_length':20} | 400 "salt_length" must be
-          t/sign/ec | {'input':'','key_version':2} | 400 "key_version" must be 0 or 1
+          t/sign/ec | {'input':'','key_version':2} | 400 the key has no such version
           t/hmac/mac/sha2-512 | {'input':''} | 400 a key of type HMAC_SHA256 supports this only with
-          t/hmac/aes | {'input':''} | 400
           t/random/2000 | {} | 400 "bytes" must be from
           t/random/seal | {} | 400 "source" must be platform
-          t/keys/new | {'derived':true} | 400 "derived" is not supported
           t/keys/new | {'type':'managed_key'} | 400 "type" must be
           t/keys/new | {'type':'hmac','key_size':33} | 400 "key_size" is only
           t/keys/new | {'auto_rotate_period':'soon'} | 400 "auto_rotate_period" must be
           t/keys/aes | {'type':'ed25519'} | 400 a key with this name exists with other settings
           t/keys/aes | {'exportable':true} | 400 a key with this name exists with other settings
-          t/keys/aes/config | {} | 404 unsupported path
-          t/export/encryption-key/aes | {} | 404 unsupported path
+          t/export/encryption-key/aes | {} | 405
           sys/mounts/t | {} | 404 unsupported path
           sys/health | {} | 405
           t/keys | {} | 405
@@ -400,7 +399,7 @@ class VaultTransitTest {
     for (String header : List.of("X-Vault-Namespace", "X-Vault-Wrap-TTL")) {
       assertThat(admin.send("PUT", "t/random", "", header, "60").error()).contains("400", header);
     }
-    assertThat(admin.send("DELETE", "t/keys/aes", "").error()).startsWith("405");
+    assertThat(admin.send("DELETE", "t/encrypt/aes", "").error()).startsWith("405");
     assertThat(admin.read("t/keys/aes/rotate").error()).startsWith("405");
     assertThat(admin.read("t/keys?list=true&after=a").error()).startsWith("400");
   }
@@ -481,8 +480,7 @@ class VaultTransitTest {
   }
 
   private static void create(String key, String type) {
-    assertThat(admin.write("t/keys/" + key, "{'type':'" + type + "'}"))
-        .isEqualTo(new VaultCaller.Reply(204, ""));
+    assertThat(admin.write("t/keys/" + key, "{'type':'" + type + "'}").data("name")).isEqualTo(key);
   }
 
   private static String encrypt(String key, String more) {

@@ -1,0 +1,176 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorumkeep.node.transport.http.vault;
+
+import com.google.protobuf.ByteString;
+import com.google.rpc.Status;
+import io.quorumkeep.http.HttpRefusal;
+import io.quorumkeep.http.JsonOutput;
+import io.quorumkeep.http.JsonValue;
+import io.quorumkeep.node.crypto.bc.TraditionalKeyFormat;
+import io.quorumkeep.node.transport.http.HttpApiResponse;
+import io.quorumkeep.v1.BatchRetrieveKeysRequest;
+import io.quorumkeep.v1.BatchRetrieveKeysResponse;
+import io.quorumkeep.v1.ComputeRequest;
+import io.quorumkeep.v1.ComputeResponse;
+import io.quorumkeep.v1.ComputeResult;
+import io.quorumkeep.v1.Key;
+import io.quorumkeep.v1.KeyUsage;
+import io.quorumkeep.v1.RetrieveKeyResult;
+import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
+import java.util.Base64;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
+import java.util.function.IntFunction;
+import java.util.stream.IntStream;
+
+/** The path export. Secrets are retrievals of versions, so the key must be exportable. */
+final class TransitExport {
+  private static final String ENCRYPTION = "encryption-key";
+  private static final String SIGNING = "signing-key";
+  private static final String HMAC = "hmac-key";
+  private static final String PUBLIC = "public-key";
+
+  /** What one batch retrieves. */
+  private static final int MAX_VERSIONS = 256;
+
+  private final TransitCall call;
+  private final Key key;
+  private final TransitKeyType type;
+  private final String part;
+
+  private TransitExport(TransitCall call, Key key, String part) {
+    this.call = call;
+    this.key = key;
+    this.type = TransitKeyType.of(key.getAlgorithm());
+    this.part = part;
+  }
+
+  /**
+   * Answers a call.
+   *
+   * @param version a number, "latest", or empty for all versions that may be used
+   */
+  static CompletableFuture<HttpApiResponse> answer(TransitCall call, String part, String version) {
+    VaultParameters.requireOnly(call.body(), Set.of());
+    VaultParameters.oneOf(JsonValue.of("the export type", part), ENCRYPTION, SIGNING, HMAC, PUBLIC);
+    return TransitKeyDescription.ifExists(
+        call, key -> new TransitExport(call, key, part).export(version));
+  }
+
+  private CompletableFuture<HttpApiResponse> export(String version) {
+    requirePart();
+    List<Integer> numbers = numbers(version);
+    if (part.equals(PUBLIC)) {
+      ComputeRequest.Builder request = ComputeRequest.newBuilder();
+      numbers.forEach(
+          number ->
+              request.addItemsBuilder().getGetPublicKeyBuilder().setName(call.versionName(number)));
+      return call.ask(
+          request.build(),
+          (ComputeResponse answer) ->
+              response(
+                  numbers,
+                  answer.getResultsList().stream().map(ComputeResult::getError).toList(),
+                  index ->
+                      type.publicKey(answer.getResults(index).getGetPublicKey().getPublicKey())
+                          .getBytes(StandardCharsets.US_ASCII)));
+    }
+    boolean isMacSecret = part.equals(HMAC) && key.getTraits().getMacSecret();
+    BatchRetrieveKeysRequest.Builder request = BatchRetrieveKeysRequest.newBuilder();
+    numbers.forEach(
+        number ->
+            request
+                .addRequestsBuilder()
+                .setName(call.versionName(number))
+                .setMacSecret(isMacSecret));
+    return call.ask(
+        request.build(),
+        (BatchRetrieveKeysResponse answer) ->
+            response(
+                numbers,
+                answer.getResultsList().stream().map(RetrieveKeyResult::getError).toList(),
+                index ->
+                    text(
+                        answer.getResults(index).getKey().getMaterial(),
+                        type.isPair() && !isMacSecret)));
+  }
+
+  private void requirePart() {
+    List<KeyUsage> usages = key.getUsagesList();
+    boolean has =
+        switch (part) {
+          case ENCRYPTION -> usages.contains(KeyUsage.KEY_USAGE_DECRYPT);
+          case SIGNING -> usages.contains(KeyUsage.KEY_USAGE_SIGN);
+          case HMAC ->
+              key.getTraits().getMacSecret() || type.family() == TransitKeyType.Family.HMAC;
+          default -> type.isPair();
+        };
+    if (!has) {
+      throw HttpRefusal.invalid("", "this key has no " + part + " to export");
+    }
+    if (part.equals(PUBLIC) && key.getTraits().getDerived()) {
+      throw HttpRefusal.invalid(
+          "", "a derived key has a public key for each context: read the key with one");
+    }
+  }
+
+  private List<Integer> numbers(String version) {
+    int latest = key.getCurrentVersion();
+    if (!version.isEmpty()) {
+      JsonValue asked = JsonValue.of("the version", version.replaceFirst("^v", ""));
+      long number = version.equals("latest") ? latest : asked.number(0);
+      if (number < 1 || number > latest) {
+        throw asked.refusal("must be \"latest\", or from 1 to " + latest);
+      }
+      return List.of((int) number);
+    }
+    int oldest = Math.max(1, key.getVersionLimits().getMinProcessVersion());
+    if (latest - oldest >= MAX_VERSIONS) {
+      throw HttpRefusal.invalid(
+          "",
+          "the key has more than "
+              + MAX_VERSIONS
+              + " version numbers: export one version at a time");
+    }
+    return IntStream.rangeClosed(oldest, latest).boxed().toList();
+  }
+
+  private static byte[] text(ByteString material, boolean isPrivateKey) {
+    byte[] bytes = material.toByteArray();
+    try {
+      return isPrivateKey ? TraditionalKeyFormat.encode(bytes) : Base64.getEncoder().encode(bytes);
+    } finally {
+      Arrays.fill(bytes, (byte) 0);
+    }
+  }
+
+  /**
+   * A number that no version has is left out. Any other error fails the call, so that no export is
+   * incomplete.
+   */
+  private HttpApiResponse response(
+      List<Integer> numbers, List<Status> errors, IntFunction<byte[]> textAt) {
+    for (Status error : errors) {
+      boolean isGap =
+          numbers.size() > 1 && VaultResponses.reason(error).equals("KEY_VERSION_NOT_FOUND");
+      if (error.getCode() != 0 && !isGap) {
+        throw new HttpRefusal(error);
+      }
+    }
+    Consumer<JsonOutput> keys =
+        out -> {
+          for (int i = 0; i < numbers.size(); i++) {
+            if (errors.get(i).getCode() == 0) {
+              byte[] text = textAt.apply(i);
+              out.utf8(numbers.get(i).toString(), text);
+              Arrays.fill(text, (byte) 0);
+            }
+          }
+        };
+    return VaultResponses.data(
+        out -> out.text("name", call.keyId()).text("type", type.name()).object("keys", keys));
+  }
+}
