@@ -60,6 +60,24 @@ class RestoredLimitsTest extends RestoreFixture {
   }
 
   @Test
+  void givenHigherMinimumVersions_whenRestored_thenTheyAreRepeated() {
+    beforeBackup(requests.rotate(KEY, 2), requests.rotate(KEY, 3));
+    Key.Builder edit = Key.newBuilder();
+    edit.getVersionLimitsBuilder().setMinProcessVersion(2).setMinProtectVersion(3);
+
+    assertRepeated(edit, "version_limits");
+  }
+
+  @Test
+  void givenMinimumAboveEveryRestoredVersion_whenRestored_thenItIsReportedAsNotRepeated() {
+    Key.Builder edit = Key.newBuilder();
+    edit.getVersionLimitsBuilder().setMinProcessVersion(2);
+    afterBackup(requests.rotate(KEY, 2), update(edit, "version_limits"));
+
+    assertThat(restore(trail(), false).changes(LostChangeOutcome.FAILED)).hasSize(1);
+  }
+
+  @Test
   void givenShorterCryptoperiodAndRotation_whenRestored_thenTheyAreRepeated() {
     Key.Builder edit =
         Key.newBuilder()
@@ -190,13 +208,16 @@ class RestoredLimitsTest extends RestoreFixture {
     assertThat(restore(trail(), false).restore().held()).isTrue();
   }
 
+  private Command update(Key.Builder edit, String... paths) {
+    return request(
+        UpdateKeyRequest.newBuilder()
+            .setKey(edit.setName(KEY.toString()))
+            .setUpdateMask(FieldMask.newBuilder().addAllPaths(List.of(paths)))
+            .build());
+  }
+
   private void assertRepeated(Key.Builder edit, String... paths) {
-    afterBackup(
-        request(
-            UpdateKeyRequest.newBuilder()
-                .setKey(edit.setName(KEY.toString()))
-                .setUpdateMask(FieldMask.newBuilder().addAllPaths(List.of(paths)))
-                .build()));
+    afterBackup(update(edit, paths));
 
     restore(trail(), false);
 

@@ -27,6 +27,7 @@ const { a, bdi, div, progress } = tags;
 
 const VERSIONS_AT_ONCE = 5;
 const SAFE_OPERATIONS = 2 ** 31;
+const TRAITS = { macSecret: 'MAC secret', derived: 'Derived', convergent: 'Convergent' };
 
 const yes = (value) => (value ? 'Yes' : 'No');
 const period = (duration) => (duration ? span(duration) : 'Without end');
@@ -42,9 +43,11 @@ function rotation({ period: every, maxOperations, maxBytes } = {}) {
 function about(key) {
   const labels = Object.entries(key.labels).map((pair) => pair.join('='));
   const rules = rotation(key.rotationPolicy);
+  const traits = Object.keys(TRAITS).filter((trait) => key.traits?.[trait]);
   return facts({
     Algorithm: algorithm(key.algorithm),
     For: key.usages.map(words).join(', '),
+    Traits: traits.map((trait) => TRAITS[trait]).join(', '),
     Owner: key.owner && bdi(key.owner),
     Labels: labels.length && chips(labels),
     Created: at(key.createTime),
@@ -52,6 +55,8 @@ function about(key) {
     Activation: at(key.scheduledActivationTime),
     'Protects for': period(key.originatorUsagePeriod),
     'Processes for': period(key.recipientUsagePeriod),
+    'Oldest version to protect': key.versionLimits?.minProtectVersion,
+    'Oldest usable version': key.versionLimits?.minProcessVersion,
     Rotation: rules.length ? rules : 'By hand',
     'Next rotation': at(key.nextRotationTime),
     Revoked:

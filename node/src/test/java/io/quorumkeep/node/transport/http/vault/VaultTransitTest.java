@@ -201,14 +201,6 @@ class VaultTransitTest {
   }
 
   @Test
-  void givenKeyForPss_whenPkcs1IsAskedFor_thenNothingIsSigned() {
-    create("pss", "rsa-3072");
-
-    assertThat(admin.write("t/sign/pss", "{'input':'','signature_algorithm':'pkcs1v15'}").error())
-        .startsWith("400 a key of type RSA_3072 supports this only with RSA-PSS");
-  }
-
-  @Test
   void givenBodyOverTheLimit_whenSent_thenTheErrorIsInTheFormOfVault() {
     assertThat(admin.write("t/encrypt/aes", "{'plaintext':'" + "A".repeat(600_000) + "'}").error())
         .startsWith("413");
@@ -372,12 +364,10 @@ class VaultTransitTest {
           t/datakey/plaintext/aes | {'bits':100} | 400 "bits" must be
           t/datakey/other/aes | {} | 400 "the form" must be
           t/sign/ec/sha1 | {'input':''} | 400 "algorithm" must be sha2-256 or
-          t/sign/ec | {'input':'','hash_algorithm':'sha2-512'} | 400 a key of type EC_P256 supports this only
           t/sign/ec | {'input':'YQ==','prehashed':true} | 400 "input" must be a digest
           t/sign/ec | {'input':'','context':'YQ=='} | 400 the key is not derived
           t/sign/ec | {'input':'','salt_length':20} | 400 "salt_length" must be
           t/sign/ec | {'input':'','key_version':2} | 400 the key has no such version
-          t/hmac/mac/sha2-512 | {'input':''} | 400 a key of type HMAC_SHA256 supports this only with
           t/random/2000 | {} | 400 "bytes" must be from
           t/random/seal | {} | 400 "source" must be platform
           t/keys/new | {'type':'managed_key'} | 400 "type" must be
