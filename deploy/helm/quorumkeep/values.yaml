@@ -281,6 +281,8 @@ extraContainers: []
 # does not require a client certificate. networkPolicy.clients applies to it too.
 http:
   enabled: false
+  # Also accept TLS 1.2 on this port, for clients that offer nothing newer.
+  allowTls12: false
 
 service:
   type: ClusterIP

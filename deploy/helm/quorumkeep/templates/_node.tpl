@@ -17,7 +17,7 @@ client:
   privateKey: ../client/tls.key
   clientCa: ../client/ca.crt
 {{- if (.Values.http).enabled }}
-http: {listen: "0.0.0.0:7446"}
+http: {listen: "0.0.0.0:7446"{{ if .Values.http.allowTls12 }}, allowTls12: true{{ end -}} }
 {{- end }}
 peer:
   listen: "0.0.0.0:7444"

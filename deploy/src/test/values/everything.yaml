@@ -18,5 +18,5 @@ podAnnotations: {example.org/team: security}
 service: {type: LoadBalancer, annotations: {example.org/internal: "true"}}
 networkPolicy: {monitoring: []}
 monitoring: {podMonitor: true, alerts: true, dashboard: true}
-http: {enabled: true}
+http: {enabled: true, allowTls12: true}
 kubernetesKms: {clusters: [production, staging], nodes: ["a.keys.example.org:7443", "keys.example.org:7443"]}

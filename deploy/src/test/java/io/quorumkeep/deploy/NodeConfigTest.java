@@ -67,6 +67,7 @@ class NodeConfigTest {
     assertThat(read.operations().listen()).hasToString("0.0.0.0:7445");
     assertThat(String.valueOf(read.http()).contains("0.0.0.0:7446"))
         .isEqualTo(values.equals("everything"));
+    assertThat(read.http().allowTls12()).isEqualTo(values.equals("everything"));
     assertThat(read.bootstrap().abandoned()).hasSize(values.equals("everything") ? 1 : 0);
   }
 

@@ -122,7 +122,8 @@ public final class NodeProcess {
   /** Gives it an HTTP plane on loopback from the next start on, unless it has one. */
   public void openHttp() {
     if (!HTTP_PLANE.matcher(configText()).find()) {
-      String line = "http: {listen: \"127.0.0.1:" + Ports.free(1).get(0) + "\"}\n";
+      String line =
+          "http: {listen: \"127.0.0.1:" + Ports.free(1).get(0) + "\", allowTls12: true}\n";
       try {
         Files.writeString(config(), line, StandardOpenOption.APPEND);
       } catch (IOException e) {

@@ -183,7 +183,8 @@ public final class ConfigReader {
   }
 
   private static NodeConfig.Http http(ConfigSection section) {
-    return new NodeConfig.Http(section.optionalAddress("listen", "none"));
+    return new NodeConfig.Http(
+        section.optionalAddress("listen", "none"), section.flag("allowTls12", false));
   }
 
   private static NodeConfig.Operations operations(ConfigSection section) {

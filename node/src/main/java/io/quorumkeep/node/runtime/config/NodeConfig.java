@@ -111,8 +111,9 @@ public record NodeConfig(
    * The plane for clients that speak no gRPC.
    *
    * @param listen null if it is off
+   * @param allowTls12 whether it accepts TLS 1.2 beside TLS 1.3
    */
-  public record Http(@Nullable HostAndPort listen) {}
+  public record Http(@Nullable HostAndPort listen, boolean allowTls12) {}
 
   /** Where health and metrics are served, in plaintext. */
   public record Operations(HostAndPort listen) {}

@@ -43,6 +43,7 @@ public final class HttpApiFactory {
         new InetSocketAddress(listen.host(), listen.port()),
         config.cluster().trustDomain(),
         new TlsFiles(client.certificate(), client.privateKey(), client.clientCa()),
+        config.http().allowTls12(),
         new PayloadLimits(limits.maxMessageBytes()).maxBodyBytes(),
         ApiLimits.DEFAULTS.maxConnections(),
         limits.handshakeTimeout(),

@@ -58,7 +58,12 @@ public final class HttpApiServer implements AutoCloseable {
    */
   public HttpApiServer(Dependencies deps) {
     this.deps = deps;
-    this.tls = new ReloadingSslContext(deps.settings().tls(), ReloadingSslContext.Plane.HTTP);
+    this.tls =
+        new ReloadingSslContext(
+            deps.settings().tls(),
+            deps.settings().allowTls12()
+                ? ReloadingSslContext.Plane.HTTP_WITH_TLS_12
+                : ReloadingSslContext.Plane.HTTP);
     this.loops = EventLoops.start("http", 1);
     this.connections = new HttpConnectionRegistry(deps);
   }

@@ -11,6 +11,7 @@ import java.time.Duration;
  * @param address where to listen; port 0 for any that is free
  * @param trustDomain of the SPIFFE ids in the certificates of clients
  * @param tls this node's certificate, and the CAs that certify clients
+ * @param allowTls12 whether TLS 1.2 is accepted beside TLS 1.3
  * @param maxBodyBytes of one request
  * @param maxConnections of all callers
  * @param handshakeTimeout from the connection to the end of its TLS handshake
@@ -23,6 +24,7 @@ public record HttpSettings(
     InetSocketAddress address,
     String trustDomain,
     TlsFiles tls,
+    boolean allowTls12,
     int maxBodyBytes,
     int maxConnections,
     Duration handshakeTimeout,

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 /**
- * The HTTP plane: HTTP/1.1 over TLS 1.3, for clients that speak no gRPC.
+ * The HTTP plane: HTTP/1.1 over TLS, for clients that speak no gRPC.
  *
  * <p>{@link io.quorumkeep.node.transport.http.HttpApiServer} listens, and bounds connections,
  * headers, bodies and time. A {@link io.quorumkeep.node.transport.http.ProtocolAdapter} knows what

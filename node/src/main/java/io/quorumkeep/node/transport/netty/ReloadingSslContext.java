@@ -45,8 +45,23 @@ public final class ReloadingSslContext extends SslContext implements AutoCloseab
     /** HTTP/2, and every client has a certificate. */
     GRPC,
     /** HTTP/1.1, and a client may have a certificate. */
-    HTTP
+    HTTP,
+    /** The same, also over TLS 1.2. */
+    HTTP_WITH_TLS_12
   }
+
+  /** Those of TLS 1.3, and those of TLS 1.2 with forward secrecy and authenticated encryption. */
+  private static final List<String> CIPHER_SUITES =
+      List.of(
+          "TLS_AES_128_GCM_SHA256",
+          "TLS_AES_256_GCM_SHA384",
+          "TLS_CHACHA20_POLY1305_SHA256",
+          "TLS_ECDHE_ECDSA_WITH_AES_256_GCM_SHA384",
+          "TLS_ECDHE_ECDSA_WITH_AES_128_GCM_SHA256",
+          "TLS_ECDHE_ECDSA_WITH_CHACHA20_POLY1305_SHA256",
+          "TLS_ECDHE_RSA_WITH_AES_256_GCM_SHA384",
+          "TLS_ECDHE_RSA_WITH_AES_128_GCM_SHA256",
+          "TLS_ECDHE_RSA_WITH_CHACHA20_POLY1305_SHA256");
 
   private final Plane plane;
   private final SslProvider provider;
@@ -98,9 +113,13 @@ public final class ReloadingSslContext extends SslContext implements AutoCloseab
         plane == Plane.GRPC
             ? GrpcSslContexts.configure(server, provider).clientAuth(ClientAuth.REQUIRE)
             : server.sslProvider(provider).clientAuth(ClientAuth.OPTIONAL);
+    if (plane == Plane.HTTP_WITH_TLS_12) {
+      ofPlane.protocols("TLSv1.3", "TLSv1.2").ciphers(CIPHER_SUITES);
+    } else {
+      ofPlane.protocols("TLSv1.3");
+    }
     try {
       return ofPlane
-          .protocols("TLSv1.3")
           .option(OpenSslContextOption.GROUPS, KeyExchange.offered())
           .trustManager(trust(identity))
           .build();

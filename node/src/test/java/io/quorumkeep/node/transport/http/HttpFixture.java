@@ -46,7 +46,7 @@ public final class HttpFixture implements AutoCloseable {
       List<ProtocolAdapter> adapters,
       int maxConnections,
       TimeSource time) {
-    this(node, directory, adapters, maxConnections, time, MAX_BODY);
+    this(node, directory, adapters, maxConnections, time, MAX_BODY, /* allowTls12= */ false);
   }
 
   private HttpFixture(
@@ -55,13 +55,15 @@ public final class HttpFixture implements AutoCloseable {
       List<ProtocolAdapter> adapters,
       int maxConnections,
       TimeSource time,
-      int maxBody) {
+      int maxBody,
+      boolean allowTls12) {
     this.node = node;
     HttpSettings settings =
         new HttpSettings(
             new InetSocketAddress(InetAddress.getLoopbackAddress(), 0),
             TestPki.DOMAIN,
             pki.serverFiles(directory),
+            allowTls12,
             maxBody,
             maxConnections,
             TIMEOUT,
@@ -94,7 +96,20 @@ public final class HttpFixture implements AutoCloseable {
     List<ProtocolAdapter> adapters =
         HttpApiFactory.all(new LoginVerifier(node.logins()), node::isReady);
     return new HttpFixture(
-        node, directory, adapters, 256, new SystemTime(), PayloadLimits.DEFAULTS.maxBodyBytes());
+        node,
+        directory,
+        adapters,
+        256,
+        new SystemTime(),
+        PayloadLimits.DEFAULTS.maxBodyBytes(),
+        /* allowTls12= */ false);
+  }
+
+  static HttpFixture withTls12(SingleNode node, Path directory) {
+    List<ProtocolAdapter> adapters =
+        HttpApiFactory.all(new LoginVerifier(node.logins()), node::isReady);
+    return new HttpFixture(
+        node, directory, adapters, 256, new SystemTime(), MAX_BODY, /* allowTls12= */ true);
   }
 
   public SingleNode node() {
