@@ -7,13 +7,14 @@ import java.util.LinkedHashSet;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.function.ToIntFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Values that were asked for recently, up to a number; those not asked for longest go first, but
- * only when told: what an entry changed is nowhere else until it is committed. What does not exist
- * is remembered until then too, and no longer: else callers could displace values with names that
- * they made up.
+ * Values that were asked for recently, up to a total weight; those not asked for longest go first,
+ * but only when told: what an entry changed is nowhere else until it is committed. What does not
+ * exist is remembered until then too, and no longer: else callers could displace values with names
+ * that they made up.
  */
 final class ObjectCache<K, V> {
   private static final int INITIAL_CAPACITY = 1024;
@@ -23,6 +24,8 @@ final class ObjectCache<K, V> {
   private final Set<K> missing = new LinkedHashSet<>();
   private final int capacity;
   private final Function<K, @Nullable V> source;
+  private final ToIntFunction<V> weigher;
+  private long weight;
 
   /**
    * Remembers nothing yet.
@@ -30,6 +33,12 @@ final class ObjectCache<K, V> {
    * @param source finds what is not remembered; null if there is none
    */
   ObjectCache(int capacity, Function<K, @Nullable V> source) {
+    this(capacity, source, value -> 1);
+  }
+
+  /** For values that differ much in size: each counts as so many ordinary ones. */
+  ObjectCache(int capacity, Function<K, @Nullable V> source, ToIntFunction<V> weigher) {
+    this.weigher = weigher;
     this.capacity = capacity;
     this.source = source;
   }
@@ -41,7 +50,7 @@ final class ObjectCache<K, V> {
       if (value == null) {
         missing.add(key);
       } else {
-        values.put(key, value);
+        put(key, value);
       }
     }
     return value;
@@ -53,15 +62,16 @@ final class ObjectCache<K, V> {
   }
 
   void put(K key, V value) {
-    values.put(key, value);
+    V before = values.put(key, value);
+    weight += weigher.applyAsInt(value) - (before == null ? 0 : weigher.applyAsInt(before));
   }
 
   /** Forgets what is beyond the capacity, and what does not exist. */
   void trim() {
     missing.clear();
     Iterator<V> eldest = values.values().iterator();
-    for (int excess = values.size() - capacity; excess > 0; excess--) {
-      eldest.next();
+    while (weight > capacity) {
+      weight -= weigher.applyAsInt(eldest.next());
       eldest.remove();
     }
   }

@@ -26,6 +26,9 @@ public record KeySearch(
   /** Keys that are looked at for one answer, whatever is found: so its cost has a bound. */
   public static final int MAX_ROWS = 5_000;
 
+  /** Of the rows that are found for one answer. A key may have 100 KiB of text. */
+  private static final int MAX_BYTES = 4 << 20;
+
   /** Sorts after every character of a name. */
   private static final char LAST = '\u00ff';
 
@@ -72,6 +75,7 @@ public record KeySearch(
     private final Function<Key, KeyDates> datesOf;
     private final List<KeyDates> dates = new ArrayList<>();
     private int rows;
+    private int bytes;
     private String resumeAfter = "";
 
     Walk(
@@ -92,12 +96,12 @@ public record KeySearch(
       Key key = StorageCodec.KEY.decode(value);
       String id = key.name().key();
       if (!id.equals(after) && filter.matches(key) && isVisible(id)) {
-        consider(key);
+        consider(key, value.length);
       }
       if (keys.size() == limit) {
         return false;
       }
-      if (++rows >= MAX_ROWS) {
+      if (++rows >= MAX_ROWS || bytes >= MAX_BYTES) {
         resumeAfter = isVisible(id) ? id : beyondDenied(id);
       }
       return resumeAfter.isEmpty();
@@ -121,7 +125,7 @@ public record KeySearch(
       return visible.test(new ResourcePattern("namespaces/" + namespace + "/keys/" + idOrPattern));
     }
 
-    private void consider(Key key) {
+    private void consider(Key key, int size) {
       KeyDates found = KeyDates.NONE;
       if (!wanted.equals(KeyDates.Wanted.NOTHING)) {
         found = datesOf.apply(key);
@@ -129,6 +133,7 @@ public record KeySearch(
       }
       if (wanted.matches(found)) {
         keys.add(key);
+        bytes += size;
         dates.add(found);
       }
     }

@@ -79,15 +79,16 @@ public final class MessageFieldParser {
   }
 
   private static Message entry(Message.Builder message, FieldDescriptor field, String text) {
-    int equals = text.indexOf('=');
-    if (equals < 0) {
+    // A name has \= for each = of its own.
+    String[] parts = text.split("(?<!\\\\)=", 2);
+    if (parts.length < 2) {
       throw new UsageException("not NAME=VALUE: \"" + text + "\"");
     }
     Descriptor entry = field.getMessageType();
     return message
         .newBuilderForField(field)
-        .setField(entry.findFieldByNumber(1), text.substring(0, equals))
-        .setField(entry.findFieldByNumber(2), text.substring(equals + 1))
+        .setField(entry.findFieldByNumber(1), parts[0].replace("\\=", "="))
+        .setField(entry.findFieldByNumber(2), parts[1])
         .build();
   }
 

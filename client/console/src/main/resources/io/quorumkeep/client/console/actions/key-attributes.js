@@ -3,6 +3,7 @@
 
 import { patch, post } from '../model/api.js';
 import { EMPTY, command } from '../model/command.js';
+import { labelOf } from '../model/keys.js';
 import { brief, full, pathOf } from '../model/names.js';
 import { constantOf, listOf, timeOfField } from '../model/text.js';
 import { PERIOD } from '../parts/form.js';
@@ -23,9 +24,10 @@ const PURPOSES = [
 ];
 
 const labelsOf = (text) =>
-  Object.fromEntries(listOf(text, '\n').map((line) => /^([^=]*)=?(.*)$/s.exec(line).slice(1)));
+  Object.fromEntries(listOf(text, '\n').map(labelOf).map(([name, value = '']) => [name, value]));
 
-const linesOf = (labels) => Object.entries(labels).map((pair) => pair.join('='));
+const linesOf = (labels) =>
+  Object.entries(labels).map(([name, value]) => `${name.replaceAll('=', '\\=')}=${value}`);
 
 const secondsOf = (days) => (days ? `${Math.round(days * DAY_SECONDS)}s` : undefined);
 
@@ -70,7 +72,7 @@ const ATTRIBUTES = [
   ['process-for', 'recipientUsagePeriod', DAYS, { label: 'Processes for (days)' }],
   ['owner', 'owner', TEXT, { label: 'Owner', maxLength: 256 }],
   ['rotate-every', 'rotationPolicy.period', DAYS, { label: 'Rotate every (days)', placeholder: 'Never' }],
-  ['description', 'description', TEXT, { label: 'Description', maxLength: 1024, wide: true }],
+  ['description', 'description', TEXT, { label: 'Description', maxLength: 8192, lines: 2, wide: true }],
   ['label', 'labels', LABELS,
     { label: 'Labels', hint: 'One per line, such as team=pay.', lines: 2, wide: true }],
   ['rotate-after-operations', 'rotationPolicy.maxOperations', LIMIT, { label: 'Rotate after (operations)' }],

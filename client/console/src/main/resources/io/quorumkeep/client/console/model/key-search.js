@@ -49,10 +49,10 @@ function matches(key, words) {
 
 /** A name prefix needs no scan: the cluster seeks to it. */
 function plan({ text = '', parameters }, namespaces) {
-  const lower = brief(text).toLowerCase();
-  const [, parent, prefix] = /^([^/\s]+)\/([a-z0-9][\w.-]{0,62})?(?:\*|\/\d+)?$/.exec(lower) ?? [];
+  const name = brief(text);
+  const [, parent, prefix] = /^([^/\s]+)\/([a-zA-Z0-9][\w.-]{0,62})?(?:\*|\/\d+)?$/.exec(name) ?? [];
   if (!namespaces.includes(full(parent))) {
-    return { namespaces, parameters, words: lower.split(/\s+/).filter(Boolean) };
+    return { namespaces, parameters, words: name.toLowerCase().split(/\s+/).filter(Boolean) };
   }
   const filter = [parameters.filter, prefix && `name = "${prefix}*"`].filter(Boolean).join(' AND ');
   return { namespaces: [full(parent)], parameters: { ...parameters, filter }, words: [] };

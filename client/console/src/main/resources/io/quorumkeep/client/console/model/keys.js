@@ -15,9 +15,16 @@ const withDates = (page) => page.keys.map((key, index) => ({ ...key, ...page.dat
 
 const literal = (text) => `"${text.replace(/["\\]/g, '\\$&')}"`;
 
+/** The name of "team=pay" and its value, if it has one. A name has \= for each = of its own. */
+export function labelOf(text) {
+  const [, name, value] = /^((?:\\=|[^=])*)(?:=(.*))?$/s.exec(text);
+  return [name.replaceAll('\\=', '='), value];
+}
+
 /** The filter of docs/guides/find.md. A label is "team" or "team=pay". */
 export function filterOf({ state, label }) {
-  const [, labelName, labelValue] = /^([^=]*)(?:=(.*))?$/s.exec(label ?? '');
+  const [name, labelValue] = labelOf(label ?? '');
+  const labelName = /^[\w.-]+$/.test(name) ? name : literal(name);
   return [
     state && `state = ${state}`,
     label && `labels.${labelName}${labelValue === undefined ? ':*' : ` = ${literal(labelValue)}`}`,
