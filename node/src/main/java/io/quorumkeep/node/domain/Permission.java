@@ -119,7 +119,9 @@ public enum Permission {
   WAIVE_OFFSITE_POLICY(122, 11),
   FORGET_BACKUP_ARCHIVE(123, 11),
   /** To create, update and delete custom roles. */
-  CHANGE_ROLES(130, 13);
+  CHANGE_ROLES(130, 13),
+  /** To declare a namespace, and to delete that declaration. */
+  CHANGE_NAMESPACES(145, 14);
 
   /** What the first administrator of a cluster may do, until the feature level rises. */
   public static final List<Permission> OF_THE_FIRST_LEVEL = upTo(1);

@@ -280,7 +280,8 @@ class NamesTest {
             "121 CONFIRM_OFFSITE",
             "122 WAIVE_OFFSITE_POLICY",
             "123 FORGET_BACKUP_ARCHIVE",
-            "130 CHANGE_ROLES");
+            "130 CHANGE_ROLES",
+            "145 CHANGE_NAMESPACES");
     for (Permission permission : Permission.values()) {
       assertThat(Permission.ofNumber(permission.number())).isEqualTo(permission);
     }

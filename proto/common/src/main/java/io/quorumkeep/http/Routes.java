@@ -76,6 +76,12 @@ public final class Routes {
     return List.copyOf(all);
   }
 
+  /** Whether a method has this path, with any verb. */
+  public boolean has(String rawPath) {
+    return byAction.getOrDefault(action(rawPath), Map.of()).values().stream()
+        .anyMatch(template -> template.match(rawPath).isPresent());
+  }
+
   /**
    * The method that a request asks for.
    *

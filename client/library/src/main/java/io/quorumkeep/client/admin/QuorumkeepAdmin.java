@@ -171,7 +171,8 @@ import java.util.concurrent.CompletableFuture;
  * carries the same {@code request_id}, so the request takes effect at most once. If the caller left
  * that field empty, it is filled in. All methods throw {@link QuorumkeepException}.
  */
-public final class QuorumkeepAdmin implements AccessAdmin, CredentialAdmin, OffsiteAdmin {
+public final class QuorumkeepAdmin
+    implements AccessAdmin, CredentialAdmin, NamespaceAdmin, OffsiteAdmin {
   private final ClusterConnection connection;
   private final CallContext context;
 

@@ -135,7 +135,9 @@ public final class LoginVerifier implements Authenticator {
     if (!holds(token.login())) {
       throw AuthenticationException.proved(
           "token " + id + " of " + token.source().credential(),
-          "the credential of this token was revoked, or has expired");
+          "the credential"
+              + (token.parent().isEmpty() ? "" : " or parent")
+              + " of this token was revoked, or has expired");
     }
     return token.source().isOfIssuer()
         ? ofIssuer.apply(token)

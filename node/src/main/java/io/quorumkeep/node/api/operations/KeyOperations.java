@@ -31,9 +31,6 @@ import io.quorumkeep.v1.GetKeyRequest;
 import io.quorumkeep.v1.GetKeyResponse;
 import io.quorumkeep.v1.ListKeysRequest;
 import io.quorumkeep.v1.ListKeysResponse;
-import io.quorumkeep.v1.ListNamespacesRequest;
-import io.quorumkeep.v1.ListNamespacesResponse;
-import io.quorumkeep.v1.Namespace;
 import io.quorumkeep.v1.ReactivateKeyRequest;
 import io.quorumkeep.v1.ReactivateKeyResponse;
 import io.quorumkeep.v1.RevokeKeyRequest;
@@ -150,27 +147,7 @@ public final class KeyOperations {
           return (visibility, deps) ->
               list.response(deps.queries().keys(list.search(), list.page().size() + 1, visibility));
         });
-    to.question(
-        ListNamespacesRequest.getDefaultInstance(),
-        ListNamespacesResponse.getDefaultInstance(),
-        KeyOperations::namespaces);
     return to;
-  }
-
-  private static OperationGroup.Reply<ListNamespacesResponse, Dependencies> namespaces(
-      ListNamespacesRequest request) {
-    PageRequest asked = PageRequest.of(request, request.getPageSize(), request.getPageToken());
-    String after = asked.afterName();
-    return (visibility, deps) -> {
-      Page<String, Namespace> page =
-          asked.of(
-              deps.queries().namespaces(after, asked.size() + 1, visibility),
-              name -> Namespace.newBuilder().setName("namespaces/" + name).build());
-      return ListNamespacesResponse.newBuilder()
-          .addAllNamespaces(page.messages())
-          .setNextPageToken(page.next(name -> name))
-          .build();
-    };
   }
 
   private static OperationGroup.Reply<GenerateRandomBytesResponse, Dependencies> randomBytes(

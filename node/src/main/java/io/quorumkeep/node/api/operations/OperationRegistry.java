@@ -72,6 +72,7 @@ public final class OperationRegistry implements RequestReader {
     Stream.of(
             KeyOperations.group(),
             AliasOperations.group(),
+            NamespaceOperations.group(),
             GrantOperations.group(),
             CredentialOperations.group(),
             TokenOperations.group(),

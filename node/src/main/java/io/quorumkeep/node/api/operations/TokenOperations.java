@@ -39,6 +39,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class TokenOperations {
   private static final Duration USUAL_LIFETIME = Duration.ofHours(1);
+  private static final int MAX_DISPLAY_NAME_LENGTH = 128;
   private static final Pattern ID = Pattern.compile("([0-9a-f]{32})?");
   private static final Pattern ISSUER = Pattern.compile("(issuers/[a-z0-9][a-z0-9-]{0,62})?");
 
@@ -63,7 +64,7 @@ public final class TokenOperations {
         request ->
             new ParsedRequest.ChangeToken(
                 new TokenCommand.Renew(
-                    request.hasLifetime() ? lifetime(request.getLifetime()) : null)));
+                    request.hasLifetime() ? lifetime("lifetime", request.getLifetime()) : null)));
     to.change(
         RevokeTokenRequest.getDefaultInstance(),
         RevokeTokenResponse.getDefaultInstance(),
@@ -120,20 +121,25 @@ public final class TokenOperations {
     return text;
   }
 
-  private static Duration lifetime(com.google.protobuf.Duration asked) {
-    Duration lifetime = RequestFieldParser.duration("lifetime", asked);
+  private static Duration lifetime(String field, com.google.protobuf.Duration asked) {
+    Duration lifetime = RequestFieldParser.duration(field, asked);
     if (lifetime.toSeconds() < 1) {
       throw RequestRejectedException.ofField(
-          ErrorCatalog.INVALID_ARGUMENT,
-          "lifetime",
-          "a token's lifetime must be at least one second");
+          ErrorCatalog.INVALID_ARGUMENT, field, "a token's lifetime must be at least one second");
     }
     return lifetime;
   }
 
   static io.quorumkeep.v1.Token message(LoginToken token) {
     String credential = token.source().credential();
-    return io.quorumkeep.v1.Token.newBuilder()
+    io.quorumkeep.v1.Token.Builder out = io.quorumkeep.v1.Token.newBuilder();
+    Duration maxLifetime = token.maxLifetime();
+    if (maxLifetime != null) {
+      out.setMaxLifetime(TimeMessages.of(maxLifetime));
+    }
+    return out.setParentTokenId(token.parent())
+        .setNotRenewable(token.notRenewable())
+        .setDisplayName(token.displayName())
         .setTokenId(token.id())
         .setPrincipal(token.principal().uri())
         .setCredential(credential.isEmpty() ? "certificate" : credential)
@@ -168,7 +174,12 @@ public final class TokenOperations {
       return new ParsedRequest.ChangeToken(
           new TokenCommand.Create(
               LoginSecrets.tokenId(RequestFieldParser.settled(settled.nonce()).bytes()),
-              request.hasLifetime() ? lifetime(request.getLifetime()) : USUAL_LIFETIME));
+              request.hasLifetime() ? lifetime("lifetime", request.getLifetime()) : USUAL_LIFETIME,
+              request.getChild(),
+              request.hasMaxLifetime() ? lifetime("max_lifetime", request.getMaxLifetime()) : null,
+              request.getNotRenewable(),
+              RequestFieldParser.text(
+                  "display_name", request.getDisplayName(), MAX_DISPLAY_NAME_LENGTH)));
     }
 
     @Override

@@ -10,10 +10,12 @@ import io.quorumkeep.node.domain.erasure.ErasureCommand;
 import io.quorumkeep.node.domain.governance.GovernanceCommand;
 import io.quorumkeep.node.domain.key.AliasChange;
 import io.quorumkeep.node.domain.key.KeyCommand;
+import io.quorumkeep.node.domain.key.NamespaceSettings;
 import io.quorumkeep.node.domain.offsite.OffsiteCommand;
 import io.quorumkeep.node.domain.policy.PolicyCommand;
 import io.quorumkeep.node.domain.policy.RoleCommand;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A request of the public API as it was read from the log.
@@ -63,6 +65,15 @@ public record ParsedRequest(Subject subject, Change change) {
     @Override
     public <R> R match(Cases<R> cases) {
       return cases.changeAlias(this);
+    }
+  }
+
+  /** Declares a namespace or, without settings, deletes its declaration. */
+  public record ChangeNamespace(String namespace, @Nullable NamespaceSettings settings)
+      implements Change {
+    @Override
+    public <R> R match(Cases<R> cases) {
+      return cases.changeNamespace(this);
     }
   }
 
@@ -252,6 +263,8 @@ public record ParsedRequest(Subject subject, Change change) {
     R changeKey(ChangeKey change);
 
     R changeAlias(ChangeAlias change);
+
+    R changeNamespace(ChangeNamespace change);
 
     R changeGrants(ChangeGrants change);
 

@@ -21,13 +21,22 @@ public interface LoginLookup {
 
   /** Whether a login that was proved holds at a log time. */
   default boolean holds(Login login, Instant now) {
-    if (!login.token().isEmpty()) {
-      LoginToken token = token(login.token());
-      if (token == null || !now.isBefore(token.expiresAt())) {
-        return false;
+    return now.isBefore(end(login));
+  }
+
+  /** When a login ends: with its source, its token, or an ancestor of that token. */
+  default Instant end(Login login) {
+    Instant end = endOfSource(login);
+    String id = login.token();
+    while (!id.isEmpty()) {
+      LoginToken token = token(id);
+      if (token == null) {
+        return Instant.EPOCH;
       }
+      end = token.expiresAt().isBefore(end) ? token.expiresAt() : end;
+      id = token.parent();
     }
-    return now.isBefore(endOfSource(login));
+    return end;
   }
 
   /** When the certificate, JWT or secret ends that a login goes back to. */

@@ -14,6 +14,8 @@ import org.jspecify.annotations.Nullable;
  * @param id a digest of the token, which is stored nowhere
  * @param source what it was got with. It ends when that ends
  * @param lifetime of a renewal that names none
+ * @param parent the id of the token that it was got with, and ends with; empty for a login
+ * @param maxLifetime beyond which no renewal extends it; null for no limit
  */
 public record LoginToken(
     String id,
@@ -22,7 +24,11 @@ public record LoginToken(
     Duration lifetime,
     Instant createdAt,
     Instant renewedAt,
-    Instant expiresAt)
+    Instant expiresAt,
+    String parent,
+    @Nullable Duration maxLifetime,
+    boolean notRenewable,
+    String displayName)
     implements Resource {
   /** No token lives longer without a renewal. */
   private static final Duration LONGEST = Duration.ofDays(32);
@@ -30,11 +36,23 @@ public record LoginToken(
   /**
    * A new token.
    *
-   * @param end of its source
+   * @param login of the caller; with a token, the new one is its child
+   * @param end of that login
    */
   public static LoginToken of(
-      TokenCommand.Create asked, Principal principal, Login source, Instant now, Instant end) {
-    return new LoginToken(asked.id(), principal, source, cut(asked.lifetime()), now, now, now)
+      TokenCommand.Create asked, Principal principal, Login login, Instant now, Instant end) {
+    return new LoginToken(
+            asked.id(),
+            principal,
+            login.byToken(""),
+            cut(asked.lifetime()),
+            now,
+            now,
+            now,
+            login.token(),
+            asked.maxLifetime(),
+            asked.notRenewable(),
+            asked.displayName())
         .renewed(null, now, end);
   }
 
@@ -42,17 +60,32 @@ public record LoginToken(
    * The token after a renewal.
    *
    * @param asked for how long; null for its own lifetime
-   * @param end of its source
+   * @param end of its source and its parent
    */
   public LoginToken renewed(@Nullable Duration asked, Instant now, Instant end) {
     Instant wanted = now.plus(asked == null ? lifetime : cut(asked));
+    Instant latest = maxLifetime == null ? end : earlier(end, createdAt.plus(maxLifetime));
     return new LoginToken(
-        id, principal, source, lifetime, createdAt, now, wanted.isBefore(end) ? wanted : end);
+        id,
+        principal,
+        source,
+        lifetime,
+        createdAt,
+        now,
+        earlier(wanted, latest),
+        parent,
+        maxLifetime,
+        notRenewable,
+        displayName);
   }
 
   /** What requests that come with this token carry through the log. */
   public Login login() {
     return source.byToken(id);
+  }
+
+  private static Instant earlier(Instant one, Instant other) {
+    return one.isBefore(other) ? one : other;
   }
 
   private static Duration cut(Duration asked) {

@@ -6,7 +6,20 @@ import org.jspecify.annotations.Nullable;
 
 /** A request about a token, not yet evaluated. Unless it names one, it means the caller's own. */
 public sealed interface TokenCommand {
-  record Create(String id, Duration lifetime) implements TokenCommand {}
+  /**
+   * Issues a token.
+   *
+   * @param isChild whether it is to be a child of the caller's own
+   * @param maxLifetime beyond which no renewal extends it; null for no limit
+   */
+  record Create(
+      String id,
+      Duration lifetime,
+      boolean isChild,
+      @Nullable Duration maxLifetime,
+      boolean notRenewable,
+      String displayName)
+      implements TokenCommand {}
 
   record Get() implements TokenCommand {}
 

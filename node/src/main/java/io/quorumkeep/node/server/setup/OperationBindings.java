@@ -15,6 +15,7 @@ import io.quorumkeep.node.api.operations.GrantOperations;
 import io.quorumkeep.node.api.operations.HistoryOperations;
 import io.quorumkeep.node.api.operations.KeyOperations;
 import io.quorumkeep.node.api.operations.MemberOperations;
+import io.quorumkeep.node.api.operations.NamespaceOperations;
 import io.quorumkeep.node.api.operations.OffsiteOperations;
 import io.quorumkeep.node.api.operations.OperationGroup;
 import io.quorumkeep.node.api.operations.OperationRouter;
@@ -75,6 +76,7 @@ public record OperationBindings(
             new KeyOperations.Dependencies(
                 materials, queries, () -> stateMachine.features().rules()))
         .bind(AliasOperations.group(), queries)
+        .bind(NamespaceOperations.group(), queries)
         .bind(GrantOperations.group(), OperationGroup.NoDependencies.INSTANCE)
         .bind(CredentialOperations.group(), new CredentialOperations.Dependencies(secrets, queries))
         .bind(TokenOperations.group(), new TokenOperations.Dependencies(materials, queries))

@@ -16,6 +16,7 @@ import io.quorumkeep.node.domain.governance.Proposal;
 import io.quorumkeep.node.domain.key.AliasChanged;
 import io.quorumkeep.node.domain.key.Key;
 import io.quorumkeep.node.domain.key.KeyEvent;
+import io.quorumkeep.node.domain.key.NamespaceChanged;
 import io.quorumkeep.node.domain.policy.Grant;
 import io.quorumkeep.node.domain.policy.PolicyEvent;
 import io.quorumkeep.node.domain.policy.Role;
@@ -73,7 +74,8 @@ public final class RecordReflection {
               GovernanceEvent.class,
               ErasureEvent.class,
               CredentialEvent.class,
-              AliasChanged.class);
+              AliasChanged.class,
+              NamespaceChanged.class);
     } else if (type == Resource.class) {
       kinds =
           Stream.of(

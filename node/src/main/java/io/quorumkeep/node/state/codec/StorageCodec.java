@@ -20,6 +20,7 @@ import io.quorumkeep.node.domain.governance.NamespacePolicy;
 import io.quorumkeep.node.domain.governance.Proposal;
 import io.quorumkeep.node.domain.key.Key;
 import io.quorumkeep.node.domain.key.KeyVersion;
+import io.quorumkeep.node.domain.key.NamespaceSettings;
 import io.quorumkeep.node.domain.key.StoredImage;
 import io.quorumkeep.node.domain.key.Usage;
 import io.quorumkeep.node.domain.member.Membership;
@@ -61,6 +62,8 @@ public final class StorageCodec<T> {
   public static final StorageCodec<ClusterSeal> SEAL = new StorageCodec<>(ClusterSeal.class);
   public static final StorageCodec<Membership> MEMBERSHIP = new StorageCodec<>(Membership.class);
   public static final StorageCodec<LoginToken> TOKEN = new StorageCodec<>(LoginToken.class);
+  public static final StorageCodec<NamespaceSettings> NAMESPACE =
+      new StorageCodec<>(NamespaceSettings.class);
   public static final StorageCodec<AuditTree> TREE = new StorageCodec<>(AuditTree.class);
   public static final StorageCodec<KeptCheckpoint> CHECKPOINT =
       new StorageCodec<>(KeptCheckpoint.class);

@@ -179,6 +179,11 @@ record ChangeDispatcher(
   }
 
   @Override
+  public Verdict changeNamespace(ParsedRequest.ChangeNamespace change) {
+    return mayI() ? state.namespaces().evaluate(change, principal, work) : notPermitted();
+  }
+
+  @Override
   public Verdict changeGrants(ParsedRequest.ChangeGrants change) {
     return new GrantHandler(state, work, approvals, grants, principal).evaluate(change.command());
   }

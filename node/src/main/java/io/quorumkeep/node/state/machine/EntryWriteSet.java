@@ -189,6 +189,7 @@ final class EntryWriteSet {
       keys.write(batch);
       state.uses().write(batch, head.sequence(), state.features().rules());
       state.aliases().write(batch);
+      state.namespaces().write(batch);
       grants.write(batch);
       governance.write(batch);
       credentials.write(batch);

@@ -34,6 +34,7 @@ record LoginHandler(WorkingState state, EntryWriteSet work, GrantSet grants, Ori
   private static final String EVERYTHING = ResourcePattern.EVERYTHING.text();
   private static final int MAX_RECORDED_IDS = 100;
   private static final int FAIR_EVICTION_SINCE = 11;
+  private static final int MAX_GENERATIONS = 8;
 
   /**
    * Whoever issues a credential can act as its principal. With one of these the caller could be two
@@ -57,6 +58,19 @@ record LoginHandler(WorkingState state, EntryWriteSet work, GrantSet grants, Ori
           "obtaining a token requires a certificate, a credential or a JWT");
   private static final Rejection NO_TOKEN =
       new Rejection(RejectionReason.TOKEN_NOT_FOUND, "there is no such token");
+  private static final Rejection NOT_RENEWABLE =
+      new Rejection(
+          RejectionReason.INVALID_ARGUMENT, "this token is not renewable: create another");
+  private static final Rejection TOO_DEEP =
+      new Rejection(
+          RejectionReason.INVALID_ARGUMENT,
+          "tokens nest at most "
+              + MAX_GENERATIONS
+              + " deep: create the child with an ancestor of this token");
+  private static final Rejection NO_ROOM =
+      new Rejection(
+          RejectionReason.INVALID_ARGUMENT,
+          "there is no room for a child token: revoke tokens, or log in");
 
   /** Why the login does not let a request be evaluated, or null if it does. */
   @Nullable Rejection refusal(ParsedRequest asked) {
@@ -87,13 +101,7 @@ record LoginHandler(WorkingState state, EntryWriteSet work, GrantSet grants, Ori
     LoginIndex logins = state.logins();
     Instant now = work.now();
     if (command instanceof TokenCommand.Create create) {
-      // A token that came from a token would outlive the revocation of that one.
-      if (login == null || !login.token().isEmpty()) {
-        return Verdict.refused(NO_SOURCE);
-      }
-      LoginToken made =
-          LoginToken.of(create, origin.principal(), login, now, logins.endOfSource(login));
-      return add(made);
+      return create(create, login);
     }
     if (command instanceof TokenCommand.Revoke revoke && !revoke.id().isEmpty()) {
       return ifMayRevoke(() -> revoke(revoke.id()));
@@ -106,17 +114,40 @@ record LoginHandler(WorkingState state, EntryWriteSet work, GrantSet grants, Ori
       return Verdict.refused(NO_TOKEN);
     }
     if (command instanceof TokenCommand.Renew renew) {
-      LoginToken renewed = own.renewed(renew.lifetime(), now, logins.endOfSource(own.source()));
+      if (own.notRenewable()) {
+        return Verdict.refused(NOT_RENEWABLE);
+      }
+      Instant end = logins.end(own.source().byToken(own.parent()));
+      LoginToken renewed = own.renewed(renew.lifetime(), now, end);
       return accepted(renewed, List.of(), () -> logins.put(renewed));
     }
     return accepted(
         own, List.of(), command instanceof TokenCommand.Get ? () -> {} : () -> logins.remove(own));
   }
 
+  private Verdict create(TokenCommand.Create create, @Nullable Login login) {
+    // Only a child ends with the token that it came from.
+    if (login == null || (!login.token().isEmpty() && !create.isChild())) {
+      return Verdict.refused(NO_SOURCE);
+    }
+    if (create.isChild() && login.token().isEmpty()) {
+      return Verdict.refused(NO_TOKEN);
+    }
+    List<String> ancestors = state.logins().lineage(login.token());
+    if (ancestors.size() > MAX_GENERATIONS) {
+      return Verdict.refused(TOO_DEEP);
+    }
+    Instant end = state.logins().end(login);
+    return add(LoginToken.of(create, origin.principal(), login, work.now(), end));
+  }
+
   private Verdict add(LoginToken made) {
     LoginIndex logins = state.logins();
     boolean isFair = state.features().rules() >= FAIR_EVICTION_SINCE;
     List<LoginToken> evicted = logins.givingWay(made, work.now(), isFair ? state.grants() : null);
+    if (evicted == null) {
+      return Verdict.refused(NO_ROOM);
+    }
     List<Detail> details = new ArrayList<>(List.of(new Detail("new_token", made.id())));
     if (isFair && !evicted.isEmpty() && logins.holds(evicted.get(0).login(), work.now())) {
       details.add(new Detail("evicted_token", evicted.get(0).id()));

@@ -16,6 +16,7 @@ import io.quorumkeep.node.state.store.RowKeys;
 import io.quorumkeep.node.state.store.StateReader;
 import io.quorumkeep.node.state.store.Table;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -83,11 +84,12 @@ final class LoginIndex implements LoginLookup {
   }
 
   /**
-   * The tokens that must go to make room for a new one: those that have ended, or else one.
+   * The tokens that must go to make room for a new one: those that have ended, or else one. A child
+   * displaces only another child, and no ancestor; null if there is none.
    *
    * @param grants principals to whom these allow nothing give way first; null to treat all alike
    */
-  List<LoginToken> givingWay(LoginToken token, Instant now, @Nullable GrantSet grants) {
+  @Nullable List<LoginToken> givingWay(LoginToken token, Instant now, @Nullable GrantSet grants) {
     NavigableSet<LoginToken> some = byPrincipal.get(token.principal().uri());
     if (some == null || some.size() < MAX_TOKENS_OF_ONE) {
       if (byExpiry.size() < MAX_TOKENS) {
@@ -96,7 +98,24 @@ final class LoginIndex implements LoginLookup {
       some = largestShare(grants);
     }
     List<LoginToken> ended = some.stream().filter(each -> !holds(each.login(), now)).toList();
-    return ended.isEmpty() ? List.of(some.first()) : ended;
+    if (!ended.isEmpty() || token.parent().isEmpty()) {
+      return ended.isEmpty() ? List.of(some.first()) : ended;
+    }
+    List<String> ancestors = lineage(token.parent());
+    return some.stream()
+        .filter(each -> !each.parent().isEmpty() && !ancestors.contains(each.id()))
+        .findFirst()
+        .map(List::of)
+        .orElse(null);
+  }
+
+  /** The id of a token and those of its ancestors; empty if there is no such token. */
+  List<String> lineage(String id) {
+    List<String> ids = new ArrayList<>();
+    for (LoginToken token = token(id); token != null; token = token(token.parent())) {
+      ids.add(token.id());
+    }
+    return ids;
   }
 
   private NavigableSet<LoginToken> largestShare(@Nullable GrantSet grants) {

@@ -55,6 +55,7 @@ public final class LostAuditRecords {
               "RECOVER_KEY",
               "EXPORT_ARCHIVE",
               "CHANGE_ALIASES",
+              "CHANGE_NAMESPACES",
               "CREATE_GRANT",
               "REVOKE_GRANT",
               "CHANGE_ROLES",

@@ -4,6 +4,7 @@ package io.quorumkeep.node.state.machine;
 import io.quorumkeep.node.domain.Ancestors;
 import io.quorumkeep.node.domain.ClusterSeal;
 import io.quorumkeep.node.domain.KeyName;
+import io.quorumkeep.node.domain.Label;
 import io.quorumkeep.node.domain.Principal;
 import io.quorumkeep.node.domain.audit.AuditRecord;
 import io.quorumkeep.node.domain.checkpoint.AuditTree;
@@ -48,6 +49,7 @@ final class WorkingState {
   private final KeyUseCounters uses;
   private final GrantUseCounters grantCounts;
   private final AliasRows aliases;
+  private final NamespaceRows namespaces;
   private final ObjectCache<String, NamespacePolicy> policies;
   private final ObjectCache<String, Proposal> proposals;
   private final OpenProposalCounter open;
@@ -76,7 +78,7 @@ final class WorkingState {
       KeyValueStore store, CachedRows rows, ClusterStateMachine.Rules rules, int capacity) {
     this.rows = rows;
     this.reader = new StateReader(rows);
-    this.keys = new ObjectCache<>(capacity, reader::key);
+    this.keys = new ObjectCache<>(capacity, reader::key, WorkingState::weightOf);
     this.versions = new ObjectCache<>(capacity, this::passing);
     this.policies = new ObjectCache<>(capacity, reader::namespacePolicy);
     this.proposals = new ObjectCache<>(capacity, reader::proposal);
@@ -89,6 +91,7 @@ final class WorkingState {
     this.logins = new LoginIndex(reader);
     this.outcomes = new OutcomeDigest(rows, rules.sha256());
     this.aliases = new AliasRows(reader);
+    this.namespaces = new NamespaceRows(reader);
     this.open = new OpenProposalCounter();
     reader.proposals(
         "",
@@ -294,6 +297,19 @@ final class WorkingState {
 
   LoginIndex logins() {
     return logins;
+  }
+
+  /** Labels and a description can make a key a hundred times as large as most. */
+  private static int weightOf(Key key) {
+    int characters = key.attributes().description().length();
+    for (Label label : key.labels()) {
+      characters += label.name().length() + label.value().length();
+    }
+    return 1 + characters / 1_024;
+  }
+
+  NamespaceRows namespaces() {
+    return namespaces;
   }
 
   AliasRows aliases() {

@@ -3,11 +3,18 @@ package io.quorumkeep.node.state.query;
 
 import io.quorumkeep.node.domain.Permission;
 import io.quorumkeep.node.domain.governance.Visibility;
+import io.quorumkeep.node.domain.key.Key;
+import io.quorumkeep.node.domain.key.KeyState;
 import io.quorumkeep.node.domain.policy.ResourcePattern;
+import io.quorumkeep.node.state.codec.StorageCodec;
 import io.quorumkeep.node.state.store.RowKeys;
 import io.quorumkeep.node.state.store.RowReader;
+import io.quorumkeep.node.state.store.StateReader;
 import io.quorumkeep.node.state.store.Table;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.Stream;
@@ -15,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Finds the namespaces whose keys somebody may list. A namespace is there when it has a key or a
- * policy.
+ * policy, or is declared.
  *
  * <p>It jumps from one namespace to the next, so the number of keys does not matter. Nor does the
  * number of namespaces that it may not see: the caller sees all but those that a deny names, or
@@ -24,6 +31,8 @@ import org.jspecify.annotations.Nullable;
 record NamespaceSearch(RowReader rows, Visibility visibility) {
   /** Sorts before every character of a name, and after the zero that ends one in a row. */
   private static final char FIRST = '\1';
+
+  private static final int MAX_KEYS_LOOKED_AT = 1_000;
 
   /**
    * Namespaces in the order of their names.
@@ -52,11 +61,33 @@ record NamespaceSearch(RowReader rows, Visibility visibility) {
   }
 
   private @Nullable String firstFrom(String text) {
-    String ofKeys = firstFrom(Table.KEYS, text);
-    String ofPolicies = firstFrom(Table.NAMESPACES, text);
-    return ofKeys == null || (ofPolicies != null && ofPolicies.compareTo(ofKeys) < 0)
-        ? ofPolicies
-        : ofKeys;
+    List<String> candidates = new ArrayList<>(new StateReader(rows).declaredNamespaces(text, 1));
+    for (Table table : List.of(Table.KEYS, Table.NAMESPACES)) {
+      String first = firstFrom(table, text);
+      if (first != null) {
+        candidates.add(first);
+      }
+    }
+    return candidates.isEmpty() ? null : Collections.min(candidates);
+  }
+
+  /** Whether one of the first keys of a namespace is neither destroyed nor about to be. */
+  static boolean isInUse(RowReader rows, String namespace) {
+    byte[] prefix = RowKeys.keysFrom(namespace, "");
+    boolean[] found = new boolean[1];
+    int[] seen = new int[1];
+    rows.scan(
+        Table.KEYS,
+        prefix,
+        (row, value) -> {
+          if (Arrays.mismatch(row, prefix) != prefix.length) {
+            return false;
+          }
+          Key key = StorageCodec.KEY.decode(value);
+          found[0] = key.state() != KeyState.DESTROYED && key.schedule().destruction() == null;
+          return !found[0] && ++seen[0] < MAX_KEYS_LOOKED_AT;
+        });
+    return found[0];
   }
 
   /** The rows of both tables begin with the name of their namespace. */

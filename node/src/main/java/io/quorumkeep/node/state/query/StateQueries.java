@@ -21,6 +21,7 @@ import io.quorumkeep.node.domain.key.AliasChange;
 import io.quorumkeep.node.domain.key.AliasTarget;
 import io.quorumkeep.node.domain.key.Key;
 import io.quorumkeep.node.domain.key.KeyVersion;
+import io.quorumkeep.node.domain.key.NamespaceSettings;
 import io.quorumkeep.node.domain.key.Usage;
 import io.quorumkeep.node.domain.offsite.OffsiteRule;
 import io.quorumkeep.node.domain.policy.ResourcePattern;
@@ -165,6 +166,16 @@ public final class StateQueries {
    */
   public List<String> namespaces(String after, int limit, Visibility visibility) {
     return new NamespaceSearch(store, visibility).list(after, limit);
+  }
+
+  /** Null if the namespace is not declared. */
+  public @Nullable NamespaceSettings namespace(String name) {
+    return state.namespace(name);
+  }
+
+  /** As {@link NamespaceSearch#isInUse}. */
+  public boolean isInUse(String namespace) {
+    return NamespaceSearch.isInUse(store, namespace);
   }
 
   /** The key that an alias names. */

@@ -174,6 +174,11 @@ public final class RowKeys {
     return joined(new byte[] {13}, id.getBytes(StandardCharsets.ISO_8859_1));
   }
 
+  /** {@code 14 namespace}: the row of {@link Table#CLUSTER} with a declared namespace. */
+  public static byte[] declaredNamespace(String name) {
+    return joined(new byte[] {14}, name.getBytes(StandardCharsets.ISO_8859_1));
+  }
+
   /** The row of {@link Table#CLUSTER} with the off-site policy and marks. */
   public static byte[] offsite() {
     return new byte[] {0x30};

@@ -23,6 +23,7 @@ import io.quorumkeep.node.domain.key.AliasTarget;
 import io.quorumkeep.node.domain.key.Key;
 import io.quorumkeep.node.domain.key.KeyDeadline;
 import io.quorumkeep.node.domain.key.KeyVersion;
+import io.quorumkeep.node.domain.key.NamespaceSettings;
 import io.quorumkeep.node.domain.key.Usage;
 import io.quorumkeep.node.domain.member.Membership;
 import io.quorumkeep.node.domain.offsite.OffsiteState;
@@ -353,6 +354,29 @@ public final class StateReader implements LoginLookup {
           found.put(
               new String(key, StandardCharsets.US_ASCII).substring(prefix.length),
               AliasTarget.decode(value));
+          return found.size() < limit;
+        });
+    return found;
+  }
+
+  /** Null if the namespace is not declared. */
+  public @Nullable NamespaceSettings namespace(String name) {
+    byte[] row = rows.get(Table.CLUSTER, RowKeys.declaredNamespace(name));
+    return row == null ? null : StorageCodec.NAMESPACE.decode(row);
+  }
+
+  /** The names of declared namespaces in their order, beginning at {@code from}. */
+  public List<String> declaredNamespaces(String from, int limit) {
+    byte kind = RowKeys.declaredNamespace("")[0];
+    List<String> found = new ArrayList<>();
+    rows.scan(
+        Table.CLUSTER,
+        RowKeys.declaredNamespace(from),
+        (key, value) -> {
+          if (key[0] != kind) {
+            return false;
+          }
+          found.add(new String(key, 1, key.length - 1, StandardCharsets.US_ASCII));
           return found.size() < limit;
         });
     return found;

@@ -244,7 +244,8 @@ final class HttpConnection extends ChannelInboundHandlerAdapter {
       refusal = HttpErrors.overloaded();
     }
     count(current.call(), refusal, current.began());
-    HttpApiResponse sent = refusal == null ? answer : current.call().front().refusal(refusal);
+    HttpApiResponse sent =
+        refusal == null ? answer : current.call().front().refusal(current.call(), refusal);
     var unused =
         channel
             .writeAndFlush(response(current.call(), sent, goesOn))

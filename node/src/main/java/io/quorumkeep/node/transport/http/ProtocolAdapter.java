@@ -25,4 +25,9 @@ public interface ProtocolAdapter {
 
   /** An error as the clients of this protocol expect it. */
   HttpApiResponse refusal(HttpRefusal refusal);
+
+  /** The same, for a protocol whose errors depend on the request. */
+  default HttpApiResponse refusal(HttpCall call, HttpRefusal refusal) {
+    return refusal(refusal);
+  }
 }

@@ -362,7 +362,7 @@ class JwtAuthenticatorTest {
     CallerIdentity who = identify(token(key)).join();
     LoginToken token =
         LoginToken.of(
-            new TokenCommand.Create("id", Duration.ofDays(1)),
+            new TokenCommand.Create("id", Duration.ofDays(1), false, null, false, ""),
             who.principal(),
             Objects.requireNonNull(who.login()),
             thread.now(),

@@ -24,6 +24,7 @@ import io.quorumkeep.node.domain.key.KeyEvent;
 import io.quorumkeep.node.domain.key.KeyEvolution;
 import io.quorumkeep.node.domain.key.KeyState;
 import io.quorumkeep.node.domain.key.KeyVersion;
+import io.quorumkeep.node.domain.key.NamespaceChanged;
 import io.quorumkeep.node.domain.key.Usage;
 import io.quorumkeep.node.domain.key.WrappedMaterial;
 import io.quorumkeep.node.domain.policy.Grant;
@@ -83,6 +84,7 @@ public final class EventReplay {
   private final List<byte[]> history = new ArrayList<>();
   private final Map<String, Credential> credentials = new TreeMap<>();
   private final List<ErasureCertificate> certificates = new ArrayList<>();
+  private final Map<String, NamespaceChanged> namespaces = new LinkedHashMap<>();
   private final Map<AliasName, AliasTarget> aliases = new LinkedHashMap<>();
   private GrantSet grants = GrantSet.NONE;
   private ErasureState erasure = ErasureState.start();
@@ -158,6 +160,12 @@ public final class EventReplay {
     if (!replay.grants.roles().custom().equals(new StateReader(from).grantSet().roles().custom())) {
       throw new CorruptLogException("the events do not give the roles that the store holds");
     }
+    replay.namespaces.forEach(
+        (name, last) -> {
+          if (!Objects.equals(new StateReader(from).namespace(name), last.settings())) {
+            throw new CorruptLogException("the events do not give the namespace " + name);
+          }
+        });
     replay.aliases.forEach(
         (name, target) -> {
           AliasTarget stored = new StateReader(from).alias(name);
@@ -187,6 +195,8 @@ public final class EventReplay {
       evolve(ofGovernance);
     } else if (event instanceof CredentialEvent happened) {
       credentials.compute(happened.id(), (id, before) -> CredentialRules.evolve(before, happened));
+    } else if (event instanceof NamespaceChanged changed) {
+      namespaces.put(changed.namespace(), changed);
     } else if (event instanceof AliasChanged alias) {
       aliases.put(
           new AliasName(alias.namespace(), alias.id()),

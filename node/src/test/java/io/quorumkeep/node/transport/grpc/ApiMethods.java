@@ -35,6 +35,7 @@ import io.quorumkeep.v1.CreateProposalRequest;
 import io.quorumkeep.v1.CreateRoleRequest;
 import io.quorumkeep.v1.CreateTokenRequest;
 import io.quorumkeep.v1.DeleteAliasRequest;
+import io.quorumkeep.v1.DeleteNamespaceRequest;
 import io.quorumkeep.v1.DeleteRoleRequest;
 import io.quorumkeep.v1.DestroyKeyRequest;
 import io.quorumkeep.v1.DrillOutcome;
@@ -53,6 +54,7 @@ import io.quorumkeep.v1.GetErasureRequest;
 import io.quorumkeep.v1.GetKeyAtRequest;
 import io.quorumkeep.v1.GetKeyRequest;
 import io.quorumkeep.v1.GetNamespacePolicyRequest;
+import io.quorumkeep.v1.GetNamespaceRequest;
 import io.quorumkeep.v1.GetNodeStatusRequest;
 import io.quorumkeep.v1.GetProposalRequest;
 import io.quorumkeep.v1.GetRoleRequest;
@@ -102,6 +104,7 @@ import io.quorumkeep.v1.ScheduleDestructionRequest;
 import io.quorumkeep.v1.SealRequest;
 import io.quorumkeep.v1.SetAliasRequest;
 import io.quorumkeep.v1.SetNamespacePolicyRequest;
+import io.quorumkeep.v1.SetNamespaceRequest;
 import io.quorumkeep.v1.SetOffsitePolicyRequest;
 import io.quorumkeep.v1.SignReportRequest;
 import io.quorumkeep.v1.StreamRetrieveKeysRequest;
@@ -553,6 +556,9 @@ public final class ApiMethods {
     requests.put(
         "DeleteAlias", DeleteAliasRequest.newBuilder().setParent(any).setAliasId("a").build());
     requests.put("GetAlias", GetAliasRequest.newBuilder().setParent(any).setAliasId("a").build());
+    requests.put("GetNamespace", GetNamespaceRequest.newBuilder().setName(any).build());
+    requests.put("SetNamespace", SetNamespaceRequest.newBuilder().setName(any).build());
+    requests.put("DeleteNamespace", DeleteNamespaceRequest.newBuilder().setName(any).build());
     requests.put("ListAliases", ListAliasesRequest.newBuilder().setParent(any).build());
   }
 }

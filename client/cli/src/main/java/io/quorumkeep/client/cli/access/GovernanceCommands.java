@@ -35,6 +35,20 @@ public final class GovernanceCommands {
             "list",
             KeyServiceGrpc.getListNamespacesMethod(),
             "Lists the namespaces whose keys you may list."),
+        CliCommand.calling("get", KeyServiceGrpc.getGetNamespaceMethod(), "Shows a namespace.")
+            .about("NAMESPACE", ResourceNameExpander::namespace, NAMESPACE),
+        CliCommand.calling(
+                "set",
+                KeyServiceGrpc.getSetNamespaceMethod(),
+                "Declares a namespace, or replaces its description and labels.")
+            .about("NAMESPACE", ResourceNameExpander::namespace, NAMESPACE)
+            .field("--description", "description", "What it is for.")
+            .field("--label", "labels", "May be repeated."),
+        CliCommand.calling(
+                "delete",
+                KeyServiceGrpc.getDeleteNamespaceMethod(),
+                "Deletes the declaration of a namespace, but not its keys or policy.")
+            .about("NAMESPACE", ResourceNameExpander::namespace, NAMESPACE),
         CliCommand.group(
             "policy",
             "Shows or sets the policy: minimum key strength and required approvals.",

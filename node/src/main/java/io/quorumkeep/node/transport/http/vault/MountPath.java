@@ -38,6 +38,7 @@ final class MountPath {
           "verify",
           "wrapping_key");
 
+  private static final Set<String> RESERVED = Set.of("sys", "auth");
   private static final String SEPARATOR = String.valueOf(ResourceId.PATH_SEPARATOR);
 
   private MountPath() {}
@@ -61,6 +62,24 @@ final class MountPath {
   /** The mount that a path is in, or that it is. */
   static String mountOf(List<String> path) {
     return String.join("/", path.subList(0, endOfMount(path)));
+  }
+
+  /** The mount that a namespace is. */
+  static String of(String namespace) {
+    return namespace.replace(SEPARATOR, "/");
+  }
+
+  /** The namespace that a mount is. */
+  static String namespaceOf(List<String> mount) {
+    if (RESERVED.contains(mount.get(0))) {
+      throw HttpRefusal.invalid("", "a mount cannot be at sys or auth: choose another path");
+    }
+    if (hasEndpoint(mount)) {
+      throw HttpRefusal.invalid(
+          "",
+          "only the first segment of a mount may be the name of a transit endpoint, such as keys: choose another path");
+    }
+    return namespace(mount);
   }
 
   private static String namespace(List<String> mount) {

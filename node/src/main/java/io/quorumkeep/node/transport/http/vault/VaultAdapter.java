@@ -2,6 +2,7 @@
 package io.quorumkeep.node.transport.http.vault;
 
 import io.quorumkeep.http.HttpRefusal;
+import io.quorumkeep.http.Routes;
 import io.quorumkeep.node.api.auth.Authenticator;
 import io.quorumkeep.node.api.auth.CallerIdentity;
 import io.quorumkeep.node.transport.http.HttpApiResponse;
@@ -19,10 +20,10 @@ public final class VaultAdapter implements ProtocolAdapter {
   private static final String ROOT = "/v1/";
   private static final int MAX_SEGMENTS = 48;
 
-  /** Each would change the response. */
-  private static final List<String> UNSUPPORTED_HEADERS =
-      List.of("X-Vault-Namespace", "X-Vault-Wrap-TTL");
+  private static final Set<String> ROOT_NAMESPACE =
+      Set.of("", "/", "root", "root/", "/root", "/root/");
 
+  private final Routes jsonRoutes = new Routes();
   private final VaultAuthEndpoints tokens;
   private final BooleanSupplier isReady;
 
@@ -50,7 +51,25 @@ public final class VaultAdapter implements ProtocolAdapter {
     return !call.header(TOKEN).isEmpty()
         || !call.header("X-Vault-Request").isEmpty()
         || call.rawPath().startsWith(ROOT + "sys/")
-        || call.rawPath().startsWith(ROOT + "auth/");
+        || call.rawPath().startsWith(ROOT + "auth/")
+        || (!VaultAuthEndpoints.token(call).isEmpty() && isOnlyOfTransit(call.rawPath()));
+  }
+
+  /** The JSON API takes bearer tokens too, and keeps its paths. */
+  private boolean isOnlyOfTransit(String rawPath) {
+    return rawPath.startsWith(ROOT)
+        && !rawPath.startsWith(ROOT + "namespaces/")
+        && MountPath.hasEndpoint(List.of(rawPath.substring(ROOT.length()).split("/", MAX_SEGMENTS)))
+        && !jsonRoutes.has(rawPath);
+  }
+
+  @Override
+  public HttpApiResponse refusal(HttpCall call, HttpRefusal refusal) {
+    boolean isLogin =
+        call.rawPath().startsWith(ROOT + "auth/") && call.rawPath().matches(".*/login/?");
+    return refusal.httpCode() == 401 && !isLogin && !VaultAuthEndpoints.token(call).isEmpty()
+        ? VaultResponses.invalidToken(refusal)
+        : refusal(refusal);
   }
 
   @Override
@@ -70,17 +89,23 @@ public final class VaultAdapter implements ProtocolAdapter {
   }
 
   private CompletableFuture<HttpApiResponse> route(HttpCall call) {
-    for (String header : UNSUPPORTED_HEADERS) {
-      if (call.headers(header).stream().anyMatch(value -> !value.isEmpty())) {
-        throw HttpRefusal.invalid("", "the header " + header + " is not supported: omit it");
-      }
+    if (!ROOT_NAMESPACE.containsAll(call.headers("X-Vault-Namespace"))) {
+      throw HttpRefusal.invalid(
+          "",
+          "there is only the root namespace: omit the header X-Vault-Namespace, and put the namespace before the mount");
+    }
+    if (call.headers("X-Vault-Wrap-TTL").stream().anyMatch(value -> !value.isEmpty())) {
+      throw HttpRefusal.invalid("", "the header X-Vault-Wrap-TTL is not supported: omit it");
     }
     if (Set.copyOf(call.headers(TOKEN)).size() > 1) {
       throw HttpRefusal.invalid("", "send the header " + TOKEN + " only once");
     }
     List<String> path = segments(call.rawPath());
     return switch (path.get(0)) {
-      case "sys" -> system(call, String.join("/", path.subList(1, path.size())));
+      case "sys" ->
+          path.get(1).equals("mounts")
+              ? mounts(call, path.subList(2, path.size()))
+              : system(call, String.join("/", path.subList(1, path.size())));
       case "auth" -> auth(call, path);
       default ->
           tokens
@@ -100,6 +125,11 @@ public final class VaultAdapter implements ProtocolAdapter {
       throw HttpRefusal.unknownPath();
     }
     return path;
+  }
+
+  private CompletableFuture<HttpApiResponse> mounts(HttpCall call, List<String> path) {
+    requireNoQuery(call);
+    return tokens.caller(call).thenCompose(who -> new VaultMountEndpoints(call, who).answer(path));
   }
 
   private CompletableFuture<HttpApiResponse> system(HttpCall call, String path) {
@@ -133,6 +163,12 @@ public final class VaultAdapter implements ProtocolAdapter {
           case "lookup-self" -> VaultAuthEndpoints::lookUp;
           case "renew-self" -> VaultAuthEndpoints::renew;
           case "revoke-self" -> VaultAuthEndpoints::revoke;
+          case "create" -> VaultAuthEndpoints::create;
+          case "create-orphan" -> throw HttpRefusal.invalid("", VaultAuthEndpoints.NO_ORPHANS);
+          case "lookup" -> (http, who) -> tokens.lookUpOther(http);
+          case "renew" -> (http, who) -> tokens.renewOther(http);
+          case "revoke" -> (http, who) -> tokens.revokeOther(http);
+          case "revoke-accessor" -> VaultAuthEndpoints::revokeByAccessor;
           default -> throw HttpRefusal.unknownPath();
         };
     if (!operation.equals("lookup-self") || !call.verb().equals("GET")) {

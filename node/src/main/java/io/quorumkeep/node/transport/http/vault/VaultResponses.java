@@ -48,6 +48,12 @@ final class VaultResponses {
     return envelope(200, "data", data, List.of());
   }
 
+  /** Old paths below sys repeat their data beside the envelope, and some clients read it there. */
+  static HttpApiResponse dataAlsoAtTop(Consumer<JsonOutput> data) {
+    return HttpApiResponse.json(
+        200, JsonOutput.object(fields("data", data, List.of()).andThen(data)));
+  }
+
   /**
    * The envelope of all that has content.
    *
@@ -55,23 +61,25 @@ final class VaultResponses {
    */
   static HttpApiResponse envelope(
       int code, String part, Consumer<JsonOutput> content, List<String> warnings) {
-    return HttpApiResponse.json(
-        code,
-        JsonOutput.object(
-            out -> {
-              out.text("request_id", NO_ID)
-                  .text("lease_id", "")
-                  .flag("renewable", false)
-                  .number("lease_duration", 0)
-                  .object(part, content)
-                  .nothing(part.equals("data") ? "auth" : "data")
-                  .nothing("wrap_info");
-              if (warnings.isEmpty()) {
-                out.nothing("warnings");
-              } else {
-                out.texts("warnings", warnings);
-              }
-            }));
+    return HttpApiResponse.json(code, JsonOutput.object(fields(part, content, warnings)));
+  }
+
+  private static Consumer<JsonOutput> fields(
+      String part, Consumer<JsonOutput> content, List<String> warnings) {
+    return out -> {
+      out.text("request_id", NO_ID)
+          .text("lease_id", "")
+          .flag("renewable", false)
+          .number("lease_duration", 0)
+          .object(part, content)
+          .nothing(part.equals("data") ? "auth" : "data")
+          .nothing("wrap_info");
+      if (warnings.isEmpty()) {
+        out.nothing("warnings");
+      } else {
+        out.texts("warnings", warnings);
+      }
+    };
   }
 
   static HttpApiResponse noContent() {
@@ -88,6 +96,12 @@ final class VaultResponses {
     Map<String, String> headers = new LinkedHashMap<>(response.headers());
     headers.putAll(refusal.headers());
     return new HttpApiResponse(response.code(), headers, response.body());
+  }
+
+  /** Vault Agent and Vault Proxy log in again only if they read both of these phrases. */
+  static HttpApiResponse invalidToken(HttpRefusal refusal) {
+    String why = HttpErrors.isOfProvedLogin(refusal) ? ": " + refusal.status().getMessage() : "";
+    return errors(403, List.of("permission denied: invalid token" + why));
   }
 
   static HttpApiResponse errors(int code, List<String> messages) {

@@ -39,6 +39,7 @@ import org.slf4j.LoggerFactory;
 @Isolated
 class VaultAuthEndpointsTest {
   private static final String DENIED = "403 permission denied";
+  private static final String INVALID = DENIED + ": invalid token";
   private static final String APP = "spiffe://quorumkeep.test/app";
   private static final String JWT = "made.by.issuer";
 
@@ -87,8 +88,8 @@ class VaultAuthEndpointsTest {
 
     assertThat(holder.write("auth/token/revoke-self", "").code()).isEqualTo(204);
 
-    assertThat(holder.write("t/encrypt/k", "{'plaintext':''}").error()).isEqualTo(DENIED);
-    assertThat(holder.read("auth/token/lookup-self").error()).isEqualTo(DENIED);
+    assertThat(holder.write("t/encrypt/k", "{'plaintext':''}").error()).isEqualTo(INVALID);
+    assertThat(holder.read("auth/token/lookup-self").error()).isEqualTo(INVALID);
   }
 
   @Test
@@ -101,8 +102,8 @@ class VaultAuthEndpointsTest {
 
     assertThat(lease.at("auth.lease_duration").number(0)).isEqualTo(7_200);
     assertThat(holder(lease).write("t/random", "").code()).isEqualTo(200);
-    assertThat(left.write("t/random", "").error()).isEqualTo(DENIED);
-    assertThat(left.write("auth/token/renew-self", "").error()).isEqualTo(DENIED);
+    assertThat(left.write("t/random", "").error()).isEqualTo(INVALID);
+    assertThat(left.write("auth/token/renew-self", "").error()).isEqualTo(INVALID);
   }
 
   @Test
