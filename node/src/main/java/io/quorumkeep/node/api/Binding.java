@@ -32,7 +32,8 @@ record Binding(byte[] associatedData, byte[] context) {
     if (associatedData.length != 0) {
       throw refused(
           "context",
-          "the key is not derived, so \"context\" counts as associated data: give only one of the two");
+          "the key is not derived, so \"context\" counts as associated data: give only one of the"
+              + " two");
     }
     return context;
   }
@@ -43,7 +44,8 @@ record Binding(byte[] associatedData, byte[] context) {
     if (isUnbound && associatedData.length == 0 && key.hasFieldConditions()) {
       throw refused(
           "context",
-          "Vault's format does not authenticate the context of a key that is not derived, so it cannot meet a grant's conditions");
+          "Vault's format does not authenticate the context of a key that is not derived, so it"
+              + " cannot meet a grant's conditions");
     }
     // Otherwise a ciphertext with a header would decrypt as one of Vault's.
     if (Ciphertext.readOrNull(associatedData) != null) {

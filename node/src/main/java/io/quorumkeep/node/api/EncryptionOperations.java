@@ -64,7 +64,8 @@ final class EncryptionOperations {
     if (bound.length != 0) {
       throw Binding.refused(
           "associated_data",
-          "Vault's convergent format would reuse a nonce with other associated data: omit it, or rotate the key first");
+          "Vault's convergent format would reuse a nonce with other associated data: omit it, or"
+              + " rotate the key first");
     }
     return convergent.encryptAsVault(plaintext);
   }

@@ -38,7 +38,8 @@ final class KeyFieldMeaning {
       case "version_limits" ->
           "[Which versions](../guides/crypto.md#version-limits) may protect and process.";
       case "compact_ciphertexts" ->
-          "Whether the Vault API [omits the header](../guides/crypto.md#ciphertexts-without-a-header).";
+          "Whether the Vault API [omits the"
+              + " header](../guides/crypto.md#ciphertexts-without-a-header).";
       default -> throw new AssertionError("say what " + field + " means");
     };
   }

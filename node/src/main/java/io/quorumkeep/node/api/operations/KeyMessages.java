@@ -59,9 +59,11 @@ public final class KeyMessages {
         .setDescription(attributes.description())
         .setDeletable(attributes.deletable())
         .setExportable(attributes.exportable())
-        .setMirrored(attributes.mirrored())
-        .setCompactCiphertexts(attributes.compactCiphertexts());
+        .setMirrored(attributes.mirrored());
     // Left out if empty, so that a key can be sent back to a cluster at a lower feature level.
+    if (attributes.compactCiphertexts()) {
+      out.setCompactCiphertexts(true);
+    }
     KeyTraits traits = KeyUsageMessages.traits(key.usages());
     if (!traits.equals(KeyTraits.getDefaultInstance())) {
       out.setTraits(traits);

@@ -257,8 +257,8 @@ public final class KeyMaterialService {
       return new WrappedMaterial(epoch, wrapper.wrap(context, epoch, material));
     } catch (UnwrapException e) {
       throw new IllegalArgumentException(
-          "the material was sealed for a key of another name, algorithm or usage, for other traits or"
-              + " another version, or too long ago: import it again",
+          "the material was sealed for a key of another name, algorithm or usage, for other traits"
+              + " or another version, or too long ago: import it again",
           e);
     }
   }

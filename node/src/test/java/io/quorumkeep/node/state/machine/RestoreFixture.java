@@ -27,6 +27,7 @@ import io.quorumkeep.node.server.setup.ReplicaSettings;
 import io.quorumkeep.node.state.codec.JcaSha256;
 import io.quorumkeep.node.state.digest.RowDigest;
 import io.quorumkeep.node.state.store.AuditRows;
+import io.quorumkeep.v1.RaiseFeatureLevelRequest;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -126,5 +127,15 @@ abstract class RestoreFixture {
   @Nullable RejectionReason refusal(Command command) {
     Rejection rejection = restored.one(command).rejection();
     return rejection == null ? null : rejection.reason();
+  }
+
+  void raiseTo(int level) {
+    beforeBackup(
+        requests.of(
+            Requests.ADMIN, new CommandBody.SupportFeatureLevel("n1", level, List.of("n1"))),
+        requests.of(
+            Requests.ADMIN,
+            ApiRequests.logged(
+                RaiseFeatureLevelRequest.getDefaultInstance(), Settled.ofMembers(List.of("n1")))));
   }
 }

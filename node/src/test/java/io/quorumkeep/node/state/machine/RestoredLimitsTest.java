@@ -22,6 +22,7 @@ import io.quorumkeep.node.domain.batch.Command;
 import io.quorumkeep.node.domain.batch.Settled;
 import io.quorumkeep.node.domain.key.KeyCommand;
 import io.quorumkeep.node.domain.key.KeyImage;
+import io.quorumkeep.node.domain.key.KeyTrait;
 import io.quorumkeep.node.domain.policy.ResourcePattern;
 import io.quorumkeep.v1.AcceptCustodyRequest;
 import io.quorumkeep.v1.ApproveProposalRequest;
@@ -61,6 +62,7 @@ class RestoredLimitsTest extends RestoreFixture {
 
   @Test
   void givenHigherMinimumVersions_whenRestored_thenTheyAreRepeated() {
+    raiseTo(KeyTrait.SINCE);
     beforeBackup(requests.rotate(KEY, 2), requests.rotate(KEY, 3));
     Key.Builder edit = Key.newBuilder();
     edit.getVersionLimitsBuilder().setMinProcessVersion(2).setMinProtectVersion(3);
@@ -70,6 +72,7 @@ class RestoredLimitsTest extends RestoreFixture {
 
   @Test
   void givenMinimumAboveEveryRestoredVersion_whenRestored_thenItIsReportedAsNotRepeated() {
+    raiseTo(KeyTrait.SINCE);
     Key.Builder edit = Key.newBuilder();
     edit.getVersionLimitsBuilder().setMinProcessVersion(2);
     afterBackup(requests.rotate(KEY, 2), update(edit, "version_limits"));

@@ -6,18 +6,14 @@ import static io.quorumkeep.v1.Permission.PERMISSION_GET_KEY;
 import static io.quorumkeep.v1.Permission.PERMISSION_RETRIEVE_KEY;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorumkeep.node.api.ApiRequests;
 import io.quorumkeep.node.domain.Account;
 import io.quorumkeep.node.domain.Login;
 import io.quorumkeep.node.domain.RejectionReason;
 import io.quorumkeep.node.domain.batch.Command;
-import io.quorumkeep.node.domain.batch.CommandBody;
-import io.quorumkeep.node.domain.batch.Settled;
 import io.quorumkeep.v1.CreateGrantRequest;
 import io.quorumkeep.v1.CreateRoleRequest;
 import io.quorumkeep.v1.Effect;
 import io.quorumkeep.v1.Permission;
-import io.quorumkeep.v1.RaiseFeatureLevelRequest;
 import io.quorumkeep.v1.UpdateRoleRequest;
 import java.time.Instant;
 import java.util.List;
@@ -29,17 +25,8 @@ import org.junit.jupiter.api.Test;
 class RestoredRolesTest extends RestoreFixture {
   @BeforeEach
   void grantRole() {
-    beforeBackup(
-        requests.of(
-            Requests.ADMIN,
-            new CommandBody.SupportFeatureLevel("n1", Account.SINCE, List.of("n1"))),
-        requests.of(
-            Requests.ADMIN,
-            ApiRequests.logged(
-                RaiseFeatureLevelRequest.getDefaultInstance(),
-                new Settled(null, 0, null, null, null, List.of("n1"), null))),
-        create("user"),
-        replace(grant -> grant.setRole("roles/user")));
+    raiseTo(Account.SINCE);
+    beforeBackup(create("user"), replace(grant -> grant.setRole("roles/user")));
   }
 
   @Test

@@ -12,7 +12,7 @@ import java.util.List;
 /** Commands that have the cluster compute with a key. The key itself stays there. */
 public final class CryptoCommands {
   private static final String CONTEXT =
-      "For a derived key, what the key is derived for: TEXT, or @FILE to read a file.";
+      "The context of a derived key: TEXT, or @FILE to read a file.";
   private static final String ASSOCIATED =
       "Associated data (AAD), which must match on decryption: TEXT, or @FILE to read a file.";
   private static final String INPUT = "The input file. Default: standard input.";
@@ -30,7 +30,7 @@ public final class CryptoCommands {
                     .about("KEY", ResourceNameExpander::key, CommonHelp.KEY),
                 "plaintext")
             .field("--associated-data", ASSOCIATED)
-            .field("--context", CONTEXT)
+            .field("--derive-for", "context", CONTEXT)
             .sets(
                 "--deterministic",
                 "deterministic",
@@ -51,7 +51,7 @@ public final class CryptoCommands {
                         "name")
                     .named(ResourceNameExpander::keyOrVersion))
             .field("--associated-data", ASSOCIATED)
-            .field("--context", CONTEXT),
+            .field("--derive-for", "context", CONTEXT),
         input(
                 CliCommand.computing(
                         "sign",
@@ -60,7 +60,7 @@ public final class CryptoCommands {
                         "Signs a message with the current version of a key.")
                     .about("KEY", ResourceNameExpander::key, CommonHelp.KEY),
                 "message")
-            .field("--context", CONTEXT),
+            .field("--derive-for", "context", CONTEXT),
         input(
                 CliCommand.calling(
                         "verify",
@@ -69,7 +69,7 @@ public final class CryptoCommands {
                     .about("KEY", ResourceNameExpander::keyOrVersion, CommonHelp.KEY_OR_VERSION),
                 "message")
             .with(file("--signature", "signature", "The signature file.").required())
-            .field("--context", CONTEXT),
+            .field("--derive-for", "context", CONTEXT),
         CliCommand.computing(
                 "export",
                 CryptoServiceGrpc.getExportKeyMethod(),

@@ -258,7 +258,8 @@ public final class KeyCommands {
             "Older versions cannot be used at all; 0 for no minimum.")
         .field(
             "--compact-ciphertexts",
-            "Whether the Vault API omits the ciphertext header, so that ciphertexts are as long as Vault's.");
+            "Whether the Vault API omits the ciphertext header, so that ciphertexts are as long as"
+                + " Vault's.");
   }
 
   private static ExitCode get(CommandContext invocation) {

@@ -63,7 +63,8 @@ final class TransitEncryptionEndpoints {
     if (type.isPair()) {
       throw body.get("type")
           .refusal(
-              "must be a cipher to create the key: use \"quorumkeep key create\" for RSA encryption");
+              "must be a cipher to create the key: use \"quorumkeep key create\" for RSA"
+                  + " encryption");
     }
     JsonValue batch = body.get("batch_input");
     boolean isDerived = !context(batch.isPresent() ? batch.list().get(0) : body).isEmpty();

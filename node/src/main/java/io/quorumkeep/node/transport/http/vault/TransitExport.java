@@ -1,12 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorumkeep.node.transport.http.vault;
 
-import com.google.protobuf.ByteString;
 import com.google.rpc.Status;
 import io.quorumkeep.http.HttpRefusal;
 import io.quorumkeep.http.JsonOutput;
 import io.quorumkeep.http.JsonValue;
-import io.quorumkeep.node.crypto.bc.TraditionalKeyFormat;
+import io.quorumkeep.node.api.MaterialText;
 import io.quorumkeep.node.transport.http.HttpApiResponse;
 import io.quorumkeep.v1.BatchRetrieveKeysRequest;
 import io.quorumkeep.v1.BatchRetrieveKeysResponse;
@@ -18,7 +17,6 @@ import io.quorumkeep.v1.KeyUsage;
 import io.quorumkeep.v1.RetrieveKeyResult;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
-import java.util.Base64;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -93,7 +91,7 @@ final class TransitExport {
                 numbers,
                 answer.getResultsList().stream().map(RetrieveKeyResult::getError).toList(),
                 index ->
-                    text(
+                    MaterialText.of(
                         answer.getResults(index).getKey().getMaterial(),
                         type.isPair() && !isMacSecret)));
   }
@@ -136,15 +134,6 @@ final class TransitExport {
               + " version numbers: export one version at a time");
     }
     return IntStream.rangeClosed(oldest, latest).boxed().toList();
-  }
-
-  private static byte[] text(ByteString material, boolean isPrivateKey) {
-    byte[] bytes = material.toByteArray();
-    try {
-      return isPrivateKey ? TraditionalKeyFormat.encode(bytes) : Base64.getEncoder().encode(bytes);
-    } finally {
-      Arrays.fill(bytes, (byte) 0);
-    }
   }
 
   /**

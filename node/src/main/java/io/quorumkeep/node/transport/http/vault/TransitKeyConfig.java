@@ -57,7 +57,8 @@ final class TransitKeyConfig {
               if (TransitKeyDescription.isDeleted(found.getKey())) {
                 throw HttpRefusal.invalid(
                     "",
-                    "the key was deleted: \"quorumkeep key keep\" undoes that until it is destroyed");
+                    "the key was deleted: \"quorumkeep key keep\" undoes that until it is"
+                        + " destroyed");
               }
               return found.getKey();
             });

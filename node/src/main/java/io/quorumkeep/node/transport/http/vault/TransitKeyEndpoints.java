@@ -89,7 +89,8 @@ final class TransitKeyEndpoints {
       throw HttpRefusal.invalid(
           "",
           key.hasScheduledDestructionTime()
-              ? "a key with this name was deleted: bring it back with \"quorumkeep key keep\", or choose another name"
+              ? "a key with this name was deleted: bring it back with \"quorumkeep key keep\", or"
+                    + " choose another name"
               : "a key with this name was destroyed: choose another name");
     }
     TransitKeyType has = TransitKeyType.of(key.getAlgorithm());

@@ -160,7 +160,8 @@ final class TransitSigningEndpoints {
         || options.isJws()) {
       throw HttpRefusal.invalid(
           "",
-          "context, prehashed, signature_algorithm and marshaling_algorithm are only for signatures");
+          "context, prehashed, signature_algorithm and marshaling_algorithm are only for"
+              + " signatures");
     }
   }
 

@@ -25,7 +25,8 @@ final class VaultParameters {
   private static final Map<String, String> REFUSED =
       Map.of(
           "nonce",
-              "is not supported, because a nonce must never repeat: omit it, and use a convergent key for equal ciphertexts",
+              "is not supported, because a nonce must never repeat: omit it, and use a convergent"
+                  + " key for equal ciphertexts",
           "allow_plaintext_backup",
               "is not supported: omit it, and use \"quorumkeep backup\", which is encrypted");
 

@@ -141,7 +141,8 @@ final class VaultResponses {
           !refusal.status().getMessage().contains("usages")
               ? refusal.status().getMessage()
               : refusal.status().getMessage()
-                  + "; a key has one purpose, so use another key, such as one from \"quorumkeep key create --usage\"";
+                  + "; a key has one purpose, so use another key, such as one from \"quorumkeep key"
+                  + " create --usage\"";
       case "PATH_UNKNOWN" -> "unsupported path";
       default -> refusal.status().getMessage();
     };
