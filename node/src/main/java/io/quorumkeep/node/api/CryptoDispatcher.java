@@ -458,7 +458,10 @@ public final class CryptoDispatcher {
               .thenAccept(
                   outcome -> {
                     throw InvalidInputDiagnosis.of(
-                        Objects.requireNonNull(outcome.rejection()), request, bySecretKey);
+                        Objects.requireNonNull(outcome.rejection()),
+                        request,
+                        failed.name(),
+                        bySecretKey);
                   })
               .exceptionally(
                   why -> {

@@ -17,6 +17,7 @@ import io.quorumkeep.node.crypto.algorithm.KeyDerivationScheme;
 import io.quorumkeep.node.crypto.algorithm.KeyWrapScheme;
 import io.quorumkeep.node.domain.KeyVersionName;
 import io.quorumkeep.node.domain.batch.CommandBody;
+import io.quorumkeep.node.domain.key.KeyTrait;
 import io.quorumkeep.node.domain.key.KeyUseKind;
 import io.quorumkeep.v1.AgreeKeyRequest;
 import io.quorumkeep.v1.AgreeKeyResponse;
@@ -48,7 +49,7 @@ import java.util.function.Function;
  */
 final class CryptoOperations {
   private static final int DEFAULT_KEY_BYTES = 32;
-  private static final int MIN_KEY_BYTES = 16;
+  private static final int MIN_DERIVED_BYTES = 16;
   private static final int MAX_KEY_BYTES = 1_024;
 
   /** Kubernetes stores the time in key ids, which nodes of a lower level cannot read. */
@@ -103,7 +104,7 @@ final class CryptoOperations {
 
   private static CommandBody.Use dataKeyUse(GenerateDataKeyRequest request) {
     CommandBody.Use use =
-        protect(KeyUseKind.GENERATE_DATA_KEY, request.getName(), keyLength(request.getLength()));
+        protect(KeyUseKind.GENERATE_DATA_KEY, request.getName(), keyLength(request.getLength(), 1));
     if (request.hasLease() && request.getWithoutPlaintext()) {
       throw RequestRejectedException.ofField(
           ErrorCatalog.INVALID_ARGUMENT, "lease", "without the plaintext there is no key to lease");
@@ -136,7 +137,7 @@ final class CryptoOperations {
 
   private static GenerateDataKeyResponse.Builder dataKey(
       GenerateDataKeyRequest request, KeyHandle key) {
-    byte[] fresh = key.entropy().bytes(keyLength(request.getLength()));
+    byte[] fresh = key.entropy().bytes(keyLength(request.getLength(), 1));
     GenerateDataKeyResponse.Builder answer =
         GenerateDataKeyResponse.newBuilder()
             .setCiphertext(
@@ -177,7 +178,10 @@ final class CryptoOperations {
     all.add(
         DeriveKeyRequest.getDefaultInstance(),
         request ->
-            protect(KeyUseKind.DERIVE_KEY, request.getName(), keyLength(request.getLength())),
+            protect(
+                KeyUseKind.DERIVE_KEY,
+                request.getName(),
+                keyLength(request.getLength(), MIN_DERIVED_BYTES)),
         (request, key) ->
             DeriveKeyResponse.newBuilder()
                 .setDerivedKey(
@@ -187,7 +191,12 @@ final class CryptoOperations {
                                 key.material(),
                                 bytes(request.getSalt()),
                                 bytes(request.getInfo()),
-                                keyLength(request.getLength())))));
+                                keyLength(request.getLength(), MIN_DERIVED_BYTES)))));
+  }
+
+  private static AgreeKeyResponse.Builder agreed(KeyHandle key) {
+    AgreeKeyResponse.Builder response = AgreeKeyResponse.newBuilder();
+    return key.usages().has(KeyTrait.EXTERNAL) ? response.setExternal(true) : response;
   }
 
   private static void establishment(CryptoDispatcher all) {
@@ -195,7 +204,7 @@ final class CryptoOperations {
         AgreeKeyRequest.getDefaultInstance(),
         request -> process(KeyUseKind.AGREE_KEY, request.getName()),
         (request, key) ->
-            AgreeKeyResponse.newBuilder()
+            agreed(key)
                 .setSharedSecret(
                     wrap(
                         key.scheme(KeyAgreementScheme.class)
@@ -232,12 +241,12 @@ final class CryptoOperations {
     return new CommandBody.Use(name.key(), name.version(), kind, 0, 0);
   }
 
-  private static int keyLength(int asked) {
-    if (asked != 0 && (asked < MIN_KEY_BYTES || asked > MAX_KEY_BYTES)) {
+  private static int keyLength(int asked, int least) {
+    if (asked != 0 && (asked < least || asked > MAX_KEY_BYTES)) {
       throw RequestRejectedException.ofField(
           ErrorCatalog.INVALID_ARGUMENT,
           "length",
-          "length must be " + MIN_KEY_BYTES + " to " + MAX_KEY_BYTES + " bytes");
+          "length must be " + least + " to " + MAX_KEY_BYTES + " bytes");
     }
     return asked == 0 ? DEFAULT_KEY_BYTES : asked;
   }

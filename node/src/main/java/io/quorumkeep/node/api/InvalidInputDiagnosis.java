@@ -6,9 +6,11 @@ import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Message;
 import io.quorumkeep.node.api.operations.ErrorCatalog;
 import io.quorumkeep.node.api.operations.RequestRejectedException;
+import io.quorumkeep.node.domain.KeyName;
 import io.quorumkeep.node.domain.Rejection;
 import io.quorumkeep.node.domain.RejectionReason;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Explains why input is invalid, but only if that can be seen from the input without the key. So an
@@ -25,17 +27,19 @@ final class InvalidInputDiagnosis {
   /**
    * Makes the error for the caller.
    *
+   * @param key that refused the input; null if the request named none
    * @param bySecretKey whether a secret key must have made what was given: then a ciphertext begins
    *     with the header of {@link Ciphertext}
    */
-  static RequestRejectedException of(Rejection rejection, Message request, boolean bySecretKey) {
+  static RequestRejectedException of(
+      Rejection rejection, Message request, @Nullable KeyName key, boolean bySecretKey) {
     RequestRejectedException refused = RequestRejectedException.of(rejection);
     if (rejection.reason() != RejectionReason.INPUT_REFUSED) {
       return refused;
     }
     for (FieldDescriptor field : request.getDescriptorForType().getFields()) {
       if (GIVEN.contains(field.getName())) {
-        return explained(refused, field, (ByteString) request.getField(field), bySecretKey);
+        return explained(refused, field, (ByteString) request.getField(field), key, bySecretKey);
       }
     }
     return refused;
@@ -45,6 +49,7 @@ final class InvalidInputDiagnosis {
       RequestRejectedException refused,
       FieldDescriptor field,
       ByteString given,
+      @Nullable KeyName key,
       boolean bySecretKey) {
     String what = "the " + field.getName().replace('_', ' ');
     if (given.isEmpty()) {
@@ -54,9 +59,14 @@ final class InvalidInputDiagnosis {
       return because(
           "TEXT", what + " is text, not binary: if it is base64, hex or PEM, decode it first");
     }
-    return bySecretKey
-            && field.getName().equals("ciphertext")
-            && Ciphertext.readOrNull(given.toByteArray()) == null
+    if (!bySecretKey || !field.getName().equals("ciphertext")) {
+      return refused;
+    }
+    Ciphertext read = Ciphertext.readOrNull(given.toByteArray());
+    if (read != null && !read.name().key().equals(key)) {
+      return because("OTHER_KEY", "the ciphertext header names another key; use that key");
+    }
+    return read == null
         ? because(
             "UNKNOWN_FORMAT",
             "the input has no ciphertext header: it is something else, or damaged; if it was"

@@ -19,6 +19,7 @@ import io.quorumkeep.node.crypto.algorithm.KeyTransport;
 import io.quorumkeep.node.domain.KeyName;
 import io.quorumkeep.node.domain.KeyVersionName;
 import io.quorumkeep.node.domain.key.KeyAlgorithm;
+import io.quorumkeep.node.domain.key.KeyTrait;
 import io.quorumkeep.node.domain.key.KeyUsages;
 import io.quorumkeep.node.domain.key.KeyUseKind;
 import io.quorumkeep.node.domain.key.KeyUseVariant;
@@ -73,12 +74,11 @@ final class KeyImportExportOperations {
       ImportMaterialRequest request, KeyHandle key, KeyMaterialService materials) {
     NewKey target = NewKey.of(request);
     KeyKind kind = KeyKindRegistry.of(target.algorithm().label());
-    try (SecretBytes material =
-            KeyTransport.unwrap(key.open(), request.getWrappedMaterial().toByteArray());
+    try (SecretBytes material = unwrap(key, request.getWrappedMaterial());
         SecretBytes macSecret =
             request.getWrappedMacSecret().isEmpty()
                 ? null
-                : KeyTransport.unwrap(key.open(), request.getWrappedMacSecret().toByteArray())) {
+                : unwrap(key, request.getWrappedMacSecret())) {
       kind.check(material);
       if (macSecret != null) {
         KeyKindRegistry.of(MacSecret.KEY_TYPE).check(macSecret);
@@ -92,6 +92,11 @@ final class KeyImportExportOperations {
     } catch (InvalidMaterialException e) {
       throw RequestRejectedException.ofField(ErrorCatalog.INVALID_ARGUMENT, "wrapped_material", e);
     }
+  }
+
+  private static SecretBytes unwrap(KeyHandle key, ByteString wrapped) {
+    return KeyTransport.unwrap(
+        key.open(), wrapped.toByteArray(), key.usages().has(KeyTrait.IMPORT_ONLY));
   }
 
   private static ByteString fingerprint(KeyKind kind, SecretBytes material) {

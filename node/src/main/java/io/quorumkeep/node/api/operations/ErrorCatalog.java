@@ -121,7 +121,7 @@ public enum ErrorCatalog {
       "The input is not a ciphertext, signature, MAC or wrapped key of this version, or it was"
           + " modified, or the associated data differs. The error does not say which, because"
           + " that would help an attacker. For obvious mistakes, `input` in the ErrorInfo"
-          + " metadata is `EMPTY`, `TEXT` (base64 or PEM instead of raw bytes) or"
+          + " metadata is `EMPTY`, `TEXT` (base64 or PEM instead of raw bytes), `OTHER_KEY` or"
           + " `UNKNOWN_FORMAT` (not in the symmetric ciphertext format).",
       "Check that the input is complete, the associated data matches, and the version is"
           + " correct. If so, treat it as an attack."),

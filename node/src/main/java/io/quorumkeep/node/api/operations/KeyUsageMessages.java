@@ -36,6 +36,8 @@ public final class KeyUsageMessages {
   public static KeyUsages usages(KeyAlgorithm algorithm, List<Integer> named, KeyTraits traits) {
     KeyUsages usages = usages(algorithm, named);
     usages = with(usages, algorithm, KeyTrait.MAC_SECRET, traits.getMacSecret());
+    usages = with(usages, algorithm, KeyTrait.EXTERNAL, traits.getExternal());
+    usages = with(usages, algorithm, KeyTrait.IMPORT_ONLY, traits.getImportOnly());
     usages = with(usages, algorithm, KeyTrait.DERIVED, traits.getDerived());
     return with(usages, algorithm, KeyTrait.CONVERGENT, traits.getConvergent());
   }
@@ -54,6 +56,8 @@ public final class KeyUsageMessages {
         .setMacSecret(usages.has(KeyTrait.MAC_SECRET))
         .setDerived(usages.has(KeyTrait.DERIVED))
         .setConvergent(usages.has(KeyTrait.CONVERGENT))
+        .setExternal(usages.has(KeyTrait.EXTERNAL))
+        .setImportOnly(usages.has(KeyTrait.IMPORT_ONLY))
         .build();
   }
 

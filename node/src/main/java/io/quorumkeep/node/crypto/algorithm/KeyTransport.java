@@ -50,15 +50,20 @@ public final class KeyTransport {
   /**
    * Opens what was wrapped for a key.
    *
+   * @param importOnly whether the key decrypts nothing else. Only then may RSA have encrypted the
+   *     material itself
    * @throws InvalidCryptoInputException if it was not, or was changed
    */
-  public static SecretBytes unwrap(PlaintextKey key, byte[] wrapped) {
+  public static SecretBytes unwrap(PlaintextKey key, byte[] wrapped, boolean importOnly) {
     PublicKeyEncryption scheme = schemeOf(key.label());
     if (!(scheme instanceof RsaOaep)) {
       return SecretBytes.takeOwnership(scheme.decrypt(key.material(), MATERIAL, wrapped));
     }
     int head =
         key.material().lend(pkcs8 -> RsaKeys.readPrivate(pkcs8).getModulus().bitLength()) / 8;
+    if (importOnly && wrapped.length == head) {
+      return SecretBytes.takeOwnership(scheme.decrypt(key.material(), NO_DATA, wrapped));
+    }
     if (wrapped.length <= head) {
       throw new InvalidCryptoInputException();
     }

@@ -85,6 +85,9 @@ public final class KeyDecider {
       if (attributes.versionLimits().minimum(true) > first) {
         return aboveCurrent(first);
       }
+      if (rotatesExternal(command.usages(), attributes)) {
+        return needsImport();
+      }
       List<KeyEvent> events = new ArrayList<>();
       events.add(
           new KeyEvent.Created(
@@ -132,6 +135,9 @@ public final class KeyDecider {
       }
       if (key.currentVersion() >= MAX_VERSIONS - lost) {
         return rejected(RejectionReason.TOO_MANY_VERSIONS, "key has " + MAX_VERSIONS + " versions");
+      }
+      if (key.usages().has(KeyTrait.EXTERNAL) && !command.imported()) {
+        return needsImport();
       }
       int next = key.currentVersion() + 1 + lost;
       if (command.newVersion() != next) {
@@ -234,6 +240,9 @@ public final class KeyDecider {
       KeyAttributes after = command.edit().appliedTo(before);
       if (after.versionLimits().minimum(true) > key.currentVersion()) {
         return aboveCurrent(key.currentVersion());
+      }
+      if (rotatesExternal(key.usages(), after)) {
+        return needsImport();
       }
       return accepted(
           new KeyEvent.Updated(
@@ -423,6 +432,15 @@ public final class KeyDecider {
         command.reason(),
         command.newVersion() - key.currentVersion() - 1,
         command.imported());
+  }
+
+  private static boolean rotatesExternal(KeyUsages usages, KeyAttributes attributes) {
+    return usages.has(KeyTrait.EXTERNAL) && !attributes.rotation().equals(RotationPolicy.MANUAL);
+  }
+
+  private static KeyDecision needsImport() {
+    return rejected(
+        RejectionReason.INVALID_ARGUMENT, "an external key rotates only with imported material");
   }
 
   private static KeyDecision aboveCurrent(int current) {

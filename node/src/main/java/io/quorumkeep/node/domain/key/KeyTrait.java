@@ -13,12 +13,17 @@ public enum KeyTrait {
   /** Each use names a context, and gets a key that is derived for it. */
   DERIVED(1 << 25),
   /** The nonce is computed from the plaintext, so equal plaintexts give equal ciphertexts. */
-  CONVERGENT(1 << 26);
+  CONVERGENT(1 << 26),
+  /** Only imported versions can be used. A generated one merely holds the key's place. */
+  EXTERNAL(1 << 27),
+  /** The key pair only opens material that is imported, so nobody can have that decrypted. */
+  IMPORT_ONLY(1 << 28);
 
   /** The feature level of traits, version limits, imported versions and compact ciphertexts. */
   public static final int SINCE = 14;
 
-  static final int ALL_BITS = MAC_SECRET.bit | DERIVED.bit | CONVERGENT.bit;
+  static final int ALL_BITS =
+      MAC_SECRET.bit | DERIVED.bit | CONVERGENT.bit | EXTERNAL.bit | IMPORT_ONLY.bit;
 
   private final int bit;
 
@@ -47,6 +52,11 @@ public enum KeyTrait {
           isCipher && usages.has(DERIVED)
               ? null
               : "convergent encryption needs a derived AES or ChaCha20 key";
+      case EXTERNAL -> null;
+      case IMPORT_ONLY ->
+          !algorithm.isSecretKey() && KeyUseKind.IMPORT_MATERIAL.isAmong(usages)
+              ? null
+              : "only a key pair with the usage DECRYPT can import material";
     };
   }
 }

@@ -93,6 +93,9 @@ public enum KeyUseKind {
 
   /** Whether the usages of a key include what is asked. */
   public boolean isAmong(KeyUsages usages) {
+    if (usages.has(KeyTrait.IMPORT_ONLY)) {
+      return this == IMPORT_MATERIAL || this == GET_PUBLIC_KEY;
+    }
     return (usages.mask() & usage) == usage || (isMac() && usages.has(KeyTrait.MAC_SECRET));
   }
 

@@ -16,6 +16,11 @@ import org.jspecify.annotations.Nullable;
  * whoever needs it still shall notice while that can be cancelled.
  */
 public final class KeyUseRules {
+  public static final Rejection NOT_IMPORTED =
+      new Rejection(
+          RejectionReason.KEY_STATE_FORBIDS,
+          "the key is external, and no material has been imported for this version");
+
   private static final Rejection KEY_NOT_FOUND =
       new Rejection(RejectionReason.KEY_NOT_FOUND, "no key has this name");
   private static final Rejection VERSION_NOT_FOUND =
@@ -58,6 +63,9 @@ public final class KeyUseRules {
     }
     if (!kind.isAmong(key.usages())) {
       return USAGE_FORBIDS;
+    }
+    if (key.usages().has(KeyTrait.EXTERNAL) && !version.imported()) {
+      return NOT_IMPORTED;
     }
     int minimum = key.attributes().versionLimits().minimum(kind.protects());
     if (version.number() < minimum) {
