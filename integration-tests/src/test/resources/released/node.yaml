@@ -17,7 +17,7 @@ peer:
   certificate: files/peer.pem
   privateKey: files/peer.key
   clusterCa: files/cluster-ca.pem
-http: {listen: "0.0.0.0:8", allowTls12: true}
+http: {listen: "0.0.0.0:8", allowTls12: true, awsAccountId: "012345678901"}
 issuers:
   - name: kubernetes
     issuer: https://kubernetes.example.org

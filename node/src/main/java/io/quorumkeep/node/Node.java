@@ -361,7 +361,8 @@ public final class Node implements AutoCloseable {
             HttpApiFactory.all(
                 new LoginVerifier(
                     replica.logins(), jwtAuthenticator::identify, jwtAuthenticator::confirm),
-                () -> !replica.isFenced() && replica.readiness().problems().isEmpty()),
+                () -> !replica.isFenced() && replica.readiness().problems().isEmpty(),
+                config.http().awsAccountId()),
             gateway,
             metrics.requests(),
             context.time()));

@@ -262,6 +262,26 @@ class AwsKmsIT {
   }
 
   @Test
+  void givenThePage_whenMaterialIsImported_thenTheKeyEncrypts() {
+    logIn(
+        "aws-import",
+        Permission.PERMISSION_CREATE_KEY,
+        Permission.PERMISSION_GET_KEY,
+        Permission.PERMISSION_GET_PUBLIC_KEY,
+        Permission.PERMISSION_IMPORT_MATERIAL,
+        Permission.PERMISSION_ROTATE_KEY,
+        Permission.PERMISSION_ENCRYPT);
+
+    String output =
+        user.sh(
+            "openssl rand 32 > material.bin\n"
+                + page.sh("Importing key material")
+                + "aws kms encrypt --key-id $key --plaintext hi");
+
+    assertThat(output).contains("CiphertextBlob");
+  }
+
+  @Test
   void givenTheEncryptionSdk_whenItEncrypts_thenAGrantCanAskForItsContext() {
     logIn("aws-esdk", Permission.PERMISSION_GENERATE_DATA_KEY);
     cluster

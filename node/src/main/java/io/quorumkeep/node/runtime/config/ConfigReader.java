@@ -184,7 +184,10 @@ public final class ConfigReader {
 
   private static NodeConfig.Http http(ConfigSection section) {
     return new NodeConfig.Http(
-        section.optionalAddress("listen", "none"), section.flag("allowTls12", false));
+        section.optionalAddress("listen", "none"),
+        section.flag("allowTls12", false),
+        section.text(
+            "awsAccountId", NodeConfig.Http.DEFAULT_AWS_ACCOUNT_ID, TextPattern.AWS_ACCOUNT_ID));
   }
 
   private static NodeConfig.Operations operations(ConfigSection section) {

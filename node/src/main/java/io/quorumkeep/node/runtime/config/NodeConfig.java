@@ -112,8 +112,11 @@ public record NodeConfig(
    *
    * @param listen null if it is off
    * @param allowTls12 whether it accepts TLS 1.2 beside TLS 1.3
+   * @param awsAccountId that ARNs name
    */
-  public record Http(@Nullable HostAndPort listen, boolean allowTls12) {}
+  public record Http(@Nullable HostAndPort listen, boolean allowTls12, String awsAccountId) {
+    public static final String DEFAULT_AWS_ACCOUNT_ID = "000000000000";
+  }
 
   /** Where health and metrics are served, in plaintext. */
   public record Operations(HostAndPort listen) {}

@@ -10,6 +10,7 @@ enum TextPattern {
   SITE("1 to 63 characters of letters, digits, \".\", \"_\" and \"-\"", "[a-zA-Z0-9._-]{1,63}"),
   CLUSTER_IDS(
       "comma-separated cluster IDs, as shown by /readyz", "[0-9a-f-]{36}(,[0-9a-f-]{36}){0,15}"),
+  AWS_ACCOUNT_ID("12 digits", "[0-9]{12}"),
   TRUST_DOMAIN("a SPIFFE trust domain, such as quorumkeep.local", "[a-z0-9._-]{1,255}"),
   SPIFFE_ID(
       "a SPIFFE ID, such as spiffe://quorumkeep.local/admin",

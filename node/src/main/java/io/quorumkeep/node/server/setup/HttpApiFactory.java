@@ -12,6 +12,7 @@ import io.quorumkeep.node.transport.http.JsonApiAdapter;
 import io.quorumkeep.node.transport.http.ProtobufApiAdapter;
 import io.quorumkeep.node.transport.http.ProtocolAdapter;
 import io.quorumkeep.node.transport.http.aws.AwsKmsAdapter;
+import io.quorumkeep.node.transport.http.aws.AwsStsAdapter;
 import io.quorumkeep.node.transport.http.vault.VaultAdapter;
 import io.quorumkeep.tls.TlsFiles;
 import java.net.InetSocketAddress;
@@ -24,9 +25,11 @@ public final class HttpApiFactory {
   private HttpApiFactory() {}
 
   /** The protocols, in the order in which they are asked. JSON takes all that is left. */
-  public static List<ProtocolAdapter> all(Authenticator authentication, BooleanSupplier isReady) {
+  public static List<ProtocolAdapter> all(
+      Authenticator authentication, BooleanSupplier isReady, String awsAccountId) {
     List<ProtocolAdapter> adapters = new ArrayList<>();
-    adapters.add(new AwsKmsAdapter(authentication, new SystemTime()));
+    adapters.add(new AwsKmsAdapter(authentication, new SystemTime(), awsAccountId));
+    adapters.add(new AwsStsAdapter(authentication, new SystemTime(), awsAccountId));
 
     adapters.add(new VaultAdapter(authentication, isReady));
 

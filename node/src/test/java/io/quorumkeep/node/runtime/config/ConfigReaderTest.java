@@ -53,7 +53,7 @@ class ConfigReaderTest {
         certificate: pki/peer.pem
         privateKey: pki/peer.key
         clusterCa: pki/cluster-ca.pem
-      http: {listen: "0.0.0.0:8", allowTls12: true}
+      http: {listen: "0.0.0.0:8", allowTls12: true, awsAccountId: "012345678901"}
       issuers:
         - name: pods
           issuer: https://kubernetes.default.svc
@@ -214,7 +214,7 @@ class ConfigReaderTest {
                     directory.resolve("pki/server.pem"),
                     directory.resolve("pki/server.key"),
                     directory.resolve("pki/client-ca.pem")),
-                new NodeConfig.Http(new HostAndPort("0.0.0.0", 8), true),
+                new NodeConfig.Http(new HostAndPort("0.0.0.0", 8), true, "012345678901"),
                 List.of(issuer()),
                 new NodeConfig.PeerPlane(
                     new HostAndPort("::1", 3),

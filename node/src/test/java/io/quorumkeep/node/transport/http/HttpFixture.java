@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorumkeep.node.transport.http;
 
+import static io.quorumkeep.node.runtime.config.NodeConfig.Http.DEFAULT_AWS_ACCOUNT_ID;
+
 import io.quorumkeep.node.SingleNode;
 import io.quorumkeep.node.api.PayloadLimits;
 import io.quorumkeep.node.api.auth.LoginVerifier;
@@ -88,13 +90,17 @@ public final class HttpFixture implements AutoCloseable {
   /** The same with other logins, such as those of an issuer. */
   public static HttpFixture of(SingleNode node, Path directory, LoginVerifier logins) {
     return new HttpFixture(
-        node, directory, HttpApiFactory.all(logins, node::isReady), 256, new SystemTime());
+        node,
+        directory,
+        HttpApiFactory.all(logins, node::isReady, DEFAULT_AWS_ACCOUNT_ID),
+        256,
+        new SystemTime());
   }
 
   /** The same with bodies as large as a node takes by default. */
   static HttpFixture withLargeBodies(SingleNode node, Path directory) {
     List<ProtocolAdapter> adapters =
-        HttpApiFactory.all(new LoginVerifier(node.logins()), node::isReady);
+        HttpApiFactory.all(new LoginVerifier(node.logins()), node::isReady, DEFAULT_AWS_ACCOUNT_ID);
     return new HttpFixture(
         node,
         directory,
@@ -107,7 +113,7 @@ public final class HttpFixture implements AutoCloseable {
 
   static HttpFixture withTls12(SingleNode node, Path directory) {
     List<ProtocolAdapter> adapters =
-        HttpApiFactory.all(new LoginVerifier(node.logins()), node::isReady);
+        HttpApiFactory.all(new LoginVerifier(node.logins()), node::isReady, DEFAULT_AWS_ACCOUNT_ID);
     return new HttpFixture(
         node, directory, adapters, 256, new SystemTime(), MAX_BODY, /* allowTls12= */ true);
   }

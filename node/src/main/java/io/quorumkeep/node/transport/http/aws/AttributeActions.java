@@ -10,9 +10,12 @@ import io.quorumkeep.node.domain.Label;
 import io.quorumkeep.node.transport.http.HttpApiResponse;
 import io.quorumkeep.v1.Key;
 import io.quorumkeep.v1.KeyOrBuilder;
+import io.quorumkeep.v1.ListKeyEventsRequest;
+import io.quorumkeep.v1.ListKeyEventsResponse;
 import io.quorumkeep.v1.RotateKeyRequest;
 import io.quorumkeep.v1.UpdateKeyRequest;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
@@ -25,9 +28,7 @@ final class AttributeActions {
   private static final String KEY = "KeyId";
   private static final String PERIOD = "RotationPeriodInDays";
   private static final int MAX_ATTEMPTS = 4;
-
-  /** Grants decide who may use a key, so its policy has nothing to say. */
-  private static final String NO_POLICY = "{\"Version\":\"2012-10-17\",\"Statement\":[]}";
+  private static final String DEFAULT_POLICY = "default";
 
   private AttributeActions() {}
 
@@ -40,7 +41,10 @@ final class AttributeActions {
     to.add("DisableKeyRotation", KEY, AttributeActions::disableRotation);
     to.add("GetKeyRotationStatus", KEY, AttributeActions::rotation);
     to.add("RotateKeyOnDemand", KEY, AttributeActions::rotate);
+    to.add("ListKeyRotations", "KeyId Limit Marker", AttributeActions::rotations);
     to.add("GetKeyPolicy", "KeyId PolicyName", AttributeActions::policy);
+    to.add("PutKeyPolicy", "KeyId PolicyName Policy", AttributeActions::putPolicy);
+    to.add("ListKeyPolicies", "KeyId Limit Marker", AttributeActions::policies);
   }
 
   /** Tags as labels. */
@@ -51,7 +55,7 @@ final class AttributeActions {
         throw tags.refusal("must have only TagKey and TagValue in each tag");
       }
       try {
-        Label label = new Label(tag.get("TagKey").text(), tag.get("TagValue").text());
+        Label label = new Label(tagKey(tag.get("TagKey")), tag.get("TagValue").text());
         if (labels.put(label.name(), label.value()) != null) {
           throw AwsError.TAG.because("two tags have the same TagKey: give each once");
         }
@@ -59,7 +63,17 @@ final class AttributeActions {
         throw AwsError.TAG.because("tags are labels here, and " + e.getMessage());
       }
     }
+    if (labels.size() > Label.MAX_COUNT) {
+      throw AwsError.TAG.because("a key may have at most " + Label.MAX_COUNT + " tags");
+    }
     return labels;
+  }
+
+  private static String tagKey(JsonValue name) {
+    if (name.text().toLowerCase(Locale.ROOT).startsWith("aws:")) {
+      throw AwsError.TAG.because("tag keys that begin with aws: are reserved");
+    }
+    return name.text();
   }
 
   private static CompletableFuture<HttpApiResponse> setDescription(KmsCall call) {
@@ -67,11 +81,8 @@ final class AttributeActions {
         Key.newBuilder()
             .setName(call.key(KEY).resource())
             .setDescription(call.get("Description").text());
-    return call.unlessPending(key.getName())
-        .thenCompose(
-            none ->
-                call.read(
-                    update(key, "description").setRequestId(call.requestId()), KmsCall::done));
+    return call.unlessPending(key.getName(), any -> {})
+        .thenCompose(none -> call.read(update(key, "description"), KmsCall::done));
   }
 
   private static CompletableFuture<HttpApiResponse> tag(KmsCall call) {
@@ -80,7 +91,8 @@ final class AttributeActions {
   }
 
   private static CompletableFuture<HttpApiResponse> untag(KmsCall call) {
-    List<String> names = required(call, "TagKeys").list().stream().map(JsonValue::text).toList();
+    List<String> names =
+        required(call, "TagKeys").list().stream().map(AttributeActions::tagKey).toList();
     return edit(call, "labels", key -> names.forEach(key::removeLabels), MAX_ATTEMPTS);
   }
 
@@ -98,7 +110,10 @@ final class AttributeActions {
         call,
         (out, key) -> {
           List<Map.Entry<String, String>> left =
-              List.copyOf(new TreeMap<>(key.getLabelsMap()).tailMap(from).entrySet());
+              new TreeMap<>(key.getLabelsMap())
+                  .tailMap(from).entrySet().stream()
+                      .filter(label -> !KeyPolicy.LABELS.contains(label.getKey()))
+                      .toList();
           out.list(
               "Tags",
               left.subList(0, Math.min(size, left.size())),
@@ -115,6 +130,7 @@ final class AttributeActions {
         "rotation_policy",
         key -> {
           checkRotates(key);
+          call.requireEnabled(key.build());
           key.getRotationPolicyBuilder().setPeriod(Duration.newBuilder().setSeconds(seconds));
         },
         MAX_ATTEMPTS);
@@ -122,7 +138,13 @@ final class AttributeActions {
 
   private static CompletableFuture<HttpApiResponse> disableRotation(KmsCall call) {
     return edit(
-        call, "rotation_policy", key -> key.getRotationPolicyBuilder().clearPeriod(), MAX_ATTEMPTS);
+        call,
+        "rotation_policy",
+        key -> {
+          call.requireEnabled(key.build());
+          key.getRotationPolicyBuilder().clearPeriod();
+        },
+        MAX_ATTEMPTS);
   }
 
   private static CompletableFuture<HttpApiResponse> rotation(KmsCall call) {
@@ -130,8 +152,7 @@ final class AttributeActions {
         call,
         (out, key) -> {
           boolean rotates = key.getRotationPolicy().hasPeriod();
-          out.text(KEY, KmsKeyIdentifier.of(key.getName()).arn())
-              .flag("KeyRotationEnabled", rotates);
+          out.text(KEY, call.arn(key.getName())).flag("KeyRotationEnabled", rotates);
           if (rotates) {
             long seconds = key.getRotationPolicy().getPeriod().getSeconds();
             out.number(PERIOD, (seconds + KeyActions.DAY - 1) / KeyActions.DAY);
@@ -147,12 +168,11 @@ final class AttributeActions {
     return call.readKey(name.resource())
         .thenCompose(
             key -> {
-              KmsCall.requireNotPending(key);
+              call.requireEnabled(key);
               checkRotates(key);
               return call.use(
-                  RotateKeyRequest.newBuilder()
-                      .setName(key.getName())
-                      .setRequestId(call.requestId()),
+                  key.getName(),
+                  RotateKeyRequest.newBuilder().setName(key.getName()),
                   AwsError.VALIDATION,
                   (out, answer) -> out.text(KEY, name.in(call.region())));
             });
@@ -160,6 +180,10 @@ final class AttributeActions {
 
   /** This protocol names no versions, so only a ciphertext finds its own after a rotation. */
   private static void checkRotates(KeyOrBuilder key) {
+    if (key.getTraits().getExternal()) {
+      throw AwsError.UNSUPPORTED_OPERATION.because(
+          "imported material cannot be rotated; import into a new key and update the alias");
+    }
     if (AwsKeySpec.of(key.getAlgorithm()) != AwsKeySpec.SYMMETRIC_DEFAULT
         || AwsKeyUsage.of(key.getUsagesList()) != AwsKeyUsage.ENCRYPT_DECRYPT) {
       throw AwsError.UNSUPPORTED_OPERATION.because(
@@ -167,11 +191,70 @@ final class AttributeActions {
     }
   }
 
+  private static CompletableFuture<HttpApiResponse> rotations(KmsCall call) {
+    KmsKeyIdentifier name = call.key(KEY);
+    Slice slice = Slice.of(call, "", 100);
+    return call.use(
+        name.resource(),
+        ListKeyEventsRequest.newBuilder()
+            .setName(name.resource())
+            .setPageSize(Slice.SCANNED)
+            .setPageToken(slice.pageToken()),
+        AwsError.VALIDATION,
+        (JsonOutput out, ListKeyEventsResponse page) ->
+            slice.write(
+                out,
+                "Rotations",
+                page.getEventsList().stream()
+                    .filter(event -> event.getType().equals("ROTATED"))
+                    .filter(
+                        event ->
+                            event.getDetailsList().stream()
+                                .noneMatch(detail -> detail.getName().equals("imported_version")))
+                    .toList(),
+                page.getNextPageToken(),
+                event -> String.format(Locale.ROOT, "%010d", event.getVersion()),
+                (each, event) -> {
+                  each.text(KEY, name.arn()).number("RotationDate", event.getTime().getSeconds());
+                  // The principal is known as long as the audit record is kept.
+                  if (!event.getPrincipal().isEmpty()) {
+                    boolean isAsked = event.getPrincipal().startsWith("spiffe://");
+                    each.text("RotationType", isAsked ? "ON_DEMAND" : "AUTOMATIC");
+                  }
+                }));
+  }
+
   private static CompletableFuture<HttpApiResponse> policy(KmsCall call) {
-    if (!call.get("PolicyName").text("default").equals("default")) {
+    checkPolicyName(call);
+    return show(
+        call,
+        (out, key) ->
+            out.text("PolicyName", DEFAULT_POLICY)
+                .text("Policy", KeyPolicy.of(key.getLabelsMap()).json(call)));
+  }
+
+  private static CompletableFuture<HttpApiResponse> putPolicy(KmsCall call) {
+    checkPolicyName(call);
+    var unused = required(call, "Policy");
+    return edit(
+        call,
+        "labels",
+        key -> {
+          KeyPolicy.LABELS.forEach(key::removeLabels);
+          key.putAllLabels(KeyPolicy.parse(call).labels());
+        },
+        MAX_ATTEMPTS);
+  }
+
+  private static CompletableFuture<HttpApiResponse> policies(KmsCall call) {
+    return show(
+        call, (out, key) -> KmsCall.marker(out.texts("PolicyNames", List.of(DEFAULT_POLICY)), ""));
+  }
+
+  private static void checkPolicyName(KmsCall call) {
+    if (!call.get("PolicyName").text(DEFAULT_POLICY).equals(DEFAULT_POLICY)) {
       throw AwsError.NOT_FOUND.because("the only PolicyName is default");
     }
-    return show(call, (out, key) -> out.text("PolicyName", "default").text("Policy", NO_POLICY));
   }
 
   private static CompletableFuture<HttpApiResponse> show(
@@ -187,7 +270,7 @@ final class AttributeActions {
         call.readKey(call.key(KEY).resource())
             .thenCompose(
                 key -> {
-                  KmsCall.requireNotPending(key);
+                  call.requireNotPending(key);
                   Key.Builder changed = key.toBuilder();
                   change.accept(changed);
                   var descriptor = Key.getDescriptor().findFieldByName(field);

@@ -4,6 +4,7 @@ package io.quorumkeep.node.transport.http.aws;
 import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.rpc.Code;
 import com.google.rpc.ErrorInfo;
+import com.google.rpc.Status;
 import io.quorumkeep.http.HttpRefusal;
 import io.quorumkeep.node.transport.http.HttpApiResponse;
 import io.quorumkeep.node.transport.http.HttpErrors;
@@ -25,11 +26,19 @@ enum AwsError {
   ALREADY_EXISTS("AlreadyExistsException"),
   INVALID_ALIAS_NAME("InvalidAliasNameException"),
   INVALID_MARKER("InvalidMarkerException"),
+  INVALID_ARN("InvalidArnException"),
+  INVALID_GRANT_TOKEN("InvalidGrantTokenException"),
+  MALFORMED_POLICY("MalformedPolicyDocumentException"),
+  LIMIT_EXCEEDED("LimitExceededException"),
   TAG("TagException"),
   DISABLED("DisabledException"),
   INVALID_STATE("KMSInvalidStateException"),
   INVALID_KEY_USAGE("InvalidKeyUsageException"),
   INVALID_CIPHERTEXT("InvalidCiphertextException"),
+  INCORRECT_KEY("IncorrectKeyException"),
+  INCORRECT_KEY_MATERIAL("IncorrectKeyMaterialException"),
+  INVALID_IMPORT_TOKEN("InvalidImportTokenException"),
+  EXPIRED_IMPORT_TOKEN("ExpiredImportTokenException"),
   SIGNATURE_NOT_VALID("KMSInvalidSignatureException"),
   MAC_NOT_VALID("KMSInvalidMacException"),
   TOO_LARGE("RequestEntityTooLargeException", 413),
@@ -43,6 +52,8 @@ enum AwsError {
   /** An unknown id, a wrong secret and a revoked credential all get these words. */
   private static final String NOT_RECOGNIZED =
       "the access key ID or the signature is not valid; check the credential";
+
+  private static final int MAX_SHOWN = 300;
 
   private final String type;
   private final int code;
@@ -61,19 +72,47 @@ enum AwsError {
     return new HttpRefusal(code, HttpRefusal.status(kind, type, message, Map.of()));
   }
 
+  /**
+   * A parameter breaks a constraint of AWS's API model, in the words of AWS.
+   *
+   * @param value empty if it may be a secret
+   */
+  static HttpRefusal violation(String parameter, String value, String must) {
+    String member = Character.toLowerCase(parameter.charAt(0)) + parameter.substring(1);
+    return VALIDATION.because(
+        ("1 validation error detected: Value" + (value.isEmpty() ? "" : " '" + shown(value) + "'"))
+            + (" at '" + member + "' failed to satisfy constraint: Member must " + must));
+  }
+
+  /** The beginning of a caller's text, for a message. */
+  static String shown(String text) {
+    return text.substring(
+        0, text.offsetByCodePoints(0, Math.min(MAX_SHOWN, text.codePointCount(0, text.length()))));
+  }
+
   /** Answers a refusal of this protocol adapter, of the plane or of the gateway. */
   static HttpApiResponse answer(HttpRefusal refusal) {
     AwsError error = of(refusal);
-    String message =
-        error == UNRECOGNIZED_CLIENT && !HttpErrors.isOfProvedLogin(refusal)
-            ? NOT_RECOGNIZED
-            : refusal.status().getMessage();
     return KmsCall.answer(
-        error.code, out -> out.text("__type", error.type).text("message", message));
+        error.code, out -> out.text("__type", error.type).text("message", error.message(refusal)));
   }
 
-  private static AwsError of(HttpRefusal refusal) {
-    String reason = reasonOf(refusal);
+  String type() {
+    return type;
+  }
+
+  int code() {
+    return code;
+  }
+
+  String message(HttpRefusal refusal) {
+    return this == UNRECOGNIZED_CLIENT && !HttpErrors.isOfProvedLogin(refusal)
+        ? NOT_RECOGNIZED
+        : refusal.status().getMessage();
+  }
+
+  static AwsError of(HttpRefusal refusal) {
+    String reason = info(refusal.status()).getReason();
     return switch (reason) {
       case "INVALID_NAME" -> NOT_FOUND;
       case "INVALID_PAGE_TOKEN" -> INVALID_MARKER;
@@ -81,6 +120,7 @@ enum AwsError {
       case "USAGE_BUDGET_EXHAUSTED" -> INVALID_STATE;
       case "ALGORITHM_FORBIDDEN", "STRENGTH_TOO_LOW", "FEATURE_NOT_ENABLED" ->
           UNSUPPORTED_OPERATION;
+      case "TOO_MANY_ALIASES", "TOO_MANY_GRANTS", "TOO_MANY_VERSIONS" -> LIMIT_EXCEEDED;
       case "MESSAGE_TOO_LARGE" -> TOO_LARGE;
       case "REQUEST_ID_REUSED" -> VALIDATION;
       default -> BY_TYPE.getOrDefault(reason, ofCode(refusal));
@@ -102,9 +142,9 @@ enum AwsError {
     };
   }
 
-  private static String reasonOf(HttpRefusal refusal) {
+  static ErrorInfo info(Status status) {
     try {
-      return refusal.status().getDetails(0).unpack(ErrorInfo.class).getReason();
+      return status.getDetails(0).unpack(ErrorInfo.class);
     } catch (InvalidProtocolBufferException e) {
       throw new IllegalStateException("the first detail of an error is its reason", e);
     }

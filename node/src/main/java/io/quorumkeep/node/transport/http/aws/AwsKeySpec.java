@@ -12,6 +12,7 @@ import org.jspecify.annotations.Nullable;
 @SuppressWarnings("ImmutableEnumChecker") // the lists cannot be changed
 enum AwsKeySpec {
   SYMMETRIC_DEFAULT("SYMMETRIC_DEFAULT", "AES_256", "AES_192", "AES_128", "CHACHA20", "XCHACHA20"),
+  HMAC_224("HMAC_SHA_224", "HMAC_SHA224"),
   HMAC_256("HMAC_SHA_256", "HMAC_SHA256"),
   HMAC_384("HMAC_SHA_384", "HMAC_SHA384"),
   HMAC_512("HMAC_SHA_512", "HMAC_SHA512"),
@@ -21,6 +22,7 @@ enum AwsKeySpec {
   ECC_NIST_P256("ECDSA_SHA_256|ECDH", "EC_P256"),
   ECC_NIST_P384("ECDSA_SHA_384|ECDH", "EC_P384"),
   ECC_NIST_P521("ECDSA_SHA_512|ECDH", "EC_P521"),
+  ECC_SECG_P256K1("ECDSA_SHA_256", "EC_SECP256K1"),
   ECC_NIST_EDWARDS25519("ED25519_SHA_512", "ED25519"),
   ML_DSA_44("ML_DSA_SHAKE_256", "ML_DSA_44"),
   ML_DSA_65("ML_DSA_SHAKE_256", "ML_DSA_65"),
@@ -71,12 +73,12 @@ enum AwsKeySpec {
     return kinds.get(0);
   }
 
-  /** An RSA key signs either by PSS or by PKCS#1 v1.5, never by both. */
+  /** A key of a PKCS1 type signs only by PKCS#1 v1.5. */
   List<String> algorithms(KeyAlgorithm kind, AwsKeyUsage usage) {
     return algorithms.stream()
         .filter(each -> each.usage() == usage)
         .map(AwsAlgorithm::name)
-        .filter(name -> name.contains(PKCS1) == kind.name().contains(PKCS1))
+        .filter(name -> name.contains(PKCS1) || !kind.name().contains(PKCS1))
         .toList();
   }
 }

@@ -27,7 +27,6 @@ final class EncryptionActions {
   private static final String CIPHERTEXT = "CiphertextBlob";
   private static final String PLAINTEXT = "Plaintext";
   private static final String LENGTH = "NumberOfBytes";
-  private static final int LEAST_KEY_BYTES = 16;
   private static final int MOST_BYTES = 1_024;
 
   private EncryptionActions() {}
@@ -55,7 +54,7 @@ final class EncryptionActions {
   private record Mode(String prefix, AwsAlgorithm algorithm, ByteString associatedData) {
     static Mode of(KmsCall call, String prefix) {
       AwsAlgorithm algorithm =
-          AwsAlgorithm.of(call.get(prefix + "EncryptionAlgorithm"), AwsKeyUsage.ENCRYPT_DECRYPT);
+          AwsAlgorithm.of(call, prefix + "EncryptionAlgorithm", AwsKeyUsage.ENCRYPT_DECRYPT);
       JsonValue context = call.get(prefix + "EncryptionContext");
       ByteString associatedData = EncryptionContext.associatedData(context);
       if (algorithm != AwsAlgorithm.SYMMETRIC_DEFAULT && !associatedData.isEmpty()) {
@@ -99,11 +98,12 @@ final class EncryptionActions {
         KEY,
         key ->
             call.use(
+                key,
                 request.setName(key),
                 AwsError.INVALID_CIPHERTEXT,
                 (JsonOutput out, DecryptResponse answer) ->
                     mode.show(out)
-                        .text(KEY, KmsKeyIdentifier.of(answer.getName()).arn())
+                        .text(KEY, call.arn(answer.getName()))
                         .base64(PLAINTEXT, answer.getPlaintext())));
   }
 
@@ -120,8 +120,8 @@ final class EncryptionActions {
     BiConsumer<JsonOutput, ReEncryptResponse> fields =
         (out, answer) ->
             to.show(from.show(out))
-                .text("SourceKeyId", KmsKeyIdentifier.of(answer.getSource()).arn())
-                .text(KEY, KmsKeyIdentifier.of(answer.getName()).arn())
+                .text("SourceKeyId", call.arn(answer.getSource()))
+                .text(KEY, call.arn(answer.getName()))
                 .base64(CIPHERTEXT, answer.getCiphertext());
     return call.withKeyIfAny(
         "SourceKeyId",
@@ -130,6 +130,7 @@ final class EncryptionActions {
                 "DestinationKeyId",
                 key ->
                     call.use(
+                        "",
                         request.setSource(source).setName(key),
                         AwsError.INVALID_CIPHERTEXT,
                         fields)));
@@ -160,7 +161,7 @@ final class EncryptionActions {
       throw AwsError.VALIDATION.because("specify either KeySpec or NumberOfBytes");
     }
     if (!spec.isPresent()) {
-      return call.number(LENGTH, LEAST_KEY_BYTES, MOST_BYTES, 0);
+      return call.number(LENGTH, 1, MOST_BYTES, 0);
     }
     return switch (spec.text()) {
       case "AES_128" -> 16;
@@ -172,7 +173,7 @@ final class EncryptionActions {
   private static CompletableFuture<HttpApiResponse> dataKeyPair(
       KmsCall call, boolean withPlaintext) {
     Mode mode = Mode.of(call, "");
-    AwsKeySpec spec = KmsCall.oneOf(call.get("KeyPairSpec"), AwsKeySpec.pairs());
+    AwsKeySpec spec = call.oneOf("KeyPairSpec", AwsKeySpec.pairs());
     GenerateDataKeyPairRequest.Builder request =
         GenerateDataKeyPairRequest.newBuilder()
             .setAlgorithm(spec.kind())

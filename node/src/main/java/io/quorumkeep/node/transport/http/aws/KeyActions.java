@@ -8,6 +8,7 @@ import io.quorumkeep.http.JsonValue;
 import io.quorumkeep.node.api.operations.ErrorCatalog;
 import io.quorumkeep.node.transport.http.HttpApiResponse;
 import io.quorumkeep.v1.CancelDestructionRequest;
+import io.quorumkeep.v1.CancelDestructionResponse;
 import io.quorumkeep.v1.CreateKeyRequest;
 import io.quorumkeep.v1.CreateKeyResponse;
 import io.quorumkeep.v1.Key;
@@ -28,11 +29,18 @@ final class KeyActions {
   private static final String KEY = "KeyId";
   private static final String WINDOW = "PendingWindowInDays";
 
+  private enum Origin {
+    AWS_KMS,
+    EXTERNAL
+  }
+
   private KeyActions() {}
 
   static void declare(KmsActions to) {
     to.add(
-        "CreateKey", "Description KeyUsage KeySpec CustomerMasterKeySpec Tags", KeyActions::create);
+        "CreateKey",
+        "Description KeyUsage KeySpec CustomerMasterKeySpec Tags Policy Origin",
+        KeyActions::create);
     to.add("DescribeKey", KEY, KeyActions::describe);
     to.add("ListKeys", "Limit Marker", KeyActions::list);
     to.add("GetKeyLastUsage", KEY, KeyActions::lastUsage);
@@ -45,10 +53,9 @@ final class KeyActions {
   /** As at AWS, the key never leaves and never expires. */
   private static CompletableFuture<HttpApiResponse> create(KmsCall call) {
     AwsKeySpec spec = spec(call);
-    JsonValue named = call.get("KeyUsage");
     AwsKeyUsage usage =
-        named.isPresent()
-            ? KmsCall.oneOf(named, List.of(AwsKeyUsage.values()))
+        call.get("KeyUsage").isPresent()
+            ? call.oneOf("KeyUsage", List.of(AwsKeyUsage.values()))
             : AwsKeyUsage.ENCRYPT_DECRYPT;
     if (spec.algorithms(spec.kind(), usage).isEmpty()) {
       throw AwsError.VALIDATION.because(
@@ -56,17 +63,23 @@ final class KeyActions {
     }
     // The id of the request names the key, so that each attempt asks for the same one.
     String id = call.requestId();
-    return call.ask(
+    CreateKeyRequest.Builder request =
         CreateKeyRequest.newBuilder()
             .setParent("namespaces/" + call.region())
             .setKeyId(id)
-            .setRequestId(id)
             .setAlgorithm(spec.kind())
             .addAllUsages(usage.usages())
             .setDescription(call.get("Description").text(""))
             .putAllLabels(AttributeActions.labels(call.get("Tags")))
+            .putAllLabels(KeyPolicy.parse(call).labels())
             .setExportable(false)
-            .setWithoutEnd(true),
+            .setWithoutEnd(true);
+    if (call.get("Origin").isPresent()
+        && call.oneOf("Origin", List.of(Origin.values())) == Origin.EXTERNAL) {
+      request.getTraitsBuilder().setExternal(true);
+    }
+    return call.ask(
+        request,
         (JsonOutput out, CreateKeyResponse answer) -> metadata(out, answer.getKey(), call));
   }
 
@@ -77,7 +90,8 @@ final class KeyActions {
       throw old.refusal("is the old name of KeySpec: give only one of them");
     }
     return old.isPresent() || spec.isPresent()
-        ? KmsCall.oneOf(old.isPresent() ? old : spec, List.of(AwsKeySpec.values()))
+        ? call.oneOf(
+            old.isPresent() ? "CustomerMasterKeySpec" : "KeySpec", List.of(AwsKeySpec.values()))
         : AwsKeySpec.SYMMETRIC_DEFAULT;
   }
 
@@ -87,27 +101,41 @@ final class KeyActions {
   }
 
   private static void metadata(JsonOutput answer, Key key, KmsCall call) {
-    KmsKeyIdentifier name = KmsKeyIdentifier.of(key.getName());
+    KmsKeyIdentifier name = call.identify(key.getName());
     boolean isPending = key.hasScheduledDestructionTime();
-    boolean isEnabled = !isPending && key.getState() == KeyState.KEY_STATE_ACTIVE;
+    boolean isExternal = key.getTraits().getExternal();
+    String state = state(key);
     answer.object(
         "KeyMetadata",
         out -> {
-          out.text("AWSAccountId", KmsKeyIdentifier.ACCOUNT)
+          out.text("AWSAccountId", call.account())
               .text(KEY, name.in(call.region()))
               .text("Arn", name.arn())
               .number("CreationDate", key.getCreateTime().getSeconds())
               .text("Description", key.getDescription())
-              .flag("Enabled", isEnabled)
-              .text("KeyState", isPending ? "PendingDeletion" : isEnabled ? "Enabled" : "Disabled")
-              .text("Origin", "AWS_KMS")
+              .flag("Enabled", state.equals("Enabled"))
+              .text("KeyState", state)
+              .text("Origin", (isExternal ? Origin.EXTERNAL : Origin.AWS_KMS).name())
               .text("KeyManager", "CUSTOMER")
               .flag("MultiRegion", false);
           if (isPending) {
             out.number("DeletionDate", key.getScheduledDestructionTime().getSeconds());
           }
+          if (isExternal && !ImportActions.isPendingImport(key)) {
+            out.text("ExpirationModel", "KEY_MATERIAL_DOES_NOT_EXPIRE");
+          }
           AwsKeySpec.describe(out, key.getAlgorithm(), key.getUsagesList());
         });
+  }
+
+  private static String state(Key key) {
+    if (key.hasScheduledDestructionTime()) {
+      return "PendingDeletion";
+    }
+    if (ImportActions.isPendingImport(key)) {
+      return "PendingImport";
+    }
+    return key.getState() == KeyState.KEY_STATE_ACTIVE ? "Enabled" : "Disabled";
   }
 
   private static CompletableFuture<HttpApiResponse> list(KmsCall call) {
@@ -120,7 +148,10 @@ final class KeyActions {
         (JsonOutput out, ListKeysResponse answer) -> {
           out.list(
               "Keys",
-              answer.getKeysList().stream().map(key -> KmsKeyIdentifier.of(key.getName())).toList(),
+              answer.getKeysList().stream()
+                  .filter(key -> !key.getTraits().getImportOnly())
+                  .map(key -> call.identify(key.getName()))
+                  .toList(),
               (each, name) -> each.text(KEY, name.id()).text("KeyArn", name.arn()));
           KmsCall.marker(out, answer.getNextPageToken());
         });
@@ -136,7 +167,7 @@ final class KeyActions {
             .setWithDates(true),
         (JsonOutput out, ListKeysResponse answer) -> {
           if (answer.getKeysCount() == 0) {
-            throw AwsError.NOT_FOUND.because("no key has this name");
+            throw name.notFound();
           }
           long created = answer.getKeys(0).getCreateTime().getSeconds();
           KeyDates dates = answer.getDates(0);
@@ -153,17 +184,15 @@ final class KeyActions {
 
   private static CompletableFuture<HttpApiResponse> disable(KmsCall call) {
     String key = call.key(KEY).resource();
-    Message.Builder request =
-        SuspendKeyRequest.newBuilder().setName(key).setRequestId(call.requestId());
-    return call.unlessPending(key)
+    Message.Builder request = SuspendKeyRequest.newBuilder().setName(key);
+    return call.unlessPending(key, call::requireMaterial)
         .thenCompose(none -> reach(call, key, request, KeyState.KEY_STATE_SUSPENDED));
   }
 
   private static CompletableFuture<HttpApiResponse> enable(KmsCall call) {
     String key = call.key(KEY).resource();
-    Message.Builder request =
-        ReactivateKeyRequest.newBuilder().setName(key).setRequestId(call.requestId());
-    return call.unlessPending(key)
+    Message.Builder request = ReactivateKeyRequest.newBuilder().setName(key);
+    return call.unlessPending(key, call::requireMaterial)
         .thenCompose(none -> reach(call, key, request, KeyState.KEY_STATE_ACTIVE));
   }
 
@@ -190,11 +219,12 @@ final class KeyActions {
   private static CompletableFuture<HttpApiResponse> scheduleDeletion(KmsCall call) {
     KmsKeyIdentifier name = call.key(KEY);
     int days = call.number(WINDOW, 7, 30, 30);
-    return call.ask(
+    return call.use(
+        name.resource(),
         ScheduleDestructionRequest.newBuilder()
             .setName(name.resource())
-            .setAfter(Duration.newBuilder().setSeconds(days * DAY))
-            .setRequestId(call.requestId()),
+            .setAfter(Duration.newBuilder().setSeconds(days * DAY)),
+        AwsError.VALIDATION,
         (JsonOutput out, ScheduleDestructionResponse answer) ->
             out.text(KEY, name.arn())
                 .text("KeyState", "PendingDeletion")
@@ -203,12 +233,24 @@ final class KeyActions {
                     "DeletionDate", answer.getKey().getScheduledDestructionTime().getSeconds()));
   }
 
+  /** As at AWS, the key is disabled afterward, provided that the caller may disable it. */
   private static CompletableFuture<HttpApiResponse> cancelDeletion(KmsCall call) {
     KmsKeyIdentifier name = call.key(KEY);
-    return call.ask(
-        CancelDestructionRequest.newBuilder()
-            .setName(name.resource())
-            .setRequestId(call.requestId()),
-        (out, answer) -> out.text(KEY, name.arn()));
+    HttpApiResponse done = KmsCall.answer(200, out -> out.text(KEY, name.arn()));
+    CompletableFuture<Key> canceled =
+        call.read(
+            CancelDestructionRequest.newBuilder().setName(name.resource()),
+            CancelDestructionResponse::getKey);
+    return KmsCall.orNotFound(canceled, name)
+        .thenCompose(
+            key ->
+                !state(key).equals("Enabled")
+                    ? CompletableFuture.completedFuture(done)
+                    : KmsCall.recover(
+                        call.read(
+                            SuspendKeyRequest.newBuilder().setName(key.getName()),
+                            suspended -> done),
+                        ErrorCatalog.PERMISSION_DENIED,
+                        denied -> CompletableFuture.completedFuture(done)));
   }
 }

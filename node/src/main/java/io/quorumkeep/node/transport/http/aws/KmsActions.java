@@ -12,7 +12,6 @@ import java.util.function.Function;
 /** All actions that are served, each with the parameters that it honors. */
 final class KmsActions {
   private static final String SERVICE = "TrentService.";
-  private static final int MAX_SHOWN = 64;
 
   private final Map<String, Action> byTarget = new LinkedHashMap<>();
 
@@ -25,6 +24,8 @@ final class KmsActions {
     KeyActions.declare(this);
     AttributeActions.declare(this);
     AliasActions.declare(this);
+    GrantActions.declare(this);
+    ImportActions.declare(this);
   }
 
   /**
@@ -43,7 +44,7 @@ final class KmsActions {
     Action action = byTarget.get(target);
     if (action == null) {
       throw AwsError.UNSUPPORTED_OPERATION.because(
-          shown(target) + " is not supported; docs/guides/aws-kms.md lists what is");
+          AwsError.shown(target) + " is not supported; docs/guides/aws-kms.md lists what is");
     }
     call.parameters()
         .fields()
@@ -51,7 +52,7 @@ final class KmsActions {
             (name, value) -> {
               if (!action.parameters().contains(name) && !changesNothing(name, value)) {
                 throw AwsError.UNSUPPORTED_OPERATION.because(
-                    shown(name) + " is not supported; omit it");
+                    AwsError.shown(name) + " is not supported; omit it");
               }
             });
     return action.answer().apply(call);
@@ -61,14 +62,15 @@ final class KmsActions {
   private static boolean changesNothing(String name, JsonValue value) {
     return !value.isPresent()
         || switch (name) {
-          case "DryRun", "MultiRegion", "BypassPolicyLockoutSafetyCheck" -> !value.flag(false);
-          case "GrantTokens", "DryRunModifiers" -> value.list().isEmpty();
-          case "Origin" -> value.text().equals("AWS_KMS");
+          case "DryRun", "MultiRegion" -> !value.flag(false);
+          case "DryRunModifiers" -> value.list().isEmpty();
+          // No policy that is accepted locks anybody out.
+          case "BypassPolicyLockoutSafetyCheck" -> value.kind() == JsonValue.Kind.FLAG;
+          case "GrantTokens" -> {
+            value.list().forEach(GrantActions::checkToken);
+            yield true;
+          }
           default -> false;
         };
-  }
-
-  private static String shown(String name) {
-    return name.substring(0, Math.min(name.length(), MAX_SHOWN));
   }
 }

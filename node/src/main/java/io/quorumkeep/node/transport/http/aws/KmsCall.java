@@ -9,6 +9,8 @@ import io.quorumkeep.http.JsonValue;
 import io.quorumkeep.node.api.ApiException;
 import io.quorumkeep.node.api.auth.CallerIdentity;
 import io.quorumkeep.node.api.operations.ErrorCatalog;
+import io.quorumkeep.node.domain.key.KeyUseRules;
+import io.quorumkeep.node.runtime.config.NodeConfig;
 import io.quorumkeep.node.transport.http.HttpApiResponse;
 import io.quorumkeep.node.transport.http.HttpCall;
 import io.quorumkeep.text.Base64Form;
@@ -19,9 +21,7 @@ import io.quorumkeep.v1.GetKeyResponse;
 import io.quorumkeep.v1.Key;
 import io.quorumkeep.v1.KeyState;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
-import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
@@ -31,9 +31,11 @@ import java.util.regex.Pattern;
 /**
  * A request whose signature is good: its parameters, and the way to the gateway.
  *
+ * @param account that ARNs name
  * @param region the namespace of names that have none
  */
-record KmsCall(HttpCall http, CallerIdentity who, String region, JsonValue parameters) {
+record KmsCall(
+    HttpCall http, CallerIdentity who, String account, String region, JsonValue parameters) {
   private static final Map<String, String> HEADERS =
       Map.of("Content-Type", "application/x-amz-json-1.1");
   private static final Pattern UUID_FORM =
@@ -71,15 +73,30 @@ record KmsCall(HttpCall http, CallerIdentity who, String region, JsonValue param
                 : CompletableFuture.failedFuture(failure));
   }
 
+  /** Replaces a refusal of the gateway. */
+  static <T> CompletableFuture<T> translate(
+      CompletableFuture<T> asked, Function<ApiException, RuntimeException> instead) {
+    return asked.exceptionallyCompose(
+        failure ->
+            CompletableFuture.failedFuture(
+                CompletionExceptions.unwrap(failure) instanceof ApiException refused
+                    ? instead.apply(refused)
+                    : failure));
+  }
+
+  static boolean isUuid(String text) {
+    return UUID_FORM.matcher(text).matches();
+  }
+
   /** The constant that a parameter names. */
-  static <E extends Enum<E>> E oneOf(JsonValue parameter, List<E> served) {
-    String name = parameter.text();
+  <E extends Enum<E>> E oneOf(String parameter, List<E> served) {
+    String name = get(parameter).text();
     for (E each : served) {
       if (each.name().equals(name)) {
         return each;
       }
     }
-    throw parameter.refusal("must be one of " + served);
+    throw AwsError.violation(parameter, name, "satisfy enum value set: " + served);
   }
 
   JsonValue get(String name) {
@@ -91,7 +108,12 @@ record KmsCall(HttpCall http, CallerIdentity who, String region, JsonValue param
     JsonValue value = get(name);
     long number = value.number(usual);
     if (value.isPresent() && (number < least || number > most)) {
-      throw value.refusal("must be from " + least + " to " + most);
+      throw AwsError.violation(
+          name,
+          Long.toString(number),
+          number < least
+              ? "have value greater than or equal to " + least
+              : "have value less than or equal to " + most);
     }
     return (int) number;
   }
@@ -100,7 +122,7 @@ record KmsCall(HttpCall http, CallerIdentity who, String region, JsonValue param
   ByteString bytes(String name) {
     ByteString bytes = get(name).base64(Base64Form.STANDARD);
     if (bytes.isEmpty()) {
-      throw get(name).refusal("must have at least one byte");
+      throw AwsError.violation(name, "", "have length greater than or equal to 1");
     }
     return bytes;
   }
@@ -109,35 +131,54 @@ record KmsCall(HttpCall http, CallerIdentity who, String region, JsonValue param
     return number("Limit", 1, MAX_PAGE, usual);
   }
 
-  /** The SDKs send the same id with each attempt, so a change that is tried again acts once. */
   String requestId() {
-    String id = http.header("amz-sdk-invocation-id").toLowerCase(Locale.ROOT);
-    return UUID_FORM.matcher(id).matches() ? id : UUID.randomUUID().toString();
+    return http.requestId().toString();
+  }
+
+  /** ARNs that were stored before an account ID was configured stay valid. */
+  boolean isOwnAccount(String id) {
+    return id.equals(account) || id.equals(NodeConfig.Http.DEFAULT_AWS_ACCOUNT_ID);
+  }
+
+  /** The key of a name in a response of the gateway, which may be that of a version. */
+  KmsKeyIdentifier identify(String resource) {
+    String[] parts = resource.split("/", -1);
+    return new KmsKeyIdentifier(account, parts[1], parts[3], false);
+  }
+
+  String arn(String resource) {
+    return identify(resource).arn();
+  }
+
+  /** Says in the words of AWS if the key or alias does not exist. */
+  static <T> CompletableFuture<T> orNotFound(CompletableFuture<T> asked, KmsKeyIdentifier name) {
+    return recover(
+        asked,
+        name.isAlias() ? ErrorCatalog.ALIAS_NOT_FOUND : ErrorCatalog.KEY_NOT_FOUND,
+        none -> CompletableFuture.failedFuture(name.notFound()));
   }
 
   /** The key that a parameter names. As at AWS, what changes a key takes no alias. */
   KmsKeyIdentifier key(String parameter) {
-    KmsKeyIdentifier name = KmsKeyIdentifier.parse(get(parameter).text(), region);
+    KmsKeyIdentifier name = KmsKeyIdentifier.parse(get(parameter).text(), this);
     if (name.isAlias()) {
-      throw AwsError.NOT_FOUND.because(parameter + " must name a key here, and not an alias");
+      throw AwsError.NOT_FOUND.because("Invalid keyId " + name.in(region));
     }
     return name;
   }
 
   /** Goes on with the name that the API has for the key or the alias in a parameter. */
   <T> CompletableFuture<T> withKey(String parameter, Function<String, CompletableFuture<T>> then) {
-    KmsKeyIdentifier name = KmsKeyIdentifier.parse(get(parameter).text(), region);
+    KmsKeyIdentifier name = KmsKeyIdentifier.parse(get(parameter).text(), this);
     if (!name.isAlias()) {
       return then.apply(name.resource());
     }
     CompletableFuture<String> found =
         read(
             GetAliasRequest.newBuilder().setParent(name.parent()).setAliasId(name.id()),
-            (GetAliasResponse answer) ->
-                new KmsKeyIdentifier(name.namespace(), answer.getAlias().getKeyId(), false)
-                    .resource());
+            (GetAliasResponse answer) -> name.key(answer.getAlias().getKeyId()).resource());
     return recover(
-            found,
+            orNotFound(found, name),
             ErrorCatalog.PERMISSION_DENIED,
             denied -> {
               throw AwsError.ACCESS_DENIED.because(
@@ -159,32 +200,52 @@ record KmsCall(HttpCall http, CallerIdentity who, String region, JsonValue param
 
   /** AWS knows nothing of a key that was destroyed. */
   CompletableFuture<Key> readKey(String name) {
-    return read(
-        GetKeyRequest.newBuilder().setName(name),
-        (GetKeyResponse answer) -> {
-          if (answer.getKey().getState() == KeyState.KEY_STATE_DESTROYED) {
-            throw AwsError.NOT_FOUND.because("the key was destroyed");
-          }
-          return answer.getKey();
-        });
+    return orNotFound(
+        read(
+            GetKeyRequest.newBuilder().setName(name),
+            (GetKeyResponse answer) -> {
+              if (answer.getKey().getState() == KeyState.KEY_STATE_DESTROYED) {
+                throw identify(name).notFound();
+              }
+              return answer.getKey();
+            }),
+        identify(name));
   }
 
-  /** Fails if the deletion of the key is pending. A caller who may not read the key goes on. */
-  CompletableFuture<Boolean> unlessPending(String name) {
+  /**
+   * Fails if the deletion of the key is pending, or {@code check} throws. A caller who may not read
+   * the key goes on.
+   */
+  CompletableFuture<Boolean> unlessPending(String name, Consumer<Key> check) {
     return recover(
         readKey(name)
             .thenApply(
                 key -> {
                   requireNotPending(key);
+                  check.accept(key);
                   return true;
                 }),
         ErrorCatalog.PERMISSION_DENIED,
         denied -> CompletableFuture.completedFuture(false));
   }
 
-  static void requireNotPending(Key key) {
+  void requireNotPending(Key key) {
     if (key.hasScheduledDestructionTime()) {
-      throw AwsError.INVALID_STATE.because("the key is pending deletion; cancel that first");
+      throw AwsError.INVALID_STATE.because(arn(key.getName()) + " is pending deletion.");
+    }
+  }
+
+  void requireMaterial(Key key) {
+    if (ImportActions.isPendingImport(key)) {
+      throw AwsError.INVALID_STATE.because(arn(key.getName()) + " is pending import.");
+    }
+  }
+
+  void requireEnabled(Key key) {
+    requireNotPending(key);
+    requireMaterial(key);
+    if (key.getState() != KeyState.KEY_STATE_ACTIVE) {
+      throw AwsError.DISABLED.because(arn(key.getName()) + " is disabled.");
     }
   }
 
@@ -207,31 +268,43 @@ record KmsCall(HttpCall http, CallerIdentity who, String region, JsonValue param
         KEY_ID,
         key ->
             use(
+                key,
                 request.apply(key),
                 ifForged,
-                (JsonOutput out, A answer) ->
-                    fields.accept(out.text(KEY_ID, KmsKeyIdentifier.of(key).arn()), answer)));
+                (JsonOutput out, A answer) -> fields.accept(out.text(KEY_ID, arn(key)), answer)));
   }
 
   /**
    * As {@link #ask}, for the use of a key.
    *
+   * @param key empty if it is not known which key an error is about
    * @param ifForged the error for input that the key refuses
    */
   <A extends Message> CompletableFuture<HttpApiResponse> use(
-      Message.Builder request, AwsError ifForged, BiConsumer<JsonOutput, A> fields) {
-    return ask(request, fields)
-        .exceptionallyCompose(
-            failure -> {
-              if (CompletionExceptions.unwrap(failure) instanceof ApiException refused) {
-                if (refused.error() == ErrorCatalog.INPUT_REFUSED) {
-                  throw ifForged.because(refused.status().getMessage());
-                }
-                if (refused.error() == ErrorCatalog.KEY_STATE_FORBIDS) {
-                  throw AwsError.DISABLED.because(refused.status().getMessage());
-                }
-              }
-              return CompletableFuture.failedFuture(failure);
-            });
+      String key, Message.Builder request, AwsError ifForged, BiConsumer<JsonOutput, A> fields) {
+    return translate(ask(request, fields), refused -> inAwsTerms(refused, key, ifForged));
+  }
+
+  private RuntimeException inAwsTerms(ApiException refused, String key, AwsError ifForged) {
+    String message = refused.status().getMessage();
+    boolean isKnown = !key.isEmpty();
+    return switch (refused.error()) {
+      case INPUT_REFUSED ->
+          AwsError.info(refused.status()).getMetadataOrDefault("input", "").equals("OTHER_KEY")
+              ? AwsError.INCORRECT_KEY.because(
+                  "The key ID in the request does not identify the key that encrypted the"
+                      + " ciphertext.")
+              : ifForged.because(message);
+      case KEY_STATE_FORBIDS ->
+          message.contains(KeyUseRules.NOT_IMPORTED.detail())
+              ? AwsError.INVALID_STATE.because(
+                  (isKnown ? arn(key) : "the key") + " is pending import.")
+              : AwsError.DISABLED.because(
+                  isKnown && message.contains("SUSPENDED") ? arn(key) + " is disabled." : message);
+      case DESTRUCTION_SCHEDULED ->
+          isKnown ? AwsError.INVALID_STATE.because(arn(key) + " is pending deletion.") : refused;
+      case KEY_NOT_FOUND -> isKnown ? identify(key).notFound() : refused;
+      default -> refused;
+    };
   }
 }

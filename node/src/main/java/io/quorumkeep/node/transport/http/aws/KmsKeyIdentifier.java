@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorumkeep.node.transport.http.aws;
 
+import io.quorumkeep.http.HttpRefusal;
 import io.quorumkeep.node.domain.AliasName;
 import io.quorumkeep.node.domain.KeyName;
 import java.util.regex.Matcher;
@@ -9,72 +10,85 @@ import java.util.regex.Pattern;
 /**
  * A key or an alias, as AWS names it. A region is a namespace.
  *
+ * @param account the same for all keys of the cluster
  * @param id of the key, or of the alias without {@code alias/}
  */
-record KmsKeyIdentifier(String namespace, String id, boolean isAlias) {
-  static final String ACCOUNT = "000000000000";
+record KmsKeyIdentifier(String account, String namespace, String id, boolean isAlias) {
   private static final String ALIAS = "alias/";
   private static final String ARN = "arn:aws:kms:";
   private static final Pattern ARN_FORM =
-      Pattern.compile(ARN + "([^:/]+):" + ACCOUNT + ":(?:key/(.*)|alias/(.*))");
+      Pattern.compile(ARN + "([^:/]+):([0-9]{12}):(?:key/(.*)|alias/(.*))");
+  private static final Pattern ALIAS_FORM = Pattern.compile("^[a-zA-Z0-9:/_-]+$");
 
-  /**
-   * Reads {@code card}, {@code pay/card}, {@code alias/cards}, or the ARN of one of them.
-   *
-   * @param region that of the request, for a name without one
-   */
-  static KmsKeyIdentifier parse(String text, String region) {
+  /** Reads {@code card}, {@code pay/card}, {@code alias/cards}, or the ARN of one of them. */
+  static KmsKeyIdentifier parse(String text, KmsCall call) {
+    String account = call.account();
     if (!text.startsWith("arn:")) {
       return text.startsWith(ALIAS)
-          ? alias(region, text.substring(ALIAS.length()))
-          : key(region, text);
+          ? alias(account, call.region(), text.substring(ALIAS.length()))
+          : key(account, call.region(), text);
     }
     Matcher arn = ARN_FORM.matcher(text);
-    if (!arn.matches()) {
+    if (!arn.matches() || !call.isOwnAccount(arn.group(2))) {
       throw AwsError.NOT_FOUND.because(
-          "an ARN must have the form "
-              + ARN
-              + "NAMESPACE:"
-              + ACCOUNT
-              + ":key/KEY, or ends in alias/NAME");
+          ("an ARN must have the form " + ARN + "NAMESPACE:" + account)
+              + ":key/KEY, or end in alias/NAME");
     }
-    return arn.group(2) == null
-        ? alias(arn.group(1), arn.group(3))
-        : key(arn.group(1), arn.group(2));
+    return arn.group(3) == null
+        ? alias(account, arn.group(1), arn.group(4))
+        : key(account, arn.group(1), arn.group(3));
   }
 
   /** Reads the name that a new or existing alias is given by. */
-  static KmsKeyIdentifier parseAlias(String text, String region) {
-    String id = text.startsWith(ALIAS) ? text.substring(ALIAS.length()) : "";
+  static KmsKeyIdentifier parseAlias(String text, KmsCall call) {
+    if (!ALIAS_FORM.matcher(text).matches()) {
+      throw AwsError.violation(
+          "aliasName", text, "satisfy regular expression pattern: " + ALIAS_FORM);
+    }
+    if (!text.startsWith(ALIAS)) {
+      throw AwsError.VALIDATION.because("Alias must start with the prefix \"alias/\".");
+    }
+    if (text.contains(":")) {
+      throw AwsError.VALIDATION.because(
+          AwsError.shown(text) + " contains invalid characters for an alias");
+    }
+    String id = text.substring(ALIAS.length());
     if (!AliasName.isId(id) || id.startsWith("aws/")) {
       throw AwsError.INVALID_ALIAS_NAME.because(
           "write alias/ and then up to 250 of a-z, A-Z, 0-9, /, _ and -, but not alias/aws/");
     }
-    return alias(region, id);
+    return alias(call.account(), call.region(), id);
   }
 
-  /** The key of a name in a response of the gateway, which may be that of a version. */
-  static KmsKeyIdentifier of(String resource) {
-    String[] parts = resource.split("/", -1);
-    return new KmsKeyIdentifier(parts[1], parts[3], false);
-  }
-
-  private static KmsKeyIdentifier alias(String namespace, String id) {
+  private static KmsKeyIdentifier alias(String account, String namespace, String id) {
     if (!AliasName.isId(id)) {
       throw AwsError.NOT_FOUND.because("no alias can have this name");
     }
-    return new KmsKeyIdentifier(namespace, id, true);
+    return new KmsKeyIdentifier(account, namespace, id, true);
   }
 
-  private static KmsKeyIdentifier key(String region, String text) {
+  private static KmsKeyIdentifier key(String account, String region, String text) {
     int slash = text.indexOf('/');
     try {
       KeyName name =
           new KeyName(slash < 0 ? region : text.substring(0, slash), text.substring(slash + 1));
-      return new KmsKeyIdentifier(name.namespace(), name.key(), false);
+      return new KmsKeyIdentifier(account, name.namespace(), name.key(), false);
     } catch (IllegalArgumentException e) {
       throw AwsError.NOT_FOUND.because("no key can have this ID: " + e.getMessage());
     }
+  }
+
+  /** The key with this ID in the same namespace. */
+  KmsKeyIdentifier key(String keyId) {
+    return new KmsKeyIdentifier(account, namespace, keyId, false);
+  }
+
+  /** In the words of AWS, whose own key IDs are all UUIDs. */
+  HttpRefusal notFound() {
+    return AwsError.NOT_FOUND.because(
+        isAlias
+            ? "Alias " + arn() + " is not found."
+            : KmsCall.isUuid(id) ? "Key '" + arn() + "' does not exist" : "Invalid keyId " + id);
   }
 
   String parent() {
@@ -87,7 +101,7 @@ record KmsKeyIdentifier(String namespace, String id, boolean isAlias) {
   }
 
   String arn() {
-    return ARN + namespace + ":" + ACCOUNT + (isAlias ? ":alias/" : ":key/") + id;
+    return ARN + namespace + ":" + account + (isAlias ? ":alias/" : ":key/") + id;
   }
 
   /** The shortest name in requests for this region. */

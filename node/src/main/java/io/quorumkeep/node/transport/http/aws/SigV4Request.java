@@ -20,12 +20,12 @@ import java.util.regex.Pattern;
 /** The Signature Version 4 fields of a request. Nothing of it is true before it was checked. */
 final class SigV4Request {
   private static final Duration WINDOW = Duration.ofMinutes(5);
-  private static final List<String> MUST_BE_SIGNED = List.of("host", "x-amz-date", "x-amz-target");
+  private static final String TARGET = "x-amz-target";
   private static final Pattern AUTHORIZATION =
       Pattern.compile(
           SigV4.ALGORITHM
               + " +Credential=(?<id>[^/, ]{1,128})"
-              + "/(?<scope>[0-9]{8}/(?<region>[^/, ]{1,63})/kms/aws4_request)"
+              + "/(?<scope>[0-9]{8}/(?<region>[^/, ]{1,63})/(?<service>[a-z]+)/aws4_request)"
               + " *, *SignedHeaders=(?<headers>[^, ]+)"
               + " *, *Signature=(?<signature>[0-9a-f]{64})");
 
@@ -46,15 +46,28 @@ final class SigV4Request {
    *
    * @throws HttpRefusal if the signature is missing, malformed or of another time
    */
-  static SigV4Request of(HttpCall call, Instant now) {
+  static SigV4Request of(HttpCall call, String service, Instant now) {
+    if (!call.verb().equals("POST") || !call.rawPath().equals("/") || !call.rawQuery().isEmpty()) {
+      throw AwsError.UNKNOWN_OPERATION.because(
+          "requests must be a POST to /: set the endpoint without a path");
+    }
+    try {
+      return parse(call, service, now);
+    } catch (HttpRefusal refusal) {
+      call.loginFailed(refusal.status().getMessage());
+      throw refusal;
+    }
+  }
+
+  private static SigV4Request parse(HttpCall call, String service, Instant now) {
     String header = call.header("Authorization");
     if (header.isEmpty()) {
       throw AwsError.MISSING_AUTHENTICATION_TOKEN.because("sign the request with a credential");
     }
     Matcher authorization = AUTHORIZATION.matcher(header);
-    if (!authorization.matches()) {
+    if (!authorization.matches() || !authorization.group("service").equals(service)) {
       throw AwsError.INCOMPLETE_SIGNATURE.because(
-          "Authorization must be a Signature Version 4 for the service kms");
+          "Authorization must be a Signature Version 4 for the service " + service);
     }
     String time = call.header("X-Amz-Date");
     checkTime(time, authorization.group("scope"), now);
@@ -83,8 +96,12 @@ final class SigV4Request {
 
   private static SortedMap<String, String> headers(HttpCall call, String signedHeaders) {
     List<String> names = List.of(signedHeaders.split(";", -1));
-    if (!names.containsAll(MUST_BE_SIGNED)) {
-      throw AwsError.INCOMPLETE_SIGNATURE.because("SignedHeaders must include " + MUST_BE_SIGNED);
+    List<String> required =
+        call.header(TARGET).isEmpty()
+            ? List.of("host", "x-amz-date")
+            : List.of("host", "x-amz-date", TARGET);
+    if (!names.containsAll(required)) {
+      throw AwsError.INCOMPLETE_SIGNATURE.because("SignedHeaders must include " + required);
     }
     SortedMap<String, String> headers = new TreeMap<>();
     String previous = "";

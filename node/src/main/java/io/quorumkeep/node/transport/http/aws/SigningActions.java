@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorumkeep.node.transport.http.aws;
 
+import com.google.protobuf.ByteString;
 import io.quorumkeep.http.JsonOutput;
-import io.quorumkeep.http.JsonValue;
 import io.quorumkeep.node.transport.http.HttpApiResponse;
 import io.quorumkeep.v1.AgreeKeyRequest;
 import io.quorumkeep.v1.AgreeKeyResponse;
@@ -44,10 +44,10 @@ final class SigningActions {
   }
 
   private static CompletableFuture<HttpApiResponse> sign(KmsCall call) {
-    AwsAlgorithm algorithm = AwsAlgorithm.of(call.get(SIGNING), AwsKeyUsage.SIGN_VERIFY);
+    AwsAlgorithm algorithm = AwsAlgorithm.of(call, SIGNING, AwsKeyUsage.SIGN_VERIFY);
     SignRequest.Builder request = SignRequest.newBuilder().addAllSchemes(algorithm.schemes());
     if (isDigest(call)) {
-      request.setDigest(call.bytes(MESSAGE));
+      request.setDigest(digest(call, algorithm));
     } else {
       request.setMessage(call.bytes(MESSAGE));
     }
@@ -59,13 +59,13 @@ final class SigningActions {
   }
 
   private static CompletableFuture<HttpApiResponse> verify(KmsCall call) {
-    AwsAlgorithm algorithm = AwsAlgorithm.of(call.get(SIGNING), AwsKeyUsage.SIGN_VERIFY);
+    AwsAlgorithm algorithm = AwsAlgorithm.of(call, SIGNING, AwsKeyUsage.SIGN_VERIFY);
     VerifyRequest.Builder request =
         VerifyRequest.newBuilder()
             .addAllSchemes(algorithm.schemes())
             .setSignature(call.bytes("Signature"));
     if (isDigest(call)) {
-      request.setDigest(call.bytes(MESSAGE));
+      request.setDigest(digest(call, algorithm));
     } else {
       request.setMessage(call.bytes(MESSAGE));
     }
@@ -76,27 +76,40 @@ final class SigningActions {
             out.text(SIGNING, algorithm.name()).flag("SignatureValid", true));
   }
 
+  private static ByteString digest(KmsCall call, AwsAlgorithm algorithm) {
+    ByteString digest = call.bytes(MESSAGE);
+    if (!algorithm.name().endsWith("_" + digest.size() * Byte.SIZE)) {
+      throw AwsError.VALIDATION.because(
+          "Digest is invalid length for algorithm " + algorithm + ".");
+    }
+    return digest;
+  }
+
   private static boolean isDigest(KmsCall call) {
-    JsonValue type = call.get("MessageType");
-    return type.isPresent()
-        && KmsCall.oneOf(type, List.of(MessageType.RAW, MessageType.DIGEST)) == MessageType.DIGEST;
+    return call.get("MessageType").isPresent()
+        && call.oneOf("MessageType", List.of(MessageType.RAW, MessageType.DIGEST))
+            == MessageType.DIGEST;
   }
 
   private static CompletableFuture<HttpApiResponse> mac(KmsCall call) {
-    AwsAlgorithm algorithm = AwsAlgorithm.of(call.get(MAC), AwsKeyUsage.GENERATE_VERIFY_MAC);
+    AwsAlgorithm algorithm = AwsAlgorithm.of(call, MAC, AwsKeyUsage.GENERATE_VERIFY_MAC);
+    // The cluster offers every digest. AWS offers only that of the key's spec, the default here.
     GenerateMacRequest.Builder request =
-        GenerateMacRequest.newBuilder()
-            .addAllSchemes(algorithm.schemes())
-            .setData(call.bytes(MESSAGE));
+        GenerateMacRequest.newBuilder().setData(call.bytes(MESSAGE));
     return call.useKey(
         request::setName,
         AwsError.VALIDATION,
-        (JsonOutput out, GenerateMacResponse answer) ->
-            out.text(MAC, algorithm.name()).base64("Mac", answer.getMac()));
+        (JsonOutput out, GenerateMacResponse answer) -> {
+          if (!algorithm.name().equals("HMAC_SHA_" + answer.getMac().size() * Byte.SIZE)) {
+            throw AwsError.INVALID_KEY_USAGE.because(
+                algorithm + " does not match the key's spec; DescribeKey lists what does");
+          }
+          out.text(MAC, algorithm.name()).base64("Mac", answer.getMac());
+        });
   }
 
   private static CompletableFuture<HttpApiResponse> verifyMac(KmsCall call) {
-    AwsAlgorithm algorithm = AwsAlgorithm.of(call.get(MAC), AwsKeyUsage.GENERATE_VERIFY_MAC);
+    AwsAlgorithm algorithm = AwsAlgorithm.of(call, MAC, AwsKeyUsage.GENERATE_VERIFY_MAC);
     VerifyMacRequest.Builder request =
         VerifyMacRequest.newBuilder()
             .addAllSchemes(algorithm.schemes())
@@ -120,7 +133,7 @@ final class SigningActions {
   }
 
   private static CompletableFuture<HttpApiResponse> agree(KmsCall call) {
-    AwsAlgorithm algorithm = AwsAlgorithm.of(call.get(AGREEMENT), AwsKeyUsage.KEY_AGREEMENT);
+    AwsAlgorithm algorithm = AwsAlgorithm.of(call, AGREEMENT, AwsKeyUsage.KEY_AGREEMENT);
     AgreeKeyRequest.Builder request =
         AgreeKeyRequest.newBuilder()
             .addAllSchemes(algorithm.schemes())
@@ -130,7 +143,7 @@ final class SigningActions {
         AwsError.VALIDATION,
         (JsonOutput out, AgreeKeyResponse answer) ->
             out.text(AGREEMENT, algorithm.name())
-                .text("KeyOrigin", "AWS_KMS")
+                .text("KeyOrigin", answer.getExternal() ? "EXTERNAL" : "AWS_KMS")
                 .base64("SharedSecret", answer.getSharedSecret()));
   }
 }

@@ -82,10 +82,13 @@ class AliasActionsTest {
     assertThat(List.of(mac, foreign, doomed, "none", "alias/fit"))
         .extracting(
             target -> admin.refusal("UpdateAlias", SET, "fit", target).replace("Exception", ""))
-        .containsExactly("Validation", "Validation", "KMSInvalidState", "NotFound", "NotFound");
-    assertThat(List.of("", "aws/s3", "a b", "a".repeat(251)))
+        .containsExactly("Validation", "Validation", "KMSInvalidState", "NotFound", "Validation");
+    assertThat(List.of("", "aws/s3", "a".repeat(251)))
         .extracting(name -> admin.refusal("CreateAlias", SET, name, key))
         .containsOnly("InvalidAliasNameException");
+    assertThat(List.of("a b", "a:b"))
+        .extracting(name -> admin.refusal("CreateAlias", SET, name, key))
+        .containsOnly("ValidationException");
     assertThat(keyOf(admin, "alias/fit")).isEqualTo(key);
   }
 

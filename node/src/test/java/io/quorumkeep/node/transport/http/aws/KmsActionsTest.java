@@ -33,6 +33,8 @@ import java.util.Map;
 import java.util.UUID;
 import java.util.function.BiFunction;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import javax.crypto.Cipher;
 import javax.crypto.spec.OAEPParameterSpec;
@@ -145,12 +147,13 @@ class KmsActionsTest {
             + "'DestinationKeyId':'%s','DestinationEncryptionContext':{'c':'3'}}";
     String named = "{'CiphertextBlob':'%s','KeyId':'%s','EncryptionContext':{'a':'1','b':'2'}}";
 
+    assertThat(admin.refusal("Decrypt", DECRYPT, blob, "{'a':'1,b=2'}"))
+        .isEqualTo("InvalidCiphertextException");
     assertThat(
             List.of(
-                admin.refusal("Decrypt", DECRYPT, blob, "{'a':'1,b=2'}"),
                 admin.refusal("Decrypt", named, blob, other),
                 admin.refusal("ReEncrypt", move, blob, other, other)))
-        .containsOnly("InvalidCiphertextException");
+        .containsOnly("IncorrectKeyException");
     JsonNode moved = admin.ask("ReEncrypt", move, blob, key, other);
     assertThat(moved.get("SourceKeyId").asText()).isEqualTo(ARN + key);
     JsonNode opened =
@@ -162,6 +165,7 @@ class KmsActionsTest {
   @ParameterizedTest
   @CsvSource({
     "GenerateDataKey, KeySpec, AES_128, Plaintext, CiphertextBlob, 16",
+    "GenerateDataKey, NumberOfBytes, 1, Plaintext, CiphertextBlob, 1",
     "GenerateDataKey, NumberOfBytes, 64, Plaintext, CiphertextBlob, 64",
     "GenerateDataKeyPair, KeyPairSpec, ECC_NIST_EDWARDS25519, PrivateKeyPlaintext,"
         + " PrivateKeyCiphertextBlob, 48"
@@ -186,9 +190,9 @@ class KmsActionsTest {
     String signature = admin.ask("Sign", sign, key, "PSS_SHA_256", "").get("Signature").asText();
 
     JsonNode shown = admin.ask("GetPublicKey", KEY, key);
-    assertThat(shown.get("SigningAlgorithms"))
-        .hasSize(3)
-        .allMatch(each -> each.asText().contains("PSS"));
+    // cosign signs by the first, and verifies by PKCS#1 v1.5.
+    assertThat(shown.get("SigningAlgorithms")).hasSize(6);
+    assertThat(shown.at("/SigningAlgorithms/0").asText()).isEqualTo("RSASSA_PKCS1_V1_5_SHA_256");
     byte[] der = decoded(shown.get("PublicKey").asText()).toByteArray();
     Signature java = Signature.getInstance("RSASSA-PSS");
     java.setParameter(new PSSParameterSpec("SHA-256", "MGF1", MGF1ParameterSpec.SHA256, 32, 1));
@@ -201,8 +205,11 @@ class KmsActionsTest {
         .isTrue();
     assertThat(admin.refusal("Verify", sign, key, "PSS_SHA_384", with))
         .isEqualTo("KMSInvalidSignatureException");
-    assertThat(admin.refusal("Sign", sign, key, "PKCS1_V1_5_SHA_256", ""))
-        .isEqualTo("InvalidKeyUsageException");
+    Signature rs256 = Signature.getInstance("SHA256withRSA");
+    rs256.initVerify(KeyFactory.getInstance("RSA").generatePublic(new X509EncodedKeySpec(der)));
+    rs256.update(KmsUser.bytes("hi"));
+    JsonNode signed = admin.ask("Sign", sign, key, "PKCS1_V1_5_SHA_256", "");
+    assertThat(rs256.verify(signed.get("Signature").binaryValue())).isTrue();
     assertThat(admin.refusal("RotateKeyOnDemand", KEY, key))
         .isEqualTo("UnsupportedOperationException");
   }
@@ -320,23 +327,29 @@ class KmsActionsTest {
       textBlock =
           """
           Encrypt     | 'KeyId':'%s','Plaintext':'aGk=','DryRun':true     | UnsupportedOperation
-          Encrypt     | 'KeyId':'%s','Plaintext':'aGk=','GrantTokens':['t'] | UnsupportedOperation
+          Encrypt     | 'KeyId':'%s','Plaintext':'aGk=','GrantTokens':['t'] | InvalidGrantToken
           Encrypt     | 'KeyId':'%s','Plaintext':''                       | Validation
           Decrypt     | 'CiphertextBlob':'aGk=','Recipient':{}            | UnsupportedOperation
           Decrypt     | 'CiphertextBlob':'aGk='                           | InvalidCiphertext
           Encrypt     | 'KeyId':'%s','Plaintext':'aGk=','EncryptionAlgorithm':'RSAES_OAEP_SHA_256' \
                                                                           | InvalidKeyUsage
-          CreateKey   | 'Policy':'{}'                                     | UnsupportedOperation
+          CreateKey   | 'Policy':'{}'                                     | MalformedPolicyDocument
           CreateKey   | 'MultiRegion':true                                | UnsupportedOperation
-          CreateKey   | 'Origin':'EXTERNAL'                               | UnsupportedOperation
+          CreateKey   | 'Origin':'AWS_CLOUDHSM'                           | Validation
+          DeleteImportedKeyMaterial | 'KeyId':'%s'                        | UnsupportedOperation
+          ImportKeyMaterial | 'KeyId':'%s','ValidTo':1                    | UnsupportedOperation
           CreateKey   | 'KeySpec':'RSA_2048'                              | UnsupportedOperation
           CreateKey   | 'KeySpec':'ECC_NIST_P256'                         | Validation
-          CreateKey   | 'Tags':[{'TagKey':'Name','TagValue':'x'}]         | Tag
+          CreateKey   | 'Tags':[{'TagKey':'a,b','TagValue':'x'}]          | Tag
+          CreateKey   | 'Tags':[{'TagKey':'AWS:a','TagValue':'x'}]        | Tag
           CreateKey   | 'Tags':[{'TagKey':'a','TagValue':'x'},{'TagKey':'a','TagValue':'y'}] | Tag
           CreateKey   | 'Tags':[{'TagKey':'a','TagValue':'x','Scope':'y'}] | Validation
           TagResource | 'KeyId':'%s'                                      | Validation
           UntagResource | 'KeyId':'%s'                                    | Validation
-          CreateGrant | 'KeyId':'%s'                                      | UnsupportedOperation
+          CreateGrant | 'KeyId':'%s','GranteePrincipal':'arn:aws:iam::1:root' | InvalidArn
+          ReplicateKey | 'KeyId':'%s'                                     | UnsupportedOperation
+          Sign        | 'KeyId':'%s','Message':'aGk=','MessageType':'DIGEST', \
+                        'SigningAlgorithm':'ECDSA_SHA_256'                | Validation
           ListKeys    | 'Marker':'x'                                      | InvalidMarker
           GenerateDataKey | 'KeyId':'%s','NumberOfBytes':0                | Validation
           """)
@@ -344,6 +357,48 @@ class KmsActionsTest {
       String action, String fields, String type) {
     assertThat(admin.refusal(action, "{" + fields + "}", admin.createKey("{}")))
         .isEqualTo(type + "Exception");
+  }
+
+  @Test
+  void givenAnyRequest_whenAnswered_thenTheTrailHasItsRequestId() {
+    KmsUser user = KmsUser.of(plane, "traced");
+    admin.asAdmin(
+        user.grant("*", Permission.PERMISSION_CREATE_KEY, Permission.PERMISSION_LIST_KEYS));
+
+    for (String action : List.of("CreateKey", "ListKeys", "ListAliases")) {
+      assertThat(user.send(user.signed(action, "{}")).headers().firstValue("x-amzn-RequestId"))
+          .hasValue(user.lastRecord().getRequestId());
+    }
+  }
+
+  @Test
+  void givenACredential_whenStsIsAskedWhoseItIs_thenThePrincipalAndAccountAreNamed() {
+    String ask = "Action=GetCallerIdentity&Version=2011-06-15";
+    KmsUser forger = new KmsUser(plane, admin.id(), "wrong", "pay");
+
+    assertThat(admin.send(admin.signedForSts(ask)).body())
+        .contains("<Arn>arn:aws:iam::000000000000:user/quorumkeep.test/admin</Arn>");
+    assertThat(admin.send(admin.signedForSts("Action=AssumeRole")).body())
+        .contains("<Code>UnsupportedOperationException</Code>");
+    assertThat(forger.send(forger.signedForSts(ask)).body())
+        .contains("<Code>UnrecognizedClientException</Code>");
+  }
+
+  @Test
+  void givenTagsAndADescriptionAtTheLimitsOfAws_whenAKeyIsCreated_thenTheyComeBack() {
+    String description = "é".repeat(8_191);
+    String tags =
+        IntStream.range(10, 60)
+            .mapToObj(
+                i -> "{'TagKey':'Cost Center:" + i + "','TagValue':'" + "V".repeat(256) + "'}")
+            .collect(Collectors.joining(",", "[", "]"));
+
+    String key = admin.createKey("{'Description':'" + description + "\\n','Tags':" + tags + "}");
+
+    assertThat(admin.ask("ListResourceTags", KEY, key).get("Tags").toString())
+        .isEqualTo(tags.replace('\'', '"'));
+    assertThat(admin.ask("DescribeKey", KEY, key).at("/KeyMetadata/Description").asText())
+        .isEqualTo(description + "\n");
   }
 
   @Test
@@ -388,6 +443,11 @@ class KmsActionsTest {
     }
 
     admin.ask("CancelKeyDeletion", KEY, key);
+    assertThat(state.get()).isEqualTo("Disabled");
+    for (String action : List.of("EnableKeyRotation", "DisableKeyRotation", "RotateKeyOnDemand")) {
+      assertThat(admin.refusal(action, KEY, key)).isEqualTo("DisabledException");
+    }
+    admin.ask("EnableKey", KEY, key);
     encrypt(key, "{}");
     assertThat(state.get()).isEqualTo("Enabled");
     assertThat(admin.ask("GetKeyLastUsage", KEY, key).has("KeyLastUsage")).isTrue();

@@ -147,6 +147,16 @@ public record KmsUser(HttpFixture plane, String id, String secret, String region
   }
 
   HttpRequest.Builder signed(String action, byte[] body, Instant at, String headers) {
+    return signed("kms", action, body, at, headers)
+        .header("X-Amz-Target", "TrentService." + action);
+  }
+
+  HttpRequest.Builder signedForSts(String form) {
+    return signed("sts", "", bytes(form), Instant.now(), "host;x-amz-date");
+  }
+
+  private HttpRequest.Builder signed(
+      String service, String action, byte[] body, Instant at, String headers) {
     String time = TIME.format(at);
     Map<String, String> values =
         Map.of(
@@ -158,7 +168,7 @@ public record KmsUser(HttpFixture plane, String id, String secret, String region
       canonical.append(name).append(':').append(values.get(name)).append('\n');
     }
     canonical.append('\n').append(headers).append('\n').append(sha256(body));
-    String scope = time.substring(0, 8) + "/" + region + "/kms/aws4_request";
+    String scope = time.substring(0, 8) + "/" + region + "/" + service + "/aws4_request";
     byte[] key = bytes("AWS4" + secret);
     for (String part : scope.split("/", -1)) {
       key = hmac(key, part);
@@ -167,7 +177,6 @@ public record KmsUser(HttpFixture plane, String id, String secret, String region
     return plane
         .request("/")
         .header("X-Amz-Date", time)
-        .header("X-Amz-Target", "TrentService." + action)
         .header(
             "Authorization",
             ("AWS4-HMAC-SHA256 Credential=" + id + "/" + scope + ", SignedHeaders=" + headers)
