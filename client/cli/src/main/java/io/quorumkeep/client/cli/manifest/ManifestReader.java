@@ -1,10 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorumkeep.client.cli.manifest;
 
+import com.fasterxml.jackson.core.JsonFactory;
+import com.fasterxml.jackson.core.JsonParser;
+import com.fasterxml.jackson.core.JsonToken;
 import com.google.protobuf.Message;
 import io.quorumkeep.client.cli.args.UsageException;
 import io.quorumkeep.text.SavedText;
 import io.quorumkeep.text.YamlParser;
+import java.io.IOException;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -63,9 +67,19 @@ public final class ManifestReader {
 
   /** JSON may indent with tabs and escape slashes, which the YAML parser rejects. */
   private static String asYaml(String text) {
-    return text.stripLeading().startsWith("{")
+    return isJson(text)
         ? text.replaceAll("(?m)^\t+", " ").replaceAll("(\\\\\\\\)|\\\\(/)", "$1$2")
         : text;
+  }
+
+  /** YAML in flow style begins with a brace too, but its backslashes may be literal. */
+  private static boolean isJson(String text) {
+    try (JsonParser parser = new JsonFactory().createParser(text)) {
+      return parser.nextToken() == JsonToken.START_OBJECT
+          && parser.skipChildren().nextToken() == null;
+    } catch (IOException notJson) {
+      return false;
+    }
   }
 
   private static LoaderOptions limits() {

@@ -47,6 +47,18 @@ class ManifestReaderTest {
     assertThat(key("a")).containsEntry("algorithm", "AES_256");
   }
 
+  @ParameterizedTest
+  @ValueSource(strings = {"'a\\/b'", "a\\/b", "\"a\\\\/b\""})
+  void givenFlowStyleYaml_whenRead_thenABackslashBeforeASlashStays(String owner) {
+    read(
+        "a",
+        "{\"apiVersion\": \"quorumkeep.io/v1\", namespaces: {pay: {keys: {a: {owner: "
+            + owner
+            + "}}}}}");
+
+    assertThat(key("a")).containsEntry("owner", "a\\/b");
+  }
+
   @Test
   void givenMergeKeys_whenRead_thenOwnFieldsAndEarlierSourcesWin() {
     read(
