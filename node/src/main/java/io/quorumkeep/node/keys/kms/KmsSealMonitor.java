@@ -11,8 +11,10 @@ import io.quorumkeep.node.runtime.time.Scheduler;
 import io.quorumkeep.node.state.commit.InternalCommands;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.function.Function;
@@ -27,6 +29,8 @@ import org.slf4j.LoggerFactory;
  * version would otherwise show only after a restart, when the secrets are no longer in memory.
  */
 public final class KmsSealMonitor {
+  static final int MAX_UNAUDITED = 100;
+
   private static final Logger LOG = LoggerFactory.getLogger(KmsSealMonitor.class);
   private static final Duration WHILE_SEALED = Duration.ofSeconds(1);
   private static final Duration AFTER_FAILURE = Duration.ofSeconds(30);
@@ -39,8 +43,8 @@ public final class KmsSealMonitor {
   private final Function<String, CompletableFuture<?>> audit;
   private volatile String problem = "";
 
-  /** Why the root key was last replaced, until the audit trail says so. */
-  private String unaudited = "";
+  /** Why the root key was replaced, oldest first, until the audit trail says so. */
+  private final Queue<String> unaudited = new ArrayDeque<>();
 
   /** {@code audit} takes the reason for a new root key, and completes when it is recorded. */
   public KmsSealMonitor(
@@ -102,10 +106,7 @@ public final class KmsSealMonitor {
     try {
       List<String> outdated = findOutdated();
       if (!outdated.isEmpty()) {
-        String reason = String.join("; ", outdated);
-        LOG.info("replacing the root key: {}", reason);
-        keyring.rewrite(root::replaceRootKey);
-        unaudited = reason;
+        replaceRootKey(String.join("; ", outdated));
       }
       if (!problem.isEmpty()) {
         LOG.info("the KMS check passes again");
@@ -118,18 +119,27 @@ public final class KmsSealMonitor {
       }
       problem = found;
     }
-    auditReplacement();
+    auditReplacements();
     return true;
   }
 
-  /** The record comes second, because a file that no KMS decrypts must not wait for a quorum. */
-  private void auditReplacement() {
-    if (unaudited.isEmpty()) {
-      return;
+  private void replaceRootKey(String reason) {
+    if (unaudited.size() == MAX_UNAUDITED) {
+      throw new UnsealException(
+          reason + "; its root key stays until a quorum has audited the earlier replacements");
     }
+    LOG.info("replacing the root key: {}", reason);
+    keyring.rewrite(root::replaceRootKey);
+    unaudited.add(reason);
+  }
+
+  /** The record comes second, because a file that no KMS decrypts must not wait for a quorum. */
+  private void auditReplacements() {
     try {
-      audit.apply(unaudited).get();
-      unaudited = "";
+      while (!unaudited.isEmpty()) {
+        audit.apply(unaudited.element()).get();
+        unaudited.remove();
+      }
     } catch (ExecutionException e) {
       LOG.warn("cannot audit the new root key yet; retrying", e);
     } catch (InterruptedException e) {

@@ -81,6 +81,27 @@ class KmsSealMonitorTest {
   }
 
   @Test
+  void givenNoQuorum_whenTheKeyIsRotatedAgainAndAgain_thenEachReplacementIsAuditedInOrder() {
+    Started node = form(kms.seal("transit"));
+    hasQuorum = false;
+    for (int i = 0; i <= KmsSealMonitor.MAX_UNAUDITED; i++) {
+      kms.version = 2 + i;
+      node.monitor().check();
+    }
+    assertThat(node.monitor().problem()).contains("until a quorum has audited");
+
+    hasQuorum = true;
+    node.monitor().check();
+    node.monitor().check();
+
+    assertThat(node.monitor().problem()).isEmpty();
+    assertThat(audited).hasSize(KmsSealMonitor.MAX_UNAUDITED + 1);
+    for (int i = 0; i < audited.size(); i++) {
+      assertThat(audited.get(i)).endsWith("the current version is " + (2 + i));
+    }
+  }
+
+  @Test
   void givenVersionRetiredTooEarly_whenChecked_thenTheRunningNodeRepairsItsFile() {
     Started node = form(kms.seal("transit"));
     kms.version = 2;
