@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorumkeep.node;
 
+import io.grpc.netty.shaded.io.grpc.netty.NettyServerBuilder;
+import io.grpc.netty.shaded.io.netty.handler.ssl.OpenSsl;
 import io.quorumkeep.common.DaemonThreads;
 import io.quorumkeep.node.cluster.healing.HealJournal;
 import io.quorumkeep.node.cluster.healing.Quarantine;
@@ -20,6 +22,7 @@ import io.quorumkeep.node.server.setup.FencingHaltPolicy;
 import io.quorumkeep.node.server.setup.NodeSettings;
 import io.quorumkeep.node.server.setup.ReplicaSettings;
 import io.quorumkeep.node.server.setup.ResourceStack;
+import io.quorumkeep.node.state.codec.StorageCodec;
 import io.quorumkeep.node.state.store.StateReader;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -33,12 +36,14 @@ import java.time.Instant;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.rocksdb.RocksDB;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -61,8 +66,6 @@ public final class EmbeddedNode implements AutoCloseable {
 
   private static final Map<String, String> SETTINGS =
       Map.of(
-          "QUORUMKEEP_RAFT_ELECTION_TIMEOUT_MIN", "100ms",
-          "QUORUMKEEP_RAFT_ELECTION_TIMEOUT_MAX", "200ms",
           "QUORUMKEEP_RAFT_SEGMENT_SIZE_BYTES", "1048576",
           "QUORUMKEEP_RAFT_ALLOW_NON_DURABLE_DIRECTORIES", "true",
           "QUORUMKEEP_STORE_BLOCK_CACHE_BYTES", "8388608",
@@ -71,34 +74,41 @@ public final class EmbeddedNode implements AutoCloseable {
 
   private final CertificateDirectory pki;
   private final NodeConfig config;
-  private final Node node;
+  private final List<CompletableFuture<Void>> libraries = loadLibraries();
+  private final Clock clock;
   private final FencingHaltPolicy fencing;
   private final CompletableFuture<Void> halted = new CompletableFuture<>();
+  private volatile @Nullable Node node;
 
   /**
-   * Starts the node, and returns when it is ready.
+   * Writes the certificates and the configuration, so that clients can be built during {@link
+   * #start}.
    *
    * @param directory empty; gets the same files as that of {@code quorumkeep init}
    * @param clock the node's wall clock; certificates and timeouts follow the machine's
    */
-  public EmbeddedNode(Path directory, Clock clock) throws IOException, InterruptedException {
+  public EmbeddedNode(Path directory, Clock clock) throws IOException {
     LOG.info("creating a cluster of one in {}", directory);
-    List<CompletableFuture<Void>> libraries = loadLibraries();
+    this.clock = clock;
     this.pki =
         new CertificateDirectory(
             directory.resolve("pki"),
             new DevelopmentPki(Clock.systemUTC(), CERTIFICATE_VALIDITY, CERTIFICATE_VALIDITY));
     this.config = layOut(directory, pki);
-    libraries.forEach(CompletableFuture::join);
     this.fencing =
         new FencingHaltPolicy(
             (reason, cause) ->
                 halted.completeExceptionally(
                     new IllegalStateException("the node halted while " + reason, cause)));
+  }
+
+  /** Starts the node, and returns when it is ready. */
+  public void start() throws InterruptedException {
+    libraries.forEach(CompletableFuture::join);
     Path data = NodeSettings.privateDirectory(config.dataDirectory());
     ResourceStack resources = new ResourceStack();
     try {
-      this.node =
+      Node started =
           Node.start(
               config,
               new Node.Context(
@@ -107,8 +117,10 @@ public final class EmbeddedNode implements AutoCloseable {
                   new HealJournal(data),
                   new Quarantine(data),
                   new ClockTime(clock),
-                  LOWEST_COST));
-      await("the node is not ready", this::whyNotReady);
+                  LOWEST_COST,
+                  /* embedded= */ true));
+      await("the node is not ready", () -> whyNotReady(started));
+      node = started;
     } catch (RuntimeException | InterruptedException e) {
       try (resources) {
         throw e;
@@ -128,8 +140,8 @@ public final class EmbeddedNode implements AutoCloseable {
 
   /** Brings log time up to the clock, and waits for the scheduled actions that are then due. */
   public void catchUpWithClock() throws InterruptedException {
-    node.replica().commands().barrier().join();
-    StateReader state = new StateReader(node.replica().store());
+    node().replica().commands().barrier().join();
+    StateReader state = new StateReader(node().replica().store());
     Instant now = state.cluster().logTime();
     await(
         "a scheduled action is still due",
@@ -139,11 +151,18 @@ public final class EmbeddedNode implements AutoCloseable {
   /** Stops the node, and throws if it had failed. */
   @Override
   public void close() {
-    node.close();
-    throwIfFailed();
+    Node running = node;
+    if (running != null) {
+      running.close();
+      throwIfFailed();
+    }
   }
 
-  private String whyNotReady() {
+  private Node node() {
+    return Objects.requireNonNull(node, "the node has not been started");
+  }
+
+  private static String whyNotReady(Node node) {
     return node.readiness().stream()
         .filter(HealthCheck::required)
         .map(check -> check.problem().get())
@@ -176,13 +195,22 @@ public final class EmbeddedNode implements AutoCloseable {
   private static List<CompletableFuture<Void>> loadLibraries() {
     Executor threads = task -> DaemonThreads.create("load-libraries", task).start();
     return Stream.<Runnable>of(
-            ReplicaSettings::rulesOfThisBuild,
+            EmbeddedNode::loadSchemas,
             RocksDB::loadLibrary,
-            () -> new Metrics(Main.version()).close(),
-            io.grpc.netty.shaded.io.netty.handler.ssl.OpenSsl::isAvailable,
-            org.apache.ratis.thirdparty.io.netty.handler.ssl.OpenSsl::isAvailable)
+            () -> new Metrics(Main.version(), /* ownsJvm= */ false).close(),
+            EmbeddedNode::loadNetty)
         .map(task -> CompletableFuture.runAsync(task, threads))
         .toList();
+  }
+
+  private static void loadSchemas() {
+    var unusedRules = ReplicaSettings.rulesOfThisBuild();
+    var unusedCodec = StorageCodec.KEY;
+  }
+
+  private static void loadNetty() {
+    var unusedTls = OpenSsl.isAvailable();
+    var unusedBuilder = NettyServerBuilder.forPort(0);
   }
 
   private static NodeConfig layOut(Path directory, CertificateDirectory pki) throws IOException {

@@ -112,6 +112,7 @@ public final class Node implements AutoCloseable {
    * What the {@link NodeSupervisor} or an {@link EmbeddedNode} provides.
    *
    * @param resources receives all that the node opens, so that a failed startup can be undone
+   * @param embedded the node is a guest in the JVM of a test, and never has peers
    */
   record Context(
       FencingHaltPolicy halt,
@@ -119,20 +120,21 @@ public final class Node implements AutoCloseable {
       HealJournal journal,
       Quarantine quarantine,
       TimeSource time,
-      Argon2Cost passphraseCost) {}
+      Argon2Cost passphraseCost,
+      boolean embedded) {}
 
   private Node(NodeConfig config, Context context) {
     this.context = context;
     this.resources = context.resources();
-    this.metrics = resources.add(new Metrics(Main.version()));
+    this.metrics = resources.add(new Metrics(Main.version(), !context.embedded()));
     this.statefulSets =
         resources.add(StatefulSetScaleSource.of(config.kubernetes(), System.getenv()));
     ExecutorService calculators = calculators();
     resources.onClose(calculators::shutdownNow);
     AtomicReference<@Nullable AuditExportRunner> stream = new AtomicReference<>();
     RejoinMonitor rejoin = new RejoinMonitor(context.journal());
-    this.replica =
-        startReplica(config, NodeSettings.raftSettings(config, rejoin.members()), stream);
+    RaftSettings raft = NodeSettings.raftSettings(config, rejoin.members());
+    this.replica = startReplica(config, context.embedded() ? raft.asStandalone() : raft, stream);
     context.halt().onFault(replica::fence);
 
     AuditMetrics auditMetrics =

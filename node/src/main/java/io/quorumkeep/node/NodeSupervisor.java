@@ -105,7 +105,13 @@ public final class NodeSupervisor {
     try {
       Node.Context context =
           new Node.Context(
-              fencing, resources, journal, quarantine, new SystemTime(), Argon2Cost.RECOMMENDED);
+              fencing,
+              resources,
+              journal,
+              quarantine,
+              new SystemTime(),
+              Argon2Cost.RECOMMENDED,
+              /* embedded= */ false);
       Node started = Node.start(config, context);
       node = started;
       started.metrics().watchLog(logGuard);

@@ -23,6 +23,10 @@ final class IsolatedNode implements AutoCloseable {
                 () -> type.getConstructor(Path.class, Clock.class).newInstance(directory, clock));
   }
 
+  void start() {
+    call(loader, () -> type.getMethod("start").invoke(node));
+  }
+
   String address() {
     return (String) call(loader, () -> type.getMethod("address").invoke(node));
   }

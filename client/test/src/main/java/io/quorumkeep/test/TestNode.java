@@ -27,6 +27,7 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -69,12 +70,12 @@ public final class TestNode implements AutoCloseable {
   public static TestNode start(String... keys) {
     TestNode node;
     try {
-      node = startIn(Files.createTempDirectory("quorumkeep-test"));
+      node = layOut(Files.createTempDirectory("quorumkeep-test"));
     } catch (IOException e) {
       throw new UncheckedIOException("cannot write the files of the test node", e);
     }
     try {
-      Stream.of(keys).forEach(node::createKey);
+      node.startWith(keys);
       return node;
     } catch (RuntimeException e) {
       try (node) {
@@ -83,7 +84,28 @@ public final class TestNode implements AutoCloseable {
     }
   }
 
-  private static TestNode startIn(Path directory) throws IOException {
+  private void startWith(String... keys) {
+    if (keys.length == 0) {
+      node.start();
+      return;
+    }
+    CompletableFuture<Void> prepared =
+        CompletableFuture.runAsync(
+            this::prepareToCreateKeys, task -> new Thread(task, "quorumkeep-test-client").start());
+    node.start();
+    prepared.join();
+    Stream.of(keys).forEach(this::createKey);
+  }
+
+  /** The first client of a JVM has many classes to load too. It connects at its first call. */
+  private void prepareToCreateKeys() {
+    var unusedAdmin = admin();
+    var unusedIdentity = identity(APPLICATION);
+    var unusedKeySchema = CreateKeyRequest.getDescriptor();
+    var unusedGrantSchema = CreateGrantRequest.getDescriptor();
+  }
+
+  private static TestNode layOut(Path directory) throws IOException {
     MovableClock clock = new MovableClock();
     try {
       return new TestNode(directory, clock, new IsolatedNode(directory, clock));

@@ -19,6 +19,7 @@ import java.util.UUID;
  * @param directory holds the log, snapshots, votes and the high-water mark of this member alone
  * @param allowNonDurableDirectories start even if {@code directory} is in memory. A member that
  *     forgets its vote can elect two leaders: for trials only
+ * @param standalone this member is the whole cluster for life, so it opens no peer port
  */
 public record RaftSettings(
     UUID clusterId,
@@ -29,7 +30,8 @@ public record RaftSettings(
     PeerTls tls,
     ElectionTimeouts electionTimeouts,
     LogLimits limits,
-    boolean allowNonDurableDirectories) {
+    boolean allowNonDurableDirectories,
+    boolean standalone) {
   private static final int MAX_PORT = 65_535;
 
   public RaftSettings {
@@ -45,6 +47,24 @@ public record RaftSettings(
     if (!directory.isAbsolute()) {
       throw new IllegalArgumentException("the directory must be absolute, not " + directory);
     }
+    if (standalone && !initialPeers.equals(List.of(self))) {
+      throw new IllegalArgumentException("a standalone member must be the only initial peer");
+    }
+  }
+
+  /** The same settings for a member that will never have a peer. */
+  public RaftSettings asStandalone() {
+    return new RaftSettings(
+        clusterId,
+        self,
+        initialPeers,
+        bindHost,
+        directory,
+        tls,
+        electionTimeouts,
+        limits,
+        allowNonDurableDirectories,
+        /* standalone= */ true);
   }
 
   /** Whether this node comes to a cluster that exists already. */
@@ -131,7 +151,8 @@ public record RaftSettings(
           tls,
           electionTimeouts,
           limits,
-          allowNonDurableDirectories);
+          allowNonDurableDirectories,
+          /* standalone= */ false);
     }
   }
 }

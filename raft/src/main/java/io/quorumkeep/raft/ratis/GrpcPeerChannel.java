@@ -14,6 +14,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Supplier;
 import org.apache.ratis.thirdparty.io.grpc.Attributes;
 import org.apache.ratis.thirdparty.io.grpc.CallOptions;
 import org.apache.ratis.thirdparty.io.grpc.ClientStreamTracer;
@@ -49,13 +50,13 @@ final class GrpcPeerChannel implements PeerChannel, AutoCloseable {
   private static final int FLOW_CONTROL_WINDOW_BYTES = 1 << 20;
 
   private final RaftMembership members;
-  private final SslContext tls;
+  private final Supplier<SslContext> tls;
   private final Map<PeerId, Connection> connections = new ConcurrentHashMap<>();
   private final Map<String, MethodDescriptor<ByteString, ByteString>> methods =
       new ConcurrentHashMap<>();
   private volatile boolean closed;
 
-  GrpcPeerChannel(RaftMembership members, SslContext tls) {
+  GrpcPeerChannel(RaftMembership members, Supplier<SslContext> tls) {
     this.members = members;
     this.tls = tls;
   }
@@ -117,7 +118,7 @@ final class GrpcPeerChannel implements PeerChannel, AutoCloseable {
           }
           return new Connection(
               member.peerAddress(),
-              open(member.peerAddress(), tls),
+              open(member.peerAddress(), tls.get()),
               new AtomicLong(System.nanoTime()));
         });
   }

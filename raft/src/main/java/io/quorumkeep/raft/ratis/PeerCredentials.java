@@ -24,6 +24,7 @@ import org.apache.ratis.thirdparty.io.netty.handler.ssl.OpenSslSessionContext;
 import org.apache.ratis.thirdparty.io.netty.handler.ssl.SslContext;
 import org.apache.ratis.thirdparty.io.netty.handler.ssl.SslContextBuilder;
 import org.apache.ratis.thirdparty.io.netty.handler.ssl.SslProvider;
+import org.jspecify.annotations.Nullable;
 
 /**
  * This node's identity on the peer plane, and whom it trusts, in both directions: TLS 1.3 with
@@ -37,6 +38,7 @@ final class PeerCredentials implements AutoCloseable {
   private final AdvancedTlsX509KeyManager keys = new AdvancedTlsX509KeyManager();
   private final PeerCertificateVerifier certificates;
   private final HandshakeCounts handshakes = new HandshakeCounts();
+  private @Nullable SslContext client;
 
   /** Throws {@link IllegalArgumentException} that says which file cannot be used, and why. */
   PeerCredentials(PeerTls tls, PeerId self, RaftMembership members) {
@@ -74,10 +76,12 @@ final class PeerCredentials implements AutoCloseable {
    * For connections to others. It remembers no sessions: one that is taken up again would show the
    * certificate with which it began.
    */
-  SslContext client() {
-    SslContext context = build(SslContextBuilder.forClient().keyManager(keys));
-    ((OpenSslSessionContext) context.sessionContext()).setSessionCacheEnabled(false);
-    return context;
+  synchronized SslContext client() {
+    if (client == null) {
+      client = build(SslContextBuilder.forClient().keyManager(keys));
+      ((OpenSslSessionContext) client.sessionContext()).setSessionCacheEnabled(false);
+    }
+    return client;
   }
 
   private SslContext build(SslContextBuilder builder) {

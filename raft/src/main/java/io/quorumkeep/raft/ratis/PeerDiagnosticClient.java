@@ -6,6 +6,7 @@ import io.quorumkeep.raft.PeerChannel;
 import io.quorumkeep.raft.PeerId;
 import io.quorumkeep.raft.config.PeerTls;
 import java.util.List;
+import org.apache.ratis.thirdparty.io.netty.handler.ssl.SslContext;
 
 /**
  * Calls other members in the name of a node whether that node runs or not, for tools that look for
@@ -26,7 +27,8 @@ public final class PeerDiagnosticClient implements AutoCloseable {
     known = new RaftMembership(members);
     credentials = new PeerCredentials(tls, self, known);
     credentials.requireWelcome();
-    channel = new GrpcPeerChannel(known, credentials.client());
+    SslContext context = credentials.client();
+    channel = new GrpcPeerChannel(known, () -> context);
   }
 
   /** Also calls these nodes, at these addresses, until it is called again. */

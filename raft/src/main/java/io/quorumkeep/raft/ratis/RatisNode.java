@@ -99,7 +99,7 @@ public final class RatisNode implements RaftNode {
     this.stateMachine = parts.stateMachine();
     this.mark = parts.mark();
     this.current = parts.current();
-    this.channel = new GrpcPeerChannel(members, parts.credentials().client());
+    this.channel = new GrpcPeerChannel(members, parts.credentials()::client);
     this.credentials = parts.credentials();
     credentials.start(this::reconnect);
     this.self = settings.self().id();

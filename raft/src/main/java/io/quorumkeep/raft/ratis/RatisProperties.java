@@ -95,7 +95,14 @@ final class RatisProperties {
     ElectionTimeouts timeouts = settings.electionTimeouts();
     LogLimits limits = settings.limits();
     Map<String, String> tuned = new TreeMap<>();
-    tuned.put("raft.rpc.type", EagerCommitRpc.class.getName());
+    if (settings.standalone()) {
+      tuned.put("raft.rpc.type", StandaloneRpc.class.getName());
+      // There is no leader to wait for.
+      tuned.put("raft.server.rpc.first-election.timeout.min", "1ms");
+      tuned.put("raft.server.rpc.first-election.timeout.max", "2ms");
+    } else {
+      tuned.put("raft.rpc.type", EagerCommitRpc.class.getName());
+    }
     tuned.put("raft.grpc.server.port", Integer.toString(settings.port()));
     if (!settings.bindHost().isEmpty()) {
       tuned.put("raft.grpc.server.host", settings.bindHost());

@@ -316,7 +316,7 @@ public final class TestCluster implements AutoCloseable {
     links.values().forEach(PeerProxy::close);
   }
 
-  private HaltPolicy recordingHaltPolicy(String node) {
+  public HaltPolicy recordingHaltPolicy(String node) {
     return (reason, cause) -> halts.add(node + " " + reason);
   }
 

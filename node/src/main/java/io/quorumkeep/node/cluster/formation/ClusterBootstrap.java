@@ -64,6 +64,7 @@ public final class ClusterBootstrap {
 
   private static final Logger LOG = LoggerFactory.getLogger(ClusterBootstrap.class);
   private static final Duration INTERVAL = Duration.ofMillis(250);
+  private static final Duration ELECTION_INTERVAL = Duration.ofMillis(20);
   private static final Duration TIMEOUT = Duration.ofSeconds(3);
   private static final Duration BOOTSTRAP_TIMEOUT = Duration.ofSeconds(10);
 
@@ -121,7 +122,9 @@ public final class ClusterBootstrap {
    * @param formed is told once that there is one
    */
   public void start(RaftNode raft, Scheduler scheduler, Runnable formed) {
-    PollingLoop loop = new PollingLoop(scheduler, INTERVAL);
+    PollingLoop loop =
+        new PollingLoop(
+            scheduler, () -> isElectingItself(raft.log()) ? ELECTION_INTERVAL : INTERVAL);
     loop.start(
         () -> {
           try {
@@ -158,7 +161,7 @@ public final class ClusterBootstrap {
     } else if (prepare(log, status.term())) {
       form(channel, status.term());
     }
-    return false;
+    return isFormed();
   }
 
   /** Why there is no cluster yet; empty if there is one. Any thread may ask. */
@@ -168,6 +171,11 @@ public final class ClusterBootstrap {
     }
     String now = obstacle;
     return now.isEmpty() ? "the cluster is not bootstrapped yet" : now;
+  }
+
+  /** A cluster of one is about to have its leader, and no step asks anybody until then. */
+  private boolean isElectingItself(ReplicatedLog log) {
+    return identity.others().isEmpty() && !isBlank && log.status().leader() == null;
   }
 
   private boolean passesGuard() {

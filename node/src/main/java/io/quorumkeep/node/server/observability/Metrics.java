@@ -50,7 +50,7 @@ public final class Metrics implements AutoCloseable {
 
   private final PrometheusMeterRegistry registry =
       new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
-  private final JvmMetrics jvm;
+  private final @Nullable JvmMetrics jvm;
   private final RequestMetrics requests;
   private final BatchMetrics batches;
 
@@ -58,7 +58,12 @@ public final class Metrics implements AutoCloseable {
    * @param version the version of the node, for {@code quorumkeep_build_info}
    */
   public Metrics(String version) {
-    jvm = new JvmMetrics(registry);
+    this(version, /* ownsJvm= */ true);
+  }
+
+  /** Leaves out the metrics of the JVM if it belongs to another program. */
+  public Metrics(String version, boolean ownsJvm) {
+    jvm = ownsJvm ? new JvmMetrics(registry) : null;
     requests = new RequestMetrics(registry);
     batches = new BatchMetrics(registry);
     Gauge.builder("quorumkeep.build.info", () -> 1)
@@ -362,7 +367,9 @@ public final class Metrics implements AutoCloseable {
 
   @Override
   public void close() {
-    jvm.close();
+    if (jvm != null) {
+      jvm.close();
+    }
     registry.close();
   }
 

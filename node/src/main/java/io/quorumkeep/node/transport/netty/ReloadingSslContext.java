@@ -120,6 +120,8 @@ public final class ReloadingSslContext extends SslContext implements AutoCloseab
     }
     try {
       return ofPlane
+          // Netty passes the key through a store in memory. PKCS #12 would run PBKDF2 for it.
+          .keyStoreType("JKS")
           .option(OpenSslContextOption.GROUPS, KeyExchange.offered())
           .trustManager(trust(identity))
           .build();
