@@ -34,6 +34,7 @@ import io.quorumkeep.client.cli.io.Terminal;
 import io.quorumkeep.client.cli.io.TerminalDetection;
 import io.quorumkeep.client.cli.key.AliasCommands;
 import io.quorumkeep.client.cli.key.KeyCommands;
+import io.quorumkeep.client.cli.migrate.MigrateCommands;
 import io.quorumkeep.client.cli.server.ConsoleCommand;
 import io.quorumkeep.client.cli.server.KubernetesKmsCommand;
 import io.quorumkeep.client.cli.server.WitnessCommand;
@@ -134,6 +135,8 @@ public final class QuorumkeepCli {
                   ApplyCommands.apply(),
                   ApplyCommands.diff(),
                   ApplyCommands.export(),
+                  CliCommand.group(
+                      "migrate", "Moves keys in from Vault or OpenBao.", MigrateCommands::all),
                   WitnessCommand.command(),
                   CliCommand.group(
                       "report",

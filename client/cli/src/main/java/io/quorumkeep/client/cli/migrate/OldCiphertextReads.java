@@ -1,0 +1,109 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorumkeep.client.cli.migrate;
+
+import com.google.gson.JsonObject;
+import io.quorumkeep.client.admin.Times;
+import io.quorumkeep.client.cli.args.PointInTimeParser;
+import io.quorumkeep.client.cli.args.ResourceNameExpander;
+import io.quorumkeep.client.cli.args.UsageException;
+import io.quorumkeep.client.cli.audit.AuditTailCommand;
+import io.quorumkeep.client.cli.audit.AuditTrailReader;
+import io.quorumkeep.client.cli.command.CommandContext;
+import io.quorumkeep.client.cli.io.ExitCode;
+import io.quorumkeep.client.cli.io.TextTable;
+import io.quorumkeep.v1.AuditDetail;
+import io.quorumkeep.v1.AuditRecord;
+import io.quorumkeep.v1.Decision;
+import io.quorumkeep.v1.ListAuditRecordsRequest;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+
+/** {@code migrate status}: counts from the audit trail who still reads Vault's ciphertexts. */
+final class OldCiphertextReads {
+  private static final int MAX_ROWS = 100_000;
+
+  private record Reader(String key, String principal) {}
+
+  private record Reads(long decrypted, long rewrapped, Instant last) {
+    Reads plus(Reads later) {
+      return new Reads(decrypted + later.decrypted, rewrapped + later.rewrapped, later.last);
+    }
+  }
+
+  private final Map<Reader, Reads> rows =
+      new TreeMap<>(Comparator.comparing(Reader::key).thenComparing(Reader::principal));
+
+  private OldCiphertextReads() {}
+
+  static ExitCode run(CommandContext invocation) {
+    ListAuditRecordsRequest.Builder wanted =
+        ListAuditRecordsRequest.newBuilder()
+            .setResource(MigrationOptions.namespace(invocation))
+            .addDecisions(Decision.DECISION_ALLOWED);
+    AuditTailCommand.setPeriod(
+        wanted, invocation.text("--since").map(PointInTimeParser::time), Optional.empty());
+    OldCiphertextReads reads = new OldCiphertextReads();
+    new AuditTrailReader(invocation, wanted.build()).read(0, page -> page.forEach(reads::add));
+    reads.print(invocation);
+    return ExitCode.OK;
+  }
+
+  private void add(AuditRecord record) {
+    if (!detail(record, "ciphertext_format").orElse("").equals("vault")
+        || record.getRequestId().startsWith(VersionChecker.REQUEST_ID_PREFIX)) {
+      return;
+    }
+    long count = detail(record, "operations").map(Long::parseLong).orElse(1L);
+    Instant time = Times.instant(record.getTime());
+    rows.merge(
+        new Reader(record.getResource(), record.getPrincipal()),
+        record.getOperation().equals("RE_ENCRYPT")
+            ? new Reads(0, count, time)
+            : new Reads(count, 0, time),
+        Reads::plus);
+    if (rows.size() > MAX_ROWS) {
+      throw new UsageException("more than " + MAX_ROWS + " rows; choose a later --since");
+    }
+  }
+
+  private static Optional<String> detail(AuditRecord record, String name) {
+    return record.getDetailsList().stream()
+        .filter(detail -> detail.getName().equals(name))
+        .map(AuditDetail::getValue)
+        .findFirst();
+  }
+
+  private void print(CommandContext invocation) {
+    if (rows.isEmpty()) {
+      invocation.message(
+          "the retained audit records of this period show no read of a ciphertext in Vault's"
+              + " format");
+    } else if (invocation.output().isJson()) {
+      rows.forEach((reader, reads) -> invocation.terminal().out().println(json(reader, reads)));
+    } else {
+      TextTable table = new TextTable("KEY", "PRINCIPAL", "DECRYPTED", "REWRAPPED", "LAST READ");
+      rows.forEach(
+          (reader, reads) ->
+              table.row(
+                  ResourceNameExpander.brief(reader.key()),
+                  reader.principal(),
+                  Long.toString(reads.decrypted()),
+                  Long.toString(reads.rewrapped()),
+                  reads.last().toString()));
+      invocation.output().print(table);
+    }
+  }
+
+  private static JsonObject json(Reader reader, Reads reads) {
+    JsonObject json = new JsonObject();
+    json.addProperty("key", reader.key());
+    json.addProperty("principal", reader.principal());
+    json.addProperty("decrypted", reads.decrypted());
+    json.addProperty("rewrapped", reads.rewrapped());
+    json.addProperty("lastReadTime", reads.last().toString());
+    return json;
+  }
+}
