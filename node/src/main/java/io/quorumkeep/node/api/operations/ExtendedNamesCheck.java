@@ -15,7 +15,6 @@ import io.quorumkeep.v1.UpdateKeyRequest;
 import io.quorumkeep.v1.ValidateChangesRequest;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 
 /**
  * Holds names, labels and descriptions to their limits before {@link ResourceId#EXTENDED_SINCE}:
@@ -26,8 +25,8 @@ public final class ExtendedNamesCheck {
   private static final int MAX_LABELS = 32;
   private static final int MAX_LABEL_VALUE_LENGTH = 128;
   private static final int MAX_DESCRIPTION_LENGTH = 1_024;
-  private static final Set<Class<?>> PAGED_BY_NAME =
-      Set.of(
+  private static final List<Class<?>> PAGED_BY_NAME =
+      List.of(
           ListKeysRequest.class,
           ListNamespacesRequest.class,
           ListNamespacePoliciesRequest.class,
@@ -59,8 +58,12 @@ public final class ExtendedNamesCheck {
     } else if (request instanceof UpdateKeyRequest update) {
       Key key = update.getKey();
       List<String> paths = update.getUpdateMask().getPathsList();
-      checkLabels(paths.contains("labels") ? key.getLabelsMap() : Map.of(), level);
-      checkDescription(paths.contains("description") ? key.getDescription() : "", level);
+      if (paths.contains("labels")) {
+        checkLabels(key.getLabelsMap(), level);
+      }
+      if (paths.contains("description")) {
+        checkDescription(key.getDescription(), level);
+      }
     } else if (request instanceof ListKeysRequest list && hasExtendedFilter(list)) {
       throw refused("a filter with such a key name or label name", level);
     }

@@ -110,10 +110,11 @@ public final class NamespaceOperations {
   }
 
   private static Namespace detailed(String name, StateQueries queries) {
-    Namespace.Builder out = named(name).setInUse(queries.isInUse(name));
     NamespaceSettings settings = queries.namespace(name);
+    Namespace.Builder out =
+        named(name).setInUse(queries.isInUse(name)).setDeclared(settings != null);
     if (settings != null) {
-      out.setDeclared(true).setDescription(settings.description());
+      out.setDescription(settings.description());
       settings.labels().forEach(label -> out.putLabels(label.name(), label.value()));
     }
     return out.build();

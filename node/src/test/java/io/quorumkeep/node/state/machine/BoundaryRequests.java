@@ -29,7 +29,7 @@ import java.util.stream.Collectors;
  * that some field has. So a new field needs nothing here, and a new limit a number.
  */
 final class BoundaryRequests {
-  private static final int[] LENGTHS = {1, 63, 64, 128, 129, 256, 257, 1_024, 1_025};
+  private static final int[] LENGTHS = {1, 63, 64, 128, 129, 256, 257, 1_024, 1_025, 8_192, 8_193};
   private static final int[] NAME_LENGTHS = {1, 63, 64};
   private static final int[] URI_LENGTHS = {255, 256, 257, 258, 2_040, 2_041, 2_048, 2_049, 2_051};
   private static final int[] COUNTS = {2, 5, 6, 16, 17, 32, 33, 64, 65};

@@ -180,7 +180,7 @@ class RetrievalTest {
         "",
         "card",
         "namespaces/pay/keys/",
-        "namespaces/PAY/keys/card",
+        "namespaces/p y/keys/card",
         "namespaces/pay/keys/card/",
         "namespaces/pay/keys/card/versions/0",
         "namespaces/pay/keys/card/versions/01",

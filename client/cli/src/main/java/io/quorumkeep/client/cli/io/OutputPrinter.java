@@ -40,6 +40,7 @@ public final class OutputPrinter {
               "name effect principal resource role permissions managed_by conditions.expire_time"
                   + " conditions.hours conditions.networks conditions.associated_data"
                   + " conditions.uses_per_day"),
+          Map.entry("Namespace", "name"),
           Map.entry("Role", "name built_in managed_by description"),
           Map.entry(
               "Credential", "name principal expire_time issue_time issuer previous_expire_time"),

@@ -77,7 +77,8 @@ final class MountPath {
     if (hasEndpoint(mount)) {
       throw HttpRefusal.invalid(
           "",
-          "only the first segment of a mount may be the name of a transit endpoint, such as keys: choose another path");
+          "only the first segment of a mount may be the name of a transit endpoint, such as"
+              + " keys: choose another path");
     }
     return namespace(mount);
   }

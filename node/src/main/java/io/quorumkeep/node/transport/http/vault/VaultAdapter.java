@@ -92,7 +92,8 @@ public final class VaultAdapter implements ProtocolAdapter {
     if (!ROOT_NAMESPACE.containsAll(call.headers("X-Vault-Namespace"))) {
       throw HttpRefusal.invalid(
           "",
-          "there is only the root namespace: omit the header X-Vault-Namespace, and put the namespace before the mount");
+          "there is only the root namespace: omit the header X-Vault-Namespace, and put the"
+              + " namespace before the mount");
     }
     if (call.headers("X-Vault-Wrap-TTL").stream().anyMatch(value -> !value.isEmpty())) {
       throw HttpRefusal.invalid("", "the header X-Vault-Wrap-TTL is not supported: omit it");
