@@ -62,7 +62,7 @@ class MigrateCommandTest {
   }
 
   private int migrate(String flags) {
-    return cli.run(("migrate vault transit " + flags).split(" "));
+    return cli.run(("migrate vault transit " + flags).strip().split(" ", -1));
   }
 
   private String out() {
