@@ -33,6 +33,7 @@ import io.quorumkeep.v1.ValidateChangesResponse;
 import io.quorumkeep.v1.VerifyMacRequest;
 import io.quorumkeep.v1.VerifyMacResponse;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
@@ -89,6 +90,10 @@ final class FakeKeys {
             CancelDestructionResponse.newBuilder()
                 .setKey(edit(request.getName(), Key.Builder::clearScheduledDestructionTime))
                 .build());
+  }
+
+  Key named(String name) {
+    return Objects.requireNonNull(keys.get(name));
   }
 
   void validateAs(ChangeValidation result) {
@@ -152,7 +157,7 @@ final class FakeKeys {
   }
 
   private Key edit(String name, Consumer<Key.Builder> change) {
-    Key.Builder key = keys.get(name).toBuilder();
+    Key.Builder key = named(name).toBuilder();
     change.accept(key);
     keys.put(name, key.build());
     return key.build();

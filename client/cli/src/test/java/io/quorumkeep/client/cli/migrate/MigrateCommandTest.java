@@ -112,8 +112,8 @@ class MigrateCommandTest {
     assertThat(migrate(ALL)).isZero();
 
     assertThat(vault.key.get("exportable").getAsBoolean()).isTrue();
-    assertThat(keys.keys.get(KEY).getExportable()).isFalse();
-    assertThat(keys.keys.get(IMPORT_KEY).hasScheduledDestructionTime()).isTrue();
+    assertThat(keys.named(KEY).getExportable()).isFalse();
+    assertThat(keys.named(IMPORT_KEY).hasScheduledDestructionTime()).isTrue();
   }
 
   @Test
@@ -133,8 +133,8 @@ class MigrateCommandTest {
     assertThat(migrate(ALL)).isZero();
 
     assertThat(out()).contains("copy 2-3, finish - complete HMACs 1-3");
-    assertThat(keys.keys.get(KEY).getVersionLimits().getMinProcessVersion()).isEqualTo(2);
-    assertThat(keys.keys.get(KEY).getLabelsMap()).containsOnlyKeys(ClusterKey.MATERIAL);
+    assertThat(keys.named(KEY).getVersionLimits().getMinProcessVersion()).isEqualTo(2);
+    assertThat(keys.named(KEY).getLabelsMap()).containsOnlyKeys(ClusterKey.MATERIAL);
     assertVaultRestored();
   }
 
@@ -149,12 +149,12 @@ class MigrateCommandTest {
     keys.rotate(KEY, ByteString.EMPTY);
     vault.key.addProperty("deletion_allowed", true);
     assertThat(migrate("")).isZero();
-    assertThat(keys.keys.get(KEY).getDeletable()).isFalse();
+    assertThat(keys.named(KEY).getDeletable()).isFalse();
 
     vault.key.addProperty("latest_version", 5);
     assertThat(migrate(ALL)).isEqualTo(5);
     assertThat(out()).contains("both sides have rotated, so version 4");
-    assertThat(keys.keys.get(KEY).getCurrentVersion()).isEqualTo(4);
+    assertThat(keys.named(KEY).getCurrentVersion()).isEqualTo(4);
   }
 
   @Test
@@ -166,7 +166,7 @@ class MigrateCommandTest {
     assertThat(migrate(ALL)).isEqualTo(7);
 
     assertThat(out()).contains("failed -", "version 1 failed the check");
-    assertThat(keys.keys.get(KEY).getLabelsMap()).containsKey(ClusterKey.UNFINISHED);
+    assertThat(keys.named(KEY).getLabelsMap()).containsKey(ClusterKey.UNFINISHED);
     assertVaultRestored();
   }
 
