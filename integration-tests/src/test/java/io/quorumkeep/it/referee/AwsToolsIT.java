@@ -37,6 +37,11 @@ class AwsToolsIT {
         "main.tf",
         page.code("hcl", "Terraform, Ansible and cosign")
             + """
+            terraform {
+              required_providers {
+                aws = { source = "registry.terraform.io/hashicorp/aws" }
+              }
+            }
             data "aws_caller_identity" "me" {}
             data "aws_iam_policy_document" "root" {
               statement {

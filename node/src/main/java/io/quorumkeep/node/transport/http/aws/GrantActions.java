@@ -15,6 +15,7 @@ import io.quorumkeep.v1.ListGrantsResponse;
 import io.quorumkeep.v1.Permission;
 import io.quorumkeep.v1.RevokeGrantRequest;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.EnumMap;
 import java.util.List;
@@ -140,17 +141,16 @@ final class GrantActions {
 
   private static List<Permission> permissions(JsonValue operations) {
     Set<String> left = new TreeSet<>(operations.list().stream().map(JsonValue::text).toList());
-    List<Permission> permissions =
-        OPERATIONS.entrySet().stream()
-            .filter(each -> !Collections.disjoint(each.getValue(), left))
-            .map(Map.Entry::getKey)
-            .toList();
-    for (List<String> together : permissions.stream().map(OPERATIONS::get).toList()) {
-      if (!left.containsAll(together)) {
-        throw unsupported("one permission covers " + together + ": list all of them");
-      }
-      together.forEach(left::remove);
-    }
+    List<Permission> permissions = new ArrayList<>();
+    OPERATIONS.forEach(
+        (permission, together) -> {
+          if (left.containsAll(together)) {
+            permissions.add(permission);
+            together.forEach(left::remove);
+          } else if (!Collections.disjoint(left, together)) {
+            throw unsupported("one permission covers " + together + ": list all of them");
+          }
+        });
     if (!left.isEmpty()) {
       throw unsupported("no permission allows just " + AwsError.shown(left.iterator().next()));
     }
