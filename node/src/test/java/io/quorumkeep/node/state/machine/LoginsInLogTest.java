@@ -15,6 +15,7 @@ import io.quorumkeep.node.domain.RejectionReason;
 import io.quorumkeep.node.domain.RequestId;
 import io.quorumkeep.node.domain.batch.Command;
 import io.quorumkeep.node.domain.batch.CommandBody;
+import io.quorumkeep.node.domain.batch.CommandOutcome;
 import io.quorumkeep.node.domain.batch.Settled;
 import io.quorumkeep.node.domain.credential.Credential;
 import io.quorumkeep.node.domain.credential.CredentialKey;
@@ -58,6 +59,22 @@ class LoginsInLogTest {
     assertThat(tokens())
         .hasSize(LoginIndex.MAX_TOKENS_OF_ONE + 1)
         .contains(others, lasting, last)
+        .doesNotContain(first);
+  }
+
+  @Test
+  void givenPrincipalWithAllItsTokens_whenChildrenAreAsked_thenNoLoginOrAncestorGivesWay() {
+    begin(14);
+    List<String> logins = logIn(Requests.APP, 60, LoginIndex.MAX_TOKENS_OF_ONE - 1);
+    String first = ((LoginToken) Objects.requireNonNull(childOf(logins.get(0)).resource())).id();
+    replica.reopen();
+
+    assertThat(childOf(first).rejection()).isNotNull();
+    assertThat(childOf(logins.get(0)).rejection()).isNull();
+
+    assertThat(tokens())
+        .hasSize(LoginIndex.MAX_TOKENS_OF_ONE)
+        .containsAll(logins)
         .doesNotContain(first);
   }
 
@@ -173,6 +190,13 @@ class LoginsInLogTest {
     return replica.apply(commands).stream()
         .map(outcome -> ((LoginToken) Objects.requireNonNull(outcome.resource())).id())
         .toList();
+  }
+
+  private CommandOutcome childOf(String parent) {
+    Message request = CreateTokenRequest.newBuilder().setChild(true).build();
+    Origin origin = new Origin(Requests.APP, "", "vault", "", CERTIFICATE.byToken(parent));
+    var body = ApiRequests.logged(request, Settled.ofNonce(nonce(), null));
+    return replica.apply(List.of(new Command(origin, new RequestId(0, 0), 0, body))).get(0);
   }
 
   private Digest nonce() {
