@@ -16,6 +16,7 @@ import io.quorumkeep.v1.GetPublicKeyRequest;
 import io.quorumkeep.v1.Key;
 import io.quorumkeep.v1.KeyAlgorithm;
 import io.quorumkeep.v1.KeyState;
+import io.quorumkeep.v1.KeyTraits;
 import io.quorumkeep.v1.ScheduleDestructionRequest;
 import io.quorumkeep.v1.UpdateKeyRequest;
 import java.security.GeneralSecurityException;
@@ -40,9 +41,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * The cluster's key pair for which Vault wraps the material of one namespace.
  *
- * <p>Whoever may decrypt with it can unwrap that material, so it has a namespace of its own, out of
- * reach of the applications' grants. Its labels hold the original settings of the keys that a run
- * is changing in Vault, so that they survive the death of the process.
+ * <p>Whoever may import with it can put that material into another key, so it has a namespace of
+ * its own, out of reach of the applications' grants. Its labels hold the original settings of the
+ * keys that a run is changing in Vault, so that they survive the death of the process.
  */
 final class ImportKey {
   private static final String NAMESPACE = "namespaces/vault-migration";
@@ -101,6 +102,7 @@ final class ImportKey {
         .setKeyId(id)
         .setAlgorithm(KeyAlgorithm.KEY_ALGORITHM_RSA_3072)
         .addAllUsages(TransitType.Purpose.ENCRYPT.usages())
+        .setTraits(KeyTraits.newBuilder().setImportOnly(true))
         .setExportable(false)
         .setReason(KeyPlan.REASON)
         .build();
