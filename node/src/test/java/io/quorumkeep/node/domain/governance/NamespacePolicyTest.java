@@ -107,7 +107,8 @@ class NamespacePolicyTest {
         .isEqualTo(
             new Rejection(
                 RejectionReason.STRENGTH_TOO_LOW,
-                "AES_128 has a strength of 128 bits, but the namespace requires 129; to allow it, run: quorumkeep namespace policy allow pay AES_128"));
+                "AES_128 has a strength of 128 bits, but the namespace requires 129; to allow it,"
+                    + " run: quorumkeep namespace policy allow pay AES_128"));
   }
 
   private static @Nullable RejectionReason reason(@Nullable Rejection rejection) {

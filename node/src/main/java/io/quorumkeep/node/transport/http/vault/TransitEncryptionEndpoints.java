@@ -43,7 +43,7 @@ final class TransitEncryptionEndpoints {
           Set.of(PADDING), Set.of("ciphertext", CONTEXT, ASSOCIATED, VERSION), 400);
   private static final TransitOperation REWRAP =
       new TransitOperation(
-          Set.of(VERSION), Set.of("ciphertext", CONTEXT, ASSOCIATED, VERSION), 400);
+          Set.of(VERSION), Set.of("ciphertext", CONTEXT, ASSOCIATED, VERSION), 200);
   private static final Set<String> DATA_KEY = Set.of("bits", CONTEXT, ASSOCIATED, VERSION, PADDING);
 
   private TransitEncryptionEndpoints() {}
@@ -190,7 +190,7 @@ final class TransitEncryptionEndpoints {
             .build(),
         (GenerateDataKeyResponse answer) -> {
           Consumer<JsonOutput> wrapped = ciphertext(answer.getName(), answer.getCiphertext());
-          return VaultResponses.data(
+          return VaultResponses.transit(
               isShown
                   ? wrapped.andThen(out -> out.base64("plaintext", answer.getPlaintext()))
                   : wrapped);
@@ -204,7 +204,8 @@ final class TransitEncryptionEndpoints {
     VaultParameters.oneOf(
         VaultParameters.merge(
             call.body().get("source"), "source", hasSource ? first : "", "platform"),
-        "platform");
+        "platform",
+        "all");
     boolean isHex = VaultParameters.oneOf(call.body().get("format"), "base64", "hex").equals("hex");
     JsonValue bytes =
         VaultParameters.merge(call.body().get("bytes"), "bytes", hasSource ? second : first, "32");
@@ -215,7 +216,7 @@ final class TransitEncryptionEndpoints {
     return call.ask(
         GenerateRandomBytesRequest.newBuilder().setLength((int) length).build(),
         (GenerateRandomBytesResponse answer) ->
-            VaultResponses.data(
+            VaultResponses.transit(
                 isHex
                     ? out -> writeHex(out, answer.getData())
                     : out -> out.base64("random_bytes", answer.getData())));

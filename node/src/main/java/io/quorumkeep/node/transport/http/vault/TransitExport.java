@@ -136,6 +136,11 @@ final class TransitExport {
     return IntStream.rangeClosed(oldest, latest).boxed().toList();
   }
 
+  /** Vault exports the PEM of ECDSA keys, and only that, without its final line break. */
+  private boolean dropsLineBreak() {
+    return type.family() == TransitKeyType.Family.ECDSA && !part.equals(HMAC);
+  }
+
   /**
    * A number that no version has is left out. Any other error fails the call, so that no export is
    * incomplete.
@@ -154,12 +159,14 @@ final class TransitExport {
           for (int i = 0; i < numbers.size(); i++) {
             if (errors.get(i).getCode() == 0) {
               byte[] text = textAt.apply(i);
-              out.utf8(numbers.get(i).toString(), text);
+              byte[] shown = Arrays.copyOf(text, text.length - (dropsLineBreak() ? 1 : 0));
+              out.utf8(numbers.get(i).toString(), shown);
+              Arrays.fill(shown, (byte) 0);
               Arrays.fill(text, (byte) 0);
             }
           }
         };
-    return VaultResponses.data(
+    return VaultResponses.transit(
         out -> out.text("name", call.keyId()).text("type", type.name()).object("keys", keys));
   }
 }

@@ -35,14 +35,15 @@ record TransitItem(
         reference.isEmpty() ? out -> {} : out -> out.text("reference", reference);
     CompletableFuture<HttpApiResponse> asked =
         call.ask(
-            request, (Message answer) -> VaultResponses.data(echo.andThen(result.apply(answer))));
+            request,
+            (Message answer) -> VaultResponses.transit(echo.andThen(result.apply(answer))));
     Consumer<JsonOutput> outcome = forged;
     return outcome == null
         ? asked
         : VaultResponses.recover(
             asked,
             Set.of(VaultResponses.INPUT_REFUSED),
-            () -> CompletableFuture.completedFuture(VaultResponses.data(echo.andThen(outcome))));
+            () -> CompletableFuture.completedFuture(VaultResponses.transit(echo.andThen(outcome))));
   }
 
   ComputeItem inBatch() {

@@ -49,7 +49,7 @@ final class TransitKeyDescription {
     this.call = call;
     this.key = key;
     this.type = TransitKeyType.of(key.getAlgorithm());
-    this.context = context;
+    this.context = key.getTraits().getDerived() ? context : ByteString.EMPTY;
     this.oldest = Math.max(1, key.getVersionLimits().getMinProcessVersion());
   }
 
@@ -186,9 +186,8 @@ final class TransitKeyDescription {
     boolean isImported = found.values().stream().anyMatch(each -> each.getVersion().getImported());
     return versions.thenApply(
         all ->
-            VaultResponses.envelope(
+            VaultResponses.transit(
                 200,
-                "data",
                 out ->
                     attributes(
                         out.text("name", call.keyId())
@@ -259,6 +258,7 @@ final class TransitKeyDescription {
               Map<String, String> fields = new TreeMap<>();
               fields.put("certificate_chain", "");
               fields.put("creation_time", Instant.ofEpochSecond(created).toString());
+              fields.put("hybrid_public_key", "");
               fields.put("name", type.name().replace("ecdsa-p", "P-"));
               fields.put("public_key", text);
               return out -> out.texts(number, fields);

@@ -90,7 +90,7 @@ final class TransitKeyEndpoints {
           "",
           key.hasScheduledDestructionTime()
               ? "a key with this name was deleted: bring it back with \"quorumkeep key keep\", or"
-                    + " choose another name"
+                  + " choose another name"
               : "a key with this name was destroyed: choose another name");
     }
     TransitKeyType has = TransitKeyType.of(key.getAlgorithm());
@@ -154,7 +154,7 @@ final class TransitKeyEndpoints {
               return CompletableFuture.completedFuture(
                   names.isEmpty()
                       ? VaultResponses.nothingFound()
-                      : VaultResponses.data(out -> out.texts("keys", names)));
+                      : VaultResponses.transit(out -> out.texts("keys", names)));
             });
   }
 }

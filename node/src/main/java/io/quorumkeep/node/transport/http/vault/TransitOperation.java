@@ -30,6 +30,8 @@ record TransitOperation(Set<String> options, Set<String> fields, int failure) {
   private static final String BATCH = "batch_input";
   private static final String PARTIAL = "partial_failure_response_code";
   private static final String REFERENCE = "reference";
+  private static final Set<String> OF_THE_KEY =
+      Set.of(VaultResponses.KEY_NOT_FOUND, "KEY_USAGE_FORBIDS");
 
   /**
    * Answers a call.
@@ -93,9 +95,8 @@ record TransitOperation(Set<String> options, Set<String> fields, int failure) {
   private HttpApiResponse results(List<Row> rows, int partial) {
     long failed = rows.stream().filter(row -> row.hasFailed).count();
     int ifFailed = failed == rows.size() ? failure : partial;
-    return VaultResponses.envelope(
+    return VaultResponses.transit(
         failed == 0 ? 200 : ifFailed,
-        "data",
         out -> out.list("batch_results", rows, (each, row) -> row.write(each)),
         List.of());
   }
@@ -113,7 +114,7 @@ record TransitOperation(Set<String> options, Set<String> fields, int failure) {
         result = Objects.requireNonNull(item).resultInBatch(outcome);
       } catch (HttpRefusal refusal) {
         if (VaultResponses.code(refusal) != 400
-            || VaultResponses.reason(refusal.status()).equals(VaultResponses.KEY_NOT_FOUND)) {
+            || OF_THE_KEY.contains(VaultResponses.reason(refusal.status()))) {
           throw refusal;
         }
         fail(refusal);

@@ -5,6 +5,7 @@ import com.google.protobuf.ByteString;
 import io.quorumkeep.http.JsonValue;
 import io.quorumkeep.node.transport.http.HttpCall;
 import io.quorumkeep.text.Base64Form;
+import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.List;
@@ -19,16 +20,18 @@ final class VaultParameters {
   private static final List<byte[]> NULL = utf8("null", "null\n");
   private static final List<byte[]> UNSET = utf8("", "0", "false");
   private static final Pattern PERIOD =
-      Pattern.compile("(?:([0-9]{1,6})d)?(?:([0-9]{1,7})h)?(?:([0-9]{1,9})m)?(?:([0-9]{1,10})s?)?");
+      Pattern.compile(
+          "(?:([0-9]{1,6})d)?(?:([0-9]{1,7}(?:\\.[0-9]{1,2})?)h)?"
+              + "(?:([0-9]{1,9}(?:\\.[0-9])?)m)?(?:([0-9]{1,10})s?)?");
   private static final List<Integer> SECONDS_OF_UNITS = List.of(86_400, 3_600, 60, 1);
 
   private static final Map<String, String> REFUSED =
       Map.of(
           "nonce",
-              "is not supported, because a nonce must never repeat: omit it, and use a convergent"
-                  + " key for equal ciphertexts",
+          "is not supported, because a nonce must never repeat: omit it, and use a convergent"
+              + " key for equal ciphertexts",
           "allow_plaintext_backup",
-              "is not supported: omit it, and use \"quorumkeep backup\", which is encrypted");
+          "is not supported: omit it, and use \"quorumkeep backup\", which is encrypted");
 
   private VaultParameters() {}
 
@@ -116,7 +119,9 @@ final class VaultParameters {
     long seconds = 0;
     for (int i = 0; i < SECONDS_OF_UNITS.size(); i++) {
       String digits = parts.group(i + 1);
-      seconds += digits == null ? 0 : Long.parseLong(digits) * SECONDS_OF_UNITS.get(i);
+      BigDecimal unit = BigDecimal.valueOf(SECONDS_OF_UNITS.get(i));
+      // The pattern has only fractions that give whole seconds.
+      seconds += digits == null ? 0 : new BigDecimal(digits).multiply(unit).longValueExact();
     }
     return seconds;
   }

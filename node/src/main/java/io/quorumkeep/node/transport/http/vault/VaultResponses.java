@@ -48,6 +48,19 @@ final class VaultResponses {
     return envelope(200, "data", data, List.of());
   }
 
+  static HttpApiResponse transit(Consumer<JsonOutput> data) {
+    return transit(200, data, List.of());
+  }
+
+  /** Vault leaves the mount type empty in a batch that failed. */
+  static HttpApiResponse transit(int code, Consumer<JsonOutput> data, List<String> warnings) {
+    return HttpApiResponse.json(
+        code,
+        JsonOutput.object(
+            fields("data", data, warnings)
+                .andThen(out -> out.text("mount_type", code == 200 ? "transit" : ""))));
+  }
+
   /** Old paths below sys repeat their data beside the envelope, and some clients read it there. */
   static HttpApiResponse dataAlsoAtTop(Consumer<JsonOutput> data) {
     return HttpApiResponse.json(

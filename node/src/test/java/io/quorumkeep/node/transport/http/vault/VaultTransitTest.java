@@ -201,6 +201,24 @@ class VaultTransitTest {
   }
 
   @Test
+  void givenBatchesThatFail_whenSent_thenTheStatusIsVaults() {
+    VaultCaller.Reply rewrapped =
+        admin.write("t/rewrap/aes", "{'batch_input':[{'ciphertext':'vault:v1:YQ=='}]}");
+
+    assertThat(rewrapped.data("batch_results.0.error")).contains("authentication failed");
+    assertThat(rewrapped.at("mount_type").text()).isEqualTo("transit");
+    assertThat(admin.write("t/sign/aes", "{'batch_input':[{'input':''}]}").error())
+        .startsWith("400");
+  }
+
+  @Test
+  void givenPeriodWithAFraction_whenAKeyIsCreated_thenItIsExact() {
+    VaultCaller.Reply key = admin.write("t/keys/fraction", "{'auto_rotate_period':'1.25h0.5m'}");
+
+    assertThat(key.data("auto_rotate_period")).isEqualTo("4530");
+  }
+
+  @Test
   void givenBodyOverTheLimit_whenSent_thenTheErrorIsInTheFormOfVault() {
     assertThat(admin.write("t/encrypt/aes", "{'plaintext':'" + "A".repeat(600_000) + "'}").error())
         .startsWith("413");
@@ -339,7 +357,7 @@ class VaultTransitTest {
                 other.read("t/keys/none"),
                 other.send("LIST", "t/keys", "")))
         .extracting(VaultCaller.Reply::error)
-        .containsOnly("403 permission denied");
+        .containsOnly("403 permission denied" + (token.isEmpty() ? "" : ": invalid token"));
   }
 
   @ParameterizedTest
@@ -376,7 +394,7 @@ class VaultTransitTest {
           t/keys/aes | {'type':'ed25519'} | 400 a key with this name exists with other settings
           t/keys/aes | {'exportable':true} | 400 a key with this name exists with other settings
           t/export/encryption-key/aes | {} | 405
-          sys/mounts/t | {} | 404 unsupported path
+          sys/policy/t | {} | 404 unsupported path
           sys/health | {} | 405
           t/keys | {} | 405
           """)
