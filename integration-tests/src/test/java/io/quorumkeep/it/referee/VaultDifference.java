@@ -78,10 +78,12 @@ enum VaultDifference {
           .and(has("batch_input").or(of("rewrap")))
           .and(field("ciphertext|key_version").or(refused("version")).or(accepted("version")))),
   IGNORED_INPUT(
-      "What Vault would ignore or guess is refused: unknown parameters, a body that contradicts the"
-          + " path, creating an existing key with other settings, a hash or `prehashed` for"
-          + " Ed25519, a digest of the wrong length, a missing `input`, an empty string for a"
-          + " number or flag, `vault:v0:`, and base64 with nonzero trailing bits.",
+      "What Vault would ignore or guess is refused: unknown and query parameters, per-item values"
+          + " outside `batch_input`, a body that contradicts the path, a `type` for `encrypt` that"
+          + " is neither the default nor the key's, creating an existing key with other settings, a"
+          + " hash or `prehashed` for Ed25519, a digest of the wrong length, a missing `input`, an"
+          + " empty string for a number or flag, `vault:v0:`, and base64 with nonzero trailing"
+          + " bits.",
       "Input is honored or refused, never changed.",
       refused(
           "is not supported here|differs from|exists with other settings|only with Ed25519|signs"

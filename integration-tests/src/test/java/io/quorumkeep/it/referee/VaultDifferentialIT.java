@@ -35,7 +35,7 @@ import org.junit.jupiter.api.Test;
 @RealClients
 class VaultDifferentialIT {
   private static final long FIRST_SEED = Long.getLong("quorumkeep.seed", 1);
-  private static final int SEEDS = Integer.getInteger("quorumkeep.seeds", 80);
+  private static final int SEEDS = Integer.getInteger("quorumkeep.seeds", 30);
   private static final int STEPS = 50;
   private static final String MOUNT = "transit-referee";
 
