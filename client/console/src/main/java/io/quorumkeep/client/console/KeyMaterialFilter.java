@@ -11,6 +11,7 @@ import io.quorumkeep.v1.CreateKeyRequest;
 import io.quorumkeep.v1.Operation;
 import io.quorumkeep.v1.OptionsProto;
 import io.quorumkeep.v1.Permission;
+import io.quorumkeep.v1.RotateKeyRequest;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
@@ -27,6 +28,10 @@ final class KeyMaterialFilter {
           Permission.PERMISSION_READ_LOG,
           Permission.PERMISSION_EXPORT_ARCHIVE);
 
+  /** These need no material from the caller, so the request itself is checked. */
+  private static final Set<Descriptor> MAY_IMPORT =
+      Set.of(CreateKeyRequest.getDescriptor(), RotateKeyRequest.getDescriptor());
+
   private KeyMaterialFilter() {}
 
   /** Refuses a method that uses a key, or that gives out or takes a secret. */
@@ -35,9 +40,9 @@ final class KeyMaterialFilter {
     boolean usesKey =
         operation.getNumber() == 0
             && operation.getPermissions(0) != Permission.PERMISSION_GET_PUBLIC_KEY;
-    // A new key needs no material from the caller, so there the request itself is checked.
+
     boolean takesSecret =
-        !method.getInputType().equals(CreateKeyRequest.getDescriptor())
+        !MAY_IMPORT.contains(method.getInputType())
             && hasSecret(method.getInputType(), new HashSet<>());
     if (usesKey
         || takesSecret

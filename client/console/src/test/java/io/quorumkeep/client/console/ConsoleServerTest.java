@@ -168,7 +168,8 @@ class ConsoleServerTest {
   @ParameterizedTest
   @CsvSource({
     "/v1/namespaces/pay/keys/card:retrieve, {}",
-    "/v1/namespaces/pay/keys, {\"sealedMaterial\":\"AAAA\"}"
+    "/v1/namespaces/pay/keys, {\"sealedMaterial\":\"AAAA\"}",
+    "/v1/namespaces/pay/keys/card:rotate, {\"sealedMaterial\":\"AAAA\"}"
   })
   void givenMaterial_whenAskedForOrSent_thenTheClusterHearsNothing(String path, String body)
       throws IOException {

@@ -140,7 +140,7 @@ class ArgumentsTest {
   @Test
   void givenLabels_whenTooMany_thenRefused() {
     CreateKeyRequest.Builder many = key();
-    for (int i = 0; i < 33; i++) {
+    for (int i = 0; i < 51; i++) {
       many.putLabels("l" + i, "");
     }
     assertKeyRefused("INVALID_ARGUMENT", "labels", many);
