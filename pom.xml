@@ -542,6 +542,8 @@
           <showWarnings>true</showWarnings>
           <failOnWarning>${fail.warn}</failOnWarning>
           <parameters>true</parameters>
+          <!-- Linking string concatenations at run time slows every start of a node and of the CLI. -->
+          <compilerArgument>-XDstringConcat=inline</compilerArgument>
           <compilerArgs>
             <arg>-Xlint:all,-processing,-serial,-classfile</arg>
             <arg>-Xdoclint:reference/private</arg>
