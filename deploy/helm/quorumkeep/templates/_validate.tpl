@@ -28,6 +28,7 @@
   (list "apply." (pick $apply "files") (not $apply.configMap) "an empty apply.configMap")
   (list "apply." (pick $apply "maxPrune") $apply.prune "apply.prune")
   (list "apply." (pick $apply "files" "configMap") (or $apply.identitySecret $v.certificates.admin (not $v.certificates.issue)) "apply.identitySecret or certificates.admin")
+  (list "http." (pick ($v.http | default dict) "allowTls12") ($v.http).enabled "http.enabled")
   (list "route." $route $route.kind "route.kind")
   (list "route." (pick $route "kind") (or $route.host $route.httpHost) "route.host or route.httpHost")
   (list "route." (pick $route "kind") (or $route.parentRefs (not $isTlsRoute)) "route.parentRefs, which names the Gateway")

@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
@@ -58,16 +59,17 @@ final class TransitComparison {
       Outcome cluster) {
     @Override
     public String toString() {
-      return "%s of %s: Vault has %s, the cluster %s%n  seed %s, %s%s key: %s"
-          .formatted(
-              field,
-              request.operation(),
-              vault,
-              cluster,
-              seed,
-              key.path("derived").asBoolean() ? "derived " : "",
-              key.path("type").asText("no"),
-              request);
+      return String.format(
+          Locale.ROOT,
+          "%s of %s: Vault has %s, the cluster %s%n  seed %s, %s%s key: %s",
+          field,
+          request.operation(),
+          vault,
+          cluster,
+          seed,
+          key.path("derived").asBoolean() ? "derived " : "",
+          key.path("type").asText("no"),
+          request);
     }
   }
 
