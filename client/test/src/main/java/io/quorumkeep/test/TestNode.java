@@ -101,8 +101,9 @@ public final class TestNode implements AutoCloseable {
   private void prepareToCreateKeys() {
     var unusedAdmin = admin();
     var unusedIdentity = identity(APPLICATION);
-    var unusedKeySchema = CreateKeyRequest.getDescriptor();
-    var unusedGrantSchema = CreateGrantRequest.getDescriptor();
+    // Loads the schemas without naming a protobuf type, which the shaded client relocates.
+    var unusedKeySchema = CreateKeyRequest.getDefaultInstance().hashCode();
+    var unusedGrantSchema = CreateGrantRequest.getDefaultInstance().hashCode();
   }
 
   private static TestNode layOut(Path directory) throws IOException {
