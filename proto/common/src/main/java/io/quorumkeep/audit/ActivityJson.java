@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorumkeep.audit;
 
-import java.util.UUID;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Writes the outer form of a record: an OCSF 1.8.0 API Activity (class 6003) as canonical JSON (RFC
@@ -20,16 +21,29 @@ public final class ActivityJson {
   private static final int LOW = 2;
   private static final int MEDIUM = 3;
   private static final int API_ACTIVITY = 600_300;
+  private static final String FINGERPRINT =
+      "\"fingerprint\":{\"algorithm\":\"SHA-256\",\"algorithm_id\":3,\"encoding_id\":1"
+          + ",\"serialization_id\":99,\"value\":\"";
 
   private final JsonBytes out = new JsonBytes();
   private final OperationNames operations = new OperationNames();
   private final String cluster;
   private final String chain;
+  private final byte[] uidPrefix;
+  private final Fragment toRequestId = new Fragment(this::toRequestId);
+  private final Fragment toMessageResource = new Fragment(this::toMessageResource);
+  private final Fragment toCorrelationId = new Fragment(this::toCorrelationId);
+  private final Fragment toSequence = new Fragment(this::toSequence);
+  private final Fragment toTime = new Fragment(this::toTime);
+  private final Fragment toFingerprint = new Fragment(this::toFingerprint);
+  private final Fragment toEnd = new Fragment(this::toEnd);
+  private @Nullable CoveredFields previous;
 
   /** Writes records of one chain: that of {@code group} in the cluster. */
   public ActivityJson(String clusterId, int group) {
     this.cluster = clusterId;
     this.chain = chainUid(clusterId, group);
+    this.uidPrefix = out.raw("\"").escaped(chain).raw("/").toBytes();
   }
 
   /** The name of a chain in the world. */
@@ -41,66 +55,86 @@ public final class ActivityJson {
    * The bytes of a record; {@code before} and {@code after} are the heads of the chain around it.
    */
   public byte[] write(CoveredFields record, byte[] before, byte[] after) {
+    CoveredFields last = previous;
+    boolean sameCall = last != null && isSameCall(last, record);
+    previous = null;
     out.clear();
-    OperationNames.Names names = operations.of(record.operation());
-    boolean allowed = record.decision() == CoveredFields.ALLOWED;
-    out.raw("{\"activity_id\":").number(names.activity().id());
-    out.raw(",\"activity_name\":").string(names.activityName());
-    actor(record);
-    api(record, names, allowed);
-    out.raw(",\"category_uid\":6,\"class_uid\":6003,\"dst_endpoint\":{\"hostname\":");
-    out.string(record.node()).raw(",\"svc_name\":").string(cluster).raw("}");
-    message(record);
-    metadata(record, names);
+    toRequestId.write(record, sameCall).uuid(record.requestId());
+    toMessageResource.write(record, sameCall).escaped(record.resource());
+    toCorrelationId.write(record, sameCall).uuid(record.requestId());
+    toSequence.write(record, sameCall).number(record.sequence());
+    endOfMetadata(record);
     resources(record);
-    out.raw(",\"severity_id\":").number(severity(record.decision()));
-    source(record.source());
-    out.raw(allowed ? ",\"status\":\"Success\"" : ",\"status\":\"Failure\"");
-    out.raw(",\"status_code\":").string(allowed ? "OK" : record.reason());
-    out.raw(",\"status_id\":").number(allowed ? 1 : 2);
-    out.raw(",\"time\":").number(record.timeMs());
-    out.raw(",\"type_uid\":").number(API_ACTIVITY + names.activity().id());
-    unmapped(record, before, after);
-    out.raw("}");
-    return out.toBytes();
+    toTime.write(record, sameCall).number(record.timeMs());
+    toFingerprint.write(record, sameCall).hex(after);
+    out.raw("\"},\"prev_event\":{" + FINGERPRINT).hex(before).raw("\"},\"uid\":");
+    uid(record.sequence() - 1);
+    byte[] json = toEnd.write(record, sameCall && hasSameEnd(last, record)).toBytes();
+    previous = record;
+    return json;
   }
 
-  private void actor(CoveredFields record) {
+  /** Compares all that the fragments read, except for what {@link #hasSameEnd} compares. */
+  private static boolean isSameCall(CoveredFields one, CoveredFields other) {
+    return one.decision() == other.decision()
+        && one.source().equals(other.source())
+        && one.operation().equals(other.operation())
+        && one.principal().equals(other.principal())
+        && one.node().equals(other.node())
+        && one.reason().equals(other.reason());
+  }
+
+  private static boolean hasSameEnd(@Nullable CoveredFields one, CoveredFields other) {
+    return one != null
+        && one.raftIndex() == other.raftIndex()
+        && one.raftTerm() == other.raftTerm()
+        && one.version() == other.version()
+        && one.details().equals(other.details());
+  }
+
+  private void toRequestId(CoveredFields record) {
+    OperationNames.Names names = operations.of(record.operation());
+    out.raw("{\"activity_id\":").number(names.activity().id());
+    out.raw(",\"activity_name\":").string(names.activityName());
     out.raw(",\"actor\":{\"authorizations\":[{\"decision\":\"");
     out.raw(record.decision() == CoveredFields.DENIED ? "denied" : "allowed");
     out.raw("\"}],\"user\":{\"type\":\"Service\",\"type_id\":4,\"uid\":");
     out.string(record.principal()).raw("}}");
+    out.raw(",\"api\":{\"operation\":").string(names.camelCase());
+    out.raw(",\"request\":{\"uid\":\"");
   }
 
-  private void api(CoveredFields record, OperationNames.Names names, boolean allowed) {
-    UUID request = record.requestId();
-    out.raw(",\"api\":{\"operation\":").string(names.camelCase());
-    out.raw(",\"request\":{\"uid\":\"").uuid(request);
+  private void toMessageResource(CoveredFields record) {
     out.raw("\"},\"response\":{");
-    if (allowed) {
+    if (record.decision() == CoveredFields.ALLOWED) {
       out.raw("\"code\":0");
     } else {
       out.raw("\"error\":").string(record.reason());
     }
     out.raw("},\"service\":{\"name\":\"quorumkeep\"},\"version\":\"v1\"}");
+    out.raw(",\"category_uid\":6,\"class_uid\":6003,\"dst_endpoint\":{\"hostname\":");
+    out.string(record.node()).raw(",\"svc_name\":").string(cluster).raw("}");
+    out.raw(",\"message\":\"").escaped(record.operation()).raw(" ");
   }
 
-  private void message(CoveredFields record) {
-    out.raw(",\"message\":\"").escaped(record.operation()).raw(" ").escaped(record.resource());
+  private void toCorrelationId(CoveredFields record) {
     out.raw(
         switch (record.decision()) {
           case CoveredFields.ALLOWED -> ": allowed\"";
           case CoveredFields.DENIED -> ": denied\"";
           default -> ": rejected\"";
         });
+    out.raw(",\"metadata\":{\"correlation_uid\":\"");
   }
 
-  private void metadata(CoveredFields record, OperationNames.Names names) {
-    UUID request = record.requestId();
-    out.raw(",\"metadata\":{\"correlation_uid\":\"").uuid(request);
-    out.raw("\",\"event_code\":\"quorumkeep.").escaped(names.lowerCase());
+  private void toSequence(CoveredFields record) {
+    out.raw("\",\"event_code\":\"quorumkeep.")
+        .escaped(operations.of(record.operation()).lowerCase());
     out.raw("\",\"product\":{\"name\":\"quorumkeep\",\"vendor_name\":\"quorumkeep\"}");
-    out.raw(",\"sequence\":").number(record.sequence());
+    out.raw(",\"sequence\":");
+  }
+
+  private void endOfMetadata(CoveredFields record) {
     String tenant = ResourceNames.namespaceOf(record.resource());
     if (!tenant.isEmpty()) {
       out.raw(",\"tenant_uid\":").string(tenant);
@@ -117,6 +151,16 @@ public final class ActivityJson {
       out.raw(",\"version\":\"").number(record.version()).raw("\"");
     }
     out.raw("}]");
+  }
+
+  private void toTime(CoveredFields record) {
+    boolean allowed = record.decision() == CoveredFields.ALLOWED;
+    out.raw(",\"severity_id\":").number(severity(record.decision()));
+    source(record.source());
+    out.raw(allowed ? ",\"status\":\"Success\"" : ",\"status\":\"Failure\"");
+    out.raw(",\"status_code\":").string(allowed ? "OK" : record.reason());
+    out.raw(",\"status_id\":").number(allowed ? 1 : 2);
+    out.raw(",\"time\":");
   }
 
   private static int severity(int decision) {
@@ -137,27 +181,16 @@ public final class ActivityJson {
     }
   }
 
-  private void unmapped(CoveredFields record, byte[] before, byte[] after) {
+  private void toFingerprint(CoveredFields record) {
+    out.raw(",\"type_uid\":")
+        .number(API_ACTIVITY + operations.of(record.operation()).activity().id());
     out.raw(",\"unmapped\":{\"attestation_list\":[{\"authority_uid\":").string(cluster);
-    out.raw(",\"chain_uid\":").string(chain).raw(",");
-    fingerprint(after);
-    out.raw(",\"prev_event\":{");
-    fingerprint(before);
-    out.raw(",\"uid\":");
-    uid(record.sequence() - 1);
-    out.raw("}}]");
-    quorumkeep(record);
-    out.raw("}");
-  }
-
-  private void fingerprint(byte[] head) {
-    out.raw("\"fingerprint\":{\"algorithm\":\"SHA-256\",\"algorithm_id\":3,\"encoding_id\":1");
-    out.raw(",\"serialization_id\":99,\"value\":\"").hex(head).raw("\"}");
+    out.raw(",\"chain_uid\":").string(chain).raw("," + FINGERPRINT);
   }
 
   /** What the chain is over, as it was stored: a verifier rebuilds the canonical bytes from it. */
-  private void quorumkeep(CoveredFields record) {
-    out.raw(",\"quorumkeep\":{\"decision\":").number(record.decision());
+  private void toEnd(CoveredFields record) {
+    out.raw("}}],\"quorumkeep\":{\"decision\":").number(record.decision());
     out.raw(",\"details\":[");
     String separator = "";
     for (CoveredFields.Detail detail : record.details()) {
@@ -171,10 +204,30 @@ public final class ActivityJson {
     out.raw(",\"raft_term\":").number(record.raftTerm());
     out.raw(",\"reason\":").string(record.reason());
     out.raw(",\"source\":").string(record.source());
-    out.raw(",\"version\":").number(record.version()).raw("}");
+    out.raw(",\"version\":").number(record.version()).raw("}}}");
   }
 
   private void uid(long sequence) {
-    out.raw("\"").escaped(chain).raw("/").number(sequence).raw("\"");
+    out.raw(uidPrefix).number(sequence).raw("\"");
+  }
+
+  /** A part that is often the same as in the previous record, and is then only copied. */
+  private final class Fragment {
+    private final Consumer<CoveredFields> writer;
+    private byte[] bytes = {};
+
+    Fragment(Consumer<CoveredFields> writer) {
+      this.writer = writer;
+    }
+
+    JsonBytes write(CoveredFields record, boolean unchanged) {
+      if (unchanged) {
+        return out.raw(bytes);
+      }
+      int start = out.length();
+      writer.accept(record);
+      bytes = out.bytesFrom(start);
+      return out;
+    }
   }
 }

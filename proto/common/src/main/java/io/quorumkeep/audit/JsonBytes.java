@@ -27,6 +27,22 @@ final class JsonBytes {
     return Arrays.copyOf(bytes, length);
   }
 
+  int length() {
+    return length;
+  }
+
+  byte[] bytesFrom(int start) {
+    return Arrays.copyOfRange(bytes, start, length);
+  }
+
+  /** Appends JSON that was written earlier. */
+  JsonBytes raw(byte[] json) {
+    room(json.length);
+    System.arraycopy(json, 0, bytes, length, json.length);
+    length += json.length;
+    return this;
+  }
+
   /** Appends ASCII as it is. */
   JsonBytes raw(String ascii) {
     int size = ascii.length();
