@@ -26,7 +26,8 @@ final class SimPublisher {
           50,
           Duration.ofMillis(20),
           Duration.ofMillis(500),
-          Duration.ofMinutes(10));
+          Duration.ofMinutes(10),
+          Long.MAX_VALUE);
 
   private final SimNode node;
   private final SimEnvironment world;
@@ -43,6 +44,7 @@ final class SimPublisher {
         new AuditPublisher(
             new AuditPublisher.Source(
                 node.store(),
+                replica.stateMachine().recentRecords(),
                 new JcaSha256(),
                 new AuditJsonEncoder(new AuditChainId(Simulation.CLUSTER, 0)),
                 () ->

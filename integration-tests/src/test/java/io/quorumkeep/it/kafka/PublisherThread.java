@@ -35,7 +35,7 @@ final class PublisherThread implements PublisherListener, AutoCloseable {
                   var unused = thread.schedule(task, delay.toMillis(), TimeUnit.MILLISECONDS);
                 },
                 new Random(),
-                PublisherSettings.standard()),
+                PublisherSettings.standard(Long.MAX_VALUE)),
             trail::published,
             this);
   }

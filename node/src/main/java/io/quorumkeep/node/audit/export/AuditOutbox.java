@@ -8,6 +8,7 @@ import io.quorumkeep.node.domain.audit.AuditRecord;
 import io.quorumkeep.node.domain.audit.ChainHead;
 import io.quorumkeep.node.state.store.AuditRows;
 import io.quorumkeep.node.state.store.KeyValueStore;
+import io.quorumkeep.node.state.store.RecentAuditRecords;
 import io.quorumkeep.node.state.store.StateReader;
 import java.util.ArrayList;
 import java.util.List;
@@ -17,16 +18,17 @@ import org.jspecify.annotations.Nullable;
 /** The records in the store, seen from what a sink holds. */
 final class AuditOutbox {
   private final KeyValueStore store;
+  private final RecentAuditRecords recent;
   private final Sha256 sha256;
   private final AuditJsonEncoder json;
   private final int batchRecords;
   private final int batchBytes;
 
-  AuditOutbox(
-      KeyValueStore store, Sha256 sha256, AuditJsonEncoder json, int batchRecords, int batchBytes) {
-    this.store = store;
-    this.sha256 = sha256;
-    this.json = json;
+  AuditOutbox(AuditPublisher.Source source, int batchRecords, int batchBytes) {
+    this.store = source.store();
+    this.recent = source.recent();
+    this.sha256 = source.sha256();
+    this.json = source.json();
     this.batchRecords = batchRecords;
     this.batchBytes = batchBytes;
   }
@@ -73,18 +75,21 @@ final class AuditOutbox {
     return Objects.requireNonNull(AuditRows.headAt(store, sha256, Math.max(before, kept)));
   }
 
-  /** The next confirmed records after {@code tail}, up to the limits of a batch; may be empty. */
-  List<ExportedRecord> after(ChainHead tail, ChainHead confirmed) {
-    BatchReader reader = new BatchReader(tail, confirmed);
-    if (confirmed.sequence() > tail.sequence()) {
+  /**
+   * The next confirmed records after {@code tail}, up to the limits of a batch; may be empty.
+   *
+   * @param quota no further row is read once the batch has this many records
+   */
+  List<ExportedRecord> after(ChainHead tail, ChainHead confirmed, int quota) {
+    BatchReader reader = new BatchReader(tail, confirmed, quota);
+    if (confirmed.sequence() > tail.sequence() && !recent.readAfter(tail.sequence(), reader)) {
       AuditRows.read(store, sha256, tail.sequence() + 1, reader);
     }
     return reader.batch;
   }
 
-  /** How many records there are after {@code tail}. */
-  long sizeAfter(ChainHead tail) {
-    return Math.max(0, AuditRows.lastSequence(store) - tail.sequence());
+  long lastSequence() {
+    return AuditRows.lastSequence(store);
   }
 
   /** Up to which record the cluster knows the sink to be complete. */
@@ -112,9 +117,11 @@ final class AuditOutbox {
     private final List<ExportedRecord> batch = new ArrayList<>();
     private final ChainHead tail;
     private final ChainHead confirmed;
+    private final int quota;
     private int bytes;
 
-    BatchReader(ChainHead tail, ChainHead confirmed) {
+    BatchReader(ChainHead tail, ChainHead confirmed, int quota) {
+      this.quota = quota;
       this.tail = tail;
       this.confirmed = confirmed;
     }
@@ -139,7 +146,7 @@ final class AuditOutbox {
 
     @Override
     public boolean wantsNextRow() {
-      return hasRoom();
+      return hasRoom() && batch.size() < quota;
     }
 
     private boolean hasRoom() {

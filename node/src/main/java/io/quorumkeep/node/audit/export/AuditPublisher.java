@@ -5,6 +5,7 @@ import io.quorumkeep.node.audit.export.SinkException.Kind;
 import io.quorumkeep.node.domain.Sha256;
 import io.quorumkeep.node.domain.audit.ChainHead;
 import io.quorumkeep.node.state.store.KeyValueStore;
+import io.quorumkeep.node.state.store.RecentAuditRecords;
 import io.quorumkeep.node.state.store.StoreException;
 import java.time.Duration;
 import java.util.List;
@@ -39,6 +40,8 @@ public final class AuditPublisher {
   private static final Duration REOPEN = Duration.ofHours(1);
 
   private final AuditOutbox outbox;
+  private final RecentAuditRecords recent;
+  private final BackfillPacer pacer;
   private final Supplier<ChainHead> confirmed;
   private final AuditSink sink;
   private final PublisherSettings settings;
@@ -68,13 +71,9 @@ public final class AuditPublisher {
       ExportCursorListener cursor,
       PublisherListener listener) {
     this.settings = drive.settings();
-    this.outbox =
-        new AuditOutbox(
-            source.store(),
-            source.sha256(),
-            source.json(),
-            settings.batchRecords(),
-            settings.batchBytes());
+    this.outbox = new AuditOutbox(source, settings.batchRecords(), settings.batchBytes());
+    this.recent = source.recent();
+    this.pacer = new BackfillPacer(settings);
     this.confirmed = source.confirmed();
     this.sink = sink;
     this.executor = drive.executor();
@@ -90,6 +89,7 @@ public final class AuditPublisher {
     executor.execute(
         () -> {
           LOG.info("starting to publish audit records, term {}", term);
+          recent.setEnabled(true);
           worked();
           reopenLater();
           step();
@@ -174,6 +174,7 @@ public final class AuditPublisher {
     }
     ChainHead start = outbox.continueFrom(tail, sink.forgotten(), sink.capacity());
     if (start != null) {
+      pacer.opened(start.sequence(), outbox.reported(), outbox.lastSequence());
       LOG.info("audit sink holds records up to {}", start.sequence());
       if (start.sequence() != tail.sequence()) {
         LOG.warn(
@@ -185,7 +186,9 @@ public final class AuditPublisher {
   }
 
   private void publish(ChainHead from) {
-    List<ExportedRecord> batch = outbox.after(from, confirmed.get());
+    ChainHead upTo = confirmed.get();
+    int quota = pacer.quota(from.sequence(), upTo.sequence());
+    List<ExportedRecord> batch = outbox.after(from, upTo, quota);
     if (batch.isEmpty()) {
       cursor.reached(from.sequence());
       mayBeWoken = true;
@@ -200,11 +203,9 @@ public final class AuditPublisher {
     worked();
     listener.published(batch.size(), reached.sequence());
     cursor.reached(reached.sequence());
-    if (outbox.sizeAfter(reached) >= settings.batchRecords() || settings.pause().isZero()) {
-      stepAfter(Duration.ZERO);
-    } else {
-      stepAfter(settings.pause());
-    }
+    long waiting = confirmed.get().sequence() - reached.sequence();
+    boolean hurry = Math.min(quota, waiting) >= settings.batchRecords();
+    stepAfter(hurry ? Duration.ZERO : settings.pause());
   }
 
   private void waitForStore() {
@@ -260,6 +261,7 @@ public final class AuditPublisher {
   private void halt() {
     ticket++;
     mayBeWoken = false;
+    recent.setEnabled(false);
     try {
       cursor.flush();
     } catch (StoreException e) {
@@ -317,7 +319,11 @@ public final class AuditPublisher {
    *     published
    */
   public record Source(
-      KeyValueStore store, Sha256 sha256, AuditJsonEncoder json, Supplier<ChainHead> confirmed) {}
+      KeyValueStore store,
+      RecentAuditRecords recent,
+      Sha256 sha256,
+      AuditJsonEncoder json,
+      Supplier<ChainHead> confirmed) {}
 
   /** What moves a publisher. */
   public record Drive(

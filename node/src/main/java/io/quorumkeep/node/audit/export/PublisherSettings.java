@@ -17,6 +17,7 @@ import java.time.Duration;
  * @param backOffMax longest wait after a failure; every wait is half fixed, half random
  * @param aheadTimeout how long the sink may be ahead of the store, as it is after a start until the
  *     log has been replayed, before that counts as a fork
+ * @param backlogLimit at how many unpublished records the cluster refuses requests
  */
 public record PublisherSettings(
     int batchRecords,
@@ -27,7 +28,8 @@ public record PublisherSettings(
     int cursorRecords,
     Duration backOffMin,
     Duration backOffMax,
-    Duration aheadTimeout) {
+    Duration aheadTimeout,
+    long backlogLimit) {
   public PublisherSettings {
     if (batchRecords < 1 || batchBytes < 1 || cursorRecords < 1) {
       throw new IllegalArgumentException(
@@ -43,16 +45,17 @@ public record PublisherSettings(
   }
 
   /** What suits a topic and a file alike. */
-  public static PublisherSettings standard() {
+  public static PublisherSettings standard(long backlogLimit) {
     return new PublisherSettings(
         4_000,
         8 << 20,
-        Duration.ofMillis(20),
+        Duration.ofMillis(50),
         Duration.ofSeconds(1),
         Duration.ofSeconds(1),
         100_000,
         Duration.ofMillis(100),
         Duration.ofSeconds(10),
-        Duration.ofMinutes(10));
+        Duration.ofMinutes(10),
+        backlogLimit);
   }
 }

@@ -3,7 +3,6 @@ package io.quorumkeep.node.audit.export;
 
 import io.quorumkeep.node.domain.audit.AuditRecordEncoding;
 import io.quorumkeep.node.domain.audit.ChainHead;
-import io.quorumkeep.node.state.codec.JcaSha256;
 import java.lang.management.ManagementFactory;
 import java.lang.management.ThreadMXBean;
 import java.util.List;
@@ -30,13 +29,7 @@ final class AuditJsonEncoderThroughput {
     }
     List<ExportedRecord> records = trail.exported(1);
     AuditJsonEncoder json = new AuditJsonEncoder(AuditTrail.CHAIN);
-    AuditOutbox outbox =
-        new AuditOutbox(
-            trail.store(),
-            new JcaSha256(),
-            new AuditJsonEncoder(AuditTrail.CHAIN),
-            RECORDS,
-            1 << 30);
+    AuditOutbox outbox = new AuditOutbox(trail.source(), RECORDS, 1 << 30);
     for (int round = 1; round <= ROUNDS; round++) {
       long bytes = 0;
       long start = CPU.getCurrentThreadCpuTime();
@@ -52,7 +45,7 @@ final class AuditJsonEncoderThroughput {
       }
       long encoded = perSecond(start);
       start = CPU.getCurrentThreadCpuTime();
-      int read = outbox.after(ChainHead.start(), trail.head()).size();
+      int read = outbox.after(ChainHead.start(), trail.head(), RECORDS).size();
       LOGGER.info(
           "round {}: {} records/s to JSON of {} bytes, {}/s encoded, {}/s of {} from store to JSON",
           round,

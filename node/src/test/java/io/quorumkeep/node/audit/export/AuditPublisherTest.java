@@ -29,6 +29,7 @@ import org.slf4j.LoggerFactory;
 class AuditPublisherTest {
   private static final Logger LOG = (Logger) LoggerFactory.getLogger(AuditPublisher.class);
   private static final Duration LONG_ENOUGH = Duration.ofMinutes(2);
+  private static final int BACKLOG_LIMIT = 6_000;
   private static final PublisherSettings SETTINGS =
       new PublisherSettings(
           10,
@@ -39,7 +40,8 @@ class AuditPublisherTest {
           100,
           Duration.ofMillis(100),
           Duration.ofSeconds(10),
-          Duration.ofMinutes(10));
+          Duration.ofMinutes(10),
+          BACKLOG_LIMIT);
 
   private final StepScheduler scheduler = new StepScheduler();
   private final AuditTrail trail = new AuditTrail();
@@ -472,6 +474,71 @@ class AuditPublisherTest {
     assertThat(topic.lines()).as("seed %s", seed).isEqualTo(trail.lines());
     assertThat(recorded.halts).isEmpty();
     assertThat(stops).allMatch(CompletableFuture::isDone);
+  }
+
+  @Test
+  void givenABusyCluster_whenBackfilling_thenItIsPacedAndCatchesUp() {
+    startBackfill(3_000);
+
+    load(Duration.ofSeconds(10));
+    assertThat(topic.lines().size()).isBetween(1_000, 3_000);
+
+    load(BackfillPacer.MAX_DELAY.minusSeconds(10));
+    assertThat(topic.lines()).isEqualTo(trail.lines());
+  }
+
+  @Test
+  void givenAnIdleCluster_whenBackfilling_thenItRunsAtFullSpeed() {
+    startBackfill(3_000);
+
+    scheduler.run(Duration.ofSeconds(1));
+
+    assertThat(topic.lines()).isEqualTo(trail.lines());
+  }
+
+  @Test
+  void givenABacklogOfHalfTheLimit_whenBackfilling_thenItRunsAtFullSpeed() {
+    startBackfill(3_000);
+
+    trail.append(BACKLOG_LIMIT / 2);
+    load(Duration.ofMillis(100));
+
+    assertThat(trail.head().sequence() - topic.lines().size()).isLessThan(BACKLOG_LIMIT / 2);
+  }
+
+  @Test
+  void givenRecordsThatWereJustApplied_whenPublishing_thenTheirRowIsNotRead() {
+    publisher(trail, sink).start(1);
+    scheduler.run(Duration.ofSeconds(1));
+    trail.append(25);
+    List<String> lines = trail.lines();
+
+    trail.dropFirstRow();
+    scheduler.run(Duration.ofSeconds(2));
+
+    assertThat(topic.lines()).isEqualTo(lines);
+  }
+
+  /** The sink has one record, and another node has published all. */
+  private void startBackfill(int records) {
+    AuditPublisher publisher = publisher(trail, sink);
+    trail.append(1);
+    publisher.start(1);
+    scheduler.run(Duration.ofSeconds(1));
+    stop(publisher);
+    scheduler.run(Duration.ofSeconds(1));
+    for (int i = 1; i < records; i++) {
+      trail.append(1);
+    }
+    trail.published(records);
+    publisher.start(2);
+  }
+
+  private void load(Duration duration) {
+    for (long i = duration.dividedBy(SETTINGS.pause()); i > 0; i--) {
+      trail.append(1);
+      scheduler.run(SETTINGS.pause());
+    }
   }
 
   private void stop(AuditPublisher publisher) {
