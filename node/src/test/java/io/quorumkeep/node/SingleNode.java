@@ -236,9 +236,19 @@ public final class SingleNode implements AutoCloseable {
 
   /** A standing node on which keys that are created at once skip 1,000 versions, as if restored. */
   public static SingleNode withVersionGap() {
+    return restored(1_000, 0L);
+  }
+
+  /**
+   * The same with another gap and loss.
+   *
+   * @param lostRecords how many are lost and unread; null if that is unknown
+   */
+  public static SingleNode restored(int gap, @Nullable Long lostRecords) {
     Instant now = Instant.now().truncatedTo(ChronoUnit.SECONDS);
     Restore restore =
-        new Restore(1, CLUSTER_ID, now.plusSeconds(1), now, 0L, 0, 1_000, /* held= */ false, 0);
+        new Restore(
+            1, CLUSTER_ID, now.plusSeconds(1), now, lostRecords, 0, gap, /* held= */ false, 0);
     return start(
         new SingleNode(USUAL, now, List.of(), restore), OperationRegistry.all().highestLevel());
   }
@@ -297,6 +307,10 @@ public final class SingleNode implements AutoCloseable {
 
   public boolean isReady() {
     return replica.readiness().problems().isEmpty();
+  }
+
+  public Ancestors ancestors() {
+    return replica.stateMachine().ancestors();
   }
 
   public LeaseChecker leases() {

@@ -4,6 +4,7 @@ package io.quorumkeep.node.api.operations;
 import io.quorumkeep.node.domain.KeyName;
 import io.quorumkeep.node.domain.key.KeyAttributes;
 import io.quorumkeep.node.domain.key.KeyCommand;
+import io.quorumkeep.node.domain.key.KeyDecider;
 import io.quorumkeep.node.domain.key.UsagePeriods;
 import io.quorumkeep.node.domain.key.WrappedMaterial;
 import io.quorumkeep.v1.CreateKeyRequest;
@@ -14,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 /** Reads requests to create a key. */
 public final class CreateKeyParser {
   /** Destroying a key visits the skipped numbers too. */
-  private static final int MAX_IMPORTED_VERSION = 1_000_000;
+  private static final int MAX_FIRST_VERSION = 1_000_000;
 
   private CreateKeyParser() {}
 
@@ -78,16 +79,18 @@ public final class CreateKeyParser {
         activation(request),
         attributes(request),
         material,
-        importedVersion("first_version", request.getFirstVersion()));
+        version("first_version", request.getFirstVersion(), MAX_FIRST_VERSION));
   }
 
   /** The number of an imported version; 0 if there is none. */
   public static int importedVersion(String field, int number) {
-    if (number < 0 || number > MAX_IMPORTED_VERSION) {
+    return version(field, number, KeyDecider.MAX_VERSIONS);
+  }
+
+  private static int version(String field, int number, int max) {
+    if (number < 0 || number > max) {
       throw RequestRejectedException.ofField(
-          ErrorCatalog.INVALID_ARGUMENT,
-          field,
-          field + " must be from 1 to " + MAX_IMPORTED_VERSION);
+          ErrorCatalog.INVALID_ARGUMENT, field, field + " must be from 1 to " + max);
     }
     return number;
   }

@@ -132,7 +132,14 @@ public final class KeyOperations {
                     .setKey(KeyMessages.key(found.key()))
                     .setVersion(KeyMessages.version(found));
             int skipped = deps.queries().skippedBefore(found);
-            return (skipped == 0 ? response : response.setSkippedVersions(skipped)).build();
+            if (skipped != 0) {
+              response.setSkippedVersions(skipped);
+            }
+            int next = deps.queries().nextVersion(found.key());
+            if (next != found.key().currentVersion() + 1) {
+              response.setNextVersion(next);
+            }
+            return response.build();
           };
         });
     to.question(

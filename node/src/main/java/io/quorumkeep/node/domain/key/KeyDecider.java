@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 /** Decides commands. Changes nothing: it says what would happen, as events or as a rejection. */
 public final class KeyDecider {
   /** Versions of one key; a bound, not a policy. */
-  static final int MAX_VERSIONS = 100_000_000;
+  public static final int MAX_VERSIONS = 100_000_000;
 
   /** Versions that lose their material together with their key: all that most keys ever have. */
   static final int DESTROYED_AT_ONCE = 16;

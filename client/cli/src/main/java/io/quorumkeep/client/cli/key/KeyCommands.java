@@ -65,7 +65,7 @@ public final class KeyCommands {
                     .about("KEY", ResourceNameExpander::key, KEY))
             .field(
                 "--imported-version",
-                "The number of the imported version. Default: the one after the current.")
+                "The number of the imported version. Default: the key's next one.")
             .field("--reason", WHY)
             .does(KeyImport::rotate),
         CliCommand.calling(

@@ -10,6 +10,8 @@ import io.quorumkeep.client.cli.io.BinaryInputDecoder;
 import io.quorumkeep.client.cli.io.ExitCode;
 import io.quorumkeep.v1.CreateKeyRequest;
 import io.quorumkeep.v1.CryptoServiceGrpc;
+import io.quorumkeep.v1.GetKeyRequest;
+import io.quorumkeep.v1.GetKeyResponse;
 import io.quorumkeep.v1.ImportMaterialRequest;
 import io.quorumkeep.v1.ImportMaterialResponse;
 import io.quorumkeep.v1.Key;
@@ -49,9 +51,14 @@ final class KeyImport {
   static ExitCode rotate(CommandContext invocation) {
     RotateKeyRequest.Builder request = invocation.fill(RotateKeyRequest.newBuilder());
     if (isImport(invocation)) {
-      Key key = KeyCommands.of(invocation);
+      GetKeyResponse found =
+          invocation
+              .admin()
+              .getKey(GetKeyRequest.newBuilder().setName(invocation.subject()).build());
+      Key key = found.getKey();
       if (request.getImportedVersion() == 0) {
-        request.setImportedVersion(Math.max(key.getCurrentVersion(), key.getWaitingVersion()) + 1);
+        int latest = Math.max(key.getCurrentVersion(), key.getWaitingVersion());
+        request.setImportedVersion(found.hasNextVersion() ? found.getNextVersion() : latest + 1);
       }
       request.setSealedMaterial(
           seal(

@@ -17,8 +17,9 @@ import java.util.TreeMap;
  * What the cluster has under the name that a key of Vault is to get.
  *
  * @param shared the versions whose numbers Vault has too
+ * @param skipsVersions whether a restore makes its next version skip numbers
  */
-record ClusterKey(Key key, NavigableMap<Integer, KeyVersion> shared) {
+record ClusterKey(Key key, NavigableMap<Integer, KeyVersion> shared, boolean skipsVersions) {
   /** A key has this label until its first copy is checked and has Vault's settings. */
   static final String UNFINISHED = "vault-migration-unfinished";
 
@@ -34,7 +35,8 @@ record ClusterKey(Key key, NavigableMap<Integer, KeyVersion> shared) {
     return get(admin, name)
         .map(
             found -> {
-              ClusterKey existing = new ClusterKey(found.getKey(), new TreeMap<>());
+              ClusterKey existing =
+                  new ClusterKey(found.getKey(), new TreeMap<>(), found.hasNextVersion());
               int last = Math.min(original.latest(), existing.latest());
               for (int number = original.first(); number <= last; number++) {
                 int version = number;

@@ -122,12 +122,19 @@ final class KeyPlanner {
     for (int version = existing.shared().firstKey(); version <= last; version++) {
       KeyVersion found = existing.shared().get(version);
       if (found == null || !found.getImported()) {
-        throw MigrationException.blocked(
-            ("both sides have rotated, so version " + version + " of Vault cannot come along;")
-                + " copy the key under another name with --rename, and decrypt Vault's newer"
-                + " ciphertexts with that");
+        throw numberTaken("both sides have rotated", version);
       }
     }
+    // The lost cluster may have given Vault's next number to material of its own.
+    if (existing.skipsVersions() && original.latest() > existing.latest()) {
+      throw numberTaken("the cluster was restored and skips version numbers", last + 1);
+    }
+  }
+
+  private static MigrationException numberTaken(String why, int version) {
+    return MigrationException.blocked(
+        (why + ", so version " + version + " of Vault cannot come along; copy the key under")
+            + " another name with --rename, and decrypt Vault's newer ciphertexts with that");
   }
 
   static MigrationException otherKey(String name, String difference) {

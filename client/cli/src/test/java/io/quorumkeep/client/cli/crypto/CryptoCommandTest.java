@@ -19,10 +19,13 @@ import io.quorumkeep.v1.EncryptResponse;
 import io.quorumkeep.v1.ExportKeyRequest;
 import io.quorumkeep.v1.ExportKeyResponse;
 import io.quorumkeep.v1.GenerateDataKeyResponse;
+import io.quorumkeep.v1.GetKeyResponse;
 import io.quorumkeep.v1.GetPublicKeyResponse;
 import io.quorumkeep.v1.ImportMaterialRequest;
 import io.quorumkeep.v1.ImportMaterialResponse;
 import io.quorumkeep.v1.KeyAlgorithm;
+import io.quorumkeep.v1.RotateKeyRequest;
+import io.quorumkeep.v1.RotateKeyResponse;
 import io.quorumkeep.v1.SignResponse;
 import io.quorumkeep.v1.VerifyRequest;
 import io.quorumkeep.v1.VerifyResponse;
@@ -233,6 +236,30 @@ class CryptoCommandTest {
     assertThat(opened.getWrappedMaterial().toStringUtf8()).isEqualTo("4111");
     assertThat(cluster.requests(CreateKeyRequest.class).get(0).getSealedMaterial().toStringUtf8())
         .isEqualTo("sealed");
+  }
+
+  @Test
+  void givenRestoredKey_whenMaterialIsImported_thenItIsForTheVersionAfterTheGap() {
+    answer(
+        "GetKey",
+        GetKeyResponse.newBuilder().setKey(FakeResponses.key(CARD)).setNextVersion(1_002).build());
+    answer("ImportMaterial", ImportMaterialResponse.getDefaultInstance());
+    answer("RotateKey", RotateKeyResponse.newBuilder().setKey(FakeResponses.key(CARD)).build());
+
+    int code =
+        cli.run(
+            "key",
+            "rotate",
+            "pay/card",
+            "--wrapped-material",
+            text.toString(),
+            "--wrapped-for",
+            "pay/import");
+
+    assertThat(code).as(cli.err()).isZero();
+    assertThat(cluster.requests(ImportMaterialRequest.class).get(0).getVersion()).isEqualTo(1_002);
+    assertThat(cluster.requests(RotateKeyRequest.class).get(0).getImportedVersion())
+        .isEqualTo(1_002);
   }
 
   @Test

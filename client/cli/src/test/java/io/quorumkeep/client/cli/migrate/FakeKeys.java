@@ -46,6 +46,9 @@ final class FakeKeys {
   /** By the name of the version; empty if it was not imported. */
   final Map<String, ByteString> material = new ConcurrentHashMap<>();
 
+  /** How many version numbers a restore makes each key skip. */
+  volatile int skipped;
+
   private final FakeCluster cluster;
 
   FakeKeys(FakeCluster cluster) {
@@ -114,10 +117,12 @@ final class FakeKeys {
           Code.NOT_FOUND, key == null ? "KEY_NOT_FOUND" : "KEY_VERSION_NOT_FOUND", "none");
     }
     boolean imported = !material.getOrDefault(request.getName(), ByteString.EMPTY).isEmpty();
-    return GetKeyResponse.newBuilder()
-        .setKey(key)
-        .setVersion(
-            KeyVersion.newBuilder().setState(KeyState.KEY_STATE_ACTIVE).setImported(imported))
+    GetKeyResponse.Builder found =
+        GetKeyResponse.newBuilder()
+            .setKey(key)
+            .setVersion(
+                KeyVersion.newBuilder().setState(KeyState.KEY_STATE_ACTIVE).setImported(imported));
+    return (skipped == 0 ? found : found.setNextVersion(key.getCurrentVersion() + 1 + skipped))
         .build();
   }
 

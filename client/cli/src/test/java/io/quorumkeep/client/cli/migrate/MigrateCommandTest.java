@@ -158,6 +158,19 @@ class MigrateCommandTest {
   }
 
   @Test
+  void givenRestoredCopy_whenVaultHasRotated_thenItIsRefusedWithAWayOut() {
+    assertThat(migrate(ALL)).isZero();
+    keys.skipped = 1_000;
+    assertThat(migrate(ALL)).isZero();
+    vault.key.addProperty("latest_version", 4);
+
+    assertThat(migrate(ALL)).isEqualTo(5);
+
+    assertThat(out()).contains("blocked", "the cluster was restored", "version 4", "--rename");
+    assertThat(keys.named(KEY).getCurrentVersion()).isEqualTo(3);
+  }
+
+  @Test
   void givenClusterThatRejectsVaultsHmac_whenChecked_thenTheKeyFailsAndStaysMarked() {
     cluster
         .node(0)

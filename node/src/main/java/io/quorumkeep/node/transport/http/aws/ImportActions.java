@@ -8,6 +8,7 @@ import io.quorumkeep.node.api.operations.ErrorCatalog;
 import io.quorumkeep.node.transport.http.HttpApiResponse;
 import io.quorumkeep.v1.CreateKeyRequest;
 import io.quorumkeep.v1.CreateKeyResponse;
+import io.quorumkeep.v1.GetKeyResponse;
 import io.quorumkeep.v1.GetPublicKeyRequest;
 import io.quorumkeep.v1.GetPublicKeyResponse;
 import io.quorumkeep.v1.ImportMaterialRequest;
@@ -22,8 +23,8 @@ import java.util.concurrent.CompletableFuture;
 
 /**
  * The actions that import key material. A key of the origin EXTERNAL has the trait {@code
- * external}, so the log refuses every use of its generated first version. The import adds the
- * second. Only wrapped and sealed material passes through here.
+ * external}, so the log refuses every use of its generated first version. The import adds the next
+ * one. Only wrapped and sealed material passes through here.
  *
  * <p>Each import has a wrapping key of its own. The import token names both keys. It confers no
  * right, so it needs no protection.
@@ -32,7 +33,6 @@ final class ImportActions {
   private static final String KEY = "KeyId";
   private static final String TOKEN = "ImportToken";
   private static final String WRAPPING_KEY = "import-";
-  private static final int IMPORTED_VERSION = 2;
   private static final Duration VALIDITY = Duration.newBuilder().setSeconds(KeyActions.DAY).build();
   private static final Duration SOONEST_DESTRUCTION =
       Duration.newBuilder().setSeconds(7 * KeyActions.DAY).build();
@@ -65,23 +65,24 @@ final class ImportActions {
   }
 
   static boolean isPendingImport(Key key) {
-    return key.getTraits().getExternal() && key.getCurrentVersion() < IMPORTED_VERSION;
+    return key.getTraits().getExternal() && key.getCurrentVersion() <= 1;
   }
 
-  private static CompletableFuture<Key> readPendingKey(KmsCall call) {
-    return call.readKey(call.key(KEY).resource())
+  private static CompletableFuture<GetKeyResponse> readPendingKey(KmsCall call) {
+    return call.getKey(call.key(KEY).resource())
         .thenApply(
-            key -> {
+            found -> {
+              Key key = found.getKey();
               call.requireNotPending(key);
               if (!key.getTraits().getExternal()) {
                 throw AwsError.UNSUPPORTED_OPERATION.because(
                     "the key's origin is AWS_KMS; create a key with the Origin EXTERNAL");
               }
-              if (!isPendingImport(key)) {
+              if (!isPendingImport(key) || key.getWaitingVersion() > 1) {
                 throw AwsError.INVALID_STATE.because(
                     "the key already has its material; import other material into a new key");
               }
-              return key;
+              return found;
             });
   }
 
@@ -132,15 +133,8 @@ final class ImportActions {
     KmsKeyIdentifier name = call.key(KEY);
     ByteString wrapped = call.bytes("EncryptedKeyMaterial");
     return readPendingKey(call)
-        .thenCompose(key -> seal(call, key, wrappingKey(call, name), wrapped))
-        .thenCompose(
-            material ->
-                call.ask(
-                    RotateKeyRequest.newBuilder()
-                        .setName(name.resource())
-                        .setSealedMaterial(material)
-                        .setImportedVersion(IMPORTED_VERSION),
-                    (out, answer) -> out.text(KEY, name.arn())))
+        .thenCompose(found -> seal(call, found, wrappingKey(call, name), wrapped))
+        .thenCompose(rotation -> call.ask(rotation, (out, answer) -> out.text(KEY, name.arn())))
         .thenCompose(done -> retire(call, wrappingKey(call, name), done));
   }
 
@@ -153,22 +147,29 @@ final class ImportActions {
     return key.key(WRAPPING_KEY + token[1]).resource();
   }
 
-  private static CompletableFuture<ByteString> seal(
-      KmsCall call, Key key, String wrappingKey, ByteString wrapped) {
-    CompletableFuture<ByteString> material =
+  /** Seals the material for the key's next version, and returns the request that adds it. */
+  private static CompletableFuture<RotateKeyRequest.Builder> seal(
+      KmsCall call, GetKeyResponse found, String wrappingKey, ByteString wrapped) {
+    Key key = found.getKey();
+    int version = found.hasNextVersion() ? found.getNextVersion() : 2;
+    CompletableFuture<RotateKeyRequest.Builder> rotation =
         call.read(
             ImportMaterialRequest.newBuilder()
                 .setName(wrappingKey)
                 .setWrappedMaterial(wrapped)
                 .setKey(key.getName())
-                .setVersion(IMPORTED_VERSION)
+                .setVersion(version)
                 .setAlgorithm(key.getAlgorithm())
                 .addAllUsages(key.getUsagesList())
                 .setTraits(key.getTraits()),
             (ImportMaterialResponse answer) ->
-                ByteString.copyFrom(answer.getSealedMaterial().toByteArray()));
+                RotateKeyRequest.newBuilder()
+                    .setName(key.getName())
+                    .setImportedVersion(version)
+                    .setSealedMaterial(
+                        ByteString.copyFrom(answer.getSealedMaterial().toByteArray())));
     return KmsCall.translate(
-        material,
+        rotation,
         refused ->
             switch (refused.error()) {
               case INPUT_REFUSED ->

@@ -199,7 +199,7 @@ record KmsCall(
   }
 
   /** AWS knows nothing of a key that was destroyed. */
-  CompletableFuture<Key> readKey(String name) {
+  CompletableFuture<GetKeyResponse> getKey(String name) {
     return orNotFound(
         read(
             GetKeyRequest.newBuilder().setName(name),
@@ -207,9 +207,13 @@ record KmsCall(
               if (answer.getKey().getState() == KeyState.KEY_STATE_DESTROYED) {
                 throw identify(name).notFound();
               }
-              return answer.getKey();
+              return answer;
             }),
         identify(name));
+  }
+
+  CompletableFuture<Key> readKey(String name) {
+    return getKey(name).thenApply(GetKeyResponse::getKey);
   }
 
   /**

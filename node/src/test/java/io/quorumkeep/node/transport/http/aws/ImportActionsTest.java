@@ -13,6 +13,8 @@ import io.quorumkeep.node.transport.http.HttpFixture;
 import io.quorumkeep.v1.CreateKeyRequest;
 import io.quorumkeep.v1.DecryptRequest;
 import io.quorumkeep.v1.EncryptRequest;
+import io.quorumkeep.v1.GetKeyRequest;
+import io.quorumkeep.v1.GetKeyResponse;
 import io.quorumkeep.v1.Key;
 import io.quorumkeep.v1.KeyAlgorithm;
 import io.quorumkeep.v1.KeyTraits;
@@ -28,6 +30,7 @@ import java.security.KeyPair;
 import java.security.KeyPairGenerator;
 import java.security.spec.MGF1ParameterSpec;
 import java.security.spec.X509EncodedKeySpec;
+import java.time.temporal.ChronoUnit;
 import java.util.Base64;
 import java.util.List;
 import javax.crypto.Cipher;
@@ -80,6 +83,15 @@ class ImportActionsTest {
     return Base64.getEncoder().encodeToString(bytes);
   }
 
+  private static String wrappingKey(JsonNode parameters) throws IOException {
+    ByteString token = ByteString.copyFrom(parameters.get("ImportToken").binaryValue());
+    return "namespaces/pay/keys/import-" + token.toStringUtf8().split(" ", -1)[1];
+  }
+
+  private static Key read(KmsUser user, String name) {
+    return user.asAdmin(GetKeyRequest.newBuilder().setName(name), GetKeyResponse.class).getKey();
+  }
+
   private static String state(String key) {
     return admin.ask("DescribeKey", KEY, key).at("/KeyMetadata/KeyState").asText();
   }
@@ -111,9 +123,7 @@ class ImportActionsTest {
             "InvalidImportTokenException",
             "InvalidCiphertextException",
             "IncorrectKeyMaterialException");
-    String wrappingKey =
-        "namespaces/pay/keys/import-"
-            + ByteString.copyFrom(token.binaryValue()).toStringUtf8().split(" ", -1)[1];
+    String wrappingKey = wrappingKey(parameters);
     DecryptRequest.Builder open =
         DecryptRequest.newBuilder()
             .setName(wrappingKey)
@@ -199,5 +209,27 @@ class ImportActionsTest {
             change ->
                 assertThatThrownBy(() -> admin.asAdmin(change))
                     .hasMessageContaining("rotates only with imported material"));
+  }
+
+  /** A backup that is two years old skips more than a million numbers. */
+  @Test
+  void givenAKeyPendingImportInABackup_whenRestored_thenItsMaterialIsImportedAfterTheGap(
+      @TempDir Path directory) throws Exception {
+    try (HttpFixture restored = HttpFixture.of(SingleNode.restored(1_200_000, 0L), directory)) {
+      KmsUser user = KmsUser.of(restored, "admin");
+      String key = user.createKey("{'Origin':'EXTERNAL'}");
+      restored.node().advance(ChronoUnit.MINUTES.getDuration());
+      JsonNode parameters =
+          user.ask("GetParametersForImport", PARAMETERS, key, "RSAES_OAEP_SHA_256");
+      JsonNode token = parameters.get("ImportToken");
+      String wrapped = base64(encrypt(parameters, SECRET));
+
+      user.ask("ImportKeyMaterial", IMPORT, key, token, wrapped);
+
+      assertThat(read(user, "namespaces/pay/keys/" + key).getCurrentVersion()).isEqualTo(1_200_002);
+      user.ask("Encrypt", "{'KeyId':'%s','Plaintext':'aGk='}", key);
+      assertThat(user.refusal("ImportKeyMaterial", IMPORT, key, token, wrapped))
+          .isEqualTo("KMSInvalidStateException");
+    }
   }
 }
