@@ -364,6 +364,7 @@ public final class Node implements AutoCloseable {
                 new LoginVerifier(
                     replica.logins(), jwtAuthenticator::identify, jwtAuthenticator::confirm),
                 () -> !replica.isFenced() && replica.readiness().problems().isEmpty(),
+                replica.stateMachine()::ancestors,
                 config.http().awsAccountId()),
             gateway,
             metrics.requests(),

@@ -61,6 +61,14 @@ public record Ancestors(List<String> clusterIds, long firstSequence, List<Restor
         || restores.stream().anyMatch(each -> each.lostRecords() == null && each.acceptedIn() == 0);
   }
 
+  /**
+   * Whether keys may be lost whose names no trail gave. Accepting the loss does not change that.
+   */
+  public boolean mayHaveLostNames() {
+    return clusterIds.size() > restores.size()
+        || restores.stream().anyMatch(Restore::hasUnreadRecords);
+  }
+
   /** What an operator must know of the last restore; empty if nothing is left to do. */
   public String warning() {
     String accept = "reapply the missing revocations, then run \"quorumkeep cluster accept-loss\"";

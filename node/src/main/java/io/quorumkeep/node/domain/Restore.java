@@ -27,6 +27,10 @@ public record Restore(
     int skippedVersions,
     boolean held,
     long acceptedIn) {
+  boolean hasUnreadRecords() {
+    return lostRecords == null || lostRecords > replayedRecords;
+  }
+
   Restore accepted(long record) {
     return acceptedIn != 0
         ? this

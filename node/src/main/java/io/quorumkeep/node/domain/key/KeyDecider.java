@@ -34,6 +34,13 @@ public final class KeyDecider {
           RejectionReason.KEY_ALREADY_EXISTS,
           "a key with this name was lost in a restore; choose another name");
 
+  /** For tools that create whatever key is missing. */
+  public static final Rejection NAME_MAY_BE_LOST =
+      new Rejection(
+          RejectionReason.LOSS_NOT_ACCEPTED,
+          "the cluster was restored, and may have lost a key with this name. If it did, choose"
+              + " another name. Then run \"quorumkeep cluster accept-loss\"");
+
   private KeyDecider() {}
 
   /**

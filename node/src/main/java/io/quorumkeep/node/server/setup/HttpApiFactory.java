@@ -3,6 +3,7 @@ package io.quorumkeep.node.server.setup;
 
 import io.quorumkeep.node.api.PayloadLimits;
 import io.quorumkeep.node.api.auth.Authenticator;
+import io.quorumkeep.node.domain.Ancestors;
 import io.quorumkeep.node.runtime.config.HostAndPort;
 import io.quorumkeep.node.runtime.config.NodeConfig;
 import io.quorumkeep.node.runtime.time.SystemTime;
@@ -19,6 +20,7 @@ import java.net.InetSocketAddress;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 
 /** Makes the HTTP plane with its protocols. */
 public final class HttpApiFactory {
@@ -26,12 +28,15 @@ public final class HttpApiFactory {
 
   /** The protocols, in the order in which they are asked. JSON takes all that is left. */
   public static List<ProtocolAdapter> all(
-      Authenticator authentication, BooleanSupplier isReady, String awsAccountId) {
+      Authenticator authentication,
+      BooleanSupplier isReady,
+      Supplier<Ancestors> ancestors,
+      String awsAccountId) {
     List<ProtocolAdapter> adapters = new ArrayList<>();
     adapters.add(new AwsKmsAdapter(authentication, new SystemTime(), awsAccountId));
     adapters.add(new AwsStsAdapter(authentication, new SystemTime(), awsAccountId));
 
-    adapters.add(new VaultAdapter(authentication, isReady));
+    adapters.add(new VaultAdapter(authentication, isReady, ancestors));
 
     adapters.add(new ProtobufApiAdapter(authentication));
     adapters.add(new JsonApiAdapter(authentication));

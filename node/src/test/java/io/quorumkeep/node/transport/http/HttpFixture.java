@@ -92,7 +92,7 @@ public final class HttpFixture implements AutoCloseable {
     return new HttpFixture(
         node,
         directory,
-        HttpApiFactory.all(logins, node::isReady, DEFAULT_AWS_ACCOUNT_ID),
+        HttpApiFactory.all(logins, node::isReady, node::ancestors, DEFAULT_AWS_ACCOUNT_ID),
         256,
         new SystemTime());
   }
@@ -100,7 +100,11 @@ public final class HttpFixture implements AutoCloseable {
   /** The same with bodies as large as a node takes by default. */
   static HttpFixture withLargeBodies(SingleNode node, Path directory) {
     List<ProtocolAdapter> adapters =
-        HttpApiFactory.all(new LoginVerifier(node.logins()), node::isReady, DEFAULT_AWS_ACCOUNT_ID);
+        HttpApiFactory.all(
+            new LoginVerifier(node.logins()),
+            node::isReady,
+            node::ancestors,
+            DEFAULT_AWS_ACCOUNT_ID);
     return new HttpFixture(
         node,
         directory,
@@ -113,7 +117,11 @@ public final class HttpFixture implements AutoCloseable {
 
   static HttpFixture withTls12(SingleNode node, Path directory) {
     List<ProtocolAdapter> adapters =
-        HttpApiFactory.all(new LoginVerifier(node.logins()), node::isReady, DEFAULT_AWS_ACCOUNT_ID);
+        HttpApiFactory.all(
+            new LoginVerifier(node.logins()),
+            node::isReady,
+            node::ancestors,
+            DEFAULT_AWS_ACCOUNT_ID);
     return new HttpFixture(
         node, directory, adapters, 256, new SystemTime(), MAX_BODY, /* allowTls12= */ true);
   }

@@ -6,7 +6,6 @@ import io.quorumkeep.node.domain.KeyName;
 import io.quorumkeep.node.domain.Permission;
 import io.quorumkeep.node.domain.Principal;
 import io.quorumkeep.node.domain.Rejection;
-import io.quorumkeep.node.domain.RejectionReason;
 import io.quorumkeep.node.domain.batch.ParsedRequest;
 import io.quorumkeep.node.domain.checkpoint.CheckpointKey;
 import io.quorumkeep.node.domain.credential.CredentialKey;
@@ -49,13 +48,8 @@ public final class ChangeSimulator {
   private static final String EVERYTHING = ResourcePattern.EVERYTHING.text();
 
   /** Stricter than the state machine, because a manifest would recreate every lost key unasked. */
-  private static final Rejection MAY_BE_LOST =
-      new Rejection(
-          RejectionReason.LOSS_NOT_ACCEPTED,
-          "the cluster was restored, and may have lost a key with this name. If it did, choose"
-              + " another name. Then run \"quorumkeep cluster accept-loss\"");
-
   private final StateReader state;
+
   private final GrantSet realGrants;
   private final Principal caller;
   private final Instant now;
@@ -150,7 +144,7 @@ public final class ChangeSimulator {
         return Outcome.rejected(KeyDecider.NAME_LOST);
       }
       if (state.ancestors().hasUnknownLoss()) {
-        return Outcome.rejected(MAY_BE_LOST);
+        return Outcome.rejected(KeyDecider.NAME_MAY_BE_LOST);
       }
     }
     KeyDecision decision = KeyDecider.decide(key(name), null, command, now, caller);

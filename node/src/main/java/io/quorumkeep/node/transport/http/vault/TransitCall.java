@@ -4,6 +4,7 @@ package io.quorumkeep.node.transport.http.vault;
 import com.google.protobuf.Message;
 import io.quorumkeep.http.JsonValue;
 import io.quorumkeep.node.api.auth.CallerIdentity;
+import io.quorumkeep.node.domain.Ancestors;
 import io.quorumkeep.node.transport.http.HttpCall;
 import io.quorumkeep.v1.GetKeyRequest;
 import io.quorumkeep.v1.GetKeyResponse;
@@ -15,8 +16,15 @@ import java.util.function.Function;
  *
  * @param mount the namespace
  * @param keyId of the key in the path; empty if the path has none
+ * @param ancestors of the cluster, which tell whether a missing key may be a lost one
  */
-record TransitCall(HttpCall http, CallerIdentity who, String mount, String keyId, JsonValue body) {
+record TransitCall(
+    HttpCall http,
+    CallerIdentity who,
+    String mount,
+    String keyId,
+    JsonValue body,
+    Ancestors ancestors) {
   String namespace() {
     return "namespaces/" + mount;
   }

@@ -2,6 +2,7 @@
 package io.quorumkeep.node.transport.http.vault;
 
 import com.google.protobuf.ByteString;
+import io.quorumkeep.http.HttpRefusal;
 import io.quorumkeep.http.JsonOutput;
 import io.quorumkeep.http.JsonValue;
 import io.quorumkeep.node.transport.http.HttpApiResponse;
@@ -58,6 +59,12 @@ final class TransitEncryptionEndpoints {
 
   /** As in Vault, the key is derived if the first item has a context. */
   private static CompletableFuture<Boolean> create(TransitCall call) {
+    if (call.ancestors().mayHaveLostNames()) {
+      throw HttpRefusal.invalid(
+          "",
+          "encryption key not found: a restore may have lost it, so encrypt does not create it;"
+              + " create it yourself if the name was never used");
+    }
     JsonValue body = call.body();
     TransitKeyType type = TransitKeyType.read(body.get("type"), body.get("key_size"));
     if (type.isPair()) {

@@ -3,6 +3,8 @@ package io.quorumkeep.node.transport.http.vault;
 
 import io.quorumkeep.http.HttpRefusal;
 import io.quorumkeep.http.JsonValue;
+import io.quorumkeep.node.domain.Rejection;
+import io.quorumkeep.node.domain.key.KeyDecider;
 import io.quorumkeep.node.domain.key.KeyTrait;
 import io.quorumkeep.node.transport.http.HttpApiResponse;
 import io.quorumkeep.v1.CreateKeyRequest;
@@ -41,11 +43,14 @@ final class TransitKeyEndpoints {
       setPeriod(builder.getRotationPolicyBuilder(), body.get(ROTATION));
     }
     CreateKeyRequest request = builder.build();
+    if (call.ancestors().hasUnknownLoss()) {
+      return existing(call, type, request, KeyDecider.NAME_MAY_BE_LOST);
+    }
     return VaultResponses.recover(
         call.ask(request, CreateKeyResponse::getKey)
             .thenCompose(key -> TransitKeyDescription.of(call, key)),
         Set.of(VaultResponses.KEY_EXISTS),
-        () -> call.getKey(0).thenCompose(found -> existing(call, found.getKey(), type, request)));
+        () -> existing(call, type, request, KeyDecider.NAME_LOST));
   }
 
   /** As in Vault, the key has no end, and by default it can be neither exported nor destroyed. */
@@ -84,6 +89,14 @@ final class TransitKeyEndpoints {
 
   /** Clients create their key at each start. That is no error if it is the key that they mean. */
   private static CompletableFuture<HttpApiResponse> existing(
+      TransitCall call, TransitKeyType type, CreateKeyRequest asked, Rejection ifMissing) {
+    return VaultResponses.recover(
+        call.getKey(0).thenCompose(found -> describeIfSame(call, found.getKey(), type, asked)),
+        Set.of(VaultResponses.KEY_NOT_FOUND),
+        () -> CompletableFuture.failedFuture(HttpRefusal.invalid("", ifMissing.detail())));
+  }
+
+  private static CompletableFuture<HttpApiResponse> describeIfSame(
       TransitCall call, Key key, TransitKeyType type, CreateKeyRequest asked) {
     if (TransitKeyDescription.isDeleted(key)) {
       throw HttpRefusal.invalid(

@@ -3,6 +3,7 @@ package io.quorumkeep.node.transport.http.vault;
 
 import io.quorumkeep.http.HttpRefusal;
 import io.quorumkeep.node.api.auth.CallerIdentity;
+import io.quorumkeep.node.domain.Ancestors;
 import io.quorumkeep.node.transport.http.HttpApiResponse;
 import io.quorumkeep.node.transport.http.HttpCall;
 import java.util.List;
@@ -18,7 +19,7 @@ final class TransitRoutes {
 
   /** The path begins with the namespace and the operation. */
   static CompletableFuture<HttpApiResponse> answer(
-      HttpCall http, CallerIdentity who, List<String> path) {
+      HttpCall http, CallerIdentity who, List<String> path, Ancestors ancestors) {
     String first = path.size() > 2 ? path.get(2) : "";
     String second = path.size() > 3 ? path.get(3) : "";
     // The operation, and how many segments follow it.
@@ -29,7 +30,8 @@ final class TransitRoutes {
           case "random" -> "";
           default -> first;
         };
-    TransitCall call = new TransitCall(http, who, path.get(0), key, VaultParameters.of(http));
+    TransitCall call =
+        new TransitCall(http, who, path.get(0), key, VaultParameters.of(http), ancestors);
     if (shape.equals("keys/0")) {
       requireList(http);
       return TransitKeyEndpoints.list(call);

@@ -5,6 +5,7 @@ import io.quorumkeep.http.HttpRefusal;
 import io.quorumkeep.http.Routes;
 import io.quorumkeep.node.api.auth.Authenticator;
 import io.quorumkeep.node.api.auth.CallerIdentity;
+import io.quorumkeep.node.domain.Ancestors;
 import io.quorumkeep.node.transport.http.HttpApiResponse;
 import io.quorumkeep.node.transport.http.HttpCall;
 import io.quorumkeep.node.transport.http.ProtocolAdapter;
@@ -13,6 +14,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiFunction;
 import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 
 /** Routes a request by its Vault path, and authenticates the caller. */
 public final class VaultAdapter implements ProtocolAdapter {
@@ -26,15 +28,18 @@ public final class VaultAdapter implements ProtocolAdapter {
   private final Routes jsonRoutes = new Routes();
   private final VaultAuthEndpoints tokens;
   private final BooleanSupplier isReady;
+  private final Supplier<Ancestors> ancestors;
 
   /**
    * Makes the protocol adapter.
    *
    * @param isReady whether requests should be sent to this node
    */
-  public VaultAdapter(Authenticator authentication, BooleanSupplier isReady) {
+  public VaultAdapter(
+      Authenticator authentication, BooleanSupplier isReady, Supplier<Ancestors> ancestors) {
     this.tokens = new VaultAuthEndpoints(authentication);
     this.isReady = isReady;
+    this.ancestors = ancestors;
   }
 
   @Override
@@ -111,7 +116,8 @@ public final class VaultAdapter implements ProtocolAdapter {
       default ->
           tokens
               .caller(call)
-              .thenCompose(who -> TransitRoutes.answer(call, who, MountPath.resolve(path)));
+              .thenCompose(
+                  who -> TransitRoutes.answer(call, who, MountPath.resolve(path), ancestors.get()));
     };
   }
 
