@@ -4,6 +4,7 @@ package io.quorumkeep.node.domain.key;
 import io.quorumkeep.node.domain.Rejection;
 import io.quorumkeep.node.domain.RejectionReason;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -133,14 +134,28 @@ public final class ScheduledActionDecider {
         new KeyEvent.Deactivated(
             key.name(), now, due.version(), RevocationReason.CESSATION_OF_OPERATION);
     KeyDecision refused = EscrowDecider.missingImage(key, version);
-    if (refused == null) {
-      return KeyDecider.accepted(deactivated);
+    List<KeyEvent> events = new ArrayList<>();
+    if (refused != null) {
+      KeyImage image = due.image();
+      if (image == null) {
+        return refused;
+      }
+      events.add(EscrowDecider.archived(key.name(), now, due.version(), image));
     }
-    KeyImage image = due.image();
-    return image == null
-        ? refused
-        : new KeyDecision.Accepted(
-            List.of(EscrowDecider.archived(key.name(), now, due.version(), image), deactivated));
+    events.add(deactivated);
+    if (endsWith(key, due.version())) {
+      Instant at = now.plus(KeyCommand.ScheduleDestruction.SHORTEST);
+      events.add(new KeyEvent.DestructionScheduled(key.name(), now, 0, at, "it has expired"));
+    }
+    return new KeyDecision.Accepted(events);
+  }
+
+  /** An import-only key protects no stored data, so nothing needs it after its last version. */
+  private static boolean endsWith(Key key, int version) {
+    return key.usages().has(KeyTrait.IMPORT_ONLY)
+        && version == key.currentVersion()
+        && key.attributes().deletable()
+        && key.schedule().destruction() == null;
   }
 
   private static KeyDecision rotate(Key key, Due due, Instant now, int lost) {

@@ -138,6 +138,10 @@ final class AuditDetails {
     details.add(new Detail("scheduled", "true"));
     if (event instanceof KeyEvent.DestructionCancelled cancelled) {
       details.add(new Detail("reason", cancelled.reason()));
+    } else if (event instanceof KeyEvent.DestructionScheduled scheduled) {
+      details.add(
+          new Detail(
+              "after", Duration.between(scheduled.occurredAt(), scheduled.dueAt()).toString()));
     } else if (event instanceof KeyEvent.ExpiryWarned warned) {
       details.add(new Detail("period", warned.end().name()));
       details.add(new Detail("days_left", Integer.toString(warned.days())));

@@ -89,11 +89,14 @@ final class ScheduledActionHandler {
 
   /**
    * A destruction that is due, but forbidden meanwhile, is cancelled instead; a deactivation may
-   * need an escrow copy first.
+   * need an escrow copy first, or end its key.
    */
   private static String operation(ScheduledActionDecider.Due due, KeyEvent event) {
     if (event instanceof KeyEvent.Archived) {
       return Permission.ARCHIVE_KEY.name();
+    }
+    if (event instanceof KeyEvent.DestructionScheduled) {
+      return Permission.SCHEDULE_DESTRUCTION.name();
     }
     return event instanceof KeyEvent.DestructionCancelled
         ? Permission.CANCEL_DESTRUCTION.name()

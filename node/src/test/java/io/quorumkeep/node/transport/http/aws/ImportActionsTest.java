@@ -17,6 +17,7 @@ import io.quorumkeep.v1.GetKeyRequest;
 import io.quorumkeep.v1.GetKeyResponse;
 import io.quorumkeep.v1.Key;
 import io.quorumkeep.v1.KeyAlgorithm;
+import io.quorumkeep.v1.KeyState;
 import io.quorumkeep.v1.KeyTraits;
 import io.quorumkeep.v1.RetrieveKeyRequest;
 import io.quorumkeep.v1.RotateKeyRequest;
@@ -30,6 +31,7 @@ import java.security.KeyPair;
 import java.security.KeyPairGenerator;
 import java.security.spec.MGF1ParameterSpec;
 import java.security.spec.X509EncodedKeySpec;
+import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.Base64;
 import java.util.List;
@@ -230,6 +232,23 @@ class ImportActionsTest {
       user.ask("Encrypt", "{'KeyId':'%s','Plaintext':'aGk='}", key);
       assertThat(user.refusal("ImportKeyMaterial", IMPORT, key, token, wrapped))
           .isEqualTo("KMSInvalidStateException");
+    }
+  }
+
+  @Test
+  void givenAnAbandonedImport_whenItsWrappingKeyExpires_thenThatIsDestroyed(@TempDir Path directory)
+      throws IOException {
+    try (HttpFixture own = HttpFixture.of(SingleNode.standingAt(Instant.now()), directory)) {
+      KmsUser user = KmsUser.of(own, "admin");
+      String key = user.createKey("{'Origin':'EXTERNAL'}");
+      String wrappingKey =
+          wrappingKey(user.ask("GetParametersForImport", PARAMETERS, key, "RSAES_OAEP_SHA_256"));
+
+      own.node().pass(ChronoUnit.DAYS.getDuration());
+      assertThat(read(user, wrappingKey).hasScheduledDestructionTime()).isTrue();
+      own.node().pass(ChronoUnit.WEEKS.getDuration());
+
+      assertThat(read(user, wrappingKey).getState()).isEqualTo(KeyState.KEY_STATE_DESTROYED);
     }
   }
 }
