@@ -86,7 +86,8 @@ public final class NamespaceOperations {
     return new NamespaceSettings(
         RequestFieldParser.text(
             "description", request.getDescription(), NamespaceSettings.MAX_DESCRIPTION_LENGTH),
-        RequestFieldParser.labels(request.getLabelsMap()));
+        RequestFieldParser.labels(request.getLabelsMap()),
+        "");
   }
 
   private static OperationGroup.Reply<ListNamespacesResponse, StateQueries> list(

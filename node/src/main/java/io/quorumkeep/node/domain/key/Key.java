@@ -19,6 +19,7 @@ import org.jspecify.annotations.Nullable;
  *     without one, or were left out by a restore: the others need one before the key is deactivated
  *     or destroyed, should it be mirrored. Of a destroyed key: how many versions, the first ones,
  *     have given up their material
+ * @param initialGap how many numbers an import left out below the first version
  */
 public record Key(
     KeyName name,
@@ -32,7 +33,8 @@ public record Key(
     KeySchedule schedule,
     @Nullable Revocation revocation,
     long revision,
-    int coveredVersions)
+    int coveredVersions,
+    int initialGap)
     implements Resource {
   public Key {
     if (currentVersion < 1 || revision < 1) {
@@ -40,6 +42,9 @@ public record Key(
     }
     if (coveredVersions < 0 || coveredVersions > currentVersion) {
       throw new IllegalArgumentException("a key covers no more versions than it has");
+    }
+    if (initialGap < 0 || initialGap >= currentVersion) {
+      throw new IllegalArgumentException("the first version must be from 1 to the current one");
     }
   }
 
@@ -68,7 +73,8 @@ public record Key(
         schedule,
         revocation,
         revision,
-        state == KeyState.DESTROYED ? currentVersion : 0);
+        state == KeyState.DESTROYED ? currentVersion : 0,
+        0);
   }
 
   /** The key without the count of covered versions, for who does not see all versions. */
@@ -85,7 +91,8 @@ public record Key(
         schedule,
         revocation,
         revision,
-        0);
+        0,
+        initialGap);
   }
 
   public UsagePeriods usagePeriods() {
@@ -130,7 +137,8 @@ public record Key(
         then,
         revocation,
         revision + 1,
-        coveredVersions);
+        coveredVersions,
+        initialGap);
   }
 
   Key withSchedule(KeySchedule next) {
@@ -163,7 +171,8 @@ public record Key(
         KeySchedule.NOTHING,
         revocation,
         revision + 1,
-        currentVersion - left);
+        currentVersion - left,
+        initialGap);
   }
 
   Key withCurrentVersion(int next, KeySchedule then) {
@@ -179,7 +188,8 @@ public record Key(
         then,
         revocation,
         revision + 1,
-        coveredVersions + next - currentVersion - 1);
+        coveredVersions + next - currentVersion - 1,
+        initialGap);
   }
 
   /** The key after a change of one of its versions only. */
@@ -214,7 +224,8 @@ public record Key(
         schedule,
         revocation,
         revision + 1,
-        coveredVersions + more);
+        coveredVersions + more,
+        initialGap);
   }
 
   private Key with(KeyState next, KeySchedule then, @Nullable Revocation why) {
@@ -230,6 +241,7 @@ public record Key(
         then,
         why,
         revision + 1,
-        coveredVersions);
+        coveredVersions,
+        initialGap);
   }
 }

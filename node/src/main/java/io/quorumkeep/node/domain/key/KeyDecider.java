@@ -414,7 +414,10 @@ public final class KeyDecider {
 
   /** Destroys a version, or a key with as many versions as one event may; or goes on with that. */
   static KeyEvent destruction(Key key, int version, Instant now, String reason) {
-    int done = key.isUnfinished() ? key.coveredVersions() + DESTROYED_IN_A_STEP : DESTROYED_AT_ONCE;
+    int done =
+        key.isUnfinished()
+            ? key.coveredVersions() + DESTROYED_IN_A_STEP
+            : key.initialGap() + DESTROYED_AT_ONCE;
     return new KeyEvent.Destroyed(
         key.name(),
         now,

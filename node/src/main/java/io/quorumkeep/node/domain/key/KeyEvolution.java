@@ -50,7 +50,7 @@ public final class KeyEvolution {
   /**
    * The versions that {@code event} changes beside {@link KeyEvent#version()}, in their order:
    * those that give up their material with their key. The ones that have none any more stay as they
-   * are, and numbers that a restore or an import left out have no version.
+   * are, and numbers that a restore left out have no version.
    *
    * @param before the key before the event, or null if there was none
    */
@@ -58,7 +58,7 @@ public final class KeyEvolution {
     if (before == null || event.version() != 0 || !(event instanceof KeyEvent.Destroyed step)) {
       return IntStream.empty();
     }
-    int done = before.state() == DESTROYED ? before.coveredVersions() : 0;
+    int done = before.state() == DESTROYED ? before.coveredVersions() : before.initialGap();
     return IntStream.rangeClosed(done + 1, before.currentVersion() - step.left());
   }
 
@@ -81,6 +81,7 @@ public final class KeyEvolution {
           new KeySchedule(event.activation(), null, null),
           null,
           1,
+          event.version() - 1,
           event.version() - 1);
     }
 

@@ -81,8 +81,10 @@ final class KeyRows {
     state.versionsOnce(ids, before::put);
     for (VersionId id : ids) {
       KeyVersion version = before.get(id);
-      // A restore or an import leaves numbers without a version.
-      if (version != null && version.state() != KeyState.DESTROYED) {
+      // Only a restore leaves numbers without a version.
+      if (version == null
+          ? state.ancestors().restores().isEmpty()
+          : version.state() != KeyState.DESTROYED) {
         state.putOnce(id, evolveVersion(id, version, event));
       }
     }

@@ -13,48 +13,62 @@ import io.quorumkeep.node.state.store.KeyValueStore;
 import io.quorumkeep.node.state.store.RowKeys;
 import io.quorumkeep.node.state.store.StateReader;
 import io.quorumkeep.node.state.store.Table;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
-import java.util.TreeSet;
+import java.util.Objects;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /** The declared namespaces, with what the entry that is being applied did to them. */
 final class NamespaceRows {
-  private static final Rejection TOO_MANY =
-      new Rejection(
-          RejectionReason.INVALID_ARGUMENT,
-          "a cluster has at most "
-              + NamespaceSettings.MAX_DECLARED
-              + " declared namespaces: delete one, or create keys without declaring theirs");
+  private static final Rejection TOO_MANY = tooMany("a cluster", NamespaceSettings.MAX_DECLARED);
+  private static final Rejection TOO_MANY_OF_ONE =
+      tooMany("a principal", NamespaceSettings.MAX_DECLARED_BY_ONE);
 
-  private final Set<String> declared;
+  /** By namespace. */
+  private final Map<String, String> declarers = new TreeMap<>();
 
   /** A declaration that was deleted has no settings. */
   private final Map<String, @Nullable NamespaceSettings> changed = new LinkedHashMap<>();
 
   NamespaceRows(StateReader stored) {
-    this.declared = new TreeSet<>(stored.declaredNamespaces("", Integer.MAX_VALUE));
+    for (String name : stored.declaredNamespaces("", Integer.MAX_VALUE)) {
+      declarers.put(name, Objects.requireNonNull(stored.namespace(name)).declarer());
+    }
+  }
+
+  private static Rejection tooMany(String whose, int limit) {
+    return new Rejection(
+        RejectionReason.INVALID_ARGUMENT,
+        (whose + " has at most " + limit + " declared namespaces:")
+            + " delete one, or create keys without declaring theirs");
   }
 
   /** Decides a change that was authorized. */
   Verdict evaluate(ParsedRequest.ChangeNamespace change, Principal principal, EntryWriteSet work) {
     String name = change.namespace();
-    NamespaceSettings settings = change.settings();
-    if (settings != null
-        && !declared.contains(name)
-        && declared.size() >= NamespaceSettings.MAX_DECLARED) {
-      return Verdict.refused(TOO_MANY);
+    String declarer = declarers.getOrDefault(name, principal.uri());
+    NamespaceSettings asked = change.settings();
+    if (asked != null && !declarers.containsKey(name)) {
+      if (declarers.size() >= NamespaceSettings.MAX_DECLARED) {
+        return Verdict.refused(TOO_MANY);
+      }
+      if (Collections.frequency(declarers.values(), declarer)
+          >= NamespaceSettings.MAX_DECLARED_BY_ONE) {
+        return Verdict.refused(TOO_MANY_OF_ONE);
+      }
     }
+    NamespaceSettings settings = asked == null ? null : asked.declaredBy(declarer);
     return Verdict.accepted(
         ApprovalStatus.Cleared.FREE,
         List.of(),
         sequence -> {
           if (settings == null) {
-            declared.remove(name);
+            declarers.remove(name);
           } else {
-            declared.add(name);
+            declarers.put(name, declarer);
           }
           changed.put(name, settings);
           work.events()

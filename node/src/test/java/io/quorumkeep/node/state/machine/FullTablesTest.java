@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.protobuf.Message;
 import io.quorumkeep.node.api.ApiRequests;
 import io.quorumkeep.node.domain.KeyName;
+import io.quorumkeep.node.domain.Principal;
 import io.quorumkeep.node.domain.batch.Command;
 import io.quorumkeep.node.domain.batch.CommandBody;
 import io.quorumkeep.node.domain.batch.Settled;
@@ -13,6 +14,7 @@ import io.quorumkeep.node.domain.key.AliasChange;
 import io.quorumkeep.node.domain.key.AliasChanged;
 import io.quorumkeep.node.domain.policy.Grant;
 import io.quorumkeep.node.domain.policy.GrantSet;
+import io.quorumkeep.node.domain.policy.ResourcePattern;
 import io.quorumkeep.node.state.codec.StorageCodec;
 import io.quorumkeep.node.state.digest.RowDigest;
 import io.quorumkeep.node.state.store.KeyValueStore;
@@ -20,9 +22,11 @@ import io.quorumkeep.node.state.store.RowKeys;
 import io.quorumkeep.node.state.store.Table;
 import io.quorumkeep.v1.CreateGrantRequest;
 import io.quorumkeep.v1.DeleteAliasRequest;
+import io.quorumkeep.v1.DeleteNamespaceRequest;
 import io.quorumkeep.v1.Effect;
 import io.quorumkeep.v1.Permission;
 import io.quorumkeep.v1.SetAliasRequest;
+import io.quorumkeep.v1.SetNamespaceRequest;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -96,6 +100,34 @@ class FullTablesTest {
     assertThat(replica.one(deny).rejection() == null).isEqualTo(level == 11);
     assertThat(replica.state().grants("", GrantSet.MAX_GRANTS + 1).size())
         .isEqualTo(GrantSet.MAX_GRANTS);
+  }
+
+  @Test
+  void givenPrincipalWithManyNamespaces_whenItDeclaresAnother_thenOnlyOthersStillCan() {
+    begin(14);
+    replica.apply(
+        requests.grant(
+            "app",
+            Requests.APP,
+            ResourcePattern.EVERYTHING,
+            io.quorumkeep.node.domain.Permission.CHANGE_NAMESPACES));
+    replica.apply(IntStream.range(0, 1_000).mapToObj(i -> declare(Requests.APP, "n" + i)).toList());
+    assertThat(replica.one(declare(Requests.APP, "more")).rejection()).isNotNull();
+    // An edit by another principal frees nothing.
+    assertThat(replica.one(declare(Requests.ADMIN, "n0")).rejection()).isNull();
+    replica.reopen();
+
+    assertThat(replica.one(declare(Requests.APP, "more")).rejection()).isNotNull();
+    assertThat(replica.one(declare(Requests.APP, "n1")).rejection()).isNull();
+    assertThat(replica.one(declare(Requests.ADMIN, "other")).rejection()).isNull();
+    replica.apply(of(DeleteNamespaceRequest.newBuilder().setName("namespaces/n0").build()));
+    assertThat(replica.one(declare(Requests.APP, "more")).rejection()).isNull();
+    EventReplay.check(replica.store);
+  }
+
+  private Command declare(Principal who, String namespace) {
+    Message request = SetNamespaceRequest.newBuilder().setName("namespaces/" + namespace).build();
+    return requests.of(who, ApiRequests.logged(request, Settled.NOTHING));
   }
 
   private void begin(int level) {
