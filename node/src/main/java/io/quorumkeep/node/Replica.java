@@ -84,7 +84,6 @@ import org.slf4j.LoggerFactory;
  */
 public final class Replica implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(Replica.class);
-  private static final Duration TRANSFER_TIMEOUT = Duration.ofSeconds(5);
 
   private final ReplicaPorts ports;
   private final ReplicaSettings settings;
@@ -357,7 +356,8 @@ public final class Replica implements AutoCloseable {
 
   /** Lets another member lead. If that fails, the log of this node says why. */
   CompletableFuture<Void> handOver() {
-    return raft.transferLeadership(null, TRANSFER_TIMEOUT)
+    return members
+        .handOver(raft)
         .exceptionally(
             failure -> {
               LOG.info("leadership was not transferred", failure);

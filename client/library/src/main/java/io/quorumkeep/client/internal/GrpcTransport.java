@@ -46,11 +46,10 @@ public final class GrpcTransport extends Transport {
             .setNameResolverArg(NodeListResolverProvider.NODES, addresses)
             .addTransportFilter(nodes)
             .sslContext(tls)
-            .defaultLoadBalancingPolicy(
-                site.isEmpty()
-                    ? SiteAwareBalancerProvider.ROUND_ROBIN
-                    : SiteAwareBalancerProvider.POLICY)
-            .intercept(site.isEmpty() ? List.of() : List.of(SiteAwarePicker.callingFrom(site)))
+            .defaultLoadBalancingPolicy(SiteAwareBalancerProvider.POLICY)
+            .intercept(
+                SiteAwarePicker.callingFrom(
+                    new SiteAwarePicker.Caller(site, addresses.size(), this::reconnect)))
             .directExecutor()
             .disableRetry()
             .proxyDetector(address -> null)

@@ -12,7 +12,7 @@ import java.util.Objects;
  * A load balancing policy: gRPC's {@code round_robin} connects, and {@link SiteAwarePicker} picks.
  */
 final class SiteAwareBalancerProvider extends LoadBalancerProvider {
-  static final String ROUND_ROBIN = "round_robin";
+  private static final String ROUND_ROBIN = "round_robin";
   static final String POLICY = "quorumkeep_site_aware";
   private static final int DEFAULT_PRIORITY = 5;
 
@@ -33,6 +33,7 @@ final class SiteAwareBalancerProvider extends LoadBalancerProvider {
 
   @Override
   public LoadBalancer newLoadBalancer(LoadBalancer.Helper channel) {
+    SiteAwarePicker ours = new SiteAwarePicker();
     return Objects.requireNonNull(
             LoadBalancerRegistry.getDefaultRegistry().getProvider(ROUND_ROBIN))
         .newLoadBalancer(
@@ -45,8 +46,7 @@ final class SiteAwareBalancerProvider extends LoadBalancerProvider {
               @Override
               public void updateBalancingState(
                   ConnectivityState state, LoadBalancer.SubchannelPicker picker) {
-                channel.updateBalancingState(
-                    state, state == ConnectivityState.READY ? new SiteAwarePicker(picker) : picker);
+                channel.updateBalancingState(state, ours.update(state, picker));
               }
             });
   }

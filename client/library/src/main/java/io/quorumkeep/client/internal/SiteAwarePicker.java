@@ -5,6 +5,7 @@ import io.grpc.CallOptions;
 import io.grpc.Channel;
 import io.grpc.ClientCall;
 import io.grpc.ClientInterceptor;
+import io.grpc.ConnectivityState;
 import io.grpc.LoadBalancer.PickResult;
 import io.grpc.LoadBalancer.PickSubchannelArgs;
 import io.grpc.LoadBalancer.Subchannel;
@@ -15,120 +16,150 @@ import io.quorumkeep.v1.ClusterServiceGrpc;
 import io.quorumkeep.v1.GetNodeStatusRequest;
 import io.quorumkeep.v1.GetNodeStatusResponse;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Set;
+import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Sends calls to the ready nodes in the client's site, or to all connected nodes if there are none.
+ * Tells a {@link NodeSelector} which nodes are connected and how they are, and sends each call to
+ * the node that it picks.
  *
  * <p>While the client makes calls, it probes each node in the background with {@code
- * GetNodeStatus}, which needs no grant and is not audited.
+ * GetNodeStatus}, which needs no grant and is not audited. It also reconnects to lost nodes every
+ * second. With gRPC's backoff alone, a rolling restart could take the last connected node before
+ * the client has noticed that the first one is back.
  */
-final class SiteAwarePicker extends SubchannelPicker {
+final class SiteAwarePicker {
   /** Set on every second attempt, which avoids the site because all of it may be cut off. */
   static final CallOptions.Key<Boolean> OTHER_SITE =
       CallOptions.Key.createWithDefault("other-site", false);
 
+  /** A client without a site probes only after this many calls, so a short-lived one never does. */
+  static final int CALLS_BEFORE_PROBING = 100;
+
   private static final CallOptions.Key<Caller> CALLER = CallOptions.Key.create("caller");
+  private static final CallOptions.Key<Channel> CHANNEL = CallOptions.Key.create("channel");
   private static final CallOptions.Key<PickResult> PROBED = CallOptions.Key.create("probed");
-  private static final Duration PROBE_INTERVAL = Duration.ofSeconds(5);
   private static final Duration PROBE_TIMEOUT = Duration.ofSeconds(2);
+  private static final Duration RECONNECT_INTERVAL = Duration.ofSeconds(1);
 
-  private final SubchannelPicker roundRobin;
-  private final List<PickResult> connected = new ArrayList<>();
-  private final List<PickResult> nearby = new ArrayList<>();
-  private long nextProbeNanos = System.nanoTime();
+  private final NodeSelector<Subchannel> selector = new NodeSelector<>();
+  private final Map<Subchannel, PickResult> connected = new LinkedHashMap<>();
+  private @Nullable SubchannelPicker changed;
+  private int mostConnected;
   private int calls;
-  private int remoteCalls;
+  private long nextReconnectNanos = System.nanoTime() + RECONNECT_INTERVAL.toNanos();
 
-  /** gRPC creates pickers without arguments, so each call carries what they need. */
-  private record Caller(String site, Channel channel) {}
+  /**
+   * gRPC creates pickers without arguments, so each call carries what they need.
+   *
+   * @param site empty for none
+   * @param nodes how many the user named
+   */
+  record Caller(String site, int nodes, Runnable reconnect) {}
 
-  /** Wraps a picker that cycles through a fixed set of connected nodes. */
-  SiteAwarePicker(SubchannelPicker roundRobin) {
-    this.roundRobin = roundRobin;
-  }
-
-  /** Marks a channel's calls as coming from {@code site}. */
-  static ClientInterceptor callingFrom(String site) {
+  /** Marks a channel's calls as coming from {@code caller}. */
+  static ClientInterceptor callingFrom(Caller caller) {
     return new ClientInterceptor() {
       @Override
       public <Q, A> ClientCall<Q, A> interceptCall(
           MethodDescriptor<Q, A> method, CallOptions options, Channel next) {
-        return next.newCall(method, options.withOption(CALLER, new Caller(site, next)));
+        return next.newCall(method, options.withOption(CALLER, caller).withOption(CHANNEL, next));
       }
     };
   }
 
-  @Override
-  public PickResult pickSubchannel(PickSubchannelArgs args) {
-    CallOptions options = args.getCallOptions();
-    PickResult probed = options.getOption(PROBED);
-    if (probed != null) {
-      return probed;
+  /** Takes a picker that cycles through the connected nodes, and returns the one to use instead. */
+  synchronized SubchannelPicker update(ConnectivityState state, SubchannelPicker roundRobin) {
+    if (state != ConnectivityState.READY) {
+      return roundRobin;
     }
-    for (PickResult node : dueForProbe(args)) {
-      probe(node, options.getOption(CALLER));
-    }
-    return next(options.getOption(OTHER_SITE));
-  }
-
-  private synchronized List<PickResult> dueForProbe(PickSubchannelArgs args) {
-    if (connected.isEmpty()) {
-      Set<Subchannel> seen = new HashSet<>();
-      for (PickResult node = roundRobin.pickSubchannel(args);
-          seen.add(node.getSubchannel());
-          node = roundRobin.pickSubchannel(args)) {
-        connected.add(node);
+    changed = roundRobin;
+    return new SubchannelPicker() {
+      @Override
+      public PickResult pickSubchannel(PickSubchannelArgs args) {
+        PickResult probed = args.getCallOptions().getOption(PROBED);
+        return probed == null ? pick(args) : probed;
       }
-    }
+    };
+  }
+
+  private PickResult pick(PickSubchannelArgs args) {
+    CallOptions options = args.getCallOptions();
+    Caller caller = options.getOption(CALLER);
     long now = System.nanoTime();
-    if (now - nextProbeNanos < 0) {
-      return List.of();
+    List<Subchannel> due = List.of();
+    boolean reconnects;
+    PickResult picked;
+    synchronized (this) {
+      refresh(args, now);
+      if (calls < CALLS_BEFORE_PROBING && caller.site().isEmpty()) {
+        calls++;
+      } else {
+        due = selector.dueForProbe(now);
+      }
+      reconnects =
+          connected.size() < Math.max(mostConnected, caller.nodes())
+              && now - nextReconnectNanos >= 0;
+      if (reconnects) {
+        nextReconnectNanos = now + RECONNECT_INTERVAL.toNanos();
+      }
+      picked =
+          Objects.requireNonNull(connected.get(selector.pick(options.getOption(OTHER_SITE), now)));
     }
-    nextProbeNanos = now + PROBE_INTERVAL.toNanos();
-    return List.copyOf(connected);
+    due.forEach(node -> probe(node, options.getOption(CHANNEL), caller.site()));
+    if (reconnects) {
+      caller.reconnect().run();
+    }
+    return picked;
   }
 
-  private synchronized PickResult next(boolean otherSite) {
-    List<PickResult> nodes = nearby.isEmpty() ? connected : nearby;
-    if (otherSite && nodes.size() < connected.size()) {
-      List<PickResult> remote = connected.stream().filter(node -> !nearby.contains(node)).toList();
-      return remote.get(Math.floorMod(remoteCalls++, remote.size()));
+  private void refresh(PickSubchannelArgs args, long now) {
+    SubchannelPicker roundRobin = changed;
+    if (roundRobin == null) {
+      return;
     }
-    return nodes.get(Math.floorMod(calls++, nodes.size()));
+    changed = null;
+    connected.clear();
+    PickResult node;
+    do {
+      node = roundRobin.pickSubchannel(args);
+    } while (connected.put(node.getSubchannel(), node) == null);
+    mostConnected = Math.max(mostConnected, connected.size());
+    selector.setConnected(connected.keySet(), now);
   }
 
-  private void probe(PickResult node, Caller caller) {
-    ClusterServiceGrpc.newStub(caller.channel())
-        .withOption(PROBED, node)
+  private void probe(Subchannel node, Channel channel, String site) {
+    ClusterServiceGrpc.newStub(channel)
+        .withOption(PROBED, PickResult.withSubchannel(node))
         .withDeadlineAfter(PROBE_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)
         .getNodeStatus(
             GetNodeStatusRequest.getDefaultInstance(),
             new StreamObserver<>() {
+              private @Nullable GetNodeStatusResponse response;
+
               @Override
               public void onNext(GetNodeStatusResponse status) {
-                setNearby(
-                    node, status.getSite().equals(caller.site()) && status.getProblemsCount() == 0);
+                response = status;
               }
 
               @Override
               public void onError(Throwable failure) {
-                setNearby(node, false);
+                probed(node, null, site);
               }
 
               @Override
-              public void onCompleted() {}
+              public void onCompleted() {
+                probed(node, response, site);
+              }
             });
   }
 
-  private synchronized void setNearby(PickResult node, boolean isNearby) {
-    nearby.remove(node);
-    if (isNearby) {
-      nearby.add(node);
-    }
+  private synchronized void probed(
+      Subchannel node, @Nullable GetNodeStatusResponse status, String site) {
+    selector.probed(node, status, site, System.nanoTime());
   }
 }

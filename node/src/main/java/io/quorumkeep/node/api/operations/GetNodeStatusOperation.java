@@ -24,6 +24,7 @@ final class GetNodeStatusOperation
         GetNodeStatusResponse.newBuilder()
             .setNode(status.node())
             .setSite(deps.members().site(status.node()))
+            .setUptime(TimeMessages.of(deps.members().uptime()))
             .setLeader(status.leader())
             .setTerm(status.term())
             .setCommitIndex(status.commitIndex())

@@ -30,6 +30,7 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
 import java.util.function.IntSupplier;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -47,6 +48,7 @@ public final class MembershipCoordinator implements MembershipAdmin {
   private static final Duration TICK = Duration.ofMillis(500);
   private static final Duration PROPOSAL_TIMEOUT = Duration.ofSeconds(10);
   private static final Duration TRANSFER_TIMEOUT = Duration.ofSeconds(5);
+  private static final Duration FIRST_CHOICE_TIMEOUT = Duration.ofSeconds(1);
 
   /** A node that comes in gets a copy of all there is. */
   private static final Duration LONGEST_CHANGE = Duration.ofMinutes(30);
@@ -60,9 +62,12 @@ public final class MembershipCoordinator implements MembershipAdmin {
   private final ErasureParticipants participants = new ErasureParticipants();
   private final ReplicationProgress progress;
   private final PollingLoop loop;
+  private final long startedNanos;
   private volatile @Nullable RaftNode raft;
   private volatile String waiting = "";
   private int failbackPause;
+  private @Nullable PeerId previousLeader;
+  private long consideredTerm;
 
   /**
    * What it works with.
@@ -89,6 +94,7 @@ public final class MembershipCoordinator implements MembershipAdmin {
   /** Makes it; it does nothing until it is started. */
   public MembershipCoordinator(Dependencies deps) {
     this.deps = deps;
+    this.startedNanos = deps.time().nanos();
     this.progress = new ReplicationProgress(deps.scheduler(), deps.time());
     this.loop = new PollingLoop(deps.scheduler(), TICK);
   }
@@ -113,6 +119,11 @@ public final class MembershipCoordinator implements MembershipAdmin {
     return deps.membership().get().contact(member).site();
   }
 
+  @Override
+  public Duration uptime() {
+    return Duration.ofNanos(deps.time().nanos() - startedNanos);
+  }
+
   /** Answers how far this node is. */
   public ByteString onProgress() {
     RaftNode known = raft;
@@ -121,6 +132,7 @@ public final class MembershipCoordinator implements MembershipAdmin {
         : MemberProgress.newBuilder()
             .setAppliedIndex(known.log().status().appliedIndex())
             .setSealed(deps.sealed().getAsBoolean())
+            .setUptimeMs(uptime().toMillis())
             .setServing(deps.serving().getAsBoolean())
             .build()
             .toByteString();
@@ -134,12 +146,72 @@ public final class MembershipCoordinator implements MembershipAdmin {
       return CompletableFuture.failedFuture(new IllegalStateException("there is no leader"));
     }
     if (known.log().status().isLeader()) {
-      return known.transferLeadership(to.isEmpty() ? null : new PeerId(to), TRANSFER_TIMEOUT);
+      return to.isEmpty()
+          ? handOver(known)
+          : known.transferLeadership(new PeerId(to), TRANSFER_TIMEOUT);
     }
     return known
         .channel()
-        .call(leader, TRANSFER_METHOD, ByteString.copyFromUtf8(to), TRANSFER_TIMEOUT.plusSeconds(1))
+        .call(leader, TRANSFER_METHOD, ByteString.copyFromUtf8(to), TRANSFER_TIMEOUT.plusSeconds(3))
         .thenApply(done -> null);
+  }
+
+  /**
+   * Transfers leadership to the warmest voter, in the preferred site if possible, or else to any.
+   */
+  CompletableFuture<Void> handOver(RaftNode known) {
+    RaftStatus status = known.log().status();
+    SitePlacement sites = sites(status);
+    return LeaderSuccession.ask(known.channel(), status)
+        .thenApply(
+            voters ->
+                voters
+                    .warmest(voter -> canLead(voter) && sites.preferredOver(voter).isEmpty())
+                    .or(() -> voters.warmest(this::canLead)))
+        .thenCompose(
+            warmest ->
+                warmest
+                    .map(voter -> handOver(known, new PeerId(voter)))
+                    .orElseGet(() -> known.transferLeadership(null, TRANSFER_TIMEOUT)));
+  }
+
+  private static CompletableFuture<Void> handOver(RaftNode known, PeerId first) {
+    return known
+        .transferLeadership(first, FIRST_CHOICE_TIMEOUT)
+        .exceptionallyCompose(
+            failure ->
+                known.log().status().isLeader()
+                    ? known.transferLeadership(null, TRANSFER_TIMEOUT.minus(FIRST_CHOICE_TIMEOUT))
+                    : CompletableFuture.failedFuture(failure));
+  }
+
+  /** A cold node may win an election, so that failover is fast, but gives way to a warm one. */
+  private CompletableFuture<Void> giveWay(RaftNode known, RaftStatus status) {
+    PeerId previous = previousLeader;
+    SitePlacement sites = sites(status);
+    Predicate<String> eligible =
+        voter -> canLead(voter) && !sites.preferredOver(voter).contains(status.self().value());
+    return LeaderSuccession.ask(known.channel(), status)
+        .thenApply(voters -> voters.afterFailover(previous, eligible))
+        .thenCompose(
+            warm -> {
+              if (warm.isEmpty()) {
+                return CompletableFuture.completedFuture(null);
+              }
+              LOG.info(
+                  "transferring leadership to {}, because this node has just started", warm.get());
+              return known.transferLeadership(new PeerId(warm.get()), FIRST_CHOICE_TIMEOUT);
+            });
+  }
+
+  private boolean canLead(String voter) {
+    return deps.membership().get().canVote(voter);
+  }
+
+  private SitePlacement sites(RaftStatus status) {
+    return new SitePlacement(
+        deps.membership().get(),
+        status.members().stream().filter(Peer::voter).map(peer -> peer.id().value()).toList());
   }
 
   private void poll(RaftNode known) {
@@ -149,8 +221,12 @@ public final class MembershipCoordinator implements MembershipAdmin {
       participants.reset();
       progress.forget();
       waiting = "";
+      previousLeader = status.leader() == null ? previousLeader : status.leader();
     } else if (deps.admission().check() != null) {
       waiting = "the leader is waiting for its witnesses, or the cluster was rolled back";
+    } else if (status.term() != consideredTerm && uptime().compareTo(LeaderSuccession.COLD) < 0) {
+      consideredTerm = status.term();
+      await("transfer leadership", giveWay(known, status));
     } else {
       lead(known, status);
     }
@@ -181,7 +257,7 @@ public final class MembershipCoordinator implements MembershipAdmin {
     } else if (step instanceof ReconfigurationStep.Invite invite) {
       settle(new CommandBody.SettleMember(invite.name(), MemberState.INVITED, invite.listener()));
     } else if (step instanceof ReconfigurationStep.HandOver) {
-      await("transfer leadership", known.transferLeadership(null, TRANSFER_TIMEOUT));
+      await("transfer leadership", handOver(known));
     } else if (step instanceof ReconfigurationStep.Reconfigure change) {
       reconfigure(known, status.members(), change);
     } else {

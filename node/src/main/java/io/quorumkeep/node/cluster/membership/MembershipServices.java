@@ -61,6 +61,11 @@ public final class MembershipServices {
     return members().stream().map(PeerId::value).toList();
   }
 
+  /** Transfers leadership from {@code leader}, which is this node, to the most suitable voter. */
+  public CompletableFuture<Void> handOver(RaftNode leader) {
+    return coordinator.handOver(leader);
+  }
+
   public MembershipAdmin changes() {
     return coordinator;
   }

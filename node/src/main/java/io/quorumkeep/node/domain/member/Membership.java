@@ -146,7 +146,7 @@ public record Membership(SortedMap<String, Member> members, SortedMap<Long, Stri
   }
 
   /** One of the first members votes, also before it was heard of. */
-  boolean canVote(String name) {
+  public boolean canVote(String name) {
     Member known = members.get(name);
     return known == null || known.canVote();
   }
