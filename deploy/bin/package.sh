@@ -20,8 +20,9 @@ host_architecture() {
 read_package_options() {
   train='' chosen_architecture=''
   case "$*" in
-    "") ;;
+    "") train=if-possible ;;
     --train) train=1 ;;
+    --no-train) ;;
     "--arch amd64" | "--arch arm64") chosen_architecture=$2 ;;
     -h | --help) usage && exit 0 ;;
     *) usage && exit 1 ;;
@@ -58,11 +59,12 @@ unpack_natives() {
   [ "$(find "$directory/native" -name '*.so' | wc -l)" -ge 6 ] || die "native libraries are missing"
 }
 
-# Stops before the long work if Java is too old to be trained.
-need_trainable_java() {
+# Clears train if Java is too old to be trained, or stops before the long work if --train was given.
+decide_training() {
   local version
-  { is_java "$JAVA_HOME" java && [ "$version" -ge 25 ]; } ||
-    die "--train needs Java 25 or later, and $JAVA_HOME is older. Set JAVA_HOME"
+  if is_java "$JAVA_HOME" java && [ "$version" -ge 25 ]; then return; fi
+  [ "$train" != 1 ] || die "--train needs Java 25 or later, and $JAVA_HOME is older. Set JAVA_HOME"
+  train=''
 }
 
 # Trains a Java with the jars that lie in a folder, and puts the cache there. Prints the flags of a node
