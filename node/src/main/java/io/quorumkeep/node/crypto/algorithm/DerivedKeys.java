@@ -2,7 +2,6 @@
 package io.quorumkeep.node.crypto.algorithm;
 
 import io.quorumkeep.node.crypto.SecretBytes;
-import io.quorumkeep.node.crypto.bc.Hkdf;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 

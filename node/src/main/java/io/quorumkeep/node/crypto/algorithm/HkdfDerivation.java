@@ -3,7 +3,6 @@ package io.quorumkeep.node.crypto.algorithm;
 
 import io.quorumkeep.node.crypto.InvalidCryptoInputException;
 import io.quorumkeep.node.crypto.SecretBytes;
-import io.quorumkeep.node.crypto.bc.Hkdf;
 
 /** HKDF (RFC 5869), extract and expand. */
 record HkdfDerivation(SchemeId id, Hkdf hkdf) implements KeyDerivationScheme {

@@ -23,10 +23,10 @@ record HmacAuthentication(SchemeId id, String algorithm) implements MacScheme {
 
   @Override
   public byte[] mac(SecretBytes key, byte[] data) {
-    return key.lend(bytes -> compute(bytes, data));
+    return key.lend(bytes -> compute(algorithm, bytes, data));
   }
 
-  private byte[] compute(byte[] key, byte[] data) {
+  static byte[] compute(String algorithm, byte[] key, byte[] data) {
     WipeableSecretKey hmac = new WipeableSecretKey(algorithm, key);
     Mac mac = MACS.get().computeIfAbsent(algorithm, HmacAuthentication::create);
     try {

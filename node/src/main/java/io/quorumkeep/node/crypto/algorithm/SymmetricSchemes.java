@@ -3,7 +3,6 @@ package io.quorumkeep.node.crypto.algorithm;
 
 import io.quorumkeep.node.crypto.AesGcm;
 import io.quorumkeep.node.crypto.bc.Aead;
-import io.quorumkeep.node.crypto.bc.Hkdf;
 import java.util.List;
 import java.util.stream.IntStream;
 
