@@ -18,6 +18,7 @@ import java.util.BitSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.IntStream;
 
 /**
  * Looks for secrets in the memory of a process, as a debugger does. Linux lets a parent read the
@@ -46,7 +47,15 @@ final class ProcessMemory {
 
   /** Every copy of some secrets, each of at least 8 bytes, in memory that can be written. */
   List<Copy> find(List<byte[]> secrets) {
-    Search search = new Search(secrets);
+    return find(new Search(secrets, 0));
+  }
+
+  /** The same for secrets whose bits are all flipped, so that a process can search itself. */
+  List<Copy> findFlipped(List<byte[]> flipped) {
+    return find(new Search(flipped, -1));
+  }
+
+  private List<Copy> find(Search search) {
     try (FileChannel memory = FileChannel.open(process.resolve("mem"))) {
       for (String line : Files.readAllLines(process.resolve("maps"), ISO_8859_1)) {
         String[] parts = line.split("\\s+", 6);
@@ -72,9 +81,11 @@ final class ProcessMemory {
     private final BitSet beginnings = new BitSet(1 << Character.SIZE);
     private final byte[] chunk = new byte[CHUNK];
     private final int longest;
+    private final int mask;
 
-    Search(List<byte[]> secrets) {
+    Search(List<byte[]> secrets, int mask) {
       this.secrets = secrets;
+      this.mask = mask;
       this.longest = secrets.stream().mapToInt(secret -> secret.length).max().orElseThrow();
       for (int i = 0; i < secrets.size(); i++) {
         long beginning = (long) LONG.get(secrets.get(i), 0);
@@ -102,7 +113,7 @@ final class ProcessMemory {
 
     private void search(int length, long address, String name) {
       for (int i = 0; i + Long.BYTES <= length; i++) {
-        long here = (long) LONG.get(chunk, i);
+        long here = (long) LONG.get(chunk, i) ^ mask;
         if (beginnings.get((char) here)) {
           Integer secret = byBeginning.get(here);
           if (secret != null && isAt(i, length, secrets.get(secret))) {
@@ -113,8 +124,8 @@ final class ProcessMemory {
     }
 
     private boolean isAt(int from, int length, byte[] secret) {
-      int to = from + secret.length;
-      return to <= length && Arrays.equals(chunk, from, to, secret, 0, secret.length);
+      return from + secret.length <= length
+          && IntStream.range(0, secret.length).allMatch(i -> (chunk[from + i] ^ mask) == secret[i]);
     }
   }
 }
