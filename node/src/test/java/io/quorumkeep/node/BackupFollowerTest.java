@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorumkeep.node;
 
+import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -13,8 +14,14 @@ import io.quorumkeep.backup.DirectoryFolder;
 import io.quorumkeep.node.api.ApiException;
 import io.quorumkeep.node.cluster.backup.BackupArchiveReplay;
 import io.quorumkeep.node.crypto.EpochSecrets;
+import io.quorumkeep.node.crypto.KeyMaterialWrapper;
 import io.quorumkeep.node.crypto.SecretBytes;
+import io.quorumkeep.node.crypto.SystemEntropy;
+import io.quorumkeep.node.domain.KeyName;
+import io.quorumkeep.node.domain.Origin;
 import io.quorumkeep.node.domain.Principal;
+import io.quorumkeep.node.keys.material.KeyMaterialService;
+import io.quorumkeep.node.keys.material.KeyUseResult;
 import io.quorumkeep.node.server.setup.ReplicaSettings;
 import io.quorumkeep.node.state.store.InMemoryKeyValueStore;
 import io.quorumkeep.node.state.store.StateReader;
@@ -22,18 +29,23 @@ import io.quorumkeep.v1.CreateGrantRequest;
 import io.quorumkeep.v1.CreateKeyRequest;
 import io.quorumkeep.v1.Effect;
 import io.quorumkeep.v1.KeyAlgorithm;
+import io.quorumkeep.v1.KeyTraits;
 import io.quorumkeep.v1.Permission;
 import io.quorumkeep.v1.ReadLogRequest;
+import io.quorumkeep.v1.RetrieveKeyRequest;
+import io.quorumkeep.v1.RetrieveKeyResponse;
 import io.quorumkeep.v1.RevokeGrantRequest;
 import io.quorumkeep.v1.SealRequest;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.BiConsumer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -68,6 +80,42 @@ class BackupFollowerTest {
     follower.catchUp();
 
     assertRestoresEverything();
+  }
+
+  @Test
+  void givenKeyWithAMacSecret_whenRestored_thenItHasTheSameSecret() throws IOException {
+    KeyName name = new KeyName("pay", "key-0");
+    createKey();
+    byte[] served =
+        node.gateway()
+            .answer(
+                new Origin(SingleNode.ADMIN, "test"),
+                Duration.ofSeconds(10),
+                RetrieveKeyRequest.newBuilder()
+                    .setName(name + "/versions/1")
+                    .setMacSecret(true)
+                    .build(),
+                (RetrieveKeyResponse response) -> response.getMaterial().toByteArray())
+            .join();
+    follower.catchUp();
+
+    assertRestoresEverything(
+        (state, secrets) -> {
+          KeyMaterialService materials =
+              new KeyMaterialService(
+                  new KeyMaterialWrapper(secrets, new SystemEntropy()),
+                  secrets,
+                  () -> SingleNode.CLUSTER_ID,
+                  state::erasure,
+                  algorithm -> true);
+          KeyUseResult.Allowed use =
+              new KeyUseResult.Allowed(
+                  0, requireNonNull(state.key(name)), requireNonNull(state.version(name, 1)));
+          try (SecretBytes restored = requireNonNull(materials.openOrNull(use, true))) {
+            boolean isSame = restored.lend(bytes -> Arrays.equals(bytes, served));
+            assertThat(isSame).isTrue();
+          }
+        });
   }
 
   @Test
@@ -211,6 +259,7 @@ class BackupFollowerTest {
                 .setAlgorithm(KeyAlgorithm.KEY_ALGORITHM_AES_256)
                 .setParent("namespaces/pay")
                 .setKeyId("key-" + keys++)
+                .setTraits(KeyTraits.newBuilder().setMacSecret(true))
                 .build())
         .join();
   }
@@ -233,6 +282,11 @@ class BackupFollowerTest {
   }
 
   private void assertRestoresEverything() throws IOException {
+    assertRestoresEverything((state, secrets) -> {});
+  }
+
+  private void assertRestoresEverything(BiConsumer<StateReader, EpochSecrets> check)
+      throws IOException {
     BackupArchiveReplay replay =
         new BackupArchiveReplay(
             archive,
@@ -245,6 +299,7 @@ class BackupFollowerTest {
       replay.restore(store, secrets);
       assertThat(new StateReader(store).cluster().auditHead())
           .isEqualTo(new StateReader(node.store()).cluster().auditHead());
+      check.accept(new StateReader(store), secrets);
     }
   }
 }

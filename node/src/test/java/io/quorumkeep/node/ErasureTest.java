@@ -27,11 +27,8 @@ import io.quorumkeep.node.domain.erasure.ErasureState;
 import io.quorumkeep.node.domain.governance.GovernanceCommand;
 import io.quorumkeep.node.domain.governance.GuardedAction;
 import io.quorumkeep.node.domain.governance.GuardedOperation;
-import io.quorumkeep.node.domain.key.KeyAlgorithm;
-import io.quorumkeep.node.domain.key.KeyAttributes;
 import io.quorumkeep.node.domain.key.KeyCommand;
-import io.quorumkeep.node.domain.key.KeyUsages;
-import io.quorumkeep.node.domain.key.UsagePeriods;
+import io.quorumkeep.node.domain.key.KeyTrait;
 import io.quorumkeep.node.domain.policy.GrantEffect;
 import io.quorumkeep.node.domain.policy.PolicyCommand;
 import io.quorumkeep.node.domain.policy.PrincipalPattern;
@@ -46,8 +43,11 @@ import io.quorumkeep.node.state.store.KeyValueStore;
 import io.quorumkeep.node.state.store.RowKeys;
 import io.quorumkeep.node.state.store.StateReader;
 import io.quorumkeep.node.state.store.Table;
+import io.quorumkeep.v1.CreateKeyRequest;
 import io.quorumkeep.v1.FinalizeDestructionRequest;
 import io.quorumkeep.v1.GetErasureRequest;
+import io.quorumkeep.v1.KeyAlgorithm;
+import io.quorumkeep.v1.KeyTraits;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -79,6 +79,10 @@ class ErasureTest {
     await()
         .atMost(TIMEOUT)
         .until(() -> replicas.all().stream().noneMatch(r -> r.materials().isSealed()));
+    await()
+        .atMost(TIMEOUT)
+        .until(
+            () -> replicas.all().stream().allMatch(r -> r.api().featureLevel() >= KeyTrait.SINCE));
   }
 
   @AfterEach
@@ -92,6 +96,7 @@ class ErasureTest {
     createAll(0, 710);
     destroyAll(700, 710);
     String before = retrieve(0, 5);
+    String macSecret = macSecret(0, 6);
 
     assertThat(start(0).rejection()).isNull();
     Rejection second = start(1).rejection();
@@ -109,6 +114,11 @@ class ErasureTest {
       assertThat(retrieve(node, 5)).isEqualTo(before);
       assertThat(retrieve(node, 915)).hasSize(64);
       assertThat(retrieve(node, 705)).contains("KEY_STATE_FORBIDS");
+      assertThat(macSecret(node, 6))
+          .hasSize(64)
+          .isEqualTo(macSecret)
+          .isNotEqualTo(retrieve(node, 6));
+      assertThat(macSecret(node, 706)).contains("KEY_STATE_FORBIDS");
     }
     ErasureCertificate certificate =
         new StateReader(replicas.get(0).store()).certificates(0, 5).get(0);
@@ -293,21 +303,21 @@ class ErasureTest {
     return new KeyName("pay", "card-" + number);
   }
 
+  /** Those with an even number have a MAC secret. */
   private void createAll(int from, int to) {
     List<CompletableFuture<CommandOutcome>> answers = new ArrayList<>();
     for (int i = from; i < to; i++) {
       Replica replica = replicas.get(i % 2);
       ApiClient lifecycle = LocalReplicas.client(replica);
-      answers.add(
-          lifecycle.create(
-              request(),
-              new ApiClient.NewKey(
-                  key(i),
-                  KeyAlgorithm.AES_256,
-                  KeyUsages.DATA_ENCRYPTION,
-                  false,
-                  null,
-                  KeyAttributes.of(UsagePeriods.WITHOUT_END, List.of()))));
+      CreateKeyRequest create =
+          CreateKeyRequest.newBuilder()
+              .setParent("namespaces/" + key(i).namespace())
+              .setKeyId(key(i).key())
+              .setAlgorithm(KeyAlgorithm.KEY_ALGORITHM_AES_256)
+              .setWithoutEnd(true)
+              .setTraits(KeyTraits.newBuilder().setMacSecret(i % 2 == 0))
+              .build();
+      answers.add(lifecycle.ask(request(), create));
     }
     answers.forEach(answer -> assertThat(answer.join().rejection()).isNull());
   }
@@ -350,6 +360,14 @@ class ErasureTest {
   }
 
   private String retrieve(int node, int number) {
+    return retrieve(node, number, /* macSecret= */ false);
+  }
+
+  private String macSecret(int node, int number) {
+    return retrieve(node, number, /* macSecret= */ true);
+  }
+
+  private String retrieve(int node, int number, boolean macSecret) {
     Replica replica = replicas.get(node);
     CompletableFuture<String> answer = new CompletableFuture<>();
     new KeyRetriever(replica.submissions(), replica.materials())
@@ -357,7 +375,11 @@ class ErasureTest {
             ADMIN,
             List.of(
                 new KeyRetriever.Item(
-                    new KeyVersionName(key(number), 0), new RequestId(8, ids.incrementAndGet()))),
+                    new KeyVersionName(key(number), macSecret ? 1 : 0),
+                    new RequestId(8, ids.incrementAndGet()),
+                    macSecret ? 0 : 1,
+                    0,
+                    macSecret)),
             TIMEOUT,
             (results, material) ->
                 answer.complete(

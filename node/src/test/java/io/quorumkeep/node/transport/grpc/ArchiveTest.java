@@ -26,6 +26,7 @@ import io.quorumkeep.v1.Key;
 import io.quorumkeep.v1.KeyAlgorithm;
 import io.quorumkeep.v1.KeyServiceGrpc;
 import io.quorumkeep.v1.KeyState;
+import io.quorumkeep.v1.KeyTraits;
 import io.quorumkeep.v1.ListAuditRecordsRequest;
 import io.quorumkeep.v1.ListImagesRequest;
 import io.quorumkeep.v1.ListImagesResponse;
@@ -161,6 +162,28 @@ class ArchiveTest {
   }
 
   @Test
+  void givenDestroyedKeyWithAMacSecret_whenRecovered_thenBothSecretsAreBack() {
+    String name =
+        keys.createKey(
+                creation("mac", true).setTraits(KeyTraits.newBuilder().setMacSecret(true)).build())
+            .getKey()
+            .getName();
+    String version = name + "/versions/1";
+    RetrieveKeyRequest mac =
+        RetrieveKeyRequest.newBuilder().setName(version).setMacSecret(true).build();
+    ByteString key = material(version);
+    ByteString secret = retrieval.retrieveKey(mac).getMaterial();
+    destroy(name);
+    assertThat(refusal(() -> retrieval.retrieveKey(mac)).reason()).isEqualTo("KEY_STATE_FORBIDS");
+
+    recover(version, open(export(version)));
+
+    assertThat(material(version).equals(key)).isTrue();
+    assertThat(retrieval.retrieveKey(mac).getMaterial().equals(secret)).isTrue();
+    assertThat(secret.equals(key)).isFalse();
+  }
+
+  @Test
   void givenDestroyedKey_whenAVersionIsRecovered_thenTheKeyIsBackDeactivated() {
     String name = create("whole-recovered", true);
     revoke(name);
@@ -283,15 +306,15 @@ class ArchiveTest {
   }
 
   private static String create(String id, boolean mirrored) {
-    return keys.createKey(
-            CreateKeyRequest.newBuilder()
-                .setParent("namespaces/archive")
-                .setKeyId(id)
-                .setAlgorithm(KeyAlgorithm.KEY_ALGORITHM_AES_256)
-                .setMirrored(mirrored)
-                .build())
-        .getKey()
-        .getName();
+    return keys.createKey(creation(id, mirrored).build()).getKey().getName();
+  }
+
+  private static CreateKeyRequest.Builder creation(String id, boolean mirrored) {
+    return CreateKeyRequest.newBuilder()
+        .setParent("namespaces/archive")
+        .setKeyId(id)
+        .setAlgorithm(KeyAlgorithm.KEY_ALGORITHM_AES_256)
+        .setMirrored(mirrored);
   }
 
   private static void rotate(String name) {
