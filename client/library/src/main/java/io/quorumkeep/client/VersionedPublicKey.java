@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorumkeep.client;
 
-import java.util.Base64;
+import io.quorumkeep.text.PemBlock;
 
 /**
  * The public key of one version of a key pair, for others to verify or to encrypt with.
@@ -12,14 +12,9 @@ import java.util.Base64;
  */
 @SuppressWarnings("ArrayRecordComponent") // never compared
 public record VersionedPublicKey(String keyVersion, String algorithm, byte[] der) {
-  private static final int PEM_COLUMNS = 64;
-
   /** The same as text. */
   public String pem() {
-    byte[] end = {'\n'};
-    return "-----BEGIN PUBLIC KEY-----\n"
-        + Base64.getMimeEncoder(PEM_COLUMNS, end).encodeToString(der)
-        + "\n-----END PUBLIC KEY-----\n";
+    return PemBlock.ofPublicKey(der);
   }
 
   /**

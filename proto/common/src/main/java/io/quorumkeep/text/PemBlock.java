@@ -17,6 +17,18 @@ import java.util.List;
 public record PemBlock(String type, boolean encrypted, byte[] content) {
   private static final String BEGIN = "-----BEGIN ";
   private static final String DASHES = "-----";
+  private static final int COLUMNS = 64;
+
+  /** A SubjectPublicKeyInfo as PEM. */
+  public static String ofPublicKey(byte[] der) {
+    return encode("PUBLIC KEY", der);
+  }
+
+  /** The text of a block. Not for secrets, because a string cannot be wiped. */
+  public static String encode(String type, byte[] content) {
+    String lines = Base64.getMimeEncoder(COLUMNS, new byte[] {'\n'}).encodeToString(content);
+    return BEGIN + type + DASHES + "\n" + lines + "\n-----END " + type + DASHES + "\n";
+  }
 
   /**
    * All blocks of a file.

@@ -157,4 +157,11 @@ class SavedPemTest {
     }
     return text.toString();
   }
+
+  @Test
+  void givenPublicKey_whenWritten_thenItsLinesHave64Columns() {
+    assertThat(PemBlock.ofPublicKey(new byte[51]))
+        .isEqualTo(
+            "-----BEGIN PUBLIC KEY-----\n" + "A".repeat(64) + "\nAAAA\n-----END PUBLIC KEY-----\n");
+  }
 }

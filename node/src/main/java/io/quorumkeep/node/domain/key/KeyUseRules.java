@@ -27,7 +27,7 @@ public final class KeyUseRules {
       new Rejection(RejectionReason.KEY_VERSION_NOT_FOUND, "the key has no such version");
   private static final Rejection NOT_EXPORTABLE =
       new Rejection(RejectionReason.KEY_NOT_EXPORTABLE, "the key is not exportable");
-  private static final Rejection USAGE_FORBIDS =
+  public static final Rejection USAGE_FORBIDS =
       new Rejection(
           RejectionReason.KEY_USAGE_FORBIDS, "the key's usages do not allow this operation");
   private static final Rejection TO_BE_DESTROYED =

@@ -10,10 +10,10 @@ import io.quorumkeep.node.crypto.bc.RecoveryCertificates;
 import io.quorumkeep.node.keys.seal.ShamirSeal;
 import io.quorumkeep.node.keys.seal.UnsealKey;
 import io.quorumkeep.node.server.setup.RootOfTrust;
+import io.quorumkeep.text.PemBlock;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -21,7 +21,6 @@ import java.nio.file.StandardOpenOption;
 import java.security.cert.X509Certificate;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Base64;
 import java.util.List;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -34,8 +33,6 @@ import org.jspecify.annotations.Nullable;
 record UnsealKeyGenerator(int threshold, int shares, @Nullable ShamirSeal old) {
   static final String POSSIBLE =
       "--shares must be 2 to 255, and --threshold 2 to the number of shares";
-
-  private static final int LINE = 64;
 
   UnsealKeyGenerator(int threshold, int shares) {
     this(threshold, shares, null);
@@ -133,11 +130,8 @@ record UnsealKeyGenerator(int threshold, int shares, @Nullable ShamirSeal old) {
     try (SecretBytes share = SecretBytes.takeOwnership(text.clone())) {
       sealed = new CmsEscrowSealer(List.of(owner)).seal(share);
     }
-    String lines =
-        Base64.getMimeEncoder(LINE, "\n".getBytes(StandardCharsets.US_ASCII))
-            .encodeToString(sealed);
     try {
-      Files.writeString(file, "-----BEGIN CMS-----\n" + lines + "\n-----END CMS-----\n");
+      Files.writeString(file, PemBlock.encode("CMS", sealed));
       Fsync.forceWithName(file);
     } catch (IOException e) {
       throw new UncheckedIOException("cannot write " + file, e);

@@ -8,6 +8,7 @@ import com.google.protobuf.FieldMask;
 import io.quorumkeep.client.admin.QuorumkeepAdmin;
 import io.quorumkeep.client.admin.Times;
 import io.quorumkeep.common.Hashing;
+import io.quorumkeep.text.PemBlock;
 import io.quorumkeep.v1.CancelDestructionRequest;
 import io.quorumkeep.v1.CreateKeyRequest;
 import io.quorumkeep.v1.CryptoServiceGrpc;
@@ -26,7 +27,6 @@ import java.security.spec.MGF1ParameterSpec;
 import java.security.spec.X509EncodedKeySpec;
 import java.time.Duration;
 import java.util.Arrays;
-import java.util.Base64;
 import java.util.HexFormat;
 import java.util.Objects;
 import java.util.Optional;
@@ -125,9 +125,7 @@ final class ImportKey {
 
   /** Opens it, and returns its public key as PEM. */
   String pem() {
-    return "-----BEGIN PUBLIC KEY-----\n"
-        + Base64.getMimeEncoder(64, new byte[] {'\n'}).encodeToString(open().toByteArray())
-        + "\n-----END PUBLIC KEY-----\n";
+    return PemBlock.ofPublicKey(open().toByteArray());
   }
 
   /** Schedules its destruction, unless a later run needs its labels. Returns whether it did. */

@@ -8,34 +8,17 @@ import io.quorumkeep.node.domain.RequestId;
 import io.quorumkeep.node.runtime.time.TimeSource;
 import io.quorumkeep.node.transport.http.HttpApiResponse;
 import io.quorumkeep.node.transport.http.HttpCall;
-import io.quorumkeep.node.transport.http.ProtocolAdapter;
 import java.util.Locale;
 import java.util.concurrent.CompletableFuture;
 
 /** Serves the clients of AWS KMS. */
-public final class AwsKmsAdapter implements ProtocolAdapter {
-  static final String REQUEST_ID = "x-amzn-RequestId";
+public final class AwsKmsAdapter extends AwsAdapter {
   private static final String TARGET = "X-Amz-Target";
 
   private final KmsActions actions = new KmsActions();
-  private final Authenticator authentication;
-  private final TimeSource time;
-  private final String account;
 
   public AwsKmsAdapter(Authenticator authentication, TimeSource time, String account) {
-    this.authentication = authentication;
-    this.time = time;
-    this.account = account;
-  }
-
-  @Override
-  public String name() {
-    return "aws";
-  }
-
-  @Override
-  public String requestIdHeader() {
-    return REQUEST_ID;
+    super(authentication, time, account);
   }
 
   @Override
@@ -50,9 +33,8 @@ public final class AwsKmsAdapter implements ProtocolAdapter {
     if (KmsCall.isUuid(invocation)) {
       call.useRequestId(RequestId.parse(invocation));
     }
-    SigV4Request signed = SigV4Request.of(call, "kms", time.now());
-    return authentication
-        .ofSignature(signed.accessKeyId(), signed::isMadeWith, call.caller())
+    SigV4Request signed = signature(call, "kms");
+    return signer(call, signed)
         .thenCompose(
             who ->
                 actions.answer(

@@ -6,7 +6,6 @@ import io.quorumkeep.node.api.auth.Authenticator;
 import io.quorumkeep.node.runtime.time.TimeSource;
 import io.quorumkeep.node.transport.http.HttpApiResponse;
 import io.quorumkeep.node.transport.http.HttpCall;
-import io.quorumkeep.node.transport.http.ProtocolAdapter;
 import io.quorumkeep.v1.GetCallerRequest;
 import io.quorumkeep.v1.GetCallerResponse;
 import java.nio.charset.StandardCharsets;
@@ -16,31 +15,15 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 
 /** Serves GetCallerIdentity of AWS STS, which tools such as Terraform call before anything else. */
-public final class AwsStsAdapter implements ProtocolAdapter {
+public final class AwsStsAdapter extends AwsAdapter {
   private static final String SERVICE = "sts";
   private static final String ACTION = "Action=GetCallerIdentity";
   private static final String VERSION = "Version=2011-06-15";
   private static final List<byte[]> BODIES =
       List.of(bytes(ACTION + "&" + VERSION), bytes(VERSION + "&" + ACTION));
 
-  private final Authenticator authentication;
-  private final TimeSource time;
-  private final String account;
-
   public AwsStsAdapter(Authenticator authentication, TimeSource time, String account) {
-    this.authentication = authentication;
-    this.time = time;
-    this.account = account;
-  }
-
-  @Override
-  public String name() {
-    return "aws";
-  }
-
-  @Override
-  public String requestIdHeader() {
-    return AwsKmsAdapter.REQUEST_ID;
+    super(authentication, time, account);
   }
 
   @Override
@@ -50,13 +33,12 @@ public final class AwsStsAdapter implements ProtocolAdapter {
 
   @Override
   public CompletableFuture<HttpApiResponse> answer(HttpCall call) {
-    SigV4Request signed = SigV4Request.of(call, SERVICE, time.now());
+    SigV4Request signed = signature(call, SERVICE);
     if (BODIES.stream().noneMatch(body -> Arrays.equals(body, call.body()))) {
       throw AwsError.UNSUPPORTED_OPERATION.because(
           "of STS, only GetCallerIdentity is supported; use the credential itself");
     }
-    return authentication
-        .ofSignature(signed.accessKeyId(), signed::isMadeWith, call.caller())
+    return signer(call, signed)
         .thenCompose(who -> call.ask(who, GetCallerRequest.getDefaultInstance(), this::identity));
   }
 

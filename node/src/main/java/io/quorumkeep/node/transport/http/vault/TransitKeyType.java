@@ -3,6 +3,7 @@ package io.quorumkeep.node.transport.http.vault;
 
 import com.google.protobuf.ByteString;
 import io.quorumkeep.http.JsonValue;
+import io.quorumkeep.text.PemBlock;
 import io.quorumkeep.v1.KeyAlgorithm;
 import io.quorumkeep.v1.KeyUsage;
 import java.util.Base64;
@@ -84,8 +85,7 @@ record TransitKeyType(String name, KeyAlgorithm algorithm, Family family, int by
       return Base64.getEncoder()
           .encodeToString(der.substring(der.size() - ED25519_BYTES).toByteArray());
     }
-    String lines = Base64.getMimeEncoder(64, new byte[] {'\n'}).encodeToString(der.toByteArray());
-    return "-----BEGIN PUBLIC KEY-----\n" + lines + "\n-----END PUBLIC KEY-----\n";
+    return PemBlock.ofPublicKey(der.toByteArray());
   }
 
   boolean isPair() {

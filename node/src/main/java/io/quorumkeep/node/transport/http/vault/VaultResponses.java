@@ -12,6 +12,7 @@ import io.quorumkeep.http.HttpRefusal;
 import io.quorumkeep.http.JsonOutput;
 import io.quorumkeep.node.api.ApiException;
 import io.quorumkeep.node.domain.RequestId;
+import io.quorumkeep.node.domain.key.KeyUseRules;
 import io.quorumkeep.node.transport.http.HttpApiResponse;
 import io.quorumkeep.node.transport.http.HttpErrors;
 import java.util.Arrays;
@@ -151,7 +152,7 @@ final class VaultResponses {
       case "KEY_NOT_EXPORTABLE" ->
           "private key material is not exportable: set exportable in the key's config first";
       case "KEY_USAGE_FORBIDS" ->
-          !refusal.status().getMessage().contains("usages")
+          !refusal.status().getMessage().contains(KeyUseRules.USAGE_FORBIDS.detail())
               ? refusal.status().getMessage()
               : refusal.status().getMessage()
                   + "; a key has one purpose, so use another key, such as one from \"quorumkeep key"

@@ -234,6 +234,8 @@ class TransitKeysTest {
           .isEqualTo(publicKey.readObject());
     }
     assertThat(admin.read("t/export/encryption-key/" + type).code()).isEqualTo(400);
+    assertThat(admin.write("t/encrypt/" + type, "{'plaintext':'aGk='}").error())
+        .contains("a key has one purpose");
   }
 
   @Test
