@@ -37,7 +37,8 @@ record FieldCodec(Writer writer, Reader reader) {
           (value, out) -> out.varint(((Duration) value).toMillis()),
           in -> Duration.ofMillis(in.readInt64()));
   private static final FieldCodec TIME =
-      new FieldCodec((value, out) -> writeTime((Instant) value, out), in -> time(in.readInt64()));
+      new FieldCodec(
+          (value, out) -> out.varint(millis((Instant) value)), in -> time(in.readInt64()));
 
   @FunctionalInterface
   interface Writer {
@@ -124,11 +125,11 @@ record FieldCodec(Writer writer, Reader reader) {
     out.bytes(bytes);
   }
 
-  private static void writeTime(Instant time, ProtobufWriter out) {
-    out.varint(time.equals(Instant.MAX) ? Long.MAX_VALUE : time.toEpochMilli());
+  static long millis(Instant time) {
+    return time.equals(Instant.MAX) ? Long.MAX_VALUE : time.toEpochMilli();
   }
 
-  private static Instant time(long milliseconds) {
+  static Instant time(long milliseconds) {
     return milliseconds == Long.MAX_VALUE ? Instant.MAX : Instant.ofEpochMilli(milliseconds);
   }
 }

@@ -35,6 +35,7 @@ final class MessageCodec {
   private final Function<Object[], Object> make;
   private final List<Part> parts = new ArrayList<>();
   private final @Nullable Field[] fields;
+  private FieldCodec.@Nullable Writer byHand;
 
   /**
    * A part of a value: of a record, a component.
@@ -79,6 +80,7 @@ final class MessageCodec {
       RecordReflection record = RecordReflection.of(type);
       form = new MessageCodec(message, record::apart, record::make);
       record.components().forEach(form::add);
+      form.byHand = KeyRowWriter.of(type);
     } else {
       form = new MessageCodec(message, value -> new Object[] {value}, contents -> contents[0]);
       form.addOneOf(type, false);
@@ -179,7 +181,7 @@ final class MessageCodec {
   FieldCodec inside() {
     return new FieldCodec(
         (value, out) -> {
-          int start = out.size();
+          int start = out.beginLength();
           write(value, out);
           out.end(start);
         },
@@ -195,6 +197,15 @@ final class MessageCodec {
   }
 
   void write(Object value, ProtobufWriter out) {
+    if (byHand == null) {
+      writeParts(value, out);
+    } else {
+      byHand.write(value, out);
+    }
+  }
+
+  /** Writes a value by reflection. */
+  void writeParts(Object value, ProtobufWriter out) {
     Object[] contents = apart.apply(value);
     for (int i = 0; i < contents.length; i++) {
       Object content = contents[i];

@@ -5,7 +5,11 @@ import com.google.protobuf.ByteString;
 import com.google.protobuf.CodedOutputStream;
 import com.google.protobuf.UnsafeByteOperations;
 import com.google.protobuf.WireFormat;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.Arrays;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Writes protobuf's wire format. Unlike {@link CodedOutputStream} it need not know how long a
@@ -14,7 +18,7 @@ import java.util.Arrays;
 final class ProtobufWriter {
   private static final int LONGEST_VARINT = 10;
 
-  private byte[] bytes = new byte[128];
+  private byte[] bytes = new byte[256];
   private int size;
 
   int size() {
@@ -58,15 +62,60 @@ final class ProtobufWriter {
     size += more.length;
   }
 
+  /** Writes a field that holds at least one byte. */
+  void bytes(int fieldNumber, byte[] content) {
+    tag(fieldNumber);
+    varint(content.length);
+    bytes(content);
+  }
+
   void bytes(ByteString more) {
     reserve(more.size());
     more.copyTo(bytes, size);
     size += more.size();
   }
 
+  /** Writes a field unless it is zero, as do the other methods for fields that are not optional. */
+  void int64(int fieldNumber, long value) {
+    if (value != 0) {
+      varintField(fieldNumber, value);
+    }
+  }
+
+  void bool(int fieldNumber, boolean value) {
+    int64(fieldNumber, value ? 1 : 0);
+  }
+
+  void time(int fieldNumber, Instant time) {
+    int64(fieldNumber, FieldCodec.millis(time));
+  }
+
+  void optionalTime(int fieldNumber, @Nullable Instant time) {
+    if (time != null) {
+      varintField(fieldNumber, FieldCodec.millis(time));
+    }
+  }
+
+  void optionalPeriod(int fieldNumber, @Nullable Duration period) {
+    if (period != null) {
+      varintField(fieldNumber, period.toMillis());
+    }
+  }
+
+  void string(int fieldNumber, String text) {
+    if (!text.isEmpty()) {
+      bytes(fieldNumber, text.getBytes(StandardCharsets.UTF_8));
+    }
+  }
+
+  private void varintField(int fieldNumber, long value) {
+    varint(fieldNumber << 3 | WireFormat.WIRETYPE_VARINT);
+    varint(value);
+  }
+
   /** Writes a field that holds an encoded message. */
   void message(int fieldNumber, ByteString message) {
-    begin(fieldNumber);
+    tag(fieldNumber);
     varint(message.size());
     bytes(message);
   }
@@ -77,19 +126,42 @@ final class ProtobufWriter {
    * @return what {@link #end} is to be given after that
    */
   int begin(int fieldNumber) {
+    tag(fieldNumber);
+    return beginLength();
+  }
+
+  private void tag(int fieldNumber) {
     varint(fieldNumber << 3 | WireFormat.WIRETYPE_LENGTH_DELIMITED);
-    return size;
+  }
+
+  /** As {@link #begin}, after the tag. Leaves one byte for the length, which is mostly enough. */
+  int beginLength() {
+    reserve(1);
+    return ++size;
   }
 
   /** Puts the length of all that was written since {@code start} before it. */
   void end(int start) {
     int length = size - start;
-    int shift = CodedOutputStream.computeUInt32SizeNoTag(length);
+    int shift = CodedOutputStream.computeUInt32SizeNoTag(length) - 1;
+    if (shift == 0) {
+      bytes[start - 1] = (byte) length;
+      return;
+    }
     reserve(shift);
     System.arraycopy(bytes, start, bytes, start + shift, length);
-    size = start;
+    size = start - 1;
     varint(length);
     size += length;
+  }
+
+  /** As {@link #end}, but takes an empty field back. Its number must be at most 15. */
+  void endUnlessEmpty(int start) {
+    if (size == start) {
+      size -= 2;
+    } else {
+      end(start);
+    }
   }
 
   /** Whether nothing but zeros was written since {@code start}. */

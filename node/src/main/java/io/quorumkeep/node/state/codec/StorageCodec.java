@@ -18,6 +18,7 @@ import io.quorumkeep.node.domain.erasure.ErasureState;
 import io.quorumkeep.node.domain.feature.Features;
 import io.quorumkeep.node.domain.governance.NamespacePolicy;
 import io.quorumkeep.node.domain.governance.Proposal;
+import io.quorumkeep.node.domain.key.Archive;
 import io.quorumkeep.node.domain.key.Key;
 import io.quorumkeep.node.domain.key.KeyVersion;
 import io.quorumkeep.node.domain.key.NamespaceSettings;
@@ -30,6 +31,8 @@ import io.quorumkeep.node.domain.policy.DailyUses;
 import io.quorumkeep.node.domain.policy.Grant;
 import io.quorumkeep.node.domain.policy.Role;
 import java.io.IOException;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The codecs for everything that is stored: each is the message of the same name in {@code
@@ -49,8 +52,9 @@ public final class StorageCodec<T> {
   public static final StorageCodec<Features> FEATURES = new StorageCodec<>(Features.class);
   public static final StorageCodec<Grant> GRANT = new StorageCodec<>(Grant.class);
   public static final StorageCodec<Role> ROLE = new StorageCodec<>(Role.class);
-  public static final StorageCodec<Key> KEY = new StorageCodec<>(Key.class);
-  public static final StorageCodec<KeyVersion> VERSION = new StorageCodec<>(KeyVersion.class);
+  public static final StorageCodec<Key> KEY = new StorageCodec<>(Key.class, KeyRowReader::key);
+  public static final StorageCodec<KeyVersion> VERSION =
+      new StorageCodec<>(KeyVersion.class, KeyRowReader::version);
   public static final StorageCodec<NamespacePolicy> NAMESPACE_POLICY =
       new StorageCodec<>(NamespacePolicy.class);
   public static final StorageCodec<OffsiteState> OFFSITE = new StorageCodec<>(OffsiteState.class);
@@ -67,12 +71,22 @@ public final class StorageCodec<T> {
   public static final StorageCodec<AuditTree> TREE = new StorageCodec<>(AuditTree.class);
   public static final StorageCodec<KeptCheckpoint> CHECKPOINT =
       new StorageCodec<>(KeptCheckpoint.class);
-  public static final StorageCodec<Usage> USAGE = new StorageCodec<>(Usage.class);
+  public static final StorageCodec<Usage> USAGE =
+      new StorageCodec<>(Usage.class, KeyRowReader::usage);
+
+  /** Not a row, but a part of one. */
+  static final StorageCodec<Archive> ARCHIVE = new StorageCodec<>(Archive.class);
 
   private final Class<T> type;
   private final MessageCodec codec;
+  private final @Nullable Function<OrderedReader, T> byHand;
 
   StorageCodec(Class<T> type) {
+    this(type, null);
+  }
+
+  private StorageCodec(Class<T> type, @Nullable Function<OrderedReader, T> byHand) {
+    this.byHand = byHand;
     this.type = type;
     this.codec =
         MessageCodec.of(type, LogProto.getDescriptor().findMessageTypeByName(type.getSimpleName()));
@@ -94,7 +108,15 @@ public final class StorageCodec<T> {
    * @throws CorruptLogException if the bytes are damaged, or of a later version than this code
    */
   public T decode(byte[] bytes) {
-    return read(CodedInputStream.newInstance(bytes));
+    if (byHand == null) {
+      return read(CodedInputStream.newInstance(bytes));
+    }
+    try {
+      return byHand.apply(new OrderedReader(bytes));
+    } catch (RuntimeException unusual) {
+      // Reflection reads fields in any order, and reports what is wrong with a damaged row.
+      return read(CodedInputStream.newInstance(bytes));
+    }
   }
 
   /** Reads a value, as {@link #decode(byte[])} does. */
