@@ -9,8 +9,10 @@ import io.quorumkeep.node.state.store.RowReader;
 import io.quorumkeep.node.state.store.StateReader;
 import io.quorumkeep.node.state.store.Table;
 import io.quorumkeep.raft.ReplicaFaultException;
-import java.math.BigInteger;
-import java.nio.ByteBuffer;
+import java.lang.invoke.MethodHandles;
+import java.lang.invoke.VarHandle;
+import java.nio.ByteOrder;
+import java.security.DigestException;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.Arrays;
@@ -29,28 +31,39 @@ public final class RowDigest {
   public static final int STORED_SINCE = 11;
 
   private static final int BYTES = 256;
-  private static final BigInteger MASK =
-      BigInteger.ONE.shiftLeft(BYTES * Byte.SIZE).subtract(BigInteger.ONE);
+  private static final int BLOCK_BYTES = 64;
+  private static final VarHandle INTS =
+      MethodHandles.byteArrayViewVarHandle(int[].class, ByteOrder.BIG_ENDIAN);
 
   private final MessageDigest sha512 = newSha512();
-
-  /** Reduced only when it is encoded. */
-  private BigInteger sum = BigInteger.ZERO;
+  private final byte[] sum = new byte[BYTES];
+  private final byte[] hash = new byte[BYTES];
+  private final byte[] header = new byte[1 + Integer.BYTES];
 
   /** Adds a row, if the digest covers it. */
   public void add(Table table, byte[] key, byte[] value) {
     if (CoveredRows.includes(table, key)) {
-      sum = sum.add(hash(table, key, value));
+      add(1, hash(table, key, value));
     }
   }
 
   void add(RowDigest other) {
-    sum = sum.add(other.sum);
+    add(1, other.sum);
   }
 
   /** Removes a covered row. */
   void remove(Table table, byte[] key, byte[] value) {
-    sum = sum.subtract(hash(table, key, value));
+    add(-1, hash(table, key, value));
+  }
+
+  private void add(long sign, byte[] number) {
+    long carry = 0;
+    for (int at = BYTES - Integer.BYTES; at >= 0; at -= Integer.BYTES) {
+      carry += Integer.toUnsignedLong((int) INTS.get(sum, at));
+      carry += sign * Integer.toUnsignedLong((int) INTS.get(number, at));
+      INTS.set(sum, at, (int) carry);
+      carry >>= Integer.SIZE;
+    }
   }
 
   /** The short form, which nodes compare. */
@@ -112,24 +125,30 @@ public final class RowDigest {
   }
 
   private byte[] encode() {
-    // The extra bit keeps leading zeros, in a byte of its own.
-    byte[] padded = sum.and(MASK).setBit(BYTES * Byte.SIZE).toByteArray();
-    return Arrays.copyOfRange(padded, 1, padded.length);
+    return sum.clone();
   }
 
-  /** Hashes the row once, and expands the result. No table has the number 0. */
-  private BigInteger hash(Table table, byte[] key, byte[] value) {
-    sha512.update((byte) table.number());
-    sha512.update(ByteBuffer.allocate(Integer.BYTES).putInt(key.length).array());
+  /**
+   * Hashes the row once, and expands the result. No table has the number 0. The next call
+   * overwrites the result.
+   */
+  private byte[] hash(Table table, byte[] key, byte[] value) {
+    header[0] = (byte) table.number();
+    INTS.set(header, 1, key.length);
+    sha512.update(header);
     sha512.update(key);
-    byte[] block = sha512.digest(value);
-    ByteBuffer wide = ByteBuffer.allocate(BYTES).put(block);
-    while (wide.hasRemaining()) {
-      sha512.update((byte) 0);
-      block = sha512.digest(block);
-      wide.put(block);
+    sha512.update(value);
+    try {
+      sha512.digest(hash, 0, BLOCK_BYTES);
+      for (int at = BLOCK_BYTES; at < BYTES; at += BLOCK_BYTES) {
+        sha512.update((byte) 0);
+        sha512.update(hash, at - BLOCK_BYTES, BLOCK_BYTES);
+        sha512.digest(hash, at, BLOCK_BYTES);
+      }
+    } catch (DigestException e) {
+      throw new IllegalStateException("SHA-512 has " + BLOCK_BYTES + " bytes", e);
     }
-    return new BigInteger(1, wide.array());
+    return hash;
   }
 
   private static MessageDigest newSha512() {

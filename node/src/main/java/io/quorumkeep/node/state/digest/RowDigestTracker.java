@@ -5,8 +5,8 @@ import io.quorumkeep.node.domain.Digest;
 import io.quorumkeep.node.state.store.KeyValueStore;
 import io.quorumkeep.node.state.store.RowReader;
 import io.quorumkeep.node.state.store.Table;
-import java.nio.ByteBuffer;
 import java.time.Duration;
+import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.concurrent.CancellationException;
@@ -136,15 +136,35 @@ public final class RowDigestTracker {
     fingerprint = digest.fingerprint();
   }
 
-  private record RowId(Table table, ByteBuffer key) {}
+  @SuppressWarnings("ArrayRecordComponent") // compared by content
+  private record RowId(Table table, byte[] key) implements Comparable<RowId> {
+    @Override
+    public boolean equals(Object other) {
+      return other instanceof RowId that && compareTo(that) == 0;
+    }
+
+    @Override
+    public int hashCode() {
+      return 31 * Arrays.hashCode(key) + table.number();
+    }
+
+    /** Keeps a map fast if callers choose names with the same hash. */
+    @Override
+    public int compareTo(RowId other) {
+      return table == other.table ? Arrays.compare(key, other.key) : table.compareTo(other.table);
+    }
+  }
+
+  /** The last value of a row in a batch, or null if it is deleted. */
+  @SuppressWarnings("ArrayRecordComponent") // never compared
+  private record Change(byte @Nullable [] value, boolean isInsert) {}
 
   /** An entry that only uses keys writes no covered row, so it reads and hashes nothing here. */
   private final class TrackedBatch implements KeyValueStore.Batch {
     private final KeyValueStore.Batch batch;
     private final boolean storesDigest;
 
-    /** The last value of each covered row in this batch; null if it is deleted. */
-    private final Map<RowId, byte @Nullable []> changes = new LinkedHashMap<>();
+    private final Map<RowId, Change> changes = new LinkedHashMap<>();
 
     TrackedBatch(KeyValueStore.Batch batch, boolean storesDigest) {
       this.batch = batch;
@@ -154,13 +174,19 @@ public final class RowDigestTracker {
     @Override
     public void put(Table table, byte[] key, byte[] value) {
       batch.put(table, key, value);
-      track(table, key, value);
+      track(table, key, value, /* isInsert= */ false);
+    }
+
+    @Override
+    public void insert(Table table, byte[] key, byte[] value) {
+      batch.insert(table, key, value);
+      track(table, key, value, /* isInsert= */ true);
     }
 
     @Override
     public void delete(Table table, byte[] key) {
       batch.delete(table, key);
-      track(table, key, null);
+      track(table, key, null, /* isInsert= */ false);
     }
 
     @Override
@@ -189,17 +215,17 @@ public final class RowDigestTracker {
       batch.close();
     }
 
-    private void track(Table table, byte[] key, byte @Nullable [] value) {
+    private void track(Table table, byte[] key, byte @Nullable [] value, boolean isInsert) {
       if (CoveredRows.includes(table, key)) {
-        changes.put(new RowId(table, ByteBuffer.wrap(key)), value);
+        changes.put(new RowId(table, key), new Change(value, isInsert));
       }
     }
 
     /** Subtracts what the store really holds, so overwriting a changed row does not hide it. */
-    @SuppressWarnings("ByteBufferBackingArray") // wraps the whole key
-    private void update(RowId row, byte @Nullable [] value) {
-      byte[] key = row.key().array();
-      byte[] old = store.get(row.table(), key);
+    private void update(RowId row, Change change) {
+      byte[] key = row.key();
+      byte[] value = change.value();
+      byte[] old = change.isInsert() ? null : store.get(row.table(), key);
       if (old != null) {
         digest.remove(row.table(), key, old);
       }

@@ -93,6 +93,11 @@ public interface KeyValueStore extends RowReader, AutoCloseable {
   interface Batch extends AutoCloseable {
     void put(Table table, byte[] key, byte[] value);
 
+    /** As {@link #put}, if the caller knows that the store has no such row. */
+    default void insert(Table table, byte[] key, byte[] value) {
+      put(table, key, value);
+    }
+
     void delete(Table table, byte[] key);
 
     /** Deletes all rows before a key, at the cost of one. */

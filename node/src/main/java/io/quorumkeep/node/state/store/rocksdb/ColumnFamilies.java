@@ -72,21 +72,22 @@ final class ColumnFamilies {
   private ColumnFamilyOptions optionsOf(Table table) {
     return switch (table) {
       case REQUESTS -> absentKeyFamily();
-      case KEYS, VERSIONS, USAGE, GRANTS, NAMESPACES, PROPOSALS, IMAGES -> pointFamily();
+      case KEYS, USAGE -> filteringMemtable(pointFamily());
+      case VERSIONS, GRANTS, NAMESPACES, PROPOSALS, IMAGES -> pointFamily();
       case CLUSTER, REQUEST_EXPIRY, DUE, KEY_HISTORY, ERASURE, CERTIFICATES, BATCHES, FEATURES ->
           scannedFamily(SMALL_BLOCK_BYTES);
       case EVENTS, AUDIT -> scannedFamily(LARGE_BLOCK_BYTES);
     };
   }
 
-  /**
-   * Rows that are mostly looked up in vain, once for each use of a key: the filter of the memtable
-   * spares walking its skip list, those of the files spare reading them. Keys and values are random
-   * bytes, so compressing them would only cost time.
-   */
+  /** Keys and values are mostly random bytes, so compressing them would only cost time. */
   private ColumnFamilyOptions absentKeyFamily() {
-    return pointFamily()
-        .setCompressionType(CompressionType.NO_COMPRESSION)
+    return filteringMemtable(pointFamily()).setCompressionType(CompressionType.NO_COMPRESSION);
+  }
+
+  /** For a table in which many lookups find nothing: the filter spares walking the skip list. */
+  private static ColumnFamilyOptions filteringMemtable(ColumnFamilyOptions family) {
+    return family
         .setMemtablePrefixBloomSizeRatio(MEMTABLE_FILTER_SHARE)
         .setMemtableWholeKeyFiltering(true);
   }

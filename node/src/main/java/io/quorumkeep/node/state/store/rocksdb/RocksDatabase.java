@@ -50,6 +50,7 @@ final class RocksDatabase implements AutoCloseable {
   private final Path directory;
   private final RocksDB db;
   private final ColumnFamilyHandle[] families;
+  private final int[] familyIds;
   private final List<ColumnFamilyHandle> allFamilies;
   private final ReadOptions readOptions;
   private final WriteOptions writeOptions;
@@ -118,6 +119,8 @@ final class RocksDatabase implements AutoCloseable {
                 : RocksDB.open(options, directory.toString(), descriptors, allFamilies));
     allFamilies.forEach(natives::own);
     families = byNumber(allFamilies);
+    familyIds =
+        Arrays.stream(families).mapToInt(each -> each == null ? -1 : each.getID()).toArray();
   }
 
   /** Handles by the number of their table; {@code all} has them in order after RocksDB's own. */
@@ -226,6 +229,10 @@ final class RocksDatabase implements AutoCloseable {
 
   ColumnFamilyHandle family(Table table) {
     return families[table.number()];
+  }
+
+  int familyId(Table table) {
+    return familyIds[table.number()];
   }
 
   List<ColumnFamilyHandle> allFamilies() {

@@ -32,7 +32,7 @@ public final class RocksKeyValueStore implements KeyValueStore {
   private final StoreDirectory directory;
   private final RocksTuning tuning;
   private final FailureLatch failures;
-  private final WriteBatch changes = new WriteBatch(BATCH_RESERVED_BYTES);
+  private final byte[] changes = new byte[BATCH_RESERVED_BYTES];
   private final Object writing = new Object();
 
   /** Held by who changes which files there are; taken before {@link #writing}. */
@@ -198,7 +198,7 @@ public final class RocksKeyValueStore implements KeyValueStore {
       requireNoBatch();
       requireOpen();
       failures.check();
-      changes.clear();
+
       RocksBatch batch = new RocksBatch(this, current, changes);
       open = batch;
       return batch;
@@ -353,7 +353,7 @@ public final class RocksKeyValueStore implements KeyValueStore {
       throw failures.fail(RocksFailures.during("flush " + current.directory(), e));
     } finally {
       current.close();
-      changes.close();
+
       directory.close();
     }
   }
