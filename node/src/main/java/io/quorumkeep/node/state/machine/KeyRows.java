@@ -33,7 +33,8 @@ final class KeyRows {
   private final Instant now;
   private final Map<KeyName, Key> keys = new LinkedHashMap<>();
   private final Map<VersionId, KeyVersion> versions = new LinkedHashMap<>();
-  private final Set<VersionId> newVersions = new LinkedHashSet<>();
+  private final Set<KeyName> newKeys = new LinkedHashSet<>();
+
   private final DeadlineRows deadlines = new DeadlineRows();
   private final EscrowRows images = new EscrowRows();
 
@@ -63,6 +64,9 @@ final class KeyRows {
     Key key = KeyEvolution.evolve(before, versionBefore, event);
     state.put(key);
     keys.put(key.name(), key);
+    if (before == null) {
+      newKeys.add(key.name());
+    }
     deadlines.changed(KeyDeadline.of(before), KeyDeadline.of(key));
     state.put(state.erasure().counting(before, key));
     if (event.version() > 0) {
@@ -95,9 +99,7 @@ final class KeyRows {
     state.put(
         state.erasure().counting(before == null ? null : before.material(), version.material()));
     versions.put(id, version);
-    if (before == null) {
-      newVersions.add(id);
-    }
+
     deadlines.changed(KeyDeadline.of(id.key(), before), KeyDeadline.of(id.key(), version));
     return version;
   }
@@ -132,23 +134,26 @@ final class KeyRows {
     versions.put(id, version);
   }
 
-  /** Whoever makes a key or a version will soon use it, so that these rows are kept in memory. */
   void write(CachedRows.Batch batch) {
-    keys.forEach(
-        (name, key) -> {
-          boolean isNew = newVersions.contains(new VersionId(name, 1));
-          batch.put(Table.KEYS, RowKeys.key(name), StorageCodec.KEY.encode(key), isNew);
-        });
+    for (Key key : keys.values()) {
+      byte[] row = RowKeys.key(key.name());
+      byte[] value = StorageCodec.KEY.encode(key);
+      int number = key.currentVersion();
+      KeyVersion first =
+          newKeys.contains(key.name()) ? versions.remove(new VersionId(key.name(), number)) : null;
+      if (first == null) {
+        batch.put(Table.KEYS, row, value);
+      } else {
+        batch.insertKey(row, value, number, StorageCodec.VERSION.encode(first));
+      }
+    }
     versions.forEach(
-        (id, version) -> {
-          byte[] row = RowKeys.version(id.key(), id.version());
-          boolean isNew = newVersions.contains(id);
-          batch.put(Table.VERSIONS, row, StorageCodec.VERSION.encode(version), isNew);
-          if (isNew) {
-            batch.expect(Table.USAGE, row);
-          }
-        });
-    deadlines.write(batch);
+        (id, version) ->
+            batch.put(
+                Table.VERSIONS,
+                RowKeys.version(id.key(), id.version()),
+                StorageCodec.VERSION.encode(version)));
+    deadlines.write(batch, newKeys);
     images.write(batch);
   }
 }

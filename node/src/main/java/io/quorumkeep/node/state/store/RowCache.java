@@ -27,7 +27,7 @@ final class RowCache {
   private static final int MAX_CHUNK_BYTES = 4 << 20;
   private static final int CHUNKS = 16;
 
-  /** Of one row with its key, header and padding; some twice as much is what rows of keys take. */
+  /** Of the smallest rows, with key, header and padding. */
   private static final int BYTES_PER_SLOT = 64;
 
   /** A row that is asked for in the oldest part of the ring, so much of it, is written again. */
@@ -140,7 +140,7 @@ final class RowCache {
     }
   }
 
-  private boolean fits(byte[] key, byte[] value) {
+  boolean fits(byte[] key, byte[] value) {
     return key.length <= MAX_KEY_BYTES
         && value.length <= MAX_VALUE_BYTES
         && size(key, value) <= chunkBytes;

@@ -140,9 +140,19 @@ public final class RowKeys {
 
   /** {@code namespace 0 key 0 u32 version}. */
   public static byte[] version(KeyName name, int version) {
-    byte[] text =
-        (name.namespace() + '\0' + name.key() + '\0').getBytes(StandardCharsets.ISO_8859_1);
-    return ByteBuffer.allocate(text.length + 4).put(text).putInt(version).array();
+    return version(key(name), version);
+  }
+
+  /** As {@link #version(KeyName, int)}, from the row key of the key. */
+  static byte[] version(byte[] key, int version) {
+    byte[] row = Arrays.copyOf(key, key.length + VERSION_BYTES);
+    ByteBuffer.wrap(row).putInt(key.length + 1, version);
+    return row;
+  }
+
+  /** The number in a key of {@link Table#VERSIONS} or {@link Table#USAGE}. */
+  static int numberOfVersion(byte[] key) {
+    return ByteBuffer.wrap(key).getInt(key.length - Integer.BYTES);
   }
 
   /** The row of {@link Table#KEYS} of the key that a key of {@link Table#VERSIONS} is of. */

@@ -5,10 +5,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import java.util.HashSet;
 import java.util.List;
 import java.util.Random;
-import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -18,6 +16,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 final class CachedRowsTest {
   private static final long SMALL = 64 << 10;
   private static final int STEPS = 50_000;
+  private static final int ROWS_OF_A_KEY = 3;
   private static final int ROWS = 3_000;
   private static final int LARGEST_VALUE = 400;
   private static final int HUGE_VALUE = 20_000;
@@ -57,52 +56,65 @@ final class CachedRowsTest {
   @MethodSource("io.quorumkeep.node.Seeds#all")
   void givenRandomReadsAndWrites_whenMoreThanFits_thenNoRowIsOutOfDate(long seed) {
     Random random = new Random(seed);
-    CachedRows rows = new CachedRows(counted, SMALL);
-    int reads = 0;
+    CachedRows rows = cached(SMALL);
+    int hits = 0;
     for (int step = 0; step < STEPS; step++) {
       if (random.nextInt(3) == 0) {
         write(rows, random);
       } else {
         Table table = TABLES[random.nextInt(TABLES.length)];
-        byte[] key = someKey(random);
-        byte[] another = someKey(random);
+        byte[] key = someKey(table, random);
+        byte[] another = someKey(table, random);
         // Before the row is read by itself, which would keep it.
         assertThat(rows.getAll(table, List.of(another, key)))
             .as("seed %d, step %d", seed, step)
             .containsExactly(store.get(table, another), store.get(table, key));
+        int before = counted.reads;
         assertThat(rows.get(table, key))
             .as("seed %d, step %d", seed, step)
             .isEqualTo(store.get(table, key));
-        reads += 3;
+        hits += counted.reads == before ? 1 : 0;
       }
       if (random.nextInt(STEPS / 4) == 0) {
         rows.clear();
       }
     }
 
-    assertThat(counted.reads).as("seed %d: some rows were found", seed).isLessThan(reads * 9 / 10);
+    assertThat(hits).as("seed %d: some rows were found", seed).isGreaterThan(STEPS / 20);
   }
 
-  /** Rows that are asked for often are many times asked for among others. */
-  private static byte[] someKey(Random random) {
+  private static byte[] someKey(Table table, Random random) {
     int among = random.nextBoolean() ? ROWS / 30 : ROWS;
-    return ("bench\0key-" + random.nextInt(among)).getBytes(UTF_8);
+    byte[] key = key(random.nextInt(among));
+    return table == Table.VERSIONS || table == Table.USAGE
+        ? RowKeys.version(key, 1 + random.nextInt(2))
+        : key;
+  }
+
+  private CachedRows cached(long bytes) {
+    return new CachedRows(counted, bytes, CachedRowsTest::currentVersion);
+  }
+
+  private static int currentVersion(byte[] key) {
+    return 1 + (key[0] & 1);
   }
 
   private void write(CachedRows rows, Random random) {
-    Set<String> written = new HashSet<>();
     try (CachedRows.Batch batch = rows.keepingUp(store.begin())) {
+      byte[] name = someKey(Table.KEYS, random);
+      byte[] first = RowKeys.version(name, 1);
+      if (store.get(Table.KEYS, name) == null
+          && store.get(Table.VERSIONS, first) == null
+          && store.get(Table.USAGE, first) == null) {
+        batch.insertKey(name, someValue(random), 1, someValue(random));
+      }
       for (int i = random.nextInt(4); i >= 0; i--) {
         Table table = TABLES[random.nextInt(TABLES.length)];
-        byte[] key = someKey(random);
-        boolean isFirst = written.add(table + new String(key, UTF_8));
-        boolean isNew = isFirst && store.get(table, key) == null;
+        byte[] key = someKey(table, random);
         if (random.nextInt(10) == 0) {
           batch.delete(table, key);
-        } else if (isNew && random.nextInt(4) == 0) {
-          batch.expect(table, key);
         } else {
-          batch.put(table, key, someValue(random), isNew);
+          batch.put(table, key, someValue(random));
         }
       }
       if (random.nextInt(20) > 0) {
@@ -120,7 +132,7 @@ final class CachedRowsTest {
 
   @Test
   void givenRoom_whenRowsAreReadAgain_thenTheStoreIsNotAsked() {
-    CachedRows rows = new CachedRows(counted, 4 << 20);
+    CachedRows rows = cached(4 << 20);
     put(Table.KEYS, 5_000);
     readAll(rows, 5_000);
     int before = counted.reads;
@@ -133,48 +145,54 @@ final class CachedRowsTest {
 
   @Test
   void givenRowsThatAreAskedForAgainAndAgain_whenOthersPassThrough_thenTheyStay() {
-    CachedRows rows = new CachedRows(counted, SMALL);
+    CachedRows rows = cached(SMALL);
     put(Table.KEYS, 20_000);
     int again = 0;
     for (int i = 100; i < 20_000; i++) {
       rows.get(Table.KEYS, key(i));
       int before = counted.reads;
-      rows.get(Table.KEYS, key(i % 100));
+      rows.get(Table.KEYS, key(i % 30));
       again += counted.reads - before;
     }
 
-    assertThat(again).isLessThan(400);
+    assertThat(again).isLessThan(100 * ROWS_OF_A_KEY);
   }
 
   @Test
-  void givenNewRows_whenReadForTheFirstTime_thenTheStoreIsNotAsked() {
-    CachedRows rows = new CachedRows(counted, SMALL);
+  void givenNewKey_whenUsedAndCounted_thenTheStoreIsNotAsked() {
+    CachedRows rows = cached(SMALL);
+    byte[] version = RowKeys.version(key(1), 7);
     try (CachedRows.Batch batch = rows.keepingUp(store.begin())) {
-      batch.put(Table.VERSIONS, key(1), new byte[] {1}, /* isNew= */ true);
-      batch.expect(Table.USAGE, key(1));
+      batch.insertKey(key(1), new byte[] {1}, 7, new byte[] {2});
+      batch.commit();
+    }
+    assertThat(rows.get(Table.USAGE, version)).isNull();
+    try (CachedRows.Batch batch = rows.keepingUp(store.begin())) {
+      batch.put(Table.USAGE, version, new byte[] {3});
       batch.commit();
     }
 
-    assertThat(rows.get(Table.VERSIONS, key(1))).containsExactly(1);
-    assertThat(rows.get(Table.USAGE, key(1))).isNull();
+    assertThat(rows.get(Table.KEYS, key(1))).containsExactly(1);
+    assertThat(rows.get(Table.VERSIONS, version)).containsExactly(2);
+    assertThat(rows.get(Table.USAGE, version)).containsExactly(3);
     assertThat(counted.reads).isZero();
   }
 
   @Test
   void givenARowThatIsNotKept_whenWrittenAgain_thenItIsStillNotKept() {
-    CachedRows rows = new CachedRows(counted, SMALL);
+    CachedRows rows = cached(SMALL);
     try (KeyValueStore.Batch batch = rows.keepingUp(store.begin())) {
       batch.put(Table.KEYS, key(1), new byte[] {1});
       batch.commit();
     }
 
     assertThat(rows.get(Table.KEYS, key(1))).containsExactly(1);
-    assertThat(counted.reads).isEqualTo(1);
+    assertThat(counted.reads).isEqualTo(ROWS_OF_A_KEY);
   }
 
   @Test
   void givenABatchThatIsDropped_whenRead_thenNothingChanged() {
-    CachedRows rows = new CachedRows(counted, SMALL);
+    CachedRows rows = cached(SMALL);
     put(Table.KEYS, 1);
     readAll(rows, 1);
     try (KeyValueStore.Batch batch = rows.keepingUp(store.begin())) {
