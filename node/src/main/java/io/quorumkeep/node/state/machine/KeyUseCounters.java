@@ -46,14 +46,28 @@ final class KeyUseCounters {
   private final long margin;
 
   /** Counts with uses that their rows lack. Only looked up, never walked through. */
-  private final Map<VersionId, Usage> unsaved = new ConcurrentHashMap<>();
+  private final Map<VersionId, Count> unsaved = new ConcurrentHashMap<>();
 
-  /** The versions in {@link #unsaved} with the first use that their rows lack; the oldest first. */
-  private final Deque<FirstUse> oldest = new ArrayDeque<>();
+  /** The same counts, by the first use that their rows lack; the oldest first. */
+  private final Deque<Count> oldest = new ArrayDeque<>();
 
-  private final List<VersionId> saved = new ArrayList<>();
+  private final List<Count> saved = new ArrayList<>();
 
-  private record FirstUse(VersionId version, long sequence) {}
+  /** The count that was read last: a use first checks its budget, and is then counted. */
+  private @Nullable Count last;
+
+  private static final class Count {
+    final VersionId version;
+    volatile Usage usage;
+
+    /** The audit record of the first use that the row lacks; 0 if it lacks none. */
+    long firstUnsaved;
+
+    Count(VersionId version, Usage usage) {
+      this.version = version;
+      this.usage = usage;
+    }
+  }
 
   /**
    * Reads the recent uses of a store.
@@ -94,16 +108,27 @@ final class KeyUseCounters {
 
   /** The uses of a version up to now, with those of the entry that is being applied. */
   Usage get(VersionId id) {
-    Usage usage = unsaved.get(id);
-    return usage == null ? rows.usage(id.key(), id.version()) : usage;
+    return find(id).usage;
+  }
+
+  private Count find(VersionId id) {
+    Count count = last != null && last.version.equals(id) ? last : unsaved.get(id);
+    if (count == null) {
+      count = new Count(id, rows.usage(id.key(), id.version()));
+    }
+    last = count;
+    return count;
   }
 
   /** Counts a use, whose audit record has {@code sequence}. */
   Usage count(AuditedKeyUse use, Instant now, long sequence) {
-    VersionId id = use.version();
-    Usage usage = get(id).plusOne(now, sequence, use.operations(), use.bytes());
-    if (unsaved.put(id, usage) == null) {
-      oldest.add(new FirstUse(id, sequence));
+    Count count = find(use.version());
+    Usage usage = count.usage.plusOne(now, sequence, use.operations(), use.bytes());
+    count.usage = usage;
+    if (count.firstUnsaved == 0) {
+      count.firstUnsaved = sequence;
+      unsaved.put(count.version, count);
+      oldest.add(count);
     }
     return usage;
   }
@@ -116,20 +141,22 @@ final class KeyUseCounters {
    */
   void write(KeyValueStore.Batch batch, long head, int level) {
     long due = level < LATE_SINCE_LEVEL ? head : head - recent;
-    for (FirstUse first = oldest.peek();
-        first != null && first.sequence() <= due;
-        first = oldest.peek()) {
-      VersionId id = oldest.remove().version();
+    while (!oldest.isEmpty() && oldest.element().firstUnsaved <= due) {
+      Count count = oldest.remove();
+      VersionId id = count.version;
       batch.put(
-          Table.USAGE, RowKeys.version(id.key(), id.version()), StorageCodec.USAGE.encode(get(id)));
-      saved.add(id);
+          Table.USAGE,
+          RowKeys.version(id.key(), id.version()),
+          StorageCodec.USAGE.encode(count.usage));
+      saved.add(count);
     }
   }
 
   /** The entry was committed. */
   void committed() {
     // Whoever does not find a count here any more finds its row in the store.
-    saved.forEach(unsaved::remove);
+    saved.forEach(count -> unsaved.remove(count.version));
+    last = null;
     saved.clear();
   }
 
@@ -138,7 +165,7 @@ final class KeyUseCounters {
    * thread.
    */
   Usage read(KeyName name, int version) {
-    @Nullable Usage usage = unsaved.get(new VersionId(name, version));
-    return usage == null ? new StateReader(store).usage(name, version) : usage;
+    Count count = unsaved.get(new VersionId(name, version));
+    return count == null ? new StateReader(store).usage(name, version) : count.usage;
   }
 }

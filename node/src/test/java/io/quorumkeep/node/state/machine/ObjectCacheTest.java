@@ -28,6 +28,20 @@ class ObjectCacheTest {
   }
 
   @Test
+  void givenFullCache_whenAnotherValueIsUsedInManyEntries_thenItGetsIn() {
+    recent.get("a");
+    recent.get("b");
+    for (int entry = 0; entry < 100; entry++) {
+      recent.get("c");
+      recent.trim();
+    }
+
+    assertThat(asked).hasSizeBetween(4, 30);
+    assertThat(recent.remembers("c")).isTrue();
+    assertThat(recent.remembers("a")).isFalse();
+  }
+
+  @Test
   void givenManyNamesThatAreMadeUp_whenAskedFor_thenTheyDisplaceNothing() {
     recent.get("a");
     recent.get("b");
