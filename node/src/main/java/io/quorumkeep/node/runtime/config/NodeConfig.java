@@ -268,7 +268,7 @@ public record NodeConfig(
    *
    * @param blockCacheBytes blocks of its files that are kept, outside the Java heap
    * @param rowCacheBytes rows of keys, versions and use counts that are kept, outside the Java heap
-   * @param cachedKeys keys, versions and use counts that are kept as objects, of each so many
+   * @param cachedKeys keys and versions that are kept as objects, of each so many
    * @param maxHealsPerDay how often the node may replace faulty data by itself in 24 hours
    */
   public record Store(

@@ -221,7 +221,10 @@ public final class RowDigestTracker {
       }
     }
 
-    /** Subtracts what the store really holds, so overwriting a changed row does not hide it. */
+    /**
+     * Subtracts what the store really holds, so overwriting a changed row does not hide it. A stray
+     * row in the place of an insert is replaced by the right one.
+     */
     private void update(RowId row, Change change) {
       byte[] key = row.key();
       byte[] value = change.value();
