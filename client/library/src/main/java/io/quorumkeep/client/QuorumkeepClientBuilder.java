@@ -35,6 +35,7 @@ public final class QuorumkeepClientBuilder {
   private @Nullable SSLContext sslContext;
   private CallContext context = CallContext.DEFAULT;
   private int maxAttempts = 16;
+  private boolean coalesces = true;
   private int maxDataKeys = 10_000;
   private String site = System.getenv().getOrDefault("QUORUMKEEP_SITE_NAME", "");
   private Executor callbacks = ForkJoinPool.commonPool();
@@ -165,6 +166,15 @@ public final class QuorumkeepClientBuilder {
     return this;
   }
 
+  /**
+   * Whether concurrent retrievals and secret-key operations share batch calls. Each keeps its own
+   * audit record, deadline and outcome, and a lone call does not wait. Default: true.
+   */
+  public QuorumkeepClientBuilder coalesceCalls(boolean enabled) {
+    coalesces = enabled;
+    return this;
+  }
+
   /** How many data keys all envelopes of the client cache together. Default: 10,000. */
   public QuorumkeepClientBuilder maxDataKeys(int keys) {
     if (keys < 1) {
@@ -194,7 +204,7 @@ public final class QuorumkeepClientBuilder {
       throw new IllegalArgumentException("nodes are missing: set the addresses of the cluster");
     }
     return QuorumkeepClient.over(
-        new ClusterConnection(transport(), maxAttempts, callbacks, interceptors),
+        new ClusterConnection(transport(), maxAttempts, callbacks, interceptors, coalesces),
         context,
         maxDataKeys);
   }

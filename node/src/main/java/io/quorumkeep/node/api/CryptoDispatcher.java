@@ -51,7 +51,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class CryptoDispatcher {
   /** Above this size a call has its turn among those that take long. */
-  private static final int LARGE_BYTES = 16 << 10;
+  private static final int LARGE_BYTES = 64 << 10;
 
   /** How often a request is sent while new grants ask for other fields of its associated data. */
   private static final int MAX_ATTEMPTS = 8;

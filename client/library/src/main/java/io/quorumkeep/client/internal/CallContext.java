@@ -46,6 +46,10 @@ public record CallContext(
     return new CallContext(retrieveDeadline, adminDeadline, Optional.of(id));
   }
 
+  String newUseId() {
+    return requestId.orElseGet(RequestIdGenerator::nextForUse).toString();
+  }
+
   String newRequestId() {
     return requestId.orElseGet(RequestIdGenerator::next).toString();
   }

@@ -1,23 +1,29 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorumkeep.client.internal;
 
+import com.google.protobuf.Message;
 import io.grpc.Channel;
+import io.grpc.Metadata;
 import io.grpc.MethodDescriptor;
 import io.quorumkeep.client.CallInterceptor;
 import io.quorumkeep.client.ErrorCode;
 import io.quorumkeep.client.Failure;
 import io.quorumkeep.client.QuorumkeepException;
 import io.quorumkeep.common.DaemonThreads;
+import io.quorumkeep.common.TraceHeaders;
 import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
+import java.util.concurrent.Future;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /**
  * One channel to all nodes of a cluster, and a timer for repeating calls.
@@ -28,7 +34,10 @@ import java.util.function.Function;
 public final class ClusterConnection implements AutoCloseable {
   private static final long RECONNECT_INTERVAL_NANOS = Duration.ofMillis(100).toNanos();
 
+  private static final Metadata.Key<String> TRACEPARENT = InterceptedCall.key(TraceHeaders.PARENT);
+
   private final Transport transport;
+  private final @Nullable Coalescing coalescing;
   private final int maxAttempts;
   private final Executor callbacks;
   private final List<CallInterceptor> interceptors;
@@ -46,11 +55,14 @@ public final class ClusterConnection implements AutoCloseable {
       Transport transport,
       int maxAttempts,
       Executor callbacks,
-      List<CallInterceptor> interceptors) {
+      List<CallInterceptor> interceptors,
+      boolean coalesces) {
     this.transport = transport;
     this.maxAttempts = maxAttempts;
     this.callbacks = callbacks;
     this.interceptors = List.copyOf(interceptors);
+    this.coalescing = coalesces ? new Coalescing(this) : null;
+    timer.setRemoveOnCancelPolicy(true);
   }
 
   /** For calls that are neither retried nor shown to interceptors. */
@@ -69,13 +81,53 @@ public final class ClusterConnection implements AutoCloseable {
   /** Sends {@code request} until it is answered, refused or out of time. */
   <Q, A> CompletableFuture<A> call(
       MethodDescriptor<Q, A> method, Q request, String requestId, Duration deadline) {
-    Function<Channel, CompletableFuture<A>> start =
-        channel -> new RetryingCall<>(this, channel, method, request, requestId, deadline).start();
+    return start(method, requestId, deadline, headers -> alone(method, request, headers));
+  }
+
+  /**
+   * As {@link #call}, but it may share a batch with concurrent calls. A batch can carry the trace
+   * of each call, but no other header.
+   *
+   * @param requestId must be unique, because items with the same ID share an audit record
+   */
+  <Q extends Message, A> CompletableFuture<A> callCoalesced(
+      MethodDescriptor<Q, A> method, Q request, String requestId, Duration deadline) {
+    if (coalescing == null) {
+      return call(method, request, requestId, deadline);
+    }
+    CompletableFuture<A> call =
+        start(
+            method,
+            requestId,
+            deadline,
+            headers -> {
+              UnarySender<Q, A> alone = alone(method, request, headers);
+              String traceparent = Objects.requireNonNullElse(headers.get(TRACEPARENT), "");
+              return headers.keys().size() == (traceparent.isEmpty() ? 0 : 1)
+                      && !traceparent.contains(",")
+                  ? coalescing.around(alone, traceparent)
+                  : alone;
+            });
+    var unused = call.thenAccept(response -> coalescing.learn(request, response));
+    return call;
+  }
+
+  private <Q, A> UnarySender<Q, A> alone(
+      MethodDescriptor<Q, A> method, Q request, Metadata headers) {
+    return new UnarySender<>(InterceptedCall.attach(headers, channel()), method, request);
+  }
+
+  private <A> CompletableFuture<A> start(
+      MethodDescriptor<?, A> method,
+      String requestId,
+      Duration deadline,
+      Function<Metadata, Attempt.Sender<A>> sender) {
+    Function<Metadata, CompletableFuture<A>> start =
+        headers -> new RetryingCall<>(this, sender.apply(headers), requestId, deadline).start();
     // The envelope cache checks its leases several times a second, which would flood the traces.
     return interceptors.isEmpty() || "CheckLeases".equals(method.getBareMethodName())
-        ? start.apply(channel())
-        : new InterceptedCall(method.getFullMethodName(), requestId)
-            .run(interceptors, channel(), start);
+        ? start.apply(new Metadata())
+        : new InterceptedCall(method.getFullMethodName(), requestId).run(interceptors, start);
   }
 
   /** Runs tasks at once, in the context that this thread has now for the interceptors. */
@@ -102,11 +154,15 @@ public final class ClusterConnection implements AutoCloseable {
 
   /** Runs a task after a while. Returns false if the connection is closed. */
   boolean later(Runnable task, long nanos) {
+    return schedule(task, nanos) != null;
+  }
+
+  /** As {@link #later}, for a task that may be cancelled. Null if the connection is closed. */
+  @Nullable Future<?> schedule(Runnable task, long nanos) {
     try {
-      var unused = timer.schedule(task, nanos, TimeUnit.NANOSECONDS);
-      return true;
+      return timer.schedule(task, nanos, TimeUnit.NANOSECONDS);
     } catch (RejectedExecutionException e) {
-      return false;
+      return null;
     }
   }
 

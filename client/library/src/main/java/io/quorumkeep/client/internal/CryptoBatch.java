@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorumkeep.client.internal;
 
-import com.google.protobuf.Descriptors.Descriptor;
-import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Message;
 import io.grpc.MethodDescriptor;
 import io.quorumkeep.client.ErrorCode;
@@ -13,21 +11,13 @@ import io.quorumkeep.v1.ComputeResult;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
-import java.util.Objects;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** Collects operations, and then sends them in a few {@link ComputeCall}s at a time. */
 final class CryptoBatch {
-  /** The field of an item, by the type of its request. */
-  private static final Map<Descriptor, FieldDescriptor> FIELDS =
-      ComputeItem.getDescriptor().getFields().stream()
-          .collect(Collectors.toUnmodifiableMap(FieldDescriptor::getMessageType, field -> field));
-
   private final ClusterConnection connection;
   private final CallContext context;
   private final Executor caller;
@@ -63,9 +53,9 @@ final class CryptoBatch {
     if (!open) {
       return null;
     }
-    FieldDescriptor field = Objects.requireNonNull(FIELDS.get(request.getDescriptorForType()));
+
     CompletableFuture<Message> response = new CompletableFuture<>();
-    waiting.add(new Pending(ComputeItem.newBuilder().setField(field, request).build(), response));
+    waiting.add(new Pending(BatchFormat.itemOf(request), response));
     return (CompletableFuture<A>) response;
   }
 

@@ -78,7 +78,7 @@ public final class CryptoForms {
   private <Q extends Message, A extends Message, T extends @Nullable Object>
       CompletableFuture<T> sendAndWait(
           MethodDescriptor<Q, A> method, Q request, Function<A, T> reader) {
-    A response = ResultHandoff.await(UnaryCalls.start(connection, context, method, request));
+    A response = ResultHandoff.await(UnaryCalls.compute(connection, context, method, request));
     return CompletableFuture.completedFuture(reader.apply(withReceipt(response)));
   }
 
@@ -106,7 +106,7 @@ public final class CryptoForms {
       Q copy = viewOf(bytes, request);
       CompletableFuture<A> batched = batch == null ? null : batch.add(method, copy);
       CompletableFuture<A> call =
-          batched == null ? UnaryCalls.start(connection, context, method, copy) : batched;
+          batched == null ? UnaryCalls.compute(connection, context, method, copy) : batched;
       // A batch may still be sending a cancelled item, and zeros would be audited as a forgery.
       var unused =
           call.whenComplete(
@@ -122,7 +122,7 @@ public final class CryptoForms {
 
   /** Parses a message whose binary fields share {@code bytes}. */
   @SuppressWarnings("unchecked") // The parser of a message returns that type.
-  private static <Q extends Message> Q viewOf(byte[] bytes, Q type) {
+  static <Q extends Message> Q viewOf(byte[] bytes, Q type) {
     CodedInputStream input = UnsafeByteOperations.unsafeWrap(bytes).newCodedInput();
     input.enableAliasing(true);
     try {

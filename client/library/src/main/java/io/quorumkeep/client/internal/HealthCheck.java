@@ -46,9 +46,10 @@ public final class HealthCheck {
     return ResultHandoff.await(
         new RetryingCall<>(
                 connection,
-                connection.channel(),
-                ClusterServiceGrpc.getGetNodeStatusMethod(),
-                GetNodeStatusRequest.getDefaultInstance(),
+                new UnarySender<>(
+                    connection.channel(),
+                    ClusterServiceGrpc.getGetNodeStatusMethod(),
+                    GetNodeStatusRequest.getDefaultInstance()),
                 "",
                 Duration.ofNanos(Math.max(1, end - System.nanoTime())))
             .start());

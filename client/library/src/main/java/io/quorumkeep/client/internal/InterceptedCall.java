@@ -44,7 +44,7 @@ final class InterceptedCall implements CallInterceptor.Call {
 
   @Override
   public void setHeader(String name, String value) {
-    Metadata.Key<String> key = Metadata.Key.of(name, Metadata.ASCII_STRING_MARSHALLER);
+    Metadata.Key<String> key = key(name);
     if (!value.chars().allMatch(c -> c >= ' ' && c <= '~')) {
       throw new IllegalArgumentException("the header " + name + " must be printable ASCII");
     }
@@ -52,11 +52,20 @@ final class InterceptedCall implements CallInterceptor.Call {
     headers.put(key, value);
   }
 
-  /** Starts the call on a channel that sends the headers. Cancelling the result cancels it. */
+  static Metadata.Key<String> key(String name) {
+    return Metadata.Key.of(name, Metadata.ASCII_STRING_MARSHALLER);
+  }
+
+  /** Returns a channel that sends the headers. */
+  static Channel attach(Metadata headers, Channel channel) {
+    return headers.keys().isEmpty()
+        ? channel
+        : ClientInterceptors.intercept(channel, MetadataUtils.newAttachHeadersInterceptor(headers));
+  }
+
+  /** Starts the call with the interceptors' headers. Cancelling the result cancels it. */
   <A> CompletableFuture<A> run(
-      List<CallInterceptor> interceptors,
-      Channel channel,
-      Function<Channel, CompletableFuture<A>> start) {
+      List<CallInterceptor> interceptors, Function<Metadata, CompletableFuture<A>> start) {
     try {
       interceptors.forEach(interceptor -> listeners.push(interceptor.onStart(this)));
     } catch (RuntimeException e) {
@@ -64,10 +73,7 @@ final class InterceptedCall implements CallInterceptor.Call {
       end(failure);
       return CompletableFuture.failedFuture(failure);
     }
-    CompletableFuture<A> call =
-        start.apply(
-            ClientInterceptors.intercept(
-                channel, MetadataUtils.newAttachHeadersInterceptor(headers)));
+    CompletableFuture<A> call = start.apply(headers);
     return ResultHandoff.to(
         handOver -> {
           end(call.handle((response, thrown) -> thrown).join());

@@ -2,6 +2,7 @@
 package io.quorumkeep.client.internal;
 
 import java.security.SecureRandom;
+import java.util.SplittableRandom;
 import java.util.UUID;
 
 /**
@@ -16,7 +17,16 @@ final class RequestIdGenerator {
   private static final ThreadLocal<SecureRandom> RANDOM =
       ThreadLocal.withInitial(SecureRandom::new);
 
+  private static final ThreadLocal<SplittableRandom> FAST_RANDOM =
+      ThreadLocal.withInitial(() -> new SplittableRandom(RANDOM.get().nextLong()));
+
   private RequestIdGenerator() {}
+
+  /** Cheaper, for a key use: its ID finds the audit record, but deduplicates nothing. */
+  static UUID nextForUse() {
+    SplittableRandom random = FAST_RANDOM.get();
+    return version7(System.currentTimeMillis(), random.nextLong(), random.nextLong());
+  }
 
   static UUID next() {
     SecureRandom random = RANDOM.get();

@@ -43,13 +43,11 @@ public final class RetrievalCalls {
   }
 
   private CompletableFuture<RetrievedKey> retrieve(RetrieveKeyRequest request) {
+    var method = RetrievalServiceGrpc.getRetrieveKeyMethod();
+    String id = request.getRequestId();
     return ResultHandoff.to(
         Runnable::run,
-        connection.call(
-            RetrievalServiceGrpc.getRetrieveKeyMethod(),
-            request,
-            request.getRequestId(),
-            context.retrieveDeadline()),
+        connection.callCoalesced(method, request, id, context.retrieveDeadline()),
         RetrievalCalls::retrieved);
   }
 
@@ -83,7 +81,7 @@ public final class RetrievalCalls {
   static RetrieveKeyRequest.Builder request(String name, CallContext context) {
     return RetrieveKeyRequest.newBuilder()
         .setName(KeyNames.expand(name))
-        .setRequestId(context.newRequestId());
+        .setRequestId(context.newUseId());
   }
 
   static RetrievedKey retrieved(RetrieveKeyResponse response) {

@@ -1,13 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorumkeep.client.internal;
 
-import io.grpc.CallOptions;
-import io.grpc.Channel;
-import io.grpc.ClientCall;
-import io.grpc.MethodDescriptor;
-import io.grpc.Status;
-import io.grpc.stub.ClientCalls;
-import io.grpc.stub.StreamObserver;
 import io.quorumkeep.client.ErrorCode;
 import io.quorumkeep.client.Failure;
 import io.quorumkeep.client.QuorumkeepException;
@@ -15,7 +8,6 @@ import java.time.Duration;
 import java.util.LinkedHashSet;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -26,14 +18,12 @@ import org.jspecify.annotations.Nullable;
  * So a node that hangs does not use up the deadline. This happens only once. The next attempt may
  * use all the time that is left, because the whole cluster may be slow.
  */
-final class RetryingCall<Q, A> {
+final class RetryingCall<A> implements Attempt.Observer<A> {
   /** What fails inside of a node may work at another, but hardly gets better with time. */
   private static final int MAX_INTERNAL_ERRORS = 16;
 
   private final ClusterConnection connection;
-  private final Channel channel;
-  private final MethodDescriptor<Q, A> method;
-  private final Q request;
+  private final Attempt.Sender<A> sender;
   private final String requestId;
   private final Duration deadline;
   private final long deadlineNanos;
@@ -50,25 +40,17 @@ final class RetryingCall<Q, A> {
   private @Nullable QuorumkeepException lastFailure;
   private @Nullable QuorumkeepException lastAnswer;
   private boolean outcomeUnknown;
-  private volatile @Nullable ClientCall<Q, A> running;
+  private volatile @Nullable Attempt running;
 
   /**
    * Prepares a call.
    *
-   * @param channel of the connection, with the headers of this call
    * @param deadline for all attempts together
    */
   RetryingCall(
-      ClusterConnection connection,
-      Channel channel,
-      MethodDescriptor<Q, A> method,
-      Q request,
-      String requestId,
-      Duration deadline) {
+      ClusterConnection connection, Attempt.Sender<A> sender, String requestId, Duration deadline) {
     this.connection = connection;
-    this.channel = channel;
-    this.method = method;
-    this.request = request;
+    this.sender = sender;
     this.requestId = requestId;
     this.deadline = deadline;
     this.deadlineNanos = System.nanoTime() + deadline.toNanos();
@@ -93,22 +75,21 @@ final class RetryingCall<Q, A> {
     }
     attempts++;
     long allowed = wasSilent || attempts == connection.maxAttempts() ? remaining : remaining / 2;
-    ClientCall<Q, A> call =
-        channel.newCall(
-            method,
-            CallOptions.DEFAULT
-                .withOption(SiteAwarePicker.OTHER_SITE, attempts % 2 == 0)
-                .withDeadlineAfter(allowed, TimeUnit.NANOSECONDS));
-    running = call;
-    ClientCalls.asyncUnaryCall(call, request, new Answer(call));
+    running = sender.send(attempts, allowed, this);
     if (result.isDone()) {
       cancelIfGivenUp();
     }
   }
 
-  private void failed(ClientCall<Q, A> call, Throwable thrown) {
+  @Override
+  public void answered(A response, String node) {
+    result.complete(response);
+  }
+
+  @Override
+  public void failed(Throwable thrown, String node) {
     QuorumkeepException failure = ExceptionTranslator.ofCall(thrown, requestId);
-    String node = NodeConnectivity.nodeOf(call.getAttributes());
+
     boolean arrived = !node.isEmpty();
     if (arrived) {
       asked.add(node);
@@ -181,35 +162,9 @@ final class RetryingCall<Q, A> {
   }
 
   private void cancelIfGivenUp() {
-    ClientCall<Q, A> call = running;
-    if (result.isCancelled() && call != null) {
-      call.cancel("canceled by the caller", null);
-    }
-  }
-
-  /** Takes the response of one attempt, on a thread of the transport. */
-  private final class Answer implements StreamObserver<A> {
-    private final ClientCall<Q, A> call;
-
-    Answer(ClientCall<Q, A> call) {
-      this.call = call;
-    }
-
-    @Override
-    public void onNext(A answer) {
-      result.complete(answer);
-    }
-
-    @Override
-    public void onError(Throwable thrown) {
-      failed(call, thrown);
-    }
-
-    @Override
-    public void onCompleted() {
-      if (!result.isDone()) {
-        onError(Status.INTERNAL.withDescription("the response is missing").asRuntimeException());
-      }
+    Attempt attempt = running;
+    if (result.isCancelled() && attempt != null) {
+      attempt.cancel();
     }
   }
 }

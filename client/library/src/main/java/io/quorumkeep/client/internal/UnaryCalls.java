@@ -7,6 +7,7 @@ import io.grpc.MethodDescriptor;
 import io.quorumkeep.v1.ListAuditRecordsRequest;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
 
 /** Calls any unary method of the public API, with its own messages. */
 public final class UnaryCalls {
@@ -23,10 +24,23 @@ public final class UnaryCalls {
     if (method.getType() != MethodDescriptor.MethodType.UNARY) {
       throw new IllegalArgumentException(method.getFullMethodName() + " is a stream");
     }
-    Q identified = withRequestId(request, context);
+    Q identified = withRequestId(request, context::newRequestId);
     FieldDescriptor field = identified.getDescriptorForType().findFieldByName(REQUEST_ID);
     String id = field == null ? "" : (String) identified.getField(field);
     return connection.call(method, identified, id, context.adminDeadline().plus(waitOf(request)));
+  }
+
+  /**
+   * Starts a computation, whose request has no ID yet. It may share a batch with concurrent calls.
+   */
+  static <Q extends Message, A extends Message> CompletableFuture<A> compute(
+      ClusterConnection connection, CallContext context, MethodDescriptor<Q, A> method, Q request) {
+    String id = context.newUseId();
+    Duration deadline = context.adminDeadline();
+    Q identified = withRequestId(request, () -> id);
+    return context.requestId().isPresent()
+        ? connection.call(method, identified, id, deadline)
+        : connection.callCoalesced(method, identified, id, deadline);
   }
 
   /** Twice what the node is asked to wait, because the first attempt gets half of the time. */
@@ -39,11 +53,11 @@ public final class UnaryCalls {
   }
 
   @SuppressWarnings("unchecked") // A builder of a message builds that kind of message.
-  private static <Q extends Message> Q withRequestId(Q request, CallContext context) {
+  private static <Q extends Message> Q withRequestId(Q request, Supplier<String> id) {
     FieldDescriptor field = request.getDescriptorForType().findFieldByName(REQUEST_ID);
     if (field == null || !((String) request.getField(field)).isEmpty()) {
       return request;
     }
-    return (Q) request.toBuilder().setField(field, context.newRequestId()).build();
+    return (Q) request.toBuilder().setField(field, id.get()).build();
   }
 }

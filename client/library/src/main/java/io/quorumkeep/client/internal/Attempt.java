@@ -1,0 +1,25 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorumkeep.client.internal;
+
+/** One try to get a request answered. Its outcome is reported at most once. */
+interface Attempt {
+  /** Stops waiting for the outcome. The request may take effect all the same. */
+  void cancel();
+
+  /** The node that may have received the request; empty if there is none. */
+  String node();
+
+  /** Learns the outcome of an attempt, on a thread that must not block. */
+  interface Observer<A> {
+    void answered(A response, String node);
+
+    void failed(Throwable thrown, String node);
+  }
+
+  /** Starts the attempts of one call. */
+  @FunctionalInterface
+  interface Sender<A> {
+    /** Starts one. They are numbered from 1. */
+    Attempt send(int number, long timeoutNanos, Observer<A> observer);
+  }
+}

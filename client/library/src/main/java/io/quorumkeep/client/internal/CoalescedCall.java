@@ -1,0 +1,265 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorumkeep.client.internal;
+
+import com.google.protobuf.Message;
+import io.grpc.Channel;
+import io.grpc.Metadata;
+import io.grpc.MethodDescriptor.PrototypeMarshaller;
+import io.grpc.Status;
+import io.grpc.protobuf.StatusProto;
+import io.quorumkeep.client.ErrorCode;
+import io.quorumkeep.client.QuorumkeepException;
+import io.quorumkeep.common.TraceHeaders;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.concurrent.Future;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The attempts of several callers in one batch call. Each has its own timeout and outcome, and its
+ * {@link RetryingCall} repeats it as if it had been sent alone.
+ */
+final class CoalescedCall {
+  private static final int MAX_ITEMS = 256;
+  private static final int MAX_BYTES = 56 << 10;
+
+  private final ClusterConnection connection;
+  private final BatchFormat<?, ?> format;
+  private final int attempt;
+  private final BiConsumer<CoalescedCall, Runnable> onEnd;
+
+  // Not changed once it is sent.
+  private final List<Item<?>> items = new ArrayList<>();
+  private final List<String> traces = new ArrayList<>(0);
+  private int bytes;
+
+  private volatile @Nullable Future<?> timer;
+  private volatile @Nullable Attempt call;
+
+  /** {@code onEnd} runs once, and must answer the callers with the task that it gets. */
+  CoalescedCall(
+      ClusterConnection connection,
+      BatchFormat<?, ?> format,
+      int attempt,
+      BiConsumer<CoalescedCall, Runnable> onEnd) {
+    this.connection = connection;
+    this.format = format;
+    this.attempt = attempt;
+    this.onEnd = onEnd;
+  }
+
+  void add(Item<?> item) {
+    items.add(item);
+    bytes += item.bytes.length;
+    if (!item.traceparent.isEmpty()) {
+      traces.add(item.traceparent);
+    }
+  }
+
+  int size() {
+    return items.size();
+  }
+
+  boolean isFull() {
+    return items.size() >= MAX_ITEMS
+        || bytes >= MAX_BYTES
+        || traces.size() == TraceHeaders.MAX_PARENTS;
+  }
+
+  void send() {
+    List<Item<?>> wanted = items.stream().filter(item -> !item.isDone()).toList();
+    if (wanted.size() > 1) {
+      sendTogether(format, wanted);
+    } else if (wanted.isEmpty()) {
+      end(() -> {});
+    } else {
+      wanted.get(0).sendAlone(attempt, this::end);
+    }
+  }
+
+  private <Q, A> void sendTogether(BatchFormat<Q, A> batch, List<Item<?>> sent) {
+    Metadata headers = new Metadata();
+    if (!traces.isEmpty()) {
+      headers.put(InterceptedCall.key(TraceHeaders.PARENTS), String.join(",", traces));
+    }
+    Channel channel = InterceptedCall.attach(headers, connection.channel());
+    Q request = batch.pack().apply(sent.stream().map(Item::copy).toList());
+    long now = System.nanoTime();
+    long longest = sent.stream().mapToLong(item -> item.deadlineNanos - now).max().orElseThrow();
+    expireEarly(sent, now + longest);
+    call =
+        new UnarySender<>(channel, batch.method(), request)
+            .send(
+                attempt,
+                longest,
+                new Attempt.Observer<>() {
+                  @Override
+                  public void answered(A response, String node) {
+                    end(() -> settle(sent, batch.unpack().apply(response), node));
+                  }
+
+                  @Override
+                  public void failed(Throwable thrown, String node) {
+                    end(() -> fail(sent, thrown, node));
+                  }
+                });
+  }
+
+  /** The call lasts as long as its most patient item. A timer ends the others. */
+  private void expireEarly(List<Item<?>> sent, long callDeadlineNanos) {
+    long now = System.nanoTime();
+    long next = callDeadlineNanos - now;
+    Attempt sending = call;
+    for (Item<?> item : sent) {
+      long left = item.deadlineNanos - now;
+      if (left <= 0 && item.deadlineNanos != callDeadlineNanos) {
+        item.fail(
+            Status.DEADLINE_EXCEEDED.asRuntimeException(), sending == null ? "" : sending.node());
+      } else if (!item.isDone()) {
+        next = Math.min(next, left);
+      }
+    }
+    if (next < callDeadlineNanos - now) {
+      timer = connection.schedule(() -> expireEarly(sent, callDeadlineNanos), next);
+    }
+  }
+
+  private void end(Runnable answerCallers) {
+    Future<?> running = timer;
+    if (running != null) {
+      running.cancel(false);
+    }
+    items.forEach(item -> Arrays.fill(item.bytes, (byte) 0));
+    onEnd.accept(this, answerCallers);
+  }
+
+  private static void settle(List<Item<?>> sent, List<Message> outcomes, String node) {
+    for (int i = 0; i < sent.size(); i++) {
+      sent.get(i).settle(outcomes.size() == sent.size() ? outcomes.get(i) : null, node);
+    }
+  }
+
+  /** A node may refuse a batch whose items it would take, as one with a low size limit does. */
+  private void fail(List<Item<?>> sent, Throwable thrown, String node) {
+    QuorumkeepException failure = ExceptionTranslator.ofCall(thrown, "");
+    boolean refused =
+        !node.isEmpty()
+            && !failure.outcomeUnknown()
+            && !failure.retryable()
+            && failure.code() != ErrorCode.DEADLINE_EXCEEDED;
+    for (Item<?> item : sent) {
+      if (refused) {
+        item.sendAlone(attempt, Runnable::run);
+      } else {
+        item.fail(thrown, node);
+      }
+    }
+  }
+
+  /** One caller's attempt. */
+  static final class Item<A> implements Attempt {
+    private final UnarySender<? extends Message, A> alone;
+    private final String traceparent;
+    private final long deadlineNanos;
+    private final Observer<A> observer;
+    private final AtomicBoolean done = new AtomicBoolean();
+    private volatile @Nullable Attempt running;
+
+    /** A copy of the request, because a caller that gives up may reuse its arrays. */
+    private final byte[] bytes;
+
+    Item(
+        UnarySender<? extends Message, A> alone,
+        String traceparent,
+        long timeoutNanos,
+        Observer<A> observer) {
+      this.alone = alone;
+      this.traceparent = traceparent;
+      this.deadlineNanos = System.nanoTime() + timeoutNanos;
+      this.observer = observer;
+      this.bytes = alone.request().toByteArray();
+    }
+
+    @Override
+    public void cancel() {
+      done.set(true);
+      Attempt own = running;
+      if (own != null) {
+        own.cancel();
+      }
+    }
+
+    @Override
+    public String node() {
+      Attempt own = running;
+      return own == null ? "" : own.node();
+    }
+
+    private boolean isDone() {
+      return done.get();
+    }
+
+    private Message copy() {
+      return CryptoForms.viewOf(bytes, alone.request());
+    }
+
+    private void sendAlone(int attempt, Consumer<Runnable> onEnd) {
+      if (isDone()) {
+        onEnd.accept(() -> {});
+        return;
+      }
+      running =
+          alone.send(
+              attempt,
+              deadlineNanos - System.nanoTime(),
+              new Observer<>() {
+                @Override
+                public void answered(A response, String node) {
+                  onEnd.accept(() -> answer(response, node));
+                }
+
+                @Override
+                public void failed(Throwable thrown, String node) {
+                  onEnd.accept(() -> fail(thrown, node));
+                }
+              });
+      if (isDone()) {
+        cancel();
+      }
+    }
+
+    private void settle(@Nullable Message outcome, String node) {
+      Class<A> type =
+          ((PrototypeMarshaller<A>) alone.method().getResponseMarshaller()).getMessageClass();
+      if (type.isInstance(outcome)) {
+        answer(type.cast(outcome), node);
+      } else if (outcome instanceof com.google.rpc.Status error
+          && error.getCode() > 0
+          && error.getCode() <= Status.Code.UNAUTHENTICATED.value()) {
+        fail(StatusProto.toStatusRuntimeException(error), node);
+      } else {
+        fail(
+            Status.INTERNAL
+                .withDescription("the batch response does not match its request")
+                .asRuntimeException(),
+            node);
+      }
+    }
+
+    private void answer(A response, String node) {
+      if (done.compareAndSet(false, true)) {
+        observer.answered(response, node);
+      }
+    }
+
+    private void fail(Throwable thrown, String node) {
+      if (done.compareAndSet(false, true)) {
+        observer.failed(thrown, node);
+      }
+    }
+  }
+}
