@@ -21,6 +21,15 @@ public interface PeerChannel {
       PeerId peer, String method, ByteString request, Duration timeout);
 
   /**
+   * As {@link #call}, for frequent calls to a member with small responses. They may share a stream,
+   * whose messages also carry the leader's commit index.
+   */
+  default CompletableFuture<ByteString> callOverStream(
+      PeerId peer, String method, ByteString request, Duration timeout) {
+    return call(peer, method, request, timeout);
+  }
+
+  /**
    * Answers whoever has a certificate of the cluster CA, member or not. All other handlers answer
    * members only.
    */

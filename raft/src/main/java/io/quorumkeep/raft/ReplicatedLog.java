@@ -18,9 +18,9 @@ public interface ReplicatedLog {
   CompletableFuture<LogPosition> propose(ByteString entry);
 
   /**
-   * Tells the other members now how far the log is committed, so that they apply it. Otherwise they
-   * learn it with the next entry, or with a heartbeat. Does nothing on a member that does not lead;
-   * nothing rests on it.
+   * Tells the other members within milliseconds how far the log is committed, so that they apply
+   * it, unless the next entry does. Otherwise they learn it with a heartbeat. Does nothing on a
+   * member that does not lead; nothing rests on it.
    */
   void announceCommit();
 

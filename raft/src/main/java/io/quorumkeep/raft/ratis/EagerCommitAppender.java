@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorumkeep.raft.ratis;
 
+import io.quorumkeep.raft.PeerId;
 import java.io.IOException;
 import java.util.function.Function;
 import org.apache.ratis.grpc.server.GrpcLogAppender;
@@ -12,22 +13,30 @@ import org.apache.ratis.server.leader.LeaderState;
 import org.apache.ratis.server.raftlog.RaftLogIOException;
 import org.apache.ratis.statemachine.SnapshotInfo;
 import org.apache.ratis.thirdparty.io.grpc.ManagedChannel;
+import org.apache.ratis.util.Timestamp;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Sends the log to one follower, and on demand tells it at once how far the log is committed.
+ * Sends the log to one follower, and on demand tells it how far the log is committed.
  *
  * <p>Ratis tells with the next entry or heartbeat, and a heartbeat can be asked for; but the wish
  * is forgotten with the next message of any kind, even one that was made before the commit, and a
  * heartbeat teaches nothing while an append is not yet answered. So this remembers what the
  * follower was told.
+ *
+ * <p>A follower that waits for an entry learns of its commit from {@link CommitPiggyback}. So the
+ * heartbeat is delayed, and under load the next entry makes it unnecessary.
  */
 final class EagerCommitAppender extends GrpcLogAppender {
+  static final long ANNOUNCE_DELAY_MS = 20;
+
   private final EagerCommitRpc.Dependencies deps;
+  private final PeerId peer;
   private final ListenerCatchUpWorkaround welcome;
   private final SnapshotSender snapshots;
   private volatile long wanted = -1;
   private volatile long told = -1;
+  private volatile Timestamp appended = Timestamp.currentTime();
 
   /** Whether the follower lacks what the log has no more. Only this appender's thread asks. */
   private boolean lacksLog;
@@ -40,6 +49,7 @@ final class EagerCommitAppender extends GrpcLogAppender {
       FollowerInfo follower) {
     super(server, state, follower);
     this.deps = deps;
+    this.peer = new PeerId(follower.getId().toString());
     this.welcome = new ListenerCatchUpWorkaround(server, follower);
     this.snapshots =
         new SnapshotSender(this, deps.terms(), () -> connect.apply(follower.getPeer()));
@@ -49,7 +59,9 @@ final class EagerCommitAppender extends GrpcLogAppender {
   void announce(long commitIndex) {
     if (commitIndex > wanted) {
       wanted = commitIndex;
-      notifyLogAppender();
+      if (announceDelayMs() <= 0) {
+        notifyLogAppender();
+      }
     }
   }
 
@@ -65,9 +77,18 @@ final class EagerCommitAppender extends GrpcLogAppender {
    */
   @Override
   public long getWaitTimeMs() {
-    return hasAppendEntries() && !lacksLog
-        ? super.getWaitTimeMs()
-        : Math.max(0, getHeartbeatWaitTimeMs());
+    return hasAppendEntries() && !lacksLog ? super.getWaitTimeMs() : idleTimeMs();
+  }
+
+  /** Nobody wakes the thread for an announcement that is not due yet. */
+  private long idleTimeMs() {
+    long delay = announceDelayMs();
+    long heartbeat = Math.max(0, getHeartbeatWaitTimeMs());
+    return delay > 0 ? Math.min(delay, heartbeat) : heartbeat;
+  }
+
+  private long announceDelayMs() {
+    return deps.streams().serves(peer) ? ANNOUNCE_DELAY_MS - appended.elapsedTimeMs() : 0;
   }
 
   /**
@@ -89,7 +110,10 @@ final class EagerCommitAppender extends GrpcLogAppender {
   }
 
   private boolean mustTell() {
-    return wanted > told && !hasAppendEntries() && !hasPendingDataRequests();
+    return wanted > told
+        && announceDelayMs() <= 0
+        && !hasAppendEntries()
+        && !hasPendingDataRequests();
   }
 
   @Override
@@ -103,6 +127,9 @@ final class EagerCommitAppender extends GrpcLogAppender {
     boolean unanswered = hasPendingDataRequests();
     AppendEntriesRequestProto request =
         super.newAppendEntriesRequest(callId, heartbeat || lacksLog);
+    if (request != null && request.getEntriesCount() > 0) {
+      appended = Timestamp.currentTime();
+    }
     // Made while an append is unanswered, a heartbeat does not say after which entry it comes, and
     // its commit index counts for nothing.
     if (request != null

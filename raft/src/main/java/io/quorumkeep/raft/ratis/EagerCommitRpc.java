@@ -27,6 +27,7 @@ final class EagerCommitRpc implements RpcType {
   /** What this transport needs that Ratis does not know. */
   record Dependencies(
       CommitNotifier news,
+      PeerStreamServer streams,
       PeerCredentials credentials,
       RaftMembership members,
       TermHistory terms,

@@ -14,6 +14,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import org.apache.ratis.thirdparty.io.grpc.Attributes;
 import org.apache.ratis.thirdparty.io.grpc.CallOptions;
@@ -51,12 +53,16 @@ final class GrpcPeerChannel implements PeerChannel, AutoCloseable {
 
   private final RaftMembership members;
   private final Supplier<SslContext> tls;
+  private final @Nullable CommitPiggyback piggyback;
   private final Map<PeerId, Connection> connections = new ConcurrentHashMap<>();
   private final Map<String, MethodDescriptor<ByteString, ByteString>> methods =
       new ConcurrentHashMap<>();
   private volatile boolean closed;
 
-  GrpcPeerChannel(RaftMembership members, Supplier<SslContext> tls) {
+  /** Without a piggyback, as for a caller that runs no Raft, it opens no streams. */
+  GrpcPeerChannel(
+      RaftMembership members, Supplier<SslContext> tls, @Nullable CommitPiggyback piggyback) {
+    this.piggyback = piggyback;
     this.members = members;
     this.tls = tls;
   }
@@ -64,6 +70,21 @@ final class GrpcPeerChannel implements PeerChannel, AutoCloseable {
   @Override
   public CompletableFuture<ByteString> call(
       PeerId peer, String method, ByteString request, Duration timeout) {
+    return call(peer, method, request, timeout, null);
+  }
+
+  @Override
+  public CompletableFuture<ByteString> callOverStream(
+      PeerId peer, String method, ByteString request, Duration timeout) {
+    return call(peer, method, request, timeout, piggyback);
+  }
+
+  private CompletableFuture<ByteString> call(
+      PeerId peer,
+      String method,
+      ByteString request,
+      Duration timeout,
+      @Nullable CommitPiggyback streamed) {
     MethodDescriptor<ByteString, ByteString> descriptor =
         methods.computeIfAbsent(method, PeerService::method);
     Peer member = members.get(peer);
@@ -76,13 +97,19 @@ final class GrpcPeerChannel implements PeerChannel, AutoCloseable {
     if (closed) {
       return notDelivered("this node is closing");
     }
+    Connection connection = connection(member);
+    if (streamed != null) {
+      Answer answer = new Answer(peer, method, () -> true, connection);
+      if (connection.stream(streamed).trySend(method, request, timeout, answer)) {
+        return answer.future;
+      }
+    }
     Delivery delivery = new Delivery();
     CallOptions options =
         CallOptions.DEFAULT
             .withDeadlineAfter(timeout.toNanos(), TimeUnit.NANOSECONDS)
             .withStreamTracerFactory(delivery);
-    Connection connection = connection(member);
-    Answer answer = new Answer(peer, method, delivery, connection);
+    Answer answer = new Answer(peer, method, () -> delivery.started, connection);
     ClientCalls.asyncUnaryCall(connection.ready().newCall(descriptor, options), request, answer);
     return answer.future;
   }
@@ -96,7 +123,7 @@ final class GrpcPeerChannel implements PeerChannel, AutoCloseable {
   void reconnect(PeerId peer) {
     Connection old = connections.remove(peer);
     if (old != null) {
-      old.channel().shutdown();
+      old.shutdown();
     }
   }
 
@@ -114,12 +141,13 @@ final class GrpcPeerChannel implements PeerChannel, AutoCloseable {
             return known;
           }
           if (known != null) {
-            known.channel().shutdown();
+            known.shutdown();
           }
           return new Connection(
               member.peerAddress(),
               open(member.peerAddress(), tls.get()),
-              new AtomicLong(System.nanoTime()));
+              new AtomicLong(System.nanoTime()),
+              new AtomicReference<>());
         });
   }
 
@@ -147,7 +175,29 @@ final class GrpcPeerChannel implements PeerChannel, AutoCloseable {
    *
    * @param heardNanos when it was made, or last answered a call
    */
-  private record Connection(String address, ManagedChannel channel, AtomicLong heardNanos) {
+  private record Connection(
+      String address,
+      ManagedChannel channel,
+      AtomicLong heardNanos,
+      AtomicReference<@Nullable PeerStreamClient> current) {
+    synchronized PeerStreamClient stream(CommitPiggyback piggyback) {
+      PeerStreamClient stream = current.get();
+      if (stream == null || stream.needsReplacement()) {
+        stream = PeerStreamClient.open(channel, piggyback);
+        current.set(stream);
+      }
+      return stream;
+    }
+
+    /** Calls in flight go on. */
+    synchronized void shutdown() {
+      channel.shutdown();
+      PeerStreamClient stream = current.get();
+      if (stream != null) {
+        stream.retire();
+      }
+    }
+
     boolean isSilent() {
       return System.nanoTime() - heardNanos.get() > LONGEST_SILENCE.toNanos();
     }
@@ -185,14 +235,14 @@ final class GrpcPeerChannel implements PeerChannel, AutoCloseable {
     private final CompletableFuture<ByteString> future = new CompletableFuture<>();
     private final PeerId peer;
     private final String method;
-    private final Delivery delivery;
+    private final BooleanSupplier wasSent;
     private final Connection connection;
     private @Nullable ByteString value;
 
-    Answer(PeerId peer, String method, Delivery delivery, Connection connection) {
+    Answer(PeerId peer, String method, BooleanSupplier wasSent, Connection connection) {
       this.peer = peer;
       this.method = method;
-      this.delivery = delivery;
+      this.wasSent = wasSent;
       this.connection = connection;
     }
 
@@ -210,11 +260,11 @@ final class GrpcPeerChannel implements PeerChannel, AutoCloseable {
       if (status.getCode() == Status.Code.DEADLINE_EXCEEDED
           && connection.isSilent()
           && connections.remove(peer, connection)) {
-        connection.channel().shutdown();
+        connection.shutdown();
       }
       boolean refusedUnread = status.getCode() == Status.Code.PERMISSION_DENIED;
       Outcome outcome =
-          refusedUnread || !delivery.started ? Outcome.NOT_DELIVERED : Outcome.UNKNOWN;
+          refusedUnread || !wasSent.getAsBoolean() ? Outcome.NOT_DELIVERED : Outcome.UNKNOWN;
       String message = method + " at " + peer + " failed: " + status.getCode();
       future.completeExceptionally(
           status.getCode() == Status.Code.UNIMPLEMENTED

@@ -7,6 +7,7 @@ import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
 import java.util.Arrays;
 import java.util.Set;
+import java.util.function.BooleanSupplier;
 import javax.net.ssl.SSLPeerUnverifiedException;
 import javax.net.ssl.SSLSession;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto;
@@ -48,6 +49,9 @@ final class PeerAuthorizer extends ServerTransportFilter implements ServerInterc
   /** Who called; set for every call that passed. */
   static final Context.Key<PeerId> CALLER = Context.key("peer");
 
+  /** Whether the caller would still pass. A stream must ask for each message. */
+  static final Context.Key<BooleanSupplier> IS_WELCOME = Context.key("welcome");
+
   private static final Logger LOG = LoggerFactory.getLogger(PeerAuthorizer.class);
   private static final Attributes.Key<PeerCertificateVerifier.Caller> PEER =
       Attributes.Key.create("peer");
@@ -57,6 +61,7 @@ final class PeerAuthorizer extends ServerTransportFilter implements ServerInterc
   private final PeerCertificateVerifier certificates;
   private final RaftMessageFilter filter;
   private final RatisStorageDirectory current;
+  private final CommitPiggyback piggyback;
   private final Set<String> openMethods;
 
   /**
@@ -68,7 +73,9 @@ final class PeerAuthorizer extends ServerTransportFilter implements ServerInterc
       PeerCertificateVerifier certificates,
       RaftMessageFilter filter,
       RatisStorageDirectory current,
+      CommitPiggyback piggyback,
       Set<String> openMethods) {
+    this.piggyback = piggyback;
     this.certificates = certificates;
     this.filter = filter;
     this.current = current;
@@ -102,10 +109,13 @@ final class PeerAuthorizer extends ServerTransportFilter implements ServerInterc
     }
     if (PeerService.NAME.equals(service)) {
       return Contexts.interceptCall(
-          Context.current().withValue(CALLER, peer.id()), call, headers, next);
+          Context.current().withValues(CALLER, peer.id(), IS_WELCOME, peer::isWelcome),
+          call,
+          headers,
+          next);
     }
     return new SameSender<>(
-        next.startCall(new DurableReplies<>(call, current), headers), call, peer, filter);
+        next.startCall(new DurableReplies<>(call), headers), call, peer, filter);
   }
 
   private PeerCertificateVerifier.@Nullable Caller identity(@Nullable SSLSession session) {
@@ -129,12 +139,9 @@ final class PeerAuthorizer extends ServerTransportFilter implements ServerInterc
   }
 
   /** Sends no reply before the term is durable that it tells. */
-  private static final class DurableReplies<Q, A> extends SimpleForwardingServerCall<Q, A> {
-    private final RatisStorageDirectory current;
-
-    DurableReplies(ServerCall<Q, A> call, RatisStorageDirectory current) {
+  private final class DurableReplies<Q, A> extends SimpleForwardingServerCall<Q, A> {
+    DurableReplies(ServerCall<Q, A> call) {
       super(call);
-      this.current = current;
     }
 
     @Override
@@ -147,6 +154,9 @@ final class PeerAuthorizer extends ServerTransportFilter implements ServerInterc
         current.awaitTerm(install.getTerm());
       }
       super.sendMessage(reply);
+      if (reply instanceof AppendEntriesReplyProto append) {
+        piggyback.onReply(append);
+      }
     }
   }
 

@@ -28,7 +28,7 @@ public final class PeerDiagnosticClient implements AutoCloseable {
     credentials = new PeerCredentials(tls, self, known);
     credentials.requireWelcome();
     SslContext context = credentials.client();
-    channel = new GrpcPeerChannel(known, () -> context);
+    channel = new GrpcPeerChannel(known, () -> context, null);
   }
 
   /** Also calls these nodes, at these addresses, until it is called again. */

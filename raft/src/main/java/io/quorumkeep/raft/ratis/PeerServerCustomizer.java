@@ -23,9 +23,12 @@ final class PeerServerCustomizer implements GrpcServices.Customizer {
   private static final int RESET_WINDOW_SECONDS = 30;
 
   private final PeerAuthorizer gate;
+  private final PeerStreamServer streams;
   private final Map<String, PeerChannel.Handler> handlers;
 
-  PeerServerCustomizer(PeerAuthorizer gate, Map<String, PeerChannel.Handler> handlers) {
+  PeerServerCustomizer(
+      PeerAuthorizer gate, Map<String, PeerChannel.Handler> handlers, PeerStreamServer streams) {
+    this.streams = streams;
     this.gate = gate;
     this.handlers = Map.copyOf(handlers);
   }
@@ -36,7 +39,7 @@ final class PeerServerCustomizer implements GrpcServices.Customizer {
     return builder
         .addTransportFilter(gate)
         .intercept(gate)
-        .addService(PeerService.definition(handlers))
+        .addService(PeerService.definition(handlers, streams))
         .callExecutor(new OwnServiceOnTheEventLoop())
         .maxInboundMetadataSize(MAX_METADATA_BYTES)
         .maxConcurrentCallsPerConnection(MAX_CONCURRENT_CALLS_PER_CONNECTION)

@@ -9,6 +9,7 @@ import java.io.InputStream;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.apache.ratis.thirdparty.io.grpc.MethodDescriptor;
@@ -17,7 +18,6 @@ import org.apache.ratis.thirdparty.io.grpc.Status;
 import org.apache.ratis.thirdparty.io.grpc.stub.ServerCallStreamObserver;
 import org.apache.ratis.thirdparty.io.grpc.stub.ServerCalls;
 import org.apache.ratis.thirdparty.io.grpc.stub.StreamObserver;
-import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -34,7 +34,8 @@ final class PeerService {
 
   private PeerService() {}
 
-  static ServerServiceDefinition definition(Map<String, PeerChannel.Handler> handlers) {
+  static ServerServiceDefinition definition(
+      Map<String, PeerChannel.Handler> handlers, PeerStreamServer streams) {
     ServerServiceDefinition.Builder service = ServerServiceDefinition.builder(NAME);
     handlers.forEach(
         (name, handler) ->
@@ -42,6 +43,9 @@ final class PeerService {
                 method(name),
                 ServerCalls.asyncUnaryCall(
                     (request, observer) -> answer(name, handler, request, observer))));
+    service.addMethod(
+        PeerStreamServer.METHOD,
+        ServerCalls.asyncBidiStreamingCall(responses -> streams.open(handlers, responses)));
     return service.build();
   }
 
@@ -80,7 +84,26 @@ final class PeerService {
       // Without a handler, answering a call that the caller gave up would throw.
       call.setOnCancelHandler(() -> LOG.debug("the caller canceled {}", name));
     }
-    PeerId caller = PeerAuthorizer.CALLER.get();
+    handle(
+        name,
+        handler,
+        PeerAuthorizer.CALLER.get(),
+        request,
+        response -> {
+          observer.onNext(response);
+          observer.onCompleted();
+        },
+        () -> observer.onError(Status.INTERNAL.asRuntimeException()));
+  }
+
+  /** The text of a failure stays here; the caller learns only that there was one. */
+  static void handle(
+      String name,
+      PeerChannel.Handler handler,
+      PeerId caller,
+      ByteString request,
+      Consumer<ByteString> respond,
+      Runnable fail) {
     CompletableFuture<ByteString> answer;
     try {
       answer = handler.handle(caller, request);
@@ -88,22 +111,15 @@ final class PeerService {
       answer = CompletableFuture.failedFuture(e);
     }
     CompletableFuture<ByteString> unused =
-        answer.whenComplete((response, failure) -> finish(name, observer, response, failure));
-  }
-
-  /** The text of a failure stays here; the caller learns only that there was one. */
-  private static void finish(
-      String name,
-      StreamObserver<ByteString> observer,
-      @Nullable ByteString response,
-      @Nullable Throwable failure) {
-    if (response != null && response.size() <= RatisProperties.MAX_MESSAGE_BYTES) {
-      observer.onNext(response);
-      observer.onCompleted();
-      return;
-    }
-    LOG.warn("peer method {} failed", name, failure);
-    observer.onError(Status.INTERNAL.asRuntimeException());
+        answer.whenComplete(
+            (response, failure) -> {
+              if (response != null && response.size() <= RatisProperties.MAX_MESSAGE_BYTES) {
+                respond.accept(response);
+              } else {
+                LOG.warn("peer method {} failed", name, failure);
+                fail.run();
+              }
+            });
   }
 
   /** Bytes as they are. */

@@ -31,6 +31,7 @@ record RatisAssembly(
     RaftMembership members,
     PeerCredentials credentials,
     CommitNotifier news,
+    PeerStreamServer streams,
     RatisStateMachine stateMachine,
     HighWaterMark mark,
     RatisStorageDirectory current,
@@ -68,10 +69,13 @@ record RatisAssembly(
                 () -> current.getMetadata().getTerm(),
                 haltPolicy),
             mark);
+    PeerStreamServer streams =
+        new PeerStreamServer(new CommitPiggyback(RatisNode.groupId(settings).getUuid()));
     return new RatisAssembly(
         members,
         new PeerCredentials(settings.tls(), settings.self().id(), members),
         new CommitNotifier(),
+        streams,
         new RatisStateMachine(
             settings.self().id().value(),
             stateMachine,
@@ -80,7 +84,8 @@ record RatisAssembly(
             history.terms(),
             current,
             haltPolicy,
-            settings.limits()),
+            settings.limits(),
+            streams::onApplying),
         mark,
         current,
         guards,
@@ -135,13 +140,18 @@ record RatisAssembly(
     EagerCommitRpc.set(
         parameters,
         new EagerCommitRpc.Dependencies(
-            news, credentials, members, historyFile.terms(), this::diagnose));
+            news, streams, credentials, members, historyFile.terms(), this::diagnose));
     GrpcConfigKeys.Server.setServicesCustomizer(
         parameters,
         new PeerServerCustomizer(
             new PeerAuthorizer(
-                credentials.certificates(), guards, current, PeerService.openMethods(handlers)),
-            handlers));
+                credentials.certificates(),
+                guards,
+                current,
+                streams.piggyback(),
+                PeerService.openMethods(handlers)),
+            handlers,
+            streams));
     RaftServer server =
         RaftServer.newBuilder()
             .setServerId(RaftPeerId.valueOf(settings.self().id().value()))

@@ -99,7 +99,9 @@ public final class RatisNode implements RaftNode {
     this.stateMachine = parts.stateMachine();
     this.mark = parts.mark();
     this.current = parts.current();
-    this.channel = new GrpcPeerChannel(members, parts.credentials()::client);
+    this.channel =
+        new GrpcPeerChannel(members, parts.credentials()::client, parts.streams().piggyback());
+    parts.streams().piggyback().start(division);
     this.credentials = parts.credentials();
     credentials.start(this::reconnect);
     this.self = settings.self().id();

@@ -15,6 +15,7 @@ import java.io.UncheckedIOException;
 import java.util.Collection;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.IntConsumer;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.proto.RaftProtos.RaftConfigurationProto;
 import org.apache.ratis.protocol.Message;
@@ -55,6 +56,7 @@ final class RatisStateMachine extends BaseStateMachine {
   private final RoleChangeNotifier roles;
   private final Snapshotter snapshots;
   private final SnapshotSchedule turns;
+  private final IntConsumer onApplyingOwn;
   private volatile TermIndex seen;
   private volatile long appliedIndex;
   private volatile long loadedSnapshot;
@@ -65,6 +67,7 @@ final class RatisStateMachine extends BaseStateMachine {
    * Goes on from where {@link StartupRecovery} left the disk.
    *
    * @param limits say when to take snapshots
+   * @param onApplyingOwn gets the size of each entry that this node proposed, before it is applied
    */
   RatisStateMachine(
       String self,
@@ -74,7 +77,9 @@ final class RatisStateMachine extends BaseStateMachine {
       TermHistory terms,
       RatisStorageDirectory current,
       HaltPolicy haltPolicy,
-      LogLimits limits) {
+      LogLimits limits,
+      IntConsumer onApplyingOwn) {
+    this.onApplyingOwn = onApplyingOwn;
     this.stateMachine = stateMachine;
     this.snapshotStore = snapshotStore;
     this.mark = mark;
@@ -126,8 +131,12 @@ final class RatisStateMachine extends BaseStateMachine {
     LogEntryProto entry = transaction.getLogEntry();
     LogPosition position = new LogPosition(entry.getTerm(), entry.getIndex());
     ByteString data = ByteStrings.fromRatis(entry.getStateMachineLogEntry().getLogData());
+    RaftClientRequest request = transaction.getClientRequest();
     try {
       requireRunning();
+      if (request != null) {
+        onApplyingOwn.accept(data.size());
+      }
       terms.record(TermHistory.Span.of(entry));
       if (position.index() > appliedIndex) {
         stateMachine.apply(position, data);
@@ -141,7 +150,6 @@ final class RatisStateMachine extends BaseStateMachine {
     } catch (Throwable t) {
       throw halt("applying the entry at " + position, t);
     }
-    RaftClientRequest request = transaction.getClientRequest();
     if (request != null && request.getMessage() instanceof PendingAppend proposal) {
       proposal.applied(position);
     }

@@ -114,7 +114,7 @@ public final class ReadBarrier {
         ? CompletableFuture.completedFuture(status.commitIndex())
         : raft.get()
             .channel()
-            .call(leader, METHOD, ByteString.EMPTY, LONGEST_CALL)
+            .callOverStream(leader, METHOD, ByteString.EMPTY, LONGEST_CALL)
             .thenApply(ReadBarrier::index);
   }
 

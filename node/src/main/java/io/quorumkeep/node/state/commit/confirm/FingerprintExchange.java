@@ -85,7 +85,7 @@ public final class FingerprintExchange {
           || (probed != null && time.nanos() - probed < PROBE_INTERVAL.toNanos())) {
         return plain.call(peer, method, request, timeout);
       }
-      return noteBuild(peer, plain.call(peer, method + SUFFIX, prefix(request), timeout))
+      return noteBuild(peer, plain.callOverStream(peer, method + SUFFIX, prefix(request), timeout))
           .thenApply(response -> strip(peer, response))
           .exceptionallyCompose(
               failure ->
@@ -97,7 +97,7 @@ public final class FingerprintExchange {
 
   /** Sends a fingerprint, and asks for the peer's at the same index. */
   CompletableFuture<Fingerprint> compare(PeerChannel channel, PeerId peer, Fingerprint ours) {
-    return noteBuild(peer, channel.call(peer, METHOD, encode(ours), TIMEOUT))
+    return noteBuild(peer, channel.callOverStream(peer, METHOD, encode(ours), TIMEOUT))
         .thenApply(FingerprintExchange::decode);
   }
 
