@@ -13,6 +13,7 @@ import io.quorumkeep.node.state.commit.PendingRequest;
 import io.quorumkeep.node.state.commit.RequestFailure;
 import io.quorumkeep.node.state.commit.RequestSubmitter;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReferenceArray;
@@ -51,11 +52,13 @@ public final class KeyUseSubmitter {
     Call call = new Call(items.size(), receiver);
     long now = submitter.nanos();
     long deadline = submitter.deadline(now, timeout);
+    List<PendingRequest> uses = new ArrayList<>(items.size());
     for (int i = 0; i < items.size(); i++) {
       Item item = items.get(i);
       Command command = new Command(origin, item.requestId(), 0, item.use());
-      submitter.submit(new PendingUse(command, now, deadline, call, i));
+      uses.add(new PendingUse(command, now, deadline, call, i));
     }
+    submitter.submit(uses);
   }
 
   private static final class PendingUse extends PendingRequest {

@@ -13,6 +13,9 @@ import java.time.Duration;
  * with those who asked meanwhile, the others miss it, and the log needs two rounds for all of them
  * instead of one. So under load, a batch waits until most of those are in it who were here in the
  * last round. A few callers never wait.
+ *
+ * <p>The same holds for nodes: the leader waits for as many as had requests in both of the last two
+ * rounds, so that one entry serves them all.
  */
 final class BatchLinger {
   static final Duration LONGEST = Duration.ofMillis(3);
@@ -25,6 +28,10 @@ final class BatchLinger {
   private final Runnable goOn;
   private int mostHeld;
   private int expected;
+  private boolean hasBatchCall;
+  private int mostNodes;
+  private int lastNodes;
+  private int expectedNodes;
   private boolean waiting;
   private long sinceNanos;
 
@@ -39,19 +46,29 @@ final class BatchLinger {
     this.goOn = goOn;
   }
 
-  /** Notes how many requests the node holds, in batches or not. */
-  void holds(int requests) {
+  /** Notes how many requests the node holds, in batches or not, and from how many nodes. */
+  void holds(int requests, int nodes) {
     mostHeld = Math.max(mostHeld, requests);
+    mostNodes = Math.max(mostNodes, nodes);
+  }
+
+  /**
+   * Notes a call. A client that sends batches has gathered them already, and its next may go
+   * elsewhere.
+   */
+  void arrived(int requests) {
+    hasBatchCall |= requests > 1;
   }
 
   /**
    * Whether a batch should wait, which could leave now.
    *
    * @param open how many requests it would have
+   * @param nodes how many nodes would have requests in its entry
    */
-  boolean isWorthWaiting(int open) {
-    boolean mostAreHere = open >= expected - expected / 8;
-    if (expected < MANY || mostAreHere) {
+  boolean isWorthWaiting(int open, int nodes) {
+    boolean mostAreHere = expected < MANY || open >= expected - expected / 8;
+    if (mostAreHere && nodes >= expectedNodes) {
       waiting = false;
       return false;
     }
@@ -70,7 +87,11 @@ final class BatchLinger {
    */
   void left(int open) {
     waiting = false;
-    expected = open == 0 ? mostHeld : 0;
+    expected = open == 0 && !hasBatchCall ? mostHeld : 0;
+    expectedNodes = open == 0 ? Math.min(lastNodes, mostNodes) : 0;
+    lastNodes = mostNodes;
+    mostNodes = 0;
+    hasBatchCall = false;
     mostHeld = 0;
   }
 }

@@ -90,6 +90,11 @@ final class BatchSubmitter {
     deps = new Dependencies(log, channel, clock);
   }
 
+  /** Notes a call with so many requests. */
+  void arrived(int requests) {
+    linger.arrived(requests);
+  }
+
   boolean isIdle() {
     return underWay.isEmpty();
   }
@@ -102,14 +107,19 @@ final class BatchSubmitter {
    *     entry leaves anyway for those of other nodes
    */
   void propose(int held, boolean isBehind) {
-    linger.holds(held);
+    linger.holds(held, nodesWith(held));
     boolean more = true;
     while (more && !pausing && !isFull()) {
       more =
           ((!isBehind && own.hasWork()) || !others.isEmpty())
-              && !linger.isWorthWaiting(own.open())
+              && !linger.isWorthWaiting(own.open(), nodesWith(own.open()))
               && proposeOnce();
     }
+  }
+
+  /** How many nodes have requests here. Each other node sends one batch at a time. */
+  private int nodesWith(int ownRequests) {
+    return others.held() + Math.min(1, ownRequests);
   }
 
   /** Whether nothing more can be proposed until something that is in progress has ended. */

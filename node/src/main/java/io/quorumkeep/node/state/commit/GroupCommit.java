@@ -51,7 +51,7 @@ public final class GroupCommit implements BatchListener {
   private final TimeSource time;
   private final AdmissionControl admission;
 
-  private final Queue<PendingRequest> inbox = new ConcurrentLinkedQueue<>();
+  private final Queue<List<PendingRequest>> inbox = new ConcurrentLinkedQueue<>();
   private final Queue<Applied> appliedInbox = new ConcurrentLinkedQueue<>();
   private final FairQuota callers;
   private final FairQuota self;
@@ -135,13 +135,13 @@ public final class GroupCommit implements BatchListener {
     return callers.requests() > 0 || self.requests() > 0 || others.held() > 0;
   }
 
-  /** Takes a request of a caller. It is told how it ended, perhaps before this returns. */
-  void submit(PendingRequest pending) {
+  /** Takes the requests of one call. Each is told how it ended, perhaps before this returns. */
+  void submit(List<PendingRequest> call) {
     RequestFailure refusal = admission.check();
     if (refusal == null) {
-      submit(pending, callers);
+      submit(call, callers);
     } else {
-      pending.failed(refusal);
+      call.forEach(pending -> pending.failed(refusal));
     }
   }
 
@@ -149,8 +149,8 @@ public final class GroupCommit implements BatchListener {
    * Takes a request of this node. No bound on what callers do holds it up: it may be what makes
    * room for them, such as the news that audit records are published.
    */
-  void submitOfSelf(PendingRequest pending) {
-    submit(pending, self);
+  void submitOfSelf(List<PendingRequest> call) {
+    submit(call, self);
   }
 
   /** The largest request that is taken. */
@@ -158,16 +158,23 @@ public final class GroupCommit implements BatchListener {
     return settings.maxCommandBytes();
   }
 
-  private void submit(PendingRequest pending, FairQuota quota) {
-    if (pending.command().size() > maxCommandBytes()) {
-      pending.failed(RequestFailure.MESSAGE_TOO_LARGE);
-    } else if (pending.enter(quota)) {
-      inbox.add(pending);
+  /** They arrive together, so that they need only one entry. */
+  private void submit(List<PendingRequest> call, FairQuota quota) {
+    List<PendingRequest> admitted = new ArrayList<>(call.size());
+    for (PendingRequest pending : call) {
+      if (pending.command().size() > maxCommandBytes()) {
+        pending.failed(RequestFailure.MESSAGE_TOO_LARGE);
+      } else if (pending.enter(quota)) {
+        admitted.add(pending);
+      } else {
+        pending.failed(RequestFailure.OVERLOADED);
+      }
+    }
+    if (!admitted.isEmpty()) {
+      inbox.add(admitted);
       if (!isFull) {
         wake();
       }
-    } else {
-      pending.failed(RequestFailure.OVERLOADED);
     }
   }
 
@@ -222,11 +229,12 @@ public final class GroupCommit implements BatchListener {
   }
 
   private void takeIn() {
-    for (PendingRequest next = inbox.poll(); next != null; next = inbox.poll()) {
+    for (List<PendingRequest> call = inbox.poll(); call != null; call = inbox.poll()) {
       if (stopped) {
-        fail(next, RequestFailure.SHUTTING_DOWN);
+        call.forEach(pending -> fail(pending, RequestFailure.SHUTTING_DOWN));
       } else {
-        own.add(next);
+        call.forEach(own::add);
+        submitter.arrived(call.size());
       }
     }
     if (stopped) {
@@ -250,6 +258,7 @@ public final class GroupCommit implements BatchListener {
         }
       }
       answering.incrementAndGet();
+
       responder.execute(() -> complete(waiting, outcomes));
     }
   }

@@ -8,18 +8,22 @@ import io.quorumkeep.node.domain.batch.CommandBody;
 import io.quorumkeep.node.domain.batch.CommandOutcome;
 import io.quorumkeep.node.runtime.time.TimeSource;
 import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 
 /** Sends single requests through the log. */
 public final class RequestSubmitter {
-  private final Consumer<PendingRequest> entrance;
+  private final Consumer<List<PendingRequest>> entrance;
   private final int largest;
   private final TimeSource time;
   private final Duration longest;
 
   private RequestSubmitter(
-      Consumer<PendingRequest> entrance, GroupCommit commit, TimeSource time, Duration longest) {
+      Consumer<List<PendingRequest>> entrance,
+      GroupCommit commit,
+      TimeSource time,
+      Duration longest) {
     this.entrance = entrance;
     this.largest = commit.maxCommandBytes();
     this.time = time;
@@ -47,17 +51,18 @@ public final class RequestSubmitter {
     Command command = new Command(request.origin(), request.id(), request.hash(), body);
     long now = time.nanos();
     entrance.accept(
-        new PendingRequest(command, now, deadline(now, request.timeout())) {
-          @Override
-          protected void completed(CommandOutcome outcome) {
-            answer.complete(outcome);
-          }
+        List.of(
+            new PendingRequest(command, now, deadline(now, request.timeout())) {
+              @Override
+              protected void completed(CommandOutcome outcome) {
+                answer.complete(outcome);
+              }
 
-          @Override
-          protected void failed(RequestFailure failure) {
-            answer.completeExceptionally(new RequestFailedException(failure));
-          }
-        });
+              @Override
+              protected void failed(RequestFailure failure) {
+                answer.completeExceptionally(new RequestFailedException(failure));
+              }
+            }));
     return answer;
   }
 
@@ -66,9 +71,11 @@ public final class RequestSubmitter {
     return longest;
   }
 
-  /** Sends a request that hears of its outcome without a future, as key uses do. */
-  public void submit(PendingRequest pending) {
-    entrance.accept(pending);
+  /**
+   * Sends the requests of one call, which hear of their outcomes without futures, as key uses do.
+   */
+  public void submit(List<PendingRequest> call) {
+    entrance.accept(call);
   }
 
   /** The bytes of the largest request that is taken. */

@@ -9,6 +9,7 @@ import io.quorumkeep.node.state.commit.CommitFixture.Told;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 
@@ -21,15 +22,16 @@ class BatchLingerTest {
 
   private void ask() {
     node.commit.submit(
-        node.new Told(node.command(CommitFixture.CALLER, 10)) {
-          @Override
-          protected void completed(CommandOutcome how) {
-            super.completed(how);
-            if (!stopped) {
-              node.scheduler.after(PAUSE, BatchLingerTest.this::ask);
-            }
-          }
-        });
+        List.of(
+            node.new Told(node.command(CommitFixture.CALLER, 10)) {
+              @Override
+              protected void completed(CommandOutcome how) {
+                super.completed(how);
+                if (!stopped) {
+                  node.scheduler.after(PAUSE, BatchLingerTest.this::ask);
+                }
+              }
+            }));
   }
 
   /** They begin one after the other, so that at first no round has all of them. */

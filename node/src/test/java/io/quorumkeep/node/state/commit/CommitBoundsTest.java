@@ -66,7 +66,7 @@ class CommitBoundsTest {
     Told refused = node.submit(CALLER, 10);
     Told taken = node.new Told(node.command(CALLER, 10));
 
-    node.commit.submitOfSelf(taken);
+    node.commit.submitOfSelf(List.of(taken));
     node.runFor(A_WHILE);
 
     assertThat(refused.failure).isEqualTo(RequestFailure.AUDIT_OUTBOX_FULL);
@@ -79,7 +79,7 @@ class CommitBoundsTest {
     node.submit(CALLER, 10, 20_000);
     Told taken = node.new Told(node.command(CALLER, 10));
 
-    node.commit.submitOfSelf(taken);
+    node.commit.submitOfSelf(List.of(taken));
     node.runFor(A_WHILE);
 
     assertThat(taken.failure).isNull();
@@ -172,12 +172,13 @@ class CommitBoundsTest {
   void givenCallerWhoCannotBeTold_whenOthersWaitInItsBatch_thenTheyAreTold() {
     Command command = node.command(CALLER, 10);
     node.commit.submit(
-        node.new Told(command) {
-          @Override
-          protected void completed(CommandOutcome how) {
-            throw new IllegalStateException("gone");
-          }
-        });
+        List.of(
+            node.new Told(command) {
+              @Override
+              protected void completed(CommandOutcome how) {
+                throw new IllegalStateException("gone");
+              }
+            }));
     Told told = node.submit(CALLER, 10);
 
     node.runFor(A_WHILE);

@@ -63,7 +63,7 @@ public final class CommitFixture {
   /** Submits a request that is encoded in about so many bytes. */
   Told submit(Principal caller, int bytes) {
     Told told = new Told(command(caller, bytes));
-    commit.submit(told);
+    commit.submit(List.of(told));
     return told;
   }
 
