@@ -21,8 +21,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
@@ -41,172 +41,11 @@ public final class BenchMain implements Callable<Integer> {
   private static final int FAILED = 1;
   private static final String ETCD = "etcd";
   private static final String VAULT = "vault";
+  private static final String VAULT_ROOT = "vault-root";
   private static final Set<Workload> INTERLEAVED =
       Set.of(Workload.RETRIEVE, Workload.CREATE, Workload.MIXED);
 
-  @Option(
-      names = "--workload",
-      split = ",",
-      defaultValue = "echo,retrieve,create,mixed",
-      paramLabel = "NAME",
-      description =
-          "echo, retrieve, retrieve-versions, retrieve-many, retrieve-erase, retrieve-due,"
-              + " retrieve-restart, create, mixed, etcd-get, etcd-put. Of the crypto service:"
-              + " encrypt-64, encrypt-4k, encrypt-64k, the same with decrypt, data-key, and sign"
-              + " and verify for each kind of key, such as sign-ml-dsa-65. A prefix such as sign"
-              + " selects all that match, and crypto selects the whole service. Default:"
-              + " ${DEFAULT-VALUE}.")
-  private List<String> workloads = new ArrayList<>();
-
-  @Option(
-      names = "--shape",
-      split = ",",
-      defaultValue = "unary",
-      paramLabel = "NAME",
-      description =
-          "unary, batch10, batch64, batch100, stream; for echo, retrieve and the crypto"
-              + " service, which has no streams. Default: ${DEFAULT-VALUE}.")
-  private List<String> shapes = new ArrayList<>();
-
-  @Option(
-      names = "--concurrency",
-      split = ",",
-      defaultValue = "1,64,256,1024",
-      paramLabel = "N",
-      description = "Calls (on a stream: messages) under way. Default: ${DEFAULT-VALUE}.")
-  private List<Integer> concurrencies = new ArrayList<>();
-
-  @Option(
-      names = "--seconds",
-      defaultValue = "10",
-      description = "How long to measure each run. Default: ${DEFAULT-VALUE}.")
-  private double seconds = 10;
-
-  @Option(
-      names = "--warmup",
-      defaultValue = "30",
-      description =
-          "Seconds of load before the first run of a process group; each further run gets a fifth"
-              + " of it. Default: ${DEFAULT-VALUE}.")
-  private double warmup = 30;
-
-  @Option(
-      names = "--keys",
-      defaultValue = "1000",
-      description = "Keys that are retrieved in turn. Default: ${DEFAULT-VALUE}.")
-  private int keys = 1000;
-
-  @Option(
-      names = "--versions",
-      defaultValue = "10000",
-      description = "Versions of the key of retrieve-versions. Default: ${DEFAULT-VALUE}.")
-  private int versions = 10_000;
-
-  @Option(
-      names = "--many",
-      defaultValue = "1000000",
-      description =
-          "All keys of retrieve-many, which is measured in turn with retrieve of --keys and tells"
-              + " what they cost; and of retrieve-erase. Default: ${DEFAULT-VALUE}.")
-  private int many = 1_000_000;
-
-  @Option(
-      names = "--due",
-      defaultValue = "10000",
-      description =
-          "Keys that are rotated at once in retrieve-due, which is measured before and then while"
-              + " they are. Default: ${DEFAULT-VALUE}.")
-  private int due = 10_000;
-
-  @Option(
-      names = "--to",
-      split = ",",
-      defaultValue = "all",
-      paramLabel = "NODES",
-      description =
-          "all: round robin over the nodes; leader: the leader only. With --interleave also both."
-              + " Default: ${DEFAULT-VALUE}.")
-  private List<String> to = new ArrayList<>();
-
-  @Option(
-      names = "--peer",
-      paramLabel = "NAME",
-      description = {
-        "etcd: also measure three members of Debian's etcd-server (etcd-get and etcd-put).",
-        "vault, with --interleave: also measure encrypt and data-key on three servers of the"
-            + " program vault, with Raft, TLS and an audit file."
-      })
-  private @Nullable String peer;
-
-  @Option(
-      names = "--front",
-      split = ",",
-      paramLabel = "NAME",
-      description =
-          "json, vault, aws. With --interleave: also call these APIs for encrypt and data-key, in"
-              + " the shapes that each supports, with one connection per in-flight call.")
-  private List<String> adapters = new ArrayList<>();
-
-  @Option(
-      names = "--kafka",
-      paramLabel = "HOST:PORT",
-      description = "Publish audit records to the topic there instead of to a file.")
-  private @Nullable String kafka;
-
-  @Option(names = "--jvm", paramLabel = "FLAG", description = "An extra JVM flag for the nodes.")
-  private List<String> jvm = new ArrayList<>();
-
-  @Option(
-      names = "--set",
-      paramLabel = "NAME=VALUE",
-      description = "Node configuration variables, such as QUORUMKEEP_LIMITS_….")
-  private Map<String, String> settings = new LinkedHashMap<>();
-
-  @Option(
-      names = "--interleave",
-      paramLabel = "ROUNDS",
-      description = {
-        "Measure everything in turn, for this many rounds, and print the median ratios",
-        "with their spread. What is compared runs side by side: a --peer, each --front, a cluster",
-        "with another setting with --against, one that publishes to Kafka with --kafka."
-      })
-  private int interleave;
-
-  @Option(
-      names = "--against",
-      paramLabel = "NAME=VALUE",
-      description = "With --interleave: as --set, for a second cluster that is compared.")
-  private Map<String, String> against = new LinkedHashMap<>();
-
-  @Option(
-      names = "--against-build",
-      paramLabel = "CLONE",
-      description = "With --interleave: compare with the nodes of another clone that is built.")
-  private List<Path> otherBuilds = new ArrayList<>();
-
-  @Option(
-      names = "--profile",
-      paramLabel = "FOLDER",
-      description = "Write flame graphs of the leader and of a follower there, for each run.")
-  private @Nullable Path profile;
-
-  @Option(
-      names = "--rounds",
-      defaultValue = "1",
-      description = "Number of rounds for each crypto workload. Default: ${DEFAULT-VALUE}.")
-  private int rounds = 1;
-
-  @Option(
-      names = "--beside",
-      paramLabel = "NAME",
-      description =
-          "A crypto workload to run in the background, such as sign-rsa-3072:"
-              + " shows how much it slows the others.")
-  private @Nullable String beside;
-
-  @Option(names = "--json", description = "Print one JSON object per line instead of a table.")
-  private boolean json;
-
+  @Mixin private BenchOptions options = new BenchOptions();
   @Spec private CommandSpec spec = CommandSpec.create();
   private @Nullable BenchRunner runner;
 
@@ -219,19 +58,22 @@ public final class BenchMain implements Callable<Integer> {
     Set<Workload> each = new LinkedHashSet<>();
     Set<CryptoWorkload> computed = new LinkedHashSet<>();
     try {
-      for (String name : workloads) {
+      for (String name : options.workloads) {
         List<CryptoWorkload> named = CryptoWorkload.named(name);
         computed.addAll(named);
         if (named.isEmpty()) {
           each.add(Workload.of(name));
         }
       }
-      shapes.forEach(name -> shape(name));
-      if (allNodes().size() > 1 && interleave == 0) {
+      options.shapes.forEach(name -> shape(name));
+      if (allNodes().size() > 1 && options.interleave == 0) {
         throw new IllegalArgumentException("--to takes both with --interleave only");
       }
       checkComparisons(each, computed);
-      if (beside != null && CryptoWorkload.named(beside).size() != 1) {
+      if (each.contains(Workload.ECHO) && allShapes().contains(CallMode.LIBRARY)) {
+        throw new IllegalArgumentException("echo has no shape library: choose a --workload");
+      }
+      if (options.beside != null && CryptoWorkload.named(options.beside).size() != 1) {
         throw new IllegalArgumentException("--beside takes one workload of the crypto service");
       }
     } catch (IllegalArgumentException e) {
@@ -240,17 +82,20 @@ public final class BenchMain implements Callable<Integer> {
     runner =
         new BenchRunner(
             new BenchRunner.Settings(
-                seconds, warmup, json, profile == null ? null : new Profiler(profile)),
+                options.seconds,
+                options.warmup,
+                options.json,
+                options.profile == null ? null : new Profiler(options.profile)),
             spec.commandLine().getOut(),
             spec.commandLine().getErr());
-    if (ETCD.equals(peer)) {
+    if (options.peers.contains(ETCD)) {
       each.addAll(List.of(Workload.ETCD_GET, Workload.ETCD_PUT));
     }
     List<Workload> wanted = List.copyOf(each);
     Path directory = Files.createTempDirectory("quorumkeep-bench-");
     boolean good = true;
     try {
-      if (interleave > 0) {
+      if (options.interleave > 0) {
         return interleaved(directory, withoutEtcd(wanted), List.copyOf(computed)) ? 0 : FAILED;
       }
       for (Workload workload : wanted) {
@@ -266,23 +111,24 @@ public final class BenchMain implements Callable<Integer> {
   }
 
   private void checkComparisons(Set<Workload> each, Set<CryptoWorkload> computed) {
-    if (peer != null && !peer.equals(ETCD) && !peer.equals(VAULT)) {
-      throw new IllegalArgumentException("--peer takes etcd or vault");
+    if (!List.of(ETCD, VAULT, VAULT_ROOT).containsAll(options.peers)
+        || options.peers.containsAll(List.of(VAULT, VAULT_ROOT))) {
+      throw new IllegalArgumentException("--peer takes etcd, and either vault or vault-root");
     }
-    if (interleave == 0 && !(otherBuilds.isEmpty() && against.isEmpty())) {
+    if (options.interleave == 0 && !(options.otherBuilds.isEmpty() && options.against.isEmpty())) {
       throw new IllegalArgumentException("--against and --against-build need --interleave");
     }
-    for (Path clone : otherBuilds) {
+    for (Path clone : options.otherBuilds) {
       if (!Files.isDirectory(clone.resolve(ComparedClusters.JARS))) {
         throw new IllegalArgumentException(clone + " is not built: run deploy/bin/demo there");
       }
     }
-    boolean overHttp = !allAdapters().isEmpty() || VAULT.equals(peer);
-    if (overHttp && (interleave == 0 || computed.isEmpty())) {
+    boolean overHttp = !allAdapters().isEmpty() || withVault();
+    if (overHttp && (options.interleave == 0 || computed.isEmpty())) {
       throw new IllegalArgumentException(
           "--front and --peer vault need --interleave and a workload such as encrypt-64");
     }
-    if (interleave > 0
+    if (options.interleave > 0
         && !(INTERLEAVED.containsAll(each)
             && computed.stream().allMatch(one -> one.encrypts() || one.makesDataKeys()))) {
       throw new IllegalArgumentException(
@@ -290,12 +136,16 @@ public final class BenchMain implements Callable<Integer> {
     }
   }
 
+  private boolean withVault() {
+    return options.peers.contains(VAULT) || options.peers.contains(VAULT_ROOT);
+  }
+
   private boolean etcd(Path directory, Workload workload) throws IOException, InterruptedException {
     boolean good = true;
     runner().forgetWarmth();
     try (EtcdCluster etcd = new EtcdCluster(directory);
         LoadTarget target = new EtcdTarget(etcd, workload)) {
-      for (int concurrency : concurrencies) {
+      for (int concurrency : options.concurrencies) {
         good &= run(target, workload, CallMode.UNARY, concurrency);
       }
     }
@@ -307,27 +157,41 @@ public final class BenchMain implements Callable<Integer> {
       throws IOException, InterruptedException {
     ComparedClusters.Loads loads =
         new ComparedClusters.Loads(
-            wanted, computed, allAdapters(), allShapes(), concurrencies, keys, warmup);
+            wanted,
+            computed,
+            allAdapters(),
+            allShapes(),
+            options.concurrencies,
+            options.keys,
+            options.warmup);
     try (ComparedClusters contenders = new ComparedClusters(directory, loads)) {
-      if (ETCD.equals(peer)) {
+      if (options.peers.contains(ETCD)) {
         contenders.addEtcd();
-      } else if (VAULT.equals(peer)) {
-        contenders.addVault();
       }
-      contenders.addCluster("", options(null, settings, /* asked= */ false), allNodes());
-      if (!against.isEmpty()) {
-        Map<String, String> other = new LinkedHashMap<>(settings);
-        other.putAll(against);
+      if (withVault()) {
+        contenders.addVault(options.peers.contains(VAULT_ROOT));
+      }
+      contenders.addCluster(
+          "", clusterOptions(null, options.settings, /* asked= */ false), allNodes());
+      if (!options.against.isEmpty()) {
+        Map<String, String> other = new LinkedHashMap<>(options.settings);
+        other.putAll(options.against);
         contenders.addCluster(
-            against.toString(), options(null, other, /* asked= */ false), allNodes());
+            options.against.toString(),
+            clusterOptions(null, other, /* asked= */ false),
+            allNodes());
       }
-      for (Path clone : otherBuilds) {
-        contenders.addBuild(clone, options(null, settings, /* asked= */ false), allNodes());
+      for (Path clone : options.otherBuilds) {
+        contenders.addBuild(
+            clone, clusterOptions(null, options.settings, /* asked= */ false), allNodes());
       }
-      if (kafka != null) {
-        contenders.addCluster("kafka", options(kafka, settings, /* asked= */ false), allNodes());
+      if (options.kafka != null) {
+        contenders.addCluster(
+            "kafka",
+            clusterOptions(options.kafka, options.settings, /* asked= */ false),
+            allNodes());
       }
-      return new InterleavedComparison(runner(), interleave).run(contenders.all());
+      return new InterleavedComparison(runner(), options.interleave).run(contenders.all());
     }
   }
 
@@ -336,11 +200,11 @@ public final class BenchMain implements Callable<Integer> {
    *
    * @param asked whether they are asked for more than they tell everybody
    */
-  private ClusterOptions options(
+  private ClusterOptions clusterOptions(
       @Nullable String brokers, Map<String, String> environment, boolean asked) {
     List<String> flags = new ArrayList<>(ClusterOptions.FULL_SPEED);
-    flags.addAll(jvm);
-    if (asked || profile != null) {
+    flags.addAll(options.jvm);
+    if (asked || options.profile != null) {
       flags.add(Jcmd.JVM_FLAG);
     }
     Map<String, String> all = new LinkedHashMap<>();
@@ -356,18 +220,19 @@ public final class BenchMain implements Callable<Integer> {
 
   private boolean cluster(Path directory, List<Workload> wanted, List<CryptoWorkload> computed)
       throws InterruptedException {
-    ClusterOptions options =
-        options(kafka, settings, /* asked= */ wanted.contains(Workload.RETRIEVE_MANY));
+    ClusterOptions started =
+        clusterOptions(
+            options.kafka, options.settings, /* asked= */ wanted.contains(Workload.RETRIEVE_MANY));
     boolean good = true;
     runner().forgetWarmth();
-    try (LocalCluster cluster = LocalCluster.create(directory, options)) {
-      BenchRequests requests = new BenchRequests(keys, many);
-      for (CallMode mode : shapes.stream().map(BenchMain::shape).toList()) {
+    try (LocalCluster cluster = LocalCluster.create(directory, started)) {
+      BenchRequests requests = new BenchRequests(options.keys, options.many);
+      for (CallMode mode : options.shapes.stream().map(BenchMain::shape).toList()) {
         if (wanted.contains(Workload.ECHO)) {
           runner().forgetWarmth();
           try (LoadTarget echo =
               new EchoTarget(cluster, directory.resolve("pki"), requests, mode)) {
-            for (int concurrency : concurrencies) {
+            for (int concurrency : options.concurrencies) {
               good &= run(echo, Workload.ECHO, mode, concurrency);
             }
           }
@@ -392,9 +257,9 @@ public final class BenchMain implements Callable<Integer> {
   private void createKeys(LocalCluster cluster, BenchRequests requests, boolean withVersions)
       throws InterruptedException {
     try (ClusterTarget setUp = target(cluster, requests, Workload.CREATE, CallMode.UNARY)) {
-      setUp.createKeys(keys);
+      setUp.createKeys(options.keys);
       if (withVersions) {
-        setUp.createVersions(versions);
+        setUp.createVersions(options.versions);
       }
     }
   }
@@ -406,9 +271,9 @@ public final class BenchMain implements Callable<Integer> {
         new CryptoBench.Plan(
             computed,
             allShapes(),
-            concurrencies,
-            rounds,
-            beside == null ? null : CryptoWorkload.named(beside).get(0));
+            options.concurrencies,
+            options.rounds,
+            options.beside == null ? null : CryptoWorkload.named(options.beside).get(0));
     return new CryptoBench(
             runner(), plan, (workload, mode) -> target(cluster, requests, workload, mode))
         .run();
@@ -420,7 +285,13 @@ public final class BenchMain implements Callable<Integer> {
     ManyKeysBench amongMany =
         new ManyKeysBench(
             runner(),
-            new ManyKeysBench.Plan(concurrencies, warmup, keys, many, due),
+            new ManyKeysBench.Plan(
+                allShapes().get(0),
+                options.concurrencies,
+                options.warmup,
+                options.keys,
+                options.many,
+                options.due),
             (workload, mode) -> target(cluster, requests, workload, mode));
     for (Workload workload : wanted) {
       if (ManyKeysBench.takes(workload)) {
@@ -431,13 +302,13 @@ public final class BenchMain implements Callable<Integer> {
         RestartBench restarts =
             new RestartBench(
                 runner(), cluster, () -> target(cluster, requests, workload, CallMode.UNARY));
-        for (int concurrency : concurrencies) {
-          good &= restarts.run(concurrency, warmup);
+        for (int concurrency : options.concurrencies) {
+          good &= restarts.run(concurrency, options.warmup);
         }
         continue;
       }
-      for (CallMode mode : workload.isRetrieval() ? allShapes() : List.of(CallMode.UNARY)) {
-        for (int concurrency : concurrencies) {
+      for (CallMode mode : workload.shapesAmong(allShapes())) {
+        for (int concurrency : options.concurrencies) {
           try (ClusterTarget target = target(cluster, requests, workload, mode)) {
             good &= run(target, workload, mode, concurrency);
           }
@@ -448,7 +319,7 @@ public final class BenchMain implements Callable<Integer> {
   }
 
   private List<ClusterTarget.Nodes> allNodes() {
-    return to.stream()
+    return options.to.stream()
         .map(name -> ClusterTarget.Nodes.valueOf(name.toUpperCase(Locale.ROOT)))
         .toList();
   }
@@ -458,16 +329,17 @@ public final class BenchMain implements Callable<Integer> {
   }
 
   private List<HttpApiLogin> allAdapters() {
-    return adapters.stream().map(HttpApiLogin::of).toList();
+    return options.adapters.stream().map(HttpApiLogin::of).toList();
   }
 
   private List<CallMode> allShapes() {
-    return shapes.stream().map(BenchMain::shape).toList();
+    return options.shapes.stream().map(BenchMain::shape).toList();
   }
 
   private ClusterTarget target(
       LocalCluster cluster, BenchRequests requests, Workload workload, CallMode mode) {
-    return new ClusterTarget(cluster, allNodes().get(0), requests, versions, workload, mode);
+    return new ClusterTarget(
+        cluster, allNodes().get(0), requests, options.versions, workload, mode);
   }
 
   private BenchRunner runner() {

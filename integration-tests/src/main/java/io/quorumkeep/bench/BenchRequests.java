@@ -11,6 +11,7 @@ import io.quorumkeep.v1.RotationPolicy;
 import java.util.Locale;
 import java.util.SplittableRandom;
 import java.util.UUID;
+import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 
@@ -42,19 +43,17 @@ final class BenchRequests {
     this.many = many;
   }
 
-  synchronized RetrieveKeyRequest retrieve() {
-    return RetrieveKeyRequest.newBuilder()
-        .setName(keyName((int) (next.getAndIncrement() % keys)))
-        .setRequestId(id())
-        .build();
+  synchronized RetrieveKeyRequest retrieve(String name) {
+    return RetrieveKeyRequest.newBuilder().setName(name).setRequestId(id()).build();
   }
 
-  /** Of any of the many keys. */
-  synchronized RetrieveKeyRequest retrieveAny() {
-    return RetrieveKeyRequest.newBuilder()
-        .setName(keyName(random.nextInt(many)))
-        .setRequestId(id())
-        .build();
+  String nextKey() {
+    return keyName((int) (next.getAndIncrement() % keys));
+  }
+
+  /** Any of the many keys. */
+  String anyKey() {
+    return keyName(ThreadLocalRandom.current().nextInt(many));
   }
 
   /** One of the many keys: with a deadline, which is far away. */
@@ -68,13 +67,9 @@ final class BenchRequests {
   }
 
   /** Of the key that has {@code versions}: every other time the current one. */
-  synchronized RetrieveKeyRequest retrieveVersion(int versions) {
+  synchronized String nextVersion(int versions) {
     boolean current = next.getAndIncrement() % 2 == 0;
-    return RetrieveKeyRequest.newBuilder()
-        .setName(
-            current ? MANY_VERSIONS : MANY_VERSIONS + "/versions/" + (1 + random.nextInt(versions)))
-        .setRequestId(id())
-        .build();
+    return current ? MANY_VERSIONS : MANY_VERSIONS + "/versions/" + (1 + random.nextInt(versions));
   }
 
   /** A key that is to be rotated by itself at {@code due}, in milliseconds since 1970. */
@@ -101,7 +96,7 @@ final class BenchRequests {
   BatchRetrieveKeysRequest batch(int size) {
     BatchRetrieveKeysRequest.Builder batch = BatchRetrieveKeysRequest.newBuilder();
     for (int i = 0; i < size; i++) {
-      batch.addRequests(retrieve());
+      batch.addRequests(retrieve(nextKey()));
     }
     return batch.build();
   }

@@ -5,6 +5,8 @@ package io.quorumkeep.bench;
 enum CallMode {
   /** One key a call. */
   UNARY(1),
+  /** The plain methods of the Java client, with its defaults and a thread for each caller. */
+  LIBRARY(1),
   BATCH10(10),
   BATCH64(64),
   BATCH100(100),
@@ -19,6 +21,11 @@ enum CallMode {
 
   int keysPerCall() {
     return keysPerCall;
+  }
+
+  /** The shape in which another product does the same. */
+  CallMode ofPeer() {
+    return this == LIBRARY ? UNARY : this;
   }
 
   String label() {

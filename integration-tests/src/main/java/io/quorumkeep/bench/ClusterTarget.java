@@ -2,6 +2,7 @@
 package io.quorumkeep.bench;
 
 import com.google.protobuf.ByteString;
+import com.google.protobuf.Message;
 import io.grpc.Channel;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
@@ -34,7 +35,9 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 
 /** A cluster of three real nodes. */
 final class ClusterTarget implements LoadTarget {
@@ -49,6 +52,7 @@ final class ClusterTarget implements LoadTarget {
   private final BenchRequests requests;
   private final List<Channel> connections = new ArrayList<>();
   private final KeyServiceTarget keys;
+  private final @Nullable LibraryLoad library;
   private final AuditServiceGrpc.AuditServiceBlockingStub audit;
   private final ErasureServiceGrpc.ErasureServiceBlockingStub erasures;
   private final ClusterServiceGrpc.ClusterServiceBlockingStub status;
@@ -96,7 +100,13 @@ final class ClusterTarget implements LoadTarget {
       connections.add(channels.open(node.clientAddress(), identity));
     }
     this.keys = new KeyServiceTarget(connections, requests, versions, workload, mode, errors);
-    this.calls = keys::call;
+    String addresses =
+        to.of(cluster).stream().map(NodeProcess::clientAddress).collect(Collectors.joining(","));
+    this.library =
+        mode == CallMode.LIBRARY
+            ? new LibraryLoad(cluster.client(LocalCluster.ADMIN, addresses), errors)
+            : null;
+    this.calls = library == null ? keys::call : library.of(keys, requests);
     Channel toLeader = channels.open(leader.clientAddress(), identity);
     this.audit = AuditServiceGrpc.newBlockingStub(toLeader);
     this.erasures = ErasureServiceGrpc.newBlockingStub(toLeader);
@@ -205,15 +215,12 @@ final class ClusterTarget implements LoadTarget {
         CryptoServiceGrpc.newBlockingStub(connections.get(0))
             .withDeadlineAfter(SETUP_SECONDS, TimeUnit.SECONDS);
     ByteString data = ByteString.copyFrom(new byte[workload.bytes()]);
-    CryptoLoad computing =
-        new CryptoLoad(
-            connections,
-            keysFor(workload.algorithm()).stream()
-                .map(key -> workload.request().make(service, key, data))
-                .toList(),
-            mode,
-            errors);
-    calls = computing::call;
+    List<Message> each =
+        keysFor(workload.algorithm()).stream()
+            .map(key -> workload.request().make(service, key, data))
+            .toList();
+    CryptoLoad computing = new CryptoLoad(connections, each, mode, errors);
+    calls = library == null ? computing::call : library.of(each);
     return computing.bytes();
   }
 
@@ -363,5 +370,8 @@ final class ClusterTarget implements LoadTarget {
   @Override
   public void close() {
     channels.close();
+    if (library != null) {
+      library.close();
+    }
   }
 }

@@ -69,7 +69,7 @@ final class ComparedClusters implements AutoCloseable {
   void addEtcd() throws InterruptedException {
     EtcdCluster etcd = new EtcdCluster(directory.resolve("etcd"));
     open.push(etcd::close);
-    for (Workload workload : List.of(Workload.ETCD_GET, Workload.ETCD_PUT)) {
+    for (Workload workload : loads.workloads().stream().map(Workload::ofEtcd).distinct().toList()) {
       EtcdTarget target = new EtcdTarget(etcd, workload);
       open.push(target::close);
       for (int concurrency : loads.concurrencies()) {
@@ -79,12 +79,12 @@ final class ComparedClusters implements AutoCloseable {
     }
   }
 
-  /** Starts Vault. */
-  void addVault() throws InterruptedException {
-    VaultCluster vault = new VaultCluster(directory.resolve("vault"));
+  /** Starts Vault. Its root token skips the policy checks. */
+  void addVault(boolean asRoot) throws InterruptedException {
+    VaultCluster vault = new VaultCluster(directory.resolve("vault"), asRoot);
     open.push(vault::close);
     for (CryptoWorkload workload : loads.computed()) {
-      for (CallMode mode : loads.shapes()) {
+      for (CallMode mode : loads.shapes().stream().map(CallMode::ofPeer).distinct().toList()) {
         if (vault.caller().offers(workload, mode)) {
           LoadTarget target = new VaultTarget(vault, workload, mode);
           for (int concurrency : loads.concurrencies()) {
@@ -139,7 +139,7 @@ final class ComparedClusters implements AutoCloseable {
     }
     warmup = loads.warmup();
     for (Workload workload : loads.workloads()) {
-      for (CallMode mode : workload.isRetrieval() ? loads.shapes() : List.of(CallMode.UNARY)) {
+      for (CallMode mode : workload.shapesAmong(loads.shapes())) {
         ways.forEach(way -> way.add(workload, mode));
       }
     }
@@ -156,7 +156,11 @@ final class ComparedClusters implements AutoCloseable {
   }
 
   private static Work ofVault(Work work) {
-    return work.named(OF_VAULT + work.label());
+    return new Work(
+        OF_VAULT + work.label(),
+        work.shape().ofPeer(),
+        work.concurrency(),
+        work.answersPerRecord());
   }
 
   @Override
@@ -198,13 +202,13 @@ final class ComparedClusters implements AutoCloseable {
 
     void add(Workload workload, CallMode mode) {
       LoadTarget target = target(workload, mode);
-      Workload ofEtcd = workload == Workload.CREATE ? Workload.ETCD_PUT : Workload.ETCD_GET;
+
       for (int concurrency : loads.concurrencies()) {
         add(
             target,
             new Work(workload.label(), mode, concurrency, 1),
             variant,
-            new Work(ofEtcd.label(), CallMode.UNARY, concurrency, 1));
+            new Work(workload.ofEtcd().label(), CallMode.UNARY, concurrency, 1));
       }
     }
 
@@ -215,7 +219,7 @@ final class ComparedClusters implements AutoCloseable {
       targets.put(variant, overGrpc);
       dialects.forEach(
           (httpApi, dialect) -> {
-            if (dialect.offers(workload, mode)) {
+            if (mode != CallMode.LIBRARY && dialect.offers(workload, mode)) {
               ClusterTarget overHttp = target(Workload.RETRIEVE, mode);
               overHttp.compute(workload, mode, connections, dialect);
               targets.put((variant + " " + httpApi.label()).trim(), overHttp);

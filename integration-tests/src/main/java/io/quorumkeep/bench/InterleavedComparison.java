@@ -28,11 +28,7 @@ final class InterleavedComparison {
    *
    * @param answersPerRecord so many responses share an audit record
    */
-  record Work(String label, CallMode shape, int concurrency, int answersPerRecord) {
-    Work named(String other) {
-      return new Work(other, shape, concurrency, answersPerRecord);
-    }
-  }
+  record Work(String label, CallMode shape, int concurrency, int answersPerRecord) {}
 
   /**
    * One load. It is compared with the first one that does the same work, and with the peer.
@@ -98,6 +94,17 @@ final class InterleavedComparison {
       add(one, "audit records per cpu second of the servers", records / result.serverCpuMicros());
       add(one, "audit records per cpu second with the load", records / result.cpuMicros());
     }
+    round.forEach(
+        (other, alone) -> {
+          if (other.target().equals(one.target())
+              && other.work().concurrency() == 1
+              && !other.equals(one)) {
+            add(
+                one,
+                "mean latency x one caller",
+                result.measured().latency().getMean() / alone.measured().latency().getMean());
+          }
+        });
     for (Work work : Arrays.asList(one.ofPeer(), one.work())) {
       round.entrySet().stream()
           .filter(other -> other.getKey().work().equals(work))

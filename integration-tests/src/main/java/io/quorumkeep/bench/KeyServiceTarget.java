@@ -36,6 +36,7 @@ final class KeyServiceTarget {
   private final CallMode mode;
   private final ErrorCounts errors;
   private final AtomicLong turn = new AtomicLong();
+  private final AtomicLong calls = new AtomicLong();
 
   KeyServiceTarget(
       List<Channel> channels,
@@ -59,13 +60,13 @@ final class KeyServiceTarget {
   }
 
   void call(LoadTarget.Call call) {
-    long now = turn.getAndIncrement();
-    int connection = (int) (now % retrievals.size());
-    if (workload == Workload.CREATE || (workload == Workload.MIXED && now % CREATE_EVERY == 0)) {
+    int connection = (int) (turn.getAndIncrement() % retrievals.size());
+    if (createsNext()) {
       keys.get(connection).createKey(requests.create(), new Create(call));
       return;
     }
     switch (mode) {
+      case LIBRARY -> throw new IllegalStateException("the library makes its own calls");
       case UNARY -> retrievals.get(connection).retrieveKey(next(), new Unary(call));
       case BATCH10, BATCH64, BATCH100 ->
           retrievals
@@ -75,12 +76,21 @@ final class KeyServiceTarget {
     }
   }
 
-  private RetrieveKeyRequest next() {
+  boolean createsNext() {
+    return workload == Workload.CREATE
+        || (workload == Workload.MIXED && calls.getAndIncrement() % CREATE_EVERY == 0);
+  }
+
+  String nextName() {
     return switch (workload) {
-      case RETRIEVE_VERSIONS -> requests.retrieveVersion(versions);
-      case RETRIEVE_MANY -> requests.retrieveAny();
-      default -> requests.retrieve();
+      case RETRIEVE_VERSIONS -> requests.nextVersion(versions);
+      case RETRIEVE_MANY -> requests.anyKey();
+      default -> requests.nextKey();
     };
+  }
+
+  private RetrieveKeyRequest next() {
+    return requests.retrieve(nextName());
   }
 
   /** Creates a key. */

@@ -30,7 +30,8 @@ final class ManyKeysBench {
    * @param many so many there are to be
    * @param due so many are rotated at once
    */
-  record Plan(List<Integer> concurrencies, double warmup, int made, int many, int due) {}
+  record Plan(
+      CallMode shape, List<Integer> concurrencies, double warmup, int made, int many, int due) {}
 
   ManyKeysBench(
       BenchRunner runner, Plan plan, BiFunction<Workload, CallMode, ClusterTarget> targets) {
@@ -69,7 +70,7 @@ final class ManyKeysBench {
     for (int concurrency : plan.concurrencies()) {
       good &= runOnce(Workload.RETRIEVE, concurrency, plan.warmup());
     }
-    try (ClusterTarget few = targets.apply(Workload.RETRIEVE, CallMode.UNARY)) {
+    try (ClusterTarget few = targets.apply(Workload.RETRIEVE, plan.shape())) {
       IdleFootprint footprint = new IdleFootprint(few.processes());
       runner.say("idle with " + made + " keys: " + footprint.measure());
       makeMany(few);
@@ -98,9 +99,8 @@ final class ManyKeysBench {
   /** With connections of its own, because the leader may be another one than before. */
   private boolean runOnce(Workload workload, int concurrency, double before)
       throws InterruptedException {
-    try (ClusterTarget target = targets.apply(workload, CallMode.UNARY)) {
-      BenchResult result =
-          runner.run(target, workload.label(), CallMode.UNARY, concurrency, before);
+    try (ClusterTarget target = targets.apply(workload, plan.shape())) {
+      BenchResult result = runner.run(target, workload.label(), plan.shape(), concurrency, before);
       rates.computeIfAbsent(workload, w -> new ArrayList<>()).add(result.opsPerSecond());
       return runner.check(result);
     }
@@ -124,13 +124,13 @@ final class ManyKeysBench {
   /** Retrieves, and again while an erasure moves all keys; then lets it end undisturbed. */
   private boolean whileErasing() throws InterruptedException {
     boolean good = true;
-    try (ClusterTarget target = targets.apply(Workload.RETRIEVE_ERASE, CallMode.UNARY)) {
+    try (ClusterTarget target = targets.apply(Workload.RETRIEVE_ERASE, plan.shape())) {
       makeMany(target);
       for (int concurrency : plan.concurrencies()) {
         good &= runner.check(run(target, Workload.RETRIEVE, concurrency));
         target.startErasure();
         BenchResult result =
-            runner.run(target, Workload.RETRIEVE_ERASE.label(), CallMode.UNARY, concurrency, 1);
+            runner.run(target, Workload.RETRIEVE_ERASE.label(), plan.shape(), concurrency, 1);
         runner.say("records of the erasure meanwhile: " + others(result));
         good &= result.counts().failures() == 0;
         ErasureMonitor erasures = new ErasureMonitor(target);
@@ -145,7 +145,7 @@ final class ManyKeysBench {
   private boolean whileDue() throws InterruptedException {
     boolean good = true;
     for (int concurrency : plan.concurrencies()) {
-      try (ClusterTarget target = targets.apply(Workload.RETRIEVE_DUE, CallMode.UNARY)) {
+      try (ClusterTarget target = targets.apply(Workload.RETRIEVE_DUE, plan.shape())) {
         good &= runner.check(run(target, Workload.RETRIEVE, concurrency));
         long when = System.currentTimeMillis() + DUE_SET_UP_MILLIS;
         target.createDueKeys(plan.due(), when);
@@ -156,7 +156,7 @@ final class ManyKeysBench {
         }
         BenchResult result =
             runner.run(
-                target, Workload.RETRIEVE_DUE.label(), CallMode.UNARY, concurrency, left / 1_000.0);
+                target, Workload.RETRIEVE_DUE.label(), plan.shape(), concurrency, left / 1_000.0);
         runner.say("rotated meanwhile: " + others(result) + " of " + plan.due());
         good &= result.counts().failures() == 0;
       }
@@ -166,7 +166,7 @@ final class ManyKeysBench {
 
   private BenchResult run(ClusterTarget target, Workload workload, int concurrency)
       throws InterruptedException {
-    return runner.run(target, workload.label(), CallMode.UNARY, concurrency);
+    return runner.run(target, workload.label(), plan.shape(), concurrency);
   }
 
   /** Audit records of what was not asked for. */

@@ -44,12 +44,14 @@ final class VaultCluster implements AutoCloseable {
   private long lines;
 
   /** Starts the servers, and makes the keys. */
-  VaultCluster(Path directory) throws InterruptedException {
+  VaultCluster(Path directory, boolean asRoot) throws InterruptedException {
     this.directory = directory;
     boolean started = false;
     try {
       startAll();
-      this.caller = setUp(unsealAll());
+      String rootToken = unsealAll();
+      TransitDialect service = setUp(rootToken);
+      this.caller = asRoot ? new TransitDialect(rootToken) : service;
       started = true;
     } catch (IOException e) {
       throw new UncheckedIOException("cannot start Vault: " + e.getMessage(), e);

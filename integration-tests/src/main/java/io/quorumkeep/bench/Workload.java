@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorumkeep.bench;
 
+import java.util.List;
 import java.util.Locale;
 
 /** The operation that a benchmark measures. */
@@ -36,6 +37,18 @@ enum Workload {
         || this == RETRIEVE_DUE
         || this == RETRIEVE_MANY
         || this == RETRIEVE_ERASE;
+  }
+
+  /** What it is compared with. */
+  Workload ofEtcd() {
+    return this == CREATE ? ETCD_PUT : ETCD_GET;
+  }
+
+  /** The wanted shapes that it has; unary if it has none of them. */
+  List<CallMode> shapesAmong(List<CallMode> wanted) {
+    List<CallMode> shapes =
+        wanted.stream().filter(shape -> isRetrieval() || shape.ofPeer() == CallMode.UNARY).toList();
+    return shapes.isEmpty() ? List.of(CallMode.UNARY) : shapes;
   }
 
   String label() {
