@@ -8,6 +8,7 @@ import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -110,10 +111,15 @@ final class PeerConnectionWatchdog implements Runnable {
   private void reconnect(RaftPeerId member) throws IOException {
     if (division.getRaftServer().getServerRpc() instanceof RaftServerRpcWithProxy<?, ?> rpc) {
       // Ratis would first wait for calls in flight, which nobody answers.
-      Object old = rpc.getProxies().getProxy(member);
-      ((ManagedChannel) CHANNEL.get(old)).shutdownNow();
-      ((ManagedChannel) HEARTBEATS.get(old)).shutdownNow();
+      channels(rpc, member).forEach(ManagedChannel::shutdownNow);
       rpc.getProxies().resetProxy(member);
     }
+  }
+
+  /** The channels that Ratis uses for a member: one for entries, and one for heartbeats. */
+  static List<ManagedChannel> channels(RaftServerRpcWithProxy<?, ?> rpc, RaftPeerId member)
+      throws IOException {
+    Object client = rpc.getProxies().getProxy(member);
+    return List.of((ManagedChannel) CHANNEL.get(client), (ManagedChannel) HEARTBEATS.get(client));
   }
 }

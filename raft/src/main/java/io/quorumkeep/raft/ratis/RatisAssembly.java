@@ -133,6 +133,12 @@ record RatisAssembly(
     Map<String, PeerChannel.Handler> handlers = new TreeMap<>(others);
     handlers.put(VoteEligibilityCheck.METHOD, (caller, nothing) -> history());
     handlers.put(StaleDiskGuard.METHOD, guards.staleDisks()::onExchange);
+    CompletableFuture<RaftServer> built = new CompletableFuture<>();
+    handlers.put(
+        SuccessorPreconnect.METHOD,
+        (caller, nothing) ->
+            built.thenComposeAsync(
+                self -> SuccessorPreconnect.connect(self, RatisNode.groupId(settings))));
     // Where Ratis would end the process, such as for a port in use, it throws instead.
     ExitUtils.disableSystemExit();
     RaftProperties properties = RatisProperties.of(settings, RatisNode.logDirectory(settings));
@@ -167,6 +173,7 @@ record RatisAssembly(
             .setStateMachine(stateMachine)
             .build();
     RatisProperties.require(server.getProperties(), RatisNode.logDirectory(settings));
+    built.complete(server);
     return server;
   }
 }

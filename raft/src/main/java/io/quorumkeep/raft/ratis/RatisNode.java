@@ -251,7 +251,11 @@ public final class RatisNode implements RaftNode {
 
   @Override
   public CompletableFuture<Void> transferLeadership(@Nullable PeerId to, Duration timeout) {
-    return stepDown.handOver(to == null ? null : RaftPeerId.valueOf(to.value()), timeout);
+    if (to == null || to.equals(self)) {
+      return stepDown.handOver(to == null ? null : server.getId(), timeout);
+    }
+    return SuccessorPreconnect.request(channel, to)
+        .thenCompose(connected -> stepDown.handOver(RaftPeerId.valueOf(to.value()), timeout));
   }
 
   @Override

@@ -18,6 +18,11 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
+import org.apache.ratis.protocol.RaftPeerId;
+import org.apache.ratis.server.RaftServer;
+import org.apache.ratis.server.RaftServerRpcWithProxy;
+import org.apache.ratis.thirdparty.io.grpc.ConnectivityState;
+import org.apache.ratis.thirdparty.io.grpc.ManagedChannel;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -169,6 +174,24 @@ class FailureTest {
         leader -> leader.transferLeadership(null, TestCluster.ATTEMPT));
 
     assertThat(cluster.awaitLeader()).isNotEqualTo(first);
+  }
+
+  @Test
+  void givenFollower_whenItIsToSucceed_thenItConnectsToTheMembersFirst() throws Exception {
+    String leader = cluster.awaitLeader();
+    String successor = cluster.aFollower();
+    RaftServer server = ((RatisNode) cluster.node(successor)).division().getRaftServer();
+    List<ManagedChannel> channels =
+        PeerConnectionWatchdog.channels(
+            (RaftServerRpcWithProxy<?, ?>) server.getServerRpc(), RaftPeerId.valueOf(leader));
+
+    SuccessorPreconnect.request(cluster.node(leader).channel(), new PeerId(successor)).join();
+
+    Awaitility.await()
+        .atMost(TestCluster.TIMEOUT)
+        .until(
+            () ->
+                channels.stream().allMatch(one -> one.getState(false) == ConnectivityState.READY));
   }
 
   @Test
