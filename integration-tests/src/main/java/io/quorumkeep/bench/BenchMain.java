@@ -298,6 +298,15 @@ public final class BenchMain implements Callable<Integer> {
         good &= amongMany.run(workload);
         continue;
       }
+      if (workload == Workload.RETRIEVE_ROLLING) {
+        for (int concurrency : options.concurrencies) {
+          try (ClusterTarget target = target(cluster, requests, workload, CallMode.LIBRARY)) {
+            good &=
+                new RollingRestartBench(runner(), cluster, target).run(concurrency, options.warmup);
+          }
+        }
+        continue;
+      }
       if (workload == Workload.RETRIEVE_RESTART) {
         RestartBench restarts =
             new RestartBench(

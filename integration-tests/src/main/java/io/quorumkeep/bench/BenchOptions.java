@@ -18,7 +18,8 @@ final class BenchOptions {
       paramLabel = "NAME",
       description =
           "echo, retrieve, retrieve-versions, retrieve-many, retrieve-erase, retrieve-due,"
-              + " retrieve-restart, create, mixed, etcd-get, etcd-put. Of the crypto service:"
+              + " retrieve-restart, retrieve-rolling, create, mixed, etcd-get, etcd-put."
+              + " Of the crypto service:"
               + " encrypt-64, encrypt-4k, encrypt-64k, the same with decrypt, data-key, and sign"
               + " and verify for each kind of key, such as sign-ml-dsa-65. A prefix such as sign"
               + " selects all that match, and crypto selects the whole service. Default:"

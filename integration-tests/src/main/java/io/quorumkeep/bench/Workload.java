@@ -19,6 +19,8 @@ enum Workload {
   RETRIEVE_ERASE,
   /** RETRIEVE at once after all nodes have started again; RETRIEVE is measured before. */
   RETRIEVE_RESTART,
+  /** RETRIEVE at half the full rate, while the nodes restart one after the other. */
+  RETRIEVE_ROLLING,
   CREATE,
   /** One create to nineteen retrievals. */
   MIXED,
