@@ -6,6 +6,7 @@ import io.quorumkeep.node.domain.Origin;
 import io.quorumkeep.node.domain.RequestId;
 import io.quorumkeep.node.domain.batch.CommandBody;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 
 /** What the log holds, as its messages have it: a batch names each origin once. */
@@ -14,8 +15,11 @@ final class LogMessages {
 
   record Entry(Instant proposedAt, List<Batch> batches) {
     io.quorumkeep.node.domain.batch.Entry toDomain() {
-      return new io.quorumkeep.node.domain.batch.Entry(
-          proposedAt, batches.stream().map(Batch::toDomain).toList());
+      List<io.quorumkeep.node.domain.batch.Batch> all = new ArrayList<>(batches.size());
+      for (Batch batch : batches) {
+        all.add(batch.toDomain());
+      }
+      return new io.quorumkeep.node.domain.batch.Entry(proposedAt, all);
     }
   }
 
@@ -27,12 +31,12 @@ final class LogMessages {
       List<Origin> origins,
       List<Command> commands) {
     io.quorumkeep.node.domain.batch.Batch toDomain() {
+      List<io.quorumkeep.node.domain.batch.Command> all = new ArrayList<>(commands.size());
+      for (Command command : commands) {
+        all.add(command.toDomain(origins));
+      }
       return new io.quorumkeep.node.domain.batch.Batch(
-          node,
-          incarnation,
-          number,
-          settledBelow,
-          commands.stream().map(command -> command.toDomain(origins)).toList());
+          node, incarnation, number, settledBelow, all);
     }
   }
 

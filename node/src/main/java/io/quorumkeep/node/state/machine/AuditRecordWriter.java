@@ -11,7 +11,6 @@ import io.quorumkeep.node.state.codec.AccountDetails;
 import io.quorumkeep.tls.KeyExchange;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Writes the audit records of the commands that one node took. */
@@ -71,18 +70,24 @@ final class AuditRecordWriter {
 
   private static List<AuditRecord.Detail> detailsOf(Origin origin) {
     Login login = origin.login();
-    long issuedIn = login == null ? 0 : login.issuedIn();
-    return List.copyOf(
-        Stream.concat(
-                Stream.of(
-                    new AuditRecord.Detail("front", origin.front()),
-                    new AuditRecord.Detail("credential", login == null ? "" : login.credential()),
-                    new AuditRecord.Detail(
-                        "issued_in", issuedIn == 0 ? "" : Long.toString(issuedIn)),
-                    new AuditRecord.Detail("token", login == null ? "" : login.token()),
-                    new AuditRecord.Detail(KeyExchange.DETAIL, origin.keyExchange())),
-                AccountDetails.of(origin.account()))
-            .filter(detail -> !detail.value().isEmpty())
-            .toList());
+
+    List<AuditRecord.Detail> details = new ArrayList<>();
+    add(details, "front", origin.front());
+    if (login != null) {
+      add(details, "credential", login.credential());
+      add(details, "issued_in", login.issuedIn() == 0 ? "" : Long.toString(login.issuedIn()));
+      add(details, "token", login.token());
+    }
+    add(details, KeyExchange.DETAIL, origin.keyExchange());
+    if (login != null) {
+      AccountDetails.of(login.account()).forEach(each -> add(details, each.name(), each.value()));
+    }
+    return List.copyOf(details);
+  }
+
+  private static void add(List<AuditRecord.Detail> details, String name, String value) {
+    if (!value.isEmpty()) {
+      details.add(new AuditRecord.Detail(name, value));
+    }
   }
 }
