@@ -12,8 +12,11 @@ import java.time.Duration;
  * down once they fill half of the backlog limit. Belongs to the publisher's thread.
  */
 final class BackfillPacer {
-  /** The pauses of a backfill add up to this at most. */
-  static final Duration MAX_DELAY = Duration.ofSeconds(30);
+  /** The gap is spread over pauses that add up to this. */
+  static final Duration SPREAD = Duration.ofSeconds(30);
+
+  /** The pace rises from zero over this time, because the publisher's code is not compiled yet. */
+  static final Duration RAMP_UP = Duration.ofSeconds(10);
 
   /** A pause in the requests that is shorter than this many steps does not count as idle. */
   private static final int IDLE_STEPS = 10;
@@ -23,15 +26,19 @@ final class BackfillPacer {
 
   private final int batchRecords;
   private final long steps;
+  private final long rampSteps;
   private final long backlogLimit;
   private long share;
   private long published;
   private long head;
+  private long step;
   private int idleSteps;
 
   BackfillPacer(PublisherSettings settings) {
     this.batchRecords = settings.batchRecords();
-    this.steps = MAX_DELAY.toMillis() / Math.max(1, settings.pause().toMillis());
+    long pauseMillis = Math.max(1, settings.pause().toMillis());
+    this.steps = Math.max(1, SPREAD.toMillis() / pauseMillis);
+    this.rampSteps = Math.max(1, RAMP_UP.toMillis() / pauseMillis);
     this.backlogLimit = settings.backlogLimit();
   }
 
@@ -46,6 +53,7 @@ final class BackfillPacer {
     share = reported - tail > batchRecords ? (last - tail) / steps + 1 : 0;
     published = reported;
     head = last;
+    step = 0;
     idleSteps = 0;
   }
 
@@ -57,9 +65,10 @@ final class BackfillPacer {
     if (tail >= head) {
       share = 0;
     }
+    step = Math.min(step + 1, rampSteps);
     boolean urgent = head - Math.max(published, tail) >= backlogLimit / 2;
     return share == 0 || urgent || idleSteps == IDLE_STEPS
         ? batchRecords
-        : (int) Math.min(batchRecords, arrived + share);
+        : (int) Math.min(batchRecords, Math.max(1, (arrived + share) * step / rampSteps));
   }
 }

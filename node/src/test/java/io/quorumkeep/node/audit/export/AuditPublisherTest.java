@@ -480,10 +480,10 @@ class AuditPublisherTest {
   void givenABusyCluster_whenBackfilling_thenItIsPacedAndCatchesUp() {
     startBackfill(3_000);
 
-    load(Duration.ofSeconds(10));
-    assertThat(topic.lines().size()).isBetween(1_000, 3_000);
+    load(BackfillPacer.RAMP_UP);
+    assertThat(topic.lines().size()).isBetween(500, 1_200);
 
-    load(BackfillPacer.MAX_DELAY.minusSeconds(10));
+    load(BackfillPacer.SPREAD);
     assertThat(topic.lines()).isEqualTo(trail.lines());
   }
 
