@@ -67,7 +67,7 @@ public final class BenchMain implements Callable<Integer> {
       }
       options.shapes.forEach(name -> shape(name));
       if (allNodes().size() > 1 && options.interleave == 0) {
-        throw new IllegalArgumentException("--to takes both with --interleave only");
+        throw new IllegalArgumentException("--to takes several with --interleave only");
       }
       checkComparisons(each, computed);
       if (each.contains(Workload.ECHO) && allShapes().contains(CallMode.LIBRARY)) {

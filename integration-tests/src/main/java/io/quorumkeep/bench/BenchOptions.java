@@ -93,7 +93,8 @@ final class BenchOptions {
       defaultValue = "all",
       paramLabel = "NODES",
       description =
-          "all: round robin over the nodes; leader: the leader only. With --interleave also both."
+          "all: round robin over the nodes; leader or follower: only that node."
+              + " With --interleave also several."
               + " Default: ${DEFAULT-VALUE}.")
   List<String> to = new ArrayList<>();
 

@@ -69,14 +69,23 @@ final class ClusterTarget implements LoadTarget {
   enum Nodes {
     /** Each in turn. */
     ALL,
-    LEADER;
+    LEADER,
+    /** Always the same one, while the leader is. */
+    FOLLOWER;
 
     String label() {
       return name().toLowerCase(Locale.ROOT);
     }
 
     List<NodeProcess> of(LocalCluster cluster) {
-      return this == ALL ? cluster.nodes() : List.of(cluster.leader());
+      if (this == ALL) {
+        return cluster.nodes();
+      }
+      NodeProcess leader = cluster.leader();
+      return cluster.nodes().stream()
+          .filter(node -> node.equals(leader) == (this == LEADER))
+          .limit(1)
+          .toList();
     }
   }
 

@@ -107,6 +107,26 @@ final class HttpConnectionPool implements AutoCloseable {
     }
   }
 
+  /**
+   * Sends a request with so many items. They are good if the status is 200, and not counted without
+   * a response.
+   */
+  void send(byte[] request, LoadTarget.Call call, int items) {
+    send(
+        request,
+        new Outcome() {
+          @Override
+          public void answered(int code, ByteBuf body) {
+            call.answered(code == 200 ? items : 0, code == 200 ? 0 : items);
+          }
+
+          @Override
+          public void failed(Throwable failure) {
+            call.answered(0, 0);
+          }
+        });
+  }
+
   private void open(byte[] request, Outcome outcome) {
     InetSocketAddress address = addresses.get(opened++ % addresses.size());
     ChannelFuture connecting =

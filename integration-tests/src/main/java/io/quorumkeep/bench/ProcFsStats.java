@@ -8,6 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Objects;
 import java.util.stream.Stream;
 
 /** What the kernel says of processes and of their files. */
@@ -21,12 +22,27 @@ final class ProcFsStats {
   /** Seconds of CPU time that each process has used so far. */
   static Map<String, Double> cpuSeconds(Map<String, Long> processes) {
     Map<String, Double> used = new LinkedHashMap<>();
-    processes.forEach((name, pid) -> used.put(name, cpuSeconds(pid)));
+    processes.forEach((name, pid) -> used.put(name, cpuSeconds(read(pid, "stat"))));
     return used;
   }
 
-  private static double cpuSeconds(long pid) {
-    String stat = read(pid, "stat");
+  /** The CPU time of each thread of a process, by its ID and name. */
+  static Map<String, Double> threadSeconds(long pid) {
+    Map<String, Double> used = new LinkedHashMap<>();
+    for (File task : Objects.requireNonNull(new File("/proc/" + pid + "/task").listFiles())) {
+      try {
+        String stat = Files.readString(task.toPath().resolve("stat"));
+        used.put(stat.substring(0, stat.lastIndexOf(')')), cpuSeconds(stat));
+      } catch (IOException e) {
+        if (task.exists()) {
+          throw new UncheckedIOException(e);
+        }
+      }
+    }
+    return used;
+  }
+
+  private static double cpuSeconds(String stat) {
     String[] fields = stat.substring(stat.lastIndexOf(')') + 2).split(" ", -1);
     return (Long.parseLong(fields[UTIME]) + Long.parseLong(fields[STIME])) / TICKS_PER_SECOND;
   }
