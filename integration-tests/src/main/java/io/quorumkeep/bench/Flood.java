@@ -18,6 +18,7 @@ final class Flood implements AutoCloseable {
   private static final int STREAMS = 4;
   private static final int MESSAGES_PER_STREAM = 4_096;
   private static final int CALLS = 256;
+  private static final int CONNECTING = 8;
 
   private final BenchChannels channels = new BenchChannels();
   private final HttpConnectionPool http;
@@ -49,9 +50,28 @@ final class Flood implements AutoCloseable {
                     kind == Kind.STREAMS ? CallMode.STREAM : CallMode.BATCH100,
                     new ErrorCounts())
                 ::call;
+    if (kind == Kind.HTTP) {
+      for (int i = 0; i < CONNECTING; i++) {
+        connect(calls, CALLS / CONNECTING);
+      }
+      return;
+    }
     for (int i = 0; i < (kind == Kind.STREAMS ? STREAMS * MESSAGES_PER_STREAM : CALLS); i++) {
       repeat(calls);
     }
+  }
+
+  /**
+   * Each call needs a connection. They are opened a few at a time: this is no flood of handshakes.
+   */
+  private void connect(Consumer<LoadTarget.Call> calls, int more) {
+    calls.accept(
+        (good, bad) -> {
+          repeat(calls);
+          if (more > 1 && !closed) {
+            connect(calls, more - 1);
+          }
+        });
   }
 
   private void repeat(Consumer<LoadTarget.Call> calls) {

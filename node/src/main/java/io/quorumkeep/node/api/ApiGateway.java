@@ -44,6 +44,7 @@ public final class ApiGateway {
   private final OperationDispatcher api;
   private final CryptoDispatcher cryptoDispatcher;
   private final BatchComputeHandler items;
+  private final KeyRetriever retrieval;
   private final RetrievalMessages retrievals;
   private final LeaseChecker leases;
   private final PayloadLimits limits;
@@ -63,6 +64,7 @@ public final class ApiGateway {
     this.ids = new RequestIdReader(entropy);
     this.api = api;
     this.leases = leases;
+    this.retrieval = retrieval;
     this.cryptoDispatcher = cryptoDispatcher;
     this.items = new BatchComputeHandler(cryptoDispatcher, ids);
     this.retrievals = new RetrievalMessages(retrieval, ids, api::featureLevel);
@@ -120,6 +122,11 @@ public final class ApiGateway {
       SecretFields.wipeAll(request);
     }
     return reply.done;
+  }
+
+  /** Whether more requests of a caller would only wait. A stream should then leave them unread. */
+  public boolean hasBacklog(Origin origin) {
+    return retrieval.hasBacklog(origin);
   }
 
   /** An id that no other request has. */

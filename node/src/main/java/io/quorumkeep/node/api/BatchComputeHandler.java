@@ -36,6 +36,7 @@ final class BatchComputeHandler {
           "items",
           "a call must have 1 to " + MAX_ITEMS + " items");
     }
+    cryptoDispatcher.requireRoom(caller.origin(), items.size());
     List<CryptoDispatcher.IdentifiedRequest> asked = new ArrayList<>(items.size());
     List<FieldDescriptor> operations = new ArrayList<>(items.size());
     for (ComputeItem item : items) {

@@ -184,6 +184,10 @@ public final class CryptoDispatcher {
         });
   }
 
+  void requireRoom(Origin origin, int items) {
+    submitter.requireRoom(origin, items);
+  }
+
   int featureLevel() {
     return featureLevel.getAsInt();
   }

@@ -82,6 +82,7 @@ final class RetrievalMessages {
       Consumer<BatchRetrieveKeysResponse> reader) {
     int size = request.getRequestsCount();
     checkSize(size);
+    retrieval.requireRoom(origin, size);
     List<KeyRetriever.Item> items = new ArrayList<>(size);
     int[] places = new int[size];
     BatchRetrieveKeysResponse.Builder response = BatchRetrieveKeysResponse.newBuilder();

@@ -19,12 +19,24 @@ import org.jspecify.annotations.Nullable;
  * by a quorum and applied here.
  */
 public final class KeyRetriever {
+  private final RequestSubmitter submitter;
   private final KeyUseSubmitter useSubmitter;
   private final KeyMaterialService materials;
 
   public KeyRetriever(RequestSubmitter submitter, KeyMaterialService materials) {
     this.useSubmitter = new KeyUseSubmitter(submitter, materials);
+    this.submitter = submitter;
     this.materials = materials;
+  }
+
+  /** As {@link RequestSubmitter#requireRoom}. */
+  public void requireRoom(Origin origin, int items) {
+    submitter.requireRoom(origin, items);
+  }
+
+  /** As {@link RequestSubmitter#hasBacklog}. */
+  public boolean hasBacklog(Origin origin) {
+    return submitter.hasBacklog(origin);
   }
 
   /**

@@ -39,7 +39,7 @@ public record PeerRoutes(
   public Map<String, PeerChannel.Handler> handlers(
       ReplicaThreads threads, Supplier<RaftNode> raft, FingerprintExchange fingerprints) {
     Map<String, PeerChannel.Handler> handlers = new LinkedHashMap<>();
-    handlers.put(GroupCommit.forwardingMethod(), (caller, batch) -> commit.accept(batch));
+    handlers.putAll(commit.peerHandlers());
     handlers.put(
         ClockSkewMonitor.METHOD,
         (caller, request) -> CompletableFuture.completedFuture(clocks.read()));

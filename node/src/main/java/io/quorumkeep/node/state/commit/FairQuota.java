@@ -47,9 +47,20 @@ final class FairQuota {
     return requests;
   }
 
+  synchronized int requestsOf(Object caller) {
+    Share share = shares.get(caller);
+    return share == null ? 0 : share.requests;
+  }
+
   /** How many callers hold something. */
   synchronized int callers() {
     return shares.size();
+  }
+
+  /** False for a caller that holds nothing, which may get at least a part. */
+  synchronized boolean lacksRoom(Object caller, int more) {
+    Share share = shares.get(caller);
+    return share != null && share.requests + more > maxRequests - (requests + more - 1);
   }
 
   /** Takes room for a request of so many bytes, to be left later; null if there is none. */

@@ -2,6 +2,7 @@
 package io.quorumkeep.node.state.commit;
 
 import com.google.protobuf.ByteString;
+import io.quorumkeep.node.domain.batch.AppliedState;
 import io.quorumkeep.node.domain.batch.BatchListener;
 import io.quorumkeep.node.domain.batch.CommandOutcome;
 import io.quorumkeep.node.runtime.time.Scheduler;
@@ -10,13 +11,16 @@ import io.quorumkeep.raft.PeerChannel;
 import io.quorumkeep.raft.ReplicatedLog;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.LongConsumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -45,6 +49,8 @@ public final class GroupCommit implements BatchListener {
    */
   private static final int MOST_ANSWERING = 2;
 
+  private static final int BACKLOG_BATCHES = 4;
+
   private final BatchSettings settings;
   private final Scheduler scheduler;
   private final Executor responder;
@@ -58,6 +64,8 @@ public final class GroupCommit implements BatchListener {
   private final AtomicBoolean woken = new AtomicBoolean();
   private final AtomicInteger answering = new AtomicInteger();
 
+  private final ApplyBackpressure backpressure;
+  private final BatchSizeLimit sizeLimit;
   private final LocalBatchQueue own;
   private final ForwardedBatchQueue others;
   private final BatchSubmitter submitter;
@@ -67,6 +75,8 @@ public final class GroupCommit implements BatchListener {
    * anyway when what is in progress or being answered ends, and at each sweep.
    */
   private volatile boolean isFull;
+
+  private volatile LongConsumer onEntryApplied = index -> {};
 
   private boolean sweeping;
   private boolean stopped;
@@ -97,7 +107,9 @@ public final class GroupCommit implements BatchListener {
     this.admission = admission;
     this.callers = new FairQuota(settings.maxPending(), settings.maxPendingBytes());
     this.self = new FairQuota(MAX_OF_SELF, settings.maxPendingBytes());
-    this.own = new LocalBatchQueue(node, incarnation, settings, observer, this::fail);
+    this.backpressure = new ApplyBackpressure(time);
+    this.sizeLimit = new BatchSizeLimit(settings.maxCommands(), backpressure::isActive);
+    this.own = new LocalBatchQueue(node, incarnation, settings, sizeLimit, observer, this::fail);
     this.others = new ForwardedBatchQueue(settings);
     this.submitter = new BatchSubmitter(settings, scheduler, time, own, others, this::run);
   }
@@ -108,6 +120,12 @@ public final class GroupCommit implements BatchListener {
    * @param clock asked for the time of each entry
    */
   public void start(ReplicatedLog log, PeerChannel channel, LogClock clock) {
+    onEntryApplied =
+        index -> {
+          if (backpressure.isDue(index, log.status())) {
+            scheduler.execute(() -> ApplyBackpressure.request(channel, log.status()));
+          }
+        };
     scheduler.execute(
         () -> {
           submitter.start(log, channel, clock);
@@ -153,6 +171,18 @@ public final class GroupCommit implements BatchListener {
     submit(call, self);
   }
 
+  /**
+   * Whether a caller has used so much of its quota that so many more requests would not all fit.
+   */
+  boolean isOverQuota(Object caller, int requests) {
+    return callers.lacksRoom(caller, requests);
+  }
+
+  /** Whether a caller has enough requests here to fill the next few batches. */
+  boolean hasBacklog(Object caller) {
+    return callers.requestsOf(caller) >= BACKLOG_BATCHES * sizeLimit.requests();
+  }
+
   /** The largest request that is taken. */
   int maxCommandBytes() {
     return settings.maxCommandBytes();
@@ -190,6 +220,19 @@ public final class GroupCommit implements BatchListener {
   /** The name under which {@link #accept} is offered to other nodes. */
   public static String forwardingMethod() {
     return LeaderForwarding.METHOD;
+  }
+
+  /** The peer methods of group commit, by name. */
+  public Map<String, PeerChannel.Handler> peerHandlers() {
+    Map<String, PeerChannel.Handler> handlers = new LinkedHashMap<>();
+    handlers.put(LeaderForwarding.METHOD, (caller, batch) -> accept(batch));
+    handlers.put(ApplyBackpressure.METHOD, (caller, nothing) -> backpressure.onRequest());
+    return handlers;
+  }
+
+  @Override
+  public void entryApplied(AppliedState state) {
+    onEntryApplied.accept(state.index());
   }
 
   @Override
@@ -264,11 +307,13 @@ public final class GroupCommit implements BatchListener {
   }
 
   private void complete(List<PendingRequest> waiting, List<CommandOutcome> outcomes) {
+    long start = time.nanos();
     for (int i = 0; i < waiting.size(); i++) {
       PendingRequest pending = waiting.get(i);
       CommandOutcome outcome = outcomes.get(i);
       tell(pending, () -> pending.completed(outcome));
     }
+    sizeLimit.answered(waiting.size(), time.nanos() - start);
     if (answering.getAndDecrement() == MOST_ANSWERING) {
       wake();
     }

@@ -23,6 +23,7 @@ final class LocalBatchQueue {
   private final BatchObserver observer;
   private final BiConsumer<PendingRequest, RequestFailure> fail;
 
+  private final BatchSizeLimit sizeLimit;
   private final FairQueue open = new FairQueue();
   private final Deque<LocalBatch> again = new ArrayDeque<>();
   private final SortedMap<Long, LocalBatch> awaiting = new TreeMap<>();
@@ -37,6 +38,7 @@ final class LocalBatchQueue {
       String node,
       long incarnation,
       BatchSettings settings,
+      BatchSizeLimit sizeLimit,
       BatchObserver observer,
       BiConsumer<PendingRequest, RequestFailure> fail) {
     this.node = node;
@@ -44,6 +46,7 @@ final class LocalBatchQueue {
     this.settings = settings;
     this.observer = observer;
     this.fail = fail;
+    this.sizeLimit = sizeLimit;
   }
 
   /** Takes a request into the open batch. */
@@ -91,7 +94,8 @@ final class LocalBatchQueue {
   private @Nullable LocalBatch closeOpen(int maxBytes, long nowNanos) {
     BatchWriter writer = newBatch(maxBytes);
     List<PendingRequest> commands = new ArrayList<>();
-    while (!open.isEmpty() && commands.size() < settings.maxCommands()) {
+    int limit = sizeLimit.requests(open.size());
+    while (!open.isEmpty() && commands.size() < limit) {
       PendingRequest next = open.next();
       boolean late = next.isLate(nowNanos);
       if (!late && !writer.add(next.origin(), next.command())) {

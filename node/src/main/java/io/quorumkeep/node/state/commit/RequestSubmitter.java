@@ -15,7 +15,7 @@ import java.util.function.Consumer;
 /** Sends single requests through the log. */
 public final class RequestSubmitter {
   private final Consumer<List<PendingRequest>> entrance;
-  private final int largest;
+  private final GroupCommit commit;
   private final TimeSource time;
   private final Duration longest;
 
@@ -25,7 +25,7 @@ public final class RequestSubmitter {
       TimeSource time,
       Duration longest) {
     this.entrance = entrance;
-    this.largest = commit.maxCommandBytes();
+    this.commit = commit;
     this.time = time;
     this.longest = longest;
   }
@@ -78,9 +78,26 @@ public final class RequestSubmitter {
     entrance.accept(call);
   }
 
+  /**
+   * Refuses a batch call as a whole if its caller is over its quota. Parsing and refusing each item
+   * would hold up the other connections of a network thread.
+   *
+   * @throws RequestFailedException with {@link RequestFailure#OVERLOADED}
+   */
+  public void requireRoom(Origin origin, int items) {
+    if (commit.isOverQuota(origin.principal(), items)) {
+      throw new RequestFailedException(RequestFailure.OVERLOADED);
+    }
+  }
+
+  /** Whether more requests of a caller would only wait. A stream should then leave them unread. */
+  public boolean hasBacklog(Origin origin) {
+    return commit.hasBacklog(origin.principal());
+  }
+
   /** The bytes of the largest request that is taken. */
   int largest() {
-    return largest;
+    return commit.maxCommandBytes();
   }
 
   /** The monotonic clock that deadlines are of. */

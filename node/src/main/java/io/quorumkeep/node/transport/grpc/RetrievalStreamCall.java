@@ -3,6 +3,7 @@ package io.quorumkeep.node.transport.grpc;
 
 import io.grpc.Context;
 import io.grpc.Deadline;
+import io.grpc.netty.shaded.io.netty.util.concurrent.GlobalEventExecutor;
 import io.grpc.stub.ServerCallStreamObserver;
 import io.grpc.stub.StreamObserver;
 import io.quorumkeep.node.api.ApiGateway;
@@ -23,13 +24,18 @@ import org.jspecify.annotations.Nullable;
  * <p>Flow control does the limiting: no more than {@link #MAX_UNANSWERED} requests are ever read
  * beyond those answered, and none while the client does not take its responses. A client that goes
  * on sending fills its own window and waits.
+ *
+ * <p>A caller with a backlog gets only one request per stream read at a time. Otherwise its
+ * responses would queue up on the network thread, in front of those of other connections.
  */
 final class RetrievalStreamCall implements StreamObserver<StreamRetrieveKeysRequest> {
   /** Requests that were read and not answered. */
   static final int MAX_UNANSWERED = 4_096;
 
-  /** Asking for each request by itself would cost a hand-over between threads for each. */
-  private static final int REFILL = 256;
+  /**
+   * Requests that are read at a time, before the other connections of the thread have their turn.
+   */
+  static final int CHUNK = 64;
 
   private final ServerCallStreamObserver<StreamRetrieveKeysResponse> answers;
   private final ApiGateway gateway;
@@ -39,7 +45,10 @@ final class RetrievalStreamCall implements StreamObserver<StreamRetrieveKeysRequ
 
   // Guarded by this.
   private int unanswered;
-  private int owed;
+
+  /** Requests that gRPC was asked for and has not delivered yet. */
+  private int requested;
+
   private boolean halfClosed;
   private boolean ended;
 
@@ -62,7 +71,7 @@ final class RetrievalStreamCall implements StreamObserver<StreamRetrieveKeysRequ
     answers.disableAutoRequest();
     answers.setOnCancelHandler(call::abandon);
     answers.setOnReadyHandler(call::refill);
-    answers.request(MAX_UNANSWERED);
+    call.refill();
     return call;
   }
 
@@ -70,6 +79,10 @@ final class RetrievalStreamCall implements StreamObserver<StreamRetrieveKeysRequ
   public void onNext(StreamRetrieveKeysRequest request) {
     synchronized (this) {
       unanswered++;
+      if (--requested == 0) {
+        // On this thread, gRPC would deliver the next chunk at once.
+        GlobalEventExecutor.INSTANCE.execute(this::refill);
+      }
     }
     long tag = request.getTag();
     Duration timeout;
@@ -107,7 +120,6 @@ final class RetrievalStreamCall implements StreamObserver<StreamRetrieveKeysRequ
       return;
     }
     unanswered--;
-    owed++;
     try {
       answers.onNext(StreamRetrieveKeysResponse.newBuilder().setTag(tag).setResult(result).build());
     } catch (RuntimeException e) {
@@ -120,9 +132,12 @@ final class RetrievalStreamCall implements StreamObserver<StreamRetrieveKeysRequ
   }
 
   private synchronized void refill() {
-    if (!ended && owed >= REFILL && answers.isReady()) {
-      answers.request(owed);
-      owed = 0;
+    if (ended || requested > 0 || unanswered + CHUNK > MAX_UNANSWERED || !answers.isReady()) {
+      return;
+    }
+    requested = gateway.hasBacklog(origin) ? (unanswered == 0 ? 1 : 0) : CHUNK;
+    if (requested > 0) {
+      answers.request(requested);
     }
   }
 

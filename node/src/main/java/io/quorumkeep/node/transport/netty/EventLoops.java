@@ -2,25 +2,50 @@
 package io.quorumkeep.node.transport.netty;
 
 import io.grpc.netty.shaded.io.netty.channel.EventLoopGroup;
+import io.grpc.netty.shaded.io.netty.channel.IoEventLoop;
+import io.grpc.netty.shaded.io.netty.channel.IoHandlerFactory;
 import io.grpc.netty.shaded.io.netty.channel.MultiThreadIoEventLoopGroup;
 import io.grpc.netty.shaded.io.netty.channel.ServerChannel;
+import io.grpc.netty.shaded.io.netty.channel.SingleThreadIoEventLoop;
 import io.grpc.netty.shaded.io.netty.channel.epoll.Epoll;
 import io.grpc.netty.shaded.io.netty.channel.epoll.EpollIoHandler;
 import io.grpc.netty.shaded.io.netty.channel.epoll.EpollServerSocketChannel;
 import io.grpc.netty.shaded.io.netty.channel.nio.NioIoHandler;
 import io.grpc.netty.shaded.io.netty.channel.socket.nio.NioServerSocketChannel;
 import io.grpc.netty.shaded.io.netty.util.concurrent.DefaultThreadFactory;
+import io.grpc.netty.shaded.io.netty.util.concurrent.RejectedExecutionHandlers;
+import java.util.concurrent.Executor;
+import java.util.concurrent.ThreadFactory;
 
 /** The threads of connections: epoll where there is one, else Java's own. */
 public record EventLoops(EventLoopGroup group, Class<? extends ServerChannel> channelType) {
+  /**
+   * By default, a busy connection's tasks can keep a thread from reading the others for a second.
+   */
+  private static final long MAX_TASK_MILLIS = 2;
+
   public static EventLoops start(String name, int threads) {
     DefaultThreadFactory factory = new DefaultThreadFactory(name, /* daemon= */ true);
     return Epoll.isAvailable()
         ? new EventLoops(
-            new MultiThreadIoEventLoopGroup(threads, factory, EpollIoHandler.newFactory()),
-            EpollServerSocketChannel.class)
+            group(threads, factory, EpollIoHandler.newFactory()), EpollServerSocketChannel.class)
         : new EventLoops(
-            new MultiThreadIoEventLoopGroup(threads, factory, NioIoHandler.newFactory()),
-            NioServerSocketChannel.class);
+            group(threads, factory, NioIoHandler.newFactory()), NioServerSocketChannel.class);
+  }
+
+  private static EventLoopGroup group(int threads, ThreadFactory factory, IoHandlerFactory io) {
+    return new MultiThreadIoEventLoopGroup(threads, factory, io) {
+      @Override
+      protected IoEventLoop newChild(
+          Executor executor, IoHandlerFactory handlers, Object... arguments) {
+        return new SingleThreadIoEventLoop(
+            this,
+            executor,
+            handlers,
+            Integer.MAX_VALUE,
+            RejectedExecutionHandlers.reject(),
+            MAX_TASK_MILLIS);
+      }
+    };
   }
 }

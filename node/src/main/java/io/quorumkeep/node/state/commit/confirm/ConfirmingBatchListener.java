@@ -29,6 +29,7 @@ final class ConfirmingBatchListener implements BatchListener {
   public void entryApplied(AppliedState state) {
     index = state.index();
     comparator.applied(state);
+    delegate.entryApplied(state);
   }
 
   @Override

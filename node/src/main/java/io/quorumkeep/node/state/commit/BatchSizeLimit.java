@@ -1,0 +1,60 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorumkeep.node.state.commit;
+
+import java.time.Duration;
+import java.util.function.BooleanSupplier;
+
+/**
+ * Keeps batches small enough that a caller never waits long for somebody else's. A request costs
+ * many times more on a node that has just started or is short of CPU, so the limit follows the time
+ * that responses take. Unlike the time in the log, that does not depend on the network.
+ */
+final class BatchSizeLimit {
+  /** How long the responses of one batch should take. Applying it takes a few times as long. */
+  static final Duration TARGET = Duration.ofMillis(4);
+
+  /** Below this size the entry itself costs more than its requests. */
+  static final int MIN_REQUESTS = 128;
+
+  /** A full batch call is not split, unless more is waiting. */
+  private static final int FULL_CALL = 256;
+
+  private static final double SMOOTHING = 0.25;
+
+  /** Still enough for the turns of the callers without a backlog. */
+  static final int THROTTLED_REQUESTS = 32;
+
+  private final int max;
+  private final BooleanSupplier throttled;
+
+  /** A node starts cold. */
+  private volatile double nanosPerRequest = (double) TARGET.toNanos() / FULL_CALL;
+
+  BatchSizeLimit(int max, BooleanSupplier throttled) {
+    this.throttled = throttled;
+    this.max = max;
+  }
+
+  /**
+   * Called by one thread at a time. Small batches say more about their calls than their requests.
+   */
+  void answered(int requests, long nanos) {
+    if (requests >= MIN_REQUESTS) {
+      double sample = (double) nanos / requests;
+      double known = nanosPerRequest;
+      nanosPerRequest = known + SMOOTHING * (sample - known);
+    }
+  }
+
+  /** Only a node with more than a full batch of open requests is throttled. */
+  int requests(int open) {
+    if (open > max && throttled.getAsBoolean()) {
+      return Math.min(max, THROTTLED_REQUESTS);
+    }
+    return open <= FULL_CALL ? max : requests();
+  }
+
+  int requests() {
+    return (int) Math.min(max, Math.max(MIN_REQUESTS, TARGET.toNanos() / nanosPerRequest));
+  }
+}
