@@ -95,21 +95,18 @@ public final class ClusterConnection implements AutoCloseable {
     if (coalescing == null) {
       return call(method, request, requestId, deadline);
     }
-    CompletableFuture<A> call =
-        start(
-            method,
-            requestId,
-            deadline,
-            headers -> {
-              UnarySender<Q, A> alone = alone(method, request, headers);
-              String traceparent = Objects.requireNonNullElse(headers.get(TRACEPARENT), "");
-              return headers.keys().size() == (traceparent.isEmpty() ? 0 : 1)
-                      && !traceparent.contains(",")
-                  ? coalescing.around(alone, traceparent)
-                  : alone;
-            });
-    var unused = call.thenAccept(response -> coalescing.learn(request, response));
-    return call;
+    return start(
+        method,
+        requestId,
+        deadline,
+        headers -> {
+          UnarySender<Q, A> alone = alone(method, request, headers);
+          String traceparent = Objects.requireNonNullElse(headers.get(TRACEPARENT), "");
+          return headers.keys().size() == (traceparent.isEmpty() ? 0 : 1)
+                  && !traceparent.contains(",")
+              ? coalescing.around(alone, traceparent)
+              : alone;
+        });
   }
 
   private <Q, A> UnarySender<Q, A> alone(

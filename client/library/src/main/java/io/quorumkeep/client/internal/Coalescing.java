@@ -63,7 +63,8 @@ final class Coalescing {
     if (request.getSerializedSize() > MAX_REQUEST_BYTES || !(retrieves || usesSecretKey(request))) {
       return alone;
     }
-    return (number, timeoutNanos, observer) -> {
+    return (number, timeoutNanos, caller) -> {
+      Attempt.Observer<A> observer = retrieves ? caller : learning(request, caller);
       if (number > MAX_ATTEMPTS || timeoutNanos < MIN_TIMEOUT_NANOS) {
         return alone.send(number, timeoutNanos, observer);
       }
@@ -74,8 +75,23 @@ final class Coalescing {
     };
   }
 
+  private <A> Attempt.Observer<A> learning(Message request, Attempt.Observer<A> caller) {
+    return new Attempt.Observer<>() {
+      @Override
+      public void answered(A response, String node) {
+        learn(request, response);
+        caller.answered(response, node);
+      }
+
+      @Override
+      public void failed(Throwable thrown, String node) {
+        caller.failed(thrown, node);
+      }
+    };
+  }
+
   /** Remembers a key that encrypted with its public key. */
-  void learn(Message request, Object response) {
+  private void learn(Message request, Object response) {
     ByteString ciphertext = ciphertextOf(response);
     if (!ciphertext.isEmpty() && ciphertext.byteAt(0) != HEADER_FORMAT) {
       if (keyPairs.size() >= MAX_KEY_PAIRS) {

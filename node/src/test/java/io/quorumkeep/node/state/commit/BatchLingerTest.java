@@ -42,6 +42,23 @@ class BatchLingerTest {
   }
 
   @Test
+  void givenTwoFollowersThatSendInTurn_whenTheyGoOn_thenOneEntryServesBoth() {
+    forward("n2");
+    node.scheduler.after(Duration.ofNanos(300_000), () -> forward("n3"));
+
+    node.runFor(Duration.ofMillis(30));
+
+    assertThat(node.log.commandsOf(node.log.entries.size() - 1)).hasSize(2);
+  }
+
+  private void forward(String follower) {
+    var unused =
+        node.commit
+            .accept(node.batchOf(follower, 10))
+            .thenRun(() -> node.scheduler.after(PAUSE, () -> forward(follower)));
+  }
+
+  @Test
   void givenManyCallers_whenTheyAskAgainAndAgain_thenOneRoundServesNearlyAll() {
     begin(100);
     node.runFor(Duration.ofMillis(50));

@@ -31,6 +31,9 @@ class StreamTest {
   private static final String NAME = "namespaces/pay/keys/card";
   private static final int MANY = 10_000;
 
+  /** Four batches of a node that has not measured its speed yet. */
+  private static final int COLD_BACKLOG = 1_024;
+
   private ApiFixture api;
 
   @BeforeEach
@@ -103,11 +106,11 @@ class StreamTest {
     sendMany(answers);
     answers.requests().onCompleted();
 
-    Awaitility.await().until(() -> api.node().held() == RetrievalStreamCall.MAX_UNANSWERED);
+    Awaitility.await().until(() -> api.node().held() >= COLD_BACKLOG);
     Awaitility.await()
         .during(Duration.ofMillis(300))
         .atMost(Duration.ofSeconds(5))
-        .until(() -> api.node().held() == RetrievalStreamCall.MAX_UNANSWERED);
+        .until(() -> api.node().held() <= COLD_BACKLOG + RetrievalStreamCall.CHUNK);
     api.node().releaseLog();
     answers.awaitEnd();
     assertThat(answers.tags().cardinality()).isEqualTo(MANY);
@@ -128,7 +131,7 @@ class StreamTest {
         .until(
             () -> {
               long read = api.node().auditSequence() - before;
-              return read >= RetrievalStreamCall.MAX_UNANSWERED && read < MANY;
+              return read >= RetrievalStreamCall.CHUNK && read < MANY;
             });
     answers.requests().request(2 * MANY);
     answers.awaitEnd();

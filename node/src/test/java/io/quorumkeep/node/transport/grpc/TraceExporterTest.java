@@ -13,6 +13,7 @@ import io.grpc.netty.shaded.io.grpc.netty.NettyChannelBuilder;
 import io.grpc.netty.shaded.io.grpc.netty.NettyServerBuilder;
 import io.grpc.protobuf.services.HealthStatusManager;
 import io.grpc.stub.MetadataUtils;
+import io.quorumkeep.common.TraceHeaders;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -61,6 +62,21 @@ class TraceExporterTest {
         .asString()
         .contains("grpc.health.v1.Health/Check", "rpc.status_code", "quorumkeep")
         .contains(new String(hex(TRACE), StandardCharsets.ISO_8859_1));
+  }
+
+  @Test
+  void givenCoalescedCall_whenItNamesTwoTraces_thenEachGetsASpan() throws Exception {
+    String other = "5ce92f3577b34da6a3ce929d0e0e4737";
+    Metadata headers = new Metadata();
+    headers.put(
+        Metadata.Key.of(TraceHeaders.PARENTS, Metadata.ASCII_STRING_MARSHALLER),
+        "00-" + TRACE + "-00f067aa0ba902b7-01,00-" + other + "-00f067aa0ba902b8-01");
+
+    call(headers);
+
+    assertThat(String.join("", received))
+        .contains(new String(hex(TRACE), StandardCharsets.ISO_8859_1))
+        .contains(new String(hex(other), StandardCharsets.ISO_8859_1));
   }
 
   @Test
