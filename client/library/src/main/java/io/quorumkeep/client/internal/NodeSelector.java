@@ -92,7 +92,7 @@ final class NodeSelector<N> {
     node.nextProbeNanos = now + (node.ready ? PROBE_INTERVAL_NANOS : UNREADY_PROBE_INTERVAL_NANOS);
     if (status != null && status.hasUptime()) {
       double uptimeNanos = status.getUptime().getSeconds() * 1e9 + status.getUptime().getNanos();
-      node.startedNanos = now - (long) Math.max(0, Math.min(uptimeNanos, WARM_NANOS));
+      node.startedNanos = now - (long) Math.max(0, Math.min(uptimeNanos, (double) WARM_NANOS));
     }
   }
 

@@ -109,7 +109,7 @@ public final class GroupCommit implements BatchListener {
     this.self = new FairQuota(MAX_OF_SELF, settings.maxPendingBytes());
     this.backpressure = new ApplyBackpressure(time);
     this.sizeLimit = new BatchSizeLimit(settings.maxCommands(), backpressure::isActive);
-    this.own = new LocalBatchQueue(node, incarnation, settings, sizeLimit, observer, this::fail);
+    this.own = new LocalBatchQueue(node, incarnation, sizeLimit, observer, this::fail);
     this.others = new ForwardedBatchQueue(settings);
     this.submitter = new BatchSubmitter(settings, scheduler, time, own, others, this::run);
   }

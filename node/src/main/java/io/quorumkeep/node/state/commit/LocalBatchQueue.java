@@ -19,7 +19,6 @@ import org.jspecify.annotations.Nullable;
 final class LocalBatchQueue {
   private final String node;
   private final long incarnation;
-  private final BatchSettings settings;
   private final BatchObserver observer;
   private final BiConsumer<PendingRequest, RequestFailure> fail;
 
@@ -37,13 +36,11 @@ final class LocalBatchQueue {
   LocalBatchQueue(
       String node,
       long incarnation,
-      BatchSettings settings,
       BatchSizeLimit sizeLimit,
       BatchObserver observer,
       BiConsumer<PendingRequest, RequestFailure> fail) {
     this.node = node;
     this.incarnation = incarnation;
-    this.settings = settings;
     this.observer = observer;
     this.fail = fail;
     this.sizeLimit = sizeLimit;

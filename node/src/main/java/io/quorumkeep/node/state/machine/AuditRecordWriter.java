@@ -70,7 +70,6 @@ final class AuditRecordWriter {
 
   private static List<AuditRecord.Detail> detailsOf(Origin origin) {
     Login login = origin.login();
-
     List<AuditRecord.Detail> details = new ArrayList<>();
     add(details, "front", origin.front());
     if (login != null) {

@@ -34,7 +34,6 @@ final class KeyRows {
   private final Map<KeyName, Key> keys = new LinkedHashMap<>();
   private final Map<VersionId, KeyVersion> versions = new LinkedHashMap<>();
   private final Set<KeyName> newKeys = new LinkedHashSet<>();
-
   private final DeadlineRows deadlines = new DeadlineRows();
   private final EscrowRows images = new EscrowRows();
 
@@ -99,7 +98,6 @@ final class KeyRows {
     state.put(
         state.erasure().counting(before == null ? null : before.material(), version.material()));
     versions.put(id, version);
-
     deadlines.changed(KeyDeadline.of(id.key(), before), KeyDeadline.of(id.key(), version));
     return version;
   }

@@ -10,6 +10,7 @@ import io.quorumkeep.raft.PeerId;
 import io.quorumkeep.raft.RaftStatus;
 import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
@@ -40,7 +41,9 @@ class FloodTest {
 
   @Test
   void givenPeerThatLags_whenOneCallerHasABacklog_thenOnlyThatIsHeldBackAndOnlyForAWhile() {
-    node.commit.peerHandlers().get(ApplyBackpressure.METHOD).handle(OTHER, ByteString.EMPTY).join();
+    Objects.requireNonNull(node.commit.peerHandlers().get(ApplyBackpressure.METHOD))
+        .handle(OTHER, ByteString.EMPTY)
+        .join();
     List<CommitFixture.Told> flood = node.submit(FLOODER, 10, 4_000);
     CommitFixture.Told quiet = node.submit(CommitFixture.CALLER, 10);
 
