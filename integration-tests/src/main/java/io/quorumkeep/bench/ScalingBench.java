@@ -32,7 +32,7 @@ import picocli.CommandLine.Spec;
     mixinStandardHelpOptions = true,
     sortOptions = false,
     description = {
-      "Starts three voters and four listeners. Sends all retrievals to one follower, and prints the",
+      "Starts three voters and four listeners. Sends all load to one follower, and prints the",
       "CPU time per use of that node, of the leader and of the others, without the JIT compilers.",
       "Repeats that with five and three nodes. Then computes the capacity for 2 to 16 cores a node."
     })

@@ -104,8 +104,7 @@ class PeerStreamTest {
   }
 
   @Test
-  void
-      givenCallsWithoutResponse_whenTheyTimeOut_thenEachDoesAtItsOwnDeadlineAndTheStreamIsReplaced() {
+  void givenCallsWithoutResponse_whenTheyTimeOut_thenEachKeepsItsDeadlineAndTheStreamReopens() {
     CompletableFuture<ByteString> patient = call("never", "", Duration.ofSeconds(3));
 
     assertFails(

@@ -29,19 +29,24 @@ final class ApplyBackpressure {
   /** How long a request holds. It is repeated while the node lags. */
   static final Duration HOLD = Duration.ofMillis(150);
 
-  private static final Duration REPEAT = Duration.ofMillis(50);
+  /**
+   * How long a node must be behind before it asks, and then between its requests. Entries may just
+   * arrive in bursts.
+   */
+  static final Duration PATIENCE = Duration.ofMillis(50);
+
   private static final Logger LOG = LoggerFactory.getLogger(ApplyBackpressure.class);
 
   private final TimeSource time;
   private volatile long activeUntilNanos;
 
-  /** Of the apply thread only. */
+  // Of the apply thread only.
+  private boolean isBehind;
   private long nextRequestNanos;
 
   ApplyBackpressure(TimeSource time) {
     this.time = time;
     this.activeUntilNanos = time.nanos();
-    this.nextRequestNanos = activeUntilNanos;
   }
 
   boolean isActive() {
@@ -58,11 +63,13 @@ final class ApplyBackpressure {
   boolean isDue(long index, RaftStatus status) {
     long lag = status.commitIndex() - index;
     long now = time.nanos();
-    if (lag <= TOLERATED_LAG || lag > MAX_LAG || now - nextRequestNanos < 0) {
-      return false;
+    boolean isDue =
+        isBehind && lag > TOLERATED_LAG && lag <= MAX_LAG && now - nextRequestNanos >= 0;
+    if (isDue || !isBehind) {
+      nextRequestNanos = now + PATIENCE.toNanos();
     }
-    nextRequestNanos = now + REPEAT.toNanos();
-    return true;
+    isBehind = lag > 0;
+    return isDue;
   }
 
   /** A node that misses it, such as one of an older build, only goes on at full speed. */

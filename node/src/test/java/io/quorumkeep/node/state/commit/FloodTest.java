@@ -73,6 +73,11 @@ class FloodTest {
                 .map(id -> new Peer(id, "127.0.0.1:1", "127.0.0.1:2", true))
                 .toList());
 
+    assertThat(backpressure.isDue(990, status)).as("the first of a burst").isFalse();
+    assertThat(backpressure.isDue(1_000, status)).isFalse();
+    node.runFor(ApplyBackpressure.PATIENCE);
+    assertThat(backpressure.isDue(990, status)).as("the first of the next burst").isFalse();
+    node.runFor(ApplyBackpressure.PATIENCE);
     assertThat(backpressure.isDue(1_000 - ApplyBackpressure.TOLERATED_LAG, status)).isFalse();
     assertThat(backpressure.isDue(999 - ApplyBackpressure.MAX_LAG, status)).isFalse();
     assertThat(backpressure.isDue(990, status)).isTrue();
