@@ -349,7 +349,7 @@ class ClientIT {
           }
           return token;
         };
-    try (QuorumkeepClient client = overHttp().token(slowTokens).build()) {
+    try (QuorumkeepClient client = overHttp().token(slowTokens).coalesceCalls(false).build()) {
       Envelope cards = client.envelope("pay/card").withKeyContext(ACME);
       await().until(() -> cards.encrypt(TEXT, OTHER).length > 0 && cards.cachedKeys() == 1);
       try {
