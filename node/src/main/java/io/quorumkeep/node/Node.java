@@ -147,7 +147,7 @@ public final class Node implements AutoCloseable {
         new AuditExportRunner(
             config,
             replica.store(),
-            replica.stateMachine(),
+            replica.stateMachine()::facts,
             replica.confirmations(),
             replica.commands(),
             auditMetrics);

@@ -5,7 +5,6 @@ import io.quorumkeep.node.audit.export.SinkException.Kind;
 import io.quorumkeep.node.domain.Sha256;
 import io.quorumkeep.node.domain.audit.ChainHead;
 import io.quorumkeep.node.state.store.KeyValueStore;
-import io.quorumkeep.node.state.store.RecentAuditRecords;
 import io.quorumkeep.node.state.store.StoreException;
 import java.time.Duration;
 import java.util.List;
@@ -40,7 +39,6 @@ public final class AuditPublisher {
   private static final Duration REOPEN = Duration.ofHours(1);
 
   private final AuditOutbox outbox;
-  private final RecentAuditRecords recent;
   private final BackfillPacer pacer;
   private final Supplier<ChainHead> confirmed;
   private final AuditSink sink;
@@ -72,7 +70,6 @@ public final class AuditPublisher {
       PublisherListener listener) {
     this.settings = drive.settings();
     this.outbox = new AuditOutbox(source, settings.batchRecords(), settings.batchBytes());
-    this.recent = source.recent();
     this.pacer = new BackfillPacer(settings);
     this.confirmed = source.confirmed();
     this.sink = sink;
@@ -89,7 +86,6 @@ public final class AuditPublisher {
     executor.execute(
         () -> {
           LOG.info("starting to publish audit records, term {}", term);
-          recent.setEnabled(true);
           worked();
           reopenLater();
           step();
@@ -261,7 +257,6 @@ public final class AuditPublisher {
   private void halt() {
     ticket++;
     mayBeWoken = false;
-    recent.setEnabled(false);
     try {
       cursor.flush();
     } catch (StoreException e) {
@@ -319,11 +314,7 @@ public final class AuditPublisher {
    *     published
    */
   public record Source(
-      KeyValueStore store,
-      RecentAuditRecords recent,
-      Sha256 sha256,
-      AuditJsonEncoder json,
-      Supplier<ChainHead> confirmed) {}
+      KeyValueStore store, Sha256 sha256, AuditJsonEncoder json, Supplier<ChainHead> confirmed) {}
 
   /** What moves a publisher. */
   public record Drive(

@@ -28,7 +28,6 @@ import io.quorumkeep.node.state.digest.RowDigest;
 import io.quorumkeep.node.state.digest.RowDigestTracker;
 import io.quorumkeep.node.state.store.CachedRows;
 import io.quorumkeep.node.state.store.KeyValueStore;
-import io.quorumkeep.node.state.store.RecentAuditRecords;
 import io.quorumkeep.node.state.store.StateReader;
 import io.quorumkeep.node.state.store.StoreException;
 import io.quorumkeep.raft.LogPosition;
@@ -52,7 +51,6 @@ public final class ClusterStateMachine implements ReplicatedStateMachine {
   private final CachedRows rows;
   private final PrincipalHashCache hashes;
   private final RowDigestTracker digest;
-  private final RecentAuditRecords recentRecords = new RecentAuditRecords();
   private WorkingState state;
   private IdempotencyExpiry expiry;
   private BatchDeduplicator seen;
@@ -191,11 +189,6 @@ public final class ClusterStateMachine implements ReplicatedStateMachine {
     return digest.fingerprint();
   }
 
-  /** The audit records of the latest entries. From any thread. */
-  public RecentAuditRecords recentRecords() {
-    return recentRecords;
-  }
-
   /** The cluster to whose id the material of keys is bound. From any thread. */
   public String origin() {
     return ancestors.origin(facts.clusterId());
@@ -289,7 +282,6 @@ public final class ClusterStateMachine implements ReplicatedStateMachine {
       throw new CorruptLogException(
           "the entry at " + position + " does not fit the state: " + e, e);
     }
-    writes.passRecordsTo(recentRecords);
     publish();
     owner.listener().entryApplied(appliedState());
     for (Applied batch : own) {

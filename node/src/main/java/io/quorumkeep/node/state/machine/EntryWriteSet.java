@@ -13,7 +13,6 @@ import io.quorumkeep.node.state.codec.StorageCodec;
 import io.quorumkeep.node.state.store.AuditRows;
 import io.quorumkeep.node.state.store.CachedRows;
 import io.quorumkeep.node.state.store.KeyValueStore;
-import io.quorumkeep.node.state.store.RecentAuditRecords;
 import io.quorumkeep.node.state.store.RowKeys;
 import io.quorumkeep.node.state.store.Table;
 import io.quorumkeep.raft.LogPosition;
@@ -37,7 +36,6 @@ final class EntryWriteSet {
   private final Sha256 sha256;
   private final ChainHead headBefore;
   private final List<AuditRecord> records = new ArrayList<>();
-  private final List<ChainHead> heads = new ArrayList<>();
   private final List<AuditRecord> kept = new ArrayList<>();
   private final Map<IdempotencyKey, RequestResult> requests = new LinkedHashMap<>();
   private final MerkleTreeUpdate tree;
@@ -97,7 +95,6 @@ final class EntryWriteSet {
   void record(AuditRecord record) {
     head = head.next(AuditRecordEncoding.encode(record), sha256);
     records.add(record);
-    heads.add(head);
     tree.record(head);
   }
 
@@ -211,11 +208,6 @@ final class EntryWriteSet {
       batch.commit();
     }
     state.committed(facts);
-  }
-
-  /** To be called after {@link #commit}. */
-  void passRecordsTo(RecentAuditRecords recent) {
-    recent.add(headBefore, records, heads);
   }
 
   private void writeRecords(KeyValueStore.Batch batch) {

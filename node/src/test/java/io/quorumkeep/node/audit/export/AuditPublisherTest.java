@@ -506,19 +506,6 @@ class AuditPublisherTest {
     assertThat(trail.head().sequence() - topic.lines().size()).isLessThan(BACKLOG_LIMIT / 2);
   }
 
-  @Test
-  void givenRecordsThatWereJustApplied_whenPublishing_thenTheirRowIsNotRead() {
-    publisher(trail, sink).start(1);
-    scheduler.run(Duration.ofSeconds(1));
-    trail.append(25);
-    List<String> lines = trail.lines();
-
-    trail.dropFirstRow();
-    scheduler.run(Duration.ofSeconds(2));
-
-    assertThat(topic.lines()).isEqualTo(lines);
-  }
-
   /** The sink has one record, and another node has published all. */
   private void startBackfill(int records) {
     AuditPublisher publisher = publisher(trail, sink);

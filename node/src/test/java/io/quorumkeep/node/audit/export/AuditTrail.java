@@ -14,7 +14,6 @@ import io.quorumkeep.node.state.codec.StorageCodec;
 import io.quorumkeep.node.state.store.AuditRows;
 import io.quorumkeep.node.state.store.InMemoryKeyValueStore;
 import io.quorumkeep.node.state.store.KeyValueStore;
-import io.quorumkeep.node.state.store.RecentAuditRecords;
 import io.quorumkeep.node.state.store.RowKeys;
 import io.quorumkeep.node.state.store.StateReader;
 import io.quorumkeep.node.state.store.Table;
@@ -33,7 +32,6 @@ public final class AuditTrail {
   private static final long FIRST_TIME_MS = 1_795_500_000_000L;
 
   private final Sha256 sha256 = new JcaSha256();
-  private final RecentAuditRecords recent = new RecentAuditRecords();
   private final KeyValueStore store;
   private final String node;
   private final int level;
@@ -73,14 +71,12 @@ public final class AuditTrail {
   /** Writes a row of {@code count} records. */
   public synchronized void append(int count) {
     List<AuditRecord> records = new ArrayList<>(count);
-    List<ChainHead> heads = new ArrayList<>(count);
     ChainHead before = head;
     ChainHead at = before;
     for (int i = 0; i < count; i++) {
       AuditRecord record = record(at.sequence() + 1);
       records.add(record);
       at = at.next(AuditRecordEncoding.encode(record), sha256);
-      heads.add(at);
     }
     try (KeyValueStore.Batch batch = store.begin()) {
       batch.put(
@@ -89,7 +85,6 @@ public final class AuditTrail {
           AuditRows.encode(before, records, level));
       batch.commit();
     }
-    recent.add(before, records, heads);
     head = at;
   }
 
@@ -124,7 +119,6 @@ public final class AuditTrail {
   public AuditPublisher.Source source() {
     return new AuditPublisher.Source(
         store,
-        recent,
         new JcaSha256(),
         new AuditJsonEncoder(CHAIN),
         () -> Objects.requireNonNullElse(confirmed, head));
