@@ -2,6 +2,7 @@
 package io.quorumkeep.node.api.operations;
 
 import com.google.protobuf.CodedOutputStream;
+import com.google.protobuf.Descriptors.Descriptor;
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Message;
 import io.quorumkeep.common.Hashing;
@@ -10,11 +11,16 @@ import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.security.MessageDigest;
 import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 
 /** Canonicalizes messages, so that equal fields give the same form whoever encoded them. */
 public final class CanonicalMessages {
   private static final List<String> OF_A_PAGE =
       List.of("request_id", "page_token", "page_size", "max_examples");
+
+  /** To find a field by its name takes longer than to clear it. */
+  private static final Map<Descriptor, List<FieldDescriptor>> UNHASHED = new ConcurrentHashMap<>();
 
   private CanonicalMessages() {}
 
@@ -37,16 +43,17 @@ public final class CanonicalMessages {
    */
   public static long hashOf(Message request) {
     Message.Builder asked = request.toBuilder();
-    for (String name : OF_A_PAGE) {
-      FieldDescriptor field = request.getDescriptorForType().findFieldByName(name);
-      if (field != null) {
-        asked.clearField(field);
-      }
-    }
+    UNHASHED
+        .computeIfAbsent(request.getDescriptorForType(), CanonicalMessages::unhashed)
+        .forEach(asked::clearField);
     MessageDigest sha256 = Hashing.newSha256();
     sha256.update(
         request.getDescriptorForType().getName().getBytes(java.nio.charset.StandardCharsets.UTF_8));
     long hash = ByteBuffer.wrap(sha256.digest(bytesOf(asked.build()))).getLong();
     return hash == 0 ? 1 : hash;
+  }
+
+  private static List<FieldDescriptor> unhashed(Descriptor type) {
+    return type.getFields().stream().filter(field -> OF_A_PAGE.contains(field.getName())).toList();
   }
 }

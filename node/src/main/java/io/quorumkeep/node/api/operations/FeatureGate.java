@@ -78,10 +78,14 @@ public final class FeatureGate {
    * @throws RequestRejectedException if it uses something later
    */
   public void check(Message message, int level) {
+    check(message, EncodedFields.ANY, level);
+  }
+
+  void check(Message message, EncodedFields encoded, int level) {
     if (since > level) {
       throw refused("this operation", since, level);
     }
-    check(request, message, level);
+    check(request, message, encoded, level);
     if (message instanceof ListKeysRequest list) {
       checkFilter(list, level);
     }
@@ -106,7 +110,8 @@ public final class FeatureGate {
     return value.getOptions().getExtension(FeatureLevelProto.valueSince);
   }
 
-  private static void check(Type type, Message message, int level) {
+  /** Refuses fields that this build does not know, but not those of messages within. */
+  public static void requireKnownFields(Message message) {
     if (!message.getUnknownFields().asMap().isEmpty()) {
       throw RequestRejectedException.ofField(
           ErrorCatalog.FEATURE_NOT_ENABLED,
@@ -115,17 +120,24 @@ public final class FeatureGate {
               + message.getUnknownFields().asMap().keySet().stream().sorted().findFirst().orElse(0)
               + " of the message: it is older than the client");
     }
+  }
+
+  private static void check(Type type, Message message, EncodedFields encoded, int level) {
+    requireKnownFields(message);
     if (type.latest > level) {
       message.getAllFields().forEach((field, value) -> check(field, value, level));
     }
     type.inside.forEach(
         (field, inner) -> {
+          if (!encoded.mayHave(field)) {
+            return;
+          }
           if (field.isRepeated()) {
             for (int i = 0; i < message.getRepeatedFieldCount(field); i++) {
-              check(inner, (Message) message.getRepeatedField(field, i), level);
+              check(inner, (Message) message.getRepeatedField(field, i), EncodedFields.ANY, level);
             }
           } else if (message.hasField(field)) {
-            check(inner, (Message) message.getField(field), level);
+            check(inner, (Message) message.getField(field), EncodedFields.ANY, level);
           }
         });
   }
