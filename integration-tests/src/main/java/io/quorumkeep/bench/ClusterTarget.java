@@ -42,10 +42,11 @@ import org.jspecify.annotations.Nullable;
 /** A cluster of three real nodes. */
 final class ClusterTarget implements LoadTarget {
   private static final int SETUP_CONCURRENCY = 64;
-  private static final int MANY_CONCURRENCY = 256;
+  private static final int MANY_CALLS = 8;
+  private static final int KEYS_PER_CALL = 250;
   private static final int SETUP_SECONDS = 120;
 
-  private static final int SLOWEST_SETUP_PER_SECOND = 50;
+  private static final int SLOWEST_CALLS_PER_SECOND = 2;
 
   private final LocalCluster cluster;
   private final BenchChannels channels = new BenchChannels();
@@ -145,9 +146,15 @@ final class ClusterTarget implements LoadTarget {
    */
   void createManyKeys(int from, int to) throws InterruptedException {
     run(
-        MANY_CONCURRENCY,
-        to - from,
-        (index, call) -> keys.create(requests.createOneOfMany(from + index), call));
+        MANY_CALLS,
+        (to - from + KEYS_PER_CALL - 1) / KEYS_PER_CALL,
+        (index, call) ->
+            keys.create(
+                IntStream.range(from + index * KEYS_PER_CALL, to)
+                    .limit(KEYS_PER_CALL)
+                    .mapToObj(requests::createOneOfMany)
+                    .toList(),
+                call));
   }
 
   /** Begins an erasure, which goes on by itself. */
@@ -195,7 +202,7 @@ final class ClusterTarget implements LoadTarget {
     for (int i = 0; i < concurrency; i++) {
       startNext(next, count, step, done);
     }
-    long seconds = SETUP_SECONDS + (long) count / SLOWEST_SETUP_PER_SECOND;
+    long seconds = SETUP_SECONDS + (long) count / SLOWEST_CALLS_PER_SECOND;
     if (!done.await(seconds, TimeUnit.SECONDS) || !errors().isEmpty()) {
       throw new IllegalStateException("keys were not set up: " + errors());
     }

@@ -3,10 +3,14 @@ package io.quorumkeep.bench;
 
 import io.grpc.Channel;
 import io.grpc.Status;
+import io.grpc.protobuf.StatusProto;
 import io.grpc.stub.StreamObserver;
+import io.quorumkeep.v1.BatchCreateKeysRequest;
+import io.quorumkeep.v1.BatchCreateKeysResponse;
 import io.quorumkeep.v1.BatchRetrieveKeysResponse;
 import io.quorumkeep.v1.CreateKeyRequest;
 import io.quorumkeep.v1.CreateKeyResponse;
+import io.quorumkeep.v1.CreateKeyResult;
 import io.quorumkeep.v1.KeyServiceGrpc;
 import io.quorumkeep.v1.RetrievalServiceGrpc;
 import io.quorumkeep.v1.RetrieveKeyRequest;
@@ -96,6 +100,22 @@ final class KeyServiceTarget {
   /** Creates a key. */
   void create(CreateKeyRequest key, LoadTarget.Call call) {
     keys.get((int) (turn.getAndIncrement() % keys.size())).createKey(key, new Create(call));
+  }
+
+  /** Creates keys with one call. */
+  void create(List<CreateKeyRequest> batch, LoadTarget.Call call) {
+    keys.get((int) (turn.getAndIncrement() % keys.size()))
+        .batchCreateKeys(
+            BatchCreateKeysRequest.newBuilder().addAllRequests(batch).build(),
+            new Single<>(call) {
+              @Override
+              int good(BatchCreateKeysResponse response) {
+                response.getResultsList().stream()
+                    .filter(CreateKeyResult::hasError)
+                    .forEach(each -> errors.add(StatusProto.toStatusException(each.getError())));
+                return 1;
+              }
+            });
   }
 
   /** Rotates a key. */

@@ -11,14 +11,23 @@ import io.quorumkeep.client.fake.FakeCluster;
 import io.quorumkeep.client.fake.FakeErrors;
 import io.quorumkeep.client.fake.FakeResponses;
 import io.quorumkeep.common.TraceHeaders;
+import io.quorumkeep.v1.BatchCreateKeysRequest;
+import io.quorumkeep.v1.BatchCreateKeysResponse;
 import io.quorumkeep.v1.BatchRetrieveKeysRequest;
 import io.quorumkeep.v1.ComputeRequest;
 import io.quorumkeep.v1.ComputeResponse;
+import io.quorumkeep.v1.CreateKeyRequest;
+import io.quorumkeep.v1.CreateKeyResponse;
 import io.quorumkeep.v1.EncryptRequest;
 import io.quorumkeep.v1.EncryptResponse;
+import io.quorumkeep.v1.KeyAlgorithm;
+import io.quorumkeep.v1.KeyServiceGrpc;
 import io.quorumkeep.v1.RetrieveKeyRequest;
 import io.quorumkeep.v1.RetrieveKeyResponse;
 import io.quorumkeep.v1.SignResponse;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -269,6 +278,83 @@ class CoalescingTest {
         .isNotEmpty()
         .doesNotContain("")
         .doesNotHaveDuplicates();
+  }
+
+  private List<CompletableFuture<CreateKeyResponse>> create(KeyAlgorithm algorithm) {
+    cluster.onAll("CreateKey", request -> Optional.of(created((CreateKeyRequest) request)));
+    return IntStream.range(0, CALLS)
+        .mapToObj(i -> CreateKeyRequest.newBuilder().setKeyId("k" + i).setAlgorithm(algorithm))
+        .map(key -> client.admin().callAsync(KeyServiceGrpc.getCreateKeyMethod(), key.build()))
+        .toList();
+  }
+
+  private static CreateKeyResponse created(CreateKeyRequest request) {
+    return CreateKeyResponse.newBuilder().setKey(FakeResponses.key(request.getKeyId())).build();
+  }
+
+  private static void assertCreated(List<CompletableFuture<CreateKeyResponse>> keys) {
+    for (int i = 0; i < CALLS; i++) {
+      assertThat(keys.get(i).join().getKey().getName()).isEqualTo("k" + i);
+    }
+  }
+
+  @Test
+  void givenCreations_whenConcurrent_thenThoseOfSecretKeysShareBatches() {
+    cluster.onAll(
+        "BatchCreateKeys",
+        batch -> {
+          BatchCreateKeysResponse.Builder response = BatchCreateKeysResponse.newBuilder();
+          ((BatchCreateKeysRequest) batch)
+              .getRequestsList()
+              .forEach(item -> response.addResultsBuilder().setCreated(created(item)));
+          return Optional.of(response.build());
+        });
+
+    assertCreated(create(KeyAlgorithm.KEY_ALGORITHM_RSA_2048));
+    assertThat(cluster.requests(BatchCreateKeysRequest.class)).isEmpty();
+
+    assertCreated(create(KeyAlgorithm.KEY_ALGORITHM_AES_256));
+    assertThat(
+            cluster.requests(BatchCreateKeysRequest.class).stream()
+                .flatMap(batch -> batch.getRequestsList().stream())
+                .map(CreateKeyRequest::getRequestId))
+        .isNotEmpty()
+        .doesNotContain("")
+        .doesNotHaveDuplicates();
+  }
+
+  @Test
+  void givenAnOlderNode_whenCreationsAreCoalesced_thenEachIsSentAlone() {
+    cluster.node(0).refuse("BatchCreateKeys", io.grpc.Status.UNIMPLEMENTED.asRuntimeException());
+
+    assertCreated(create(KeyAlgorithm.KEY_ALGORITHM_AES_256));
+
+    assertThat(cluster.requests(BatchCreateKeysRequest.class)).isNotEmpty();
+    assertThat(cluster.requests(CreateKeyRequest.class)).hasSize(CALLS);
+  }
+
+  @Test
+  void givenABatchThatWaitsForItsConnection_whenAnItemTimesOut_thenItsOutcomeIsUnknown()
+      throws IOException {
+    try (ServerSocket silent = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+      client.close();
+      client =
+          cluster
+              .client()
+              .nodes("127.0.0.1:" + silent.getLocalPort())
+              .retrieveDeadline(LONG)
+              .build();
+      QuorumkeepClient impatient = client.withDeadline(Duration.ofSeconds(1));
+
+      List<CompletableFuture<RetrievedKey>> keys =
+          gather(i -> (i == CALLS - 2 ? impatient : client).retrieveAsync("pay/card"));
+
+      assertThatThrownBy(keys.get(CALLS - 2)::join)
+          .cause()
+          .isInstanceOfSatisfying(
+              QuorumkeepException.DeadlineExceeded.class,
+              late -> assertThat(late.outcomeUnknown()).isTrue());
+    }
   }
 
   @Test

@@ -19,9 +19,11 @@ import io.quorumkeep.node.domain.credential.DualControlEligibility;
 import io.quorumkeep.node.domain.feature.Features;
 import io.quorumkeep.node.keys.material.KeyRetriever;
 import io.quorumkeep.node.state.commit.RequestFailure;
+import io.quorumkeep.v1.BatchCreateKeysRequest;
 import io.quorumkeep.v1.BatchRetrieveKeysRequest;
 import io.quorumkeep.v1.CheckLeasesRequest;
 import io.quorumkeep.v1.ComputeRequest;
+import io.quorumkeep.v1.CreateKeyResponse;
 import io.quorumkeep.v1.CreateTokenRequest;
 import io.quorumkeep.v1.RetrieveKeyRequest;
 import java.time.Duration;
@@ -111,6 +113,14 @@ public final class ApiGateway {
         retrievals.one(admitted, item, timeout, reply::lend, reply::fail);
       } else if (request instanceof BatchRetrieveKeysRequest many) {
         retrievals.many(admitted, many, timeout, reply::lend);
+      } else if (request instanceof BatchCreateKeysRequest many) {
+        var unused =
+            new BatchCreateHandler(api)
+                .answer(
+                    admitted,
+                    many,
+                    item -> answer(origin, timeout, item, (CreateKeyResponse created) -> created))
+                .whenComplete(reply::end);
       } else {
         reply.id = ids.of(RequestIdReader.textOf(request), defaultId);
         var unused =

@@ -246,6 +246,12 @@ public final class OperationDispatcher {
         caller.origin().principal());
   }
 
+  /** Starts the {@code items} requests of a batch call, unless its caller is over its quota. */
+  <T> T together(Origin origin, int items, Supplier<T> start) {
+    submitter.requireRoom(origin, items);
+    return submitter.together(start);
+  }
+
   /** The feature level that is in force here. */
   public int featureLevel() {
     return featureLevel.getAsInt();

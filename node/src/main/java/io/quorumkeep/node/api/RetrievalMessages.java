@@ -116,7 +116,8 @@ final class RetrievalMessages {
         });
   }
 
-  private static void checkSize(int size) {
+  /** Checks the number of requests in a batch. */
+  static void checkSize(int size) {
     if (size == 0) {
       throw RequestRejectedException.ofField(
           ErrorCatalog.INVALID_ARGUMENT, "requests", "a batch must have at least one request");

@@ -161,7 +161,7 @@ class ConsoleServerTest {
                     + " GenerateDataKeyPair WrapKey UnwrapKey Sign Verify GenerateMac VerifyMac"
                     + " DeriveKey AgreeKey Encapsulate Decapsulate ImportMaterial ExportKey"
                     + " Compute CheckLeases CreateCredential RotateCredential CreateToken"
-                    + " ValidateChanges DryRunChanges")
+                    + " ValidateChanges DryRunChanges BatchCreateKeys")
                 .split(" ", -1));
   }
 

@@ -3,6 +3,9 @@ package io.quorumkeep.client.internal;
 
 /** One try to get a request answered. Its outcome is reported at most once. */
 interface Attempt {
+  /** In place of a node: none has the request yet, but one may still get it. */
+  String ANY_NODE = "*";
+
   /** Stops waiting for the outcome. The request may take effect all the same. */
   void cancel();
 

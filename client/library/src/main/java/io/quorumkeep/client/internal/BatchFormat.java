@@ -6,13 +6,17 @@ import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Message;
 import com.google.rpc.Status;
 import io.grpc.MethodDescriptor;
+import io.quorumkeep.v1.BatchCreateKeysRequest;
+import io.quorumkeep.v1.BatchCreateKeysResponse;
 import io.quorumkeep.v1.BatchRetrieveKeysRequest;
 import io.quorumkeep.v1.BatchRetrieveKeysResponse;
 import io.quorumkeep.v1.ComputeItem;
 import io.quorumkeep.v1.ComputeRequest;
 import io.quorumkeep.v1.ComputeResponse;
 import io.quorumkeep.v1.ComputeResult;
+import io.quorumkeep.v1.CreateKeyRequest;
 import io.quorumkeep.v1.CryptoServiceGrpc;
+import io.quorumkeep.v1.KeyServiceGrpc;
 import io.quorumkeep.v1.RetrievalServiceGrpc;
 import io.quorumkeep.v1.RetrieveKeyRequest;
 import java.util.List;
@@ -42,6 +46,20 @@ record BatchFormat<Q, A>(
           response ->
               response.getResultsList().stream()
                   .<Message>map(result -> result.hasKey() ? result.getKey() : result.getError())
+                  .toList());
+
+  static final BatchFormat<BatchCreateKeysRequest, BatchCreateKeysResponse> CREATE =
+      new BatchFormat<>(
+          KeyServiceGrpc.getBatchCreateKeysMethod(),
+          requests -> {
+            BatchCreateKeysRequest.Builder batch = BatchCreateKeysRequest.newBuilder();
+            requests.forEach(request -> batch.addRequests((CreateKeyRequest) request));
+            return batch.build();
+          },
+          response ->
+              response.getResultsList().stream()
+                  .<Message>map(
+                      result -> result.hasCreated() ? result.getCreated() : result.getError())
                   .toList());
 
   static final BatchFormat<ComputeRequest, ComputeResponse> COMPUTE =

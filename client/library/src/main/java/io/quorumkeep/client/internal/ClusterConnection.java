@@ -88,7 +88,7 @@ public final class ClusterConnection implements AutoCloseable {
    * As {@link #call}, but it may share a batch with concurrent calls. A batch can carry the trace
    * of each call, but no other header.
    *
-   * @param requestId must be unique, because items with the same ID share an audit record
+   * @param requestId must be unique for a computation, because those with one ID share a record
    */
   <Q extends Message, A> CompletableFuture<A> callCoalesced(
       MethodDescriptor<Q, A> method, Q request, String requestId, Duration deadline) {

@@ -114,11 +114,12 @@ final class CoalescedCall {
     long now = System.nanoTime();
     long next = callDeadlineNanos - now;
     Attempt sending = call;
+    // The batch goes on without its caller, also if it still waits for a connection.
+    String node = sending == null || sending.node().isEmpty() ? Attempt.ANY_NODE : sending.node();
     for (Item<?> item : sent) {
       long left = item.deadlineNanos - now;
       if (left <= 0 && item.deadlineNanos != callDeadlineNanos) {
-        item.fail(
-            Status.DEADLINE_EXCEEDED.asRuntimeException(), sending == null ? "" : sending.node());
+        item.fail(Status.DEADLINE_EXCEEDED.asRuntimeException(), node);
       } else if (!item.isDone()) {
         next = Math.min(next, left);
       }

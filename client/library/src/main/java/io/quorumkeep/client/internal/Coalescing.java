@@ -3,6 +3,7 @@ package io.quorumkeep.client.internal;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Message;
+import io.quorumkeep.v1.CreateKeyRequest;
 import io.quorumkeep.v1.DecryptRequest;
 import io.quorumkeep.v1.DeriveKeyRequest;
 import io.quorumkeep.v1.EncryptRequest;
@@ -10,12 +11,14 @@ import io.quorumkeep.v1.EncryptResponse;
 import io.quorumkeep.v1.GenerateDataKeyRequest;
 import io.quorumkeep.v1.GenerateDataKeyResponse;
 import io.quorumkeep.v1.GenerateMacRequest;
+import io.quorumkeep.v1.KeyAlgorithm;
 import io.quorumkeep.v1.ReEncryptRequest;
 import io.quorumkeep.v1.ReEncryptResponse;
 import io.quorumkeep.v1.RetrieveKeyRequest;
 import io.quorumkeep.v1.UnwrapKeyRequest;
 import io.quorumkeep.v1.VerifyMacRequest;
 import io.quorumkeep.v1.WrapKeyRequest;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -23,7 +26,7 @@ import java.util.stream.IntStream;
 
 /**
  * Decides which calls share a batch. A batch is answered as a whole, so only fast operations do:
- * retrievals, and secret-key operations on little data.
+ * retrievals, creations of secret keys, and secret-key operations on little data.
  */
 final class Coalescing {
   private static final int MAX_REQUEST_BYTES = 8 << 10;
@@ -37,9 +40,14 @@ final class Coalescing {
   /** The first byte of what a secret key encrypted. A public key's output has no header. */
   private static final byte HEADER_FORMAT = 1;
 
+  /** A key pair can take seconds to generate. */
+  private static final Set<KeyAlgorithm> SECRET_KEYS =
+      EnumSet.range(KeyAlgorithm.KEY_ALGORITHM_AES_128, KeyAlgorithm.KEY_ALGORITHM_HMAC_SHA224);
+
   // One for each attempt number, because that selects the site.
   private final List<Coalescer> retrievals;
   private final List<Coalescer> computations;
+  private final List<Coalescer> creations;
 
   /** The names that turned out to be key pairs. Only a response tells. */
   private final Set<String> keyPairs = ConcurrentHashMap.newKeySet();
@@ -47,6 +55,7 @@ final class Coalescing {
   Coalescing(ClusterConnection connection) {
     this.retrievals = coalescers(connection, BatchFormat.RETRIEVE);
     this.computations = coalescers(connection, BatchFormat.COMPUTE);
+    this.creations = coalescers(connection, BatchFormat.CREATE);
   }
 
   private static List<Coalescer> coalescers(
@@ -59,20 +68,32 @@ final class Coalescing {
   /** Returns a sender that coalesces if it can, and uses {@code alone} otherwise. */
   <A> Attempt.Sender<A> around(UnarySender<? extends Message, A> alone, String traceparent) {
     Message request = alone.request();
-    boolean retrieves = request instanceof RetrieveKeyRequest;
-    if (request.getSerializedSize() > MAX_REQUEST_BYTES || !(retrieves || usesSecretKey(request))) {
+    List<Coalescer> byAttempt = coalescersOf(request);
+    if (byAttempt.isEmpty() || request.getSerializedSize() > MAX_REQUEST_BYTES) {
       return alone;
     }
     return (number, timeoutNanos, caller) -> {
-      Attempt.Observer<A> observer = retrieves ? caller : learning(request, caller);
+      Attempt.Observer<A> observer =
+          encryptingKeyOf(request).isEmpty() ? caller : learning(request, caller);
       if (number > MAX_ATTEMPTS || timeoutNanos < MIN_TIMEOUT_NANOS) {
         return alone.send(number, timeoutNanos, observer);
       }
       CoalescedCall.Item<A> item =
           new CoalescedCall.Item<>(alone, traceparent, timeoutNanos, observer);
-      (retrieves ? retrievals : computations).get(number - 1).add(item);
+      byAttempt.get(number - 1).add(item);
       return item;
     };
+  }
+
+  /** Empty if the request must go alone. */
+  private List<Coalescer> coalescersOf(Message request) {
+    if (request instanceof RetrieveKeyRequest) {
+      return retrievals;
+    }
+    if (request instanceof CreateKeyRequest create) {
+      return SECRET_KEYS.contains(create.getAlgorithm()) ? creations : List.of();
+    }
+    return usesSecretKey(request) ? computations : List.of();
   }
 
   private <A> Attempt.Observer<A> learning(Message request, Attempt.Observer<A> caller) {

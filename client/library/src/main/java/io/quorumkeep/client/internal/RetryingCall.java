@@ -91,7 +91,7 @@ final class RetryingCall<A> implements Attempt.Observer<A> {
     QuorumkeepException failure = ExceptionTranslator.ofCall(thrown, requestId);
 
     boolean arrived = !node.isEmpty();
-    if (arrived) {
+    if (arrived && !node.equals(Attempt.ANY_NODE)) {
       asked.add(node);
     }
     boolean silent = failure.code() == ErrorCode.DEADLINE_EXCEEDED;

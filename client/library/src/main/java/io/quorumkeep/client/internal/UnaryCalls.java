@@ -4,6 +4,7 @@ package io.quorumkeep.client.internal;
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Message;
 import io.grpc.MethodDescriptor;
+import io.quorumkeep.v1.CreateKeyRequest;
 import io.quorumkeep.v1.ListAuditRecordsRequest;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
@@ -27,7 +28,10 @@ public final class UnaryCalls {
     Q identified = withRequestId(request, context::newRequestId);
     FieldDescriptor field = identified.getDescriptorForType().findFieldByName(REQUEST_ID);
     String id = field == null ? "" : (String) identified.getField(field);
-    return connection.call(method, identified, id, context.adminDeadline().plus(waitOf(request)));
+    Duration deadline = context.adminDeadline().plus(waitOf(request));
+    return request instanceof CreateKeyRequest
+        ? connection.callCoalesced(method, identified, id, deadline)
+        : connection.call(method, identified, id, deadline);
   }
 
   /**

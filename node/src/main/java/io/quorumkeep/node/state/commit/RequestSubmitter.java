@@ -8,9 +8,12 @@ import io.quorumkeep.node.domain.batch.CommandBody;
 import io.quorumkeep.node.domain.batch.CommandOutcome;
 import io.quorumkeep.node.runtime.time.TimeSource;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /** Sends single requests through the log. */
 public final class RequestSubmitter {
@@ -18,6 +21,10 @@ public final class RequestSubmitter {
   private final GroupCommit commit;
   private final TimeSource time;
   private final Duration longest;
+
+  /** Set while a thread is in {@link #together}. */
+  @SuppressWarnings("ThreadLocalUsage") // a simulation has many nodes on one thread
+  private final ThreadLocal<@Nullable List<PendingRequest>> gathered = new ThreadLocal<>();
 
   private RequestSubmitter(
       Consumer<List<PendingRequest>> entrance,
@@ -50,7 +57,7 @@ public final class RequestSubmitter {
     CompletableFuture<CommandOutcome> answer = new CompletableFuture<>();
     Command command = new Command(request.origin(), request.id(), request.hash(), body);
     long now = time.nanos();
-    entrance.accept(
+    submit(
         List.of(
             new PendingRequest(command, now, deadline(now, request.timeout())) {
               @Override
@@ -75,7 +82,24 @@ public final class RequestSubmitter {
    * Sends the requests of one call, which hear of their outcomes without futures, as key uses do.
    */
   public void submit(List<PendingRequest> call) {
-    entrance.accept(call);
+    List<PendingRequest> open = gathered.get();
+    if (open == null) {
+      entrance.accept(call);
+    } else {
+      open.addAll(call);
+    }
+  }
+
+  /** Sends what this thread submits in {@code work} as one call, so that it needs one entry. */
+  public <T> T together(Supplier<T> work) {
+    List<PendingRequest> call = new ArrayList<>();
+    gathered.set(call);
+    try {
+      return work.get();
+    } finally {
+      gathered.remove();
+      entrance.accept(call);
+    }
   }
 
   /**

@@ -20,6 +20,7 @@ import io.quorumkeep.v1.AcceptLossRequest;
 import io.quorumkeep.v1.ActivateKeyRequest;
 import io.quorumkeep.v1.AddMemberRequest;
 import io.quorumkeep.v1.ApproveProposalRequest;
+import io.quorumkeep.v1.BatchCreateKeysRequest;
 import io.quorumkeep.v1.BatchRetrieveKeysRequest;
 import io.quorumkeep.v1.CancelDestructionRequest;
 import io.quorumkeep.v1.CheckAccessRequest;
@@ -124,6 +125,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
@@ -215,6 +217,11 @@ public final class ApiMethods {
         "ScheduleDestruction", ScheduleDestructionRequest.newBuilder().setName(name).build());
     requests.put("CancelDestruction", CancelDestructionRequest.newBuilder().setName(name).build());
     requests.put("DestroyKey", DestroyKeyRequest.newBuilder().setName(name).build());
+    requests.put(
+        "BatchCreateKeys",
+        BatchCreateKeysRequest.newBuilder()
+            .addRequests((CreateKeyRequest) Objects.requireNonNull(requests.get("CreateKey")))
+            .build());
     requests.put("RetrieveKey", retrieve);
     requests.put(
         "BatchRetrieveKeys", BatchRetrieveKeysRequest.newBuilder().addRequests(retrieve).build());

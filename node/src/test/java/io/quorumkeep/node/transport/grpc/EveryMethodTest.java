@@ -12,6 +12,7 @@ import io.quorumkeep.node.api.operations.OperationRegistry;
 import io.quorumkeep.node.domain.Permission;
 import io.quorumkeep.v1.AuditRecord;
 import io.quorumkeep.v1.AuditServiceGrpc;
+import io.quorumkeep.v1.BatchCreateKeysResponse;
 import io.quorumkeep.v1.BatchRetrieveKeysResponse;
 import io.quorumkeep.v1.ComputeResponse;
 import io.quorumkeep.v1.Decision;
@@ -98,6 +99,9 @@ class EveryMethodTest {
     try {
       Object answer = ApiMethods.call(api.client("nobody"), method, request);
       if (answer instanceof ComputeResponse many) {
+        return refusal(many.getResults(0).getError());
+      }
+      if (answer instanceof BatchCreateKeysResponse many) {
         return refusal(many.getResults(0).getError());
       }
       RetrieveKeyResult result =
