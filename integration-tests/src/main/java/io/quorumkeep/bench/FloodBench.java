@@ -63,7 +63,7 @@ public final class FloodBench implements Callable<Integer> {
   }
 
   /** The latencies of the quiet caller over one protocol, sorted. */
-  private record Latencies(String protocol, List<Long> nanos) {
+  record Latencies(String protocol, List<Long> nanos) {
     long lost() {
       return nanos.stream().filter(each -> each == LOST).count();
     }
@@ -94,38 +94,38 @@ public final class FloodBench implements Callable<Integer> {
     Path directory = Files.createTempDirectory("quorumkeep-bench-");
     ClusterOptions options = new ClusterOptions(3, null, ClusterOptions.FULL_SPEED, Map.of());
     try (LocalCluster cluster = LocalCluster.create(directory, options).openHttp().start()) {
-      BenchRequests requests = new BenchRequests(KEYS, KEYS);
-      try (ClusterTarget setUp =
-          new ClusterTarget(
-              cluster, ClusterTarget.Nodes.ALL, requests, 1, Workload.CREATE, CallMode.UNARY)) {
-        setUp.createKeys(KEYS);
-      }
-      return run(cluster, requests) ? 0 : 1;
+      return run(cluster).stream().allMatch(Latencies::isGood) ? 0 : 1;
     } finally {
       BenchMain.remove(directory);
     }
   }
 
-  private boolean run(LocalCluster cluster, BenchRequests requests) {
+  /** Returns what the quiet caller saw beside each flood. */
+  List<Latencies> run(LocalCluster cluster) throws InterruptedException {
+    BenchRequests requests = new BenchRequests(KEYS, KEYS);
     BenchChannels.Identity flooder = addFlooder(cluster);
     List<String> urls =
         cluster.nodes().stream().map(node -> URI.create(node.url()).getAuthority()).toList();
-    boolean good = true;
+    List<Latencies> all = new ArrayList<>();
     try (ClusterTarget grpc =
             new ClusterTarget(
                 cluster, ClusterTarget.Nodes.ALL, requests, 1, Workload.RETRIEVE, CallMode.UNARY);
         HttpNodes http = new HttpNodes(urls, BenchChannels.Identity.ofAdmin(cluster))) {
+      grpc.createKeys(KEYS);
       say("no flood: " + ask(grpc, http, Math.max(1, warmup)));
       for (Flood.Kind kind : Flood.Kind.values()) {
         try (Flood flood = new Flood(kind, cluster.leader(), flooder, requests)) {
           List<Latencies> seen = ask(grpc, http, seconds);
           say(kind.label() + ", " + flood.answered() / seconds + "/s: " + seen);
-          good &= flood.answered() > 0 && seen.stream().allMatch(Latencies::isGood);
+          if (flood.answered() == 0) {
+            throw new IllegalStateException("the flood did not reach the leader");
+          }
+          all.addAll(seen);
         }
       }
       grpc.errors().forEach(this::say);
     }
-    return good;
+    return all;
   }
 
   private BenchChannels.Identity addFlooder(LocalCluster cluster) {

@@ -28,7 +28,8 @@ final class BatchLinger {
   private final Runnable goOn;
   private int mostHeld;
   private int expected;
-  private boolean hasBatchCall;
+  private int singles;
+  private int lastSingles;
   private int mostNodes;
   private int lastNodes;
   private int expectedNodes;
@@ -53,11 +54,11 @@ final class BatchLinger {
   }
 
   /**
-   * Notes a call. A client that sends batches has gathered them already, and its next may go
-   * elsewhere.
+   * Notes a call. Nobody waits for the callers of a batch call: their client has gathered them
+   * already, and its next call may go elsewhere.
    */
   void arrived(int requests) {
-    hasBatchCall |= requests > 1;
+    singles += requests == 1 ? 1 : 0;
   }
 
   /**
@@ -87,11 +88,12 @@ final class BatchLinger {
    */
   void left(int open) {
     waiting = false;
-    expected = open == 0 && !hasBatchCall ? mostHeld : 0;
+    expected = open == 0 ? Math.min(mostHeld, singles + lastSingles) : 0;
     expectedNodes = open == 0 ? Math.min(lastNodes, mostNodes) : 0;
     lastNodes = mostNodes;
     mostNodes = 0;
-    hasBatchCall = false;
+    lastSingles = singles;
+    singles = 0;
     mostHeld = 0;
   }
 }

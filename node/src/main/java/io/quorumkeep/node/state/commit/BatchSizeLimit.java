@@ -13,6 +13,9 @@ final class BatchSizeLimit {
   /** How long the responses of one batch should take. Applying it takes a few times as long. */
   static final Duration TARGET = Duration.ofMillis(4);
 
+  /** No minimum size makes them take longer than this, except {@link #THROTTLED_REQUESTS}. */
+  static final Duration LONGEST = Duration.ofMillis(20);
+
   /** Below this size the entry itself costs more than its requests. */
   static final int MIN_REQUESTS = 128;
 
@@ -28,7 +31,7 @@ final class BatchSizeLimit {
   private final BooleanSupplier throttled;
 
   /** A node starts cold. */
-  private volatile double nanosPerRequest = (double) TARGET.toNanos() / FULL_CALL;
+  private volatile double nanosPerRequest = (double) LONGEST.toNanos() / THROTTLED_REQUESTS;
 
   BatchSizeLimit(int max, BooleanSupplier throttled) {
     this.throttled = throttled;
@@ -39,7 +42,7 @@ final class BatchSizeLimit {
    * Called by one thread at a time. Small batches say more about their calls than their requests.
    */
   void answered(int requests, long nanos) {
-    if (requests >= MIN_REQUESTS) {
+    if (requests >= Math.min(MIN_REQUESTS, ceiling())) {
       double sample = (double) nanos / requests;
       double known = nanosPerRequest;
       nanosPerRequest = known + SMOOTHING * (sample - known);
@@ -51,10 +54,14 @@ final class BatchSizeLimit {
     if (open > max && throttled.getAsBoolean()) {
       return Math.min(max, THROTTLED_REQUESTS);
     }
-    return open <= FULL_CALL ? max : requests();
+    return open <= FULL_CALL ? ceiling() : requests();
   }
 
   int requests() {
-    return (int) Math.min(max, Math.max(MIN_REQUESTS, TARGET.toNanos() / nanosPerRequest));
+    return (int) Math.min(ceiling(), Math.max(MIN_REQUESTS, TARGET.toNanos() / nanosPerRequest));
+  }
+
+  private int ceiling() {
+    return (int) Math.min(max, Math.max(THROTTLED_REQUESTS, LONGEST.toNanos() / nanosPerRequest));
   }
 }

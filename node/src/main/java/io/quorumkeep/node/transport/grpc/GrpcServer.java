@@ -101,6 +101,7 @@ public final class GrpcServer implements AutoCloseable {
         .bossEventLoopGroup(loops.group())
         .workerEventLoopGroup(loops.group())
         .withChildOption(ChannelOption.ALLOCATOR, new ZeroizingAllocator())
+        .withChildOption(ChannelOption.RECVBUF_ALLOCATOR, EventLoops.readInTurns())
         .flowControlWindow(FLOW_CONTROL_WINDOW)
         // Somewhat more than any service takes, to answer with a reason rather than to cut off.
         .maxInboundMessageSize(limits.maxCryptoRequestBytes() + limits.maxMessageBytes())

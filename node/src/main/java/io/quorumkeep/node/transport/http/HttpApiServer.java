@@ -79,6 +79,7 @@ public final class HttpApiServer implements AutoCloseable {
             .group(loops.group())
             .channel(loops.channelType())
             .childOption(ChannelOption.ALLOCATOR, new ZeroizingAllocator())
+            .childOption(ChannelOption.RECVBUF_ALLOCATOR, EventLoops.readInTurns())
             .childHandler(new Pipeline())
             .bind(deps.settings().address())
             .awaitUninterruptibly();

@@ -1,10 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorumkeep.node.transport.netty;
 
+import io.grpc.netty.shaded.io.netty.channel.AdaptiveRecvByteBufAllocator;
 import io.grpc.netty.shaded.io.netty.channel.EventLoopGroup;
 import io.grpc.netty.shaded.io.netty.channel.IoEventLoop;
 import io.grpc.netty.shaded.io.netty.channel.IoHandlerFactory;
 import io.grpc.netty.shaded.io.netty.channel.MultiThreadIoEventLoopGroup;
+import io.grpc.netty.shaded.io.netty.channel.RecvByteBufAllocator;
 import io.grpc.netty.shaded.io.netty.channel.ServerChannel;
 import io.grpc.netty.shaded.io.netty.channel.SingleThreadIoEventLoop;
 import io.grpc.netty.shaded.io.netty.channel.epoll.Epoll;
@@ -23,6 +25,18 @@ public record EventLoops(EventLoopGroup group, Class<? extends ServerChannel> ch
    * By default, a busy connection's tasks can keep a thread from reading the others for a second.
    */
   private static final long MAX_TASK_MILLIS = 2;
+
+  /** One TLS record. By default, one connection can have a megabyte of requests read at once. */
+  private static final int MAX_READ_BYTES = 16 << 10;
+
+  /** Makes connections take turns at being read. */
+  public static RecvByteBufAllocator readInTurns() {
+    return new AdaptiveRecvByteBufAllocator(
+            AdaptiveRecvByteBufAllocator.DEFAULT_MINIMUM,
+            AdaptiveRecvByteBufAllocator.DEFAULT_INITIAL,
+            MAX_READ_BYTES)
+        .maxMessagesPerRead(1);
+  }
 
   public static EventLoops start(String name, int threads) {
     DefaultThreadFactory factory = new DefaultThreadFactory(name, /* daemon= */ true);

@@ -11,13 +11,14 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** Callers who ask again half a millisecond after each answer, while a round takes one. */
 class BatchLingerTest {
   private static final Duration PAUSE = Duration.ofNanos(500_000);
 
-  private final CommitFixture node = new CommitFixture(1_000, 2_000);
+  private final CommitFixture node = new CommitFixture(1_000, 2_000).warm();
   private boolean stopped;
 
   private void ask() {
@@ -101,6 +102,27 @@ class BatchLingerTest {
     node.runFor(Duration.ofMillis(2));
 
     assertThat(answer).isDone();
+  }
+
+  @Test
+  void givenAClientThatSendsBatchesToAllNodesInTurn_whenFollowersForwardThem_thenNoneWaits() {
+    for (int turn = 0; turn < 3; turn++) {
+      node.commit.submit(
+          Stream.<PendingRequest>generate(
+                  () -> node.new Told(node.command(CommitFixture.CALLER, 10)))
+              .limit(100)
+              .toList());
+      node.runFor(Duration.ofNanos(500_000));
+      // Anything may run the loop while those requests are held.
+      node.commit.applied(Long.MAX_VALUE, List.of());
+      node.runFor(Duration.ofMillis(1));
+      for (String follower : List.of("n2", "n3")) {
+        CompletableFuture<ByteString> answer = node.commit.accept(node.batchOf(follower, 10));
+        node.runFor(Duration.ofNanos(1_500_000));
+
+        assertThat(answer).isDone();
+      }
+    }
   }
 
   @Test

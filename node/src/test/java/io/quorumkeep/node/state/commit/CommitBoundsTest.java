@@ -24,7 +24,7 @@ class CommitBoundsTest {
   private static final PeerId OTHER = new PeerId("n2");
   private static final Duration A_WHILE = Duration.ofSeconds(1);
 
-  private final CommitFixture node = new CommitFixture(1_000, 10_000);
+  private final CommitFixture node = new CommitFixture(1_000, 10_000).warm();
 
   @Test
   void givenLargeRequests_whenTogetherTheyExceedAnEntry_thenAllGetThroughInSeveral() {

@@ -16,7 +16,7 @@ class CommitFairnessTest {
   private static final Principal MODEST = new Principal("spiffe://test/modest");
   private static final int ROOM = 10_000;
 
-  private final CommitFixture node = new CommitFixture(100, ROOM);
+  private final CommitFixture node = new CommitFixture(100, ROOM).warm();
 
   @Test
   void givenCallerWhoTakesAllItGets_whenAnotherComes_thenItFindsRoom() {

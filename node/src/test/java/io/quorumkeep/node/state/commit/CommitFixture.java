@@ -60,6 +60,17 @@ public final class CommitFixture {
     commit.start(log, channel, () -> mayTellTime ? scheduler.now() : null);
   }
 
+  /** Lets the node learn that its responses are fast, so that its batches are of full size. */
+  CommitFixture warm() {
+    var unused = submit(CALLER, 10, settings.maxPending() / 2);
+    runFor(Duration.ofSeconds(1));
+    // One more ends the round in which a batch would wait for these callers.
+    var unusedLast = submit(CALLER, 10);
+    runFor(Duration.ofSeconds(1));
+    log.entries.clear();
+    return this;
+  }
+
   /** Submits a request that is encoded in about so many bytes. */
   Told submit(Principal caller, int bytes) {
     Told told = new Told(command(caller, bytes));

@@ -25,7 +25,12 @@ class FloodTest {
   void givenSlowResponses_whenMuchIsWaiting_thenBatchesShrinkUntilResponsesAreFastAgain() {
     BatchSizeLimit limit = new BatchSizeLimit(1_024, () -> false);
 
-    answer(limit, Duration.ofNanos(200_000));
+    assertThat(limit.requests(256)).as("at first").isEqualTo(BatchSizeLimit.THROTTLED_REQUESTS);
+
+    answer(limit, Duration.ofNanos(400_000));
+    assertThat(limit.requests(256)).isEqualTo(49);
+
+    answer(limit, Duration.ofNanos(60_000));
     assertThat(limit.requests(5_000)).isEqualTo(BatchSizeLimit.MIN_REQUESTS);
     assertThat(limit.requests(256)).isGreaterThanOrEqualTo(256);
 
@@ -35,13 +40,14 @@ class FloodTest {
 
   private static void answer(BatchSizeLimit limit, Duration each) {
     for (int i = 0; i < 30; i++) {
-      limit.answered(200, 200 * each.toNanos());
+      int requests = limit.requests(5_000);
+      limit.answered(requests, requests * each.toNanos());
     }
   }
 
   @Test
   void givenPeerThatLags_whenOneCallerHasABacklog_thenOnlyThatIsHeldBackAndOnlyForAWhile() {
-    Objects.requireNonNull(node.commit.peerHandlers().get(ApplyBackpressure.METHOD))
+    Objects.requireNonNull(node.warm().commit.peerHandlers().get(ApplyBackpressure.METHOD))
         .handle(OTHER, ByteString.EMPTY)
         .join();
     List<CommitFixture.Told> flood = node.submit(FLOODER, 10, 4_000);

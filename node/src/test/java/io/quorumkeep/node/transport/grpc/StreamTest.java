@@ -32,7 +32,7 @@ class StreamTest {
   private static final int MANY = 10_000;
 
   /** Four batches of a node that has not measured its speed yet. */
-  private static final int COLD_BACKLOG = 1_024;
+  private static final int COLD_BACKLOG = 128;
 
   private ApiFixture api;
 

@@ -1,0 +1,28 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorumkeep.bench;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.quorumkeep.dev.cluster.ClusterOptions;
+import io.quorumkeep.dev.cluster.LocalCluster;
+import io.quorumkeep.it.scenario.Alone;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import picocli.CommandLine;
+
+/** The floods of {@code bench flood}, for a few seconds each. Latency is left to that command. */
+@Alone
+class FloodIT {
+  @Test
+  void givenACallerThatFloodsTheLeader_whenAnotherAsksAllNodes_thenItLosesNoCall(
+      @TempDir Path directory) throws InterruptedException {
+    FloodBench bench = new FloodBench();
+    new CommandLine(bench).parseArgs("--warmup", "4", "--seconds", "4");
+
+    try (LocalCluster cluster =
+        LocalCluster.create(directory, ClusterOptions.threeNodes()).openHttp().start()) {
+      assertThat(bench.run(cluster)).hasSize(6).allMatch(seen -> seen.lost() == 0);
+    }
+  }
+}
