@@ -233,6 +233,10 @@ public final class NodeProcess {
     List<String> command = new ArrayList<>();
     command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
     command.addAll(USUAL_FLAGS);
+    if (!plan.jvmFlags().containsAll(ClusterOptions.FULL_SPEED)) {
+      // The first compiler alone needs little CPU, and would get none beside other tests.
+      command.add("-XX:CompilerThreadPriority=0");
+    }
     command.addAll(plan.jvmFlags());
     command.addAll(moreFlags);
     command.addAll(List.of("-cp", jars, MAIN, "server"));
