@@ -24,6 +24,8 @@ import io.quorumkeep.v1.ArchiveKeyVersionResponse;
 import io.quorumkeep.v1.ArchiveServiceGrpc;
 import io.quorumkeep.v1.AuditServiceGrpc;
 import io.quorumkeep.v1.BackupServiceGrpc;
+import io.quorumkeep.v1.BatchCreateKeysRequest;
+import io.quorumkeep.v1.BatchCreateKeysResponse;
 import io.quorumkeep.v1.CancelDestructionRequest;
 import io.quorumkeep.v1.CancelDestructionResponse;
 import io.quorumkeep.v1.CheckAccessRequest;
@@ -187,10 +189,7 @@ public final class QuorumkeepAdmin
     return new QuorumkeepAdmin(connection, context.withDeadlines(deadline, deadline));
   }
 
-  /**
-   * The same, with a request id for one request: to repeat that request when its outcome is not
-   * known, even from another process.
-   */
+  /** The same, with a request id: to repeat one request, even from another process. */
   public QuorumkeepAdmin withRequestId(UUID requestId) {
     return new QuorumkeepAdmin(connection, context.withRequestId(requestId));
   }
@@ -214,6 +213,10 @@ public final class QuorumkeepAdmin
 
   public CreateKeyResponse createKey(CreateKeyRequest request) {
     return call(KeyServiceGrpc.getCreateKeyMethod(), request);
+  }
+
+  public BatchCreateKeysResponse batchCreateKeys(BatchCreateKeysRequest request) {
+    return call(KeyServiceGrpc.getBatchCreateKeysMethod(), request);
   }
 
   public GetKeyResponse getKey(GetKeyRequest request) {

@@ -4,6 +4,7 @@ package io.quorumkeep.client.internal;
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Message;
 import io.grpc.MethodDescriptor;
+import io.quorumkeep.v1.BatchCreateKeysRequest;
 import io.quorumkeep.v1.CreateKeyRequest;
 import io.quorumkeep.v1.ListAuditRecordsRequest;
 import java.time.Duration;
@@ -25,9 +26,8 @@ public final class UnaryCalls {
     if (method.getType() != MethodDescriptor.MethodType.UNARY) {
       throw new IllegalArgumentException(method.getFullMethodName() + " is a stream");
     }
-    Q identified = withRequestId(request, context::newRequestId);
-    FieldDescriptor field = identified.getDescriptorForType().findFieldByName(REQUEST_ID);
-    String id = field == null ? "" : (String) identified.getField(field);
+    Q identified = withItemIds(withRequestId(request, context::newRequestId), context);
+    String id = idOf(identified);
     Duration deadline = context.adminDeadline().plus(waitOf(request));
     return request instanceof CreateKeyRequest
         ? connection.callCoalesced(method, identified, id, deadline)
@@ -45,6 +45,31 @@ public final class UnaryCalls {
     return context.requestId().isPresent()
         ? connection.call(method, identified, id, deadline)
         : connection.callCoalesced(method, identified, id, deadline);
+  }
+
+  /** A batch goes by the ID of its first item. */
+  private static String idOf(Message request) {
+    if (request instanceof BatchCreateKeysRequest batch && batch.getRequestsCount() > 0) {
+      return batch.getRequests(0).getRequestId();
+    }
+    FieldDescriptor field = request.getDescriptorForType().findFieldByName(REQUEST_ID);
+    return field == null ? "" : (String) request.getField(field);
+  }
+
+  /** Without an ID for each item, a retry would be told that its own keys exist. */
+  @SuppressWarnings("unchecked") // A builder of a message builds that kind of message.
+  private static <Q extends Message> Q withItemIds(Q request, CallContext context) {
+    if (!(request instanceof BatchCreateKeysRequest batch)) {
+      return request;
+    }
+    if (context.requestId().isPresent()) {
+      throw new IllegalArgumentException("a batch has no request ID: set one in each item");
+    }
+    BatchCreateKeysRequest.Builder identified = batch.toBuilder().clearRequests();
+    batch
+        .getRequestsList()
+        .forEach(item -> identified.addRequests(withRequestId(item, context::newRequestId)));
+    return (Q) identified.build();
   }
 
   /** Twice what the node is asked to wait, because the first attempt gets half of the time. */

@@ -3,6 +3,7 @@ package io.quorumkeep.client.admin;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import com.google.protobuf.Message;
@@ -15,6 +16,9 @@ import io.quorumkeep.client.fake.FakeCluster;
 import io.quorumkeep.client.fake.FakeErrors;
 import io.quorumkeep.client.fake.FakeNode;
 import io.quorumkeep.client.fake.FakeResponses;
+import io.quorumkeep.v1.BatchCreateKeysRequest;
+import io.quorumkeep.v1.BatchCreateKeysResponse;
+import io.quorumkeep.v1.CreateKeyRequest;
 import io.quorumkeep.v1.CryptoServiceGrpc;
 import io.quorumkeep.v1.GetKeyRequest;
 import io.quorumkeep.v1.Key;
@@ -116,6 +120,33 @@ class QuorumkeepAdminTest {
 
     assertThat(requestIds()).hasSize(2).containsOnly(requestIds().get(0));
     assertThat(UUID.fromString(requestIds().get(0)).version()).isEqualTo(7);
+  }
+
+  @Test
+  void givenABatchWithoutIds_whenRetried_thenEachItemHasTheSameIdOfItsOwnInBothAttempts() {
+    AtomicInteger asked = new AtomicInteger();
+    cluster.onAll(
+        "BatchCreateKeys",
+        request -> {
+          if (asked.getAndIncrement() == 0) {
+            throw FakeErrors.noLeader();
+          }
+          return Optional.of(BatchCreateKeysResponse.getDefaultInstance());
+        });
+    CreateKeyRequest item = CreateKeyRequest.getDefaultInstance();
+    BatchCreateKeysRequest batch =
+        BatchCreateKeysRequest.newBuilder().addRequests(item).addRequests(item).build();
+
+    admin.batchCreateKeys(batch);
+
+    List<BatchCreateKeysRequest> sent = cluster.requests(BatchCreateKeysRequest.class);
+    assertThat(sent).hasSize(2).containsOnly(sent.get(0));
+    assertThat(sent.get(0).getRequestsList())
+        .hasSize(2)
+        .doesNotContain(item)
+        .doesNotHaveDuplicates();
+    assertThatThrownBy(() -> admin.withRequestId(UUID.randomUUID()).batchCreateKeys(batch))
+        .isInstanceOf(IllegalArgumentException.class);
   }
 
   @Test

@@ -58,7 +58,7 @@ class EventLoopsTest {
       await().until(() -> turns.stream().mapToInt(bytes -> bytes).sum() == SENT);
       assertThat(Collections.max(turns)).isEqualTo(16 << 10);
     } finally {
-      loops.group().shutdownGracefully(0, 1, TimeUnit.SECONDS).sync();
+      loops.group().shutdownGracefully(0, 1, TimeUnit.SECONDS).get();
     }
   }
 }
