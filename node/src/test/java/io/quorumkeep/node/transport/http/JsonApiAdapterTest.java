@@ -75,7 +75,7 @@ class JsonApiAdapterTest {
       HttpResponse<String> answer = http.send("nobody", asked.request());
 
       assertThat(http.send("", asked.request()).statusCode()).as(method).isEqualTo(401);
-      if (method.matches("Compute|BatchRetrieveKeys")) {
+      if (method.matches("Compute|BatchRetrieveKeys|BatchCreateKeys")) {
         assertThat(answer.body()).as(method).contains("\"reason\":\"PERMISSION_DENIED\"");
       } else if (method.matches(WITHOUT_GRANT)) {
         assertThat(answer.statusCode()).as(method).isIn(200, 400, 404);
