@@ -29,6 +29,7 @@ final class ProcessMemory {
       MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.nativeOrder());
   private static final int CHUNK = 4 << 20;
 
+  private static final int PAGE = 4 << 10;
   private static final byte[] ZEROS = new byte[CHUNK];
 
   private final Path process;
@@ -95,11 +96,18 @@ final class ProcessMemory {
     }
 
     /** Chunks overlap, so that no secret is cut in two. */
-    void region(FileChannel memory, long begin, long end, String name) throws IOException {
+    void region(FileChannel memory, long begin, long end, String name) {
       long at = begin;
       while (at < end) {
         int length = (int) Math.min(CHUNK, end - at);
-        int read = memory.read(ByteBuffer.wrap(chunk, 0, length), at);
+        int read;
+        try {
+          read = memory.read(ByteBuffer.wrap(chunk, 0, length), at);
+        } catch (IOException unmapped) {
+          // The process runs on, and may have given this page back since it was listed.
+          at += PAGE - at % PAGE;
+          continue;
+        }
         if (read <= 0) {
           return;
         }
