@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorumkeep.node.state.machine;
 
+import io.quorumkeep.node.domain.KeyName;
 import io.quorumkeep.node.domain.Permission;
 import io.quorumkeep.node.domain.Principal;
 import io.quorumkeep.node.domain.audit.AuditRecord.Detail;
@@ -156,7 +157,7 @@ final class LostKeyChangeReplayer {
                   : first(change, plan(change, Duration.parse(change.detail("after"))), suspend);
           case CANCEL_DESTRUCTION ->
               isPlanned
-                  ? first(change, new KeyCommand.CancelDestruction(key.name(), number, WHY))
+                  ? cancel(change, standIns.contains(target) && before != KeyState.SUSPENDED)
                   : LostChangeOutcome.NEEDLESS;
           case REACTIVATE_KEY ->
               wasActive.contains(target)
@@ -166,11 +167,26 @@ final class LostKeyChangeReplayer {
           case UPDATE_KEY -> tighten(change, key);
           default -> LostChangeOutcome.LOST;
         };
-    if (operation == Permission.SCHEDULE_DESTRUCTION
-        && destruction(state.existing(key.name()), number) == null) {
+    if (isStandIn(operation, key.name(), number)) {
       standIns.add(target);
     }
     return done;
+  }
+
+  /** A recovery brings one version of a destroyed key back, and the others stay destroyed. */
+  private boolean isStandIn(Permission operation, KeyName name, int number) {
+    return operation == Permission.SCHEDULE_DESTRUCTION
+        ? destruction(state.existing(name), number) == null
+        : operation == Permission.DESTROY_KEY && number == 0;
+  }
+
+  private LostChangeOutcome cancel(LostChange change, boolean mustStayUnusable) {
+    int number = change.record().version();
+    LostChangeOutcome outcome =
+        first(change, new KeyCommand.CancelDestruction(change.key(), number, WHY));
+    return mustStayUnusable && outcome == LostChangeOutcome.REPEATED
+        ? first(change, new KeyCommand.Suspend(change.key(), number, WHY))
+        : outcome;
   }
 
   private LostChangeOutcome revoke(LostChange change, KeyState before, KeyCommand suspend) {

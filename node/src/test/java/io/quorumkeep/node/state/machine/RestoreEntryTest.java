@@ -14,15 +14,22 @@ import io.quorumkeep.node.api.operations.OperationRegistry;
 import io.quorumkeep.node.domain.Permission;
 import io.quorumkeep.node.domain.Rejection;
 import io.quorumkeep.node.domain.RejectionReason;
+import io.quorumkeep.node.domain.RequestId;
 import io.quorumkeep.node.domain.Restore;
+import io.quorumkeep.node.domain.audit.AuditDecision;
+import io.quorumkeep.node.domain.audit.AuditRecord;
+import io.quorumkeep.node.domain.audit.AuditRecordEncoding;
+import io.quorumkeep.node.domain.audit.ChainHead;
 import io.quorumkeep.node.domain.batch.CommandBody;
 import io.quorumkeep.node.domain.governance.Visibility;
 import io.quorumkeep.node.domain.key.KeyCommand;
 import io.quorumkeep.node.domain.key.KeyDeadline;
+import io.quorumkeep.node.domain.key.KeyState;
 import io.quorumkeep.node.domain.key.KeyVersion;
 import io.quorumkeep.node.domain.key.RevocationReason;
 import io.quorumkeep.node.domain.key.ScheduledActionKind;
 import io.quorumkeep.node.domain.policy.ResourcePattern;
+import io.quorumkeep.node.state.codec.JcaSha256;
 import io.quorumkeep.node.state.query.history.HistoryQueries;
 import io.quorumkeep.node.state.query.history.ScanLimits;
 import io.quorumkeep.v1.AcceptLossRequest;
@@ -32,8 +39,11 @@ import io.quorumkeep.v1.LiftSealRequest;
 import io.quorumkeep.v1.SealRequest;
 import io.quorumkeep.v1.UpdateKeyRequest;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** What a restore postpones, skips, repeats and holds. */
 class RestoreEntryTest extends RestoreFixture {
@@ -163,6 +173,46 @@ class RestoreEntryTest extends RestoreFixture {
     beforeBackup(requests.suspend(KEY, 0));
     afterBackup(requests.reactivate(KEY, 0));
     assertThat(refusalAfterRestore()).isEqualTo(RejectionReason.KEY_STATE_FORBIDS);
+  }
+
+  /** The recovery brought back one version only, so the key must not work as a whole. */
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "DESTROY_KEY RECOVER_KEY REACTIVATE_KEY",
+        "SCHEDULE_DESTRUCTION DESTROY_KEY RECOVER_KEY SCHEDULE_DESTRUCTION CANCEL_DESTRUCTION"
+      })
+  void givenKeyThatWasDestroyedAndRecovered_whenRestored_thenItIsSuspended(String operations) {
+    LostAuditRecords lost = nothing();
+    ChainHead head = former.machine().facts().auditHead();
+    for (String operation : operations.split(" ", -1)) {
+      AuditRecord record = allowed(head.sequence() + 1, operation);
+      head = head.next(AuditRecordEncoding.encode(record), new JcaSha256());
+      lost.add(record, head);
+    }
+
+    restore(lost, false);
+
+    assertThat(key(restored).state()).isEqualTo(KeyState.SUSPENDED);
+    assertThat(key(restored).schedule().destruction()).isNull();
+  }
+
+  private static AuditRecord allowed(long sequence, String operation) {
+    return new AuditRecord(
+        sequence,
+        START.toEpochMilli(),
+        1,
+        sequence,
+        "n1",
+        Requests.ADMIN.uri(),
+        "",
+        operation,
+        KEY.toString(),
+        0,
+        new RequestId(2, sequence),
+        AuditDecision.ALLOWED,
+        "",
+        List.of(new AuditRecord.Detail("after", WEEK.toString())));
   }
 
   @Test
