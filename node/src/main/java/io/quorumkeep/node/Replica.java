@@ -177,7 +177,7 @@ public final class Replica implements AutoCloseable {
     this.faults = factory.newFaultReports(this::raft);
     this.checkpointer = factory.newCheckpointer();
 
-    this.catchUp = new ReadBarrier(this::raft, thread(ThreadRole.CATCH_UP));
+    this.catchUp = new ReadBarrier(this::raft, thread(ThreadRole.CATCH_UP), this::storeConfirmed);
     this.raft = startLog(listeners);
     this.fitness = factory.newLeaderMonitor(clocks, raft, commit);
   }
@@ -301,7 +301,7 @@ public final class Replica implements AutoCloseable {
         () -> stateMachine.features().rules(),
         origin -> stateMachine.grants().at(ports.time().now(), origin),
         thread(ThreadRole.ARCHIVE),
-        () -> comparator.await(new StateReader(store).cluster().appliedIndex()),
+        this::storeConfirmed,
         offsiteWaiters);
   }
 
@@ -484,6 +484,10 @@ public final class Replica implements AutoCloseable {
         stateMachine::origin,
         stateMachine::erasure,
         ports.algorithms());
+  }
+
+  private CompletableFuture<Void> storeConfirmed() {
+    return comparator.await(new StateReader(store).cluster().appliedIndex());
   }
 
   private String clusterId() {

@@ -11,6 +11,8 @@ import io.quorumkeep.node.domain.credential.CredentialSecret;
 import io.quorumkeep.node.domain.credential.LoginLookup;
 import io.quorumkeep.node.domain.credential.LoginToken;
 import io.quorumkeep.node.keys.material.CredentialSecretDeriver;
+import io.quorumkeep.node.state.commit.RequestFailedException;
+import io.quorumkeep.node.state.commit.RequestFailure;
 import java.security.MessageDigest;
 import java.time.Instant;
 import java.util.Objects;
@@ -43,7 +45,7 @@ public final class LoginVerifier implements Authenticator {
    *
    * @param known as of the last entry applied here
    * @param logTime of that entry
-   * @param catchUp completes when all is applied that was committed before
+   * @param catchUp completes when all is applied that was committed before, and confirmed
    */
   public record Dependencies(
       Supplier<LoginLookup> known,
@@ -84,7 +86,7 @@ public final class LoginVerifier implements Authenticator {
   public CompletableFuture<CallerIdentity> ofSignature(
       String id, Predicate<byte[]> isMadeWith, String caller) {
     return CREDENTIAL_ID.matcher(id).matches()
-        ? find(() -> holder(id, isMadeWith), caller)
+        ? find(caughtUp -> holder(id, isMadeWith, caughtUp), caller)
         : refused("malformed credential ID");
   }
 
@@ -96,7 +98,7 @@ public final class LoginVerifier implements Authenticator {
     }
     try (SecretBytes bytes = SecretBytes.takeOwnership(token.getBytes(US_ASCII))) {
       String id = LoginSecrets.tokenId(bytes.lend(LoginSecrets::digest));
-      return find(() -> bearer(id), caller);
+      return find(caughtUp -> bearer(id), caller);
     }
   }
 
@@ -105,7 +107,8 @@ public final class LoginVerifier implements Authenticator {
     return issuers.apply(jwt, caller);
   }
 
-  private CompletableFuture<CallerIdentity> holder(String id, Predicate<byte[]> isMadeWith) {
+  private CompletableFuture<CallerIdentity> holder(
+      String id, Predicate<byte[]> isMadeWith, boolean caughtUp) {
     Credential credential = deps.known().get().credential(id);
     if (credential == null) {
       // A caller may have sent its secret in place of the id.
@@ -113,7 +116,12 @@ public final class LoginVerifier implements Authenticator {
       throw AuthenticationException.unproved(WRONG, name + " was revoked, or never existed");
     }
     for (CredentialSecret secret : credential.secrets()) {
-      if (Objects.equals(deps.secrets().lend(secret, isMadeWith::test), true)) {
+      Boolean matches = deps.secrets().lend(secret, isMadeWith::test);
+      if (matches == null && caughtUp) {
+        // This replica has lost the key's row, so it cannot tell whether the secret is right.
+        throw new RequestFailedException(RequestFailure.MATERIAL_UNREADABLE);
+      }
+      if (Objects.equals(matches, true)) {
         Login login = Login.ofCredential(id, secret.issuedIn());
         if (!holds(login)) {
           throw AuthenticationException.proved(
@@ -150,13 +158,14 @@ public final class LoginVerifier implements Authenticator {
 
   /**
    * The search throws {@link AuthenticationException} if the state of this node refuses the proof.
+   * It is told whether this node has caught up.
    */
   private CompletableFuture<CallerIdentity> find(
-      Supplier<CompletableFuture<CallerIdentity>> search, String caller) {
+      Function<Boolean, CompletableFuture<CallerIdentity>> search, String caller) {
     try {
-      return search.get();
+      return search.apply(false);
     } catch (AuthenticationException maybeLagging) {
-      return deps.catchUp().apply(caller).thenCompose(done -> search.get());
+      return deps.catchUp().apply(caller).thenCompose(done -> search.apply(true));
     } catch (RuntimeException e) {
       return CompletableFuture.failedFuture(e);
     }

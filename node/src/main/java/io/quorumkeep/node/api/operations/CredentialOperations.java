@@ -15,6 +15,8 @@ import io.quorumkeep.node.domain.credential.Credential;
 import io.quorumkeep.node.domain.credential.CredentialCommand;
 import io.quorumkeep.node.domain.credential.CredentialSecret;
 import io.quorumkeep.node.keys.material.CredentialSecretDeriver;
+import io.quorumkeep.node.state.commit.RequestFailedException;
+import io.quorumkeep.node.state.commit.RequestFailure;
 import io.quorumkeep.node.state.query.StateQueries;
 import io.quorumkeep.v1.CreateCredentialRequest;
 import io.quorumkeep.v1.CreateCredentialResponse;
@@ -185,8 +187,11 @@ public final class CredentialOperations {
     public CompletableFuture<A> answer(Q request, CommandOutcome outcome, Dependencies deps) {
       Credential credential = (Credential) Objects.requireNonNull(outcome.resource());
       ByteString secret = deps.secrets().lend(credential.current(), ByteString::copyFrom);
-      return CompletableFuture.completedFuture(
-          response.apply(message(credential), Objects.requireNonNull(secret)));
+      if (secret == null) {
+        // This replica has lost the key's row. Another one shows the same secret on a retry.
+        throw new RequestFailedException(RequestFailure.OUTCOME_UNKNOWN);
+      }
+      return CompletableFuture.completedFuture(response.apply(message(credential), secret));
     }
   }
 }

@@ -15,8 +15,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Waits until this node has applied all that was committed before, and writes nothing to the log
- * for that. So it may be done for callers whom nobody knows.
+ * Waits until this node has applied all that was committed before, and its state is confirmed. It
+ * writes nothing to the log. So it may be done for callers whom nobody knows.
  *
  * <p>All who wait share one question to the leader, and there is a pause between two questions.
  */
@@ -33,6 +33,7 @@ public final class ReadBarrier {
 
   private final Supplier<RaftNode> raft;
   private final Scheduler scheduler;
+  private final Supplier<CompletableFuture<Void>> confirmed;
   private final PayloadBudget places = new PayloadBudget(MAX_WAITING, Long.MAX_VALUE);
 
   // Guarded by this.
@@ -40,8 +41,14 @@ public final class ReadBarrier {
   private int waiting;
   private boolean isBusy;
 
-  /** Makes it. The log is asked for only when somebody waits. */
-  public ReadBarrier(Supplier<RaftNode> raft, Scheduler scheduler) {
+  /**
+   * Makes it. The log is asked for only when somebody waits.
+   *
+   * @param confirmed completes when another voter has the state that this node has now
+   */
+  public ReadBarrier(
+      Supplier<RaftNode> raft, Scheduler scheduler, Supplier<CompletableFuture<Void>> confirmed) {
+    this.confirmed = confirmed;
     this.raft = raft;
     this.scheduler = scheduler;
   }
@@ -127,7 +134,12 @@ public final class ReadBarrier {
 
   private void poll(CompletableFuture<Void> round, long index, int polls) {
     if (raft.get().log().status().appliedIndex() >= index) {
-      end(round, null);
+      var unused =
+          confirmed
+              .get()
+              .whenCompleteAsync(
+                  (same, failure) -> end(round, failure == null ? null : RequestFailure.NO_LEADER),
+                  scheduler);
     } else if (polls == 0) {
       end(round, RequestFailure.NO_LEADER);
     } else {

@@ -37,7 +37,8 @@ class ReadBarrierTest {
             questions.add(answer);
             return answer;
           });
-  private final ReadBarrier catchUp = new ReadBarrier(() -> raft, scheduler);
+  private CompletableFuture<Void> confirmed = CompletableFuture.completedFuture(null);
+  private final ReadBarrier catchUp = new ReadBarrier(() -> raft, scheduler, () -> confirmed);
 
   private static final class Log implements ReplicatedLog {
     private @Nullable PeerId leader = new PeerId("n2");
@@ -118,6 +119,19 @@ class ReadBarrierTest {
 
     assertFailed(catchUp.await("noisy"), RequestFailure.OVERLOADED);
     assertThat(catchUp.await("other")).isNotDone();
+  }
+
+  @Test
+  void givenAStateThatNoVoterConfirms_whenCaughtUp_thenItFails() {
+    confirmed = new CompletableFuture<>();
+    CompletableFuture<Void> caughtUp = await();
+    answer(0, 5);
+    assertThat(caughtUp).isNotDone();
+
+    confirmed.completeExceptionally(new RequestFailedException(RequestFailure.OUTCOME_UNKNOWN));
+    scheduler.runFor(A_WHILE);
+
+    assertFailed(caughtUp, RequestFailure.NO_LEADER);
   }
 
   private CompletableFuture<Void> await() {
