@@ -167,8 +167,8 @@ public final class QuorumkeepClientBuilder {
   }
 
   /**
-   * Whether concurrent retrievals and secret-key operations share batch calls. Each keeps its own
-   * audit record, deadline and outcome, and a lone call does not wait. Default: true.
+   * Whether concurrent retrievals, creations and uses of secret keys share batch calls. Each keeps
+   * its own audit record, deadline and outcome, and a lone call does not wait. Default: true.
    */
   public QuorumkeepClientBuilder coalesceCalls(boolean enabled) {
     coalesces = enabled;
