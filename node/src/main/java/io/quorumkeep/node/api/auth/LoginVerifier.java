@@ -11,8 +11,6 @@ import io.quorumkeep.node.domain.credential.CredentialSecret;
 import io.quorumkeep.node.domain.credential.LoginLookup;
 import io.quorumkeep.node.domain.credential.LoginToken;
 import io.quorumkeep.node.keys.material.CredentialSecretDeriver;
-import io.quorumkeep.node.state.commit.RequestFailedException;
-import io.quorumkeep.node.state.commit.RequestFailure;
 import java.security.MessageDigest;
 import java.time.Instant;
 import java.util.Objects;
@@ -116,12 +114,10 @@ public final class LoginVerifier implements Authenticator {
       throw AuthenticationException.unproved(WRONG, name + " was revoked, or never existed");
     }
     for (CredentialSecret secret : credential.secrets()) {
-      Boolean matches = deps.secrets().lend(secret, isMadeWith::test);
-      if (matches == null && caughtUp) {
-        // This replica has lost the key's row, so it cannot tell whether the secret is right.
-        throw new RequestFailedException(RequestFailure.MATERIAL_UNREADABLE);
+      if (caughtUp) {
+        deps.secrets().requireKey(secret);
       }
-      if (Objects.equals(matches, true)) {
+      if (Objects.equals(deps.secrets().lend(secret, isMadeWith::test), true)) {
         Login login = Login.ofCredential(id, secret.issuedIn());
         if (!holds(login)) {
           throw AuthenticationException.proved(

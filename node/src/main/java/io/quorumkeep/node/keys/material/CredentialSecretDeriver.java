@@ -62,6 +62,17 @@ public final class CredentialSecretDeriver {
         });
   }
 
+  /**
+   * Checks that this replica has not lost the key of a secret whose entry it has applied.
+   *
+   * @throws RequestFailedException if it has, and so cannot tell a right secret from a wrong one
+   */
+  public void requireKey(CredentialSecret secret) {
+    if (lend(secret, derived -> true) == null) {
+      throw new RequestFailedException(RequestFailure.MATERIAL_UNREADABLE);
+    }
+  }
+
   private SecretBytes open(Key key, KeyVersion version) {
     SecretBytes material = materials.openOrNull(new KeyUseResult.Allowed(0, key, version));
     if (material == null) {
