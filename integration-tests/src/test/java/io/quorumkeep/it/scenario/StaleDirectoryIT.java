@@ -15,6 +15,7 @@ import io.quorumkeep.dev.cluster.LocalCluster;
 import io.quorumkeep.dev.cluster.NodeProcess;
 import io.quorumkeep.it.chaos.ChaosInvariants;
 import io.quorumkeep.it.fault.FileDamage;
+import io.quorumkeep.v1.GetKeyRequest;
 import io.quorumkeep.v1.SuspendKeyRequest;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -103,6 +104,10 @@ class StaleDirectoryIT {
   private Path stopNode2AndCopyNode3(LocalCluster cluster) {
     Path copy = directory.resolve("yesterday");
     cluster.node("node-2").stop();
+    // Node 3 may lag. Its copy must have an entry that node 2 has not seen.
+    try (QuorumkeepClient client = cluster.client(LocalCluster.ADMIN, ChaosInvariants.TIMEOUT)) {
+      client.admin().getKey(GetKeyRequest.newBuilder().setName(KEY).build());
+    }
     NodeProcess node = cluster.node("node-3");
     node.pause();
     FileDamage.copy(node.data(), copy);
