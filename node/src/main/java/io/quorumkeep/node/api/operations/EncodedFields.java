@@ -7,8 +7,8 @@ import com.google.protobuf.WireFormat;
 import java.io.IOException;
 
 /**
- * The fields that an encoded message may have. Reading its tags is several times as fast as asking
- * for each field by reflection, which every node would do for every request in the log.
+ * The fields that an encoded message may have. Reading its tags saves asking for each field by
+ * reflection, which every node would do for every request in the log.
  *
  * @param bits one for each field number, modulo 64
  */
