@@ -23,6 +23,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
@@ -126,10 +127,9 @@ public final class NodeSupervisor {
 
   private void heal(ReplicaFault fault) throws InterruptedException {
     // On its own thread, because either this or persisting the fault may hang on a bad disk.
-    CompletableFuture<Void> closed =
-        CompletableFuture.runAsync(
-            node == null ? resources::close : node::abort,
-            task -> DaemonThreads.create("close-fenced-node", task).start());
+    FutureTask<?> closed = new FutureTask<>(node == null ? resources::close : node::abort, fault);
+    Thread closer = DaemonThreads.create("close-fenced-node", closed);
+    closer.start();
     node = null;
     ReplicaHealer healer = new ReplicaHealer(config, journal, quarantine, fault);
     try (Metrics metrics = new Metrics(Main.version())) {
@@ -137,7 +137,7 @@ public final class NodeSupervisor {
       metrics.watchDisk(config.dataDirectory());
       serve(metrics, List.of(), List.of(HealthCheck.required("replica", healer::problem)));
       healer.persistFault();
-      awaitClosed(closed, fault);
+      awaitClosed(closed, closer, fault);
       boolean healed = healer.heal(stopRequested);
       fencing = new FencingHaltPolicy(exit);
       if (healed) {
@@ -146,11 +146,14 @@ public final class NodeSupervisor {
     }
   }
 
-  private void awaitClosed(CompletableFuture<Void> closed, ReplicaFault fault)
+  private void awaitClosed(FutureTask<?> closed, Thread closer, ReplicaFault fault)
       throws InterruptedException {
     try {
       closed.get(CLOSE_TIMEOUT_SECONDS, TimeUnit.SECONDS);
     } catch (ExecutionException | TimeoutException e) {
+      if (e instanceof TimeoutException) {
+        e.setStackTrace(closer.getStackTrace());
+      }
       journal.recordFault(fault);
       throw new IllegalStateException(
           "the fenced node did not close; it heals at its next start", e);

@@ -357,7 +357,8 @@ public final class RatisNode implements RaftNode {
     background.shutdownNow();
     credentials.close();
     channel.close();
-    try {
+    FailedUpdaterWorkaround updater = new FailedUpdaterWorkaround(division);
+    try (updater) {
       server.close();
       life.awaitClosed();
       current.close();

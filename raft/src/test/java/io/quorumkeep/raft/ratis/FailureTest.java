@@ -12,6 +12,7 @@ import io.quorumkeep.raft.config.LogLimits;
 import io.quorumkeep.raft.testing.TestCluster;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.CompletableFuture;
@@ -224,6 +225,31 @@ class FailureTest {
     assertThat(cluster.halts().get(0)).startsWith(follower + " applying the entry at");
     assertThat(cluster.stateMachine(follower).entries())
         .containsExactly(ByteString.copyFromUtf8("before"));
+  }
+
+  @Test
+  void givenMemberThatIsClosing_whenItsLastApplyFails_thenItStillCloses() {
+    ByteString poison = ByteString.copyFromUtf8("poison");
+    String follower = cluster.aFollower();
+    RatisNode node = (RatisNode) cluster.node(follower);
+    cluster.stateMachine(follower).hangOn(poison);
+    cluster.stateMachine(follower).failOn(poison);
+    long index = cluster.propose("poison").index();
+    Awaitility.await().until(() -> node.division().getRaftLog().getLastCommittedIndex() >= index);
+    Thread closing = new Thread(node::close);
+    closing.setDaemon(true);
+    closing.start();
+    Awaitility.await().until(() -> isAnyThreadIn("stopAndJoin"));
+
+    cluster.stateMachine(follower).hangOn(null);
+
+    Awaitility.await().atMost(Duration.ofSeconds(20)).until(() -> !closing.isAlive());
+  }
+
+  private static boolean isAnyThreadIn(String method) {
+    return Thread.getAllStackTraces().values().stream()
+        .flatMap(Arrays::stream)
+        .anyMatch(frame -> frame.getMethodName().equals(method));
   }
 
   /** Ratis does so after an exception in one of its threads. */
