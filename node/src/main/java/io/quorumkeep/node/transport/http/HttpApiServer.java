@@ -1,43 +1,25 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorumkeep.node.transport.http;
 
-import io.grpc.netty.shaded.io.netty.bootstrap.ServerBootstrap;
-import io.grpc.netty.shaded.io.netty.channel.Channel;
-import io.grpc.netty.shaded.io.netty.channel.ChannelFuture;
-import io.grpc.netty.shaded.io.netty.channel.ChannelInitializer;
-import io.grpc.netty.shaded.io.netty.channel.ChannelOption;
-import io.grpc.netty.shaded.io.netty.channel.socket.SocketChannel;
-import io.grpc.netty.shaded.io.netty.handler.codec.http.HttpDecoderConfig;
-import io.grpc.netty.shaded.io.netty.handler.codec.http.HttpServerCodec;
-import io.grpc.netty.shaded.io.netty.handler.ssl.SslHandler;
 import io.quorumkeep.node.api.ApiGateway;
 import io.quorumkeep.node.api.auth.SpiffeIdExtractor;
 import io.quorumkeep.node.runtime.time.TimeSource;
 import io.quorumkeep.node.transport.netty.CallObserver;
-import io.quorumkeep.node.transport.netty.EventLoops;
 import io.quorumkeep.node.transport.netty.ReloadingSslContext;
-import io.quorumkeep.node.transport.netty.ZeroizingAllocator;
+import io.quorumkeep.node.transport.netty.TlsListener;
 import io.quorumkeep.tls.HandshakeCounts;
-import java.net.InetSocketAddress;
 import java.util.List;
-import java.util.Objects;
-import java.util.concurrent.TimeUnit;
-import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
-/** Listens for HTTP over TLS. One thread serves all connections, so they share state freely. */
+/** Listens for HTTP over TLS. */
 public final class HttpApiServer implements AutoCloseable {
-  private static final Logger log = LoggerFactory.getLogger(HttpApiServer.class);
 
   /** For the first line, and for all headers together. A JWT with many claims must fit. */
   static final int MAX_HEAD_BYTES = 16 << 10;
 
   private final Dependencies deps;
   private final ReloadingSslContext tls;
-  private final EventLoops loops;
   private final HttpConnectionRegistry connections;
-  private volatile @Nullable Channel listener;
+  private final TlsListener listener;
 
   /**
    * What all connections use.
@@ -64,8 +46,14 @@ public final class HttpApiServer implements AutoCloseable {
             deps.settings().allowTls12()
                 ? ReloadingSslContext.Plane.HTTP_WITH_TLS_12
                 : ReloadingSslContext.Plane.HTTP);
-    this.loops = EventLoops.start("http", 1);
     this.connections = new HttpConnectionRegistry(deps);
+    HttpSettings settings = deps.settings();
+    this.listener =
+        new TlsListener(
+            new TlsListener.Settings(
+                "http", settings.address(), settings.handshakeTimeout(), settings.requestTimeout()),
+            tls,
+            connections.table());
   }
 
   /**
@@ -74,27 +62,14 @@ public final class HttpApiServer implements AutoCloseable {
    * @throws IllegalStateException if the address cannot be bound
    */
   public void start() {
-    ChannelFuture bound =
-        new ServerBootstrap()
-            .group(loops.group())
-            .channel(loops.channelType())
-            .childOption(ChannelOption.ALLOCATOR, new ZeroizingAllocator())
-            .childOption(ChannelOption.RECVBUF_ALLOCATOR, EventLoops.readInTurns())
-            .childHandler(new Pipeline())
-            .bind(deps.settings().address())
-            .awaitUninterruptibly();
-    if (!bound.isSuccess()) {
-      throw new IllegalStateException(
-          "cannot listen on " + deps.settings().address() + " (http.listen)", bound.cause());
-    }
-    listener = bound.channel();
-    var unused = loops.group().scheduleWithFixedDelay(connections::sweep, 0, 1, TimeUnit.SECONDS);
-    log.info("HTTP plane is listening on port {}", port());
+    SpiffeIdExtractor identity = new SpiffeIdExtractor(deps.settings().trustDomain());
+    listener.everySecond(connections::updateDate);
+    listener.start(channel -> new HttpConnection(channel, connections, identity, tls, deps));
   }
 
   /** The port it listens on. */
   public int port() {
-    return ((InetSocketAddress) Objects.requireNonNull(listener).localAddress()).getPort();
+    return listener.port();
   }
 
   /** The connections that were made since the start. */
@@ -105,38 +80,6 @@ public final class HttpApiServer implements AutoCloseable {
   /** Takes no more requests, and waits for those in progress as long as one may take. */
   @Override
   public void close() {
-    Channel open = listener;
-    listener = null;
-    if (open != null) {
-      var unused = open.close().addListener(closed -> connections.drain());
-      connections
-          .drained()
-          .completeOnTimeout(
-              null, deps.settings().requestTimeout().toMillis(), TimeUnit.MILLISECONDS)
-          .join();
-    }
-    tls.close();
-    var unused = loops.group().shutdownGracefully(0, 1, TimeUnit.SECONDS);
-  }
-
-  private final class Pipeline extends ChannelInitializer<SocketChannel> {
-    private final SpiffeIdExtractor identity = new SpiffeIdExtractor(deps.settings().trustDomain());
-    private final HttpDecoderConfig limits =
-        new HttpDecoderConfig()
-            .setMaxInitialLineLength(MAX_HEAD_BYTES)
-            .setMaxHeaderSize(MAX_HEAD_BYTES);
-
-    @Override
-    protected void initChannel(SocketChannel channel) {
-      HttpConnection connection = new HttpConnection(channel, connections, identity, tls, deps);
-      if (!connections.enter(connection)) {
-        var unused = channel.close();
-        return;
-      }
-      SslHandler secure = tls.newHandler(channel.alloc());
-      secure.setHandshakeTimeoutMillis(deps.settings().handshakeTimeout().toMillis());
-      channel.pipeline().addLast(secure, new HttpServerCodec(limits), connection);
-      var unused = channel.closeFuture().addListener(closed -> connections.leave(connection));
-    }
+    listener.close();
   }
 }

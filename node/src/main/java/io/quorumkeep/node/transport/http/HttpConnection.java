@@ -2,18 +2,20 @@
 package io.quorumkeep.node.transport.http;
 
 import io.grpc.Status;
+import io.grpc.netty.shaded.io.netty.channel.ChannelHandler;
 import io.grpc.netty.shaded.io.netty.channel.ChannelHandlerContext;
 import io.grpc.netty.shaded.io.netty.channel.ChannelInboundHandlerAdapter;
 import io.grpc.netty.shaded.io.netty.channel.socket.SocketChannel;
-import io.grpc.netty.shaded.io.netty.handler.codec.DecoderException;
 import io.grpc.netty.shaded.io.netty.handler.codec.TooLongFrameException;
 import io.grpc.netty.shaded.io.netty.handler.codec.http.DefaultFullHttpResponse;
 import io.grpc.netty.shaded.io.netty.handler.codec.http.FullHttpResponse;
 import io.grpc.netty.shaded.io.netty.handler.codec.http.HttpContent;
+import io.grpc.netty.shaded.io.netty.handler.codec.http.HttpDecoderConfig;
 import io.grpc.netty.shaded.io.netty.handler.codec.http.HttpHeaders;
 import io.grpc.netty.shaded.io.netty.handler.codec.http.HttpObject;
 import io.grpc.netty.shaded.io.netty.handler.codec.http.HttpRequest;
 import io.grpc.netty.shaded.io.netty.handler.codec.http.HttpResponseStatus;
+import io.grpc.netty.shaded.io.netty.handler.codec.http.HttpServerCodec;
 import io.grpc.netty.shaded.io.netty.handler.codec.http.HttpUtil;
 import io.grpc.netty.shaded.io.netty.handler.codec.http.HttpVersion;
 import io.grpc.netty.shaded.io.netty.handler.codec.http.LastHttpContent;
@@ -24,26 +26,26 @@ import io.quorumkeep.http.HttpRefusal;
 import io.quorumkeep.node.api.auth.ClientCaBinding;
 import io.quorumkeep.node.api.auth.SpiffeIdExtractor;
 import io.quorumkeep.node.state.commit.PayloadBudget;
+import io.quorumkeep.node.transport.netty.ConnectionTable;
 import io.quorumkeep.node.transport.netty.ReloadingSslContext;
 import io.quorumkeep.node.transport.netty.SourceAddresses;
-import java.io.IOException;
+import io.quorumkeep.node.transport.netty.TlsListener;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Objects;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import javax.net.ssl.SSLSession;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * One connection of the HTTP plane. It has one request at a time: what comes meanwhile waits, and
  * no more is read until the caller has taken its response.
  */
-final class HttpConnection extends ChannelInboundHandlerAdapter {
-  private static final Logger log = LoggerFactory.getLogger(HttpConnection.class);
+final class HttpConnection extends ChannelInboundHandlerAdapter
+    implements ConnectionTable.Connection {
 
   /** Longer than clients keep idle connections, so that they are the ones who close. */
   private static final Duration IDLE = Duration.ofMinutes(2);
@@ -84,34 +86,48 @@ final class HttpConnection extends ChannelInboundHandlerAdapter {
     this.identity = identity;
     this.tls = tls;
     this.deps = deps;
-    this.caller = HttpConnectionRegistry.callerAt(channel.remoteAddress().getAddress());
+    this.caller = ConnectionTable.callerAt(channel.remoteAddress().getAddress());
     this.opened = deps.time().nanos();
     this.stepBegan = opened;
   }
 
-  String caller() {
+  @Override
+  public List<ChannelHandler> handlers() {
+    HttpDecoderConfig limits =
+        new HttpDecoderConfig()
+            .setMaxInitialLineLength(HttpApiServer.MAX_HEAD_BYTES)
+            .setMaxHeaderSize(HttpApiServer.MAX_HEAD_BYTES);
+    return List.of(new HttpServerCodec(limits), this);
+  }
+
+  @Override
+  public String caller() {
     return caller;
   }
 
-  long lastUsed() {
+  @Override
+  public long lastUsed() {
     return stepBegan;
   }
 
-  boolean isIdle() {
+  @Override
+  public boolean isIdle() {
     return step == Step.IDLE;
   }
 
-  boolean isAnswering() {
+  @Override
+  public boolean isAnswering() {
     return step == Step.ANSWERING;
   }
 
-  /** Whether it waits for its caller longer than it may take. The gateway bounds its own time. */
-  boolean isOverdue() {
+  @Override
+  public boolean isOverdue() {
     Duration timeout = isIdle() ? IDLE : deps.settings().requestTimeout();
     return !isAnswering() && deps.time().nanos() - stepBegan > timeout.toNanos();
   }
 
-  void close() {
+  @Override
+  public void close() {
     var unused = channel.close();
   }
 
@@ -229,7 +245,7 @@ final class HttpConnection extends ChannelInboundHandlerAdapter {
     go(Step.SENDING);
     boolean goesOn =
         current.keepsAlive()
-            && !connections.isDraining()
+            && !connections.table().isDraining()
             && stepBegan - opened < deps.settings().maxConnectionAge().toNanos();
     PayloadBudget.Reservation room =
         failure == null
@@ -333,15 +349,8 @@ final class HttpConnection extends ChannelInboundHandlerAdapter {
     }
   }
 
-  /** A connection that breaks, or whose TLS is wrong, is the caller's affair. */
   @Override
   public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
-    if (cause instanceof IOException || cause instanceof DecoderException) {
-      log.debug(
-          "connection from {} closed: {}", channel.remoteAddress(), cause.getClass().getName());
-    } else {
-      log.error("connection from {} closed unexpectedly", channel.remoteAddress(), cause);
-    }
-    close();
+    TlsListener.closeAfter(channel, cause);
   }
 }

@@ -47,7 +47,22 @@ public final class ReloadingSslContext extends SslContext implements AutoCloseab
     /** HTTP/1.1, and a client may have a certificate. */
     HTTP,
     /** The same, also over TLS 1.2. */
-    HTTP_WITH_TLS_12
+    HTTP_WITH_TLS_12,
+    /** TTLV, and every client has a certificate. */
+    KMIP,
+    /** The same, also over TLS 1.2. */
+    KMIP_WITH_TLS_12;
+
+    private boolean isKmip() {
+      return this == KMIP || this == KMIP_WITH_TLS_12;
+    }
+
+    private String label() {
+      if (this == GRPC) {
+        return "client plane";
+      }
+      return isKmip() ? "KMIP plane" : "HTTP plane";
+    }
   }
 
   /** Those of TLS 1.3, and those of TLS 1.2 with forward secrecy and authenticated encryption. */
@@ -80,7 +95,7 @@ public final class ReloadingSslContext extends SslContext implements AutoCloseab
               + " key exchange before Java 27");
       this.provider = SslProvider.JDK;
     }
-    this.renewal = new TlsRenewal(plane == Plane.GRPC ? "client plane" : "HTTP plane", files);
+    this.renewal = new TlsRenewal(plane.label(), files);
     this.context = build(renewal.current());
     renewal.start(identity -> context = build(identity));
   }
@@ -112,8 +127,10 @@ public final class ReloadingSslContext extends SslContext implements AutoCloseab
     SslContextBuilder ofPlane =
         plane == Plane.GRPC
             ? GrpcSslContexts.configure(server, provider).clientAuth(ClientAuth.REQUIRE)
-            : server.sslProvider(provider).clientAuth(ClientAuth.OPTIONAL);
-    if (plane == Plane.HTTP_WITH_TLS_12) {
+            : server
+                .sslProvider(provider)
+                .clientAuth(plane.isKmip() ? ClientAuth.REQUIRE : ClientAuth.OPTIONAL);
+    if (plane == Plane.HTTP_WITH_TLS_12 || plane == Plane.KMIP_WITH_TLS_12) {
       ofPlane.protocols("TLSv1.3", "TLSv1.2").ciphers(CIPHER_SUITES);
     } else {
       ofPlane.protocols("TLSv1.3");
