@@ -8,13 +8,13 @@ import java.time.Instant;
 import java.util.concurrent.atomic.AtomicLong;
 
 /** The machine's clocks, which a test can move. */
-final class AdjustableTime implements TimeSource {
+public final class AdjustableTime implements TimeSource {
   private volatile Duration ahead = Duration.ZERO;
 
   private final AtomicLong spentNanos = new AtomicLong();
   private final Clock clock;
 
-  AdjustableTime() {
+  public AdjustableTime() {
     this(Clock.systemUTC());
   }
 
@@ -27,7 +27,7 @@ final class AdjustableTime implements TimeSource {
   }
 
   /** Moves the clock of time-outs. */
-  void spend(Duration time) {
+  public void spend(Duration time) {
     spentNanos.addAndGet(time.toNanos());
   }
 

@@ -3,6 +3,7 @@ package io.quorumkeep.node;
 
 import static org.awaitility.Awaitility.await;
 
+import com.google.protobuf.Message;
 import io.quorumkeep.node.api.ApiClient;
 import io.quorumkeep.node.api.ApiGateway;
 import io.quorumkeep.node.api.CryptoDispatcher;
@@ -294,6 +295,19 @@ public final class SingleNode implements AutoCloseable {
         new SystemEntropy(),
         PayloadLimits.DEFAULTS,
         replica::isFenced);
+  }
+
+  /** Sends a request through the gateway, and waits for a response that holds no secret. */
+  public Message ask(Principal caller, Message request) {
+    ApiGateway gateway = gateway();
+    return gateway
+        .answer(
+            new Origin(caller, NODE),
+            TIMEOUT,
+            request,
+            gateway.newRequestId(),
+            (Message response) -> response)
+        .join();
   }
 
   public LoginVerifier.Dependencies logins() {

@@ -9,6 +9,7 @@ import io.quorumkeep.it.simulation.EventLoop.Scope;
 import io.quorumkeep.node.crypto.EpochSecrets;
 import io.quorumkeep.node.domain.RejectionReason;
 import io.quorumkeep.node.domain.offsite.OffsiteState;
+import io.quorumkeep.node.state.machine.EventReplay;
 import io.quorumkeep.node.state.store.StateReader;
 import io.quorumkeep.v1.SetOffsitePolicyRequest;
 import java.io.IOException;
@@ -84,6 +85,7 @@ final class DisasterSimulation {
       setUp(admin);
       work(workload);
       check(true);
+      EventReplay.checkIndex(world.truth().store());
       if (seed % SAMPLING == 1) {
         recover();
       }

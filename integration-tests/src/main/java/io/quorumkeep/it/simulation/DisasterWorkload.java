@@ -8,7 +8,9 @@ import io.quorumkeep.node.domain.KeyVersionName;
 import io.quorumkeep.node.domain.key.Key;
 import io.quorumkeep.node.domain.key.KeyState;
 import io.quorumkeep.node.domain.key.KeyVersion;
+import io.quorumkeep.node.domain.key.VersionAttribute;
 import io.quorumkeep.node.state.store.StateReader;
+import io.quorumkeep.v1.Attribute;
 import io.quorumkeep.v1.CreateGrantRequest;
 import io.quorumkeep.v1.CreateGrantResponse;
 import io.quorumkeep.v1.CreateKeyRequest;
@@ -77,7 +79,11 @@ final class DisasterWorkload {
     Key key = random.chance(500) ? existing.get(existing.size() - 1) : random.pick(existing);
     KeyVersionName any = new KeyVersionName(key.name(), random.between(1, key.currentVersion()));
     switch (random.below(24)) {
-      case 0, 1, 2, 3, 4 -> send(RotateKeyRequest.newBuilder().setName(key.name().toString()));
+      case 0, 1, 2, 3, 4 ->
+          send(
+              RotateKeyRequest.newBuilder()
+                  .setName(key.name().toString())
+                  .addAllAttributes(nameOf(key.name())));
       case 5, 6, 7 -> retrieve(new KeyVersionName(key.name(), key.currentVersion()));
       case 8 -> suspend(any);
       case 9 -> revoke(any);
@@ -108,9 +114,17 @@ final class DisasterWorkload {
             .setParent("namespaces/" + NAMESPACE)
             .setKeyId(name.key())
             .setAlgorithm(KeyAlgorithm.KEY_ALGORITHM_AES_256)
+            .addAllAttributes(nameOf(name))
             .setExportable(true)
             .setDeletable(true)
             .setRotationPolicy(RotationPolicy.newBuilder().setMaxOperations(random.below(4))));
+  }
+
+  /** A Name that moves with each rotation, so that the index changes too. */
+  private List<Attribute> nameOf(KeyName key) {
+    return committed.features().level() < VersionAttribute.SINCE
+        ? List.of()
+        : List.of(Attribute.newBuilder().setName("Name").setValue(key.key()).build());
   }
 
   private void encrypt(KeyName key) {

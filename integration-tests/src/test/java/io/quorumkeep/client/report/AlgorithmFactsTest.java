@@ -15,7 +15,7 @@ class AlgorithmFactsTest {
     KeyAlgorithm algorithm = KeyAlgorithm.forNumber(ofNode.number());
 
     assertThat(AlgorithmFacts.strength(algorithm))
-        .isEqualTo(Integer.toString(ofNode.strengthBits()));
+        .matches(ofNode.strengthBits() == 0 ? "unknown: .*" : "" + ofNode.strengthBits());
     assertThat(AlgorithmFacts.againstQuantumComputers(algorithm)).doesNotContain("not known");
   }
 }

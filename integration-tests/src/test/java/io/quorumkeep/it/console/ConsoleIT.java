@@ -439,6 +439,7 @@ class ConsoleIT {
     for (int i = 100; i < 160; i++) {
       fixture.createKey("many", "k" + i);
     }
+    fixture.run("quorumkeep key attributes pay/root --attribute Name=master");
     browser.go("keys?namespace=many");
     browser.sees("Keys in many", "Page 1, 50 keys", "many/k149");
     browser.press("Next");
@@ -447,6 +448,7 @@ class ConsoleIT {
     for (List<String> each :
         List.of(
             List.of("Label", "team=bank", "iban"),
+            List.of("Attribute", "master", "root"),
             List.of("State", "Suspended", "legacy"),
             List.of("Due", "Within 30 days", "card iban"),
             List.of("Last use", "None in 7 days", "iban legacy receipts root terminal"))) {

@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  * @param header its bytes as they stand
  */
 @SuppressWarnings("ArrayRecordComponent") // never compared
-record Ciphertext(KeyVersionName name, int scheme, byte[] header, byte[] body) {
+public record Ciphertext(KeyVersionName name, int scheme, byte[] header, byte[] body) {
   private static final byte FORMAT = 1;
   private static final int FIXED_BYTES = 2 + Integer.BYTES + 2;
 
@@ -55,6 +55,12 @@ record Ciphertext(KeyVersionName name, int scheme, byte[] header, byte[] body) {
     } catch (java.nio.BufferUnderflowException | IllegalArgumentException e) {
       return null;
     }
+  }
+
+  /** Whether bytes begin with a header of this key. */
+  public static boolean hasHeaderOf(KeyName key, byte[] bytes) {
+    Ciphertext read = readOrNull(bytes);
+    return read != null && read.name().key().equals(key);
   }
 
   static Ciphertext read(byte[] bytes) {

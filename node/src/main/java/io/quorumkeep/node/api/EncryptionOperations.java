@@ -41,7 +41,7 @@ final class EncryptionOperations {
     boolean isCompact =
         form.allowsCompact() && key.hasCompactCiphertexts() && !scheme.deterministic();
     // Nothing tells two forms without a header apart, so a version has only one.
-    boolean asVault = isCompact && key.isImported();
+    boolean asVault = isCompact && (key.isImported() || isStandard(key));
     SecretBytes material = binding.material(key);
     byte[] header = Ciphertext.header(key.name(), scheme.number());
     byte[] bound =
@@ -58,6 +58,11 @@ final class EncryptionOperations {
       body = scheme.encrypt(material, nonce, key.entropy(), bound, plaintext);
     }
     return isCompact ? body : Ciphertext.bound(header, body);
+  }
+
+  /** Vault's format is the standard one: it authenticates nothing but the caller's data. */
+  private static boolean isStandard(KeyHandle key) {
+    return key.usages().has(KeyTrait.STANDARD_AEAD);
   }
 
   private static byte[] asVault(ConvergentEncryption convergent, byte[] bound, byte[] plaintext) {
@@ -91,7 +96,7 @@ final class EncryptionOperations {
     if (key.variant() == KeyUseVariant.HEADERLESS) {
       EncryptionScheme usual = key.scheme(EncryptionScheme.class);
       byte[] bound =
-          key.readsVaultFormat()
+          key.readsVaultFormat() || isStandard(key)
               ? binding.authenticatedByVault(key)
               : Ciphertext.bound(
                   Ciphertext.header(key.name(), usual.number()), binding.authenticated(key));

@@ -15,6 +15,7 @@ import io.quorumkeep.node.domain.key.Key;
 import io.quorumkeep.node.domain.offsite.OffsiteRule;
 import io.quorumkeep.node.domain.offsite.OffsiteState;
 import io.quorumkeep.v1.CreateKeyRequest;
+import io.quorumkeep.v1.FoundVersion;
 import io.quorumkeep.v1.OffsiteConfirmation;
 import java.time.Duration;
 import java.util.Collections;
@@ -102,6 +103,11 @@ record OffsiteResponder(OffsiteWaiters waiters) {
             .setWaitingVersion(newest)
             .build();
       }
+    } else if (value instanceof FoundVersion found) {
+      return found.toBuilder()
+          .setKey((io.quorumkeep.v1.Key) show(found.getKey()))
+          .setVersion((io.quorumkeep.v1.KeyVersion) show(found.getVersion()))
+          .build();
     } else if (value instanceof io.quorumkeep.v1.KeyVersion version) {
       KeyVersionName name = KeyVersionName.parse(version.getName());
       if (rule.blocks(name.key(), name.version())) {

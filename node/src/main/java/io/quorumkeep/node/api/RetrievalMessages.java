@@ -4,6 +4,7 @@ package io.quorumkeep.node.api;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.UnsafeByteOperations;
 import com.google.rpc.Status;
+import io.quorumkeep.node.api.operations.AttributeOperations;
 import io.quorumkeep.node.api.operations.ErrorCatalog;
 import io.quorumkeep.node.api.operations.ExtendedNamesCheck;
 import io.quorumkeep.node.api.operations.FeatureGate;
@@ -13,10 +14,12 @@ import io.quorumkeep.node.domain.KeyVersionName;
 import io.quorumkeep.node.domain.Origin;
 import io.quorumkeep.node.domain.RequestId;
 import io.quorumkeep.node.domain.key.Key;
+import io.quorumkeep.node.domain.key.KeyAlgorithm;
 import io.quorumkeep.node.domain.key.KeyTrait;
 import io.quorumkeep.node.domain.key.UsageBudget;
 import io.quorumkeep.node.keys.material.KeyRetriever;
 import io.quorumkeep.node.keys.material.KeyUseResult;
+import io.quorumkeep.node.state.commit.RequestFailure;
 import io.quorumkeep.v1.BatchRetrieveKeysRequest;
 import io.quorumkeep.v1.BatchRetrieveKeysResponse;
 import io.quorumkeep.v1.RetrieveKeyRequest;
@@ -39,6 +42,9 @@ import org.jspecify.annotations.Nullable;
 final class RetrievalMessages {
   /** Items of one batch. */
   private static final int MAX_ITEMS = 256;
+
+  /** Of the response to a batch. Only secrets are large enough to reach it. */
+  private static final int MAX_BYTES = 1 << 20;
 
   private final KeyRetriever retrieval;
   private final RequestIdReader ids;
@@ -104,13 +110,17 @@ final class RetrievalMessages {
         items,
         timeout,
         (results, material) -> {
+          int bytes = 0;
           for (int i = 0; i < results.size(); i++) {
             RetrieveKeyResult.Builder result = RetrieveKeyResult.newBuilder();
-            response.setResults(
-                places[i],
-                results.get(i) instanceof KeyUseResult.Allowed released
-                    ? result.setKey(response(released, material.at(i)))
-                    : result.setError(error(results.get(i), items.get(i).requestId())));
+            KeyUseResult outcome = results.get(i);
+            if (outcome instanceof KeyUseResult.Allowed released && bytes < MAX_BYTES) {
+              bytes +=
+                  result.setKey(response(released, material.at(i))).getKey().getSerializedSize();
+            } else {
+              result.setError(error(outcome, items.get(i).requestId()));
+            }
+            response.setResults(places[i], result);
           }
           reader.accept(response.build());
         });
@@ -171,7 +181,11 @@ final class RetrievalMessages {
   private static RetrieveKeyResponse response(KeyUseResult.Allowed released, byte[] material) {
     Key key = released.key();
     ByteString wrapped = UnsafeByteOperations.unsafeWrap(material);
-    return RetrieveKeyResponse.newBuilder()
+    RetrieveKeyResponse.Builder response = RetrieveKeyResponse.newBuilder();
+    if (key.algorithm() == KeyAlgorithm.SECRET) {
+      response.addAllAttributes(AttributeOperations.messages(released.version().attributes()));
+    }
+    return response
         .setName(new KeyVersionName(key.name(), released.version().number()).toString())
         .setAlgorithmValue(key.algorithm().number())
         .setStateValue(released.version().state().orStricter(key.state()).number())
@@ -180,7 +194,7 @@ final class RetrievalMessages {
         .build();
   }
 
-  /** The error of a result that released nothing. */
+  /** The error of a result that released nothing, or that the response has no room for. */
   private static Status error(KeyUseResult result, RequestId id) {
     if (result instanceof KeyUseResult.Refused refused) {
       return ErrorStatusMapper.of(refused.rejection(), id);
@@ -188,6 +202,6 @@ final class RetrievalMessages {
     if (result instanceof KeyUseResult.Failed failed) {
       return ErrorStatusMapper.of(failed.failure(), id);
     }
-    throw new IllegalArgumentException("a released key is not an error");
+    return ErrorStatusMapper.of(RequestFailure.OVERLOADED, id);
   }
 }

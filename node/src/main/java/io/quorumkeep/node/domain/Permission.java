@@ -121,7 +121,9 @@ public enum Permission {
   /** To create, update and delete custom roles. */
   CHANGE_ROLES(130, 13),
   /** To declare a namespace, and to delete that declaration. */
-  CHANGE_NAMESPACES(145, 14);
+  CHANGE_NAMESPACES(145, 14),
+  SET_ATTRIBUTES(150, 15),
+  REGISTER_MATERIAL(151, 15);
 
   /** What the first administrator of a cluster may do, until the feature level rises. */
   public static final List<Permission> OF_THE_FIRST_LEVEL = upTo(1);

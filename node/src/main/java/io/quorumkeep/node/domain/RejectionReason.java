@@ -17,6 +17,8 @@ public enum RejectionReason {
   ETAG_MISMATCH,
   /** Log time is before the activation or past the end of the period that allows it. */
   OUTSIDE_CRYPTOPERIOD,
+  /** Another version in the namespace has the value of the attribute Name. */
+  NAME_TAKEN,
   ALIAS_NOT_FOUND,
   ALIAS_ALREADY_EXISTS,
   /** The namespace holds as many aliases as it may. */

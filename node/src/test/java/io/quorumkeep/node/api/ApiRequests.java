@@ -4,6 +4,7 @@ package io.quorumkeep.node.api;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.FieldMask;
 import com.google.protobuf.Message;
+import io.quorumkeep.node.api.operations.AttributeOperations;
 import io.quorumkeep.node.api.operations.CanonicalMessages;
 import io.quorumkeep.node.api.operations.GovernanceMessages;
 import io.quorumkeep.node.api.operations.KeyUsageMessages;
@@ -41,6 +42,7 @@ import io.quorumkeep.v1.RevokeGrantRequest;
 import io.quorumkeep.v1.RevokeKeyRequest;
 import io.quorumkeep.v1.RotateKeyRequest;
 import io.quorumkeep.v1.ScheduleDestructionRequest;
+import io.quorumkeep.v1.SetAttributesRequest;
 import io.quorumkeep.v1.SetNamespacePolicyRequest;
 import io.quorumkeep.v1.SuspendKeyRequest;
 import io.quorumkeep.v1.UpdateKeyRequest;
@@ -174,6 +176,14 @@ public final class ApiRequests {
         request.setRecipientUsagePeriod(TimeMessages.of(recipient));
       }
       return request.build();
+    }
+
+    @Override
+    public Message setAttributes(KeyCommand.SetAttributes command) {
+      return SetAttributesRequest.newBuilder()
+          .setName(name(command))
+          .addAllAttributes(AttributeOperations.messages(command.attributes()))
+          .build();
     }
 
     @Override

@@ -39,7 +39,7 @@ class KeyAlgorithmsTest {
   void givenKindOfKeyThatAReleasedBuildLacks_whenAdded_thenFiltersMustAskForItsFeatureLevel() {
     assertThat(KeyAlgorithm.values())
         .as("before you add a kind, make filters refuse its name below its feature level")
-        .hasSize(31);
+        .hasSize(32);
   }
 
   @ParameterizedTest
@@ -52,7 +52,7 @@ class KeyAlgorithmsTest {
             case KEY_WRAPPING -> List.of(KeyWrapScheme.class);
             case AUTHENTICATION -> List.of(MacScheme.class);
             // AES keys for derivation are for services that retrieve them.
-            case KEY_DERIVATION -> List.of();
+            case KEY_DERIVATION, STORAGE -> List.of();
             case SIGNATURE -> List.of(SignatureScheme.class);
             case KEY_ESTABLISHMENT -> List.of(KeyAgreementScheme.class, KemScheme.class);
           };

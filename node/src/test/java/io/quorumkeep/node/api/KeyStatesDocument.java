@@ -310,7 +310,7 @@ final class KeyStatesDocument {
   }
 
   private static String days(@Nullable Duration period) {
-    return Objects.requireNonNull(period).toDays() + " days";
+    return period == null ? "none" : period.toDays() + " days";
   }
 
   private static String permissions() {

@@ -281,7 +281,9 @@ class NamesTest {
             "122 WAIVE_OFFSITE_POLICY",
             "123 FORGET_BACKUP_ARCHIVE",
             "130 CHANGE_ROLES",
-            "145 CHANGE_NAMESPACES");
+            "145 CHANGE_NAMESPACES",
+            "150 SET_ATTRIBUTES",
+            "151 REGISTER_MATERIAL");
     for (Permission permission : Permission.values()) {
       assertThat(Permission.ofNumber(permission.number())).isEqualTo(permission);
     }

@@ -174,7 +174,7 @@ import java.util.concurrent.CompletableFuture;
  * that field empty, it is filled in. All methods throw {@link QuorumkeepException}.
  */
 public final class QuorumkeepAdmin
-    implements AccessAdmin, CredentialAdmin, NamespaceAdmin, OffsiteAdmin {
+    implements AccessAdmin, AttributeAdmin, CredentialAdmin, NamespaceAdmin, OffsiteAdmin {
   private final ClusterConnection connection;
   private final CallContext context;
 

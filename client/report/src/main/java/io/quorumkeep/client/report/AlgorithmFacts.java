@@ -7,9 +7,14 @@ import io.quorumkeep.v1.KeyAlgorithm;
 public final class AlgorithmFacts {
   private static final String UNKNOWN = "not known to this program";
 
+  private static final String OF_SECRET = "unknown: an opaque secret";
+
   private AlgorithmFacts() {}
 
   static String strength(KeyAlgorithm algorithm) {
+    if (algorithm == KeyAlgorithm.KEY_ALGORITHM_SECRET) {
+      return OF_SECRET;
+    }
     int bits = strengthBits(algorithm);
     return bits == 0 ? UNKNOWN : Integer.toString(bits);
   }
@@ -35,6 +40,7 @@ public final class AlgorithmFacts {
       case "RSA", "EC", "ED25519", "X25519" -> "BROKEN by one";
       case "ML", "SLH" -> "designed to resist one";
       case "X" -> "hybrid: its ML-KEM part is designed to resist one";
+      case "SECRET" -> OF_SECRET;
       default -> UNKNOWN;
     };
   }

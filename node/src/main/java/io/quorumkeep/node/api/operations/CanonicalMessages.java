@@ -6,10 +6,14 @@ import com.google.protobuf.Descriptors.Descriptor;
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Message;
 import io.quorumkeep.common.Hashing;
+import io.quorumkeep.node.domain.key.VersionAttribute;
+import io.quorumkeep.v1.FeatureLevelProto;
+import io.quorumkeep.v1.OptionsProto;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.security.MessageDigest;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -38,8 +42,8 @@ public final class CanonicalMessages {
 
   /**
    * Tells a request from another one under the same id, or a list from another one under the same
-   * page token: the first eight bytes of SHA-256 over all that was asked, except for the id and the
-   * page. Never 0.
+   * page token: the first eight bytes of SHA-256 over all that was asked, except for the id, the
+   * page, and material that a caller chose. Never 0.
    */
   public static long hashOf(Message request) {
     Message.Builder asked = request.toBuilder();
@@ -49,11 +53,24 @@ public final class CanonicalMessages {
     MessageDigest sha256 = Hashing.newSha256();
     sha256.update(
         request.getDescriptorForType().getName().getBytes(java.nio.charset.StandardCharsets.UTF_8));
-    long hash = ByteBuffer.wrap(sha256.digest(bytesOf(asked.build()))).getLong();
+    byte[] bytes = bytesOf(asked.build());
+    long hash = ByteBuffer.wrap(sha256.digest(bytes)).getLong();
+    Arrays.fill(bytes, (byte) 0);
     return hash == 0 ? 1 : hash;
   }
 
   private static List<FieldDescriptor> unhashed(Descriptor type) {
-    return type.getFields().stream().filter(field -> OF_A_PAGE.contains(field.getName())).toList();
+    return type.getFields().stream()
+        .filter(field -> OF_A_PAGE.contains(field.getName()) || isGuessable(field))
+        .toList();
+  }
+
+  /**
+   * The hash enters the log, where it would confirm guesses of a password even after an erasure.
+   * Secret fields of earlier levels hold ciphertext or a random salt, and keep their released hash.
+   */
+  private static boolean isGuessable(FieldDescriptor field) {
+    return field.getOptions().getExtension(OptionsProto.secret)
+        && field.getOptions().getExtension(FeatureLevelProto.fieldSince) >= VersionAttribute.SINCE;
   }
 }

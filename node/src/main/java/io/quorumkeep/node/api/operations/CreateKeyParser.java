@@ -1,15 +1,19 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorumkeep.node.api.operations;
 
+import io.quorumkeep.node.domain.Digest;
 import io.quorumkeep.node.domain.KeyName;
 import io.quorumkeep.node.domain.key.KeyAttributes;
 import io.quorumkeep.node.domain.key.KeyCommand;
 import io.quorumkeep.node.domain.key.KeyDecider;
+import io.quorumkeep.node.domain.key.KeyTrait;
+import io.quorumkeep.node.domain.key.NewVersion;
 import io.quorumkeep.node.domain.key.UsagePeriods;
 import io.quorumkeep.node.domain.key.WrappedMaterial;
 import io.quorumkeep.v1.CreateKeyRequest;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** Reads requests to create a key. */
@@ -49,6 +53,27 @@ public final class CreateKeyParser {
     return complete.build();
   }
 
+  /** The log gets no secret field, so other fields must tell it where the material came from. */
+  static CreateKeyRequest markImport(CreateKeyRequest request, int featureLevel) {
+    boolean isRegistered = !request.getMaterial().isEmpty();
+    boolean isSealed = !request.getSealedMaterial().isEmpty();
+    if (isRegistered ? isSealed : request.getRegistered()) {
+      throw RequestRejectedException.ofField(
+          ErrorCatalog.INVALID_ARGUMENT,
+          "material",
+          isSealed ? "set material or sealed_material, not both" : "registered needs material");
+    }
+    if (!isSealed && !isRegistered && request.getFirstVersion() != 0) {
+      throw RequestRejectedException.ofField(
+          ErrorCatalog.INVALID_ARGUMENT, "first_version", "first_version needs sealed_material");
+    }
+    if (!isRegistered && (!isSealed || featureLevel < KeyTrait.SINCE)) {
+      return request;
+    }
+    int first = request.getFirstVersion() == 0 ? 1 : request.getFirstVersion();
+    return request.toBuilder().setFirstVersion(first).setRegistered(isRegistered).build();
+  }
+
   /** The request with every attribute as the key would have it. */
   static CreateKeyRequest normalize(CreateKeyRequest request) {
     KeyAttributes attributes = attributes(complete(request));
@@ -70,6 +95,10 @@ public final class CreateKeyParser {
    * @throws RequestRejectedException naming the field that is wrong
    */
   public static KeyCommand of(CreateKeyRequest request, WrappedMaterial material) {
+    return of(request, material, List.of());
+  }
+
+  static KeyCommand of(CreateKeyRequest request, WrappedMaterial material, List<Digest> digests) {
     var unused = RequestFieldParser.reason(request.getReason());
     return new KeyCommand.Create(
         name(request),
@@ -79,7 +108,11 @@ public final class CreateKeyParser {
         activation(request),
         attributes(request),
         material,
-        version("first_version", request.getFirstVersion(), MAX_FIRST_VERSION));
+        version("first_version", request.getFirstVersion(), MAX_FIRST_VERSION),
+        new NewVersion(
+            AttributeOperations.parse(request.getAttributesList()),
+            digests,
+            request.getRegistered()));
   }
 
   /** The number of an imported version; 0 if there is none. */

@@ -39,6 +39,7 @@ public enum ErrorCatalog {
       Code.FAILED_PRECONDITION,
       "The version is not active yet, or its usage period for this operation has ended.",
       "Rotate the key, and use the new version."),
+  NAME_TAKEN(Code.ALREADY_EXISTS, "Another version has this Name.", "Choose another Name."),
   ALIAS_NOT_FOUND(
       Code.NOT_FOUND, "The namespace has no alias with this ID.", "Check the ID with ListAliases."),
   ALIAS_ALREADY_EXISTS(
@@ -171,9 +172,7 @@ public enum ErrorCatalog {
           + " says which, and gives the limit.",
       "Withdraw or execute open proposals, or wait until some expire."),
   SELF_APPROVAL(
-      Code.FAILED_PRECONDITION,
-      "You cannot approve your own proposal.",
-      "Ask another principal to approve it."),
+      Code.FAILED_PRECONDITION, "You cannot approve your own proposal.", "Ask another principal."),
   ALREADY_APPROVED(
       Code.FAILED_PRECONDITION,
       "You have already approved this proposal.",

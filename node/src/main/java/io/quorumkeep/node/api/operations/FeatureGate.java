@@ -7,7 +7,10 @@ import com.google.protobuf.Descriptors.EnumValueDescriptor;
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Message;
 import io.quorumkeep.node.domain.feature.Features;
+import io.quorumkeep.node.domain.find.IndexTerm;
+import io.quorumkeep.node.domain.find.KeyFilter;
 import io.quorumkeep.node.domain.key.KeyAlgorithm;
+import io.quorumkeep.node.domain.key.VersionAttribute;
 import io.quorumkeep.v1.FeatureLevelProto;
 import io.quorumkeep.v1.ListKeysRequest;
 import java.util.LinkedHashMap;
@@ -91,19 +94,26 @@ public final class FeatureGate {
     }
   }
 
-  /** A filter names key types in its text, where the schema does not show them. */
+  /** A filter names key types and attributes in its text, where the schema does not show them. */
   private static void checkFilter(ListKeysRequest list, int level) {
+    if (level < VersionAttribute.SINCE
+        && list.getFilter().contains("attributes.")
+        && filterOf(list).indexed().stream().anyMatch(IndexTerm::isOfVersions)) {
+      throw refused("a filter for attributes", VersionAttribute.SINCE, level);
+    }
     for (KeyAlgorithm algorithm : KeyAlgorithm.values()) {
       int since = since(KEY_TYPES.findValueByNumber(algorithm.number()));
       if (since > Math.max(level, ALWAYS_IN_FILTERS)
           && list.getFilter().contains(algorithm.name())
-          && RequestFieldParser.filter(
-                  list.getFilter(), RequestFieldParser.namespace(list.getParent()))
-              .algorithms()
-              .contains(algorithm)) {
+          && filterOf(list).algorithms().contains(algorithm)) {
         throw refused("a filter for " + algorithm, since, level);
       }
     }
+  }
+
+  private static KeyFilter filterOf(ListKeysRequest list) {
+    return RequestFieldParser.filter(
+        list.getFilter(), RequestFieldParser.namespace(list.getParent()));
   }
 
   private static int since(EnumValueDescriptor value) {

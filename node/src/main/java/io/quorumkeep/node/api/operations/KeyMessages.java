@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorumkeep.node.api.operations;
 
+import com.google.protobuf.ByteString;
 import com.google.protobuf.Timestamp;
 import io.quorumkeep.node.domain.KeyVersionName;
 import io.quorumkeep.node.domain.key.Cryptoperiod;
@@ -16,6 +17,7 @@ import io.quorumkeep.node.domain.key.Usage;
 import io.quorumkeep.node.domain.key.UsageBudget;
 import io.quorumkeep.node.domain.key.UsagePeriods;
 import io.quorumkeep.node.domain.key.VersionLimits;
+import io.quorumkeep.node.domain.key.VersionMetadata;
 import io.quorumkeep.node.state.query.StateQueries;
 import io.quorumkeep.v1.KeyTraits;
 import java.time.Duration;
@@ -108,6 +110,13 @@ public final class KeyMessages {
             .setProtectBytes(usage.bytes());
     if (version.imported()) {
       out.setImported(true);
+    }
+    VersionMetadata metadata = version.metadata();
+    if (metadata != null) {
+      out.addAllAttributes(AttributeOperations.messages(metadata.attributes()))
+          .setUpdateTime(TimeMessages.of(metadata.changedAt()));
+      TimeMessages.ifAny(metadata.revokedAt(), out::setRevocationTime);
+      metadata.digests().forEach(digest -> out.addDigests(ByteString.copyFrom(digest.bytes())));
     }
     StateQueries.LastUse lastUse = found.lastUse();
     if (lastUse != null) {

@@ -11,8 +11,8 @@ import io.quorumkeep.node.domain.batch.Settled;
 import io.quorumkeep.node.domain.key.Key;
 import io.quorumkeep.node.domain.key.KeyAlgorithm;
 import io.quorumkeep.node.domain.key.KeyCommand;
-import io.quorumkeep.node.domain.key.KeyTrait;
 import io.quorumkeep.node.domain.key.KeyUsages;
+import io.quorumkeep.node.domain.key.NewVersion;
 import io.quorumkeep.node.domain.key.RevocationReason;
 import io.quorumkeep.node.domain.key.WrappedMaterial;
 import io.quorumkeep.node.keys.material.KeyMaterialService;
@@ -124,23 +124,7 @@ public final class KeyOperations {
         GetKeyResponse.getDefaultInstance(),
         request -> {
           KeyVersionName name = RequestFieldParser.keyVersionName(request.getName());
-          return (visibility, deps) -> {
-            StateQueries.KeyAnswer found =
-                RequestRejectedException.valueOf(deps.queries().key(name));
-            GetKeyResponse.Builder response =
-                GetKeyResponse.newBuilder()
-                    .setKey(KeyMessages.key(found.key()))
-                    .setVersion(KeyMessages.version(found));
-            int skipped = deps.queries().skippedBefore(found);
-            if (skipped != 0) {
-              response.setSkippedVersions(skipped);
-            }
-            int next = deps.queries().nextVersion(found.key());
-            if (next != found.key().currentVersion() + 1) {
-              response.setNextVersion(next);
-            }
-            return response.build();
-          };
+          return (visibility, deps) -> describe(name, deps.queries());
         });
     to.question(
         GenerateRandomBytesRequest.getDefaultInstance(),
@@ -155,6 +139,27 @@ public final class KeyOperations {
               list.response(deps.queries().keys(list.search(), list.page().size() + 1, visibility));
         });
     return to;
+  }
+
+  private static GetKeyResponse describe(KeyVersionName name, StateQueries queries) {
+    StateQueries.KeyAnswer found = RequestRejectedException.valueOf(queries.key(name));
+    GetKeyResponse.Builder response =
+        GetKeyResponse.newBuilder()
+            .setKey(KeyMessages.key(found.key()))
+            .setVersion(KeyMessages.version(found));
+    int skipped = queries.skippedBefore(found);
+    if (skipped != 0) {
+      response.setSkippedVersions(skipped);
+    }
+    int next = queries.nextVersion(found.key());
+    if (next != found.key().currentVersion() + 1) {
+      response.setNextVersion(next);
+    }
+    int following = queries.versionAfter(found);
+    if (following != found.version().number() + 1) {
+      response.setFollowingVersion(following);
+    }
+    return response.build();
   }
 
   private static OperationGroup.Reply<GenerateRandomBytesResponse, Dependencies> randomBytes(
@@ -188,6 +193,8 @@ public final class KeyOperations {
   private static KeyCommand revoke(RevokeKeyRequest request) {
     KeyVersionName name = RequestFieldParser.keyVersionName(request.getName());
     RevocationReason reason = KeyMessages.reason("reason", request.getReasonValue());
+    var unused =
+        RequestFieldParser.text("comment", request.getComment(), KeyCommand.MAX_REASON_LENGTH);
     Instant compromisedAt =
         request.hasCompromiseTime()
             ? RequestFieldParser.timestamp("compromise_time", request.getCompromiseTime())
@@ -206,18 +213,8 @@ public final class KeyOperations {
       implements Operation<CreateKeyRequest, CreateKeyResponse, Dependencies> {
     @Override
     public CreateKeyRequest complete(CreateKeyRequest request, Dependencies deps) {
-      boolean isImported = !request.getSealedMaterial().isEmpty();
-      if (!isImported && request.getFirstVersion() != 0) {
-        throw RequestRejectedException.ofField(
-            ErrorCatalog.INVALID_ARGUMENT, "first_version", "first_version needs sealed_material");
-      }
-      // The log gets no secret field, so the number is what tells it of the import.
-      boolean isUnmarked =
-          isImported
-              && request.getFirstVersion() == 0
-              && deps.featureLevel().getAsInt() >= KeyTrait.SINCE;
       return CreateKeyParser.complete(
-          isUnmarked ? request.toBuilder().setFirstVersion(1).build() : request);
+          CreateKeyParser.markImport(request, deps.featureLevel().getAsInt()));
     }
 
     @Override
@@ -240,9 +237,16 @@ public final class KeyOperations {
       KeyMaterialService materials = deps.materials();
       byte[] sealed = request.getSealedMaterial().toByteArray();
       KeyVersionName first = new KeyVersionName(name, Math.max(1, request.getFirstVersion()));
+      if (!request.getRegistered() && sealed.length == 0) {
+        return materials.generate(first, algorithm, usages, request.getAttributesCount() > 0);
+      }
       WrappedMaterial material =
-          sealed.length == 0
-              ? materials.generate(name, 1, algorithm, usages)
+          request.getRegistered()
+              ? RequestFieldParser.value(
+                  "material",
+                  () ->
+                      materials.register(
+                          first, algorithm, usages, request.getMaterial().toByteArray()))
               : RequestFieldParser.value(
                   "sealed_material", () -> materials.adopt(first, algorithm, usages, sealed));
       return Settled.ofMaterial(material, 0);
@@ -251,7 +255,8 @@ public final class KeyOperations {
     @Override
     public ParsedRequest.Change read(CreateKeyRequest request, Settled settled) {
       return new ParsedRequest.ChangeKey(
-          CreateKeyParser.of(request, RequestFieldParser.settled(settled.material())));
+          CreateKeyParser.of(
+              request, RequestFieldParser.settled(settled.material()), settled.digests()));
     }
 
     @Override
@@ -301,13 +306,15 @@ public final class KeyOperations {
         return Settled.ofMaterial(
             key == null ? NO_MATERIAL : imported(request, key, deps), request.getImportedVersion());
       }
-      int next = key == null ? 1 : deps.queries().nextVersion(key);
-      // If there is no such key, the log says so, after it has evaluated the permission.
-      return key == null
-          ? Settled.ofMaterial(
-              deps.materials().generate(name, 1, KeyAlgorithm.AES_256, KeyUsages.DATA_ENCRYPTION),
-              1)
-          : Settled.ofMaterial(deps.materials().generateNext(key, next), next);
+      if (key == null) {
+        // The log says that there is no such key, after it has evaluated the permission.
+        return Settled.ofMaterial(
+            deps.materials().generate(name, 1, KeyAlgorithm.AES_256, KeyUsages.DATA_ENCRYPTION), 1);
+      }
+      KeyVersionName next = new KeyVersionName(name, deps.queries().nextVersion(key));
+      return deps.materials()
+          .generate(next, key.algorithm(), key.usages(), request.getAttributesCount() > 0)
+          .forVersion(next.version());
     }
 
     private static WrappedMaterial imported(RotateKeyRequest request, Key key, Dependencies deps) {
@@ -327,7 +334,11 @@ public final class KeyOperations {
               isImported ? request.getImportedVersion() : settled.newVersion(),
               RequestFieldParser.settled(settled.material()),
               RequestFieldParser.reason(request.getReason()),
-              isImported));
+              isImported,
+              new NewVersion(
+                  AttributeOperations.parse(request.getAttributesList()),
+                  settled.digests(),
+                  false)));
     }
 
     @Override
@@ -375,6 +386,7 @@ public final class KeyOperations {
     public ParsedRequest.Change read(ScheduleDestructionRequest request, Settled settled) {
       KeyVersionName name = RequestFieldParser.keyVersionName(request.getName());
       String reason = RequestFieldParser.reason(request.getReason());
+      long revision = UpdateKeyParser.revision("etag", request.getEtag());
       return new ParsedRequest.ChangeKey(
           RequestFieldParser.value(
               "after",
@@ -383,7 +395,8 @@ public final class KeyOperations {
                       name.key(),
                       name.version(),
                       RequestFieldParser.duration("after", request.getAfter()),
-                      reason)));
+                      reason,
+                      revision)));
     }
 
     @Override

@@ -39,6 +39,7 @@ public final class KeyUsageMessages {
     usages = with(usages, algorithm, KeyTrait.EXTERNAL, traits.getExternal());
     usages = with(usages, algorithm, KeyTrait.IMPORT_ONLY, traits.getImportOnly());
     usages = with(usages, algorithm, KeyTrait.DERIVED, traits.getDerived());
+    usages = with(usages, algorithm, KeyTrait.STANDARD_AEAD, traits.getStandardAead());
     return with(usages, algorithm, KeyTrait.CONVERGENT, traits.getConvergent());
   }
 
@@ -57,6 +58,7 @@ public final class KeyUsageMessages {
         .setDerived(usages.has(KeyTrait.DERIVED))
         .setConvergent(usages.has(KeyTrait.CONVERGENT))
         .setExternal(usages.has(KeyTrait.EXTERNAL))
+        .setStandardAead(usages.has(KeyTrait.STANDARD_AEAD))
         .setImportOnly(usages.has(KeyTrait.IMPORT_ONLY))
         .build();
   }
@@ -122,6 +124,11 @@ public final class KeyUsageMessages {
       }
     }
     return named;
+  }
+
+  /** The bits of KMIP's Cryptographic Usage Mask. */
+  public static int maskOf(List<KeyUsage> usages) {
+    return usages.stream().mapToInt(KeyUsageMessages::bitOf).reduce(0, (a, b) -> a | b);
   }
 
   public static RotationPolicy rotation(io.quorumkeep.v1.RotationPolicy policy) {

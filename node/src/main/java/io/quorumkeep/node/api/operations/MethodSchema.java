@@ -13,6 +13,7 @@ import io.quorumkeep.v1.FeatureLevelProto;
 import io.quorumkeep.v1.OptionsProto;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The schema options of one method: its number, its permissions and its resource. */
@@ -40,7 +41,13 @@ public final class MethodSchema {
     this.gate = new FeatureGate(since, request);
     this.audited = new AuditedFields(request);
     this.permissions =
-        operation.getPermissionsList().stream().map(each -> permission(method, each)).toList();
+        Stream.concat(
+                operation.getPermissionsList().stream(),
+                request.getFields().stream()
+                    .map(field -> field.getOptions().getExtension(OptionsProto.alsoNeeds))
+                    .filter(each -> each.getNumber() != 0))
+            .map(each -> permission(method, each))
+            .toList();
     if (permissions.isEmpty()) {
       throw new IllegalArgumentException("no permission is named for " + method.getFullName());
     }

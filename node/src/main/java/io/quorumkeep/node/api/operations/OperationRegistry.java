@@ -71,6 +71,7 @@ public final class OperationRegistry implements RequestReader {
     OperationRegistry all = new OperationRegistry();
     Stream.of(
             KeyOperations.group(),
+            AttributeOperations.group(),
             AliasOperations.group(),
             NamespaceOperations.group(),
             GrantOperations.group(),

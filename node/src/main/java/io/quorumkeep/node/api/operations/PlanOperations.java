@@ -11,6 +11,7 @@ import io.quorumkeep.node.state.query.history.HistoryQueries;
 import io.quorumkeep.node.state.query.history.HistoryQueries.Range;
 import io.quorumkeep.node.state.query.history.RefusedUses;
 import io.quorumkeep.v1.ChangeValidation;
+import io.quorumkeep.v1.CreateKeyRequest;
 import io.quorumkeep.v1.DryRunChangesRequest;
 import io.quorumkeep.v1.DryRunChangesResponse;
 import io.quorumkeep.v1.PlannedChange;
@@ -65,8 +66,15 @@ public final class PlanOperations {
       throw invalid("changes", "a request may have at most " + MAX_CHANGES + " changes");
     }
     // Only top-level secrets are removed from a request before it is logged.
-    if (changes.stream().anyMatch(change -> !change.getCreateKey().getSealedMaterial().isEmpty())) {
-      throw invalid("changes", "a planned key must not have sealed_material");
+    for (PlannedChange change : changes) {
+      CreateKeyRequest key = change.getCreateKey();
+      if (!key.getSealedMaterial().isEmpty() || !key.getMaterial().isEmpty()) {
+        throw invalid("changes", "a planned key must not have sealed_material or material");
+      }
+      // Unique Names are not simulated.
+      if (key.getAttributesCount() > 0) {
+        throw invalid("changes", "a planned key must not have attributes");
+      }
     }
   }
 

@@ -60,7 +60,7 @@ public final class UpdateKeyParser {
     return new KeyCommand.Update(
         RequestFieldParser.keyName(key.getName()),
         edit(key, paths),
-        revision(key.getEtag()),
+        revision("key.etag", key.getEtag()),
         RequestFieldParser.text("reason", request.getReason(), KeyCommand.MAX_REASON_LENGTH));
   }
 
@@ -132,7 +132,8 @@ public final class UpdateKeyParser {
         key.hasRecipientUsagePeriod() ? key.getRecipientUsagePeriod() : null);
   }
 
-  private static long revision(String etag) {
+  /** The revision in an etag; 0 if there is none. */
+  static long revision(String field, String etag) {
     if (etag.isEmpty()) {
       return 0;
     }
@@ -143,9 +144,9 @@ public final class UpdateKeyParser {
       }
     } catch (NumberFormatException e) {
       throw RequestRejectedException.ofField(
-          ErrorCatalog.INVALID_ARGUMENT, "key.etag", new IllegalArgumentException(NO_ETAG, e));
+          ErrorCatalog.INVALID_ARGUMENT, field, new IllegalArgumentException(NO_ETAG, e));
     }
-    throw refused("key.etag", NO_ETAG);
+    throw refused(field, NO_ETAG);
   }
 
   private static RequestRejectedException refused(String field, String why) {

@@ -20,6 +20,7 @@ public final class KeyKindRegistry {
           new SecretKeyKind("HMAC_SHA256", 32, 32, MAX_HMAC_BYTES),
           new SecretKeyKind("HMAC_SHA384", 32, 48, MAX_HMAC_BYTES),
           new SecretKeyKind("HMAC_SHA512", 32, 64, MAX_HMAC_BYTES),
+          new OpaqueKind(),
           new RsaKeyKind("RSA_2048", 2048),
           new RsaKeyKind("RSA_3072", 3072),
           new RsaKeyKind("RSA_4096", 4096),

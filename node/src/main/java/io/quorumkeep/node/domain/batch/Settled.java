@@ -21,6 +21,7 @@ import org.jspecify.annotations.Nullable;
  *     head at the record that a backup archive confirms; else null
  * @param members the members of the cluster, where they matter
  * @param nonce the salt of the secret of a credential, or SHA-256 of a token; else null
+ * @param digests as in {@code NewVersion}
  */
 public record Settled(
     @Nullable WrappedMaterial material,
@@ -29,32 +30,44 @@ public record Settled(
     @Nullable Permission imageFor,
     @Nullable Digest commitment,
     List<String> members,
-    @Nullable Digest nonce) {
-  public static final Settled NOTHING = new Settled(null, 0, null, null, null, List.of(), null);
+    @Nullable Digest nonce,
+    List<Digest> digests) {
+  public static final Settled NOTHING =
+      new Settled(null, 0, null, null, null, List.of(), null, List.of());
 
   public Settled {
     members = List.copyOf(members);
+    digests = List.copyOf(digests);
+  }
+
+  public Settled forVersion(int number) {
+    return new Settled(material, number, image, imageFor, commitment, members, nonce, digests);
+  }
+
+  public Settled with(List<Digest> ofMaterial) {
+    return new Settled(
+        material, newVersion, image, imageFor, commitment, members, nonce, ofMaterial);
   }
 
   public static Settled ofMaterial(WrappedMaterial material, int newVersion) {
-    return new Settled(material, newVersion, null, null, null, List.of(), null);
+    return new Settled(material, newVersion, null, null, null, List.of(), null, List.of());
   }
 
   public static Settled ofImage(KeyImage image, @Nullable Permission imageFor) {
-    return new Settled(null, 0, image, imageFor, null, List.of(), null);
+    return new Settled(null, 0, image, imageFor, null, List.of(), null, List.of());
   }
 
   /** For a recovery; without material if the payload is of another version. */
   public static Settled ofPayload(Digest commitment, @Nullable WrappedMaterial material) {
-    return new Settled(material, 0, null, null, commitment, List.of(), null);
+    return new Settled(material, 0, null, null, commitment, List.of(), null, List.of());
   }
 
   public static Settled ofMembers(List<String> members) {
-    return new Settled(null, 0, null, null, null, members, null);
+    return new Settled(null, 0, null, null, null, members, null, List.of());
   }
 
   /** For a new secret or token. */
   public static Settled ofNonce(Digest nonce, @Nullable WrappedMaterial material) {
-    return new Settled(material, 0, null, null, null, List.of(), nonce);
+    return new Settled(material, 0, null, null, null, List.of(), nonce, List.of());
   }
 }

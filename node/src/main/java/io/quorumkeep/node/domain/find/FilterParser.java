@@ -5,6 +5,7 @@ import io.quorumkeep.node.domain.Label;
 import io.quorumkeep.node.domain.ResourceId;
 import io.quorumkeep.node.domain.key.KeyAlgorithm;
 import io.quorumkeep.node.domain.key.KeyState;
+import io.quorumkeep.node.domain.key.VersionAttribute;
 import java.time.DateTimeException;
 import java.time.Instant;
 import java.time.OffsetDateTime;
@@ -19,6 +20,7 @@ final class FilterParser {
 
   private static final String AND = "AND";
   private static final String LABELS = "labels.";
+  private static final String ATTRIBUTES = "attributes.";
   private static final List<String> ELSEWHERE = List.of("OR", "NOT");
 
   private final List<FilterToken> tokens;
@@ -77,6 +79,9 @@ final class FilterParser {
     if (field.kind() == FilterToken.Kind.WORD && field.text().startsWith(LABELS)) {
       return label(field);
     }
+    if (field.kind() == FilterToken.Kind.WORD && field.text().startsWith(ATTRIBUTES)) {
+      return attribute(field);
+    }
     return switch (field.kind() == FilterToken.Kind.WORD ? field.text() : "") {
       case "state" -> state();
       case "algorithm" -> algorithm();
@@ -86,7 +91,8 @@ final class FilterParser {
       case "name" -> name();
       default ->
           throw field.expected(
-              "state, algorithm, labels.NAME, owner, creator, create_time or name");
+              "state, algorithm, labels.NAME, attributes.NAME, owner, creator, create_time"
+                  + " or name");
     };
   }
 
@@ -143,6 +149,26 @@ final class FilterParser {
     return orNot(not, new FilterTerm.LabelIs(name, value("a value").text()));
   }
 
+  private FilterTerm attribute(FilterToken field) {
+    boolean isQuoted = field.text().equals(ATTRIBUTES) && peek().kind() == FilterToken.Kind.STRING;
+    String name = isQuoted ? take().text() : field.text().substring(ATTRIBUTES.length());
+    try {
+      VersionAttribute.checkName(name);
+    } catch (IllegalArgumentException e) {
+      throw FilterToken.error(
+          field.position() + ATTRIBUTES.length(), String.valueOf(e.getMessage()));
+    }
+    takeEquals();
+    return new FilterTerm.HasAttribute(IndexTerm.attribute(name, value("a value").text()));
+  }
+
+  private void takeEquals() {
+    FilterToken operator = take();
+    if (!operator.isOperator("=")) {
+      throw operator.expected("=");
+    }
+  }
+
   private FilterTerm createTime() {
     FilterToken operator = take();
     if (operator.kind() != FilterToken.Kind.OPERATOR
@@ -167,10 +193,7 @@ final class FilterParser {
   }
 
   private FilterTerm name() {
-    FilterToken operator = take();
-    if (!operator.isOperator("=")) {
-      throw operator.expected("=");
-    }
+    takeEquals();
     FilterToken value = value("a key name");
     String own = "namespaces/" + namespace + "/keys/";
     String id = value.text().startsWith(own) ? value.text().substring(own.length()) : value.text();

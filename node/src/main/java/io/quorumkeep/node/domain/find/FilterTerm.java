@@ -5,6 +5,7 @@ import io.quorumkeep.node.domain.key.Key;
 import io.quorumkeep.node.domain.key.KeyAlgorithm;
 import io.quorumkeep.node.domain.key.KeyState;
 import java.time.Instant;
+import org.jspecify.annotations.Nullable;
 
 /** One condition of a key filter. */
 sealed interface FilterTerm {
@@ -13,6 +14,19 @@ sealed interface FilterTerm {
   /** What the ids of all keys that match begin with; empty if that is not known. */
   default String prefix() {
     return "";
+  }
+
+  /** What the index lists every matching key under; null if there is no such thing. */
+  default @Nullable IndexTerm indexed() {
+    return null;
+  }
+
+  /** Only the index knows the versions of a key, so the search checks this term. */
+  record HasAttribute(IndexTerm indexed) implements FilterTerm {
+    @Override
+    public boolean matches(Key key) {
+      return true;
+    }
   }
 
   /** The term that matches exactly where {@code term} does not. */
@@ -50,6 +64,11 @@ sealed interface FilterTerm {
       return key.labels().stream()
           .anyMatch(label -> label.name().equals(name) && label.value().equals(value));
     }
+
+    @Override
+    public IndexTerm indexed() {
+      return IndexTerm.label(name, value);
+    }
   }
 
   record CreatedBy(String principal) implements FilterTerm {
@@ -63,6 +82,11 @@ sealed interface FilterTerm {
     @Override
     public boolean matches(Key key) {
       return key.attributes().owner().equals(owner);
+    }
+
+    @Override
+    public @Nullable IndexTerm indexed() {
+      return owner.isEmpty() ? null : IndexTerm.owner(owner);
     }
   }
 

@@ -4,7 +4,9 @@ package io.quorumkeep.node.domain.find;
 import io.quorumkeep.node.domain.ResourceId;
 import io.quorumkeep.node.domain.key.Key;
 import io.quorumkeep.node.domain.key.KeyAlgorithm;
+import java.util.Comparator;
 import java.util.List;
+import java.util.stream.Stream;
 
 /** Which keys of a namespace are asked for: those that all its terms match. */
 public final class KeyFilter {
@@ -44,7 +46,7 @@ public final class KeyFilter {
     return hasExtendedName;
   }
 
-  /** Whether {@code key}, of that namespace, is asked for. */
+  /** Whether {@code key}, of that namespace, is asked for, apart from its versions. */
   public boolean matches(Key key) {
     for (FilterTerm term : terms) {
       if (!term.matches(key)) {
@@ -52,6 +54,14 @@ public final class KeyFilter {
       }
     }
     return true;
+  }
+
+  /** What the index lists every matching key under: a unique value first, then as written. */
+  public List<IndexTerm> indexed() {
+    return terms.stream()
+        .flatMap(term -> Stream.ofNullable(term.indexed()))
+        .sorted(Comparator.comparing(term -> !term.isUnique()))
+        .toList();
   }
 
   /** The algorithms that the filter names. */

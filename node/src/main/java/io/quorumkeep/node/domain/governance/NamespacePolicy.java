@@ -116,6 +116,7 @@ public record NamespacePolicy(
    */
   public boolean isLoweredBy(NamespacePolicy next) {
     if (next.minimumStrengthBits < minimumStrengthBits
+        || (next.takesSecrets() && !takesSecrets())
         || next.longestLease().compareTo(longestLease()) > 0) {
       return true;
     }
@@ -138,6 +139,13 @@ public record NamespacePolicy(
     return isLoweredBy(next) ? approvalsFor(GuardedOperation.SET_NAMESPACE_POLICY) : 0;
   }
 
+  /** Their strength is unknown, so a policy that is stricter than the default must name them. */
+  private boolean takesSecrets() {
+    return algorithms.isEmpty()
+        ? minimumStrengthBits <= SecurityStrength.DEFAULT_BITS
+        : algorithms.contains(KeyAlgorithm.SECRET);
+  }
+
   private boolean allows(KeyAlgorithm algorithm) {
     return algorithms.isEmpty() ? !algorithm.isLegacy() : algorithms.contains(algorithm);
   }
@@ -157,13 +165,14 @@ public record NamespacePolicy(
    * caller: the state and the audit record keep just the reason.
    */
   public @Nullable Rejection refusal(String namespace, KeyAlgorithm algorithm) {
-    if (!allows(algorithm)) {
+    boolean isSecret = algorithm == KeyAlgorithm.SECRET;
+    if (isSecret ? !takesSecrets() : !allows(algorithm)) {
       return new Rejection(
           RejectionReason.ALGORITHM_FORBIDDEN,
           "the namespace policy does not allow " + algorithm + advice(namespace, algorithm));
     }
     int strength = algorithm.strengthBits();
-    return strength >= minimumStrengthBits
+    return isSecret || strength >= minimumStrengthBits
         ? null
         : new Rejection(
             RejectionReason.STRENGTH_TOO_LOW,

@@ -103,6 +103,11 @@ public record Key(
     return attributes.labels();
   }
 
+  /** Whether it is at the revision that a caller saw; 0 stands for any. */
+  boolean isAt(long expected) {
+    return expected == 0 || expected == revision;
+  }
+
   /** Whether it waits to be rotated by itself. */
   public boolean isRotationDue(Instant now) {
     Instant rotation = schedule.rotation();

@@ -21,6 +21,8 @@ public enum KeyAlgorithm {
   HMAC_SHA256(10, 256, Sets.HMAC),
   HMAC_SHA384(11, 256, Sets.HMAC),
   HMAC_SHA512(12, 256, Sets.HMAC),
+  /** Its strength is unknown. */
+  SECRET(14, 0, List.of(Purpose.STORAGE)),
   RSA_2048(20, 112, Sets.RSA),
   RSA_3072(21, 128, Sets.RSA),
   RSA_4096(22, 128, Sets.RSA),
@@ -46,7 +48,7 @@ public enum KeyAlgorithm {
   SLH_DSA_SHA2_192S(61, 192, Sets.SIGNATURE),
   SLH_DSA_SHA2_256S(62, 256, Sets.SIGNATURE);
 
-  private static final Set<KeyAlgorithm> SECRET_KEYS = EnumSet.range(AES_128, HMAC_SHA512);
+  private static final Set<KeyAlgorithm> SECRET_KEYS = EnumSet.range(AES_128, SECRET);
 
   private static final Set<KeyAlgorithm> LEGACY = EnumSet.range(RSA_2048_PKCS1, RSA_4096_PKCS1);
 

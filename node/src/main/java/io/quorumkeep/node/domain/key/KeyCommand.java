@@ -47,7 +47,8 @@ public sealed interface KeyCommand {
       @Nullable Instant activation,
       KeyAttributes attributes,
       WrappedMaterial material,
-      int importedVersion)
+      int importedVersion,
+      NewVersion first)
       implements KeyCommand {
     /** With generated material. */
     public Create(
@@ -58,7 +59,21 @@ public sealed interface KeyCommand {
         @Nullable Instant activation,
         KeyAttributes attributes,
         WrappedMaterial material) {
-      this(name, algorithm, usages, preActive, activation, attributes, material, 0);
+      this(
+          name,
+          algorithm,
+          usages,
+          preActive,
+          activation,
+          attributes,
+          material,
+          0,
+          NewVersion.PLAIN);
+    }
+
+    @Override
+    public List<Permission> furtherPermissions() {
+      return first.registered() ? List.of(Permission.REGISTER_MATERIAL) : List.of();
     }
 
     @Override
@@ -91,7 +106,12 @@ public sealed interface KeyCommand {
    * @param reason why; may be empty
    */
   record Rotate(
-      KeyName name, int newVersion, WrappedMaterial material, String reason, boolean imported)
+      KeyName name,
+      int newVersion,
+      WrappedMaterial material,
+      String reason,
+      boolean imported,
+      NewVersion next)
       implements KeyCommand {
     public Rotate {
       checkReason(reason);
@@ -99,7 +119,7 @@ public sealed interface KeyCommand {
 
     /** Without a reason. */
     public Rotate(KeyName name, int newVersion, WrappedMaterial material) {
-      this(name, newVersion, material, "", false);
+      this(name, newVersion, material, "", false, NewVersion.PLAIN);
     }
 
     @Override
@@ -195,8 +215,10 @@ public sealed interface KeyCommand {
    *
    * @param after how long from now, 7 to 365 days
    * @param reason why; may be empty
+   * @param expectedRevision as in {@link Update}
    */
-  record ScheduleDestruction(KeyName name, int version, Duration after, String reason)
+  record ScheduleDestruction(
+      KeyName name, int version, Duration after, String reason, long expectedRevision)
       implements KeyCommand {
     /** The shortest time in which a destruction can be taken back. */
     public static final Duration SHORTEST = Duration.ofDays(7);
@@ -211,6 +233,11 @@ public sealed interface KeyCommand {
         throw new IllegalArgumentException("a destruction must be scheduled 7 to 365 days ahead");
       }
       checkReason(reason);
+    }
+
+    /** At any revision. */
+    public ScheduleDestruction(KeyName name, int version, Duration after, String reason) {
+      this(name, version, after, reason, 0);
     }
 
     @Override
@@ -299,6 +326,24 @@ public sealed interface KeyCommand {
     }
   }
 
+  /**
+   * Replaces the attributes of a version.
+   *
+   * @param expectedRevision as in {@link Update}
+   */
+  record SetAttributes(
+      KeyName name, int version, List<VersionAttribute> attributes, long expectedRevision)
+      implements KeyCommand {
+    public SetAttributes {
+      attributes = List.copyOf(attributes);
+    }
+
+    @Override
+    public <R> R match(Cases<R> cases) {
+      return cases.setAttributes(this);
+    }
+  }
+
   /** Characters of a reason. */
   int MAX_REASON_LENGTH = 256;
 
@@ -336,5 +381,7 @@ public sealed interface KeyCommand {
     R recover(Recover command);
 
     R deleteImage(DeleteImage command);
+
+    R setAttributes(SetAttributes command);
   }
 }

@@ -110,7 +110,7 @@ public final class KeyDecider {
       if (!later && !command.preActive()) {
         events.add(activation(command.name(), first, now, attributes));
       }
-      return new KeyDecision.Accepted(events);
+      return new KeyDecision.Accepted(command.first().after(events));
     }
 
     @Override
@@ -143,7 +143,7 @@ public final class KeyDecider {
       if (key.currentVersion() >= MAX_VERSIONS - lost) {
         return rejected(RejectionReason.TOO_MANY_VERSIONS, "key has " + MAX_VERSIONS + " versions");
       }
-      if (key.usages().has(KeyTrait.EXTERNAL) && !command.imported()) {
+      if (key.usages().rotatesOnlyByImport() && !command.imported()) {
         return needsImport();
       }
       int next = key.currentVersion() + 1 + lost;
@@ -154,7 +154,7 @@ public final class KeyDecider {
                 "the next version is " + next + ", but the material is for " + command.newVersion())
             : rejected(RejectionReason.VERSION_TAKEN, "the next version is not the one submitted");
       }
-      return accepted(rotation(key, now, command));
+      return new KeyDecision.Accepted(command.next().after(List.of(rotation(key, now, command))));
     }
 
     @Override
@@ -228,11 +228,8 @@ public final class KeyDecider {
         return rejected(
             RejectionReason.KEY_STATE_FORBIDS, "key is DESTROYED; its attributes are read-only");
       }
-      long expected = command.expectedRevision();
-      if (expected != 0 && expected != key.revision()) {
-        return rejected(
-            RejectionReason.ETAG_MISMATCH,
-            "key is at etag " + key.revision() + ", not " + expected);
+      if (!key.isAt(command.expectedRevision())) {
+        return etagMismatch(key, command.expectedRevision());
       }
       KeyEdit.Activation activation = command.edit().activation();
       if (activation != null && key.state() != PRE_ACTIVE) {
@@ -280,6 +277,9 @@ public final class KeyDecider {
 
     @Override
     public KeyDecision scheduleDestruction(KeyCommand.ScheduleDestruction command) {
+      if (key != null && !key.isAt(command.expectedRevision())) {
+        return etagMismatch(key, command.expectedRevision());
+      }
       KeyDecision refused = refusalOfDestruction(command);
       if (refused != null) {
         return refused;
@@ -332,6 +332,11 @@ public final class KeyDecider {
     @Override
     public KeyDecision deleteImage(KeyCommand.DeleteImage command) {
       return EscrowDecider.deleteImage(key, version, command, now);
+    }
+
+    @Override
+    public KeyDecision setAttributes(KeyCommand.SetAttributes command) {
+      return AttributeRules.set(key, version, command, now);
     }
 
     private @Nullable KeyDecision refusalOfDestruction(KeyCommand command) {
@@ -445,12 +450,13 @@ public final class KeyDecider {
   }
 
   private static boolean rotatesExternal(KeyUsages usages, KeyAttributes attributes) {
-    return usages.has(KeyTrait.EXTERNAL) && !attributes.rotation().equals(RotationPolicy.MANUAL);
+    return usages.rotatesOnlyByImport() && !attributes.rotation().equals(RotationPolicy.MANUAL);
   }
 
   private static KeyDecision needsImport() {
     return rejected(
-        RejectionReason.INVALID_ARGUMENT, "an external key rotates only with imported material");
+        RejectionReason.INVALID_ARGUMENT,
+        "a secret or an external key rotates only with imported material");
   }
 
   private static KeyDecision aboveCurrent(int current) {
@@ -459,7 +465,12 @@ public final class KeyDecider {
         "a minimum version cannot exceed the current version, " + current);
   }
 
-  private static KeyDecision versionNotFound() {
+  static KeyDecision etagMismatch(Key key, long expected) {
+    return rejected(
+        RejectionReason.ETAG_MISMATCH, "key is at etag " + key.revision() + ", not " + expected);
+  }
+
+  static KeyDecision versionNotFound() {
     return rejected(RejectionReason.KEY_VERSION_NOT_FOUND, "the key has no such version");
   }
 
@@ -469,7 +480,7 @@ public final class KeyDecider {
         "it is scheduled for destruction; cancel that first to use it");
   }
 
-  private static KeyDecision keyNotFound() {
+  static KeyDecision keyNotFound() {
     return rejected(RejectionReason.KEY_NOT_FOUND, "no key has this name");
   }
 

@@ -5,6 +5,7 @@ import io.quorumkeep.node.domain.Digest;
 import io.quorumkeep.node.domain.DomainEvent;
 import io.quorumkeep.node.domain.KeyName;
 import java.time.Instant;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -342,6 +343,29 @@ public sealed interface KeyEvent extends DomainEvent {
     }
   }
 
+  /**
+   * The version has these attributes now, and no others.
+   *
+   * @param digests of its material, if that came with the same command; else empty
+   */
+  record AttributesSet(
+      KeyName name,
+      Instant occurredAt,
+      int version,
+      List<VersionAttribute> attributes,
+      List<Digest> digests)
+      implements KeyEvent {
+    public AttributesSet {
+      attributes = List.copyOf(attributes);
+      digests = List.copyOf(digests);
+    }
+
+    @Override
+    public <R> R match(Cases<R> cases) {
+      return cases.attributesSet(this);
+    }
+  }
+
   /** One method for each event, so that a new event does not compile until every reader has it. */
   interface Cases<R> {
     R created(Created event);
@@ -375,5 +399,7 @@ public sealed interface KeyEvent extends DomainEvent {
     R recovered(Recovered event);
 
     R imageDeleted(ImageDeleted event);
+
+    R attributesSet(AttributesSet event);
   }
 }

@@ -44,7 +44,9 @@ public final class KeyEvolution {
    * @throws CorruptLogException if the event cannot follow, or concerns no version
    */
   public static KeyVersion evolveVersion(@Nullable KeyVersion before, KeyEvent event) {
-    return event.match(new VersionFold(before));
+    KeyVersion after = event.match(new VersionFold(before));
+    VersionMetadata metadata = VersionMetadata.after(after.metadata(), event);
+    return metadata == null ? after : after.withMetadata(metadata);
   }
 
   /**
@@ -205,6 +207,11 @@ public final class KeyEvolution {
 
     @Override
     public Key imageDeleted(KeyEvent.ImageDeleted event) {
+      return existing(event).withVersionChanged();
+    }
+
+    @Override
+    public Key attributesSet(KeyEvent.AttributesSet event) {
       return existing(event).withVersionChanged();
     }
 
@@ -384,6 +391,15 @@ public final class KeyEvolution {
     @Override
     public KeyVersion imageDeleted(KeyEvent.ImageDeleted event) {
       return destroyedWithImage(event).archived(null);
+    }
+
+    /** Also a destroyed version, which may lose its Name. */
+    @Override
+    public KeyVersion attributesSet(KeyEvent.AttributesSet event) {
+      if (before == null || before.number() != event.version()) {
+        throw impossible(event, null);
+      }
+      return before;
     }
 
     private KeyVersion destroyedWithImage(KeyEvent event) {

@@ -17,13 +17,20 @@ public enum KeyTrait {
   /** Only imported versions can be used. A generated one merely holds the key's place. */
   EXTERNAL(1 << 27),
   /** The key pair only opens material that is imported, so nobody can have that decrypted. */
-  IMPORT_ONLY(1 << 28);
+  IMPORT_ONLY(1 << 28),
+  /** A ciphertext without a header authenticates only the caller's data. From feature level 15. */
+  STANDARD_AEAD(1 << 29);
 
   /** The feature level of traits, version limits, imported versions and compact ciphertexts. */
   public static final int SINCE = 14;
 
   static final int ALL_BITS =
-      MAC_SECRET.bit | DERIVED.bit | CONVERGENT.bit | EXTERNAL.bit | IMPORT_ONLY.bit;
+      MAC_SECRET.bit
+          | DERIVED.bit
+          | CONVERGENT.bit
+          | EXTERNAL.bit
+          | IMPORT_ONLY.bit
+          | STANDARD_AEAD.bit;
 
   private final int bit;
 
@@ -37,6 +44,9 @@ public enum KeyTrait {
 
   /** Why a key cannot have this trait, or null if it can. */
   public @Nullable String conflict(KeyAlgorithm algorithm, KeyUsages usages) {
+    if (algorithm == KeyAlgorithm.SECRET) {
+      return "a secret has no traits";
+    }
     boolean isCipher =
         algorithm.isSecretKey() && usages.purpose() == KeyUsages.Purpose.DATA_ENCRYPTION;
     return switch (this) {
@@ -52,6 +62,10 @@ public enum KeyTrait {
           isCipher && usages.has(DERIVED)
               ? null
               : "convergent encryption needs a derived AES or ChaCha20 key";
+      case STANDARD_AEAD ->
+          isCipher && !usages.has(DERIVED)
+              ? null
+              : "standard_aead needs an AES or ChaCha20 encryption key that is not derived";
       case EXTERNAL -> null;
       case IMPORT_ONLY ->
           !algorithm.isSecretKey() && KeyUseKind.IMPORT_MATERIAL.isAmong(usages)

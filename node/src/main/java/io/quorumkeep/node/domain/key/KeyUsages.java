@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  * one purpose, because a key that serves two weakens both (NIST SP 800-57 Part 1 Rev. 5, section
  * 5.2), and they are fixed for the life of the key.
  *
- * @param mask the bits, without EXPORT, and those of its {@link KeyTrait}s
+ * @param mask the bits, and those of its {@link KeyTrait}s. Only a secret has EXPORT, and no other
  */
 public record KeyUsages(int mask) {
   public static final int SIGN = 0x1;
@@ -46,6 +46,11 @@ public record KeyUsages(int mask) {
     return (mask & trait.bit()) != 0;
   }
 
+  /** Whether generated material would be of no use as a new version. */
+  boolean rotatesOnlyByImport() {
+    return has(KeyTrait.EXTERNAL) || purpose() == Purpose.STORAGE;
+  }
+
   public KeyUsages with(KeyTrait trait) {
     return new KeyUsages(mask | trait.bit());
   }
@@ -77,7 +82,9 @@ public record KeyUsages(int mask) {
     KEY_DERIVATION(DERIVE_KEY, 365, 365),
     /** Signatures are verified for several years after the last one was made. */
     SIGNATURE(SIGN | VERIFY, 1095, 3650),
-    KEY_ESTABLISHMENT(KEY_AGREEMENT, 730, 730);
+    KEY_ESTABLISHMENT(KEY_AGREEMENT, 730, 730),
+    /** A secret, which is only handed out. It has no usage periods unless it is given some. */
+    STORAGE(EXPORT, 0, 0);
 
     private final int mask;
     private final int originatorUsageDays;
@@ -99,8 +106,10 @@ public record KeyUsages(int mask) {
      * one year for derivation.
      */
     public UsagePeriods defaultPeriods() {
-      return new UsagePeriods(
-          Duration.ofDays(originatorUsageDays), Duration.ofDays(recipientUsageDays));
+      return this == STORAGE
+          ? UsagePeriods.WITHOUT_END
+          : new UsagePeriods(
+              Duration.ofDays(originatorUsageDays), Duration.ofDays(recipientUsageDays));
     }
   }
 }

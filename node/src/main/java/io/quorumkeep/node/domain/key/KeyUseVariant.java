@@ -26,6 +26,9 @@ public enum KeyUseVariant {
 
   /** Whether a use of this variant reads a ciphertext in Vault's format. */
   public boolean readsVaultFormat(Key key, KeyVersion version) {
-    return this == HEADERLESS && version.imported() && key.algorithm().isSecretKey();
+    return this == HEADERLESS
+        && version.imported()
+        && key.algorithm().isSecretKey()
+        && !key.usages().has(KeyTrait.STANDARD_AEAD);
   }
 }

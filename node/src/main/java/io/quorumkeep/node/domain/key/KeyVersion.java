@@ -2,6 +2,7 @@
 package io.quorumkeep.node.domain.key;
 
 import java.time.Instant;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -14,6 +15,7 @@ import org.jspecify.annotations.Nullable;
  * @param warnings how many of the warnings of {@link ExpiryWarnings} were given or skipped
  * @param archive what is known of its escrow copy in the archive; null if there is none
  * @param imported whether its material came from outside, so that it reads Vault's ciphertexts
+ * @param metadata null if it never had attributes
  */
 public record KeyVersion(
     int number,
@@ -25,7 +27,8 @@ public record KeyVersion(
     @Nullable Instant destruction,
     int warnings,
     @Nullable Archive archive,
-    boolean imported) {
+    boolean imported,
+    @Nullable VersionMetadata metadata) {
   public KeyVersion {
     if (number < 1 || warnings < 0) {
       throw new IllegalArgumentException("versions of a key count from 1, warnings from 0");
@@ -43,7 +46,7 @@ public record KeyVersion(
       @Nullable Cryptoperiod cryptoperiod,
       @Nullable Revocation revocation,
       @Nullable WrappedMaterial material) {
-    this(number, state, createdAt, cryptoperiod, revocation, material, null, 0, null, false);
+    this(number, state, createdAt, cryptoperiod, revocation, material, null, 0, null, false, null);
   }
 
   /** The version with the same material, rewrapped. */
@@ -58,7 +61,27 @@ public record KeyVersion(
         destruction,
         warnings,
         archive,
-        imported);
+        imported,
+        metadata);
+  }
+
+  public List<VersionAttribute> attributes() {
+    return metadata == null ? List.of() : metadata.attributes();
+  }
+
+  KeyVersion withMetadata(@Nullable VersionMetadata next) {
+    return new KeyVersion(
+        number,
+        state,
+        createdAt,
+        cryptoperiod,
+        revocation,
+        material,
+        destruction,
+        warnings,
+        archive,
+        imported,
+        next);
   }
 
   KeyVersion withImported(boolean is) {
@@ -72,7 +95,8 @@ public record KeyVersion(
         destruction,
         warnings,
         archive,
-        is);
+        is,
+        metadata);
   }
 
   KeyVersion withState(KeyState next, @Nullable Revocation why) {
@@ -86,7 +110,8 @@ public record KeyVersion(
         destruction,
         warnings,
         archive,
-        imported);
+        imported,
+        metadata);
   }
 
   KeyVersion activated(Cryptoperiod period) {
@@ -100,7 +125,8 @@ public record KeyVersion(
         destruction,
         warnings,
         archive,
-        imported);
+        imported,
+        metadata);
   }
 
   KeyVersion withDestruction(@Nullable Instant at) {
@@ -114,7 +140,8 @@ public record KeyVersion(
         at,
         warnings,
         archive,
-        imported);
+        imported,
+        metadata);
   }
 
   KeyVersion withWarnings(int given) {
@@ -128,7 +155,8 @@ public record KeyVersion(
         destruction,
         given,
         archive,
-        imported);
+        imported,
+        metadata);
   }
 
   /** Without its material; the compromise stays on record. */
@@ -143,7 +171,8 @@ public record KeyVersion(
         null,
         warnings,
         archive,
-        imported);
+        imported,
+        metadata);
   }
 
   KeyVersion archived(@Nullable Archive next) {
@@ -157,7 +186,8 @@ public record KeyVersion(
         destruction,
         warnings,
         next,
-        imported);
+        imported,
+        metadata);
   }
 
   /** With its material again, but not in use: a compromise is still on record. */
@@ -173,6 +203,7 @@ public record KeyVersion(
         null,
         warnings,
         archive,
-        imported);
+        imported,
+        metadata);
   }
 }

@@ -10,8 +10,8 @@ import java.util.Arrays;
  * @param blob opaque here; docs/internals/formats.md has the bytes. Not copied: nobody changes it
  */
 public record WrappedMaterial(int epoch, byte[] blob) {
-  /** Bytes of a blob. */
-  public static final int MAX_BLOB_BYTES = 16 * 1024;
+  /** Bytes of a blob: the largest secret, and what wrapping adds. */
+  public static final int MAX_BLOB_BYTES = 16 * 1024 + 64;
 
   public WrappedMaterial {
     if (epoch < 1 || blob.length == 0 || blob.length > MAX_BLOB_BYTES) {

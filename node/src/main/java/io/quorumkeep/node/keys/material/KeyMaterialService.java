@@ -1,16 +1,20 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorumkeep.node.keys.material;
 
+import io.quorumkeep.common.Hashing;
+import io.quorumkeep.common.Pkcs1;
 import io.quorumkeep.node.crypto.CryptoException;
 import io.quorumkeep.node.crypto.EntropySource;
 import io.quorumkeep.node.crypto.EpochSecrets;
 import io.quorumkeep.node.crypto.EscrowPayload;
+import io.quorumkeep.node.crypto.InvalidMaterialException;
 import io.quorumkeep.node.crypto.KeyMaterialWrapper;
 import io.quorumkeep.node.crypto.MacSecret;
 import io.quorumkeep.node.crypto.MalformedEscrowException;
 import io.quorumkeep.node.crypto.SecretBytes;
 import io.quorumkeep.node.crypto.UnwrapException;
 import io.quorumkeep.node.crypto.WrappingContext;
+import io.quorumkeep.node.crypto.algorithm.KeyKind;
 import io.quorumkeep.node.crypto.algorithm.KeyKindRegistry;
 import io.quorumkeep.node.domain.Digest;
 import io.quorumkeep.node.domain.KeyName;
@@ -22,11 +26,14 @@ import io.quorumkeep.node.domain.key.KeyAlgorithm;
 import io.quorumkeep.node.domain.key.KeyTrait;
 import io.quorumkeep.node.domain.key.KeyUsages;
 import io.quorumkeep.node.domain.key.KeyVersion;
+import io.quorumkeep.node.domain.key.NewVersion;
 import io.quorumkeep.node.domain.key.WrappedMaterial;
 import io.quorumkeep.node.state.commit.RequestFailedException;
 import io.quorumkeep.node.state.commit.RequestFailure;
 import java.nio.ByteBuffer;
+import java.security.MessageDigest;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
@@ -191,12 +198,56 @@ public final class KeyMaterialService {
    */
   public WrappedMaterial generate(
       KeyName name, int version, KeyAlgorithm algorithm, KeyUsages usages) {
+    return Objects.requireNonNull(
+        generate(new KeyVersionName(name, version), algorithm, usages, false).material());
+  }
+
+  /** The same, for the log, and with the digests of {@link NewVersion} if they are wanted. */
+  public Settled generate(
+      KeyVersionName name, KeyAlgorithm algorithm, KeyUsages usages, boolean withDigests) {
     int epoch = currentEpoch();
     requireTested(algorithm);
-    try (SecretBytes material = wrapper.generate(KeyKindRegistry.of(algorithm.label())::generate)) {
-      return new WrappedMaterial(
-          epoch, wrap(context(name, version, algorithm, usages), usages, epoch, material, null));
+    KeyKind kind = KeyKindRegistry.of(algorithm.label());
+    try (SecretBytes material = wrapper.generate(kind::generate)) {
+      Settled settled = Settled.ofMaterial(wrap(name, algorithm, usages, epoch, material), 0);
+      if (!withDigests) {
+        return settled;
+      }
+      Digest own = material.lend(bytes -> digest(algorithm, bytes));
+      byte[] publicKey = kind.publicKey(material);
+      return settled.with(
+          publicKey == null ? List.of(own) : List.of(own, digest(algorithm, publicKey)));
     }
+  }
+
+  private static Digest digest(KeyAlgorithm algorithm, byte[] key) {
+    MessageDigest sha256 = Hashing.newSha256();
+    ByteBuffer bytes = ByteBuffer.wrap(key);
+    sha256.update(algorithm.label().startsWith("RSA_") ? Pkcs1.within(bytes) : bytes);
+    return new Digest(sha256.digest());
+  }
+
+  /**
+   * Checks and wraps material that a caller sent as it is.
+   *
+   * @param bytes are overwritten
+   * @throws IllegalArgumentException if the material is malformed or weak
+   */
+  public WrappedMaterial register(
+      KeyVersionName name, KeyAlgorithm algorithm, KeyUsages usages, byte[] bytes) {
+    try (SecretBytes material = SecretBytes.takeOwnership(bytes)) {
+      int epoch = currentEpoch();
+      KeyKindRegistry.of(algorithm.label()).check(material);
+      return wrap(name, algorithm, usages, epoch, material);
+    } catch (InvalidMaterialException e) {
+      throw new IllegalArgumentException(e.getMessage(), e);
+    }
+  }
+
+  private WrappedMaterial wrap(
+      KeyVersionName name, KeyAlgorithm algorithm, KeyUsages usages, int epoch, SecretBytes key) {
+    WrappingContext context = context(name.key(), name.version(), algorithm, usages);
+    return new WrappedMaterial(epoch, wrap(context, usages, epoch, key, null));
   }
 
   /** Adds the MAC secret if the key has one: the given one, or else a new one. */

@@ -3,6 +3,7 @@ package io.quorumkeep.node.server.setup;
 
 import io.quorumkeep.node.api.operations.AliasOperations;
 import io.quorumkeep.node.api.operations.ArchiveOperations;
+import io.quorumkeep.node.api.operations.AttributeOperations;
 import io.quorumkeep.node.api.operations.AuditOperations;
 import io.quorumkeep.node.api.operations.BackupOperations;
 import io.quorumkeep.node.api.operations.CheckpointOperations;
@@ -75,6 +76,7 @@ public record OperationBindings(
             KeyOperations.group(),
             new KeyOperations.Dependencies(
                 materials, queries, () -> stateMachine.features().rules()))
+        .bind(AttributeOperations.group(), queries)
         .bind(AliasOperations.group(), queries)
         .bind(NamespaceOperations.group(), queries)
         .bind(GrantOperations.group(), OperationGroup.NoDependencies.INSTANCE)

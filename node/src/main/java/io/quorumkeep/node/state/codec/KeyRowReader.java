@@ -121,7 +121,8 @@ final class KeyRowReader {
             in.optionalTime(7),
             in.int32(8),
             in.hasMessage(9) ? StorageCodec.ARCHIVE.decode(in.bytes(9)) : null,
-            in.bool(10)));
+            in.bool(10),
+            in.hasMessage(11) ? StorageCodec.METADATA.decode(in.bytes(11)) : null));
   }
 
   static Usage usage(OrderedReader in) {

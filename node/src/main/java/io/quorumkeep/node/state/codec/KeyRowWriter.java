@@ -11,6 +11,7 @@ import io.quorumkeep.node.domain.key.KeyEvent;
 import io.quorumkeep.node.domain.key.KeyVersion;
 import io.quorumkeep.node.domain.key.Revocation;
 import io.quorumkeep.node.domain.key.Usage;
+import io.quorumkeep.node.domain.key.VersionMetadata;
 import io.quorumkeep.node.domain.key.WrappedMaterial;
 import org.jspecify.annotations.Nullable;
 
@@ -88,6 +89,10 @@ final class KeyRowWriter {
       out.message(9, StorageCodec.ARCHIVE.write(archive).toByteString());
     }
     out.bool(10, version.imported());
+    VersionMetadata metadata = version.metadata();
+    if (metadata != null) {
+      out.message(11, StorageCodec.METADATA.write(metadata).toByteString());
+    }
   }
 
   private static void usage(Usage usage, ProtobufWriter out) {

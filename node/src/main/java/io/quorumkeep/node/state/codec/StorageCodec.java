@@ -24,6 +24,7 @@ import io.quorumkeep.node.domain.key.KeyVersion;
 import io.quorumkeep.node.domain.key.NamespaceSettings;
 import io.quorumkeep.node.domain.key.StoredImage;
 import io.quorumkeep.node.domain.key.Usage;
+import io.quorumkeep.node.domain.key.VersionMetadata;
 import io.quorumkeep.node.domain.member.Membership;
 import io.quorumkeep.node.domain.offsite.OffsiteState;
 import io.quorumkeep.node.domain.offsite.WaitingVersion;
@@ -74,8 +75,10 @@ public final class StorageCodec<T> {
   public static final StorageCodec<Usage> USAGE =
       new StorageCodec<>(Usage.class, KeyRowReader::usage);
 
-  /** Not a row, but a part of one. */
+  /** Not rows, but parts of one. */
   static final StorageCodec<Archive> ARCHIVE = new StorageCodec<>(Archive.class);
+
+  static final StorageCodec<VersionMetadata> METADATA = new StorageCodec<>(VersionMetadata.class);
 
   private final Class<T> type;
   private final MessageCodec codec;

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorumkeep.node.state.machine;
 
+import io.quorumkeep.node.domain.KeyVersionName;
 import io.quorumkeep.node.domain.Permission;
 import io.quorumkeep.node.domain.Restore;
 import io.quorumkeep.node.domain.audit.AuditRecord.Detail;
@@ -8,6 +9,8 @@ import io.quorumkeep.node.domain.governance.GuardedAction;
 import io.quorumkeep.node.domain.governance.NamespacePolicy;
 import io.quorumkeep.node.domain.governance.Proposal;
 import io.quorumkeep.node.domain.key.KeyEvent;
+import io.quorumkeep.node.domain.key.KeyVersion;
+import io.quorumkeep.node.domain.key.VersionAttribute;
 import io.quorumkeep.node.domain.policy.AssociatedField;
 import io.quorumkeep.node.domain.policy.Conditions;
 import io.quorumkeep.node.domain.policy.Grant;
@@ -28,6 +31,37 @@ import org.jspecify.annotations.Nullable;
  */
 final class AuditDetails {
   private AuditDetails() {}
+
+  /**
+   * Which attributes a command changed, the Names that its version has now, and the versions that
+   * lost one to it. Other values are only in the events, because they may be long.
+   */
+  static List<Detail> ofAttributes(@Nullable KeyVersion before, List<KeyEvent> events) {
+    List<Detail> details = new ArrayList<>(0);
+    List<String> losers = new ArrayList<>(0);
+    for (KeyEvent event : events) {
+      if (event instanceof KeyEvent.AttributesSet set && details.isEmpty()) {
+        List<VersionAttribute> old = before == null ? List.of() : before.attributes();
+        String changed =
+            Stream.concat(old.stream(), set.attributes().stream())
+                .filter(each -> old.contains(each) != set.attributes().contains(each))
+                .map(VersionAttribute::name)
+                .distinct()
+                .sorted()
+                .collect(Collectors.joining(","));
+        details.add(new Detail("attributes", changed));
+        details.add(
+            new Detail("names", String.join(",", VersionAttribute.namesIn(set.attributes()))));
+      } else if (event instanceof KeyEvent.AttributesSet loss) {
+        losers.add(new KeyVersionName(loss.name(), loss.version()).toString());
+      }
+    }
+    if (!losers.isEmpty()) {
+      details.add(new Detail("name_taken_from", String.join(",", losers)));
+    }
+    details.removeIf(detail -> detail.value().isEmpty());
+    return details;
+  }
 
   /** A grant that is taken back. */
   static List<Detail> ofRevoked(Grant grant) {

@@ -19,6 +19,7 @@ import io.quorumkeep.node.domain.governance.ApprovalStatus;
 import io.quorumkeep.node.domain.governance.Visibility;
 import io.quorumkeep.node.domain.key.AliasChange;
 import io.quorumkeep.node.domain.key.AliasChanged;
+import io.quorumkeep.node.domain.key.AttributeRules;
 import io.quorumkeep.node.domain.key.Key;
 import io.quorumkeep.node.domain.key.KeyCommand;
 import io.quorumkeep.node.domain.key.KeyDecider;
@@ -88,7 +89,9 @@ record ChangeDispatcher(
       return Verdict.refused(KeyDecider.NAME_LOST);
     }
     KeyDecision decision =
-        KeyDecider.decide(key, version, asked, work.now(), principal, state.versionsLost(key));
+        AttributeRules.withUniqueNames(
+            KeyDecider.decide(key, version, asked, work.now(), principal, state.versionsLost(key)),
+            wanted -> work.keys().index().holder(asked.name().namespace(), wanted));
     if (decision instanceof KeyDecision.Rejected rejected) {
       return Verdict.refused(rejected.rejection());
     }
@@ -102,7 +105,7 @@ record ChangeDispatcher(
     }
     return new Verdict(
         null,
-        List.of(),
+        AuditDetails.ofAttributes(version, events),
         events.get(0).version(),
         approvalStatus,
         sequence -> {

@@ -36,12 +36,18 @@ final class KeyRows {
   private final Set<KeyName> newKeys = new LinkedHashSet<>();
   private final DeadlineRows deadlines = new DeadlineRows();
   private final EscrowRows images = new EscrowRows();
+  private final IndexRows index;
 
   KeyRows(WorkingState state, EventRows events, OffsiteRows offsite, Instant now) {
     this.offsite = offsite;
     this.state = state;
     this.events = events;
     this.now = now;
+    this.index = new IndexRows(state);
+  }
+
+  IndexRows index() {
+    return index;
   }
 
   /** Folds the events of one command, whose audit record has {@code sequence}. */
@@ -67,6 +73,7 @@ final class KeyRows {
       newKeys.add(key.name());
     }
     deadlines.changed(KeyDeadline.of(before), KeyDeadline.of(key));
+    index.changed(before, key);
     state.put(state.erasure().counting(before, key));
     if (event.version() > 0) {
       state.put(concerned, evolveVersion(concerned, versionBefore, event));
@@ -99,6 +106,7 @@ final class KeyRows {
         state.erasure().counting(before == null ? null : before.material(), version.material()));
     versions.put(id, version);
     deadlines.changed(KeyDeadline.of(id.key(), before), KeyDeadline.of(id.key(), version));
+    index.changed(id.key(), before, version, newKeys.contains(id.key()));
     return version;
   }
 
@@ -153,5 +161,6 @@ final class KeyRows {
                 StorageCodec.VERSION.encode(version)));
     deadlines.write(batch, newKeys);
     images.write(batch);
+    index.write(batch);
   }
 }

@@ -49,6 +49,7 @@ public final class LostAuditRecords {
               "REACTIVATE_KEY",
               "REVOKE_KEY",
               "UPDATE_KEY",
+              "SET_ATTRIBUTES",
               "SCHEDULE_DESTRUCTION",
               "CANCEL_DESTRUCTION",
               "DESTROY_KEY",

@@ -15,6 +15,8 @@ import io.quorumkeep.node.domain.governance.NamespacePolicy;
 import io.quorumkeep.node.domain.governance.Proposal;
 import io.quorumkeep.node.domain.key.Key;
 import io.quorumkeep.node.domain.key.KeyVersion;
+import io.quorumkeep.node.domain.key.VersionAttribute;
+import io.quorumkeep.node.domain.key.WrappedMaterial;
 import io.quorumkeep.node.domain.member.Membership;
 import io.quorumkeep.node.domain.offsite.OffsiteState;
 import io.quorumkeep.node.domain.offsite.WaitingVersions;
@@ -23,8 +25,10 @@ import io.quorumkeep.node.state.codec.ClusterFacts;
 import io.quorumkeep.node.state.codec.RequestResult;
 import io.quorumkeep.node.state.codec.StorageCodec;
 import io.quorumkeep.node.state.store.CachedRows;
+import io.quorumkeep.node.state.store.KeyIndex;
 import io.quorumkeep.node.state.store.KeyValueStore;
 import io.quorumkeep.node.state.store.RowKeys;
+import io.quorumkeep.node.state.store.RowReader;
 import io.quorumkeep.node.state.store.StateReader;
 import io.quorumkeep.node.state.store.Table;
 import java.time.Instant;
@@ -67,6 +71,7 @@ final class WorkingState {
   private Ancestors ancestors;
   private @Nullable AuditTree tree;
   private KeptCheckpoint checkpoint;
+  private boolean isIndexComplete;
 
   /**
    * Reads the state of a store.
@@ -79,7 +84,7 @@ final class WorkingState {
     this.rows = rows;
     this.reader = new StateReader(rows);
     this.keys = new ObjectCache<>(capacity, reader::key, WorkingState::weightOf);
-    this.versions = new ObjectCache<>(capacity, this::passing);
+    this.versions = new ObjectCache<>(capacity, this::passing, WorkingState::weightOf);
     this.policies = new ObjectCache<>(capacity, reader::namespacePolicy);
     this.proposals = new ObjectCache<>(capacity, reader::proposal);
     this.grants = reader.grantSet();
@@ -306,6 +311,27 @@ final class WorkingState {
       characters += label.name().length() + label.value().length();
     }
     return 1 + characters / 1_024;
+  }
+
+  /** So can attributes, or the material of a secret. */
+  private static int weightOf(KeyVersion version) {
+    WrappedMaterial material = version.material();
+    int attributes =
+        version.attributes().isEmpty()
+            ? 0
+            : 2 * VersionAttribute.bytesOf(version.attributes())
+                + 128 * version.attributes().size();
+    return 1 + (attributes + (material == null ? 0 : material.blob().length)) / 1_024;
+  }
+
+  /** The rows as they were before this entry. */
+  RowReader rows() {
+    return rows;
+  }
+
+  boolean isIndexComplete() {
+    isIndexComplete = isIndexComplete || KeyIndex.isComplete(rows);
+    return isIndexComplete;
   }
 
   NamespaceRows namespaces() {

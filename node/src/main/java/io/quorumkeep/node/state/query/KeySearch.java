@@ -2,22 +2,25 @@
 package io.quorumkeep.node.state.query;
 
 import io.quorumkeep.node.domain.ResourceId;
+import io.quorumkeep.node.domain.find.IndexTerm;
 import io.quorumkeep.node.domain.find.KeyFilter;
 import io.quorumkeep.node.domain.key.Key;
 import io.quorumkeep.node.domain.policy.ResourcePattern;
 import io.quorumkeep.node.state.codec.StorageCodec;
+import io.quorumkeep.node.state.store.KeyIndex;
 import io.quorumkeep.node.state.store.RowKeys;
 import io.quorumkeep.node.state.store.RowReader;
 import io.quorumkeep.node.state.store.StateReader;
 import io.quorumkeep.node.state.store.Table;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.Function;
 import java.util.function.Predicate;
 
 /**
- * Looks for keys of a namespace in the order of their names, or backwards.
+ * Looks for keys of a namespace in the order of their names, or backwards. It reads the {@link
+ * KeyIndex} if that has a term of the filter, and otherwise the keys themselves.
  *
  * @param after the key after which to begin; empty for the first
  */
@@ -28,6 +31,9 @@ public record KeySearch(
 
   /** Of the rows that are found for one answer. A key may have 100 KiB of text. */
   private static final int MAX_BYTES = 4 << 20;
+
+  /** Sorts before every character of a name, but after the zero byte that ends one. */
+  private static final char FIRST = '\1';
 
   /** Sorts after every character of a name. */
   private static final char LAST = '\u00ff';
@@ -54,21 +60,57 @@ public record KeySearch(
    */
   Found in(
       RowReader rows, StateQueries.UseCounter uses, int limit, Predicate<ResourcePattern> visible) {
-    byte[] range = RowKeys.keysFrom(namespace, filter.prefix());
     StateReader state = new StateReader(rows);
-    Walk walk = new Walk(range, limit, visible, key -> KeyDates.read(key, state, uses));
-    if (descending) {
-      String from = after.isEmpty() ? filter.prefix() + LAST : after;
-      rows.scanBack(Table.KEYS, RowKeys.keysFrom(namespace, from), walk::visit);
+    Walk walk =
+        new Walk(
+            key -> hasAttributes(rows, key),
+            limit,
+            visible,
+            key -> KeyDates.read(key, state, uses));
+    IndexTerm term =
+        filter.indexed().stream()
+            .filter(each -> each.isOfVersions() || KeyIndex.isComplete(rows))
+            .findFirst()
+            .orElse(null);
+    if (term == null) {
+      scan(rows, Table.KEYS, id -> RowKeys.keysFrom(namespace, id), (row, key) -> walk.visit(key));
     } else {
-      String from = after.compareTo(filter.prefix()) > 0 ? after : filter.prefix();
-      rows.scan(Table.KEYS, RowKeys.keysFrom(namespace, from), walk::visit);
+      int termBytes = KeyIndex.byName(namespace, term, "").length;
+      scan(
+          rows,
+          Table.CLUSTER,
+          id -> KeyIndex.byName(namespace, term, id),
+          (row, nothing) -> {
+            byte[] key = RowKeys.keysFrom(namespace, KeyIndex.entry(row, termBytes).key());
+            return walk.visit(Objects.requireNonNull(rows.get(Table.KEYS, key)));
+          });
     }
     return new Found(walk.keys, walk.dates, walk.resumeAfter);
   }
 
+  /** Visits the rows after those of {@link #after}, in a table where {@code at} finds a key ID. */
+  private void scan(
+      RowReader rows, Table table, Function<String, byte[]> at, RowReader.Visitor visitor) {
+    byte[] range = at.apply(filter.prefix());
+    RowReader.Visitor inRange =
+        (row, value) -> RowKeys.startsWith(row, range) && visitor.visit(row, value);
+    if (descending) {
+      rows.scanBack(table, at.apply(after.isEmpty() ? filter.prefix() + LAST : after), inRange);
+    } else {
+      boolean resumes = !after.isEmpty() && after.compareTo(filter.prefix()) >= 0;
+      rows.scan(table, resumes ? at.apply(after + FIRST) : range, inRange);
+    }
+  }
+
+  private boolean hasAttributes(RowReader rows, String key) {
+    return filter.indexed().stream()
+        .filter(IndexTerm::isOfVersions)
+        .allMatch(
+            term -> KeyIndex.first(rows, KeyIndex.byName(namespace, term, key + '\0')) != null);
+  }
+
   private final class Walk {
-    private final byte[] range;
+    private final Predicate<String> hasAttributes;
     private final int limit;
     private final Predicate<ResourcePattern> visible;
     private final List<Key> keys = new ArrayList<>();
@@ -77,27 +119,27 @@ public record KeySearch(
     private int rows;
     private int bytes;
     private String resumeAfter = "";
+    private String previous = after;
 
     Walk(
-        byte[] range,
+        Predicate<String> hasAttributes,
         int limit,
         Predicate<ResourcePattern> visible,
         Function<Key, KeyDates> datesOf) {
       this.datesOf = datesOf;
-      this.range = range;
+      this.hasAttributes = hasAttributes;
       this.limit = limit;
       this.visible = visible;
     }
 
-    boolean visit(byte[] rowKey, byte[] value) {
-      if (!startsWith(rowKey, range)) {
-        return false;
-      }
+    /** The index lists a key once for each of its versions that has the term. */
+    boolean visit(byte[] value) {
       Key key = StorageCodec.KEY.decode(value);
       String id = key.name().key();
-      if (!id.equals(after) && filter.matches(key) && isVisible(id)) {
+      if (!id.equals(previous) && filter.matches(key) && isVisible(id) && hasAttributes.test(id)) {
         consider(key, value.length);
       }
+      previous = id;
       if (keys.size() == limit) {
         return false;
       }
@@ -137,10 +179,5 @@ public record KeySearch(
         dates.add(found);
       }
     }
-  }
-
-  private static boolean startsWith(byte[] key, byte[] prefix) {
-    return key.length >= prefix.length
-        && Arrays.equals(key, 0, prefix.length, prefix, 0, prefix.length);
   }
 }

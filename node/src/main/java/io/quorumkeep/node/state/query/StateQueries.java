@@ -20,6 +20,7 @@ import io.quorumkeep.node.domain.governance.Visibility;
 import io.quorumkeep.node.domain.key.AliasChange;
 import io.quorumkeep.node.domain.key.AliasTarget;
 import io.quorumkeep.node.domain.key.Key;
+import io.quorumkeep.node.domain.key.KeyDecider;
 import io.quorumkeep.node.domain.key.KeyVersion;
 import io.quorumkeep.node.domain.key.NamespaceSettings;
 import io.quorumkeep.node.domain.key.Usage;
@@ -127,6 +128,14 @@ public final class StateQueries {
     return state.nextVersion(key);
   }
 
+  /** The number of the version after the one that was found, whether or not that exists yet. */
+  public int versionAfter(KeyAnswer found) {
+    int number = found.version().number();
+    return number < found.key().currentVersion()
+        ? state.versionAfter(found.key().name(), number)
+        : number + 1;
+  }
+
   /** As {@link StateReader#skippedBefore}. */
   public int skippedBefore(KeyAnswer found) {
     return state.skippedBefore(found.key().name(), found.version());
@@ -157,6 +166,19 @@ public final class StateQueries {
   /** Keys of a namespace, as many as {@code limit} or as one answer can look at. */
   public KeySearch.Found keys(KeySearch search, int limit, Visibility visibility) {
     return search.in(store, uses, limit, visibility::lists);
+  }
+
+  /**
+   * Versions by their attributes. After a restore that may have lost some, it never says that there
+   * is none: the caller would create a new key in its place.
+   */
+  public Answer<VersionSearch.Found> versions(
+      VersionSearch search, int limit, Visibility visibility) {
+    VersionSearch.Found found = search.in(store, uses, limit, visibility::lists);
+    boolean hasNone = found.versions().isEmpty() && found.resumeAt().isEmpty();
+    return hasNone && state.ancestors().hasUnknownLoss()
+        ? Answer.refused(KeyDecider.NAME_MAY_BE_LOST)
+        : Answer.of(found);
   }
 
   /**

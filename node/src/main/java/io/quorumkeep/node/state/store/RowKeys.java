@@ -260,6 +260,11 @@ public final class RowKeys {
     return Arrays.copyOfRange(historyKey, historyKey.length - EVENT_BYTES, historyKey.length);
   }
 
+  public static boolean startsWith(byte[] key, byte[] prefix) {
+    return key.length >= prefix.length
+        && Arrays.equals(key, 0, prefix.length, prefix, 0, prefix.length);
+  }
+
   private static byte[] joined(byte[] first, byte[] second) {
     byte[] all = Arrays.copyOf(first, first.length + second.length);
     System.arraycopy(second, 0, all, first.length, second.length);

@@ -81,6 +81,19 @@ public final class StateReader implements LoginLookup {
     return found;
   }
 
+  /** The number of the version after one that is not current. */
+  public int versionAfter(KeyName name, int version) {
+    int[] next = {0};
+    rows.scan(
+        Table.VERSIONS,
+        RowKeys.version(name, version + 1),
+        (key, value) -> {
+          next[0] = RowKeys.numberOfVersion(key);
+          return false;
+        });
+    return next[0];
+  }
+
   /** How many numbers a restore or an import skipped just before this version. */
   public int skippedBefore(KeyName name, KeyVersion version) {
     KeyVersion previous = version.number() > 1 ? before(name, version) : null;

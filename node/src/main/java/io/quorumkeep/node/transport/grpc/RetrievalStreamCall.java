@@ -8,6 +8,7 @@ import io.grpc.stub.ServerCallStreamObserver;
 import io.grpc.stub.StreamObserver;
 import io.quorumkeep.node.api.ApiGateway;
 import io.quorumkeep.node.api.ErrorStatusMapper;
+import io.quorumkeep.node.api.operations.ErrorCatalog;
 import io.quorumkeep.node.api.operations.RequestRejectedException;
 import io.quorumkeep.node.domain.Origin;
 import io.quorumkeep.v1.RetrieveKeyResponse;
@@ -37,6 +38,9 @@ final class RetrievalStreamCall implements StreamObserver<StreamRetrieveKeysRequ
    */
   static final int CHUNK = 64;
 
+  /** Of responses that the client has not taken. Only secrets are large enough to reach it. */
+  private static final int MAX_BUFFERED_BYTES = 12 << 20;
+
   private final ServerCallStreamObserver<StreamRetrieveKeysResponse> answers;
   private final ApiGateway gateway;
   private final CallDeadlines deadlines;
@@ -45,6 +49,7 @@ final class RetrievalStreamCall implements StreamObserver<StreamRetrieveKeysRequ
 
   // Guarded by this.
   private int unanswered;
+  private int bufferedBytes;
 
   /** Requests that gRPC was asked for and has not delivered yet. */
   private int requested;
@@ -120,8 +125,15 @@ final class RetrievalStreamCall implements StreamObserver<StreamRetrieveKeysRequ
       return;
     }
     unanswered--;
+    bufferedBytes = answers.isReady() ? 0 : bufferedBytes + result.getSerializedSize();
+    RetrieveKeyResult sent =
+        result.hasKey() && bufferedBytes > MAX_BUFFERED_BYTES
+            ? RetrieveKeyResult.newBuilder()
+                .setError(ErrorStatusMapper.of(ErrorCatalog.OVERLOADED, null))
+                .build()
+            : result;
     try {
-      answers.onNext(StreamRetrieveKeysResponse.newBuilder().setTag(tag).setResult(result).build());
+      answers.onNext(StreamRetrieveKeysResponse.newBuilder().setTag(tag).setResult(sent).build());
     } catch (RuntimeException e) {
       ended = true;
       answers.onError(GrpcErrors.exception(ErrorStatusMapper.of(e, null)));

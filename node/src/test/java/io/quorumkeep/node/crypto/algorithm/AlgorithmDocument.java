@@ -41,13 +41,14 @@ final class AlgorithmDocument {
                           + SchemeRegistry.forKey(use.getKey(), kind.label()).get(0).name()
                           + ")")
               .collect(Collectors.joining(", "));
+      int bits = KeyAlgorithm.valueOf(kind.label()).strengthBits();
       table.append(
           String.format(
               Locale.ROOT,
-              "| `%s` | %d | %s |%n",
+              "| `%s` | %s | %s |%n",
               kind.label(),
-              KeyAlgorithm.valueOf(kind.label()).strengthBits(),
-              uses));
+              bits == 0 ? "unknown" : bits,
+              uses.isEmpty() ? "only be stored and retrieved" : uses));
     }
     return table.toString();
   }

@@ -87,10 +87,12 @@ class CatalogueTest {
   void givenMaterialOfAnotherKind_whenChecked_thenItIsInvalid(KeyKind kind) {
     String another = kind.label().startsWith("EC") ? "X25519" : "EC_P256";
     SecretBytes material = KeyKindRegistry.of(another).generate(ENTROPY);
-    SecretBytes stub = SecretBytes.takeOwnership(new byte[] {1, 2, 3});
+    SecretBytes stub =
+        SecretBytes.takeOwnership(
+            kind.label().equals("SECRET") ? new byte[16 * 1024 + 1] : new byte[] {1, 2, 3});
 
     assertThatThrownBy(() -> kind.check(stub)).isInstanceOf(InvalidMaterialException.class);
-    if (!kind.label().startsWith("HMAC")) {
+    if (!kind.label().matches("HMAC.*|SECRET")) {
       assertThatThrownBy(() -> kind.check(material)).isInstanceOf(InvalidMaterialException.class);
     }
   }

@@ -43,7 +43,7 @@ class NamespacePolicyTest {
         assertThat(refusal)
             .extracting(Rejection::reason)
             .isEqualTo(RejectionReason.ALGORITHM_FORBIDDEN);
-      } else if (algorithm.strengthBits() >= 128) {
+      } else if (algorithm.strengthBits() >= 128 || algorithm == KeyAlgorithm.SECRET) {
         assertThat(refusal).isNull();
       } else {
         assertThat(refusal)

@@ -116,9 +116,13 @@ class KeyDeciderTest {
     List<Object> columns = keys().map(cell -> cell.get()[1]).distinct().toList();
     List<Object> versionColumns = versions().map(cell -> cell.get()[1]).distinct().toList();
 
-    // Those about the archive have rules and a test of their own.
+    // Those about the archive and attributes have rules and tests of their own.
     held.addAll(
-        Set.of(KeyCommand.Archive.class, KeyCommand.Recover.class, KeyCommand.DeleteImage.class));
+        Set.of(
+            KeyCommand.Archive.class,
+            KeyCommand.Recover.class,
+            KeyCommand.DeleteImage.class,
+            KeyCommand.SetAttributes.class));
     assertThat(held).containsExactlyInAnyOrder(KeyCommand.class.getPermittedSubclasses());
     assertThat(columns).containsExactly(Stream.of(Kind.values()).map(Enum::name).toArray());
     assertThat(versionColumns)

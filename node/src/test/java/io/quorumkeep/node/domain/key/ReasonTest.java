@@ -19,7 +19,7 @@ class ReasonTest {
 
   @Test
   void givenReason_whenRotated_thenTheEventHasIt() {
-    KeyCommand command = new KeyCommand.Rotate(NAME, 4, material(4), WHY, false);
+    KeyCommand command = new KeyCommand.Rotate(NAME, 4, material(4), WHY, false, NewVersion.PLAIN);
 
     assertThat(decided(keyThatIs(KeyState.ACTIVE), command))
         .isEqualTo(
@@ -44,7 +44,7 @@ class ReasonTest {
   void givenReasonThatIsTooLong_whenACommandIsMade_thenRefused() {
     List<Function<String, KeyCommand>> commands =
         List.of(
-            why -> new KeyCommand.Rotate(NAME, 4, material(4), why, false),
+            why -> new KeyCommand.Rotate(NAME, 4, material(4), why, false, NewVersion.PLAIN),
             why -> new KeyCommand.Suspend(NAME, 0, why),
             why -> new KeyCommand.Reactivate(NAME, 0, why));
     String longest = "x".repeat(KeyCommand.MAX_REASON_LENGTH);

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorumkeep.node.state.machine;
 
+import com.google.protobuf.ByteString;
 import io.quorumkeep.node.domain.AliasName;
 import io.quorumkeep.node.domain.CorruptLogException;
 import io.quorumkeep.node.domain.DomainEvent;
@@ -36,6 +37,7 @@ import io.quorumkeep.node.state.codec.StorageCodec;
 import io.quorumkeep.node.state.store.AuditRows;
 import io.quorumkeep.node.state.store.CachedRows;
 import io.quorumkeep.node.state.store.InMemoryKeyValueStore;
+import io.quorumkeep.node.state.store.KeyIndex;
 import io.quorumkeep.node.state.store.KeyValueStore;
 import io.quorumkeep.node.state.store.RowKeys;
 import io.quorumkeep.node.state.store.StateReader;
@@ -46,11 +48,14 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.EnumSet;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -107,12 +112,55 @@ public final class EventReplay {
         StateDigest.of(again, EVENT_SOURCED), StateDigest.of(store, EVENT_SOURCED))) {
       throw new CorruptLogException("the events do not give the rows that the store holds");
     }
+    checkIndex(store);
     Map<String, Usage> counted = usages(store, again);
     Map<String, Usage> recorded = usages(again, again);
     if (!counted.equals(recorded)) {
       throw new CorruptLogException("counted are " + counted + ", recorded are " + recorded);
     }
     return again;
+  }
+
+  /** Throws {@link CorruptLogException} unless the keys and versions give the store's index. */
+  public static void checkIndex(KeyValueStore store) {
+    if (KeyIndex.isComplete(store) && !indexIn(store).equals(indexOf(store))) {
+      throw new CorruptLogException("the keys do not give the index that the store holds");
+    }
+  }
+
+  private static Set<ByteString> indexIn(KeyValueStore store) {
+    Set<ByteString> rows = new HashSet<>();
+    store.scan(
+        Table.CLUSTER,
+        new byte[] {0x50},
+        (row, nothing) -> row[0] < KeyIndex.backfill()[0] && rows.add(ByteString.copyFrom(row)));
+    return rows;
+  }
+
+  private static Set<ByteString> indexOf(KeyValueStore store) {
+    List<byte[]> rows = new ArrayList<>();
+    store.scan(
+        Table.KEYS,
+        FIRST,
+        (key, row) -> {
+          rows.addAll(KeyIndex.rowsOf(StorageCodec.KEY.decode(row)));
+          return true;
+        });
+    store.scan(
+        Table.VERSIONS,
+        FIRST,
+        (key, row) -> {
+          rows.addAll(KeyIndex.rowsOf(nameIn(key), StorageCodec.VERSION.decode(row)));
+          return true;
+        });
+    return rows.stream().map(ByteString::copyFrom).collect(Collectors.toSet());
+  }
+
+  /** Of the row of a version, or of its use count. */
+  private static KeyName nameIn(byte[] key) {
+    int end = key.length - Integer.BYTES;
+    String[] names = new String(key, 0, end, StandardCharsets.ISO_8859_1).split("\0", -1);
+    return new KeyName(names[0], names[1]);
   }
 
   /** The use counts by a store, of all versions that have a row of them in {@code complete}. */
@@ -125,10 +173,8 @@ public final class EventReplay {
         Table.USAGE,
         FIRST,
         (key, row) -> {
-          int end = key.length - Integer.BYTES;
-          String[] names = new String(key, 0, end, StandardCharsets.ISO_8859_1).split("\0", -1);
-          int version = ByteBuffer.wrap(key).getInt(end);
-          KeyName name = new KeyName(names[0], names[1]);
+          int version = ByteBuffer.wrap(key).getInt(key.length - Integer.BYTES);
+          KeyName name = nameIn(key);
           usages.put(name + " " + version, counts.read(name, version));
           return true;
         });

@@ -17,6 +17,7 @@ import io.quorumkeep.node.domain.key.UsagePeriods;
 import io.quorumkeep.node.domain.policy.ResourcePattern;
 import io.quorumkeep.node.state.codec.StorageCodec;
 import io.quorumkeep.node.state.store.InMemoryKeyValueStore;
+import io.quorumkeep.node.state.store.KeyIndex;
 import io.quorumkeep.node.state.store.KeyValueStore.Batch;
 import io.quorumkeep.node.state.store.RowKeys;
 import io.quorumkeep.node.state.store.RowReader;
@@ -27,6 +28,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
 import java.util.Random;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -168,8 +170,9 @@ class KeySearchTest {
     }
 
     @Override
-    public byte[] get(Table table, byte[] key) {
-      throw new AssertionError("a search walks");
+    public byte @Nullable [] get(Table table, byte[] key) {
+      assertThat(key).as("without an index, a search walks").isEqualTo(KeyIndex.backfill());
+      return rows.get(table, key);
     }
 
     @Override

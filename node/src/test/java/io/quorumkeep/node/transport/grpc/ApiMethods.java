@@ -20,6 +20,7 @@ import io.quorumkeep.v1.AcceptLossRequest;
 import io.quorumkeep.v1.ActivateKeyRequest;
 import io.quorumkeep.v1.AddMemberRequest;
 import io.quorumkeep.v1.ApproveProposalRequest;
+import io.quorumkeep.v1.Attribute;
 import io.quorumkeep.v1.BatchCreateKeysRequest;
 import io.quorumkeep.v1.BatchRetrieveKeysRequest;
 import io.quorumkeep.v1.CancelDestructionRequest;
@@ -45,6 +46,7 @@ import io.quorumkeep.v1.DryRunGrantRequest;
 import io.quorumkeep.v1.Effect;
 import io.quorumkeep.v1.EndCustodyRequest;
 import io.quorumkeep.v1.FinalizeDestructionRequest;
+import io.quorumkeep.v1.FindVersionsRequest;
 import io.quorumkeep.v1.ForgetBackupArchiveRequest;
 import io.quorumkeep.v1.GenerateRandomBytesRequest;
 import io.quorumkeep.v1.GetAliasRequest;
@@ -104,6 +106,7 @@ import io.quorumkeep.v1.RotateRootKeysRequest;
 import io.quorumkeep.v1.ScheduleDestructionRequest;
 import io.quorumkeep.v1.SealRequest;
 import io.quorumkeep.v1.SetAliasRequest;
+import io.quorumkeep.v1.SetAttributesRequest;
 import io.quorumkeep.v1.SetNamespacePolicyRequest;
 import io.quorumkeep.v1.SetNamespaceRequest;
 import io.quorumkeep.v1.SetOffsitePolicyRequest;
@@ -202,6 +205,7 @@ public final class ApiMethods {
     requests.put("ListKeys", ListKeysRequest.newBuilder().setParent("namespaces/any").build());
     requests.put("ListNamespaces", ListNamespacesRequest.getDefaultInstance());
     aliases(requests);
+    attributes(requests);
     requests.put("ActivateKey", ActivateKeyRequest.newBuilder().setName(name).build());
     requests.put("RotateKey", RotateKeyRequest.newBuilder().setName(name).build());
     requests.put("SuspendKey", SuspendKeyRequest.newBuilder().setName(name).build());
@@ -553,6 +557,19 @@ public final class ApiMethods {
         throw new UncheckedIOException(e);
       }
     }
+  }
+
+  private static void attributes(Map<String, Message> requests) {
+    Attribute name = Attribute.newBuilder().setName("Name").setValue("thing").build();
+    requests.put(
+        "FindVersions",
+        FindVersionsRequest.newBuilder().setParent("namespaces/any").addAttributes(name).build());
+    requests.put(
+        "SetAttributes",
+        SetAttributesRequest.newBuilder()
+            .setName("namespaces/any/keys/thing/versions/1")
+            .addAttributes(name)
+            .build());
   }
 
   private static void aliases(Map<String, Message> requests) {

@@ -6,13 +6,11 @@ import static io.quorumkeep.node.runtime.config.NodeConfig.Http.DEFAULT_AWS_ACCO
 import io.quorumkeep.node.SingleNode;
 import io.quorumkeep.node.api.PayloadLimits;
 import io.quorumkeep.node.api.auth.LoginVerifier;
-import io.quorumkeep.node.crypto.bc.CertifiedKey;
 import io.quorumkeep.node.runtime.time.SystemTime;
 import io.quorumkeep.node.runtime.time.TimeSource;
 import io.quorumkeep.node.server.setup.HttpApiFactory;
 import io.quorumkeep.node.transport.grpc.TestPki;
 import io.quorumkeep.node.transport.netty.CallObserver;
-import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.URI;
@@ -20,17 +18,11 @@ import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.file.Path;
-import java.security.GeneralSecurityException;
-import java.security.KeyStore;
-import java.security.cert.CertificateFactory;
-import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
-import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
-import javax.net.ssl.TrustManagerFactory;
 
 /** A node in this process with its HTTP plane on a loopback port, and clients of it. */
 public final class HttpFixture implements AutoCloseable {
@@ -162,27 +154,7 @@ public final class HttpFixture implements AutoCloseable {
 
   /** TLS as this client has it. */
   public SSLContext tls(String client) {
-    try {
-      KeyStore store = KeyStore.getInstance("PKCS12");
-      store.load(null, null);
-      store.setCertificateEntry(
-          "authority",
-          CertificateFactory.getInstance("X.509").generateCertificate(pki.authority()));
-      if (!client.isEmpty()) {
-        CertifiedKey key = pki.client(client);
-        store.setKeyEntry(
-            "client", key.privateKey(), new char[0], new X509Certificate[] {key.certificate()});
-      }
-      KeyManagerFactory keys = KeyManagerFactory.getInstance("SunX509");
-      keys.init(store, new char[0]);
-      TrustManagerFactory trust = TrustManagerFactory.getInstance("PKIX");
-      trust.init(store);
-      SSLContext tls = SSLContext.getInstance("TLSv1.3");
-      tls.init(keys.getKeyManagers(), trust.getTrustManagers(), null);
-      return tls;
-    } catch (GeneralSecurityException | IOException e) {
-      throw new IllegalStateException("cannot make a client", e);
-    }
+    return pki.tls(client.isEmpty() ? null : pki.client(client));
   }
 
   @Override

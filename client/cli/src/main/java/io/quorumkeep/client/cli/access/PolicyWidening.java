@@ -12,16 +12,25 @@ import java.util.function.Predicate;
 
 /** Computes the smallest change to a namespace policy that allows more key types. */
 final class PolicyWidening {
+  private static final int DEFAULT_STRENGTH = 128;
+
   private PolicyWidening() {}
 
   /** The types that new keys may have. */
   static Set<KeyAlgorithm> allowedBy(NamespacePolicy policy) {
     return types(
         type ->
-            AlgorithmFacts.strengthBits(type) >= policy.getMinimumStrengthBits()
+            isStrongEnough(type, policy)
                 && (policy.getAlgorithmsCount() == 0
                     ? !isPkcs1(type)
                     : policy.getAlgorithmsList().contains(type)));
+  }
+
+  /** A secret has no known strength, so a policy that is stricter than the default must name it. */
+  private static boolean isStrongEnough(KeyAlgorithm type, NamespacePolicy policy) {
+    return type == KeyAlgorithm.KEY_ALGORITHM_SECRET
+        ? policy.getAlgorithmsCount() > 0 || policy.getMinimumStrengthBits() <= DEFAULT_STRENGTH
+        : AlgorithmFacts.strengthBits(type) >= policy.getMinimumStrengthBits();
   }
 
   /**
@@ -35,6 +44,7 @@ final class PolicyWidening {
     int floor =
         more.stream()
             .mapToInt(AlgorithmFacts::strengthBits)
+            .filter(bits -> bits > 0)
             .reduce(policy.getMinimumStrengthBits(), Math::min);
     NamespacePolicy.Builder wider = policy.toBuilder().setMinimumStrengthBits(floor);
     Set<KeyAlgorithm> wanted = allowedBy(policy);
@@ -57,7 +67,11 @@ final class PolicyWidening {
 
   private static Set<KeyAlgorithm> types(Predicate<KeyAlgorithm> wanted) {
     Set<KeyAlgorithm> types = EnumSet.allOf(KeyAlgorithm.class);
-    types.removeIf(type -> AlgorithmFacts.strengthBits(type) == 0 || !wanted.test(type));
+    types.removeIf(
+        type ->
+            type == KeyAlgorithm.KEY_ALGORITHM_UNSPECIFIED
+                || type == KeyAlgorithm.UNRECOGNIZED
+                || !wanted.test(type));
     return types;
   }
 

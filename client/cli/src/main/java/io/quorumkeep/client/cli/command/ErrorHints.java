@@ -92,6 +92,7 @@ enum ErrorHints {
           + " files of any size",
       "MESSAGE_TOO_LARGE",
       "RESOURCE_EXHAUSTED"),
+  TAKEN_NAME("'quorumkeep key find NAMESPACE --attribute Name=…' shows who has it", "NAME_TAKEN"),
   ALIAS_NAME("check the name of the alias", "ALIAS_NOT_FOUND", "ALIAS_ALREADY_EXISTS"),
   GRANT_NAME("'quorumkeep grant list' shows all grants", "GRANT_NOT_FOUND"),
   NEW_GRANT_NAME("choose another name, or revoke that grant first", "GRANT_ALREADY_EXISTS"),

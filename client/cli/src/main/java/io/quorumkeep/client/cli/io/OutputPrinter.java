@@ -40,6 +40,9 @@ public final class OutputPrinter {
               "name effect principal resource role permissions managed_by conditions.expire_time"
                   + " conditions.hours conditions.networks conditions.associated_data"
                   + " conditions.uses_per_day"),
+          Map.entry(
+              "FoundVersion",
+              "version.name key.algorithm key.state version.state version.create_time"),
           Map.entry("Namespace", "name"),
           Map.entry("Role", "name built_in managed_by description"),
           Map.entry(

@@ -44,6 +44,8 @@ final class ExistingKeyCheck {
             "--pre-active",
             "--activate-at",
             "--wrapped-material",
+            "--material",
+            "--attribute",
             "--older-versions-protect",
             "--min-protect-version",
             "--min-process-version")

@@ -53,6 +53,8 @@ public final class KeyCommands {
             .field("--due-before", "Only keys with an action due before this time.")
             .field("--unused-since", "Only keys not used since this time.")
             .sets("--reverse", "order_by", "name desc", "Sort by name in descending order."),
+        AttributeCommands.find(),
+        AttributeCommands.change(),
         CliCommand.calling(
                 "activate", KeyServiceGrpc.getActivateKeyMethod(), "Makes a pre-active key usable.")
             .about("KEY", ResourceNameExpander::key, KEY)
@@ -97,6 +99,7 @@ public final class KeyCommands {
                 "--compromised-at",
                 "compromise_time",
                 "When a compromise is thought to have happened, as RFC 3339.")
+            .field("--comment", "More detail, for the audit record.")
             .asking("Revoking %s stops its use.")
             .reporting("revoked"),
         KeyRetrieveCommand.command(),
@@ -173,6 +176,12 @@ public final class KeyCommands {
                 "traits.convergent",
                 "true",
                 "Encrypt equal plaintexts to equal ciphertexts; needs --derived.")
+            .with(
+                new Flag(
+                    "--material",
+                    "FILE",
+                    "Register these bytes without wrapping: a raw key, PKCS#8, or a SECRET.",
+                    "material"))
             .field("--first-version", "The number of the imported version. Default: 1.")
             .flag(
                 "--if-missing",

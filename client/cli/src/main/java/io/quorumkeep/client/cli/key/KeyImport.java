@@ -28,7 +28,7 @@ final class KeyImport {
   private KeyImport() {}
 
   static CliCommand flags(CliCommand command) {
-    return command
+    return AttributeCommands.withFlag(command, "An attribute of the new version.")
         .flag(MATERIAL, "FILE", "Import this key material (BYOK) instead of generating it.")
         .flag(MAC_SECRET, "FILE", "Import the version's MAC secret too.")
         .flag(PAIR, "KEY", "The key pair that it was wrapped for.");
@@ -36,6 +36,10 @@ final class KeyImport {
 
   static ExitCode create(CommandContext invocation) {
     CreateKeyRequest.Builder request = invocation.fill(CreateKeyRequest.newBuilder());
+    request.addAllAttributes(AttributeCommands.given(invocation));
+    if (invocation.has("--material") && request.getMaterial().isEmpty()) {
+      throw new UsageException("the file of --material is empty");
+    }
     if (isImport(invocation)) {
       ImportMaterialRequest.Builder target =
           ImportMaterialRequest.newBuilder()
@@ -50,6 +54,7 @@ final class KeyImport {
 
   static ExitCode rotate(CommandContext invocation) {
     RotateKeyRequest.Builder request = invocation.fill(RotateKeyRequest.newBuilder());
+    request.addAllAttributes(AttributeCommands.given(invocation));
     if (isImport(invocation)) {
       GetKeyResponse found =
           invocation

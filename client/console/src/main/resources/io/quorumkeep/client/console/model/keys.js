@@ -21,13 +21,16 @@ export function labelOf(text) {
   return [name.replaceAll('\\=', '='), value];
 }
 
-/** The filter of docs/guides/find.md. A label is "team" or "team=pay". */
-export function filterOf({ state, label }) {
+/** The filter of docs/guides/find.md. A label is "team" or "team=pay", an attribute "x-a=1" or a Name. */
+export function filterOf({ state, label, attribute }) {
+  const pair = labelOf(attribute ?? '');
+  const [attributeName, attributeValue] = pair[1] === undefined ? ['Name', pair[0]] : pair;
   const [name, labelValue] = labelOf(label ?? '');
   const labelName = /^[\w.-]+$/.test(name) ? name : literal(name);
   return [
     state && `state = ${state}`,
     label && `labels.${labelName}${labelValue === undefined ? ':*' : ` = ${literal(labelValue)}`}`,
+    attribute && `attributes.${literal(attributeName)} = ${literal(attributeValue)}`,
   ].filter(Boolean).join(' AND ');
 }
 

@@ -28,6 +28,7 @@ const days = (text) => [['', 'Any'], ...['7', '30', '90', '365'].map((each) => [
 const FILTERS = [
   { name: 'state', label: 'State', options: [['', 'Any'], ...STATES.map((s) => [s, words(s)])] },
   { name: 'label', label: 'Label', placeholder: 'team=pay' },
+  { name: 'attribute', label: 'Attribute', placeholder: 'Name=master' },
   { name: 'idle', label: 'Last use', options: days((each) => `None in ${each} days`) },
   { name: 'due', label: 'Due', options: days((each) => `Within ${each} days`) },
 ];

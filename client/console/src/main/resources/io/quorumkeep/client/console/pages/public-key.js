@@ -16,7 +16,7 @@ import { tags } from '../parts/tags.js';
 const { button, code, div, pre } = tags;
 
 /** @param {{algorithm: string}} key */
-export const isKeyPair = (key) => !/^(AES|X?CHACHA|HMAC)/.test(algorithm(key.algorithm));
+export const isKeyPair = (key) => !/^(AES|X?CHACHA|HMAC|SECRET)/.test(algorithm(key.algorithm));
 
 function Pem({ name }) {
   const answer = useAnswer(async (signal) => {

@@ -18,7 +18,6 @@ import io.quorumkeep.node.state.store.RowReader;
 import io.quorumkeep.node.state.store.StateReader;
 import io.quorumkeep.node.state.store.Table;
 import java.time.Instant;
-import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /** Makes the past again from events, found by {@link Table#KEY_HISTORY}. */
@@ -87,7 +86,7 @@ public final class HistoryReader {
         Table.KEY_HISTORY,
         RowKeys.keyEvent(name, RowKeys.event(cut.sequence(), 0xff)),
         (row, nothing) -> {
-          if (!startsWith(row, RowKeys.keyEvents(name))) {
+          if (!RowKeys.startsWith(row, RowKeys.keyEvents(name))) {
             return false;
           }
           byte[] position = RowKeys.eventOf(row);
@@ -106,7 +105,8 @@ public final class HistoryReader {
     rows.scan(
         Table.KEY_HISTORY,
         prefix,
-        (row, nothing) -> startsWith(row, prefix) && addGrant(past, RowKeys.eventOf(row), cut));
+        (row, nothing) ->
+            RowKeys.startsWith(row, prefix) && addGrant(past, RowKeys.eventOf(row), cut));
     return past.grants();
   }
 
@@ -130,7 +130,7 @@ public final class HistoryReader {
         Table.KEY_HISTORY,
         from,
         (row, nothing) -> {
-          if (!startsWith(row, prefix)) {
+          if (!RowKeys.startsWith(row, prefix)) {
             return false;
           }
           byte[] position = RowKeys.eventOf(row);
@@ -148,11 +148,6 @@ public final class HistoryReader {
               + " is listed in a history, but is missing or has another type");
     }
     return kind.cast(event);
-  }
-
-  private static boolean startsWith(byte[] key, byte[] prefix) {
-    return key.length >= prefix.length
-        && Arrays.equals(key, 0, prefix.length, prefix, 0, prefix.length);
   }
 
   /** Sees events one by one. */

@@ -21,7 +21,8 @@ record TransitKeyType(String name, KeyAlgorithm algorithm, Family family, int by
     CIPHER,
     HMAC,
     ECDSA,
-    OTHER_PAIR
+    OTHER_PAIR,
+    SECRET
   }
 
   /** The first is the default. Of two with one name and size, a new key gets the earlier. */
@@ -63,7 +64,8 @@ record TransitKeyType(String name, KeyAlgorithm algorithm, Family family, int by
       }
     }
     String name = algorithm.name().replace(PREFIX, "").replace('_', '-').toLowerCase(Locale.ROOT);
-    return new TransitKeyType(name, algorithm, Family.OTHER_PAIR, 0);
+    boolean isSecret = algorithm == KeyAlgorithm.KEY_ALGORITHM_SECRET;
+    return new TransitKeyType(name, algorithm, isSecret ? Family.SECRET : Family.OTHER_PAIR, 0);
   }
 
   /** The kind for a new key. Only keys for MACs have a size to choose. */
@@ -89,7 +91,7 @@ record TransitKeyType(String name, KeyAlgorithm algorithm, Family family, int by
   }
 
   boolean isPair() {
-    return family != Family.CIPHER && family != Family.HMAC;
+    return family == Family.ECDSA || family == Family.OTHER_PAIR;
   }
 
   /** A key has one purpose. Vault's key pairs all sign, so that is theirs. */
