@@ -18,6 +18,7 @@ peer:
   privateKey: files/peer.key
   clusterCa: files/cluster-ca.pem
 http: {listen: "0.0.0.0:8", allowTls12: true, awsAccountId: "012345678901"}
+kmip: {listen: "0.0.0.0:9", allowTls12: true, opaqueEncryption: true}
 issuers:
   - name: kubernetes
     issuer: https://kubernetes.example.org

@@ -41,6 +41,7 @@ import io.quorumkeep.node.server.setup.DataDirectoryId;
 import io.quorumkeep.node.server.setup.DiskScrubber;
 import io.quorumkeep.node.server.setup.FencingHaltPolicy;
 import io.quorumkeep.node.server.setup.HttpApiFactory;
+import io.quorumkeep.node.server.setup.KmipServerFactory;
 import io.quorumkeep.node.server.setup.NodeSettings;
 import io.quorumkeep.node.server.setup.ReplicaPorts;
 import io.quorumkeep.node.server.setup.ReplicaSettings;
@@ -59,6 +60,7 @@ import io.quorumkeep.node.transport.grpc.GrpcServerSettings;
 import io.quorumkeep.node.transport.grpc.GrpcServices;
 import io.quorumkeep.node.transport.grpc.TraceExporter;
 import io.quorumkeep.node.transport.http.HttpApiServer;
+import io.quorumkeep.node.transport.kmip.KmipServer;
 import io.quorumkeep.raft.HaltPolicy;
 import io.quorumkeep.raft.PeerId;
 import io.quorumkeep.raft.ReplicatedStateMachine;
@@ -104,6 +106,7 @@ public final class Node implements AutoCloseable {
   private final GrpcServer api;
   private final JwtAuthenticator jwtAuthenticator;
   private final Optional<HttpApiServer> http;
+  private final Optional<KmipServer> kmip;
   private final ThreadScheduler openingThread;
   private final StatefulSetScaleSource statefulSets;
   private final List<HealthCheck> ready = new ArrayList<>();
@@ -165,6 +168,9 @@ public final class Node implements AutoCloseable {
     this.http =
         Optional.ofNullable(config.http().listen()).map(at -> httpPlane(config, at, gateway));
     http.ifPresent(resources::add);
+    this.kmip =
+        KmipServerFactory.of(config, gateway, metrics.requests(), context.time())
+            .map(resources::add);
     this.openingThread = resources.add(new ThreadScheduler("opening"));
     startScrubber();
     watch(config);
@@ -317,6 +323,7 @@ public final class Node implements AutoCloseable {
   private void openClientPlane() {
     api.start();
     http.ifPresent(HttpApiServer::start);
+    kmip.ifPresent(KmipServer::start);
     api.setServing(true);
   }
 
@@ -342,6 +349,7 @@ public final class Node implements AutoCloseable {
     metrics.watchHandshakes("client", api.handshakes());
     metrics.watchHandshakes("peer", replica.raft().handshakes());
     http.ifPresent(plane -> metrics.watchHandshakes("http", plane.handshakes()));
+    kmip.ifPresent(plane -> metrics.watchHandshakes("kmip", plane.handshakes()));
     metrics.watchRecipients(config.archive().recipients());
     jwtAuthenticator.agesOfKeys().forEach(metrics::watchIssuer);
     metrics.watchDisk(config.dataDirectory());

@@ -40,6 +40,7 @@ import picocli.CommandLine.Spec;
 public final class DevMain implements Callable<Integer> {
   private static final int WRONG = 1;
   private static final String LOCK = "dev.lock";
+  private static final int KMIP_PORT = 5696;
   private static final long RESTART_SECONDS = 5;
 
   private final CountDownLatch stopping = new CountDownLatch(1);
@@ -118,17 +119,19 @@ public final class DevMain implements Callable<Integer> {
     LocalCluster cluster =
         LocalCluster.openOrCreate(home, broker == null ? options : options.publishingTo(broker));
     Runtime.getRuntime().addShutdownHook(new Thread(() -> stop(cluster, settings), "stop"));
+    cluster.openHttp().openKmip(KMIP_PORT);
     if (broker == null) {
       say("starting three nodes in " + home + " …");
-      cluster.openHttp().start();
+      cluster.start();
     } else {
       say("starting three nodes and a Kafka broker in " + home + " …");
-      cluster.openHttp().startWith(broker);
+      cluster.startWith(broker);
       sayHowToConsume(broker.bootstrapServers());
     }
     NodeProcess first = cluster.nodes().get(0);
     say("gRPC endpoints: " + cluster.addresses());
     say("HTTPS endpoint (JSON, Vault transit, AWS KMS): " + first.url());
+    say("KMIP endpoint: " + first.kmipAddress().orElseThrow());
     Map<String, String> variables = ClientEnvFile.variables(cluster, first);
     if (written && settings.write(variables)) {
       say("quorumkeep commands find this cluster through " + settings.file());

@@ -38,6 +38,7 @@ record Layers(String root) {
     MAY_USE.put(
         "transport.http",
         List.of("api", "api.auth", "transport.netty", "state.commit", "runtime.time", "domain"));
+    MAY_USE.put("transport.kmip", MAY_USE.get("transport.http"));
     MAY_USE.put("transport.netty", List.of());
     MAY_USE.put(
         "api",

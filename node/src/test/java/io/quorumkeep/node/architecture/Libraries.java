@@ -24,6 +24,7 @@ record Libraries(String root) {
             "io.grpc..",
             "transport.grpc..",
             "transport.http..",
+            "transport.kmip..",
             "transport.netty..",
             "server.observability.."),
         only(
@@ -31,7 +32,8 @@ record Libraries(String root) {
             "api",
             "api.operations..",
             "transport.grpc..",
-            "transport.http.."),
+            "transport.http..",
+            "transport.kmip.."),
         only("org.rocksdb..", "state.store.rocksdb.."),
         only("org.bouncycastle..", "crypto.bc.."),
         only("org.apache.kafka..", "audit.export.kafka.."),

@@ -34,6 +34,7 @@ import io.quorumkeep.client.cli.io.Terminal;
 import io.quorumkeep.client.cli.io.TerminalDetection;
 import io.quorumkeep.client.cli.key.AliasCommands;
 import io.quorumkeep.client.cli.key.KeyCommands;
+import io.quorumkeep.client.cli.kmip.EnrollCommand;
 import io.quorumkeep.client.cli.migrate.MigrateCommands;
 import io.quorumkeep.client.cli.server.ConsoleCommand;
 import io.quorumkeep.client.cli.server.KubernetesKmsCommand;
@@ -137,6 +138,10 @@ public final class QuorumkeepCli {
                   ApplyCommands.export(),
                   CliCommand.group(
                       "migrate", "Moves keys in from Vault or OpenBao.", MigrateCommands::all),
+                  CliCommand.group(
+                      "kmip",
+                      "Enrolls databases, storage and hypervisors that speak KMIP.",
+                      () -> List.of(EnrollCommand.command())),
                   WitnessCommand.command(),
                   CliCommand.group(
                       "report",

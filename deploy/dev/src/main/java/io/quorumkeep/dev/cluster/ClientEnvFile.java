@@ -36,11 +36,12 @@ public final class ClientEnvFile {
     this.file = directory.resolve("quorumkeep").resolve("client.env");
   }
 
-  /** What the administrator needs to reach a cluster, and the HTTP plane of one of its nodes. */
+  /** What the administrator needs to reach a cluster, and the other planes of one of its nodes. */
   public static Map<String, String> variables(LocalCluster cluster, NodeProcess node) {
     Map<String, String> variables = new LinkedHashMap<>();
     variables.put("QUORUMKEEP_NODES", cluster.addresses());
     variables.put("QUORUMKEEP_URL", node.url());
+    node.kmipAddress().ifPresent(address -> variables.put("QUORUMKEEP_KMIP", address));
     variables.put("QUORUMKEEP_CA", cluster.clientCa().toString());
     variables.put("QUORUMKEEP_CERT", cluster.clientCertificate(LocalCluster.ADMIN).toString());
     variables.put("QUORUMKEEP_KEY", cluster.clientKey(LocalCluster.ADMIN).toString());

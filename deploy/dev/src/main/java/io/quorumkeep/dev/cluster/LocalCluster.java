@@ -176,6 +176,15 @@ public final class LocalCluster implements AutoCloseable {
     return this;
   }
 
+  /** The same for KMIP planes. The first node gets this port, unless that is 0 or in use. */
+  public LocalCluster openKmip(int port) {
+    for (NodeProcess node : nodes) {
+      boolean getsIt = port != 0 && node.equals(nodes.get(0)) && Ports.isFree(port);
+      node.openKmip(getsIt ? port : Ports.free(1).get(0));
+    }
+    return this;
+  }
+
   /** Starts all nodes and waits until they serve; if they do not, none is left running. */
   public LocalCluster start() {
     try {

@@ -22,6 +22,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
@@ -57,6 +58,7 @@ public final class NodeProcess {
   private static final String CLIENT_ADDRESS = "QUORUMKEEP_CLIENT_ADDRESS";
   private static final String MEMBERS = "members:\n";
   private static final Pattern HTTP_PLANE = Pattern.compile("(?m)^http: \\{listen: \"(.+?)\"");
+  private static final Pattern KMIP_PLANE = Pattern.compile("(?m)^kmip: \\{listen: \"(.+?)\"");
   private static final Duration PROBE_TIMEOUT = Duration.ofSeconds(2);
   private static final Duration STOP_TIMEOUT = Duration.ofSeconds(30);
   private static final HttpClient HTTP =
@@ -122,14 +124,29 @@ public final class NodeProcess {
   /** Gives it an HTTP plane on loopback from the next start on, unless it has one. */
   public void openHttp() {
     if (!HTTP_PLANE.matcher(configText()).find()) {
-      String line =
-          "http: {listen: \"127.0.0.1:" + Ports.free(1).get(0) + "\", allowTls12: true}\n";
-      try {
-        Files.writeString(config(), line, StandardOpenOption.APPEND);
-      } catch (IOException e) {
-        throw new UncheckedIOException("cannot change the configuration of " + name(), e);
-      }
+      addPlane("http", Ports.free(1).get(0));
     }
+  }
+
+  /** The same for a KMIP plane. */
+  void openKmip(int port) {
+    if (kmipAddress().isEmpty()) {
+      addPlane("kmip", port);
+    }
+  }
+
+  private void addPlane(String name, int port) {
+    String line = name + ": {listen: \"127.0.0.1:" + port + "\", allowTls12: true}\n";
+    try {
+      Files.writeString(config(), line, StandardOpenOption.APPEND);
+    } catch (IOException e) {
+      throw new UncheckedIOException("cannot change the configuration of " + name(), e);
+    }
+  }
+
+  /** host:port of its KMIP plane, if it has one. */
+  public Optional<String> kmipAddress() {
+    return KMIP_PLANE.matcher(configText()).results().map(line -> line.group(1)).findFirst();
   }
 
   /** Where its HTTP plane is, such as {@code https://127.0.0.1:7446}. */

@@ -64,9 +64,11 @@ public final class ThirdPartyClients implements AutoCloseable {
             bin.toString(),
             clients.resolve("python/venv/bin").toString(),
             clients.resolve("programs/bin").toString(),
+            clients.resolve("go/bin").toString(),
             clients.resolve("extra/python/venv/bin").toString(),
             clients.resolve("extra/programs/bin").toString(),
             "/usr/bin:/bin"));
+    set("CEPH_ROOT", clients.resolve("ceph"));
     set("EXTRA_CLIENTS", clients.resolve("extra"));
     set("TOFU_PROVIDERS", clients.resolve("extra/programs/plugins"));
     stayOnLoopback();

@@ -110,6 +110,7 @@ public final class ConfigReader {
         root.section(
             "client", section -> clientPlane(section, self.map(NodeConfig.Member::clientAddress))),
         root.section("http", ConfigReader::http),
+        root.section("kmip", ConfigReader::kmip),
         IssuerSettings.read(root, cluster.trustDomain()),
         root.section(
             "peer", section -> peerPlane(section, self.map(NodeConfig.Member::peerAddress))),
@@ -188,6 +189,13 @@ public final class ConfigReader {
         section.flag("allowTls12", false),
         section.text(
             "awsAccountId", NodeConfig.Http.DEFAULT_AWS_ACCOUNT_ID, TextPattern.AWS_ACCOUNT_ID));
+  }
+
+  private static NodeConfig.Kmip kmip(ConfigSection section) {
+    return new NodeConfig.Kmip(
+        section.optionalAddress("listen", "none"),
+        section.flag("allowTls12", false),
+        section.flag("opaqueEncryption", false));
   }
 
   private static NodeConfig.Operations operations(ConfigSection section) {

@@ -24,6 +24,7 @@ public record NodeConfig(
     List<Member> members,
     ClientPlane client,
     Http http,
+    Kmip kmip,
     List<IssuerSettings> issuers,
     PeerPlane peer,
     Operations operations,
@@ -57,6 +58,7 @@ public record NodeConfig(
         List.of(self()),
         client,
         http,
+        kmip,
         issuers,
         peer,
         operations,
@@ -117,6 +119,15 @@ public record NodeConfig(
   public record Http(@Nullable HostAndPort listen, boolean allowTls12, String awsAccountId) {
     public static final String DEFAULT_AWS_ACCOUNT_ID = "000000000000";
   }
+
+  /**
+   * The plane for KMIP clients.
+   *
+   * @param listen null if it is off
+   * @param allowTls12 whether it accepts TLS 1.2 beside TLS 1.3
+   * @param opaqueEncryption whether any cipher mode is answered with the cluster's own ciphertext
+   */
+  public record Kmip(@Nullable HostAndPort listen, boolean allowTls12, boolean opaqueEncryption) {}
 
   /** Where health and metrics are served, in plaintext. */
   public record Operations(HostAndPort listen) {}

@@ -8,6 +8,7 @@ import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /** Whether a node that is stopped could have its ports. One that runs has them. */
 record PortCheck(NodeConfig config, boolean running) implements Doctor.Check {
@@ -20,6 +21,10 @@ record PortCheck(NodeConfig config, boolean running) implements Doctor.Check {
     findings.add(examine("client port", config.client().listen()));
     findings.add(examine("peer port", config.peer().listen()));
     findings.add(examine("operations port", config.operations().listen()));
+    Optional.ofNullable(config.http().listen())
+        .ifPresent(at -> findings.add(examine("HTTP port", at)));
+    Optional.ofNullable(config.kmip().listen())
+        .ifPresent(at -> findings.add(examine("KMIP port", at)));
     return findings;
   }
 

@@ -54,6 +54,7 @@ class ConfigReaderTest {
         privateKey: pki/peer.key
         clusterCa: pki/cluster-ca.pem
       http: {listen: "0.0.0.0:8", allowTls12: true, awsAccountId: "012345678901"}
+      kmip: {listen: "0.0.0.0:9", allowTls12: true, opaqueEncryption: true}
       issuers:
         - name: pods
           issuer: https://kubernetes.default.svc
@@ -215,6 +216,7 @@ class ConfigReaderTest {
                     directory.resolve("pki/server.key"),
                     directory.resolve("pki/client-ca.pem")),
                 new NodeConfig.Http(new HostAndPort("0.0.0.0", 8), true, "012345678901"),
+                new NodeConfig.Kmip(new HostAndPort("0.0.0.0", 9), true, true),
                 List.of(issuer()),
                 new NodeConfig.PeerPlane(
                     new HostAndPort("::1", 3),

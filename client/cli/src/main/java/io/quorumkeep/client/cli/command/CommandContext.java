@@ -91,6 +91,16 @@ public final class CommandContext implements AutoCloseable {
     return settings.certificate();
   }
 
+  /** The file of the CAs that the nodes' certificates are from. */
+  public Path authorities() {
+    return settings.needFile("ca");
+  }
+
+  /** The value of {@code QUORUMKEEP_NAME} in the environment or the settings file. */
+  public Optional<String> setting(String name) {
+    return settings.find(name);
+  }
+
   public OidcSession oidcSession() {
     return settings.oidcSession();
   }

@@ -178,7 +178,7 @@ public final class GlobalOptions {
     return needFile("cert");
   }
 
-  private Path needFile(String name) {
+  Path needFile(String name) {
     return flags
         .apply("--" + name)
         .map(Path::of)
