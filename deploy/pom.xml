@@ -182,6 +182,7 @@
               <port>7444</port>
               <port>7445</port>
               <port>7446</port>
+              <port>5696</port>
             </ports>
             <volumes>
               <volume>/var/lib/quorumkeep</volume>

@@ -284,6 +284,15 @@ http:
   # Also accept TLS 1.2 on this port, for clients that offer nothing newer.
   allowTls12: false
 
+# KMIP, on port 5696 of the same Services. networkPolicy.clients applies to it too. It has no route,
+# because many KMIP clients send no SNI: from outside, use service.type and certificates.dnsNames.
+kmip:
+  enabled: false
+  # Also accept TLS 1.2 on this port.
+  allowTls12: false
+  # Answer CBC, or a caller's IV, with the cluster's own ciphertext. See docs/guides/kmip.md.
+  opaqueEncryption: false
+
 service:
   type: ClusterIP
   labels: {}

@@ -19,6 +19,9 @@ client:
 {{- if (.Values.http).enabled }}
 http: {listen: "0.0.0.0:7446"{{ if .Values.http.allowTls12 }}, allowTls12: true{{ end -}} }
 {{- end }}
+{{- if (.Values.kmip).enabled }}
+kmip: {listen: "0.0.0.0:5696", allowTls12: {{ .Values.kmip.allowTls12 | default false }}, opaqueEncryption: {{ .Values.kmip.opaqueEncryption | default false }}}
+{{- end }}
 peer:
   listen: "0.0.0.0:7444"
 operations: {listen: "0.0.0.0:7445"}

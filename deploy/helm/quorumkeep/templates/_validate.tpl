@@ -29,6 +29,7 @@
   (list "apply." (pick $apply "maxPrune") $apply.prune "apply.prune")
   (list "apply." (pick $apply "files" "configMap") (or $apply.identitySecret $v.certificates.admin (not $v.certificates.issue)) "apply.identitySecret or certificates.admin")
   (list "http." (pick ($v.http | default dict) "allowTls12") ($v.http).enabled "http.enabled")
+  (list "kmip." (omit ($v.kmip | default dict) "enabled") ($v.kmip).enabled "kmip.enabled")
   (list "route." $route $route.kind "route.kind")
   (list "route." (pick $route "kind") (or $route.host $route.httpHost) "route.host or route.httpHost")
   (list "route." (pick $route "kind") (or $route.parentRefs (not $isTlsRoute)) "route.parentRefs, which names the Gateway")

@@ -9,7 +9,7 @@ spec:
     matchLabels: {{- include "quorumkeep.selector" . | nindent 6 }}
   policyTypes: [Ingress]
   ingress:
-    - ports: [{port: client}{{ if (.Values.http).enabled }}, {port: https}{{ end }}]
+    - ports: [{port: client}{{ if (.Values.http).enabled }}, {port: https}{{ end }}{{ if (.Values.kmip).enabled }}, {port: kmip}{{ end }}]
       {{- with .Values.networkPolicy.clients }}
       from:
         {{- toYaml . | nindent 8 }}

@@ -16,6 +16,9 @@ spec:
     {{- if (.Values.http).enabled }}
     - {name: https, port: 7446, targetPort: https}
     {{- end }}
+    {{- if (.Values.kmip).enabled }}
+    - {name: kmip, port: 5696, targetPort: kmip}
+    {{- end }}
 ---
 # For clients: routes to any ready node.
 apiVersion: v1
@@ -30,6 +33,9 @@ spec:
     - {name: client, port: 7443, targetPort: client}
     {{- if (.Values.http).enabled }}
     - {name: https, port: 7446, targetPort: https}
+    {{- end }}
+    {{- if (.Values.kmip).enabled }}
+    - {name: kmip, port: 5696, targetPort: kmip}
     {{- end }}
 {{- with (.Values.external).service }}
 {{- if .type }}

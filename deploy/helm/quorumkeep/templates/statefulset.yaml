@@ -72,6 +72,9 @@ spec:
             {{- if (.Values.http).enabled }}
             - {name: https, containerPort: 7446}
             {{- end }}
+            {{- if (.Values.kmip).enabled }}
+            - {name: kmip, containerPort: 5696}
+            {{- end }}
           # A node responds once it has loaded RocksDB and the Raft log. That can be slow, and starts over
           # if the node is killed. A node that cannot start exits on its own.
           startupProbe:

@@ -19,4 +19,5 @@ service: {type: LoadBalancer, annotations: {example.org/internal: "true"}}
 networkPolicy: {monitoring: []}
 monitoring: {podMonitor: true, alerts: true, dashboard: true}
 http: {enabled: true, allowTls12: true}
+kmip: {enabled: true, allowTls12: true, opaqueEncryption: true}
 kubernetesKms: {clusters: [production, staging], nodes: ["a.keys.example.org:7443", "keys.example.org:7443"]}

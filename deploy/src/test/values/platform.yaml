@@ -19,6 +19,7 @@ external:
 networkPolicy: {peers: [{ipBlock: {cidr: 192.0.2.0/24}}]}
 service: {type: LoadBalancer}
 http: {enabled: true}
+kmip: {enabled: true}
 route: {kind: TLSRoute, host: keys.example.org, httpHost: http.example.org, parentRefs: [{name: edge}]}
 kubernetesKms: {clusters: [staging], nodes: ["kms.west.example.org:7443"]}
 monitoring: {alerts: true}

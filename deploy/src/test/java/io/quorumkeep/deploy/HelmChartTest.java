@@ -209,11 +209,13 @@ class HelmChartTest {
         .containsOnlyOnce("quorumkeep-backup");
   }
 
-  @Test
-  void givenHttpOrNot_whenRendered_thenPodsServicesAndPolicyAgreeOnItsPort() {
+  @ParameterizedTest
+  @CsvSource({"http, https, 7446", "kmip, kmip, 5696"})
+  void givenPlaneOrNot_whenRendered_thenPodsServicesAndPolicyAgreeOnItsPort(
+      String plane, String name, int number) {
     for (boolean enabled : List.of(true, false)) {
       HelmChart.Rendered chart =
-          HelmChart.render("production", NEWEST, Map.of("http.enabled", enabled));
+          HelmChart.render("production", NEWEST, Map.of(plane + ".enabled", enabled));
       List<String> named = new ArrayList<>();
 
       chart.all(StatefulSet.class).stream()
@@ -231,15 +233,10 @@ class HelmChartTest {
           .getPorts()
           .forEach(port -> named.add("clients " + port.getPort().getStrVal()));
 
-      List<String> all =
-          List.of(
-              "pod https 7446",
-              "pod https 7446",
-              "service https",
-              "service https",
-              "clients https");
+      String pod = "pod " + name + " " + number;
+      List<String> all = List.of(pod, pod, "service " + name, "service " + name, "clients " + name);
       assertThat(named)
-          .filteredOn(port -> port.contains("https"))
+          .filteredOn(port -> port.contains(name))
           .isEqualTo(enabled ? all : List.of());
     }
   }

@@ -16,6 +16,7 @@ import io.fabric8.kubernetes.api.model.VolumeMount;
 import io.fabric8.kubernetes.api.model.VolumeProjection;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.quorumkeep.node.runtime.config.ConfigReader;
+import io.quorumkeep.node.runtime.config.HostAndPort;
 import io.quorumkeep.node.runtime.config.NodeConfig;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -68,6 +69,11 @@ class NodeConfigTest {
     assertThat(String.valueOf(read.http()).contains("0.0.0.0:7446"))
         .isEqualTo(values.equals("everything"));
     assertThat(read.http().allowTls12()).isEqualTo(values.equals("everything"));
+    assertThat(read.kmip())
+        .isEqualTo(
+            values.equals("everything")
+                ? new NodeConfig.Kmip(new HostAndPort("0.0.0.0", 5696), true, true)
+                : new NodeConfig.Kmip(null, false, false));
     assertThat(read.bootstrap().abandoned()).hasSize(values.equals("everything") ? 1 : 0);
   }
 
