@@ -1,11 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorumkeep.it.referee;
 
+import static org.awaitility.Awaitility.await;
+
 import io.quorumkeep.client.QuorumkeepClient;
 import io.quorumkeep.client.admin.QuorumkeepAdmin;
 import io.quorumkeep.dev.cluster.ClusterOptions;
 import io.quorumkeep.dev.cluster.LocalCluster;
 import io.quorumkeep.dev.cluster.NodeProcess;
+import io.quorumkeep.dev.cluster.ShellJob;
 import io.quorumkeep.dev.cluster.ThirdPartyClients;
 import io.quorumkeep.dev.cluster.VerifiedAuditTrail;
 import io.quorumkeep.v1.AuditDetail;
@@ -18,7 +21,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The three nodes, with their HTTP planes, that all tests with real clients share. */
+/** The three nodes, with their HTTP and KMIP planes, that all tests with real clients share. */
 final class SharedCluster implements AutoCloseable {
   private final Path directory;
   private final LocalCluster local;
@@ -27,8 +30,12 @@ final class SharedCluster implements AutoCloseable {
 
   private SharedCluster(Path directory) {
     this.directory = directory;
-    local = LocalCluster.create(directory.resolve("cluster"), ClusterOptions.threeNodes());
-    local.openHttp().start();
+    local =
+        LocalCluster.create(
+            directory.resolve("cluster"),
+            ClusterOptions.threeNodes()
+                .withEnvironment("QUORUMKEEP_KMIP_OPAQUE_ENCRYPTION", "true"));
+    local.openHttp().openKmip(0).start();
     client = local.client(LocalCluster.ADMIN, Duration.ofSeconds(60));
     reached = follower();
   }
@@ -114,6 +121,30 @@ final class SharedCluster implements AutoCloseable {
       node.start();
       LocalCluster.awaitReady(node);
     }
+  }
+
+  /** Kills the leader under running programs. Each must print "round N" while it is dead. */
+  void killLeaderUnder(List<ShellJob> programs) {
+    awaitMoreLines(programs, 1);
+    whileLeaderIsDead(() -> awaitMoreLines(programs, 2));
+  }
+
+  private static void awaitMoreLines(List<ShellJob> programs, int more) {
+    List<Long> before = programs.stream().map(SharedCluster::rounds).toList();
+    for (int i = 0; i < programs.size(); i++) {
+      ShellJob program = programs.get(i);
+      long wanted = before.get(i) + more;
+      await()
+          .atMost(Duration.ofMinutes(2))
+          .until(() -> rounds(program) >= wanted || !program.isAlive());
+      if (!program.isAlive()) {
+        throw new AssertionError("it ended: " + program.awaitEnd(Duration.ZERO).output());
+      }
+    }
+  }
+
+  private static long rounds(ShellJob program) {
+    return program.output().lines().filter(line -> line.startsWith("round ")).count();
   }
 
   /** Another user. Whoever asks for one closes it. */
