@@ -126,7 +126,7 @@ class SimulationTest {
    * has its effect, and then the node is sealed and opened.
    */
   @ParameterizedTest(name = "seed {0}")
-  @ValueSource(longs = {3123, 5843})
+  @ValueSource(longs = {517, 3123, 5843})
   void givenSeedThatOnceFoundAFault_whenRunAgain_thenEveryPromiseHolds(long seed) {
     assertThat(Simulation.run(seed, null).violations()).isEmpty();
   }

@@ -54,7 +54,8 @@ public final class EscrowCopyFactory {
       throw new RequestFailedException(RequestFailure.SEALED);
     }
     if (key == null || version == null) {
-      throw new IllegalStateException("a version that was just read is missing");
+      // This replica has lost a row. Another node can make the copy.
+      throw new RequestFailedException(RequestFailure.MATERIAL_UNREADABLE);
     }
     try (SecretBytes payload = materials.imagePayload(key, version, entropy)) {
       byte[] content = sealer.seal(payload);
