@@ -95,19 +95,19 @@ public final class ThrottledEscrow implements ScheduledEscrow {
       complain(name);
     } else if (failure != RequestFailure.MATERIAL_UNREADABLE) {
       LOG.warn("cannot create an escrow copy of {} right now: {}", name, failure);
-    } else if (hasMaterial(name)) {
+    } else if (!wasDestroyed(name)) {
       LOG.error(
-          "{} has expired but is not deactivated: its material cannot be unwrapped on this"
-              + " node, so no escrow copy can be created. Transfer leadership to a node whose"
-              + " material is intact",
+          "{} has expired but is not deactivated: its material is missing or cannot be"
+              + " unwrapped on this node, so no escrow copy can be created. Transfer leadership"
+              + " to a node whose material is intact",
           name);
     }
   }
 
-  /** One that was destroyed meanwhile has none. */
-  private boolean hasMaterial(KeyVersionName name) {
+  /** A destroyed version keeps its row, so a missing row is damage. */
+  private boolean wasDestroyed(KeyVersionName name) {
     KeyVersion version = state.version(name.key(), name.version());
-    return version != null && version.material() != null;
+    return version != null && version.material() == null;
   }
 
   private synchronized void putOff(KeyVersionName name) {

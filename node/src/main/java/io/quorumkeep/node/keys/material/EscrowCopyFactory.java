@@ -41,8 +41,8 @@ public final class EscrowCopyFactory {
    * Makes the escrow copy of a version that is known to be there. This takes public-key
    * cryptography's time.
    *
-   * @throws RequestFailedException if there is no recipient, the node is sealed, or the material
-   *     does not open here, as that of a version which was destroyed meanwhile
+   * @throws RequestFailedException if there is no recipient, the node is sealed, or the material is
+   *     missing or does not open here, as that of a version which was destroyed meanwhile
    */
   public KeyImage make(KeyVersionName name) {
     Key key = state.key(name.key());
