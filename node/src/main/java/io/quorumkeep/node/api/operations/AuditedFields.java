@@ -71,14 +71,11 @@ final class AuditedFields {
   }
 
   /** What the record shows of a request, in the order of the fields' numbers. */
-  List<Detail> of(Message request, EncodedFields encoded) {
+  List<Detail> of(Message request) {
     List<Detail> details = new ArrayList<>();
     for (FieldDescriptor field : audited) {
       boolean isSet =
-          encoded.mayHave(field)
-              && (field.isRepeated()
-                  ? request.getRepeatedFieldCount(field) > 0
-                  : request.hasField(field));
+          field.isRepeated() ? request.getRepeatedFieldCount(field) > 0 : request.hasField(field);
       if (!isSet) {
         continue;
       }

@@ -81,14 +81,10 @@ public final class FeatureGate {
    * @throws RequestRejectedException if it uses something later
    */
   public void check(Message message, int level) {
-    check(message, EncodedFields.ANY, level);
-  }
-
-  void check(Message message, EncodedFields encoded, int level) {
     if (since > level) {
       throw refused("this operation", since, level);
     }
-    check(request, message, encoded, level);
+    check(request, message, level);
     if (message instanceof ListKeysRequest list) {
       checkFilter(list, level);
     }
@@ -132,22 +128,19 @@ public final class FeatureGate {
     }
   }
 
-  private static void check(Type type, Message message, EncodedFields encoded, int level) {
+  private static void check(Type type, Message message, int level) {
     requireKnownFields(message);
     if (type.latest > level) {
       message.getAllFields().forEach((field, value) -> check(field, value, level));
     }
     type.inside.forEach(
         (field, inner) -> {
-          if (!encoded.mayHave(field)) {
-            return;
-          }
           if (field.isRepeated()) {
             for (int i = 0; i < message.getRepeatedFieldCount(field); i++) {
-              check(inner, (Message) message.getRepeatedField(field, i), EncodedFields.ANY, level);
+              check(inner, (Message) message.getRepeatedField(field, i), level);
             }
           } else if (message.hasField(field)) {
-            check(inner, (Message) message.getField(field), EncodedFields.ANY, level);
+            check(inner, (Message) message.getField(field), level);
           }
         });
   }

@@ -129,7 +129,7 @@ public final class MethodSchema {
   }
 
   /** What a request is about, and what the audit record shows of it. */
-  ParsedRequest.Subject subject(Message request, EncodedFields encoded, List<Detail> settled) {
+  ParsedRequest.Subject subject(Message request, List<Detail> settled) {
     StringBuilder name = new StringBuilder();
     for (Part part : resource) {
       name.append(part.text());
@@ -143,7 +143,7 @@ public final class MethodSchema {
     if (method != null) {
       details.add(new Detail("method", method));
     }
-    details.addAll(audited.of(request, encoded));
+    details.addAll(audited.of(request));
     details.addAll(settled);
     return subject(name.isEmpty() ? "*" : name.toString(), details);
   }

@@ -5,6 +5,7 @@ import com.google.protobuf.Descriptors.Descriptor;
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Descriptors.MethodDescriptor;
 import com.google.protobuf.Descriptors.ServiceDescriptor;
+import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.Message;
 import io.quorumkeep.node.domain.Digest;
 import io.quorumkeep.node.domain.Origin;
@@ -22,7 +23,6 @@ import io.quorumkeep.node.domain.batch.RequestReader;
 import io.quorumkeep.node.domain.batch.Settled;
 import io.quorumkeep.node.domain.key.KeyImage;
 import io.quorumkeep.node.domain.policy.Denial;
-import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashMap;
@@ -196,20 +196,17 @@ public final class OperationRegistry implements RequestReader {
   private static <Q extends Message> ParsedRequest read(
       Entry<Q, ?> entry, CommandBody.Request request, int featureLevel) {
     Q message;
-    EncodedFields encoded;
     try {
       @SuppressWarnings("unchecked") // the parser of a message makes messages of its type
       Q parsed = (Q) entry.request().getParserForType().parseFrom(request.message());
       message = parsed;
-      encoded = EncodedFields.of(request.message());
-      entry.schema().gate().check(message, encoded, featureLevel);
-    } catch (IOException e) {
+      entry.schema().gate().check(message, featureLevel);
+    } catch (InvalidProtocolBufferException e) {
       return unreadable(RejectionReason.INVALID_ARGUMENT);
     } catch (RequestRejectedException e) {
       return unreadable(RejectionReason.FEATURE_NOT_ENABLED);
     }
-    ParsedRequest.Subject subject =
-        entry.schema().subject(message, encoded, details(request.settled()));
+    ParsedRequest.Subject subject = entry.schema().subject(message, details(request.settled()));
     try {
       PrincipalLengthCheck.check(message, featureLevel);
       ExtendedNamesCheck.checkLogged(message, featureLevel);
