@@ -25,8 +25,14 @@ final class ColumnFamilies {
   private static final long SMALL_BLOCK_BYTES = 4 << 10;
   private static final long LARGE_BLOCK_BYTES = 32 << 10;
   private static final int MAX_WRITE_BUFFERS = 3;
-  private static final int CACHE_SHARD_BITS = -1; // by size
   private static final double SHARE_FOR_INDEXES = 0.5;
+  private static final int MAX_SHARD_BITS = 6;
+
+  /**
+   * The index of a file is one block of a few MiB. If it does not fit into a shard of the cache,
+   * each lookup reads it from the file again. RocksDB's own shards are as small as 512 KiB.
+   */
+  private static final long MIN_SHARD_BYTES = 32 << 20;
 
   /**
    * Of a family's write buffer. REQUESTS is about a fifth of what is written, so this is some
@@ -42,9 +48,12 @@ final class ColumnFamilies {
   ColumnFamilies(NativeObjects natives, RocksTuning tuning) {
     this.natives = natives;
     this.tuning = tuning;
+    long bytes = tuning.blockCacheBytes();
+    int shardBits =
+        Long.numberOfTrailingZeros(Long.highestOneBit(Math.max(1, bytes / MIN_SHARD_BYTES)));
     this.cache =
         natives.own(
-            new LRUCache(tuning.blockCacheBytes(), CACHE_SHARD_BITS, false, SHARE_FOR_INDEXES));
+            new LRUCache(bytes, Math.min(MAX_SHARD_BITS, shardBits), false, SHARE_FOR_INDEXES));
     this.filter = natives.own(new BloomFilter(BITS_PER_KEY));
   }
 

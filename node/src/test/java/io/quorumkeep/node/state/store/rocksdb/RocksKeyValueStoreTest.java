@@ -4,18 +4,26 @@ package io.quorumkeep.node.state.store.rocksdb;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
+import static org.rocksdb.CompactRangeOptions.BottommostLevelCompaction.kForce;
 
 import io.quorumkeep.node.state.store.KeyValueStore;
 import io.quorumkeep.node.state.store.KeyValueStoreContract;
 import io.quorumkeep.node.state.store.StoreException;
 import io.quorumkeep.node.state.store.Table;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.util.function.IntFunction;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.rocksdb.ColumnFamilyHandle;
+import org.rocksdb.CompactRangeOptions;
+import org.rocksdb.PerfLevel;
+import org.rocksdb.RocksDB;
+import org.rocksdb.RocksDBException;
 
 class RocksKeyValueStoreTest extends KeyValueStoreContract {
   static final RocksTuning SMALL = new RocksTuning(1 << 20, 256 << 10);
@@ -36,6 +44,34 @@ class RocksKeyValueStoreTest extends KeyValueStoreContract {
   void givenNoDirectory_whenOpened_thenItIsMadeForItsOwnerAlone() throws Exception {
     assertThat(Files.getPosixFilePermissions(temporary.resolve("state/store")))
         .isEqualTo(PosixFilePermissions.fromString("rwx------"));
+  }
+
+  @Test
+  void givenFileWithAnIndexOfMegabytes_whenRowsAreRead_thenTheIndexStaysInTheCache()
+      throws RocksDBException {
+    // A row fills a block, and the index repeats the 1 KiB that all keys begin with.
+    IntFunction<byte[]> key = row -> ByteBuffer.allocate(1_028).putInt(1_024, row).array();
+    try (RocksDatabase database =
+        RocksDatabase.create(temporary.resolve("large"), RocksTuning.DEFAULT)) {
+      RocksDB db = database.db();
+      ColumnFamilyHandle keys = database.family(Table.KEYS);
+      for (int row = 0; row < 3_000; row++) {
+        db.put(keys, database.writeOptions(), key.apply(row), new byte[4_096]);
+      }
+      // The index of a file that was flushed is pinned, even after it moves down a level.
+      try (CompactRangeOptions rewrite = new CompactRangeOptions()) {
+        db.compactRange(keys, null, null, rewrite.setBottommostLevelCompaction(kForce));
+      }
+      db.setPerfLevel(PerfLevel.ENABLE_COUNT);
+      db.getPerfContext().reset();
+
+      for (int row = 0; row < 100; row++) {
+        assertThat(db.get(keys, key.apply(row))).hasSize(4_096);
+      }
+
+      assertThat(db.getPerfContext().getBlockReadCount()).isGreaterThanOrEqualTo(100);
+      assertThat(db.getPerfContext().getIndexBlockReadCount()).isLessThanOrEqualTo(1);
+    }
   }
 
   @Test
