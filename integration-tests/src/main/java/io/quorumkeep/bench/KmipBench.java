@@ -51,7 +51,7 @@ import picocli.CommandLine.Spec;
     description = {
       "Measures Get through all of three nodes, beside PyKMIP's server. Then measures Locate by",
       "name in that cluster of 1,000 objects, beside a second one with many. The two sides of a",
-      "comparison take turns, and each figure is the median of three. About 15 minutes."
+      "comparison take turns, and each figure is the median of three. About 20 minutes."
     })
 public final class KmipBench implements Callable<Integer> {
   private static final int FEW = 1_000;
@@ -88,6 +88,10 @@ public final class KmipBench implements Callable<Integer> {
       try (LocalCluster large = start(directory.resolve("many"), many);
           KmipLoad amongMany = locates(large, many);
           KmipLoad amongFew = locates(small, FEW)) {
+        // The small cluster has served Get, which compiled much of the code that Locate runs.
+        try (KmipLoad gets = gets(large)) {
+          warmUp(gets, warmup);
+        }
         warmUp(amongMany, warmup);
         warmUp(amongFew, warmup);
         compare("Locate", many + " objects", amongMany, FEW + " objects", amongFew);
@@ -100,12 +104,7 @@ public final class KmipBench implements Callable<Integer> {
 
   private void compareGets(LocalCluster cluster, Path directory) throws Exception {
     try (PyKmipServer server = new PyKmipServer(pykmip, directory, cluster);
-        KmipLoad ours =
-            new KmipLoad(
-                connect(cluster, portsOf(cluster)),
-                FEW,
-                KmipLoad.requests("Get ID=\"%s\"", KmipBench::id),
-                KmipBench::id)) {
+        KmipLoad ours = gets(cluster)) {
       warmUp(ours, warmup);
       List<KmipTestClient> connections = connect(cluster, List.of(server.port()));
       List<String> ids = new ArrayList<>();
@@ -124,6 +123,14 @@ public final class KmipBench implements Callable<Integer> {
         compare("Get", "Quorumkeep", ours, "PyKMIP", theirs);
       }
     }
+  }
+
+  private KmipLoad gets(LocalCluster cluster) {
+    return new KmipLoad(
+        connect(cluster, portsOf(cluster)),
+        FEW,
+        KmipLoad.requests("Get ID=\"%s\"", KmipBench::id),
+        KmipBench::id);
   }
 
   private KmipLoad locates(LocalCluster cluster, int objects) {
