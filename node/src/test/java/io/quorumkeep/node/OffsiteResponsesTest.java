@@ -13,6 +13,8 @@ import io.quorumkeep.node.api.ApiGateway;
 import io.quorumkeep.node.domain.Origin;
 import io.quorumkeep.node.state.codec.ClusterFacts;
 import io.quorumkeep.node.state.store.StateReader;
+import io.quorumkeep.v1.BatchCreateKeysRequest;
+import io.quorumkeep.v1.BatchCreateKeysResponse;
 import io.quorumkeep.v1.ConfirmOffsiteRequest;
 import io.quorumkeep.v1.CreateKeyRequest;
 import io.quorumkeep.v1.CreateKeyResponse;
@@ -96,6 +98,26 @@ class OffsiteResponsesTest {
 
     assertThat(((CreateKeyResponse) call(CREATE)).getOffsite())
         .isEqualTo(OFFSITE_CONFIRMATION_CONFIRMED);
+  }
+
+  @Test
+  void givenNoConfirmationInTime_whenCreatedInABatch_thenEachIsRefusedAndTheRetrySucceedsLater() {
+    BatchCreateKeysRequest batch =
+        BatchCreateKeysRequest.newBuilder()
+            .addRequests(CREATE)
+            .addRequests(CREATE.toBuilder().setKeyId("pin").setRequestId(new UUID(1, 2).toString()))
+            .build();
+
+    var refused = (BatchCreateKeysResponse) send(batch, Duration.ofSeconds(2)).join();
+    confirm();
+    var retried = (BatchCreateKeysResponse) call(batch);
+
+    assertThat(refused.getResultsList())
+        .hasSize(2)
+        .allSatisfy(each -> assertThat(each.getError().toString()).contains("NOT_YET_OFF_SITE"));
+    assertThat(retried.getResultsList())
+        .extracting(each -> each.getCreated().getOffsite())
+        .containsExactly(OFFSITE_CONFIRMATION_CONFIRMED, OFFSITE_CONFIRMATION_CONFIRMED);
   }
 
   private Message confirmed(Message request) {
