@@ -175,6 +175,14 @@ groups:
           description: "The {{ $labels.use }} certificate of {{ $labels.instance }} expires in {{ $value | humanizeDuration }}."
           runbook_url: docs/operations/runbooks.md#quorumkeepcertificateendsnow
 
+      - alert: QuorumkeepKmipCertificateEnds
+        expr: increase(quorumkeep_kmip_expiry_warnings_total[1d]) > 0
+        labels: {severity: warning}
+        annotations:
+          summary: The certificate of a KMIP client expires within 30 days.
+          description: "The log of {{ $labels.instance }} names the client."
+          runbook_url: docs/operations/runbooks.md#quorumkeepkmipcertificateends
+
       - alert: QuorumkeepKmsSealFailing
         expr: quorumkeep_seal_kms_failing == 1
         for: 15m

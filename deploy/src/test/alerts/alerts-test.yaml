@@ -199,6 +199,13 @@ tests:
     promql_expr_test:
       - {expr: 'count(ALERTS{alertname="QuorumkeepManyDenied", alertstate="firing"})', eval_time: 20m, exp_samples: []}
       - {expr: 'count(ALERTS{alertname="QuorumkeepManyDenied", alertstate="firing"})', eval_time: 45m, exp_samples: [{labels: '{}', value: 1}]}
+  - name: QuorumkeepKmipCertificateEnds
+    interval: 1m
+    input_series:
+      - {series: 'quorumkeep_kmip_expiry_warnings_total{job="pay/quorumkeep", instance="0"}', values: '0x20 1x40'}
+    promql_expr_test:
+      - {expr: 'count(ALERTS{alertname="QuorumkeepKmipCertificateEnds", alertstate="firing"})', eval_time: 20m, exp_samples: []}
+      - {expr: 'count(ALERTS{alertname="QuorumkeepKmipCertificateEnds", alertstate="firing"})', eval_time: 60m, exp_samples: [{labels: '{}', value: 1}]}
   - name: QuorumkeepHandshakesFail
     interval: 1m
     input_series:

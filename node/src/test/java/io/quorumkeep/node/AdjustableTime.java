@@ -22,7 +22,8 @@ public final class AdjustableTime implements TimeSource {
     this.clock = clock;
   }
 
-  void advance(Duration by) {
+  /** Moves the wall clock. */
+  public void advance(Duration by) {
     ahead = ahead.plus(by);
   }
 

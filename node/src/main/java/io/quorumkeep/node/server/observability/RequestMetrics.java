@@ -35,6 +35,7 @@ public final class RequestMetrics implements CallObserver {
   private final Counter denied;
   private final Counter refusedConnections;
   private final Counter failedHandshakes;
+  private final Counter expiryWarnings;
   private final Map<Outcome, Meters> outcomes = new ConcurrentHashMap<>();
 
   private record Outcome(String service, String method, Status.Code code) {}
@@ -54,6 +55,10 @@ public final class RequestMetrics implements CallObserver {
     failedHandshakes =
         Counter.builder("quorumkeep.handshakes.failed")
             .description("Client connections that ended before their TLS handshake was complete")
+            .register(registry);
+    expiryWarnings =
+        Counter.builder("quorumkeep.kmip.expiry.warnings")
+            .description("Warnings that the certificate of a KMIP client is about to expire")
             .register(registry);
   }
 
@@ -75,6 +80,11 @@ public final class RequestMetrics implements CallObserver {
   @Override
   public void handshakeFailed() {
     failedHandshakes.increment();
+  }
+
+  @Override
+  public void kmipCertificateExpiring() {
+    expiryWarnings.increment();
   }
 
   private Meters register(Outcome outcome) {

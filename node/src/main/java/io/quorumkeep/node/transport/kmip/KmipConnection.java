@@ -177,6 +177,7 @@ final class KmipConnection extends ChannelInboundHandlerAdapter
       return ResultReason.AUTHENTICATION_NOT_SUCCESSFUL.because(
           "the certificate has expired, or its CA is no longer trusted");
     }
+    peer.warnIfExpiring();
     long items = Math.min(TtlvDecoder.MAX_ITEMS, size / Ttlv.HEADER_BYTES);
     // It is held as it arrived, decoded, and in the request to the gateway.
     return reserve((int) (3 * size + ITEM_BYTES * items)) ? null : KmipExchange.overloaded();

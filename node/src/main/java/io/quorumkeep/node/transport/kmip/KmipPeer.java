@@ -13,8 +13,10 @@ import io.quorumkeep.node.transport.kmip.wire.KmipException;
 import io.quorumkeep.node.transport.kmip.wire.ResultReason;
 import io.quorumkeep.node.transport.netty.SourceAddresses;
 import io.quorumkeep.tls.TlsIdentity;
+import java.security.cert.X509Certificate;
 import java.time.Instant;
 import java.util.Objects;
+import javax.net.ssl.SSLPeerUnverifiedException;
 import javax.net.ssl.SSLSession;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -27,6 +29,7 @@ final class KmipPeer {
   private final ClientCaBinding cas;
   private final CallerIdentity identity;
   private final Instant expiry;
+  private final Instant warningsBegin;
   private final KmipSession session;
   private TlsIdentity confirmedWith;
 
@@ -39,6 +42,7 @@ final class KmipPeer {
     this.cas = new ClientCaBinding(() -> shared.tls().identity().authorities());
     this.identity = new SpiffeIdExtractor(settings.trustDomain()).of(tls, cas);
     this.expiry = Objects.requireNonNull(Objects.requireNonNull(identity.login()).end());
+    this.warningsBegin = ExpiryWarnings.beginOf(notBefore(tls), expiry);
     this.session =
         new KmipSession(
             new Origin(
@@ -67,6 +71,20 @@ final class KmipPeer {
     } catch (AuthenticationException | KmipException e) {
       LOG.warn("refusing the KMIP client at {}: {}", channel.remoteAddress(), e.getMessage());
       throw ResultReason.AUTHENTICATION_NOT_SUCCESSFUL.because(String.valueOf(e.getMessage()));
+    }
+  }
+
+  private static Instant notBefore(SSLSession tls) {
+    try {
+      return ((X509Certificate) tls.getPeerCertificates()[0]).getNotBefore().toInstant();
+    } catch (SSLPeerUnverifiedException e) {
+      throw new IllegalStateException("a client was identified without a certificate", e);
+    }
+  }
+
+  void warnIfExpiring() {
+    if (shared.time().now().isAfter(warningsBegin)) {
+      shared.expiries().warn(identity.principal(), expiry);
     }
   }
 

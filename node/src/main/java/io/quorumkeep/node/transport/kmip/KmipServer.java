@@ -28,7 +28,8 @@ public final class KmipServer implements AutoCloseable {
       TimeSource time,
       ReloadingSslContext tls,
       ConnectionTable connections,
-      PayloadBudget memory) {}
+      PayloadBudget memory,
+      ExpiryWarnings expiries) {}
 
   /**
    * Makes a plane that waits for {@link #start}.
@@ -45,7 +46,15 @@ public final class KmipServer implements AutoCloseable {
                 : ReloadingSslContext.Plane.KMIP);
     ConnectionTable connections = new ConnectionTable(settings.maxConnections(), observer);
     this.shared =
-        new Shared(settings, gateway, observer, time, tls, connections, new PayloadBudget());
+        new Shared(
+            settings,
+            gateway,
+            observer,
+            time,
+            tls,
+            connections,
+            new PayloadBudget(),
+            new ExpiryWarnings(observer, time));
     this.listener =
         new TlsListener(
             new TlsListener.Settings(

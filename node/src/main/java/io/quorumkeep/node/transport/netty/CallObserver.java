@@ -28,4 +28,7 @@ public interface CallObserver {
    * certificate of the CA.
    */
   default void handshakeFailed() {}
+
+  /** The node has warned that the certificate of a KMIP client is about to expire. */
+  default void kmipCertificateExpiring() {}
 }

@@ -4,6 +4,7 @@ package io.quorumkeep.node.transport.kmip;
 import static org.awaitility.Awaitility.await;
 
 import com.google.protobuf.Message;
+import io.grpc.Status;
 import io.quorumkeep.common.KmipPermissions;
 import io.quorumkeep.node.AdjustableTime;
 import io.quorumkeep.node.SingleNode;
@@ -30,6 +31,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 
 /** A node in this process with its KMIP plane on a loopback port, and clients of it. */
@@ -41,6 +43,7 @@ final class KmipFixture implements AutoCloseable {
   private final TestPki pki = new TestPki();
   private final List<KmipTestClient> clients = new ArrayList<>();
   private final AdjustableTime time = new AdjustableTime();
+  private final AtomicInteger expiryWarnings = new AtomicInteger();
   private final SingleNode node;
   private final KmipServer plane;
 
@@ -66,7 +69,15 @@ final class KmipFixture implements AutoCloseable {
                 TIMEOUT,
                 TIMEOUT),
             node.gateway(),
-            CallObserver.NONE,
+            new CallObserver() {
+              @Override
+              public void finished(String service, String method, Status.Code code, long nanos) {}
+
+              @Override
+              public void kmipCertificateExpiring() {
+                expiryWarnings.incrementAndGet();
+              }
+            },
             time);
     plane.start();
   }
@@ -84,6 +95,14 @@ final class KmipFixture implements AutoCloseable {
               time.spend(TIMEOUT);
               return something.isDone();
             });
+  }
+
+  AdjustableTime time() {
+    return time;
+  }
+
+  int expiryWarnings() {
+    return expiryWarnings.get();
   }
 
   TestPki pki() {

@@ -17,6 +17,7 @@ import java.io.UncheckedIOException;
 import java.net.SocketTimeoutException;
 import java.nio.ByteBuffer;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.HexFormat;
@@ -59,6 +60,34 @@ class KmipServerTest extends KmipTestBase {
     admin.play("> Query\n< - fails AuthenticationNotSuccessful quorumkeep kmip enroll");
 
     assertClosed(admin);
+  }
+
+  @Test
+  void givenCertificateNearItsEnd_whenItIsUsed_thenOneWarningAnHourForEachClient() {
+    Instant expiry = fixture.pki().client("kmip/db/host").certificate().getNotAfter().toInstant();
+    KmipTestClient other = fixture.connect("other");
+    client.send(QUERY);
+    other.send(QUERY);
+    fixture.time().advance(Duration.between(fixture.time().now(), expiry).minusHours(7));
+    client.send(QUERY);
+    assertThat(fixture.expiryWarnings()).isZero();
+
+    fixture.time().advance(Duration.ofHours(2));
+    client.send(QUERY);
+    client.send(QUERY);
+    other.send(QUERY);
+    assertThat(fixture.expiryWarnings()).isEqualTo(2);
+
+    fixture.time().spend(Duration.ofHours(1));
+    client.send(QUERY);
+    assertThat(fixture.expiryWarnings()).isEqualTo(3);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"P730D, P700D", "PT1H, PT45M"})
+  void givenLifetime_whenMostHasPassed_thenWarningsBegin(Duration lifetime, Duration quiet) {
+    assertThat(ExpiryWarnings.beginOf(Instant.EPOCH, Instant.EPOCH.plus(lifetime)))
+        .isEqualTo(Instant.EPOCH.plus(quiet));
   }
 
   @Test
