@@ -58,6 +58,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -134,6 +135,7 @@ class ErasureTest {
   }
 
   @Test
+  @Tag("slow")
   void givenMemberThatIsDown_whenErased_thenCompleteWhenItIsBack() throws Exception {
     createAll(0, 50);
     replicas.stop(2);
@@ -153,6 +155,7 @@ class ErasureTest {
   }
 
   @Test
+  @Tag("slow")
   void givenLeaderThatStopsInTheMiddle_whenErased_thenAnotherGoesOn() throws Exception {
     createAll(0, 2_000);
     int leader = leader();
@@ -180,6 +183,7 @@ class ErasureTest {
   }
 
   @Test
+  @Tag("slow")
   void givenLeaderThatDisappearsWithTheSecretItOffered_whenErased_thenAnotherOneIsMadeAndTaken()
       throws Exception {
     createAll(0, 20);

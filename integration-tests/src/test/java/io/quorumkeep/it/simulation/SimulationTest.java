@@ -19,12 +19,16 @@ import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
+@Execution(ExecutionMode.CONCURRENT)
 class SimulationTest {
   /** {@code deploy/bin/verify rest} goes on with the next ones. */
   private static final long SEEDS = Long.getLong("simulation.seeds", 200);
@@ -141,6 +145,7 @@ class SimulationTest {
 
   @ParameterizedTest
   @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "NONE")
+  @Tag("slow")
   void givenBugInTheWiring_whenSimulated_thenFound(SeededBug bug) {
     long seed = 0;
     List<String> violations = List.of();
@@ -152,6 +157,7 @@ class SimulationTest {
   }
 
   @Test
+  @Tag("slow")
   void givenTrailIsWithheld_whenRestored_thenEachKindOfHarmIsFound() {
     Set<String> missing =
         new TreeSet<>(

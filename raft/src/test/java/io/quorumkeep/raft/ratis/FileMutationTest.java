@@ -25,6 +25,7 @@ import java.util.Random;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -32,6 +33,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Flips bits in the files of a member and truncates them. Set {@code quorumkeep.mutations} for
  * more.
  */
+@Tag("slow")
 class FileMutationTest {
   private static final long SEED = Long.getLong("quorumkeep.seed", 40);
   private static final int MUTATIONS = Integer.getInteger("quorumkeep.mutations", 1_000);

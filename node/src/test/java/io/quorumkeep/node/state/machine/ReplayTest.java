@@ -17,6 +17,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -141,6 +142,7 @@ class ReplayTest {
 
   @ParameterizedTest
   @ValueSource(longs = {31, 32})
+  @Tag("slow")
   void givenOneLog_whenAppliedInFreshProcesses_thenEqual(long seed, @TempDir Path directory)
       throws IOException, InterruptedException {
     List<LogEntry> log = RandomHistory.of(seed, ENTRIES);

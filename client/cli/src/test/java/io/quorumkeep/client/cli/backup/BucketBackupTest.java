@@ -19,6 +19,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -29,6 +30,7 @@ import software.amazon.awssdk.services.s3.model.BucketVersioningStatus;
 /** Backups in buckets that lock, keep what was deleted, or are far away. */
 @ExtendWith(CommonS3Server.class)
 @Timeout(300)
+@Tag("slow")
 class BucketBackupTest {
   private static final int PART_BYTES = 1 << 20;
 
