@@ -63,9 +63,12 @@ public final class SimulationMain {
   }
 
   /** Production code logs what it sees; nobody reads that of a thousand clusters. */
+  @SuppressWarnings("LockOnNonEnclosingClassLiteral")
   static void silence() {
-    Logger root = (Logger) LoggerFactory.getLogger(org.slf4j.Logger.ROOT_LOGGER_NAME);
-    root.setLevel(Level.OFF);
+    // SLF4J returns substitutes while another thread initializes it under this lock.
+    synchronized (LoggerFactory.class) {
+      ((Logger) LoggerFactory.getLogger(org.slf4j.Logger.ROOT_LOGGER_NAME)).setLevel(Level.OFF);
+    }
   }
 
   private int run(String[] args) {

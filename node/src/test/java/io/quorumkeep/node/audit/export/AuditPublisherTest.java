@@ -27,7 +27,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.slf4j.LoggerFactory;
 
 class AuditPublisherTest {
-  private static final Logger LOG = (Logger) LoggerFactory.getLogger(AuditPublisher.class);
   private static final Duration LONG_ENOUGH = Duration.ofMinutes(2);
   private static final int BACKLOG_LIMIT = 6_000;
   private static final PublisherSettings SETTINGS =
@@ -55,12 +54,20 @@ class AuditPublisherTest {
   /** Thousands of attempts fail here, and would fill the output with their stack traces. */
   @BeforeAll
   static void beQuiet() {
-    LOG.setLevel(Level.OFF);
+    logger().setLevel(Level.OFF);
   }
 
   @AfterAll
   static void speakAgain() {
-    LOG.setLevel(null);
+    logger().setLevel(null);
+  }
+
+  /** SLF4J returns substitutes while another thread initializes it under this lock. */
+  @SuppressWarnings("LockOnNonEnclosingClassLiteral")
+  private static Logger logger() {
+    synchronized (LoggerFactory.class) {
+      return (Logger) LoggerFactory.getLogger(AuditPublisher.class);
+    }
   }
 
   @Test
