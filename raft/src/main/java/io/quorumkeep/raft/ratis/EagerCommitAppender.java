@@ -136,9 +136,24 @@ final class EagerCommitAppender extends GrpcLogAppender {
         && (request.getEntriesCount() > 0 || request.hasPreviousLog() || !unanswered)) {
       told = Math.max(told, request.getLeaderCommit());
     }
-    return request == null || getFollower().getMatchIndex() >= 0
+    return request == null ? null : withHistory(withSafeCommit(request));
+  }
+
+  private AppendEntriesRequestProto withHistory(AppendEntriesRequestProto request) {
+    return getFollower().getMatchIndex() >= 0
         ? request
         : request.toBuilder().setUnknownFields(LostEntriesGuard.attachment(deps.terms())).build();
+  }
+
+  /**
+   * If a request names no previous entry, a follower on Ratis 3.3.0 commits one entry more than the
+   * request holds. That entry may be from a deposed leader, such as the first one of a new cluster.
+   */
+  static AppendEntriesRequestProto withSafeCommit(AppendEntriesRequestProto request) {
+    long last = request.getEntriesCount() - 1L;
+    return request.hasPreviousLog() || request.getLeaderCommit() <= last
+        ? request
+        : request.toBuilder().setLeaderCommit(last).build();
   }
 
   /**

@@ -6,15 +6,21 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.quorumkeep.raft.ReplicatedStateMachine.Role;
 import io.quorumkeep.raft.config.LogLimits;
 import io.quorumkeep.raft.testing.TestCluster;
+import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.concurrent.atomic.AtomicLong;
+import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
 import org.apache.ratis.protocol.RaftGroupId;
+import org.apache.ratis.protocol.RaftPeerId;
+import org.apache.ratis.server.RaftServer;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Pins the workarounds in docs/internals/ratis.md that no other test depends on. */
 class RatisWorkaroundsTest {
@@ -53,6 +59,45 @@ class RatisWorkaroundsTest {
 
       assertThat(cluster.stateMachine("n2").roles()).containsOnly(Role.FOLLOWER);
     }
+  }
+
+  /** The cases without the workaround fail once Ratis no longer needs it. */
+  @ParameterizedTest
+  @CsvSource({"0, true, -1", "2, true, 1", "0, false, 0", "2, false, 2"})
+  void givenEntryOfADeposedLeader_whenTheNextNamesNoPreviousEntry_thenItIsNotCommitted(
+      int shared, boolean withWorkaround, long committed) throws IOException {
+    try (TestCluster cluster = new TestCluster(directory, 3, LogLimits.DEFAULT)) {
+      RaftServer.Division follower = ((RatisNode) cluster.start("n1")).division();
+      RaftServer server = follower.getRaftServer();
+      server.appendEntries(append(follower, "n2", 1, shared + 1).setLeaderCommit(-1).build());
+      AppendEntriesRequestProto next = append(follower, "n3", 2, shared).setLeaderCommit(9).build();
+
+      server.appendEntries(withWorkaround ? EagerCommitAppender.withSafeCommit(next) : next);
+
+      assertThat(follower.getRaftLog().getLastCommittedIndex()).isEqualTo(committed);
+    }
+  }
+
+  /** The first entries of a log, all of term 1. */
+  private static AppendEntriesRequestProto.Builder append(
+      RaftServer.Division follower, String leader, long term, int entries) {
+    AppendEntriesRequestProto.Builder request = AppendEntriesRequestProto.newBuilder();
+    request
+        .setLeaderTerm(term)
+        .getServerRequestBuilder()
+        .setRequestorId(RaftPeerId.valueOf(leader).toByteString())
+        .setReplyId(follower.getId().toByteString())
+        .getRaftGroupIdBuilder()
+        .setId(follower.getMemberId().getGroupId().toByteString());
+    for (int index = 0; index < entries; index++) {
+      request
+          .addEntriesBuilder()
+          .setTerm(1)
+          .setIndex(index)
+          .getMetadataEntryBuilder()
+          .setCommitIndex(-1);
+    }
+    return request;
   }
 
   /**
