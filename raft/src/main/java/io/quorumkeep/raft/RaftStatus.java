@@ -13,6 +13,7 @@ import org.jspecify.annotations.Nullable;
  * @param commitIndex the last index known to be committed
  * @param appliedIndex the last index applied here
  * @param members everybody, in the order of their names
+ * @param promoting the voters that only the new half of a joint configuration has
  */
 public record RaftStatus(
     PeerId self,
@@ -20,9 +21,30 @@ public record RaftStatus(
     long term,
     long commitIndex,
     long appliedIndex,
-    List<Peer> members) {
+    List<Peer> members,
+    List<PeerId> promoting) {
   public RaftStatus {
     members = List.copyOf(members);
+    promoting = List.copyOf(promoting);
+  }
+
+  /** While no member is being promoted. */
+  public RaftStatus(
+      PeerId self,
+      @Nullable PeerId leader,
+      long term,
+      long commitIndex,
+      long appliedIndex,
+      List<Peer> members) {
+    this(self, leader, term, commitIndex, appliedIndex, members, List.of());
+  }
+
+  /**
+   * Whether a member's vote can make up for a failed voter. During its promotion, the cluster still
+   * needs a majority of the earlier voters.
+   */
+  public boolean isSettledVoter(Peer member) {
+    return member.voter() && !promoting.contains(member.id());
   }
 
   public boolean isLeader() {

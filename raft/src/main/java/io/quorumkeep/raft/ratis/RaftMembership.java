@@ -40,6 +40,19 @@ final class RaftMembership {
     return view().peers();
   }
 
+  /** The voters that a joint configuration adds. Call it after {@link #all}, to miss none. */
+  List<PeerId> promoting() {
+    RaftConfiguration source = view().source();
+    Collection<RaftPeer> before = source == null ? List.of() : source.getPreviousPeers();
+    if (source == null || before.isEmpty()) {
+      return List.of();
+    }
+    return source.getCurrentPeers().stream()
+        .filter(peer -> before.stream().noneMatch(old -> old.getId().equals(peer.getId())))
+        .map(peer -> new PeerId(peer.getId().toString()))
+        .toList();
+  }
+
   /** Members, where they are now, and introduced nodes. */
   Collection<Peer> known() {
     Map<String, Peer> known = new TreeMap<>(strangers.byId());

@@ -398,7 +398,8 @@ public final class RatisNode implements RaftNode {
         info.getCurrentTerm(),
         division.getRaftLog().getLastCommittedIndex(),
         stateMachine.appliedIndex(),
-        members.all());
+        members.all(),
+        members.promoting());
   }
 
   /**

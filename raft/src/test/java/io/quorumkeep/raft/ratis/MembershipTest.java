@@ -61,6 +61,33 @@ class MembershipTest {
   }
 
   @Test
+  void givenPromotionThatStillNeedsAnEarlierVoter_whenAsked_thenItsVoterIsNotSettled() {
+    try (TestCluster cluster = TestCluster.growing(directory, 1, 3)) {
+      // The leader must take the change before it misses its majority.
+      cluster.electSlowly();
+      cluster.link("n2");
+      RaftNode first = cluster.start("n1");
+      comeIn(cluster, "n2");
+      comeIn(cluster, "n3");
+      Peer second = cluster.peer("n2");
+      vote(cluster, "n2");
+      Awaitility.await().atMost(TIMEOUT).until(() -> first.log().status().isSettledVoter(second));
+      cluster.awaitApplied("n2", cluster.propose("two vote"));
+      List<Peer> before = known(cluster);
+
+      cluster.cut("n2");
+      var unused = first.changeMembers(before, cluster.peers(), TIMEOUT);
+
+      Awaitility.await()
+          .atMost(TIMEOUT)
+          .until(() -> first.log().status().members().equals(cluster.peers()));
+      assertThat(cluster.peers())
+          .filteredOn(first.log().status()::isSettledVoter)
+          .containsExactly(cluster.peer("n1"), second);
+    }
+  }
+
+  @Test
   void givenMemberThatHasJustGotItsVote_whenTheLeaderHandsOver_thenItLeads() {
     try (TestCluster cluster = TestCluster.growing(directory, 1, 2)) {
       RaftNode first = cluster.start("n1");

@@ -50,7 +50,7 @@ public final class ClusterView {
         status.term(),
         status.commitIndex(),
         status.appliedIndex(),
-        status.members().stream().map(Member::of).toList());
+        status.members().stream().map(peer -> Member.of(peer, status)).toList());
   }
 
   /**
@@ -118,8 +118,9 @@ public final class ClusterView {
    * @param peerAddress host:port where its peers reach it
    */
   public record Member(String node, String clientAddress, String peerAddress, boolean voter) {
-    private static Member of(Peer peer) {
-      return new Member(peer.id().value(), peer.clientAddress(), peer.peerAddress(), peer.voter());
+    private static Member of(Peer peer, RaftStatus status) {
+      return new Member(
+          peer.id().value(), peer.clientAddress(), peer.peerAddress(), status.isSettledVoter(peer));
     }
   }
 
