@@ -16,6 +16,8 @@ import io.quorumkeep.v1.GenerateMacRequest;
 import io.quorumkeep.v1.GetPublicKeyRequest;
 import io.quorumkeep.v1.KeyAlgorithm;
 import io.quorumkeep.v1.KeyUsage;
+import io.quorumkeep.v1.RetrievalServiceGrpc;
+import io.quorumkeep.v1.RetrieveKeyRequest;
 import io.quorumkeep.v1.SignRequest;
 import io.quorumkeep.v1.UnwrapKeyRequest;
 import io.quorumkeep.v1.VerifyMacRequest;
@@ -60,6 +62,10 @@ final class AlgorithmSamples {
   /** Makes a key of each kind for each purpose that it can have, and uses it. */
   void make() {
     for (KeyAlgorithm algorithm : all()) {
+      if (algorithm == KeyAlgorithm.KEY_ALGORITHM_SECRET) {
+        retrieveSecret();
+        continue;
+      }
       boolean used = false;
       for (List<KeyUsage> purpose : PURPOSES) {
         used |= use(algorithm, purpose);
@@ -68,6 +74,22 @@ final class AlgorithmSamples {
         throw new IllegalStateException("no sample has a key of type " + algorithm);
       }
     }
+  }
+
+  /** The cluster stores a secret, and computes nothing with it. */
+  private void retrieveSecret() {
+    CreateKeyRequest request =
+        CreateKeyRequest.newBuilder()
+            .setParent(namespace)
+            .setKeyId("secret")
+            .setWithoutEnd(true)
+            .setAlgorithm(KeyAlgorithm.KEY_ALGORITHM_SECRET)
+            .setMaterial(DATA)
+            .build();
+    String key = cluster.createKey(request).getKey().getName();
+    uses.ask(
+        RetrievalServiceGrpc.getRetrieveKeyMethod(),
+        RetrieveKeyRequest.newBuilder().setName(key).build());
   }
 
   /** Whether the cluster can do that with keys of this kind. */

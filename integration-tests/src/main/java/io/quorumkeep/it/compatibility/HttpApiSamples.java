@@ -11,7 +11,7 @@ import java.util.List;
 
 /**
  * Encrypts and signs through the Vault, AWS and JSON APIs, and records how to decrypt and verify.
- * It also uses the keys of {@link AlgorithmSamples}.
+ * It also uses the keys of {@link AlgorithmSamples} and {@link TraitSamples}.
  */
 final class HttpApiSamples {
   /** Needs padding, and both of the last two characters of the alphabet. */
@@ -34,6 +34,7 @@ final class HttpApiSamples {
 
   void make() throws IOException {
     vaultCiphertexts();
+    vaultTraits();
     vaultSignatures();
     awsCiphertexts();
     awsSignatures();
@@ -59,6 +60,18 @@ final class HttpApiSamples {
         vault("transit/decrypt/orders", "{'ciphertext':%s}", dek.required("ciphertext")),
         "/data/plaintext",
         dek.required("plaintext").asText());
+  }
+
+  private void vaultTraits() throws IOException {
+    String context = ",'context':'" + CONTEXT + "'";
+    calls.send(vault("transit/keys/tenants", "{'derived':true}"));
+    vaultEncrypt("transit/%s/tenants", context);
+    calls.send(vault("transit/keys/index", "{'derived':true,'convergent_encryption':true}"));
+    vaultEncrypt("transit/%s/index", context);
+    calls.keep(
+        vault("transit/encrypt/index", "{'plaintext':'%s'%s}", DATA, context), "/data/ciphertext");
+    vaultEncrypt("released/%s/aes_256-compact", "");
+    vaultEncrypt("released/%s/aes_256-compact-imported", "");
   }
 
   private void vaultEncrypt(String path, String more) throws IOException {

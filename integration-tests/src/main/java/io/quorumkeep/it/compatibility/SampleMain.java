@@ -3,13 +3,19 @@ package io.quorumkeep.it.compatibility;
 
 import io.quorumkeep.client.QuorumkeepClient;
 import io.quorumkeep.client.admin.QuorumkeepAdmin;
+import io.quorumkeep.dev.cluster.Await;
+import io.quorumkeep.node.crypto.bc.DevelopmentPki;
+import io.quorumkeep.node.transport.kmip.KmipTestClient;
+import io.quorumkeep.tls.Pem;
 import io.quorumkeep.v1.ApproveProposalRequest;
 import io.quorumkeep.v1.CreateKeyRequest;
 import io.quorumkeep.v1.CreateProposalRequest;
 import io.quorumkeep.v1.CredentialServiceGrpc;
 import io.quorumkeep.v1.DestroyKeyRequest;
+import io.quorumkeep.v1.GetClusterStatusRequest;
 import io.quorumkeep.v1.GetKeyRequest;
 import io.quorumkeep.v1.GetNamespacePolicyRequest;
+import io.quorumkeep.v1.GetNamespaceRequest;
 import io.quorumkeep.v1.GovernanceServiceGrpc;
 import io.quorumkeep.v1.GrantServiceGrpc;
 import io.quorumkeep.v1.GuardedAction;
@@ -23,6 +29,7 @@ import io.quorumkeep.v1.ListGrantsRequest;
 import io.quorumkeep.v1.ListKeyEventsRequest;
 import io.quorumkeep.v1.ListKeysRequest;
 import io.quorumkeep.v1.ListProposalsRequest;
+import io.quorumkeep.v1.ListRolesRequest;
 import io.quorumkeep.v1.NamespacePolicy;
 import io.quorumkeep.v1.ProposalState;
 import io.quorumkeep.v1.RevocationReason;
@@ -38,11 +45,13 @@ import java.time.Duration;
 
 /**
  * Fills a cluster with keys of every kind in every state, and records what it computes with them.
- * {@code deploy/bin/released} runs it. It uses nothing but the client library and HTTP.
+ * {@code deploy/bin/released} runs it. It uses nothing but the client library, HTTP and KMIP.
  */
 public final class SampleMain {
   private static final String NAMESPACE = "namespaces/released";
-  private static final Duration TIMEOUT = Duration.ofMinutes(1);
+
+  /** The first use of an SLH-DSA key waits for its self-test, which is slow on a busy machine. */
+  private static final Duration TIMEOUT = Duration.ofMinutes(5);
 
   /** The least that a policy can ask for, in bits. */
   private static final int WEAKEST = 112;
@@ -58,7 +67,7 @@ public final class SampleMain {
 
   /**
    * Arguments: the addresses of the nodes, the directory of their cluster, the directory for the
-   * samples, and the URL of an HTTP plane.
+   * samples, the URL of an HTTP plane, and the address of a KMIP plane.
    */
   public static void main(String[] arguments) throws IOException, GeneralSecurityException {
     Path cluster = Path.of(arguments[1]);
@@ -67,10 +76,16 @@ public final class SampleMain {
     try (QuorumkeepClient admin = client(arguments[0], pki, "admin");
         QuorumkeepClient approver = client(arguments[0], pki, "approver")) {
       SampleMain sample = new SampleMain(admin.admin(), approver.admin());
+      // So that the samples are in the log of the backup archive, and not in its base.
+      sample.awaitArchive();
       sample.allowEveryAlgorithm();
       RecordedCalls uses = new RecordedCalls(sample.admin);
       new AlgorithmSamples(sample.admin, NAMESPACE, uses).make();
       uses.write(directory.resolve("uses.txt"));
+      RecordedCalls traits = new RecordedCalls(sample.admin);
+      new TraitSamples(sample.admin, NAMESPACE, traits).make();
+      traits.write(directory.resolve(TraitSamples.FILE));
+      useKmip(arguments[4], pki).write(directory.resolve(RecordedKmipCalls.FILE));
       HttpApiClient http =
           new HttpApiClient(arguments[3], pki.resolve("client-ca.pem"), Clock.systemUTC());
       sample
@@ -78,6 +93,31 @@ public final class SampleMain {
           .write(directory.resolve(RecordedHttpCalls.FILE));
       sample.makeEveryState();
       sample.look().write(directory.resolve("state.txt"));
+      sample.awaitArchive();
+    }
+  }
+
+  /** Waits until the backup archive has all that has happened so far. */
+  private void awaitArchive() {
+    GetClusterStatusRequest request = GetClusterStatusRequest.getDefaultInstance();
+    long sequence = admin.getClusterStatus(request).getAuditSequence();
+    Await.until(
+        "the backup archive has record " + sequence,
+        TIMEOUT,
+        () ->
+            admin.getClusterStatus(request).getOffsite().getCopiesList().stream()
+                .anyMatch(copy -> copy.getConfirmedSequence() >= sequence));
+  }
+
+  private static RecordedKmipCalls useKmip(String address, Path pki)
+      throws GeneralSecurityException {
+    Duration validity = Duration.ofHours(1);
+    DevelopmentPki issuer = new DevelopmentPki(Clock.systemUTC(), validity, validity);
+    try (KmipTestClient client = RecordedKmipCalls.connect(address, pki, issuer)) {
+      RecordedKmipCalls calls = new RecordedKmipCalls(client);
+      new KmipSamples(client, calls)
+          .make(Pem.certificates("CA", pki.resolve("client-ca.pem")).get(0).getEncoded());
+      return calls;
     }
   }
 
@@ -203,6 +243,10 @@ public final class SampleMain {
         CredentialServiceGrpc.getListCredentialsMethod(),
         ListCredentialsRequest.getDefaultInstance());
     state.ask(GrantServiceGrpc.getListGrantsMethod(), ListGrantsRequest.getDefaultInstance());
+    state.ask(GrantServiceGrpc.getListRolesMethod(), ListRolesRequest.getDefaultInstance());
+    state.ask(
+        KeyServiceGrpc.getGetNamespaceMethod(),
+        GetNamespaceRequest.newBuilder().setName("namespaces/storage").build());
     state.ask(
         GovernanceServiceGrpc.getGetNamespacePolicyMethod(),
         GetNamespacePolicyRequest.newBuilder().setName(NAMESPACE).build());

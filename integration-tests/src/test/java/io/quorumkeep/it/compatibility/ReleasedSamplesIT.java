@@ -18,6 +18,7 @@ import io.quorumkeep.node.api.operations.OperationRegistry;
 import io.quorumkeep.node.crypto.bc.CertificateDirectory;
 import io.quorumkeep.node.crypto.bc.DevelopmentPki;
 import io.quorumkeep.node.runtime.config.ConfigReader;
+import io.quorumkeep.node.transport.kmip.KmipTestClient;
 import io.quorumkeep.raft.local.Ports;
 import io.quorumkeep.v1.GetClusterStatusRequest;
 import io.quorumkeep.v1.GetClusterStatusResponse;
@@ -46,6 +47,9 @@ import org.junit.jupiter.params.provider.MethodSource;
  */
 class ReleasedSamplesIT {
   private static final Duration VALIDITY = Duration.ofDays(30);
+  private static final List<String> NODES = List.of("node-1", "node-2", "node-3");
+  private static final String STATE = "state.txt";
+  private static final String USES = "uses.txt";
 
   @TempDir private Path directory;
 
@@ -62,9 +66,11 @@ class ReleasedSamplesIT {
         Duration.between(
             Instant.now(), Files.getLastModifiedTime(samples.resolve("node-3")).toInstant());
     certify(samples.resolve("pki"), ahead);
+    moveKmipPlanes(samples);
     // Without the unseal key, the nodes would take its right to open the secrets away.
     ClusterOptions options =
         FakeWallClocks.under(ClusterOptions.threeNodes())
+            .withEnvironment("QUORUMKEEP_CLIENT_CLIENT_CA", clientCas(samples).toString())
             .withEnvironment(
                 "QUORUMKEEP_SEAL_UNSEAL_KEY", samples.resolve("unseal-key.pem").toString());
     boolean hasEvidence = Files.exists(samples.resolve("evidence"));
@@ -81,14 +87,20 @@ class ReleasedSamplesIT {
         assertAllIsAsItWas(samples, client);
         assertFilesOpen(samples, client);
         assertThat(ChaosInvariants.verifiedTrail(client)).isNotEmpty();
+        ReleasedApplication application = new ReleasedApplication(samples, cluster);
+        if (application.exists()) {
+          // It has the administrator's grant, which a higher feature level may extend.
+          application.assertMatches("exported.yaml");
+        }
+        assertApplicationsWork(samples, cluster, ahead);
         if (hasEvidence) {
           ReleasedEvidence evidence = new ReleasedEvidence(samples);
           evidence.assertIsVerifiedOffline();
           assertHttpCallsAreAnswered(samples, cluster, ahead);
           evidence.assertIsContinuedBy(cluster);
           if (finalizeUpgrade(client.admin())) {
-            assertThat(RecordedCalls.differences(samples.resolve("uses.txt"), client.admin()))
-                .isEmpty();
+            assertCallsAreAnswered(samples, client, USES, TraitSamples.FILE);
+            assertApplicationsWork(samples, cluster, ahead);
             assertHttpCallsAreAnswered(samples, cluster, ahead);
             evidence.assertIsContinuedBy(cluster);
           }
@@ -100,20 +112,44 @@ class ReleasedSamplesIT {
       assertImageOpens(samples, cluster);
       assertAuditFilesAreWhole(cluster);
       assertBackupIsRestored(samples, cluster);
+      assertBackupArchiveIsRestored(samples, cluster);
       assertPeopleOpenWhatIsLeft(samples, cluster);
     }
   }
 
-  /** The certificates are valid now, and by the nodes' clocks. */
-  private static void certify(Path directory, Duration ahead) {
+  /** Its certificates are valid now, and by the nodes' clocks. */
+  private static DevelopmentPki issuer(Duration ahead) {
     Clock earlier = Clock.offset(Clock.systemUTC(), ahead.isNegative() ? ahead : Duration.ZERO);
     Duration validity = VALIDITY.plus(ahead.abs());
-    CertificateDirectory pki =
-        new CertificateDirectory(directory, new DevelopmentPki(earlier, validity, validity));
+    return new DevelopmentPki(earlier, validity, validity);
+  }
+
+  private static void certify(Path directory, Duration ahead) {
+    CertificateDirectory pki = new CertificateDirectory(directory, issuer(ahead));
     pki.createCas(LocalCluster.TRUST_DOMAIN);
     pki.createRecoveryKey();
     pki.addClient(LocalCluster.ADMIN);
-    List.of("node-1", "node-2", "node-3").forEach(pki::addNode);
+    pki.addClient(ReleasedApplication.CLIENT);
+    NODES.forEach(pki::addNode);
+  }
+
+  /** From feature level 11, a token is valid only while the nodes trust its certificate's CA. */
+  private static Path clientCas(Path samples) throws IOException {
+    Path released = samples.resolve("client-ca.pem");
+    return Files.writeString(
+        samples.resolve("pki/client-cas.pem"),
+        Files.readString(samples.resolve("pki/client-ca.pem"))
+            + (Files.exists(released) ? Files.readString(released) : ""));
+  }
+
+  /** A development cluster on this machine may have KMIP's usual port. */
+  private static void moveKmipPlanes(Path samples) throws IOException {
+    for (String node : NODES) {
+      Path config = samples.resolve(node).resolve("node.yaml");
+      String address = "\"127.0.0.1:" + Ports.free(1).get(0) + "\"";
+      Files.writeString(
+          config, Files.readString(config).replaceFirst("(?<=kmip: \\{listen: )\".+?\"", address));
+    }
   }
 
   /** The nodes know each other by their addresses, so they need those that they had. */
@@ -129,8 +165,36 @@ class ReleasedSamplesIT {
   }
 
   private static void assertAllIsAsItWas(Path samples, QuorumkeepClient client) throws IOException {
-    assertThat(RecordedCalls.differences(samples.resolve("state.txt"), client.admin())).isEmpty();
-    assertThat(RecordedCalls.differences(samples.resolve("uses.txt"), client.admin())).isEmpty();
+    assertCallsAreAnswered(samples, client, STATE, USES, TraitSamples.FILE);
+  }
+
+  /** Early releases had no key traits. */
+  private static void assertCallsAreAnswered(Path samples, QuorumkeepClient client, String... files)
+      throws IOException {
+    for (String name : files) {
+      Path file = samples.resolve(name);
+      if (!name.equals(TraitSamples.FILE) || Files.exists(file)) {
+        assertThat(RecordedCalls.differences(file, client.admin())).as(name).isEmpty();
+      }
+    }
+  }
+
+  /** The one with a manifest and envelopes, and the one with KMIP objects. */
+  private static void assertApplicationsWork(Path samples, LocalCluster cluster, Duration ahead)
+      throws IOException {
+    ReleasedApplication application = new ReleasedApplication(samples, cluster);
+    if (application.exists()) {
+      application.assertMatches("manifest.yaml");
+      application.assertOpensEnvelopes(cluster.addresses());
+    }
+    Path calls = samples.resolve(RecordedKmipCalls.FILE);
+    if (Files.exists(calls)) {
+      String address = cluster.node("node-1").kmipAddress().orElseThrow();
+      try (KmipTestClient client =
+          RecordedKmipCalls.connect(address, samples.resolve("pki"), issuer(ahead))) {
+        assertThat(RecordedKmipCalls.differences(calls, client)).isEmpty();
+      }
+    }
   }
 
   /** Credentials, tokens, aliases, and what was encrypted or signed over HTTP. */
@@ -214,20 +278,41 @@ class ReleasedSamplesIT {
   }
 
   private void assertBackupIsRestored(Path samples, LocalCluster cluster) throws IOException {
-    NodeProcess restored = cluster.successor("restored");
+    NodeProcess restored = restore(samples, "backup", cluster);
+    try (QuorumkeepClient client = cluster.client(LocalCluster.ADMIN, restored.clientAddress())) {
+      assertAllIsAsItWas(samples, client.withDeadline(ChaosInvariants.TIMEOUT));
+    }
+    restored.stop();
+  }
+
+  /** The keys of these calls are not in its base, so the restore has to replay its log. */
+  private void assertBackupArchiveIsRestored(Path samples, LocalCluster cluster)
+      throws IOException {
+    if (!Files.exists(samples.resolve("backup-archive"))) {
+      return;
+    }
+    NodeProcess restored = restore(samples, "backup-archive", cluster);
+    try (QuorumkeepClient client = cluster.client(LocalCluster.ADMIN, restored.clientAddress())) {
+      assertCallsAreAnswered(
+          samples, client.withDeadline(ChaosInvariants.TIMEOUT), STATE, TraitSamples.FILE);
+    }
+    new ReleasedApplication(samples, cluster).assertOpensEnvelopes(restored.clientAddress());
+    restored.stop();
+  }
+
+  /** Restores a backup or a backup archive into a new cluster, and waits until that serves. */
+  private NodeProcess restore(Path samples, String name, LocalCluster cluster) throws IOException {
+    NodeProcess restored = cluster.successor("restored-" + name);
     String config = restored.config().toString();
-    String backup = samples.resolve("backup").toString();
-    String keys = directory.resolve("unlocked").toString();
+    String backup = samples.resolve(name).toString();
+    String keys = directory.resolve("unlocked-" + name).toString();
     assertDone(
         CommandRun.ofClient(
             cluster, withShares(samples, "backup", "unlock", backup, "--out", keys)));
     assertDone(CommandRun.ofServer("restore", "--config", config, "--from", backup, "--key", keys));
     restored.start();
     LocalCluster.awaitReady(restored);
-    try (QuorumkeepClient client = cluster.client(LocalCluster.ADMIN, restored.clientAddress())) {
-      assertAllIsAsItWas(samples, client.withDeadline(ChaosInvariants.TIMEOUT));
-    }
-    restored.stop();
+    return restored;
   }
 
   /** The passphrase is lost, so the shares of the unseal key have to open the secrets. */

@@ -15,6 +15,8 @@ import java.util.TreeSet;
 enum Surface {
   /** What programs are compiled against. */
   JAVA,
+  /** The same for the Spring Boot starter and {@code quorumkeep-test}. */
+  LIBRARIES,
   /** Messages and services, on the wire and in the store. */
   SCHEMA,
   /** Commands, what they take, and how they end. */
@@ -37,6 +39,7 @@ enum Surface {
   Set<String> lines() {
     return switch (this) {
       case JAVA -> JavaSurface.lines();
+      case LIBRARIES -> LibrarySurface.lines();
       case SCHEMA -> SchemaSurface.lines();
       case COMMANDS -> CommandSurface.lines();
       case HANDBOOK -> HandbookSurface.lines();

@@ -93,6 +93,30 @@ public final class FakeKms implements AutoCloseable, TimeSource {
     return KmsSeal.allOf(settings, environment, entropy, this).get(0);
   }
 
+  /** Writes what it has encrypted to a file, so that a later run can decrypt it. */
+  public void save(Path file) throws IOException {
+    Stream<String> lines =
+        entries.entrySet().stream()
+            .map(
+                each ->
+                    String.join(
+                        " ",
+                        HexFormat.of().formatHex(each.getKey().toByteArray()),
+                        Integer.toString(each.getValue().version()),
+                        HexFormat.of().formatHex(each.getValue().plaintext().toByteArray())));
+    Files.write(file, lines.sorted().toList());
+  }
+
+  /** Reads a file of {@link #save}. */
+  public void load(Path file) throws IOException {
+    for (String line : Files.readAllLines(file)) {
+      String[] parts = line.split(" ", -1);
+      entries.put(
+          ByteString.fromHex(parts[0]),
+          new Entry(Integer.parseInt(parts[1]), ByteString.fromHex(parts[2])));
+    }
+  }
+
   @Override
   public Instant now() {
     return Instant.EPOCH;
