@@ -12,6 +12,11 @@ public record LogPosition(long term, long index) implements Comparable<LogPositi
   /** Before the first entry. */
   public static final LogPosition NONE = new LogPosition(0, -1);
 
+  /** Whether a log that ends here is more up to date than one that ends there, as votes need it. */
+  public boolean isNewerThan(LogPosition other) {
+    return term != other.term ? term > other.term : index > other.index;
+  }
+
   @Override
   public int compareTo(LogPosition other) {
     return Long.compare(index, other.index);

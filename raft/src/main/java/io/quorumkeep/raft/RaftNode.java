@@ -33,8 +33,9 @@ public interface RaftNode extends AutoCloseable {
   CompletableFuture<Void> transferLeadership(@Nullable PeerId to, Duration timeout);
 
   /**
-   * Changes who belongs to the cluster. Only the leader can, and one change at a time. A node that
-   * comes in gets the log or a snapshot first, so this can take as long as that does.
+   * Changes who belongs to the cluster. Only the leader can, one change at a time, and each may add
+   * or take one vote. A node that comes in gets the log or a snapshot first, so this can take as
+   * long as that does. A leader that is to leave only gives up its vote, and then steps down.
    *
    * @param before who belongs to it now, as this node believes; else nothing is changed
    * @return completes when the change is committed; fails with {@link AppendException} otherwise
@@ -86,7 +87,10 @@ public interface RaftNode extends AutoCloseable {
   /** Why this node cannot write its log at the moment; empty if it can. */
   String diskProblem();
 
-  /** Why this node's log is too old to vote or lead with; empty if nothing shows that. */
+  /**
+   * This node's part of why there is no leader: why it does not vote, or whose votes it missed in
+   * its last election. Empty if nothing here shows a reason.
+   */
   String electionProblem();
 
   /**

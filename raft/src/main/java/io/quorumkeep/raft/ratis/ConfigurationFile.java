@@ -42,6 +42,16 @@ record ConfigurationFile(Path path) {
   }
 
   /**
+   * Removes what a failed first write has left: an empty file without a copy. Call it only if the
+   * log holds every configuration that this member has had.
+   */
+  void discardFailedFirstWrite() throws IOException {
+    if (Files.exists(path) && Files.size(path) == 0 && Files.notExists(copy())) {
+      Files.delete(path);
+    }
+  }
+
+  /**
    * Restores the file from its copy, or the copy from the file, if there is either.
    *
    * @throws ReplicaFaultException if neither is intact

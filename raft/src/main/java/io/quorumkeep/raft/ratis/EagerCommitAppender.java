@@ -171,6 +171,10 @@ final class EagerCommitAppender extends GrpcLogAppender {
 
   @Override
   public void run() throws IOException {
+    // A leader that has become a listener gets a sender to itself, and would depose itself.
+    if (getFollowerId().equals(getServer().getId())) {
+      return;
+    }
     deps.news().add(this);
     try {
       super.run();

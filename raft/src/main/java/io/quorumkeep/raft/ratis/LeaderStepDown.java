@@ -28,7 +28,8 @@ import org.jspecify.annotations.Nullable;
 final class LeaderStepDown {
   /** How Ratis 3.3.0 says that an attempt failed before it had set the timer that ends it. */
   private static final Pattern WITHOUT_TIMER =
-      Pattern.compile("COMPLETED_EXCEPTIONALLY|NULL_LOG_APPENDER");
+      Pattern.compile(
+          "COMPLETED_EXCEPTIONALLY|NULL_LOG_APPENDER|initializer.get\\(\\) returns null");
 
   private final RaftServer.Division division;
   private final RatisLog.Requests requests;

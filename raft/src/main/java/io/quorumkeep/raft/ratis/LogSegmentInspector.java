@@ -57,8 +57,8 @@ final class LogSegmentInspector {
   }
 
   /**
-   * Ends what Ratis had begun when the node died: it drops old files from the newest to the oldest,
-   * and does not start with a gap between them.
+   * Ends what Ratis had begun when the node died: it drops old files without forcing their
+   * directory, and does not start with the gap that a power cut can leave.
    *
    * @param snapshot the index that is in a snapshot, with everything before
    * @return the log without the files before the gap

@@ -2,9 +2,11 @@
 package io.quorumkeep.raft.ratis;
 
 import io.quorumkeep.raft.Peer;
+import io.quorumkeep.raft.PeerId;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.apache.ratis.protocol.RaftPeer;
 import org.apache.ratis.protocol.SetConfigurationRequest;
 
@@ -35,6 +37,38 @@ record MembershipChange(List<Peer> before, List<Peer> after) {
             .setServersInNewConf(those(after, true, next))
             .setListenersInNewConf(those(after, false, next))
             .build());
+  }
+
+  /**
+   * Whether the voters differ by one node at most, so that each majority before intersects each one
+   * after. A new leader of Ratis 3.3.0 leaves a joint configuration even if it is not committed.
+   */
+  boolean changesOneVoteAtMost() {
+    Map<String, Boolean> old = roles(before);
+    Map<String, Boolean> next = roles(after);
+    return Stream.concat(old.keySet().stream(), next.keySet().stream())
+            .distinct()
+            .filter(node -> !old.getOrDefault(node, false).equals(next.getOrDefault(node, false)))
+            .count()
+        <= 1;
+  }
+
+  /**
+   * The same change, but a leader that it removes stays as a listener, for the next leader to
+   * remove. Ratis 3.3.0 closes a leader that has left, and deadlocks if a request arrives
+   * meanwhile.
+   */
+  MembershipChange keeping(PeerId leader) {
+    if (roles(after).containsKey(leader.value())) {
+      return this;
+    }
+    Stream<Peer> listener =
+        before.stream()
+            .filter(peer -> peer.id().equals(leader))
+            .map(
+                peer ->
+                    new Peer(leader, peer.peerAddress(), peer.clientAddress(), /* voter= */ false));
+    return new MembershipChange(before, Stream.concat(after.stream(), listener).toList());
   }
 
   /** Whether the same nodes have the same roles, so that only an address can be new. */

@@ -16,10 +16,10 @@ import org.apache.ratis.proto.RaftProtos.InstallSnapshotReplyProto;
 import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto;
 import org.apache.ratis.proto.RaftProtos.RaftRpcRequestProto;
 import org.apache.ratis.proto.RaftProtos.ReadIndexRequestProto;
-import org.apache.ratis.proto.RaftProtos.RequestVoteReplyProto;
 import org.apache.ratis.proto.RaftProtos.RequestVoteRequestProto;
 import org.apache.ratis.proto.RaftProtos.StartLeaderElectionRequestProto;
 import org.apache.ratis.proto.grpc.RaftServerProtocolServiceGrpc;
+import org.apache.ratis.server.raftlog.RaftLog;
 import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
 import org.apache.ratis.thirdparty.io.grpc.Attributes;
 import org.apache.ratis.thirdparty.io.grpc.Context;
@@ -28,6 +28,7 @@ import org.apache.ratis.thirdparty.io.grpc.ForwardingServerCall.SimpleForwarding
 import org.apache.ratis.thirdparty.io.grpc.ForwardingServerCallListener.SimpleForwardingServerCallListener;
 import org.apache.ratis.thirdparty.io.grpc.Grpc;
 import org.apache.ratis.thirdparty.io.grpc.Metadata;
+import org.apache.ratis.thirdparty.io.grpc.MethodDescriptor;
 import org.apache.ratis.thirdparty.io.grpc.ServerCall;
 import org.apache.ratis.thirdparty.io.grpc.ServerCallHandler;
 import org.apache.ratis.thirdparty.io.grpc.ServerInterceptor;
@@ -42,8 +43,9 @@ import org.slf4j.LoggerFactory;
  *
  * <p>Ratis registers its client and admin services on the same port, where any certificate that TLS
  * accepts could append entries and change the membership. So only two services pass; the caller
- * must be a member at the time of the call, unless the method is open to all nodes; its certificate
- * must be good then; and a message of Raft must come from the node in whose name it speaks.
+ * must be a member at the time of the call, unless the method is open to all nodes or an election
+ * needs it; its certificate must be good then; and a message of Raft must come from the node in
+ * whose name it speaks.
  */
 final class PeerAuthorizer extends ServerTransportFilter implements ServerInterceptor {
   /** Who called; set for every call that passed. */
@@ -60,6 +62,7 @@ final class PeerAuthorizer extends ServerTransportFilter implements ServerInterc
 
   private final PeerCertificateVerifier certificates;
   private final RaftMessageFilter filter;
+  private final Elections elections;
   private final RatisStorageDirectory current;
   private final CommitPiggyback piggyback;
   private final Set<String> openMethods;
@@ -72,12 +75,14 @@ final class PeerAuthorizer extends ServerTransportFilter implements ServerInterc
   PeerAuthorizer(
       PeerCertificateVerifier certificates,
       RaftMessageFilter filter,
+      Elections elections,
       RatisStorageDirectory current,
       CommitPiggyback piggyback,
       Set<String> openMethods) {
     this.piggyback = piggyback;
     this.certificates = certificates;
     this.filter = filter;
+    this.elections = elections;
     this.current = current;
     this.openMethods = Set.copyOf(openMethods);
   }
@@ -97,11 +102,10 @@ final class PeerAuthorizer extends ServerTransportFilter implements ServerInterc
       return refuse(call, Status.UNIMPLEMENTED, "a service that is not open to peers");
     }
     PeerCertificateVerifier.Caller peer = call.getAttributes().get(PEER);
-    boolean isOpen = openMethods.contains(call.getMethodDescriptor().getFullMethodName());
     if (peer == null) {
       return refuse(call, Status.PERMISSION_DENIED, "a caller without a node name");
     }
-    if (!(isOpen ? peer.isTrusted() : peer.isWelcome())) {
+    if (!(isOpenTo(peer.id(), call.getMethodDescriptor()) ? peer.isTrusted() : peer.isWelcome())) {
       return refuse(
           call,
           Status.PERMISSION_DENIED,
@@ -114,8 +118,16 @@ final class PeerAuthorizer extends ServerTransportFilter implements ServerInterc
           headers,
           next);
     }
-    return new SameSender<>(
-        next.startCall(new DurableReplies<>(call), headers), call, peer, filter);
+    DurableReplies<Q, A> replies = new DurableReplies<>(call);
+    return new SameSender<>(next.startCall(replies, headers), replies, peer, filter);
+  }
+
+  private boolean isOpenTo(PeerId caller, MethodDescriptor<?, ?> method) {
+    boolean isRaft =
+        RaftServerProtocolServiceGrpc.SERVICE_NAME.equals(method.getServiceName())
+            || StaleDiskGuard.METHOD.equals(method.getBareMethodName());
+    return openMethods.contains(method.getFullMethodName())
+        || (isRaft && elections.admitsStranger(caller));
   }
 
   private PeerCertificateVerifier.@Nullable Caller identity(@Nullable SSLSession session) {
@@ -140,23 +152,44 @@ final class PeerAuthorizer extends ServerTransportFilter implements ServerInterc
 
   /** Sends no reply before the term is durable that it tells. */
   private final class DurableReplies<Q, A> extends SimpleForwardingServerCall<Q, A> {
+    /** Of the appends in this call. A leader makes new calls for each term. */
+    private volatile long leaderTerm;
+
     DurableReplies(ServerCall<Q, A> call) {
       super(call);
     }
 
     @Override
+    @SuppressWarnings("unchecked")
     public void sendMessage(A reply) {
       if (reply instanceof AppendEntriesReplyProto append) {
-        current.awaitTerm(append.getTerm());
-      } else if (reply instanceof RequestVoteReplyProto vote) {
-        current.awaitTerm(vote.getTerm());
-      } else if (reply instanceof InstallSnapshotReplyProto install) {
+        AppendEntriesReplyProto checked = inTerm(append);
+        current.awaitTerm(checked.getTerm());
+        super.sendMessage((A) checked);
+        piggyback.onReply(checked);
+        return;
+      }
+      if (reply instanceof InstallSnapshotReplyProto install) {
         current.awaitTerm(install.getTerm());
       }
       super.sendMessage(reply);
-      if (reply instanceof AppendEntriesReplyProto append) {
-        piggyback.onReply(append);
+    }
+
+    /**
+     * Ratis checks the term of an append, and only later puts its entries into the log. A vote in
+     * between has not seen them, so the old leader must not count them.
+     */
+    private AppendEntriesReplyProto inTerm(AppendEntriesReplyProto reply) {
+      long term = elections.term();
+      if (term <= leaderTerm) {
+        return reply;
       }
+      return reply.toBuilder()
+          .setServerReply(reply.getServerReply().toBuilder().setSuccess(false))
+          .setResult(AppendEntriesReplyProto.AppendResult.NOT_LEADER)
+          .setTerm(term)
+          .setMatchIndex(RaftLog.INVALID_LOG_INDEX)
+          .build();
     }
   }
 
@@ -165,8 +198,8 @@ final class PeerAuthorizer extends ServerTransportFilter implements ServerInterc
    * not good any more: a leader sends its log in one call for as long as it leads. Whether it is
    * still a member is not asked, because a leader may have to replicate that it is none.
    */
-  private static final class SameSender<Q, A> extends SimpleForwardingServerCallListener<Q> {
-    private final ServerCall<Q, A> call;
+  private final class SameSender<Q, A> extends SimpleForwardingServerCallListener<Q> {
+    private final DurableReplies<Q, A> call;
     private final PeerCertificateVerifier.Caller peer;
     private final ByteString sender;
     private final RaftMessageFilter filter;
@@ -174,7 +207,7 @@ final class PeerAuthorizer extends ServerTransportFilter implements ServerInterc
 
     SameSender(
         ServerCall.Listener<Q> next,
-        ServerCall<Q, A> call,
+        DurableReplies<Q, A> call,
         PeerCertificateVerifier.Caller peer,
         RaftMessageFilter filter) {
       super(next);
@@ -191,10 +224,14 @@ final class PeerAuthorizer extends ServerTransportFilter implements ServerInterc
       }
       RaftRpcRequestProto request = requestOf(message);
       if (request != null && sender.equals(request.getRequestorId()) && peer.isTrusted()) {
-        if (!filter.admits(peer.id(), message)) {
-          close(Status.FAILED_PRECONDITION);
-        } else {
+        String refusal = filter.refusal(peer.id(), request, message);
+        if (refusal.isEmpty()) {
+          if (message instanceof AppendEntriesRequestProto append) {
+            call.leaderTerm = append.getLeaderTerm();
+          }
           super.onMessage(message);
+        } else {
+          close(Status.FAILED_PRECONDITION.withDescription(refusal));
         }
         return;
       }

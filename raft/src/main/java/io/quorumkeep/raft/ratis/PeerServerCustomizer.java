@@ -3,6 +3,7 @@ package io.quorumkeep.raft.ratis;
 
 import io.quorumkeep.raft.PeerChannel;
 import java.util.EnumSet;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
@@ -10,6 +11,7 @@ import org.apache.ratis.grpc.server.GrpcServices;
 import org.apache.ratis.thirdparty.io.grpc.Metadata;
 import org.apache.ratis.thirdparty.io.grpc.ServerCall;
 import org.apache.ratis.thirdparty.io.grpc.ServerCallExecutorSupplier;
+import org.apache.ratis.thirdparty.io.grpc.ServerInterceptor;
 import org.apache.ratis.thirdparty.io.grpc.netty.NettyServerBuilder;
 import org.jspecify.annotations.Nullable;
 
@@ -23,11 +25,21 @@ final class PeerServerCustomizer implements GrpcServices.Customizer {
   private static final int RESET_WINDOW_SECONDS = 30;
 
   private final PeerAuthorizer gate;
+  private final List<ServerInterceptor> interceptors;
   private final PeerStreamServer streams;
   private final Map<String, PeerChannel.Handler> handlers;
 
+  /**
+   * Makes it for one server.
+   *
+   * @param interceptors the gate among them; a call passes the last one first
+   */
   PeerServerCustomizer(
-      PeerAuthorizer gate, Map<String, PeerChannel.Handler> handlers, PeerStreamServer streams) {
+      PeerAuthorizer gate,
+      List<ServerInterceptor> interceptors,
+      Map<String, PeerChannel.Handler> handlers,
+      PeerStreamServer streams) {
+    this.interceptors = List.copyOf(interceptors);
     this.streams = streams;
     this.gate = gate;
     this.handlers = Map.copyOf(handlers);
@@ -36,9 +48,9 @@ final class PeerServerCustomizer implements GrpcServices.Customizer {
   @Override
   public NettyServerBuilder customize(
       NettyServerBuilder builder, EnumSet<GrpcServices.Type> types) {
+    interceptors.forEach(builder::intercept);
     return builder
         .addTransportFilter(gate)
-        .intercept(gate)
         .addService(PeerService.definition(handlers, streams))
         .callExecutor(new OwnServiceOnTheEventLoop())
         .maxInboundMetadataSize(MAX_METADATA_BYTES)

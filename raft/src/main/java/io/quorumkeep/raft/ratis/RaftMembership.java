@@ -23,6 +23,7 @@ import org.jspecify.annotations.Nullable;
 final class RaftMembership {
   private volatile View view;
   private volatile View strangers = View.of(null, List.of());
+  private volatile View reported = View.of(null, List.of());
   private final Map<String, Move> moves = new ConcurrentHashMap<>();
   private volatile RaftServer.@Nullable Division division;
 
@@ -81,20 +82,23 @@ final class RaftMembership {
     strangers = View.of(null, peers);
   }
 
-  /** A member or an introduced node. */
+  /** Treats the voters that others name to a node with a new disk like members. */
+  void report(List<Peer> voters) {
+    reported = View.of(null, voters);
+  }
+
+  List<Peer> reported() {
+    return reported.peers();
+  }
+
+  /** A member, or a node that was introduced or reported. */
   @Nullable Peer get(PeerId id) {
     Peer introduced = strangers.byId().get(id.value());
     if (introduced != null) {
       return introduced;
     }
     Peer member = view().byId().get(id.value());
-    return member == null ? null : present(member);
-  }
-
-  /** Whether it is a member without a vote. */
-  boolean listens(PeerId id) {
-    Peer member = view().byId().get(id.value());
-    return member != null && !member.voter();
+    return member == null ? reported.byId().get(id.value()) : present(member);
   }
 
   /** Whether it is a member or was introduced. */

@@ -1,32 +1,49 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorumkeep.raft.ratis;
 
-import io.quorumkeep.raft.LogPosition;
 import io.quorumkeep.raft.PeerId;
-import io.quorumkeep.raft.storage.HighWaterMark;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
+import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto;
+import org.apache.ratis.proto.RaftProtos.RaftRpcRequestProto;
 import org.apache.ratis.proto.RaftProtos.RequestVoteRequestProto;
+import org.apache.ratis.protocol.RaftGroupId;
 
-/** Decides which authenticated Raft messages reach Ratis. */
+/** Decides which authenticated Raft messages are handled. */
 record RaftMessageFilter(
-    VoteGuard votes, StaleDiskGuard staleDisks, LostEntriesGuard lostEntries, HighWaterMark mark) {
-  boolean admits(PeerId sender, Object message) {
+    PeerId self,
+    RaftGroupId group,
+    VoteGuard votes,
+    StaleDiskGuard staleDisks,
+    LostEntriesGuard lostEntries) {
+
+  /** Why this member refuses a message, for its sender; empty if it does not. May block. */
+  String refusal(PeerId sender, RaftRpcRequestProto header, Object message) {
+    // A node that has taken over another's address would otherwise count twice in a quorum.
+    if (!header.getReplyId().toStringUtf8().equals(self.value())) {
+      return self + " listens at its address";
+    }
+    if (!header.getRaftGroupId().getId().equals(group.toByteString())) {
+      return "it belongs to a cluster with another name or trust domain";
+    }
     if (!lostEntries.admits(sender, message)) {
-      return false;
+      return "it holds committed entries that a leader lacked";
     }
     if (message instanceof AppendEntriesRequestProto append) {
-      votes.heard(append);
+      String refusal = votes.refusal(append.getLeaderTerm());
+      if (refusal.isEmpty()) {
+        votes.heard(append);
+      }
+      return refusal;
     }
-    // In this order, because the report that the first waits for may suspend the vote.
-    return !(message instanceof RequestVoteRequestProto vote)
-        || !(staleDisks.refuses(sender) || votes.refuses(vote) || isFromEmptyNode(vote));
-  }
-
-  /**
-   * A member with entries never votes for a node without any. If that node is invited but not added
-   * yet, a leader would also tell it to shut down, as if it had been removed.
-   */
-  private boolean isFromEmptyNode(RequestVoteRequestProto vote) {
-    return vote.getCandidateLastEntry().getTerm() == 0 && !mark.position().equals(LogPosition.NONE);
+    if (message instanceof InstallSnapshotRequestProto install) {
+      return votes.refusal(install.getLeaderTerm());
+    }
+    if (message instanceof RequestVoteRequestProto vote) {
+      // In this order, because the report that the first waits for may suspend the vote.
+      return staleDisks.refuses(sender)
+          ? "it cannot rule out yet that the candidate lacks committed entries"
+          : votes.refusal(vote);
+    }
+    return "";
   }
 }

@@ -13,6 +13,7 @@ import io.quorumkeep.raft.storage.HighWaterMark;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -24,6 +25,7 @@ import org.apache.ratis.protocol.RaftGroup;
 import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.storage.RaftStorage;
+import org.apache.ratis.thirdparty.io.grpc.ServerInterceptor;
 import org.apache.ratis.util.ExitUtils;
 
 /** What a node is made of before it speaks to anybody. */
@@ -36,6 +38,8 @@ record RatisAssembly(
     HighWaterMark mark,
     RatisStorageDirectory current,
     RaftMessageFilter guards,
+    Elections elections,
+    TermDiscovery termDiscovery,
     HistoryFile historyFile,
     LogScrubber logScrubber,
     HaltPolicy haltPolicy) {
@@ -60,6 +64,8 @@ record RatisAssembly(
     recordLastEntries(history.terms(), group, snapshotStore.latestIndex(), mark.position());
     RaftMessageFilter guards =
         new RaftMessageFilter(
+            settings.self().id(),
+            RatisNode.groupId(settings),
             ballot,
             new StaleDiskGuard(
                 settings.self().id(), members, history, ballot, new EvidenceCheck(evidence, last)),
@@ -67,8 +73,7 @@ record RatisAssembly(
                 settings.directory(),
                 history.terms(),
                 () -> current.getMetadata().getTerm(),
-                haltPolicy),
-            mark);
+                haltPolicy));
     PeerStreamServer streams =
         new PeerStreamServer(new CommitPiggyback(RatisNode.groupId(settings).getUuid()));
     return new RatisAssembly(
@@ -89,6 +94,8 @@ record RatisAssembly(
         mark,
         current,
         guards,
+        new Elections(ballot, settings.electionTimeouts()),
+        new TermDiscovery(settings.self().id(), settings.clusterId(), members, ballot),
         history,
         new LogScrubber(
             group.resolve("current"), () -> mark.position().index(), snapshotStore::coveredIndex),
@@ -128,11 +135,17 @@ record RatisAssembly(
     }
   }
 
-  RaftServer newServer(RaftSettings settings, Map<String, PeerChannel.Handler> others)
+  RaftServer newServer(
+      RaftSettings settings,
+      Map<String, PeerChannel.Handler> others,
+      List<ServerInterceptor> network)
       throws IOException {
     Map<String, PeerChannel.Handler> handlers = new TreeMap<>(others);
     handlers.put(VoteEligibilityCheck.METHOD, (caller, nothing) -> history());
     handlers.put(StaleDiskGuard.METHOD, guards.staleDisks()::onExchange);
+    handlers.put(
+        TermDiscovery.METHOD,
+        (PeerChannel.OpenHandler) (caller, cluster) -> termDiscovery.onRequest(cluster));
     CompletableFuture<RaftServer> built = new CompletableFuture<>();
     handlers.put(
         SuccessorPreconnect.METHOD,
@@ -147,17 +160,7 @@ record RatisAssembly(
         parameters,
         new EagerCommitRpc.Dependencies(
             news, streams, credentials, members, historyFile.terms(), this::diagnose));
-    GrpcConfigKeys.Server.setServicesCustomizer(
-        parameters,
-        new PeerServerCustomizer(
-            new PeerAuthorizer(
-                credentials.certificates(),
-                guards,
-                current,
-                streams.piggyback(),
-                PeerService.openMethods(handlers)),
-            handlers,
-            streams));
+    GrpcConfigKeys.Server.setServicesCustomizer(parameters, customizer(handlers, network));
     RaftServer server =
         RaftServer.newBuilder()
             .setServerId(RaftPeerId.valueOf(settings.self().id().value()))
@@ -175,5 +178,20 @@ record RatisAssembly(
     RatisProperties.require(server.getProperties(), RatisNode.logDirectory(settings));
     built.complete(server);
     return server;
+  }
+
+  private PeerServerCustomizer customizer(
+      Map<String, PeerChannel.Handler> handlers, List<ServerInterceptor> network) {
+    PeerAuthorizer gate =
+        new PeerAuthorizer(
+            credentials.certificates(),
+            guards,
+            elections,
+            current,
+            streams.piggyback(),
+            PeerService.openMethods(handlers));
+    List<ServerInterceptor> interceptors = new ArrayList<>(List.of(elections, gate));
+    interceptors.addAll(network);
+    return new PeerServerCustomizer(gate, interceptors, handlers, streams);
   }
 }

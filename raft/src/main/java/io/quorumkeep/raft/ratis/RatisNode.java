@@ -3,6 +3,7 @@ package io.quorumkeep.raft.ratis;
 
 import io.quorumkeep.common.DaemonThreads;
 import io.quorumkeep.common.Fsync;
+import io.quorumkeep.raft.AppendException;
 import io.quorumkeep.raft.CommitEvidence;
 import io.quorumkeep.raft.CommittedLog;
 import io.quorumkeep.raft.HaltPolicy;
@@ -39,7 +40,6 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.function.LongConsumer;
-import org.apache.ratis.proto.RaftProtos.RoleInfoProto;
 import org.apache.ratis.proto.RaftProtos.ServerRpcProto;
 import org.apache.ratis.protocol.ClientId;
 import org.apache.ratis.protocol.RaftClientAsynchronousProtocol;
@@ -51,6 +51,7 @@ import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.RaftServerRpcWithProxy;
 import org.apache.ratis.server.protocol.TermIndex;
 import org.apache.ratis.server.raftlog.RaftLog;
+import org.apache.ratis.thirdparty.io.grpc.ServerInterceptor;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -72,6 +73,7 @@ public final class RatisNode implements RaftNode {
   private final RaftMembership members;
   private final VoteGuard ballot;
   private final StaleDiskGuard staleDisks;
+  private final Elections elections;
   private final HistoryFile history;
   private final RatisStateMachine stateMachine;
   private final HighWaterMark mark;
@@ -82,16 +84,17 @@ public final class RatisNode implements RaftNode {
   private final LogScrubber logScrubber;
   private final DiskStallDetector diskStall;
   private final PeerId self;
-  private final long longestSilenceMillis;
   private final ScheduledExecutorService background;
 
   private RatisNode(
       RaftSettings settings,
       RatisAssembly parts,
-      RaftServer.Division division,
-      HaltPolicy haltPolicy) {
+      ElectionState electionState,
+      HaltPolicy haltPolicy)
+      throws IOException {
+    this.division = electionState.division();
     this.server = division.getRaftServer();
-    this.division = division;
+    this.elections = parts.elections();
     this.members = parts.members();
     this.ballot = parts.guards().votes();
     this.staleDisks = parts.guards().staleDisks();
@@ -129,12 +132,20 @@ public final class RatisNode implements RaftNode {
             : settings.initialPeers().stream().filter(peer -> !peer.id().equals(self)).toList();
     if (otherFirst.isEmpty() && !settings.joins()) {
       ballot.begin();
+      ballot.allowFirstElection();
     }
-    this.longestSilenceMillis = 2 * settings.electionTimeouts().max().toMillis();
-    startWatches(settings, otherFirst, haltPolicy);
+    ConfigurationHistory configurations =
+        new ConfigurationHistory(division, current::appliedConfiguration);
+    elections.start(electionState, configurations);
+    parts.termDiscovery().start(division, configurations, channel);
+    startWatches(settings, parts, electionState, otherFirst);
   }
 
-  private void startWatches(RaftSettings settings, List<Peer> otherFirst, HaltPolicy haltPolicy) {
+  private void startWatches(
+      RaftSettings settings,
+      RatisAssembly parts,
+      ElectionState electionState,
+      List<Peer> otherFirst) {
     RatisLogTail tail = new RatisLogTail(division.getRaftLog(), stateMachine::appliedIndex);
     long pollMillis = settings.electionTimeouts().min().toMillis() / 2;
     List<Runnable> watches =
@@ -142,8 +153,10 @@ public final class RatisNode implements RaftNode {
             life,
             diskStall,
             () -> staleDisks.poll(division, channel, tail),
-            new LeadershipWatchdog(division, stepDown, settings.electionTimeouts()),
-            new VoteEligibilityCheck(ballot, division, requests, channel, otherFirst),
+            elections::poll,
+            new LeadershipWatchdog(electionState, settings.electionTimeouts()),
+            parts.termDiscovery(),
+            new VoteEligibilityCheck(ballot, parts.termDiscovery(), division, channel, otherFirst),
             new PeerAddressUpdater(server, members),
             new PeerConnectionWatchdog(division, channel, settings.electionTimeouts()));
     for (Runnable watch : watches) {
@@ -151,7 +164,8 @@ public final class RatisNode implements RaftNode {
           background.scheduleWithFixedDelay(watch, 0, pollMillis, TimeUnit.MILLISECONDS);
     }
     ScheduledFuture<?> unused =
-        background.scheduleWithFixedDelay(() -> saveHistory(haltPolicy), 1, 1, TimeUnit.SECONDS);
+        background.scheduleWithFixedDelay(
+            () -> saveHistory(parts.haltPolicy()), 1, 1, TimeUnit.SECONDS);
   }
 
   private void saveHistory(HaltPolicy haltPolicy) {
@@ -187,17 +201,30 @@ public final class RatisNode implements RaftNode {
       Map<String, PeerChannel.Handler> handlers,
       HaltPolicy haltPolicy,
       CommitEvidence evidence) {
-    return start(settings, stateMachine, handlers, haltPolicy, evidence, DurableDirectories::force);
+    return start(
+        settings,
+        stateMachine,
+        handlers,
+        haltPolicy,
+        evidence,
+        new Hooks(DurableDirectories::force, List.of()));
   }
 
-  /** For a test that sees the order in which things are made durable and sent. */
+  /**
+   * For tests that see the order in which things are made durable and sent, or that hold messages.
+   *
+   * @param force makes all changes in a directory durable
+   * @param network sees each call of a peer before anything else does
+   */
+  record Hooks(Consumer<Path> force, List<ServerInterceptor> network) {}
+
   static RaftNode start(
       RaftSettings settings,
       ReplicatedStateMachine stateMachine,
       Map<String, PeerChannel.Handler> handlers,
       HaltPolicy onFailure,
       CommitEvidence evidence,
-      Consumer<Path> force) {
+      Hooks hooks) {
     HaltPolicy haltPolicy = onFailure.once();
     HighWaterMark mark = null;
     RaftServer server = null;
@@ -205,14 +232,15 @@ public final class RatisNode implements RaftNode {
       LostEntriesGuard.requireNoMarker(settings.directory());
       mark = openMark(settings, haltPolicy);
       RatisStorageDirectory current =
-          new RatisStorageDirectory(groupDirectory(settings), force, haltPolicy);
+          new RatisStorageDirectory(groupDirectory(settings), hooks.force(), haltPolicy);
       RatisAssembly parts =
           RatisAssembly.of(settings, stateMachine, evidence, mark, current, haltPolicy);
-      server = parts.newServer(settings, handlers);
-      server.start();
+      server = parts.newServer(settings, handlers, hooks.network());
       RaftServer.Division division = server.getDivision(groupId(settings));
+      ElectionState electionState = new ElectionState(division);
+      server.start();
       parts.members().follow(division);
-      RatisNode node = new RatisNode(settings, parts, division, haltPolicy);
+      RatisNode node = new RatisNode(settings, parts, electionState, haltPolicy);
       parts.stateMachine().started();
       return node;
     } catch (IOException e) {
@@ -261,13 +289,24 @@ public final class RatisNode implements RaftNode {
   @Override
   public CompletableFuture<Void> changeMembers(
       List<Peer> before, List<Peer> after, Duration timeout) {
-    MembershipChange change = new MembershipChange(before, after);
-    return AdminRequest.send(
-            () ->
-                division
-                    .getRaftServer()
-                    .setConfigurationAsync(change.request(requests, priority())))
-        .orTimeout(timeout.toMillis(), TimeUnit.MILLISECONDS);
+    MembershipChange change = new MembershipChange(before, after).keeping(self);
+    if (!change.changesOneVoteAtMost()) {
+      return failed(AppendException.Outcome.NOT_PROPOSED, "a change may add or take only one vote");
+    }
+    CompletableFuture<Void> committed =
+        AdminRequest.send(() -> server.setConfigurationAsync(change.request(requests, priority())))
+            .orTimeout(timeout.toMillis(), TimeUnit.MILLISECONDS);
+    return change.after().equals(after)
+        ? committed
+        : committed.thenCompose(
+            done ->
+                failed(
+                    AppendException.Outcome.UNKNOWN,
+                    self + " has given up its vote, and the next leader must remove it"));
+  }
+
+  private static CompletableFuture<Void> failed(AppendException.Outcome outcome, String why) {
+    return CompletableFuture.failedFuture(new AppendException(outcome, why));
   }
 
   private int priority() {
@@ -327,7 +366,8 @@ public final class RatisNode implements RaftNode {
 
   @Override
   public String electionProblem() {
-    return staleDisks.problem();
+    String disk = staleDisks.problem();
+    return disk.isEmpty() ? elections.problem() : disk;
   }
 
   @Override
@@ -353,6 +393,7 @@ public final class RatisNode implements RaftNode {
     if (!life.beginClosing()) {
       return;
     }
+    elections.close();
     history.close(division);
     background.shutdownNow();
     credentials.close();
@@ -391,7 +432,7 @@ public final class RatisNode implements RaftNode {
 
   private RaftStatus status() {
     DivisionInfo info = division.getInfo();
-    PeerId leader = isForsaken(info) ? null : members.idOf(info.getLeaderId());
+    PeerId leader = members.idOf(info.getLeaderId());
     return new RaftStatus(
         self,
         self.equals(leader) && !info.isLeaderReady() ? null : leader,
@@ -400,19 +441,6 @@ public final class RatisNode implements RaftNode {
         stateMachine.appliedIndex(),
         members.all(),
         members.promoting());
-  }
-
-  /**
-   * Who only listens, or has a new disk, holds no elections, and so takes a leader for present that
-   * has been silent for long. The cluster may have gone on without this node.
-   */
-  private boolean isForsaken(DivisionInfo info) {
-    if (!members.listens(self) && !ballot.isNew()) {
-      return false;
-    }
-    RoleInfoProto role = info.getRoleInfoProto();
-    return role.hasCandidateInfo()
-        || role.getFollowerInfo().getLeaderInfo().getLastRpcElapsedTimeMs() > longestSilenceMillis;
   }
 
   /** Four threads, because closing a dead connection can take seconds, and so can the disk. */

@@ -16,6 +16,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
+import org.apache.ratis.server.RaftConfiguration;
+import org.apache.ratis.server.raftlog.LogProtoUtils;
 import org.apache.ratis.server.storage.RaftStorage;
 import org.apache.ratis.server.storage.RaftStorageImpl;
 import org.apache.ratis.server.storage.RaftStorageMetadata;
@@ -32,8 +34,8 @@ import org.slf4j.LoggerFactory;
  * missing or be there twice. So this stands in for Ratis's own file of the vote, and forces the
  * directory before anything rests on a change in it.
  *
- * <p>Ratis also begins an election without the lock under which it answers other members. So this
- * takes no vote back, and {@link #awaitTerm} holds a reply until its term is durable.
+ * <p>Ratis can tell a term before it has persisted it. So this takes no vote back, and {@link
+ * #awaitTerm} holds a reply until its term is durable.
  */
 final class RatisStorageDirectory implements RaftStorageMetadataFile, AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(RatisStorageDirectory.class);
@@ -62,6 +64,8 @@ final class RatisStorageDirectory implements RaftStorageMetadataFile, AutoClosea
   private final HaltPolicy haltPolicy;
   private volatile RaftStorageMetadata durable = RaftStorageMetadata.getDefault();
 
+  private volatile @Nullable RaftConfiguration applied;
+
   private final VoteFile file;
 
   /** The log file that is written, open so that its number is given to no other file. */
@@ -89,6 +93,7 @@ final class RatisStorageDirectory implements RaftStorageMetadataFile, AutoClosea
   @SuppressWarnings("unchecked")
   synchronized void open(RaftStorage storage) throws IOException {
     durable = storage.getMetadataFile().getMetadata();
+    applied = ((RaftStorageImpl) storage).readRaftConfiguration();
     if (!file.holds(durable)) {
       file.write(durable);
     }
@@ -124,6 +129,9 @@ final class RatisStorageDirectory implements RaftStorageMetadataFile, AutoClosea
   /** Checks what Ratis is about to read. {@code last} is the last entry of this member. */
   void verify(LogPosition last) throws IOException {
     file.verify(last);
+    if (last.index() < 0 || LogSegmentInspector.in(directory).first() == 0) {
+      ConfigurationFile.in(directory).discardFailedFirstWrite();
+    }
     ConfigurationFile.in(directory).repair();
     LogSegmentInspector.in(directory).verifyClosed();
   }
@@ -142,6 +150,16 @@ final class RatisStorageDirectory implements RaftStorageMetadataFile, AutoClosea
   synchronized void persistConfiguration(LogEntryProto entry) throws IOException {
     ConfigurationFile.in(directory).write(entry);
     force();
+    RaftConfiguration before = applied;
+    // After a restart, older ones are applied again.
+    if (before == null || before.getLogEntryIndex() <= entry.getIndex()) {
+      applied = LogProtoUtils.toRaftConfiguration(entry);
+    }
+  }
+
+  /** The latest list of members that was made durable; null if there is none. */
+  @Nullable RaftConfiguration appliedConfiguration() {
+    return applied;
   }
 
   /** Waits until a term is durable, before another member hears of it. */

@@ -6,8 +6,6 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.LockSupport;
-import org.apache.ratis.proto.RaftProtos.RaftPeerRole;
-import org.apache.ratis.server.RaftConfiguration;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.util.LifeCycle;
 
@@ -16,16 +14,12 @@ import org.apache.ratis.util.LifeCycle;
  * threads. It tells nobody, and the process would look well and never work again.
  */
 final class ServerShutdownWatchdog implements Runnable {
-  /** Time for the node to ask the others whether it was removed, which it then reports itself. */
-  private static final Duration REMOVAL_GRACE = Duration.ofSeconds(15);
-
   private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(20);
   private static final Duration CLOSE_POLL = Duration.ofMillis(10);
 
   private final RaftServer.Division division;
   private final HaltPolicy haltPolicy;
   private final AtomicBoolean closing = new AtomicBoolean();
-  private volatile long lastAliveNanos = System.nanoTime();
 
   ServerShutdownWatchdog(RaftServer.Division division, HaltPolicy haltPolicy) {
     this.division = division;
@@ -62,28 +56,12 @@ final class ServerShutdownWatchdog implements Runnable {
         hasEnded(division.getRaftServer().getLifeCycleState())
             || hasEnded(division.getInfo().getLifeCycleState())
             || !division.getRaftLog().isOpened();
-    if (!ended) {
-      lastAliveNanos = System.nanoTime();
-    }
-    return ended && !closing.get() && !hasLeft() && !mayHaveBeenRemoved()
+    return ended && !closing.get()
         ? "its Raft server was closed after an error; restart this node"
         : "";
   }
 
-  /** Ratis closes a candidate when the leader replies that it is no longer a member. */
-  private boolean mayHaveBeenRemoved() {
-    return division.getInfo().isCandidate()
-        && System.nanoTime() - lastAliveNanos < REMOVAL_GRACE.toNanos();
-  }
-
   private static boolean hasEnded(LifeCycle.State state) {
     return LifeCycle.States.CLOSING_OR_CLOSED_OR_EXCEPTION.contains(state);
-  }
-
-  /** Ratis also closes a leader that has left the cluster. The others tell it what that means. */
-  private boolean hasLeft() {
-    RaftConfiguration members = division.getRaftConf();
-    return !members.getAllPeers().isEmpty()
-        && members.getPeer(division.getId(), RaftPeerRole.FOLLOWER, RaftPeerRole.LISTENER) == null;
   }
 }

@@ -10,15 +10,12 @@ import io.quorumkeep.raft.PeerChannel;
 import io.quorumkeep.raft.PeerId;
 import io.quorumkeep.raft.ratis.ProgressReport.Verdict;
 import java.time.Duration;
-import java.util.Comparator;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import org.apache.ratis.server.RaftServer;
-import org.apache.ratis.server.protocol.TermIndex;
 import org.apache.ratis.server.raftlog.RaftLog;
-import org.apache.ratis.statemachine.SnapshotInfo;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -39,9 +36,6 @@ final class StaleDiskGuard {
 
   /** An older build that this member cannot reach never reports, and must not wait forever. */
   private static final Duration REPORT_TIMEOUT = Duration.ofSeconds(10);
-
-  private static final Comparator<LogPosition> UP_TO_DATE =
-      Comparator.comparingLong(LogPosition::term).thenComparingLong(LogPosition::index);
 
   private final PeerId self;
   private final RaftMembership members;
@@ -73,7 +67,7 @@ final class StaleDiskGuard {
     division = server;
     try {
       boolean hasLeader = server.getInfo().getLeaderId() != null;
-      evidence.poll(lastEntry(server), hasLeader, tail);
+      evidence.poll(ElectionState.lastEntry(server), hasLeader, tail);
       for (Peer member : members.all()) {
         ProgressReport known = reports.get(member.id());
         boolean isDue = !hasLeader || known == null || known.verdict().blocksElection();
@@ -111,16 +105,16 @@ final class StaleDiskGuard {
 
   /** Why this member holds up an election; empty if it does not. */
   String problem() {
-    String suspension = voteGuard.suspension();
-    return suspension.isEmpty() ? evidence.problem() : suspension;
+    String noVote = voteGuard.problem();
+    return noVote.isEmpty() ? evidence.problem() : noVote;
   }
 
-  /** Then waiting gains nothing. Ratis compares the candidate with this member. */
+  /** Then waiting gains nothing. {@link Voter} compares the candidate with this member. */
   private boolean noVoterIsAheadOf(LogPosition candidate) {
     return members.all().stream()
         .filter(member -> member.voter() && !member.id().equals(self))
         .map(member -> reports.getOrDefault(member.id(), ProgressReport.NOTHING_KNOWN).last())
-        .allMatch(last -> last.index() >= 0 && UP_TO_DATE.compare(last, candidate) <= 0);
+        .allMatch(last -> last.index() >= 0 && !last.isNewerThan(candidate));
   }
 
   private void exchange(RaftServer.Division server, PeerChannel channel, PeerId peer) {
@@ -173,14 +167,5 @@ final class StaleDiskGuard {
       evidence.request();
     }
     reports.put(peer, report);
-  }
-
-  private static LogPosition lastEntry(RaftServer.Division server) {
-    TermIndex last = server.getRaftLog().getLastEntryTermIndex();
-    SnapshotInfo snapshot = server.getStateMachine().getLatestSnapshot();
-    if (snapshot != null && (last == null || last.getIndex() < snapshot.getIndex())) {
-      last = snapshot.getTermIndex();
-    }
-    return last == null ? LogPosition.NONE : new LogPosition(last.getTerm(), last.getIndex());
   }
 }

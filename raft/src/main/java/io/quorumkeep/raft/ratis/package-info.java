@@ -3,10 +3,10 @@
  * The adapter to Apache Ratis, and the only code that imports it.
  *
  * <p>{@link io.quorumkeep.raft.ratis.RatisNode} starts a member. What it is made of: {@code
- * Recovery} looks at the disk before anything can vote; {@code RatisStateMachine} feeds committed
- * entries to the {@link io.quorumkeep.raft.ReplicatedStateMachine}; {@code RatisLog} proposes in
- * process, without a client; {@code PeerServerCustomizer} decides who may speak to this node, and
- * carries {@link io.quorumkeep.raft.PeerChannel} on Ratis's own gRPC server. {@code
+ * StartupRecovery} looks at the disk before anything can vote; {@code RatisStateMachine} feeds
+ * committed entries to the {@link io.quorumkeep.raft.ReplicatedStateMachine}; {@code RatisLog}
+ * proposes in process, without a client; {@code PeerServerCustomizer} decides who may speak to this
+ * node, and carries {@link io.quorumkeep.raft.PeerChannel} on Ratis's own gRPC server. {@code
  * RatisProperties} are the settings that correctness rests on.
  *
  * <p>Ratis brings its own copies of gRPC and protobuf; they do not leave this package.
@@ -23,8 +23,13 @@
  * <p><b>Files of the store are read again, round after round</b> ({@code SnapshotScrubber}). Damage
  * on the disk is found while other members still have sound copies.
  *
- * <p><b>A member with a new disk does not vote</b> ({@code VoteGuard}). It may have forgotten a
- * vote, or entries that only one other member has. It votes when it has what a leader had
+ * <p><b>Elections are ours</b> ({@code Elections}). Ratis only times a silent leader out. {@code
+ * Candidate} and {@code Voter} follow Ongaro's thesis, so that an election ends at every step of a
+ * change of members. {@code ElectionState} is their only way into Ratis.
+ *
+ * <p><b>A member with a new disk neither votes nor follows</b> ({@code VoteGuard}). It may have
+ * forgotten a term, a vote, or entries that only one other member has. It follows once enough
+ * voters have told it the term ({@code TermDiscovery}), and votes when it has what a leader had
  * committed. Where all first members are new, there is nothing to forget.
  *
  * <p><b>What a node says is on its disk first</b> ({@code RatisStorageDirectory}). Ratis forces

@@ -150,7 +150,7 @@ class DurableVoteTest {
           throw new IllegalStateException(reason, cause);
         },
         CommitEvidence.NONE,
-        force);
+        new RatisNode.Hooks(force, List.of()));
   }
 
   private long termOfVoteForN1(String voter) {

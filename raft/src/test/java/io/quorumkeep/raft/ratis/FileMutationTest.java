@@ -138,6 +138,22 @@ class FileMutationTest {
         .hasMessageContaining("has no intact copy");
   }
 
+  @Test
+  void givenFullDiskAtTheFirstListOfMembers_whenTheMemberStarts_thenItTakesThemFromTheLog()
+      throws IOException {
+    Path members = directory.resolve("joining/current/raft-meta.conf");
+    Files.createDirectories(members.getParent());
+    Files.createFile(members);
+
+    try (RatisStorageDirectory storage =
+        new RatisStorageDirectory(
+            directory.resolve("joining"), DurableDirectories::force, HaltPolicy.process())) {
+      storage.verify(LogPosition.NONE);
+    }
+
+    assertThat(members).doesNotExist();
+  }
+
   private void checkAsAtStartup() throws IOException {
     try (HighWaterMark mark = HighWaterMark.open(markFile(), true, HaltPolicy.process());
         RatisStorageDirectory storage =

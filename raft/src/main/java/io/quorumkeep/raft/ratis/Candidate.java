@@ -1,0 +1,255 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorumkeep.raft.ratis;
+
+import io.quorumkeep.common.DaemonThreads;
+import io.quorumkeep.raft.PeerId;
+import io.quorumkeep.raft.config.ElectionTimeouts;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+import org.apache.ratis.proto.RaftProtos.RequestVoteReplyProto;
+import org.apache.ratis.proto.RaftProtos.RequestVoteRequestProto;
+import org.apache.ratis.proto.RaftProtos.StartLeaderElectionReplyProto;
+import org.apache.ratis.proto.RaftProtos.StartLeaderElectionRequestProto;
+import org.apache.ratis.server.DivisionInfo;
+import org.apache.ratis.server.RaftServer;
+import org.apache.ratis.server.protocol.RaftServerProtocol;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Holds this member's elections, a pre-vote and then a vote, when Ratis has timed the leader out.
+ *
+ * <p>A member is a candidate if it votes in any configuration that may still be in force (Ongaro's
+ * thesis, section 4.2.2). A voter that is being promoted or removed may have the newest log, and
+ * then it is the only one that can win.
+ */
+final class Candidate implements AutoCloseable {
+  private static final Logger LOG = LoggerFactory.getLogger(Candidate.class);
+
+  /** How often it looks at the role while the leader is overdue. Ratis announces no change. */
+  private static final Duration POLL = Duration.ofMillis(10);
+
+  /** After a failure, others get so many timeouts to win instead. */
+  private static final int TIMEOUTS_AFTER_FAILURE = 3;
+
+  private final ElectionState state;
+  private final RaftServer.Division division;
+  private final PeerId self;
+  private final ConfigurationHistory configurations;
+  private final VoteGuard voteGuard;
+  private final ElectionTimeouts timeouts;
+  private final Thread thread;
+
+  /** One thread for each other voter, since a round cancels its calls when it ends. */
+  private final ExecutorService calls;
+
+  /** The last term that began with a transfer of leadership, and so needs no pre-vote. */
+  private volatile long transferredTerm = -1;
+
+  private volatile String problem = "";
+  private volatile boolean closed;
+
+  Candidate(
+      ElectionState state,
+      ConfigurationHistory configurations,
+      VoteGuard voteGuard,
+      ElectionTimeouts timeouts) {
+    this.state = state;
+    this.division = state.division();
+    this.self = new PeerId(division.getId().toString());
+    this.configurations = configurations;
+    this.voteGuard = voteGuard;
+    this.timeouts = timeouts;
+    this.thread = DaemonThreads.create(self + "-election", this::run);
+    this.calls = Executors.newCachedThreadPool(DaemonThreads.factory(self + "-vote-request"));
+  }
+
+  void start() {
+    thread.start();
+  }
+
+  /** Why this member's last election made no leader; empty once it has had one since. */
+  String problem() {
+    return problem;
+  }
+
+  /** How long a follower has not heard from its leader. */
+  static long silenceMillis(DivisionInfo info) {
+    return info.getRoleInfoProto().getFollowerInfo().getLeaderInfo().getLastRpcElapsedTimeMs();
+  }
+
+  /** The leader hands over. The term rises at once, or its next heartbeat would end the attempt. */
+  StartLeaderElectionReplyProto onTransfer(StartLeaderElectionRequestProto request)
+      throws IOException {
+    synchronized (division) {
+      if (!mayCampaign()) {
+        return StartLeaderElectionReplyProto.newBuilder()
+            .setServerReply(VoteMessages.replyHeader(request.getServerRequest(), false))
+            .build();
+      }
+      StartLeaderElectionReplyProto reply =
+          ((RaftServerProtocol) division).startLeaderElection(request);
+      if (reply.getServerReply().getSuccess()) {
+        transferredTerm = state.beginTerm();
+        LockSupport.unpark(thread);
+      }
+      return reply;
+    }
+  }
+
+  private void run() {
+    while (!closed && division.getInfo().isAlive()) {
+      try {
+        LockSupport.parkNanos(poll().toNanos());
+      } catch (InterruptedException e) {
+        Thread.currentThread().interrupt();
+        return;
+      } catch (IOException | RuntimeException e) {
+        if (!closed) {
+          problem = "this node failed in an election: " + e.getMessage();
+          LOG.error("{}. It remains a follower, and will try again", problem, e);
+          LockSupport.parkNanos(timeouts.max().toNanos() * TIMEOUTS_AFTER_FAILURE);
+        }
+      }
+    }
+  }
+
+  /** Returns how long nothing can be due. */
+  private Duration poll() throws IOException, InterruptedException {
+    DivisionInfo info = division.getInfo();
+    if (info.isCandidate()) {
+      campaign();
+    } else if (info.getLeaderId() != null) {
+      problem = "";
+      Duration untilOverdue = timeouts.min().minusMillis(silenceMillis(info));
+      return untilOverdue.compareTo(POLL) > 0 ? untilOverdue : POLL;
+    }
+    return POLL;
+  }
+
+  private void campaign() throws IOException, InterruptedException {
+    VoteCount round;
+    boolean isTransfer;
+    synchronized (division) {
+      if (!division.getInfo().isCandidate()) {
+        return;
+      }
+      state.forgetLeader();
+      if (!mayCampaign()) {
+        problem = "";
+        return;
+      }
+      round = newRound();
+      isTransfer = round.term() == transferredTerm;
+      transferredTerm = -1;
+    }
+    if (!isTransfer) {
+      ask(round, /* preVote= */ true);
+      synchronized (division) {
+        if (!conclude(round)) {
+          return;
+        }
+        state.beginTerm();
+        round = newRound();
+      }
+    }
+    ask(round, /* preVote= */ false);
+    synchronized (division) {
+      if (conclude(round)) {
+        state.lead();
+      }
+    }
+  }
+
+  private boolean mayCampaign() throws IOException {
+    return voteGuard.mayCampaign(ElectionState.lastEntry(division))
+        && !state.isInstallingSnapshot()
+        && configurations.inForce().stream().anyMatch(voters -> voters.contains(self));
+  }
+
+  private VoteCount newRound() {
+    return new VoteCount(
+        self,
+        Voters.of(division.getRaftConf()),
+        division.getInfo().getCurrentTerm(),
+        ElectionState.lastEntry(division));
+  }
+
+  /** Returns whether this member goes on. If it lost, it waits for a timeout as a follower. */
+  private boolean conclude(VoteCount round) throws IOException {
+    if (!isRunning(round)) {
+      return false;
+    }
+    if (round.isWon() && !voteGuard.isNew()) {
+      return true;
+    }
+    String now = "this node lost its last election: " + round.missingVotes();
+    if (!now.equals(problem)) {
+      problem = now;
+      LOG.info("{}, in term {}", now, round.term());
+    }
+    // Without the responses, the timeout has passed already.
+    if (round.isLost()) {
+      state.follow(round.highestTerm());
+    }
+    return false;
+  }
+
+  private boolean isRunning(VoteCount round) {
+    DivisionInfo info = division.getInfo();
+    return !closed && info.isAlive() && info.isCandidate() && info.getCurrentTerm() == round.term();
+  }
+
+  /** Asks all other voters, and waits until it has won, all have responded, or time is up. */
+  private void ask(VoteCount round, boolean preVote) throws InterruptedException {
+    BlockingQueue<Runnable> responses = new LinkedBlockingQueue<>();
+    List<Future<?>> pending = new ArrayList<>();
+    try {
+      for (PeerId voter : round.others()) {
+        pending.add(calls.submit(() -> responses.add(call(round, voter, preVote))));
+      }
+      long deadline = System.nanoTime() + timeouts.max().toNanos();
+      while (!round.isWon()
+          && !round.isComplete()
+          && round.highestTerm() == round.term()
+          && isRunning(round)
+          && deadline - System.nanoTime() > 0) {
+        Runnable response = responses.poll(POLL.toNanos(), TimeUnit.NANOSECONDS);
+        if (response != null) {
+          response.run();
+        }
+      }
+    } finally {
+      pending.forEach(call -> call.cancel(/* mayInterruptIfRunning= */ true));
+    }
+  }
+
+  /** Returns what adds the outcome to the round. */
+  private Runnable call(VoteCount round, PeerId voter, boolean preVote) {
+    RequestVoteRequestProto request =
+        VoteMessages.request(division.getMemberId(), voter, round.term(), round.last(), preVote);
+    try {
+      RequestVoteReplyProto reply = division.getRaftServer().getServerRpc().requestVote(request);
+      return () -> round.add(voter, reply);
+    } catch (IOException | RuntimeException e) {
+      return () -> round.fail(voter, e);
+    }
+  }
+
+  /** Does not interrupt the thread, which would close a file that it writes. */
+  @Override
+  public void close() {
+    closed = true;
+    LockSupport.unpark(thread);
+    calls.shutdownNow();
+  }
+}
