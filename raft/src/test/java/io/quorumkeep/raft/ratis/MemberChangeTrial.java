@@ -1,0 +1,167 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorumkeep.raft.ratis;
+
+import static io.quorumkeep.raft.ratis.MemberChangeCase.LEADER;
+
+import io.quorumkeep.raft.ratis.MemberChangeCase.Fault;
+import io.quorumkeep.raft.ratis.MemberChangeCase.Kind;
+import io.quorumkeep.raft.ratis.MemberChangeCase.Step;
+import io.quorumkeep.raft.testing.TestCluster;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+
+/** Runs one {@link MemberChangeCase} on a cluster of its own. */
+final class MemberChangeTrial {
+  /** An election that nobody asked for can come before the step. Then the case starts over. */
+  private static final int ATTEMPTS = 5;
+
+  private final MemberChangeCase plan;
+  private final Kind kind;
+  private final ScriptedCluster cluster;
+
+  private MemberChangeTrial(MemberChangeCase plan, ScriptedCluster cluster) {
+    this.plan = plan;
+    this.kind = plan.kind();
+    this.cluster = cluster;
+  }
+
+  static void run(MemberChangeCase plan, Path directory) {
+    for (int attempt = 0; attempt < ATTEMPTS; attempt++) {
+      int firstVoters = plan.kind().members(0).voters().size();
+      try (ScriptedCluster cluster = new ScriptedCluster(directory, firstVoters, 5)) {
+        if (new MemberChangeTrial(plan, cluster).run()) {
+          return;
+        }
+      } finally {
+        ScriptedCluster.delete(directory);
+      }
+    }
+    throw new AssertionError("the leader changed before the step, " + ATTEMPTS + " times");
+  }
+
+  /** Returns whether the step was reached. */
+  private boolean run() {
+    cluster.settle(kind.members(0).all());
+    cluster.lead(LEADER);
+    kind.absent().forEach(cluster::crash);
+    for (int change = 1; change < plan.change(); change++) {
+      complete(change);
+    }
+    cluster.lead(LEADER);
+    if (!reachStep()) {
+      return false;
+    }
+    hit();
+    kind.absent().stream().filter(node -> !kind.lost().contains(node)).forEach(cluster::start);
+    endure();
+    if (plan.fault() == Fault.CRASH) {
+      cluster.start(plan.victim());
+    }
+    cluster.network().mend(plan.victim());
+    cluster.network().apply(ScriptedNetwork.Rule.NONE);
+    for (int change = plan.change(); change <= kind.changes(); change++) {
+      complete(change);
+    }
+    cluster.assertSafe(kind.members(kind.changes()).all());
+    return true;
+  }
+
+  private void complete(int change) {
+    startNewcomers(change);
+    cluster.changeTo(kind.members(change));
+    cluster.settle(
+        kind.members(change).all().stream().filter(cluster.running()::contains).toList());
+  }
+
+  /** A node that was removed comes back only with an empty disk. */
+  private void startNewcomers(int change) {
+    for (String node : kind.members(change).all()) {
+      if (!cluster.running().contains(node) && !kind.absent().contains(node)) {
+        cluster.start(node);
+      } else if (change > plan.change() && !kind.members(change - 1).all().contains(node)) {
+        cluster.restartEmpty(node);
+      }
+    }
+  }
+
+  private boolean reachStep() {
+    RatisNode leader = cluster.node(LEADER);
+    if (plan.step() == Step.SNAPSHOT) {
+      compactLog(leader);
+    }
+    MemberChangeHold hold = new MemberChangeHold(plan, leader.division());
+    cluster.network().apply(hold);
+    if (kind == Kind.HEAL) {
+      cluster.restartEmpty(plan.subject());
+    }
+    if (plan.step() == Step.DONE) {
+      complete(plan.change());
+      return hold.isInEffect() || !plan.after().voters().contains(LEADER);
+    }
+    startNewcomers(plan.change());
+    CompletableFuture<?>[] request = {cluster.requestChange(leader, plan.after())};
+    cluster.await(
+        "the step",
+        () -> {
+          if (request[0].isCompletedExceptionally()) {
+            request[0] = cluster.requestChange(leader, plan.after());
+          }
+          return hold.isReached() || !hold.isInEffect();
+        });
+    // An entry behind the held one, which may or may not be acknowledged.
+    var unused = cluster.propose(leader, 0);
+    return hold.isInEffect();
+  }
+
+  /** Afterward a node with an empty log needs a snapshot of several chunks. */
+  private void compactLog(RatisNode leader) {
+    cluster.files().stateMachine(LEADER).ballast(2L * RatisProperties.CHUNK_BYTES);
+    for (int i = 0; i < 3; i++) {
+      var unused = cluster.propose(leader, 40 << 10);
+    }
+    cluster.settle(plan.before().all());
+    leader.dropHistory(TestCluster.TIMEOUT).join();
+  }
+
+  private void hit() {
+    switch (plan.fault()) {
+      case CRASH -> cluster.crash(plan.victim());
+      case ISOLATION -> cluster.network().isolate(plan.victim());
+      case DEAF -> cluster.network().deafen(plan.victim());
+      case MUTE -> cluster.network().mute(plan.victim());
+      case EMPTY_DISK -> cluster.restartEmpty(plan.victim());
+    }
+  }
+
+  /**
+   * While the fault lasts, a majority of the others must commit. Without one, the fault lasts until
+   * the leader has stepped down with its change unfinished, so that an election must follow.
+   */
+  private void endure() {
+    List<String> healthy = new ArrayList<>(cluster.running());
+    healthy.remove(plan.victim());
+    if (kind == Kind.HEAL && plan.step() != Step.DONE) {
+      healthy.remove(plan.subject());
+    }
+    if (plan.inForce().stream().allMatch(members -> members.hasMajorityIn(healthy))) {
+      if (!plan.victim().equals(LEADER)) {
+        cluster.network().apply(ScriptedNetwork.Rule.NONE);
+      }
+      cluster.write(healthy);
+    } else if (plan.fault() != Fault.EMPTY_DISK) {
+      cluster.await("the leader to step down", () -> !needsMore(cluster.node(LEADER), healthy));
+    }
+  }
+
+  /** Whether it leads, although these nodes are no quorum of its latest configuration. */
+  private boolean needsMore(RatisNode leader, List<String> healthy) {
+    if (!cluster.leads(LEADER)) {
+      return false;
+    }
+    List<String> heard = plan.victim().equals(LEADER) ? List.of(LEADER) : healthy;
+    return kind != Kind.HEAL
+        && !Voters.of(leader.division().getRaftConf()).isQuorum(id -> heard.contains(id.value()));
+  }
+}

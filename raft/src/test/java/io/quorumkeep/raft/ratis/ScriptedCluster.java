@@ -1,0 +1,302 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorumkeep.raft.ratis;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.google.protobuf.ByteString;
+import io.quorumkeep.raft.CommitEvidence;
+import io.quorumkeep.raft.LogPosition;
+import io.quorumkeep.raft.Peer;
+import io.quorumkeep.raft.config.RaftSettings;
+import io.quorumkeep.raft.storage.DurableDirectories;
+import io.quorumkeep.raft.testing.TestCluster;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.BooleanSupplier;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.apache.ratis.server.RaftConfiguration;
+import org.apache.ratis.server.RaftServer;
+import org.awaitility.Awaitility;
+import org.awaitility.core.ConditionTimeoutException;
+
+/**
+ * Real members with default timeouts on a {@link ScriptedNetwork}. It remembers what they have
+ * acknowledged, and drives changes of members as a node's coordinator does.
+ */
+final class ScriptedCluster implements AutoCloseable {
+  private static final Duration POLL = Duration.ofMillis(20);
+
+  private final TestCluster files;
+  private final int firstVoters;
+  private final ScriptedNetwork network = new ScriptedNetwork();
+  private final Map<String, RatisNode> running = new ConcurrentSkipListMap<>();
+  private final Set<ByteString> acknowledged = ConcurrentHashMap.newKeySet();
+  private final Set<String> wiped = ConcurrentHashMap.newKeySet();
+  private final AtomicInteger writes = new AtomicInteger();
+
+  /** Makes n1 to n{@code size}, and starts the first voters. */
+  ScriptedCluster(Path directory, int firstVoters, int size) {
+    this.files = new TestCluster(directory, size, TestCluster.snapshotEvery(1_000_000));
+    this.firstVoters = firstVoters;
+    files.peers().subList(0, firstVoters).forEach(peer -> start(peer.id().value()));
+  }
+
+  ScriptedNetwork network() {
+    return network;
+  }
+
+  TestCluster files() {
+    return files;
+  }
+
+  RatisNode node(String name) {
+    return running.get(name);
+  }
+
+  Set<String> running() {
+    return running.keySet();
+  }
+
+  /** A first node that was alone is told of the others before it starts empty, as the docs say. */
+  void start(String name) {
+    boolean listsAll = firstVoters == 1 && name.equals("n1") && wiped.contains(name);
+    RaftSettings settings =
+        RaftSettings.builder(
+                files.clusterId(), files.peer(name), files.directory(name), files.pki().node(name))
+            .initialPeers(listsAll ? files.peers() : files.peers().subList(0, firstVoters))
+            .bindHost("127.0.0.1")
+            .limits(TestCluster.snapshotEvery(1_000_000))
+            .allowNonDurableDirectories(true)
+            .build();
+    network.mend(name);
+    running.put(
+        name,
+        (RatisNode)
+            RatisNode.start(
+                settings,
+                files.stateMachine(name),
+                Map.of(),
+                files.recordingHaltPolicy(name),
+                CommitEvidence.NONE,
+                new RatisNode.Hooks(DurableDirectories::force, List.of(network.at(name)))));
+  }
+
+  /** Nothing that the node says while it closes reaches anybody. */
+  void crash(String name) {
+    network.isolate(name);
+    running.remove(name).close();
+  }
+
+  void restartEmpty(String name) {
+    crash(name);
+    delete(files.directory(name));
+    files.forgetState(name);
+    wiped.add(name);
+    start(name);
+  }
+
+  static void delete(Path directory) {
+    try (Stream<Path> all = Files.walk(directory)) {
+      for (Path file : all.sorted(Comparator.reverseOrder()).toList()) {
+        Files.delete(file);
+      }
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  boolean leads(String name) {
+    RatisNode node = running.get(name);
+    return node != null && isAlive(node) && node.log().status().isLeader();
+  }
+
+  private Optional<RatisNode> leaderAmong(Collection<String> names) {
+    return names.stream()
+        .filter(this::leads)
+        .map(running::get)
+        .max(Comparator.comparingLong(node -> node.log().status().term()));
+  }
+
+  /** Proposes a new entry once, and remembers it if it is acknowledged. */
+  CompletableFuture<LogPosition> propose(RatisNode leader, int padding) {
+    ByteString entry = ByteString.copyFromUtf8(writes.incrementAndGet() + " ".repeat(padding));
+    return leader
+        .log()
+        .propose(entry)
+        .thenApply(
+            position -> {
+              acknowledged.add(entry);
+              return position;
+            });
+  }
+
+  /** Waits until one of these nodes leads and commits an entry. */
+  LogPosition write(Collection<String> names) {
+    AtomicReference<LogPosition> written = new AtomicReference<>();
+    persist(
+        "a commit among " + names,
+        names,
+        () -> written.get() != null,
+        leader -> propose(leader, 0).thenAccept(written::set));
+    return written.get();
+  }
+
+  /** Waits until all these nodes have a new entry, and may vote. */
+  void settle(Collection<String> names) {
+    LogPosition last = write(names);
+    await(
+        names + " to have " + last + " and their votes",
+        () ->
+            names.stream()
+                .allMatch(
+                    name ->
+                        files.stateMachine(name).applied().index() >= last.index()
+                            && Files.notExists(files.directory(name).resolve("new-disk"))));
+  }
+
+  void lead(String name) {
+    persist(
+        name + " to lead",
+        running(),
+        () -> leads(name),
+        leader -> leader.transferLeadership(files.peer(name).id(), TestCluster.ATTEMPT));
+  }
+
+  /** Asks one leader after another until these are the members, and that is committed. */
+  void changeTo(Members target) {
+    persist(
+        "the members " + target,
+        running(),
+        () -> leaderAmong(target.all()).filter(leader -> hasCommitted(leader, target)).isPresent(),
+        leader -> requestChange(leader, target));
+  }
+
+  CompletableFuture<Void> requestChange(RatisNode leader, Members target) {
+    List<Peer> after =
+        target.all().stream()
+            .map(files::peer)
+            .map(
+                peer ->
+                    new Peer(
+                        peer.id(),
+                        peer.peerAddress(),
+                        peer.clientAddress(),
+                        target.voters().contains(peer.id().value())))
+            .toList();
+    leader.introduce(after);
+    return leader
+        .changeMembers(leader.log().status().members(), after, TestCluster.ATTEMPT)
+        .whenComplete((done, failure) -> leader.introduce(List.of()));
+  }
+
+  private static boolean hasCommitted(RatisNode leader, Members target) {
+    RaftConfiguration configuration = leader.division().getRaftConf();
+    return configuration.getPreviousPeers().isEmpty()
+        && configuration.getLogEntryIndex() <= leader.log().status().commitIndex()
+        && Members.of(leader.log().status().members()).equals(target);
+  }
+
+  private void persist(
+      String what,
+      Collection<String> candidates,
+      BooleanSupplier done,
+      Function<RatisNode, CompletableFuture<?>> request) {
+    AtomicReference<CompletableFuture<?>> attempt =
+        new AtomicReference<>(CompletableFuture.completedFuture(null));
+    await(
+        what,
+        () -> {
+          if (attempt.get().isDone() && !done.getAsBoolean()) {
+            leaderAmong(candidates)
+                .map(request)
+                .map(asked -> asked.orTimeout(TestCluster.ATTEMPT.toSeconds(), TimeUnit.SECONDS))
+                .ifPresent(attempt::set);
+          }
+          return done.getAsBoolean();
+        });
+  }
+
+  void await(String what, Callable<Boolean> condition) {
+    try {
+      Awaitility.await()
+          .dontCatchUncaughtExceptions()
+          .pollInSameThread()
+          .pollDelay(Duration.ZERO)
+          .pollInterval(POLL)
+          .atMost(TestCluster.TIMEOUT)
+          .until(condition);
+    } catch (ConditionTimeoutException e) {
+      throw new AssertionError("waited in vain for " + what + "\n" + describe(), e);
+    }
+  }
+
+  /** Nothing acknowledged is lost, all nodes agree, no term had two leaders, and nobody halted. */
+  void assertSafe(Collection<String> members) {
+    settle(members);
+    Set<ByteString> promised = Set.copyOf(acknowledged);
+    settle(members);
+    List<ByteString> log =
+        members.stream()
+            .map(name -> files.stateMachine(name).entries())
+            .max(Comparator.comparingInt(List::size))
+            .orElseThrow();
+    assertThat(log).containsAll(promised);
+    for (String name : running()) {
+      List<ByteString> own = files.stateMachine(name).entries();
+      int common = Math.min(own.size(), log.size());
+      assertThat(own.subList(0, common)).as(name).isEqualTo(log.subList(0, common));
+    }
+    assertThat(network.leaders()).allSatisfy((term, leaders) -> assertThat(leaders).hasSize(1));
+    assertThat(files.halts()).isEmpty();
+  }
+
+  private String describe() {
+    return running.entrySet().stream()
+            .map(each -> "  " + each.getKey() + ": " + describe(each.getValue()) + "\n")
+            .collect(Collectors.joining())
+        + "  halts: "
+        + files.halts();
+  }
+
+  private static String describe(RatisNode node) {
+    RaftServer.Division division = node.division();
+    return !isAlive(node)
+        ? "closed"
+        : String.join(
+            ", ",
+            division.getInfo().getCurrentRole() + " in term " + division.getInfo().getCurrentTerm(),
+            "leader " + division.getInfo().getLeaderId(),
+            "last " + ElectionState.lastEntry(division),
+            "committed " + division.getRaftLog().getLastCommittedIndex(),
+            Voters.of(division.getRaftConf()) + " at " + division.getRaftConf().getLogEntryIndex(),
+            node.electionProblem());
+  }
+
+  private static boolean isAlive(RatisNode node) {
+    return node.division().getInfo().isAlive();
+  }
+
+  @Override
+  public void close() {
+    running().forEach(network::isolate);
+    TestCluster.atOnce(List.copyOf(running.values()), RatisNode::close);
+  }
+}
