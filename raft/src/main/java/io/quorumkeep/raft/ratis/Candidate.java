@@ -36,7 +36,10 @@ final class Candidate implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(Candidate.class);
 
   /** How often it looks at the role while the leader is overdue. Ratis announces no change. */
-  private static final Duration POLL = Duration.ofMillis(10);
+  private static final Duration POLL = Duration.ofMillis(20);
+
+  /** The same for a member that may not be a candidate, which can last for days. */
+  private static final Duration IDLE_POLL = Duration.ofMillis(100);
 
   /** After a failure, others get so many timeouts to win instead. */
   private static final int TIMEOUTS_AFTER_FAILURE = 3;
@@ -127,7 +130,7 @@ final class Candidate implements AutoCloseable {
   private Duration poll() throws IOException, InterruptedException {
     DivisionInfo info = division.getInfo();
     if (info.isCandidate()) {
-      campaign();
+      return campaign() ? POLL : IDLE_POLL;
     } else if (info.getLeaderId() != null) {
       problem = "";
       Duration untilOverdue = timeouts.min().minusMillis(silenceMillis(info));
@@ -136,17 +139,18 @@ final class Candidate implements AutoCloseable {
     return POLL;
   }
 
-  private void campaign() throws IOException, InterruptedException {
+  /** Returns whether this member may be a candidate. */
+  private boolean campaign() throws IOException, InterruptedException {
     VoteCount round;
     boolean isTransfer;
     synchronized (division) {
       if (!division.getInfo().isCandidate()) {
-        return;
+        return true;
       }
       state.forgetLeader();
       if (!mayCampaign()) {
         problem = "";
-        return;
+        return false;
       }
       round = newRound();
       isTransfer = round.term() == transferredTerm;
@@ -156,7 +160,7 @@ final class Candidate implements AutoCloseable {
       ask(round, /* preVote= */ true);
       synchronized (division) {
         if (!conclude(round)) {
-          return;
+          return true;
         }
         state.beginTerm();
         round = newRound();
@@ -168,6 +172,7 @@ final class Candidate implements AutoCloseable {
         state.lead();
       }
     }
+    return true;
   }
 
   private boolean mayCampaign() throws IOException {

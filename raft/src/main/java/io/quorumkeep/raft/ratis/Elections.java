@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorumkeep.raft.ratis;
 
-import io.quorumkeep.raft.PeerId;
 import io.quorumkeep.raft.config.ElectionTimeouts;
 import java.io.IOException;
 import org.apache.ratis.proto.RaftProtos.RequestVoteReplyProto;
@@ -9,7 +8,6 @@ import org.apache.ratis.proto.RaftProtos.RequestVoteRequestProto;
 import org.apache.ratis.proto.RaftProtos.StartLeaderElectionReplyProto;
 import org.apache.ratis.proto.RaftProtos.StartLeaderElectionRequestProto;
 import org.apache.ratis.proto.grpc.RaftServerProtocolServiceGrpc;
-import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.thirdparty.io.grpc.Metadata;
 import org.apache.ratis.thirdparty.io.grpc.MethodDescriptor;
@@ -30,13 +28,9 @@ import org.slf4j.LoggerFactory;
 final class Elections implements ServerInterceptor, AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(Elections.class);
 
-  /** An ordinary election is over long before so many timeouts. */
-  private static final int TIMEOUTS_UNTIL_STRANGERS = 3;
-
   private final VoteGuard voteGuard;
   private final ElectionTimeouts timeouts;
   private volatile @Nullable Running running;
-  private volatile long ledNanos = System.nanoTime();
 
   Elections(VoteGuard voteGuard, ElectionTimeouts timeouts) {
     this.voteGuard = voteGuard;
@@ -47,36 +41,8 @@ final class Elections implements ServerInterceptor, AutoCloseable {
   void start(ElectionState state, ConfigurationHistory configurations) throws IOException {
     state.startAsFollower();
     Candidate candidate = new Candidate(state, configurations, voteGuard, timeouts);
-    ledNanos = System.nanoTime();
     running = new Running(state.division(), new Voter(state, timeouts), candidate);
     candidate.start();
-  }
-
-  /** Notes whether there is a leader. */
-  void poll() {
-    Running now = running;
-    if (now != null && now.division().getInfo().getLeaderId() != null) {
-      ledNanos = System.nanoTime();
-    }
-  }
-
-  /**
-   * Whether a node may speak Raft here although this member's log does not name it. It may have
-   * been added while this member was away, and the two may be the only majority. So strangers are
-   * heard once this member has had no leader for a while, and afterward its leader is. A member
-   * with a new disk knows too little to judge their logs.
-   */
-  boolean admitsStranger(PeerId node) {
-    Running now = running;
-    if (now == null) {
-      return false;
-    }
-    RaftPeerId leader = now.division().getInfo().getLeaderId();
-    if (leader != null) {
-      return leader.toString().equals(node.value());
-    }
-    return !voteGuard.isNew()
-        && System.nanoTime() - ledNanos > timeouts.max().toNanos() * TIMEOUTS_UNTIL_STRANGERS;
   }
 
   /** The current term; 0 before the start. */

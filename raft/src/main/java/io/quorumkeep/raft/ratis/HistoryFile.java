@@ -22,10 +22,12 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Keeps the {@link TermHistory}, and how far each member had come, across restarts.
+ * Keeps the {@link TermHistory}, the {@link MemberNames}, and how far each member had come, across
+ * restarts.
  *
  * <p>Two slots are written in turn, and all that they hold only grows, so a reader merges those
- * that are intact. Losing both weakens the detection of rollbacks, and harms nothing else.
+ * that are intact. Losing both weakens the detection of rollbacks and of former members, and harms
+ * nothing else.
  */
 final class HistoryFile {
   private static final Logger LOG = LoggerFactory.getLogger(HistoryFile.class);
@@ -36,6 +38,7 @@ final class HistoryFile {
 
   private final Path path;
   private final TermHistory terms = new TermHistory();
+  private final MemberNames names = new MemberNames();
   private final Map<String, Long> progress = new ConcurrentSkipListMap<>();
   private byte[] saved = new byte[0];
   private int nextSlot;
@@ -58,6 +61,10 @@ final class HistoryFile {
 
   TermHistory terms() {
     return terms;
+  }
+
+  MemberNames names() {
+    return names;
   }
 
   /** The last committed entry that a member is known to have had on disk; -1 if none. */
@@ -139,7 +146,7 @@ final class HistoryFile {
     progress.forEach(
         (name, index) -> out.put((byte) name.length()).put(name.getBytes(US_ASCII)).putLong(index));
     byte[] spans = terms.encode();
-    out.putInt(spans.length).put(spans);
+    out.putInt(spans.length).put(spans).put(names.encodeWithout(List.of()));
     return out.array();
   }
 
@@ -151,5 +158,9 @@ final class HistoryFile {
     }
     int length = in.getInt();
     TermHistory.decode(in.slice(in.position(), length)).forEach(terms::record);
+    // An older build has kept only the names of those whose progress it saw.
+    if (!names.merge(in.position(in.position() + length))) {
+      names.add(progress.keySet());
+    }
   }
 }

@@ -63,6 +63,7 @@ final class PeerAuthorizer extends ServerTransportFilter implements ServerInterc
   private final PeerCertificateVerifier certificates;
   private final RaftMessageFilter filter;
   private final Elections elections;
+  private final StrangerPolicy strangers;
   private final RatisStorageDirectory current;
   private final CommitPiggyback piggyback;
   private final Set<String> openMethods;
@@ -76,6 +77,7 @@ final class PeerAuthorizer extends ServerTransportFilter implements ServerInterc
       PeerCertificateVerifier certificates,
       RaftMessageFilter filter,
       Elections elections,
+      StrangerPolicy strangers,
       RatisStorageDirectory current,
       CommitPiggyback piggyback,
       Set<String> openMethods) {
@@ -83,6 +85,7 @@ final class PeerAuthorizer extends ServerTransportFilter implements ServerInterc
     this.certificates = certificates;
     this.filter = filter;
     this.elections = elections;
+    this.strangers = strangers;
     this.current = current;
     this.openMethods = Set.copyOf(openMethods);
   }
@@ -126,8 +129,7 @@ final class PeerAuthorizer extends ServerTransportFilter implements ServerInterc
     boolean isRaft =
         RaftServerProtocolServiceGrpc.SERVICE_NAME.equals(method.getServiceName())
             || StaleDiskGuard.METHOD.equals(method.getBareMethodName());
-    return openMethods.contains(method.getFullMethodName())
-        || (isRaft && elections.admitsStranger(caller));
+    return openMethods.contains(method.getFullMethodName()) || (isRaft && strangers.admits(caller));
   }
 
   private PeerCertificateVerifier.@Nullable Caller identity(@Nullable SSLSession session) {

@@ -39,6 +39,7 @@ record RatisAssembly(
     RatisStorageDirectory current,
     RaftMessageFilter guards,
     Elections elections,
+    StrangerPolicy strangers,
     TermDiscovery termDiscovery,
     HistoryFile historyFile,
     LogScrubber logScrubber,
@@ -95,6 +96,12 @@ record RatisAssembly(
         current,
         guards,
         new Elections(ballot, settings.electionTimeouts()),
+        new StrangerPolicy(
+            history.names(),
+            members,
+            current::appliedConfiguration,
+            ballot,
+            settings.electionTimeouts()),
         new TermDiscovery(settings.self().id(), settings.clusterId(), members, ballot),
         history,
         new LogScrubber(
@@ -146,6 +153,7 @@ record RatisAssembly(
     handlers.put(
         TermDiscovery.METHOD,
         (PeerChannel.OpenHandler) (caller, cluster) -> termDiscovery.onRequest(cluster));
+    handlers.put(StrangerPolicy.METHOD, (caller, nothing) -> strangers.onRequest());
     CompletableFuture<RaftServer> built = new CompletableFuture<>();
     handlers.put(
         SuccessorPreconnect.METHOD,
@@ -187,6 +195,7 @@ record RatisAssembly(
             credentials.certificates(),
             guards,
             elections,
+            strangers,
             current,
             streams.piggyback(),
             PeerService.openMethods(handlers));

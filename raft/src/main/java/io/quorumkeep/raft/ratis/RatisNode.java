@@ -137,6 +137,7 @@ public final class RatisNode implements RaftNode {
     ConfigurationHistory configurations =
         new ConfigurationHistory(division, current::appliedConfiguration);
     elections.start(electionState, configurations);
+    parts.strangers().start(division, channel);
     parts.termDiscovery().start(division, configurations, channel);
     startWatches(settings, parts, electionState, otherFirst);
   }
@@ -153,7 +154,7 @@ public final class RatisNode implements RaftNode {
             life,
             diskStall,
             () -> staleDisks.poll(division, channel, tail),
-            elections::poll,
+            parts.strangers(),
             new LeadershipWatchdog(electionState, settings.electionTimeouts()),
             parts.termDiscovery(),
             new VoteEligibilityCheck(ballot, parts.termDiscovery(), division, channel, otherFirst),

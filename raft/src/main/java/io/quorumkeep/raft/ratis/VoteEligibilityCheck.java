@@ -7,7 +7,9 @@ import io.quorumkeep.raft.PeerChannel;
 import io.quorumkeep.raft.PeerId;
 import java.time.Duration;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import org.apache.ratis.server.RaftServer;
 import org.slf4j.Logger;
@@ -30,12 +32,12 @@ final class VoteEligibilityCheck implements Runnable {
   private static final int POLLS_UNTIL_WARNING = 40;
 
   private final VoteGuard voteGuard;
-  private final TermDiscovery terms;
   private final RaftServer.Division division;
   private final PeerChannel channel;
   private final List<Peer> others;
+  private final Poll haveNoHistory;
+  private final Poll mayVote;
   private int polls;
-  private volatile boolean busy;
 
   /** Makes it for a member; {@code others} are the other first members, or nobody if it joins. */
   VoteEligibilityCheck(
@@ -45,10 +47,11 @@ final class VoteEligibilityCheck implements Runnable {
       PeerChannel channel,
       List<Peer> others) {
     this.voteGuard = voteGuard;
-    this.terms = terms;
     this.division = division;
     this.channel = channel;
     this.others = List.copyOf(others);
+    this.haveNoHistory = new Poll(this::hasNoHistory, voteGuard::begin);
+    this.mayVote = new Poll(terms::mayVote, voteGuard::allowFirstElection);
   }
 
   @Override
@@ -56,7 +59,7 @@ final class VoteEligibilityCheck implements Runnable {
     try {
       if (voteGuard.poll(division.getStateMachine().getLastAppliedTermIndex())) {
         if (!voteGuard.mayCampaign(ElectionState.lastEntry(division))) {
-          askOthers(terms::mayVote, voteGuard::allowFirstElection);
+          mayVote.ask();
         }
         return;
       }
@@ -64,9 +67,7 @@ final class VoteEligibilityCheck implements Runnable {
       if (polls % POLLS_UNTIL_WARNING == 0) {
         LOG.info("{}", voteGuard.problem());
       }
-      if (!others.isEmpty()) {
-        askOthers(this::hasNoHistory, voteGuard::begin);
-      }
+      haveNoHistory.ask();
     } catch (RuntimeException e) {
       LOG.warn("cannot tell yet whether this member may vote", e);
     }
@@ -78,21 +79,32 @@ final class VoteEligibilityCheck implements Runnable {
         .handle((history, failure) -> failure == null && history.isEmpty());
   }
 
-  private void askOthers(
-      Function<PeerId, CompletableFuture<Boolean>> question, Runnable ifAllAgree) {
-    if (busy) {
-      return;
+  /** Asks each other first member a question until it says yes, and acts when all have. */
+  private final class Poll {
+    private final Function<PeerId, CompletableFuture<Boolean>> question;
+    private final Runnable whenAllAgree;
+    private final Set<PeerId> asked = ConcurrentHashMap.newKeySet();
+    private final Set<PeerId> agreeing = ConcurrentHashMap.newKeySet();
+
+    Poll(Function<PeerId, CompletableFuture<Boolean>> question, Runnable whenAllAgree) {
+      this.question = question;
+      this.whenAllAgree = whenAllAgree;
     }
-    busy = true;
-    List<CompletableFuture<Boolean>> answers = others.stream().map(Peer::id).map(question).toList();
-    var unused =
-        CompletableFuture.allOf(answers.toArray(CompletableFuture<?>[]::new))
-            .thenRun(
-                () -> {
-                  if (answers.stream().allMatch(CompletableFuture::join)) {
-                    ifAllAgree.run();
-                  }
-                  busy = false;
-                });
+
+    void ask() {
+      for (Peer other : others) {
+        if (asked.add(other.id())) {
+          var unused = question.apply(other.id()).thenAccept(yes -> count(other.id(), yes));
+        }
+      }
+    }
+
+    private void count(PeerId other, boolean yes) {
+      if (!yes) {
+        asked.remove(other);
+      } else if (agreeing.add(other) && agreeing.size() == others.size()) {
+        whenAllAgree.run();
+      }
+    }
   }
 }
