@@ -86,7 +86,7 @@ class MemberChangeEnumerationTest {
   }
 
   private void run(MemberChangeCase each, int number, int total, List<String> failures) {
-    if (number % 100 == 0) {
+    if (number % 50 == 0) {
       System.out.println("case " + number + " of " + total + ": " + each);
     }
     try {
@@ -98,15 +98,15 @@ class MemberChangeEnumerationTest {
   }
 
   private static List<MemberChangeCase> choose(List<MemberChangeCase> all) {
+    List<MemberChangeCase> shuffled = new ArrayList<>(all);
+    Collections.shuffle(shuffled, new Random(SEED));
     if (!PATTERN.isEmpty()) {
       // A name has "+" in it, and is its own pattern.
       Pattern pattern = Pattern.compile(PATTERN.replace("+", "\\+"));
-      return all.stream().filter(each -> pattern.matcher(each.toString()).find()).toList();
+      return shuffled.stream().filter(each -> pattern.matcher(each.toString()).find()).toList();
     }
     assertThat(all).map(MemberChangeCase::toString).containsAll(ALWAYS);
     System.out.println("of " + all.size() + " cases, those of -Dquorumkeep.seed=" + SEED);
-    List<MemberChangeCase> shuffled = new ArrayList<>(all);
-    Collections.shuffle(shuffled, new Random(SEED));
     return Stream.concat(
             all.stream().filter(each -> ALWAYS.contains(each.toString())),
             shuffled.stream().limit(SHARE))

@@ -37,11 +37,6 @@ final class ScriptedNetwork {
     default boolean deliversResponse(Route route, Object message) {
       return true;
     }
-
-    /** Returns a response that the caller gets without its request arriving, or null. */
-    default @Nullable Object forgedResponse(Route route, Object message) {
-      return null;
-    }
   }
 
   record Route(String caller, String callee, String method) {}
@@ -184,13 +179,6 @@ final class ScriptedNetwork {
             leaders
                 .computeIfAbsent(append.getLeaderTerm(), term -> ConcurrentHashMap.newKeySet())
                 .add(route.caller());
-          }
-          Object forged = rule.forgedResponse(route, message);
-          if (forged != null) {
-            sendHeaders(new Metadata());
-            sendMessage((A) forged);
-            request(1);
-            return;
           }
           boolean isOpen = !losesRequests && carries(route.caller(), route.callee());
           Object arriving = isOpen ? rule.request(route, message) : null;

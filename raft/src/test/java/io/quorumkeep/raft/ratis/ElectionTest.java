@@ -1,0 +1,438 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorumkeep.raft.ratis;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.quorumkeep.raft.LogPosition;
+import io.quorumkeep.raft.Peer;
+import io.quorumkeep.raft.PeerId;
+import io.quorumkeep.raft.ratis.ScriptedNetwork.Route;
+import io.quorumkeep.raft.testing.TestCluster;
+import io.quorumkeep.raft.testing.TestPki;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.BooleanSupplier;
+import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto;
+import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
+import org.apache.ratis.proto.RaftProtos.RequestVoteRequestProto;
+import org.apache.ratis.proto.grpc.RaftServerProtocolServiceGrpc;
+import org.apache.ratis.protocol.RaftGroupMemberId;
+import org.apache.ratis.protocol.RaftPeerId;
+import org.apache.ratis.thirdparty.io.grpc.ManagedChannel;
+import org.apache.ratis.thirdparty.io.grpc.Status;
+import org.apache.ratis.thirdparty.io.grpc.StatusRuntimeException;
+import org.apache.ratis.thirdparty.io.grpc.stub.StreamObserver;
+import org.apache.ratis.util.CodeInjectionForTesting;
+import org.awaitility.Awaitility;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
+
+/** What {@link MemberChangeEnumerationTest} cannot reach with one fault. */
+@Tag("slow")
+@Execution(ExecutionMode.CONCURRENT)
+class ElectionTest {
+  private static final List<String> THREE = List.of("n1", "n2", "n3");
+  private static final Duration SEVERAL_TIMEOUTS = Duration.ofSeconds(4);
+
+  private final List<String> hooks = new ArrayList<>();
+
+  @TempDir private Path directory;
+
+  @AfterEach
+  void removeHooks() {
+    hooks.forEach(CodeInjectionForTesting::remove);
+  }
+
+  @Test
+  void givenLeaderThatWasDeposedWhileFrozen_whenItReachesAnEmptyNode_thenItCommitsNothing() {
+    try (ScriptedCluster cluster = new ScriptedCluster(directory, 3, 3)) {
+      cluster.settle(THREE);
+      cluster.lead("n1");
+      // Ratis deposes a leader by its own clock, which this test cannot stop. So the test keeps
+      // what the leader sent, and has it arrive when the leader would have woken up.
+      AppendEntriesRequestProto deposed = heartbeatOf(cluster, "n1", "n3");
+      cluster.crash("n1");
+      cluster.network().mend("n1");
+      cluster.settle(List.of("n2", "n3"));
+      cluster.network().isolate("n2");
+      cluster.restartEmpty("n3");
+
+      assertThat(send(cluster, deposed)).isEqualTo(Status.Code.FAILED_PRECONDITION);
+
+      cluster.start("n1");
+      cluster.await("n3 to ask", () -> cluster.node("n3").electionProblem().endsWith("from n2"));
+      assertThat(send(cluster, deposed)).isEqualTo(Status.Code.FAILED_PRECONDITION);
+      assertThat(cluster.node("n3").log().status().term()).isZero();
+
+      cluster.network().mend("n2");
+      cluster.assertSafe(THREE);
+    }
+  }
+
+  @Test
+  void givenEmptyNodeThatKnowsTheTerm_whenADeposedLeaderCalls_thenItIsRefused() {
+    try (ScriptedCluster cluster = new ScriptedCluster(directory, 3, 3)) {
+      cluster.settle(THREE);
+      cluster.lead("n1");
+      AppendEntriesRequestProto deposed = heartbeatOf(cluster, "n1", "n3");
+      cluster.lead("n2");
+      cluster.network().apply(losingAppendsTo("n3", deposed.getLeaderTerm()));
+
+      cluster.restartEmpty("n3");
+
+      cluster.await("the term", () -> refusal(cluster, deposed).startsWith("other voters are in"));
+    }
+  }
+
+  @Test
+  void givenNodeThatKeepsAskingForPreVotes_whenTheLeaderFails_thenTheOthersElectOne() {
+    try (ScriptedCluster cluster = new ScriptedCluster(directory, 3, 3)) {
+      cluster.settle(THREE);
+      cluster.lead("n1");
+      cluster.crash("n1");
+      cluster.network().mend("n1");
+      List<ManagedChannel> channels =
+          List.of(connect(cluster, "n1", "n2"), connect(cluster, "n1", "n3"));
+      try {
+        cluster.await(
+            "a leader",
+            () -> {
+              preVote(cluster, channels.get(0), "n1", "n2");
+              preVote(cluster, channels.get(1), "n1", "n3");
+              return cluster.leads("n2") || cluster.leads("n3");
+            });
+      } finally {
+        channels.forEach(ManagedChannel::shutdownNow);
+      }
+    }
+  }
+
+  /** n4 came after n3 had left, and has never seen it in a configuration. */
+  @Test
+  void givenNodeWithoutALeader_whenAStrangerAndAFormerMemberAsk_thenOnlyTheStrangerIsHeard() {
+    try (ScriptedCluster cluster = new ScriptedCluster(directory, 3, 5)) {
+      cluster.settle(THREE);
+      cluster.lead("n1");
+      cluster.changeTo(Members.parse("12"));
+      cluster.crash("n3");
+      cluster.network().mend("n3");
+      cluster.settle(List.of("n1", "n2"));
+      List.of("n1", "n2").forEach(node -> cluster.node(node).snapshot(TestCluster.TIMEOUT).join());
+      cluster.start("n4");
+      cluster.changeTo(Members.parse("12+4"));
+      cluster.settle(List.of("n1", "n2", "n4"));
+      Awaitility.await()
+          .atMost(TestCluster.TIMEOUT)
+          .during(SEVERAL_TIMEOUTS)
+          .until(() -> preVote(cluster, "n5", "n4") == Status.Code.PERMISSION_DENIED);
+
+      List.of("n1", "n2", "n4").forEach(cluster::crash);
+      cluster.start("n4");
+
+      cluster.await("n5", () -> preVote(cluster, "n5", "n4") == Status.Code.FAILED_PRECONDITION);
+      assertThat(preVote(cluster, "n3", "n4")).isEqualTo(Status.Code.PERMISSION_DENIED);
+    }
+  }
+
+  @Test
+  void givenMessageForAnotherNode_whenItArrives_thenItIsRefused() {
+    try (ScriptedCluster cluster = new ScriptedCluster(directory, 3, 3)) {
+      cluster.settle(THREE);
+      cluster.lead("n1");
+      AppendEntriesRequestProto forSecond = heartbeatOf(cluster, "n1", "n2");
+
+      assertThat(exchange(cluster, forSecond))
+          .failsWithin(TestCluster.TIMEOUT)
+          .withThrowableThat()
+          .withMessageContaining("n3 listens at its address");
+    }
+  }
+
+  @Test
+  void givenAppendThatAVoteOvertakes_whenItIsAnswered_thenItIsNotAcknowledged() {
+    try (ScriptedCluster cluster = new ScriptedCluster(directory, 3, 3)) {
+      cluster.settle(THREE);
+      AppendEntriesRequestProto heartbeat =
+          heartbeatOf(cluster, "n1", "n3").toBuilder().setLeaderTerm(100).build();
+      List.of("n1", "n2").forEach(cluster::crash);
+      List.of("n1", "n2").forEach(cluster.network()::mend);
+      AtomicReference<Thread> appending = new AtomicReference<>();
+      cluster
+          .network()
+          .apply(
+              new ScriptedNetwork.Rule() {
+                @Override
+                public Object request(Route route, Object message) {
+                  if (message.equals(heartbeat)) {
+                    appending.set(Thread.currentThread());
+                  }
+                  return message;
+                }
+              });
+      CompletableFuture<Void> taken = new CompletableFuture<>();
+      CompletableFuture<Void> voted = new CompletableFuture<>();
+      hook(
+          "RaftServerImpl.appendEntries.logComplete",
+          () -> Thread.currentThread().equals(appending.get()) && !taken.isDone(),
+          () -> {
+            taken.complete(null);
+            voted.join();
+          });
+      try {
+        CompletableFuture<AppendEntriesReplyProto> reply = exchange(cluster, heartbeat);
+        cluster.await("the append", taken::isDone);
+
+        ManagedChannel channel = connect(cluster, "n2", "n3");
+        try {
+          RaftServerProtocolServiceGrpc.newBlockingStub(channel)
+              .requestVote(request(cluster, "n2", "n3", 101, false));
+        } finally {
+          channel.shutdownNow();
+        }
+        voted.complete(null);
+
+        assertThat(reply.join().getResult())
+            .isEqualTo(AppendEntriesReplyProto.AppendResult.NOT_LEADER);
+      } finally {
+        voted.complete(null);
+      }
+    }
+  }
+
+  @Test
+  void givenWinnerThatCannotLead_whenItFails_thenItSaysWhyAndAnotherLeads() {
+    try (ScriptedCluster cluster = new ScriptedCluster(directory, 3, 3)) {
+      cluster.settle(THREE);
+      cluster.lead("n1");
+      RatisNode second = cluster.node("n2");
+      hook(
+          "LeaderState.placeholder",
+          () -> Thread.holdsLock(second.division()),
+          () -> {
+            throw new IllegalStateException("no leader today");
+          });
+
+      cluster.await(
+          "n2 to fail",
+          () -> {
+            if (second.electionProblem().contains("no leader today")) {
+              return true;
+            }
+            var unused = cluster.node("n1").transferLeadership(new PeerId("n2"), Duration.ZERO);
+            return false;
+          });
+
+      cluster.write(List.of("n1", "n3"));
+      cluster.assertSafe(THREE);
+    }
+  }
+
+  @Test
+  void givenLeaderThatCommitsNothing_whenAQuorumHasItsEntries_thenItStepsDown() {
+    try (ScriptedCluster cluster = new ScriptedCluster(directory, 3, 3)) {
+      cluster.settle(THREE);
+      cluster.lead("n1");
+      long term = cluster.node("n1").log().status().term();
+      String committer = cluster.node("n1").division().getMemberId() + "-LeaderStateImpl";
+
+      // Ratis ends this thread at an interrupt, as at any other exception.
+      Thread.getAllStackTraces().keySet().stream()
+          .filter(thread -> thread.getName().equals(committer))
+          .forEach(Thread::interrupt);
+
+      cluster.await("a later term", () -> cluster.write(THREE).term() > term);
+      cluster.assertSafe(THREE);
+    }
+  }
+
+  @Test
+  void givenLeaderWhoseQuorumIsSlowToCatchUp_whenItWaits_thenItKeepsItsTerm() {
+    try (ScriptedCluster cluster = new ScriptedCluster(directory, 2, 2)) {
+      cluster.settle(List.of("n1", "n2"));
+      cluster.lead("n1");
+      cluster.network().apply(losingEntries());
+
+      var unused = cluster.node("n1").transferLeadership(new PeerId("n2"), TestCluster.ATTEMPT);
+
+      // An election for another reason only starts the wait again.
+      AtomicReference<Long> term = new AtomicReference<>();
+      Awaitility.await()
+          .atMost(TestCluster.TIMEOUT)
+          .during(SEVERAL_TIMEOUTS)
+          .until(
+              () -> {
+                long now = cluster.node("n1").log().status().term();
+                return Long.valueOf(now).equals(term.getAndSet(now));
+              });
+    }
+  }
+
+  @Test
+  void givenNoMajority_whenAnElectionIsLost_thenTheNodeNamesTheMissingVotes() {
+    try (ScriptedCluster cluster = new ScriptedCluster(directory, 3, 3)) {
+      cluster.settle(THREE);
+      cluster.crash("n2");
+      cluster.restartEmpty("n3");
+
+      cluster.await(
+          "the reason",
+          () ->
+              cluster
+                  .node("n1")
+                  .electionProblem()
+                  .equals(
+                      "this node lost its last election: n2 cannot be reached; n3 does not vote,"
+                          + " because it has a new or outdated disk, and must catch up with a"
+                          + " leader first"));
+    }
+  }
+
+  @Test
+  void givenChangeOfTwoVotes_whenAsked_thenRefused() {
+    try (ScriptedCluster cluster = new ScriptedCluster(directory, 3, 4)) {
+      cluster.settle(THREE);
+      cluster.lead("n1");
+
+      assertThat(cluster.requestChange(cluster.node("n1"), Members.parse("124")))
+          .failsWithin(TestCluster.TIMEOUT)
+          .withThrowableThat()
+          .withMessageContaining("only one vote");
+      assertThat(cluster.node("n1").log().status().members()).map(Peer::id).hasSize(3);
+    }
+  }
+
+  /** Runs code at one of Ratis's own hooks. They are global, and other clusters run too. */
+  private void hook(String point, BooleanSupplier isMeant, Runnable code) {
+    hooks.add(point);
+    CodeInjectionForTesting.put(
+        point,
+        (local, remote, arguments) -> {
+          if (isMeant.getAsBoolean()) {
+            code.run();
+          }
+          return true;
+        });
+  }
+
+  private static ScriptedNetwork.Rule losingEntries() {
+    return new ScriptedNetwork.Rule() {
+      @Override
+      public @Nullable Object request(Route route, Object message) {
+        return message instanceof AppendEntriesRequestProto append && append.getEntriesCount() > 0
+            ? null
+            : message;
+      }
+    };
+  }
+
+  private static ScriptedNetwork.Rule losingAppendsTo(String node, long exceptTerm) {
+    return new ScriptedNetwork.Rule() {
+      @Override
+      public @Nullable Object request(Route route, Object message) {
+        return route.callee().equals(node)
+                && message instanceof AppendEntriesRequestProto append
+                && append.getLeaderTerm() != exceptTerm
+            ? null
+            : message;
+      }
+    };
+  }
+
+  private static AppendEntriesRequestProto heartbeatOf(
+      ScriptedCluster cluster, String leader, String follower) {
+    return AppendEntriesRequestProto.newBuilder()
+        .setServerRequest(request(cluster, leader, follower, 0, true).getServerRequest())
+        .setLeaderTerm(cluster.node(leader).log().status().term())
+        .setLeaderCommit(-1)
+        .build();
+  }
+
+  private static Status.Code send(ScriptedCluster cluster, AppendEntriesRequestProto append) {
+    return outcome(cluster, append).getCode();
+  }
+
+  private static String refusal(ScriptedCluster cluster, AppendEntriesRequestProto append) {
+    return String.valueOf(outcome(cluster, append).getDescription());
+  }
+
+  private static Status outcome(ScriptedCluster cluster, AppendEntriesRequestProto append) {
+    return exchange(cluster, append)
+        .handle((reply, failure) -> failure == null ? Status.OK : Status.fromThrowable(failure))
+        .join();
+  }
+
+  private static ManagedChannel connect(ScriptedCluster cluster, String from, String to) {
+    TestPki pki = cluster.files().pki();
+    return pki.connect(
+        cluster.files().peer(to).peerAddress(),
+        pki.issue("as-" + from, List.of("spiffe://test.quorumkeep/node/" + from)));
+  }
+
+  /** Sends n3 an append in the name of n1. */
+  private static CompletableFuture<AppendEntriesReplyProto> exchange(
+      ScriptedCluster cluster, AppendEntriesRequestProto append) {
+    ManagedChannel channel = connect(cluster, "n1", "n3");
+    CompletableFuture<AppendEntriesReplyProto> reply = new CompletableFuture<>();
+    RaftServerProtocolServiceGrpc.newStub(channel)
+        .withDeadlineAfter(TestCluster.TIMEOUT.toSeconds(), TimeUnit.SECONDS)
+        .appendEntries(
+            new StreamObserver<>() {
+              @Override
+              public void onNext(AppendEntriesReplyProto answer) {
+                reply.complete(answer);
+              }
+
+              @Override
+              public void onError(Throwable failure) {
+                reply.completeExceptionally(failure);
+              }
+
+              @Override
+              public void onCompleted() {}
+            })
+        .onNext(append);
+    return reply.whenComplete((answer, failure) -> channel.shutdownNow());
+  }
+
+  private static Status.Code preVote(ScriptedCluster cluster, String from, String to) {
+    ManagedChannel channel = connect(cluster, from, to);
+    try {
+      return preVote(cluster, channel, from, to);
+    } finally {
+      channel.shutdownNow();
+    }
+  }
+
+  private static Status.Code preVote(
+      ScriptedCluster cluster, ManagedChannel channel, String from, String to) {
+    try {
+      RaftServerProtocolServiceGrpc.newBlockingStub(channel)
+          .requestVote(request(cluster, from, to, 0, true));
+      return Status.Code.OK;
+    } catch (StatusRuntimeException e) {
+      return e.getStatus().getCode();
+    }
+  }
+
+  /** Of a candidate whose log is newer than any other. */
+  private static RequestVoteRequestProto request(
+      ScriptedCluster cluster, String from, String to, long term, boolean preVote) {
+    return VoteMessages.request(
+        RaftGroupMemberId.valueOf(
+            RaftPeerId.valueOf(from), RatisNode.groupId(cluster.files().settings(from))),
+        new PeerId(to),
+        term,
+        new LogPosition(1000, 1000),
+        preVote);
+  }
+}
