@@ -8,6 +8,7 @@ import java.lang.reflect.Method;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
+import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.proto.RaftProtos.RaftPeerRole;
 import org.apache.ratis.protocol.RaftPeer;
 import org.apache.ratis.protocol.RaftPeerId;
@@ -15,15 +16,16 @@ import org.apache.ratis.server.RaftConfiguration;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.impl.ServerImplUtils;
 import org.apache.ratis.server.protocol.TermIndex;
+import org.apache.ratis.server.raftlog.LogProtoUtils;
 import org.apache.ratis.server.raftlog.RaftLog;
 import org.apache.ratis.statemachine.SnapshotInfo;
 import org.apache.ratis.util.LifeCycle;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The role, term and vote of this member. Ratis holds them, and has no public way to change them.
- * This is the only class that reaches them, and it decides nothing: {@link Voter} and {@link
- * Candidate} do.
+ * The role, term, vote and configuration of this member. Ratis holds them, and has no public way to
+ * change them. This is the only class that reaches them, and it decides nothing: {@link Voter} and
+ * {@link Candidate} do.
  *
  * <p>Ratis guards them with the monitor of the division. Each method takes it, and a caller holds
  * it too if it looks before it changes something.
@@ -171,6 +173,16 @@ final class ElectionState {
         }
         follow(division.getInfo().getCurrentTerm());
         throw e;
+      }
+    }
+  }
+
+  /** Makes a configuration entry count, if the log has it. */
+  void adoptIfLogged(LogEntryProto entry) throws IOException {
+    synchronized (division) {
+      if (division.getInfo().isAlive()
+          && division.getRaftLog().contains(TermIndex.valueOf(entry))) {
+        call(SET_CONF, state, LogProtoUtils.toRaftConfiguration(entry));
       }
     }
   }

@@ -45,12 +45,6 @@ final class Elections implements ServerInterceptor, AutoCloseable {
     candidate.start();
   }
 
-  /** The current term; 0 before the start. */
-  long term() {
-    Running now = running;
-    return now == null ? 0 : now.division().getInfo().getCurrentTerm();
-  }
-
   /** Why this member's last election made no leader; empty if there was none since the last. */
   String problem() {
     Running now = running;

@@ -19,7 +19,6 @@ import org.apache.ratis.proto.RaftProtos.ReadIndexRequestProto;
 import org.apache.ratis.proto.RaftProtos.RequestVoteRequestProto;
 import org.apache.ratis.proto.RaftProtos.StartLeaderElectionRequestProto;
 import org.apache.ratis.proto.grpc.RaftServerProtocolServiceGrpc;
-import org.apache.ratis.server.raftlog.RaftLog;
 import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
 import org.apache.ratis.thirdparty.io.grpc.Attributes;
 import org.apache.ratis.thirdparty.io.grpc.Context;
@@ -62,7 +61,6 @@ final class PeerAuthorizer extends ServerTransportFilter implements ServerInterc
 
   private final PeerCertificateVerifier certificates;
   private final RaftMessageFilter filter;
-  private final Elections elections;
   private final StrangerPolicy strangers;
   private final RatisStorageDirectory current;
   private final CommitPiggyback piggyback;
@@ -76,7 +74,6 @@ final class PeerAuthorizer extends ServerTransportFilter implements ServerInterc
   PeerAuthorizer(
       PeerCertificateVerifier certificates,
       RaftMessageFilter filter,
-      Elections elections,
       StrangerPolicy strangers,
       RatisStorageDirectory current,
       CommitPiggyback piggyback,
@@ -84,7 +81,6 @@ final class PeerAuthorizer extends ServerTransportFilter implements ServerInterc
     this.piggyback = piggyback;
     this.certificates = certificates;
     this.filter = filter;
-    this.elections = elections;
     this.strangers = strangers;
     this.current = current;
     this.openMethods = Set.copyOf(openMethods);
@@ -121,8 +117,8 @@ final class PeerAuthorizer extends ServerTransportFilter implements ServerInterc
           headers,
           next);
     }
-    DurableReplies<Q, A> replies = new DurableReplies<>(call);
-    return new SameSender<>(next.startCall(replies, headers), replies, peer, filter);
+    return new SameSender<>(
+        next.startCall(new DurableReplies<>(call), headers), call, peer, filter);
   }
 
   private boolean isOpenTo(PeerId caller, MethodDescriptor<?, ?> method) {
@@ -154,44 +150,21 @@ final class PeerAuthorizer extends ServerTransportFilter implements ServerInterc
 
   /** Sends no reply before the term is durable that it tells. */
   private final class DurableReplies<Q, A> extends SimpleForwardingServerCall<Q, A> {
-    /** Of the appends in this call. A leader makes new calls for each term. */
-    private volatile long leaderTerm;
-
     DurableReplies(ServerCall<Q, A> call) {
       super(call);
     }
 
     @Override
-    @SuppressWarnings("unchecked")
     public void sendMessage(A reply) {
       if (reply instanceof AppendEntriesReplyProto append) {
-        AppendEntriesReplyProto checked = inTerm(append);
-        current.awaitTerm(checked.getTerm());
-        super.sendMessage((A) checked);
-        piggyback.onReply(checked);
-        return;
-      }
-      if (reply instanceof InstallSnapshotReplyProto install) {
+        current.awaitTerm(append.getTerm());
+      } else if (reply instanceof InstallSnapshotReplyProto install) {
         current.awaitTerm(install.getTerm());
       }
       super.sendMessage(reply);
-    }
-
-    /**
-     * Ratis checks the term of an append, and only later puts its entries into the log. A vote in
-     * between has not seen them, so the old leader must not count them.
-     */
-    private AppendEntriesReplyProto inTerm(AppendEntriesReplyProto reply) {
-      long term = elections.term();
-      if (term <= leaderTerm) {
-        return reply;
+      if (reply instanceof AppendEntriesReplyProto append) {
+        piggyback.onReply(append);
       }
-      return reply.toBuilder()
-          .setServerReply(reply.getServerReply().toBuilder().setSuccess(false))
-          .setResult(AppendEntriesReplyProto.AppendResult.NOT_LEADER)
-          .setTerm(term)
-          .setMatchIndex(RaftLog.INVALID_LOG_INDEX)
-          .build();
     }
   }
 
@@ -200,8 +173,8 @@ final class PeerAuthorizer extends ServerTransportFilter implements ServerInterc
    * not good any more: a leader sends its log in one call for as long as it leads. Whether it is
    * still a member is not asked, because a leader may have to replicate that it is none.
    */
-  private final class SameSender<Q, A> extends SimpleForwardingServerCallListener<Q> {
-    private final DurableReplies<Q, A> call;
+  private static final class SameSender<Q, A> extends SimpleForwardingServerCallListener<Q> {
+    private final ServerCall<Q, A> call;
     private final PeerCertificateVerifier.Caller peer;
     private final ByteString sender;
     private final RaftMessageFilter filter;
@@ -209,7 +182,7 @@ final class PeerAuthorizer extends ServerTransportFilter implements ServerInterc
 
     SameSender(
         ServerCall.Listener<Q> next,
-        DurableReplies<Q, A> call,
+        ServerCall<Q, A> call,
         PeerCertificateVerifier.Caller peer,
         RaftMessageFilter filter) {
       super(next);
@@ -228,9 +201,6 @@ final class PeerAuthorizer extends ServerTransportFilter implements ServerInterc
       if (request != null && sender.equals(request.getRequestorId()) && peer.isTrusted()) {
         String refusal = filter.refusal(peer.id(), request, message);
         if (refusal.isEmpty()) {
-          if (message instanceof AppendEntriesRequestProto append) {
-            call.leaderTerm = append.getLeaderTerm();
-          }
           super.onMessage(message);
         } else {
           close(Status.FAILED_PRECONDITION.withDescription(refusal));

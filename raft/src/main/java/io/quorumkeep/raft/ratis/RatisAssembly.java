@@ -38,6 +38,7 @@ record RatisAssembly(
     HighWaterMark mark,
     RatisStorageDirectory current,
     RaftMessageFilter guards,
+    SerialAppends appends,
     Elections elections,
     StrangerPolicy strangers,
     TermDiscovery termDiscovery,
@@ -95,6 +96,7 @@ record RatisAssembly(
         mark,
         current,
         guards,
+        new SerialAppends(),
         new Elections(ballot, settings.electionTimeouts()),
         new StrangerPolicy(
             history.names(),
@@ -194,12 +196,11 @@ record RatisAssembly(
         new PeerAuthorizer(
             credentials.certificates(),
             guards,
-            elections,
             strangers,
             current,
             streams.piggyback(),
             PeerService.openMethods(handlers));
-    List<ServerInterceptor> interceptors = new ArrayList<>(List.of(elections, gate));
+    List<ServerInterceptor> interceptors = new ArrayList<>(List.of(elections, appends, gate));
     interceptors.addAll(network);
     return new PeerServerCustomizer(gate, interceptors, handlers, streams);
   }

@@ -239,6 +239,7 @@ public final class RatisNode implements RaftNode {
       server = parts.newServer(settings, handlers, hooks.network());
       RaftServer.Division division = server.getDivision(groupId(settings));
       ElectionState electionState = new ElectionState(division);
+      parts.appends().start(electionState);
       server.start();
       parts.members().follow(division);
       RatisNode node = new RatisNode(settings, parts, electionState, haltPolicy);

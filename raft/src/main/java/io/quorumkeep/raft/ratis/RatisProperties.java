@@ -69,6 +69,9 @@ final class RatisProperties {
     // Both acknowledge what is not on disk.
     pinned.put("raft.server.log.unsafe-flush.enabled", "false");
     pinned.put("raft.server.log.async-flush.enabled", "false");
+    // Otherwise a follower takes an append for a repetition if one in flight begins at the same
+    // index, and acknowledges entries that it never writes. SerialAppends keeps the order instead.
+    pinned.put("raft.server.log.append-entries.compose.enabled", "false");
     pinned.put("raft.server.log.use.memory", "false");
     pinned.put("raft.server.log.statemachine.data.sync", "true");
     // Followers collect appends for so long; 0 makes the appenders spin.

@@ -55,7 +55,6 @@ final class Voter {
     DivisionInfo info = division.getInfo();
     long term = request.getCandidateTerm();
     if (term > info.getCurrentTerm()) {
-      // Before the log is compared, so that no later entry of the old leader is acknowledged.
       state.enter(term);
     }
     boolean granted =

@@ -17,16 +17,23 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
+import org.apache.ratis.proto.RaftProtos.LogEntryProto;
+import org.apache.ratis.proto.RaftProtos.MetadataProto;
 import org.apache.ratis.proto.RaftProtos.RequestVoteRequestProto;
 import org.apache.ratis.proto.grpc.RaftServerProtocolServiceGrpc;
 import org.apache.ratis.protocol.RaftGroupMemberId;
 import org.apache.ratis.protocol.RaftPeerId;
+import org.apache.ratis.server.RaftServer;
+import org.apache.ratis.server.protocol.TermIndex;
+import org.apache.ratis.server.raftlog.RaftLogBase;
 import org.apache.ratis.thirdparty.io.grpc.ManagedChannel;
 import org.apache.ratis.thirdparty.io.grpc.Status;
 import org.apache.ratis.thirdparty.io.grpc.StatusRuntimeException;
 import org.apache.ratis.thirdparty.io.grpc.stub.StreamObserver;
+import org.apache.ratis.util.AutoCloseableLock;
 import org.apache.ratis.util.CodeInjectionForTesting;
 import org.awaitility.Awaitility;
 import org.jspecify.annotations.Nullable;
@@ -158,54 +165,83 @@ class ElectionTest {
     }
   }
 
+  /** A leader resends after a timeout or a broken connection, and may have more entries by then. */
   @Test
-  void givenAppendThatAVoteOvertakes_whenItIsAnswered_thenItIsNotAcknowledged() {
+  void givenLongerRepetitionOfAnAppendInFlight_whenItIsAcknowledged_thenTheLogHasItsEntries() {
     try (ScriptedCluster cluster = new ScriptedCluster(directory, 3, 3)) {
-      cluster.settle(THREE);
-      AppendEntriesRequestProto heartbeat =
-          heartbeatOf(cluster, "n1", "n3").toBuilder().setLeaderTerm(100).build();
-      List.of("n1", "n2").forEach(cluster::crash);
-      List.of("n1", "n2").forEach(cluster.network()::mend);
+      RaftServer.Division third = lastSurvivor(cluster);
+      LogPosition last = ElectionState.lastEntry(third);
+
+      List<CompletableFuture<AppendEntriesReplyProto>> replies =
+          whileTheLogIsBusy(
+              cluster,
+              third,
+              () -> exchange(cluster, append(cluster, 100, last, entry(), entry())),
+              () -> exchange(cluster, append(cluster, 100, last, entry(), entry(), entry())));
+
+      assertThat(replies.get(1).join().getMatchIndex()).isEqualTo(last.index() + 3);
+      assertThat(ElectionState.lastEntry(third).index()).isEqualTo(last.index() + 3);
+    }
+  }
+
+  @Test
+  void givenAppendThatIsBeingTaken_whenAVoteWithoutItsEntriesArrives_thenItWaitsAndIsRefused() {
+    try (ScriptedCluster cluster = new ScriptedCluster(directory, 3, 3)) {
+      RaftServer.Division third = lastSurvivor(cluster);
+      LogPosition last = ElectionState.lastEntry(third);
+      RequestVoteRequestProto vote =
+          request(cluster, "n2", "n3", 101, false).toBuilder()
+              .setCandidateLastEntry(TermIndex.valueOf(last.term(), last.index()).toProto())
+              .build();
       AtomicReference<Thread> appending = new AtomicReference<>();
-      cluster
-          .network()
-          .apply(
-              new ScriptedNetwork.Rule() {
-                @Override
-                public Object request(Route route, Object message) {
-                  if (message.equals(heartbeat)) {
-                    appending.set(Thread.currentThread());
-                  }
-                  return message;
-                }
-              });
-      CompletableFuture<Void> taken = new CompletableFuture<>();
-      CompletableFuture<Void> voted = new CompletableFuture<>();
+      cluster.network().apply(notingAppends(appending));
+      CompletableFuture<Void> taking = new CompletableFuture<>();
+      CompletableFuture<Void> mayEnd = new CompletableFuture<>();
       hook(
           "RaftServerImpl.appendEntries.logComplete",
-          () -> Thread.currentThread().equals(appending.get()) && !taken.isDone(),
+          () -> Thread.currentThread().equals(appending.get()) && !taking.isDone(),
           () -> {
-            taken.complete(null);
-            voted.join();
+            taking.complete(null);
+            mayEnd.join();
           });
+      ManagedChannel channel = connect(cluster, "n2", "n3");
       try {
-        CompletableFuture<AppendEntriesReplyProto> reply = exchange(cluster, heartbeat);
-        cluster.await("the append", taken::isDone);
+        var unused = exchange(cluster, append(cluster, 100, last, entry()));
+        cluster.await("the append", taking::isDone);
 
-        ManagedChannel channel = connect(cluster, "n2", "n3");
-        try {
-          RaftServerProtocolServiceGrpc.newBlockingStub(channel)
-              .requestVote(request(cluster, "n2", "n3", 101, false));
-        } finally {
-          channel.shutdownNow();
-        }
-        voted.complete(null);
+        var reply = RaftServerProtocolServiceGrpc.newFutureStub(channel).requestVote(vote);
 
-        assertThat(reply.join().getResult())
-            .isEqualTo(AppendEntriesReplyProto.AppendResult.NOT_LEADER);
+        Awaitility.await().during(Duration.ofSeconds(2)).until(() -> !reply.isDone());
+        mayEnd.complete(null);
+        assertThat(reply)
+            .succeedsWithin(TestCluster.TIMEOUT)
+            .matches(refusal -> !refusal.getServerReply().getSuccess());
       } finally {
-        voted.complete(null);
+        mayEnd.complete(null);
+        channel.shutdownNow();
       }
+    }
+  }
+
+  @Test
+  void givenEntriesOfADeposedLeader_whenAConfigurationOverwritesThem_thenItCounts() {
+    try (ScriptedCluster cluster = new ScriptedCluster(directory, 3, 3)) {
+      RaftServer.Division third = lastSurvivor(cluster);
+      LogPosition last = ElectionState.lastEntry(third);
+      LogEntryProto.Builder withoutSecond = LogEntryProto.newBuilder();
+      for (String voter : List.of("n1", "n3")) {
+        withoutSecond
+            .getConfigurationEntryBuilder()
+            .addPeers(RaftMembership.toRatis(cluster.files().peer(voter)).getRaftPeerProto());
+      }
+      exchange(cluster, append(cluster, 100, last, entry())).join();
+
+      exchange(cluster, append(cluster, 101, last, withoutSecond)).join();
+
+      cluster.await(
+          "the new members",
+          () ->
+              Members.of(cluster.node("n3").log().status().members()).equals(Members.parse("13")));
     }
   }
 
@@ -311,6 +347,51 @@ class ElectionTest {
     }
   }
 
+  /** Leaves n3 alone, so that the test can speak for the others. */
+  private static RaftServer.Division lastSurvivor(ScriptedCluster cluster) {
+    cluster.settle(THREE);
+    List<String> others = List.of("n1", "n2");
+    others.forEach(cluster.network()::isolate);
+    TestCluster.atOnce(others, cluster::crash);
+    others.forEach(cluster.network()::mend);
+    return cluster.node("n3").division();
+  }
+
+  /** Sends an append, holds it just before the log takes its entries, and sends something else. */
+  private static <T> List<CompletableFuture<T>> whileTheLogIsBusy(
+      ScriptedCluster cluster,
+      RaftServer.Division node,
+      Supplier<CompletableFuture<T>> append,
+      Supplier<CompletableFuture<T>> other) {
+    try (AutoCloseableLock reader = ((RaftLogBase) node.getRaftLog()).readLock()) {
+      CompletableFuture<T> first = append.get();
+      cluster.await("the append", () -> node.getInfo().getCurrentTerm() == 100);
+      CompletableFuture<T> second = other.get();
+      Awaitility.await().during(Duration.ofSeconds(2)).until(() -> !first.isDone());
+      return List.of(first, second);
+    }
+  }
+
+  private static LogEntryProto.Builder entry() {
+    return LogEntryProto.newBuilder()
+        .setMetadataEntry(MetadataProto.newBuilder().setCommitIndex(-1));
+  }
+
+  private static AppendEntriesRequestProto append(
+      ScriptedCluster cluster, long term, LogPosition previous, LogEntryProto.Builder... entries) {
+    AppendEntriesRequestProto.Builder append =
+        AppendEntriesRequestProto.newBuilder()
+            .setServerRequest(request(cluster, "n1", "n3", 0, true).getServerRequest())
+            .setLeaderTerm(term)
+            .setPreviousLog(TermIndex.valueOf(previous.term(), previous.index()).toProto())
+            .setLeaderCommit(-1);
+    for (LogEntryProto.Builder entry : entries) {
+      append.addEntries(
+          entry.setTerm(term).setIndex(previous.index() + 1 + append.getEntriesCount()));
+    }
+    return append.build();
+  }
+
   /** Runs code at one of Ratis's own hooks. They are global, and other clusters run too. */
   private void hook(String point, BooleanSupplier isMeant, Runnable code) {
     hooks.add(point);
@@ -322,6 +403,18 @@ class ElectionTest {
           }
           return true;
         });
+  }
+
+  private static ScriptedNetwork.Rule notingAppends(AtomicReference<Thread> thread) {
+    return new ScriptedNetwork.Rule() {
+      @Override
+      public Object request(Route route, Object message) {
+        if (message instanceof AppendEntriesRequestProto) {
+          thread.set(Thread.currentThread());
+        }
+        return message;
+      }
+    };
   }
 
   private static ScriptedNetwork.Rule losingEntries() {

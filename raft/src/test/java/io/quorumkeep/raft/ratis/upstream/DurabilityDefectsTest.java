@@ -17,19 +17,25 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
 import jdk.jfr.Recording;
 import jdk.jfr.consumer.RecordingFile;
+import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto;
+import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
 import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.protocol.RaftGroupId;
+import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.server.DivisionInfo;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.protocol.TermIndex;
+import org.apache.ratis.server.raftlog.RaftLogBase;
 import org.apache.ratis.server.storage.RaftStorage;
 import org.apache.ratis.server.storage.RaftStorageImpl;
 import org.apache.ratis.statemachine.StateMachineStorage;
 import org.apache.ratis.statemachine.impl.BaseStateMachine;
 import org.apache.ratis.statemachine.impl.SimpleStateMachineStorage;
+import org.apache.ratis.util.AutoCloseableLock;
 import org.apache.ratis.util.FileUtils;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
@@ -120,6 +126,62 @@ class DurabilityDefectsTest {
     n1.server().appendEntries(n1.appendRequest("n3", 2, 9).addEntries(shared).build());
 
     assertThat(n1.log().getLastCommittedIndex()).isEqualTo(1);
+  }
+
+  @Test
+  void givenAppendInFlight_whenALongerOneBeginsAtTheSameIndex_thenItIsAcknowledgedButNotWritten()
+      throws IOException {
+    startAsVoter();
+    CompletableFuture<AppendEntriesReplyProto> longer;
+    try (AutoCloseableLock writerWaits = ((RaftLogBase) n1.log()).readLock()) {
+      var unused = n1.server().appendEntriesAsync(afterFirstEntry(data(1, 1)));
+      longer = n1.server().appendEntriesAsync(afterFirstEntry(data(1, 1), data(1, 2)));
+    }
+
+    assertThat(longer.join().getMatchIndex()).isEqualTo(2);
+    assertThat(n1.log().getLastEntryTermIndex().getIndex()).isEqualTo(1);
+  }
+
+  @Test
+  void givenAppendInFlight_whenACandidateLacksIt_thenBothGetASuccess() throws IOException {
+    startAsVoter();
+    CompletableFuture<AppendEntriesReplyProto> append;
+    try (AutoCloseableLock writerWaits = ((RaftLogBase) n1.log()).readLock()) {
+      append = n1.server().appendEntriesAsync(afterFirstEntry(data(1, 1)));
+
+      assertThat(n1.vote("n3", 2, TermIndex.valueOf(1, 0)).getServerReply().getSuccess()).isTrue();
+    }
+
+    assertThat(append.join().getServerReply().getSuccess()).isTrue();
+  }
+
+  @Test
+  void givenEntryOfADeposedLeader_whenAConfigurationOverwritesIt_thenTheOldOneStaysInForce()
+      throws IOException {
+    startAsVoter();
+    n1.server().appendEntries(afterFirstEntry(data(1, 1)));
+    LogEntryProto next = configuration(2, 1, "n1 n2");
+
+    n1.server().appendEntries(afterFirstEntry(next).toBuilder().setLeaderTerm(2).build());
+
+    assertThat(n1.log().get(1)).isEqualTo(next);
+    assertThat(n1.division().getRaftConf().getAllPeers()).hasSize(3);
+  }
+
+  @Test
+  void givenAppendForAnotherServer_whenItArrives_thenItIsAcknowledged() throws IOException {
+    startAsVoter();
+    AppendEntriesRequestProto.Builder append = afterFirstEntry(data(1, 1)).toBuilder();
+    append.getServerRequestBuilder().setReplyId(RaftPeerId.valueOf("n3").toByteString());
+
+    assertThat(n1.server().appendEntries(append.build()).getMatchIndex()).isEqualTo(1);
+  }
+
+  private AppendEntriesRequestProto afterFirstEntry(LogEntryProto... entries) {
+    return n1.appendRequest("n2", 1, -1)
+        .setPreviousLog(TermIndex.valueOf(1, 0).toProto())
+        .addAllEntries(List.of(entries))
+        .build();
   }
 
   /** It should refuse to start, because its vote can now elect a leader without these entries. */
