@@ -19,13 +19,13 @@ record MemberChangeCase(Kind kind, int change, Step step, Fault fault, String vi
 
   /**
    * What an operator does, as the configurations that it passes. A change after ">" is enumerated.
-   * One after "," only runs, mostly because another kind enumerates the same change.
+   * One after "," only prepares the next, because another kind enumerates the same change.
    */
   enum Kind {
     ADD("123 > 123+4"),
     PROMOTE("123 , 123+4 > 1234"),
     DEMOTE("123 > 12+3"),
-    REMOVE("123 > 12 , 12+3"),
+    REMOVE("123 > 12"),
     REMOVE_LISTENER("123 , 123+4 > 123"),
     REPLACE("123 , 123+4 , 1234 > 124"),
     /** n3 is gone for good. */

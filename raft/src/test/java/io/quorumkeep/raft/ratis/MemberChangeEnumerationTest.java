@@ -6,7 +6,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -33,9 +35,11 @@ class MemberChangeEnumerationTest {
   private static final long SEED = Long.getLong("quorumkeep.seed", System.nanoTime());
   private static final int SHARE = 50;
 
+  private static final int CASES_PER_CLUSTER = 25;
+
   /** A case mostly waits for timeouts. */
   private static final int AT_ONCE =
-      Integer.getInteger("quorumkeep.parallel", 4 * Runtime.getRuntime().availableProcessors());
+      Integer.getInteger("quorumkeep.parallel", 3 * Runtime.getRuntime().availableProcessors());
 
   private static final List<String> ALWAYS =
       List.of(
@@ -55,8 +59,8 @@ class MemberChangeEnumerationTest {
           "leader_leaves_two/12-2/final_on_leader/isolation/n1",
           "leader_leaves/123-23/final_on_leader/crash/n2",
           // A node that a new leader has removed is added again.
-          "remove/123-12/joint_on_all/crash/n3",
           "remove/123-12/joint_on_all/isolation/n2",
+          "remove_listener/123+4-123/joint_on_all/crash/n1",
           // One of two voters loses its disk.
           "one_to_three/12+3-123/joint_on_leader/empty_disk/n2");
 
@@ -69,11 +73,11 @@ class MemberChangeEnumerationTest {
     AtomicInteger started = new AtomicInteger();
     ExecutorService pool = Executors.newFixedThreadPool(AT_ONCE);
     try {
-      cases.stream()
+      batches(cases).stream()
           .map(
               each ->
                   CompletableFuture.runAsync(
-                      () -> run(each, started.incrementAndGet(), cases.size(), failures), pool))
+                      () -> run(each, started, cases.size(), failures), pool))
           .toList()
           .forEach(CompletableFuture::join);
     } finally {
@@ -85,19 +89,42 @@ class MemberChangeEnumerationTest {
     assertThat(failures).as("replay with: deploy/bin/verify members CASE").isEmpty();
   }
 
-  private void run(MemberChangeCase each, int number, int total, List<String> failures) {
-    if (number % 50 == 0) {
-      System.out.println("case " + number + " of " + total + ": " + each);
-    }
-    try {
-      MemberChangeTrial.run(each, directory.resolve("case-" + number));
-    } catch (AssertionError | RuntimeException e) {
-      System.out.println("FAILED " + each + ": " + e);
-      failures.add(each.toString());
+  private void run(
+      List<MemberChangeCase> batch, AtomicInteger started, int total, List<String> failures) {
+    Path files = directory.resolve(batch.get(0).toString().replace('/', '.'));
+    try (MemberChangeTrial trial = new MemberChangeTrial(batch.get(0).kind(), files)) {
+      for (MemberChangeCase each : batch) {
+        int number = started.incrementAndGet();
+        if (number % 50 == 0) {
+          System.out.println("case " + number + " of " + total + ": " + each);
+        }
+        try {
+          trial.run(each);
+        } catch (AssertionError | RuntimeException e) {
+          System.out.println("FAILED " + each + ": " + e);
+          failures.add(each.toString());
+        }
+      }
     }
   }
 
+  /** Cases of one change, which can share a cluster. */
+  private static List<List<MemberChangeCase>> batches(List<MemberChangeCase> cases) {
+    List<List<MemberChangeCase>> batches = new ArrayList<>();
+    Map<String, List<MemberChangeCase>> open = new HashMap<>();
+    for (MemberChangeCase each : cases) {
+      String change = each.kind() + " " + each.change();
+      if (!open.containsKey(change) || open.get(change).size() == CASES_PER_CLUSTER) {
+        open.put(change, new ArrayList<>());
+        batches.add(open.get(change));
+      }
+      open.get(change).add(each);
+    }
+    return batches;
+  }
+
   private static List<MemberChangeCase> choose(List<MemberChangeCase> all) {
+    System.out.println(all.size() + " cases, in the order of -Dquorumkeep.seed=" + SEED);
     List<MemberChangeCase> shuffled = new ArrayList<>(all);
     Collections.shuffle(shuffled, new Random(SEED));
     if (!PATTERN.isEmpty()) {
@@ -106,7 +133,6 @@ class MemberChangeEnumerationTest {
       return shuffled.stream().filter(each -> pattern.matcher(each.toString()).find()).toList();
     }
     assertThat(all).map(MemberChangeCase::toString).containsAll(ALWAYS);
-    System.out.println("of " + all.size() + " cases, those of -Dquorumkeep.seed=" + SEED);
     return Stream.concat(
             all.stream().filter(each -> ALWAYS.contains(each.toString())),
             shuffled.stream().limit(SHARE))

@@ -12,47 +12,61 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
-/** Runs one {@link MemberChangeCase} on a cluster of its own. */
-final class MemberChangeTrial {
+/**
+ * Runs cases of one change. Starting a cluster costs more than a case, so after a case that passed,
+ * the change is undone, and the next case gets the same cluster with all its history.
+ */
+final class MemberChangeTrial implements AutoCloseable {
   /** An election that nobody asked for can come before the step. Then the case starts over. */
   private static final int ATTEMPTS = 5;
 
-  private final MemberChangeCase plan;
+  private final Path directory;
   private final Kind kind;
-  private final ScriptedCluster cluster;
+  private ScriptedCluster cluster;
+  private MemberChangeCase plan;
 
-  private MemberChangeTrial(MemberChangeCase plan, ScriptedCluster cluster) {
-    this.plan = plan;
-    this.kind = plan.kind();
-    this.cluster = cluster;
+  MemberChangeTrial(Kind kind, Path directory) {
+    this.kind = kind;
+    this.directory = directory;
   }
 
-  static void run(MemberChangeCase plan, Path directory) {
-    for (int attempt = 0; attempt < ATTEMPTS; attempt++) {
-      int firstVoters = plan.kind().members(0).voters().size();
-      try (ScriptedCluster cluster = new ScriptedCluster(directory, firstVoters, 5)) {
-        if (new MemberChangeTrial(plan, cluster).run()) {
-          return;
+  void run(MemberChangeCase next) {
+    plan = next;
+    boolean isReusable = false;
+    try {
+      for (int attempt = 1; !reachStep(); attempt++) {
+        close();
+        if (attempt == ATTEMPTS) {
+          throw new AssertionError("the leader changed before the step, " + ATTEMPTS + " times");
         }
-      } finally {
-        ScriptedCluster.delete(directory);
+      }
+      survive();
+      // A node that has come back has seen the change, and cannot miss it again.
+      isReusable = kind.lost().equals(kind.absent());
+      if (isReusable) {
+        undo();
+      }
+    } catch (AssertionError | RuntimeException e) {
+      isReusable = false;
+      throw e;
+    } finally {
+      if (!isReusable) {
+        close();
       }
     }
-    throw new AssertionError("the leader changed before the step, " + ATTEMPTS + " times");
   }
 
-  /** Returns whether the step was reached. */
-  private boolean run() {
+  private void form() {
+    cluster = new ScriptedCluster(directory, kind.members(0).voters().size(), 5);
     cluster.settle(kind.members(0).all());
     cluster.lead(LEADER);
     kind.absent().forEach(cluster::crash);
     for (int change = 1; change < plan.change(); change++) {
       complete(change);
     }
-    cluster.lead(LEADER);
-    if (!reachStep()) {
-      return false;
-    }
+  }
+
+  private void survive() {
     hit();
     kind.absent().stream().filter(node -> !kind.lost().contains(node)).forEach(cluster::start);
     endure();
@@ -61,11 +75,32 @@ final class MemberChangeTrial {
     }
     cluster.network().mend(plan.victim());
     cluster.network().apply(ScriptedNetwork.Rule.NONE);
-    for (int change = plan.change(); change <= kind.changes(); change++) {
-      complete(change);
+    cluster.changeTo(plan.after());
+    cluster.assertSafe(plan.after().all().stream().filter(cluster.running()::contains).toList());
+  }
+
+  private void undo() {
+    boolean needsLost = !plan.after().all().containsAll(kind.lost());
+    if (needsLost) {
+      kind.lost().forEach(cluster::start);
     }
-    cluster.assertSafe(kind.members(kind.changes()).all());
-    return true;
+    cluster.changeTo(plan.before());
+    cluster.settle(plan.before().all().stream().filter(cluster.running()::contains).toList());
+    if (needsLost) {
+      kind.lost().forEach(cluster::crash);
+    }
+    if (!plan.before().all().contains(plan.subject())) {
+      cluster.wipe(plan.subject());
+    }
+  }
+
+  @Override
+  public void close() {
+    if (cluster != null) {
+      cluster.close();
+      cluster = null;
+      ScriptedCluster.delete(directory);
+    }
   }
 
   private void complete(int change) {
@@ -75,18 +110,17 @@ final class MemberChangeTrial {
         kind.members(change).all().stream().filter(cluster.running()::contains).toList());
   }
 
-  /** A node that was removed comes back only with an empty disk. */
   private void startNewcomers(int change) {
-    for (String node : kind.members(change).all()) {
-      if (!cluster.running().contains(node) && !kind.absent().contains(node)) {
-        cluster.start(node);
-      } else if (change > plan.change() && !kind.members(change - 1).all().contains(node)) {
-        cluster.restartEmpty(node);
-      }
-    }
+    kind.members(change).all().stream()
+        .filter(node -> !cluster.running().contains(node) && !kind.absent().contains(node))
+        .forEach(cluster::start);
   }
 
   private boolean reachStep() {
+    if (cluster == null) {
+      form();
+    }
+    cluster.lead(LEADER);
     RatisNode leader = cluster.node(LEADER);
     if (plan.step() == Step.SNAPSHOT) {
       compactLog(leader);

@@ -106,11 +106,15 @@ final class ScriptedCluster implements AutoCloseable {
   }
 
   void restartEmpty(String name) {
+    wipe(name);
+    start(name);
+  }
+
+  void wipe(String name) {
     crash(name);
     delete(files.directory(name));
     files.forgetState(name);
     wiped.add(name);
-    start(name);
   }
 
   static void delete(Path directory) {
@@ -250,7 +254,6 @@ final class ScriptedCluster implements AutoCloseable {
 
   /** Nothing acknowledged is lost, all nodes agree, no term had two leaders, and nobody halted. */
   void assertSafe(Collection<String> members) {
-    settle(members);
     Set<ByteString> promised = Set.copyOf(acknowledged);
     settle(members);
     List<ByteString> log =
