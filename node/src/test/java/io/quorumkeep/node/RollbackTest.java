@@ -24,6 +24,7 @@ import io.quorumkeep.node.runtime.time.ThreadScheduler;
 import io.quorumkeep.node.state.commit.RequestFailure;
 import io.quorumkeep.node.state.store.RowReader;
 import io.quorumkeep.node.state.store.StateReader;
+import io.quorumkeep.node.state.store.Table;
 import io.quorumkeep.v1.GetCheckpointRequest;
 import io.quorumkeep.v1.GetCheckpointResponse;
 import io.quorumkeep.v1.ListCheckpointKeysRequest;
@@ -36,7 +37,9 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Supplier;
 import org.awaitility.core.ConditionFactory;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -98,6 +101,23 @@ class RollbackTest {
       assertThat(restart(node, cosigned, witness)).as("%d", status).startsWith(WAITS);
       assertThat(restart(node, neverCosigned, witness)).as("%d", status).startsWith(WAITS);
     }
+  }
+
+  @Test
+  void givenRollback_whenANodeHasNotReplayedAnyCheckpointYet_thenItDoesNotAgreeTooEarly() {
+    FakeWitnessServer witness = open(new FakeWitnessServer(Maker.QUORUMKEEP));
+    SingleNode node = serving(witness);
+    RowReader beginning = disk(node);
+    witness.cacheGets();
+    fresh(node);
+    RowReader yesterday = disk(node);
+    fresh(node);
+    long index = node.log().status().appliedIndex();
+
+    RowReader replaying =
+        new ChangingRows(() -> node.log().status().appliedIndex() > index ? yesterday : beginning);
+
+    assertThat(restart(node, replaying, witness)).startsWith(SET_BACK);
   }
 
   @Test
@@ -336,5 +356,22 @@ class RollbackTest {
   private <T extends AutoCloseable> T open(T resource) {
     opened.push(resource);
     return resource;
+  }
+
+  private record ChangingRows(Supplier<RowReader> now) implements RowReader {
+    @Override
+    public byte @Nullable [] get(Table table, byte[] key) {
+      return now.get().get(table, key);
+    }
+
+    @Override
+    public void scan(Table table, byte[] from, Visitor visitor) {
+      now.get().scan(table, from, visitor);
+    }
+
+    @Override
+    public void scanBack(Table table, byte[] from, Visitor visitor) {
+      now.get().scanBack(table, from, visitor);
+    }
   }
 }

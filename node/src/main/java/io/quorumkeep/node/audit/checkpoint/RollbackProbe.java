@@ -66,7 +66,13 @@ final class RollbackProbe {
     if (note != null) {
       return offer(note);
     }
-    return publishesNone ? AGREES : signAndAsk(1);
+    if (!publishesNone) {
+      return signAndAsk(1);
+    }
+    // A node that replays the log may not have reached the cluster's first checkpoint yet.
+    return commands
+        .barrier()
+        .thenComposeAsync(current -> link.ownCheckpoint() == null ? AGREES : ask(), scheduler);
   }
 
   private CompletableFuture<String> offer(SignedNote note) {

@@ -12,8 +12,11 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Tells the cluster which feature level the build of this member supports, until the replicated
- * state says so. Only then can the level be raised.
+ * Tells the cluster which feature level the build of this member supports, whenever the replicated
+ * state says otherwise. Only then can the level be raised.
+ *
+ * <p>It is never done: a node that replays the log may meet an earlier announcement of this level,
+ * and later that of another build.
  */
 public final class FeatureLevelAnnouncer {
   private static final Logger LOG = LoggerFactory.getLogger(FeatureLevelAnnouncer.class);
@@ -42,7 +45,6 @@ public final class FeatureLevelAnnouncer {
     this.features = features;
   }
 
-  /** Begins, and goes on until the cluster knows. */
   public void start() {
     loop.start(this::announce);
   }
@@ -64,9 +66,7 @@ public final class FeatureLevelAnnouncer {
   }
 
   private void announce() {
-    if (isKnown()) {
-      loop.stop();
-    } else {
+    if (!isKnown()) {
       loop.await(
           commands.submit(words.get(), TIMEOUT),
           failure -> LOG.debug("the feature level was not announced yet; retrying", failure));

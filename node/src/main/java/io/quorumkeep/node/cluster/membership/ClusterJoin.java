@@ -47,6 +47,13 @@ public final class ClusterJoin {
 
   private static final int SITES_SINCE = 11;
 
+  private static final Rejection TOO_EARLY =
+      new Rejection(
+          RejectionReason.FEATURE_NOT_ENABLED,
+          "the cluster must be at feature level "
+              + SINCE
+              + " first: quorumkeep cluster upgrade finalize");
+
   private static final Logger LOG = LoggerFactory.getLogger(ClusterJoin.class);
 
   /** So many calls without a response are not just a start of all nodes. */
@@ -134,33 +141,49 @@ public final class ClusterJoin {
     return status.members().stream().anyMatch(peer -> peer.id().equals(name));
   }
 
-  /** Tells the log what a node says of itself, unless it is there already. */
+  /**
+   * Tells the log what a node says of itself, unless it is there already. It catches up first: a
+   * state that is being replayed may still have a member that has left, and would let it back in.
+   */
   private CompletableFuture<@Nullable Rejection> enter(
       RaftNode known, PeerId name, Contact reported) {
-    Contact contact =
-        deps.features().get().rules() < SITES_SINCE ? reported.withoutSite() : reported;
+    Verdict first = judge(known, name, reported);
+    if (first.command() == null || known.log().status().leader() == null) {
+      return CompletableFuture.completedFuture(first.refusal());
+    }
+    return deps.commands()
+        .submit(InternalCommands.BARRIER, PROPOSAL_TIMEOUT)
+        .thenComposeAsync(current -> submit(judge(known, name, reported)), deps.scheduler());
+  }
+
+  private CompletableFuture<@Nullable Rejection> submit(Verdict verdict) {
+    CommandBody command = verdict.command();
+    return command == null
+        ? CompletableFuture.completedFuture(verdict.refusal())
+        : deps.commands().submit(command, PROPOSAL_TIMEOUT).thenApply(CommandOutcome::rejection);
+  }
+
+  /** Why a node may not come in, or else what the log lacks about it, if anything. */
+  private record Verdict(@Nullable Rejection refusal, @Nullable CommandBody command) {}
+
+  private Verdict judge(RaftNode known, PeerId name, Contact reported) {
+    int level = deps.features().get().rules();
+    Contact contact = level < SITES_SINCE ? reported.withoutSite() : reported;
     boolean isMember = has(known.log().status(), name);
-    if (deps.features().get().rules() < SINCE) {
-      return CompletableFuture.completedFuture(
-          isMember
-              ? null
-              : new Rejection(
-                  RejectionReason.FEATURE_NOT_ENABLED,
-                  "the cluster must be at feature level "
-                      + SINCE
-                      + " first: quorumkeep cluster upgrade finalize"));
+    if (level < SINCE) {
+      return new Verdict(isMember ? null : TOO_EARLY, null);
     }
     Membership before = deps.membership().get();
     Membership.Change change = before.enter(name.value(), contact, isMember, Long.MAX_VALUE);
-    if (change.rejection() == null) {
-      known.moved(name, contact.peerAddress());
+    if (change.rejection() != null) {
+      return new Verdict(change.rejection(), null);
     }
-    if (change.rejection() != null || change.after().equals(before)) {
-      return CompletableFuture.completedFuture(change.rejection());
-    }
-    return deps.commands()
-        .submit(new CommandBody.EnterCluster(name.value(), contact, isMember), PROPOSAL_TIMEOUT)
-        .thenApply(CommandOutcome::rejection);
+    known.moved(name, contact.peerAddress());
+    return new Verdict(
+        null,
+        change.after().equals(before)
+            ? null
+            : new CommandBody.EnterCluster(name.value(), contact, isMember));
   }
 
   /** Answers {@link #METHOD}. */

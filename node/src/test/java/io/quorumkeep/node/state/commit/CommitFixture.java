@@ -24,6 +24,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /** A group commit, and a log and peers that do what the test says, on the thread of the test. */
@@ -97,6 +98,12 @@ public final class CommitFixture {
   /** A batch as another node sends it. */
   ByteString batchOf(String node, int bytes) {
     return LogCodec.encodeBatch(new Batch(node, 1, ++requests, List.of(command(CALLER, bytes))));
+  }
+
+  /** For what the node asks for by itself. */
+  public InternalCommands commands() {
+    return new InternalCommands(
+        RequestSubmitter.ofSelf(commit, scheduler, settings.requestTimeout()), CALLER, bytes -> {});
   }
 
   public void runFor(Duration time) {
@@ -184,6 +191,15 @@ public final class CommitFixture {
               Collections.nCopies(batch.commands().size(), CommandOutcome.done(1, null)));
         }
       }
+    }
+
+    /** What all entries ask for, in order. */
+    public List<CommandBody> bodies() {
+      return IntStream.range(0, entries.size())
+          .mapToObj(this::commandsOf)
+          .flatMap(List::stream)
+          .map(Command::body)
+          .toList();
     }
 
     /** The commands of an entry, from the first. */
