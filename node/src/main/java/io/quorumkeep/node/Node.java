@@ -54,7 +54,6 @@ import io.quorumkeep.node.state.query.history.ScanLimits;
 import io.quorumkeep.node.state.store.StateReader;
 import io.quorumkeep.node.state.store.rocksdb.RocksKeyValueStore;
 import io.quorumkeep.node.state.store.rocksdb.RocksTuning;
-import io.quorumkeep.node.transport.grpc.ApiLimits;
 import io.quorumkeep.node.transport.grpc.GrpcServer;
 import io.quorumkeep.node.transport.grpc.GrpcServerSettings;
 import io.quorumkeep.node.transport.grpc.GrpcServices;
@@ -382,17 +381,6 @@ public final class Node implements AutoCloseable {
   private GrpcServer apiServer(NodeConfig config, ApiGateway gateway) {
     NodeConfig.Limits limits = config.limits();
     NodeConfig.ClientPlane plane = config.client();
-    ApiLimits apiLimits =
-        new ApiLimits(
-            limits.maxMessageBytes(),
-            limits.maxMetadataBytes(),
-            limits.maxStreamsPerConnection(),
-            ApiLimits.DEFAULTS.maxConnectionsPerPrincipal(),
-            ApiLimits.DEFAULTS.maxConnections(),
-            ApiLimits.DEFAULTS.maxResetsPerWindow(),
-            ApiLimits.DEFAULTS.resetWindow(),
-            limits.permitKeepAliveTime(),
-            limits.handshakeTimeout());
     return new GrpcServer(
         new GrpcServerSettings(
             address(plane.listen()),
@@ -401,7 +389,7 @@ public final class Node implements AutoCloseable {
             GrpcServerSettings.DEFAULT_EVENT_LOOPS,
             limits.maxConnectionAge(),
             limits.maxConnectionAgeGrace(),
-            apiLimits,
+            NodeSettings.apiLimits(limits),
             traces.tracers()),
         GrpcServices.of(gateway, limits.requestTimeout()),
         metrics.requests());

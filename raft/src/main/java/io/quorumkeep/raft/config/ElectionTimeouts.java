@@ -8,24 +8,14 @@ import java.time.Duration;
  * the two, so that members seldom call at once. The leader speaks every half of {@code min}.
  */
 public record ElectionTimeouts(Duration min, Duration max) {
-  private static final Duration SHORTEST = Duration.ofMillis(100);
-  private static final Duration LONGEST = Duration.ofSeconds(30);
-
   /** A leader that was killed is replaced in about a second, and a pause of 0.4 s is forgiven. */
   public static final ElectionTimeouts DEFAULT =
       new ElectionTimeouts(Duration.ofMillis(500), Duration.ofMillis(700));
 
   public ElectionTimeouts {
-    if (min.compareTo(SHORTEST) < 0 || max.compareTo(LONGEST) > 0 || min.compareTo(max) >= 0) {
+    if (min.compareTo(Duration.ZERO) <= 0 || min.compareTo(max) >= 0) {
       throw new IllegalArgumentException(
-          "election timeouts must be an ascending range between "
-              + SHORTEST
-              + " and "
-              + LONGEST
-              + ", not from "
-              + min
-              + " to "
-              + max);
+          "election timeouts must be a positive, ascending range, not from " + min + " to " + max);
     }
   }
 }

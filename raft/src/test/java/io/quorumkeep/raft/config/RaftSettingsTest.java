@@ -64,14 +64,12 @@ class RaftSettingsTest {
   }
 
   @Test
-  void givenTimeoutsThatDoNotRiseOrAreOutOfBounds_whenMade_thenRefused() {
+  void givenTimeoutsThatDoNotRiseOrAreNotPositive_whenMade_thenRefused() {
     Duration second = Duration.ofSeconds(1);
 
     assertThatThrownBy(() -> new ElectionTimeouts(second, second))
         .isInstanceOf(IllegalArgumentException.class);
-    assertThatThrownBy(() -> new ElectionTimeouts(Duration.ofMillis(99), second))
-        .isInstanceOf(IllegalArgumentException.class);
-    assertThatThrownBy(() -> new ElectionTimeouts(second, Duration.ofSeconds(31)))
+    assertThatThrownBy(() -> new ElectionTimeouts(Duration.ZERO, second))
         .isInstanceOf(IllegalArgumentException.class);
   }
 

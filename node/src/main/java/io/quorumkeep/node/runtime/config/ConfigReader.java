@@ -297,11 +297,13 @@ public final class ConfigReader {
   }
 
   private static NodeConfig.Raft raft(ConfigSection section) {
+    Duration shortest = ofMillis(100);
+    Duration longest = ofSeconds(30);
     return new NodeConfig.Raft(
-        section.duration("electionTimeoutMin", ofMillis(500), ofMillis(50), ofMinutes(1)),
-        section.duration("electionTimeoutMax", ofMillis(700), ofMillis(100), ofMinutes(2)),
+        section.duration("electionTimeoutMin", ofMillis(500), shortest, longest),
+        section.duration("electionTimeoutMax", ofMillis(700), shortest, longest),
         section.whole("snapshotThreshold", 100_000L, 100L, 1_000_000_000L),
-        section.whole("segmentSizeBytes", 16L << 20, 1L << 20, 1L << 30),
+        section.whole("segmentSizeBytes", 16L << 20, 1L << 20, 256L << 20),
         section.flag("allowNonDurableDirectories", false),
         section.duration("maxClockOffset", ofSeconds(10), ofSeconds(1), ofMinutes(5)));
   }

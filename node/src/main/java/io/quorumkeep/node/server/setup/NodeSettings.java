@@ -12,6 +12,7 @@ import io.quorumkeep.node.runtime.config.NodeConfig;
 import io.quorumkeep.node.state.commit.BatchSettings;
 import io.quorumkeep.node.state.machine.AuditRetention;
 import io.quorumkeep.node.state.machine.ClusterStateMachine;
+import io.quorumkeep.node.transport.grpc.ApiLimits;
 import io.quorumkeep.raft.Peer;
 import io.quorumkeep.raft.PeerId;
 import io.quorumkeep.raft.config.ElectionTimeouts;
@@ -130,6 +131,19 @@ public final class NodeSettings {
         limits.maxBatchesInFlight(),
         limits.maxPendingCommands(),
         limits.requestTimeout());
+  }
+
+  public static ApiLimits apiLimits(NodeConfig.Limits limits) {
+    return new ApiLimits(
+        limits.maxMessageBytes(),
+        limits.maxMetadataBytes(),
+        limits.maxStreamsPerConnection(),
+        ApiLimits.DEFAULTS.maxConnectionsPerPrincipal(),
+        ApiLimits.DEFAULTS.maxConnections(),
+        ApiLimits.DEFAULTS.maxResetsPerWindow(),
+        ApiLimits.DEFAULTS.resetWindow(),
+        limits.permitKeepAliveTime(),
+        limits.handshakeTimeout());
   }
 
   public static ClusterStateMachine.Capacity capacity(

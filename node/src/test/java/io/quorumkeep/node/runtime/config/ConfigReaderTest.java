@@ -5,6 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.quorumkeep.node.audit.export.PublisherSettings;
+import io.quorumkeep.node.server.setup.NodeSettings;
+import io.quorumkeep.node.state.store.rocksdb.RocksTuning;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.Charset;
@@ -12,10 +15,13 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -24,6 +30,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class ConfigReaderTest {
+  private static final Pattern RANGE = Pattern.compile(" from (\\d+[a-z]*) to (\\d+[a-z]*)");
   private static final String MINIMAL =
       """
       node: node-1
@@ -627,6 +634,35 @@ class ConfigReaderTest {
 
     assertThat(empty).containsKey("QUORUMKEEP_AUDIT_KAFKA_TOPIC");
     assertThat(read(MINIMAL, empty)).isEqualTo(read(MINIMAL, Map.of()));
+  }
+
+  @Test
+  void givenEachEndOfEachRange_whenAccepted_thenThePartsOfTheNodeAcceptItToo() {
+    ConfigParseContext source = ConfigReader.newSource(directory.resolve("node.yaml"), Map.of());
+    read(MINIMAL, source);
+    List<Map<String, String>> ends = new ArrayList<>();
+    for (String key : source.keys().keySet()) {
+      String variable = ConfigParseContext.variableName(key);
+      Matcher range = RANGE.matcher(problems(MINIMAL, Map.of(variable, "?")).toString());
+      if (range.find()) {
+        ends.add(Map.of(variable, range.group(1)));
+        ends.add(Map.of(variable, range.group(2)));
+      }
+    }
+    ends.removeIf(end -> !problems(MINIMAL, end).isEmpty());
+
+    assertThat(ends)
+        .hasSizeGreaterThan(40)
+        .allSatisfy(
+            end -> {
+              NodeConfig config = read(MINIMAL, end);
+              assertThat(NodeSettings.raftSettings(config)).isNotNull();
+              assertThat(NodeSettings.batchSettings(config)).isNotNull();
+              assertThat(NodeSettings.apiLimits(config.limits())).isNotNull();
+              assertThat(RocksTuning.DEFAULT.withBlockCache(config.store().blockCacheBytes()))
+                  .isNotNull();
+              assertThat(PublisherSettings.standard(config.audit().outboxMaxRecords())).isNotNull();
+            });
   }
 
   /** Kubernetes makes them in each pod, for each service of the namespace. */
