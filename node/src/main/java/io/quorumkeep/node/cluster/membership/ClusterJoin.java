@@ -16,17 +16,13 @@ import io.quorumkeep.node.state.commit.InternalCommands;
 import io.quorumkeep.peer.v1.EnterClusterRequest;
 import io.quorumkeep.peer.v1.EnterClusterResponse;
 import io.quorumkeep.raft.Peer;
-import io.quorumkeep.raft.PeerChannel;
 import io.quorumkeep.raft.PeerId;
 import io.quorumkeep.raft.RaftNode;
 import io.quorumkeep.raft.RaftStatus;
 import java.time.Duration;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -36,7 +32,8 @@ import org.slf4j.LoggerFactory;
  *
  * <p>A member tells the log how it is reached, whenever the log has it otherwise. A node that is no
  * member yet, or that knows no leader, asks the members that it knows: one of them tells the log,
- * and this node learns who belongs to the cluster by now.
+ * and this node learns who belongs to the cluster by now. Whoever is asked learns where this node
+ * is, so members that have all moved can elect a leader.
  */
 public final class ClusterJoin {
   /** The name under which a node asks to come in. Open to all nodes of the cluster's CA. */
@@ -65,12 +62,8 @@ public final class ClusterJoin {
 
   private final Dependencies deps;
   private final PollingLoop loop;
+  private final AddressBook addresses;
   private volatile @Nullable RaftNode raft;
-
-  /** The members, as the last one that answered named them. */
-  private List<Peer> learned = List.of();
-
-  private int next;
   private int unanswered;
   private boolean asksOthers;
   private volatile String problem = "";
@@ -99,6 +92,7 @@ public final class ClusterJoin {
   public ClusterJoin(Dependencies deps) {
     this.deps = deps;
     this.loop = new PollingLoop(deps.scheduler(), TICK);
+    this.addresses = new AddressBook(deps.self(), deps.known());
   }
 
   public void start(RaftNode node) {
@@ -125,6 +119,8 @@ public final class ClusterJoin {
         known.introduce(List.of());
         asksOthers = false;
       }
+      addresses.reset();
+      unanswered = 0;
       problem = "";
       await(enter(known, deps.self(), deps.contact()));
     }
@@ -135,6 +131,14 @@ public final class ClusterJoin {
    */
   private boolean hasCluster() {
     return deps.features().get().level() > 0;
+  }
+
+  /**
+   * Whether this node has had a part in the cluster. After a crash it may have applied nothing, and
+   * then applies nothing until there is a leader.
+   */
+  private boolean isMemberByLog(RaftStatus status) {
+    return has(status, deps.self()) && (hasCluster() || status.term() > 0);
   }
 
   private static boolean has(RaftStatus status, PeerId name) {
@@ -171,19 +175,27 @@ public final class ClusterJoin {
     Contact contact = level < SITES_SINCE ? reported.withoutSite() : reported;
     boolean isMember = has(known.log().status(), name);
     if (level < SINCE) {
-      return new Verdict(isMember ? null : TOO_EARLY, null);
+      if (isMember) {
+        follow(known, name, contact);
+      }
+      return new Verdict(isMember || !hasCluster() ? null : TOO_EARLY, null);
     }
     Membership before = deps.membership().get();
     Membership.Change change = before.enter(name.value(), contact, isMember, Long.MAX_VALUE);
     if (change.rejection() != null) {
       return new Verdict(change.rejection(), null);
     }
-    known.moved(name, contact.peerAddress());
+    follow(known, name, contact);
     return new Verdict(
         null,
         change.after().equals(before)
             ? null
             : new CommandBody.EnterCluster(name.value(), contact, isMember));
+  }
+
+  private void follow(RaftNode known, PeerId name, Contact contact) {
+    known.moved(name, contact.peerAddress());
+    addresses.announce(name, contact.peerAddress());
   }
 
   /** Answers {@link #METHOD}. */
@@ -205,11 +217,13 @@ public final class ClusterJoin {
       return CompletableFuture.failedFuture(e);
     }
     RaftStatus status = known.log().status();
-    if (!has(status, deps.self()) || !hasCluster()) {
+    if (!isMemberByLog(status)) {
       return CompletableFuture.completedFuture(ByteString.EMPTY);
     }
     EnterClusterResponse.Builder answer = EnterClusterResponse.newBuilder();
-    status.members().forEach(peer -> answer.addMembers(PeerMessages.toMessage(peer)));
+    for (Peer member : status.members()) {
+      answer.addMembers(PeerMessages.toMessage(addresses.present(member)));
+    }
     Contact contact =
         new Contact(
             asked.getDisk(),
@@ -230,14 +244,12 @@ public final class ClusterJoin {
   }
 
   private void askOthers(RaftNode known, RaftStatus status) {
-    List<Peer> others = others(status);
+    List<Peer> others = addresses.others(status.members());
     if (others.isEmpty()) {
       return;
     }
     asksOthers = true;
-    known.introduce(others);
-    PeerId asked = others.get(next % others.size()).id();
-    next++;
+    Peer asked = addresses.next(status.members());
     ByteString request =
         EnterClusterRequest.newBuilder()
             .setDisk(deps.contact().disk())
@@ -247,33 +259,38 @@ public final class ClusterJoin {
             .setPreferred(deps.contact().preferred())
             .build()
             .toByteString();
-    PeerChannel channel = known.channel();
+    // Only this call tries that address. All others keep the most likely one.
+    known.introduce(
+        others.stream().map(peer -> peer.id().equals(asked.id()) ? asked : peer).toList());
+    CompletableFuture<ByteString> call = known.channel().call(asked.id(), METHOD, request, CALL);
+    known.introduce(others);
     await(
-        channel
-            .call(asked, METHOD, request, CALL)
-            .thenAcceptAsync(answer -> learn(known, answer), deps.scheduler())
-            .whenCompleteAsync((done, failure) -> count(failure, others), deps.scheduler()));
-  }
-
-  /** All that this node knows but itself; what was heard last counts. */
-  private List<Peer> others(RaftStatus status) {
-    Map<PeerId, Peer> others = new LinkedHashMap<>();
-    Stream.of(deps.known(), status.members(), learned)
-        .flatMap(List::stream)
-        .forEach(peer -> others.put(peer.id(), peer));
-    others.remove(deps.self());
-    return List.copyOf(others.values());
+        call.thenAcceptAsync(answer -> learn(known, answer), deps.scheduler())
+            .whenCompleteAsync((done, failure) -> count(failure, status), deps.scheduler()));
   }
 
   /** Says so if none of the others answers. */
-  private void count(@Nullable Throwable failure, List<Peer> others) {
+  private void count(@Nullable Throwable failure, RaftStatus status) {
+    List<Peer> members = status.members();
     unanswered = failure == null ? 0 : unanswered + 1;
-    if (unanswered == Math.max(SILENCE, others.size())) {
+    if (unanswered >= Math.max(SILENCE, addresses.turnsForAll(members))) {
       say(
           "none of the known nodes is responding: "
-              + others.stream().map(Peer::id).toList()
-              + ". If they have left the cluster, list current members under 'members'");
+              + addresses.describe(members)
+              + ". "
+              + advice(status));
     }
+  }
+
+  private String advice(RaftStatus status) {
+    String advice = "Start them, or check the network and their addresses";
+    if (!isMemberByLog(status)) {
+      return advice + ". If they have left the cluster, list current members under 'members'";
+    }
+    List<PeerId> unlisted = addresses.unlisted(status.members());
+    return unlisted.isEmpty()
+        ? advice
+        : advice + ". If any of " + unlisted + " has moved, list it under 'members'";
   }
 
   private void say(String now) {
@@ -292,11 +309,14 @@ public final class ClusterJoin {
     } catch (InvalidProtocolBufferException e) {
       throw new IllegalStateException("another node sent a malformed response", e);
     }
+    if (unanswered >= SILENCE) {
+      say("");
+    }
     if (answer.getMembersCount() == 0) {
       return;
     }
-    learned = answer.getMembersList().stream().map(PeerMessages::fromMessage).toList();
-    known.introduce(others(known.log().status()));
+    addresses.learn(answer.getMembersList().stream().map(PeerMessages::fromMessage).toList());
+    known.introduce(addresses.others(known.log().status().members()));
     say(answer.getRefusal());
     if (answer.getRemoved()) {
       loop.stop();

@@ -26,6 +26,8 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A member with a log, in which all three members have an address that begins with "old". */
 class ClusterJoinMemberTest {
@@ -36,6 +38,7 @@ class ClusterJoinMemberTest {
   private final CommitFixture fixture = new CommitFixture(10, 100);
   private final Map<String, String> introduced = new TreeMap<>();
   private final List<String> called = new ArrayList<>();
+  private Features features = Features.START.at(15);
   private Supplier<List<Peer>> members = () -> LOGGED;
 
   @Test
@@ -62,6 +65,58 @@ class ClusterJoinMemberTest {
             new CommandBody.EnterCluster("n3", new Contact("disk", "new-n3:7444", ""), true));
   }
 
+  @Test
+  void givenNewAddressesInTheConfiguration_whenNobodyLeads_thenOldAndNewAreTriedInTurn() {
+    fixture.log.leader = null;
+    var unused = start(peers("new", "n1", "n2", "n3"));
+
+    fixture.runFor(SECOND.multipliedBy(5));
+
+    assertThat(called)
+        .startsWith("old-n2:7444", "old-n3:7444", "new-n2:7444", "new-n3:7444", "old-n2:7444");
+  }
+
+  /** After a crash, a node may have applied nothing of its log. */
+  @ParameterizedTest
+  @ValueSource(ints = {0, 15})
+  void givenNoLeader_whenAMemberSaysWhereItIs_thenItIsCalledThereAndOthersAreTold(int appliedLevel)
+      throws InvalidProtocolBufferException {
+    features = Features.START.at(appliedLevel);
+    fixture.log.leader = null;
+    ClusterJoin join = start(LOGGED);
+
+    var unused = ask(join, "n3", "new-n3:7444");
+    EnterClusterResponse toAnother = ask(join, "n2", "new-n2:7444");
+    called.clear();
+    fixture.runFor(SECOND.multipliedBy(6));
+
+    assertThat(called).containsOnly("new-n2:7444", "new-n3:7444");
+    assertThat(toAnother.getMembersList())
+        .anyMatch(member -> member.getPeerAddress().equals("new-n3:7444"));
+  }
+
+  @Test
+  void givenAllMembersAreListed_whenNoneResponds_thenTheProblemDoesNotAskToListThem() {
+    fixture.log.leader = null;
+    ClusterJoin join = start(peers("new", "n1", "n2", "n3"));
+
+    fixture.runFor(SECOND.multipliedBy(15));
+
+    assertThat(join.problem())
+        .contains("n2 at old-n2:7444 or new-n2:7444", "Start them")
+        .doesNotContain("'members'");
+  }
+
+  @Test
+  void givenMemberThatIsNotListed_whenNoneResponds_thenTheProblemAsksToListOnlyThat() {
+    fixture.log.leader = null;
+    ClusterJoin join = start(peers("new", "n1", "n2"));
+
+    fixture.runFor(SECOND.multipliedBy(15));
+
+    assertThat(join.problem()).endsWith("If any of [n3] has moved, list it under 'members'");
+  }
+
   private ClusterJoin start(List<Peer> configured) {
     Membership membership = Membership.EMPTY.enter("n1", OWN, true, 1).after();
     ClusterJoin join =
@@ -73,7 +128,7 @@ class ClusterJoinMemberTest {
                 fixture.scheduler,
                 fixture.commands(),
                 () -> membership,
-                () -> Features.START.at(15),
+                () -> features,
                 () -> {}));
     join.start(new Member());
     return join;

@@ -71,6 +71,11 @@ class ClusterJoinTest {
     }
 
     assertThat(clusterJoin.problem()).contains("n2", "n3", "list current members under 'members'");
+
+    answer(10, EnterClusterResponse.getDefaultInstance());
+    fixture.runFor(SECOND);
+
+    assertThat(clusterJoin.problem()).as("one responds now").isEmpty();
   }
 
   @Test
