@@ -63,6 +63,19 @@ groups:
           description: "The nodes of {{ $labels.job }} are up, but have had no leader for a minute."
           runbook_url: docs/operations/runbooks.md#quorumkeepnoleader
 
+      # It goes on firing while the node is down, which is when its disk may be replaced.
+      - alert: QuorumkeepSoleSeed
+        expr: |
+          quorumkeep_sole_seed == 1
+            or (last_over_time(quorumkeep_sole_seed[1d]) == 1
+              unless on (job) count by (job) (quorumkeep_sole_seed) >= on (job) max by (job) (quorumkeep_raft_members))
+        for: 15m
+        labels: {severity: warning}
+        annotations:
+          summary: A node may form a second cluster if it loses its disk.
+          description: "{{ $labels.instance }} is configured as the only member, but its cluster has others."
+          runbook_url: docs/operations/runbooks.md#quorumkeepsoleseed
+
       - alert: QuorumkeepLeaderChanges
         expr: max by (job) (increase(quorumkeep_raft_leader_changes_total[15m])) >= 4
         for: 5m

@@ -107,6 +107,19 @@ tests:
     promql_expr_test:
       - {expr: 'count(ALERTS{alertname="QuorumkeepNoLeader", alertstate="firing"})', eval_time: 20m, exp_samples: []}
       - {expr: 'count(ALERTS{alertname="QuorumkeepNoLeader", alertstate="firing"})', eval_time: 25m, exp_samples: [{labels: '{}', value: 1}]}
+  - name: QuorumkeepSoleSeed
+    interval: 1m
+    input_series:
+      # The first node goes down, and comes back repaired at another address.
+      - {series: 'quorumkeep_sole_seed{job="pay/quorumkeep", instance="0"}', values: '0x9 1x20 stale'}
+      - {series: 'quorumkeep_sole_seed{job="pay/quorumkeep", instance="2"}', values: '_x50 0x10'}
+      - {series: 'quorumkeep_sole_seed{job="pay/quorumkeep", instance="1"}', values: '0x60'}
+      - {series: 'quorumkeep_raft_members{job="pay/quorumkeep", instance="1"}', values: '2x60'}
+    promql_expr_test:
+      - {expr: 'count(ALERTS{alertname="QuorumkeepSoleSeed", alertstate="firing"})', eval_time: 20m, exp_samples: []}
+      - {expr: 'count(ALERTS{alertname="QuorumkeepSoleSeed", alertstate="firing"})', eval_time: 28m, exp_samples: [{labels: '{}', value: 1}]}
+      - {expr: 'count(ALERTS{alertname="QuorumkeepSoleSeed", alertstate="firing"})', eval_time: 45m, exp_samples: [{labels: '{}', value: 1}]}
+      - {expr: 'count(ALERTS{alertname="QuorumkeepSoleSeed", alertstate="firing"})', eval_time: 55m, exp_samples: []}
   - name: QuorumkeepLeaderChanges
     interval: 1m
     input_series:

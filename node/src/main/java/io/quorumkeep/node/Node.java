@@ -337,6 +337,7 @@ public final class Node implements AutoCloseable {
   private void watch(NodeConfig config) {
     metrics.watchHealing(/* fenced= */ false, context.journal().history());
     metrics.watchRaft(replica.raft().log()::status);
+    metrics.watchSoleSeed(replica.readiness().seeds()::warning);
     metrics.watchErasure(replica.stateMachine()::erasure);
     metrics.watchOffsite(replica.stateMachine()::offsiteRule, context.time()::now);
     metrics.watchCheckpoints(
@@ -420,6 +421,7 @@ public final class Node implements AutoCloseable {
             NodeSettings.identity(config, NodeSettings.nodePrincipal(config)),
             NodeSettings.contact(config, disk),
             raft.initialPeers(),
+            config.formsAlone(),
             statefulSets),
         ReplicaSettings.rulesOfThisBuild(),
         NodeSettings.capacity(config.store(), retention),

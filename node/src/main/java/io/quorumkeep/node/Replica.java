@@ -16,13 +16,13 @@ import io.quorumkeep.node.cluster.backup.OffsiteReporter;
 import io.quorumkeep.node.cluster.backup.OffsiteWaiters;
 import io.quorumkeep.node.cluster.formation.ClusterBootstrap;
 import io.quorumkeep.node.cluster.formation.FeatureLevelAnnouncer;
+import io.quorumkeep.node.cluster.formation.SoleSeedMonitor;
 import io.quorumkeep.node.cluster.healing.FaultReportHandler;
 import io.quorumkeep.node.cluster.healing.ReplicaFence;
 import io.quorumkeep.node.cluster.health.ClockSkewMonitor;
 import io.quorumkeep.node.cluster.health.LeaderMonitor;
 import io.quorumkeep.node.cluster.membership.MembershipServices;
 import io.quorumkeep.node.crypto.EntropySource;
-import io.quorumkeep.node.crypto.KeyMaterialWrapper;
 import io.quorumkeep.node.keys.erasure.ErasureCoordinator;
 import io.quorumkeep.node.keys.lifecycle.KeyLifecycleScheduler;
 import io.quorumkeep.node.keys.material.CredentialSecretDeriver;
@@ -43,6 +43,7 @@ import io.quorumkeep.node.server.setup.PeerRoutes;
 import io.quorumkeep.node.server.setup.ReplicaPorts;
 import io.quorumkeep.node.server.setup.ReplicaServiceFactory;
 import io.quorumkeep.node.server.setup.ReplicaSettings;
+import io.quorumkeep.node.state.commit.AdmissionControl;
 import io.quorumkeep.node.state.commit.BatchObserver;
 import io.quorumkeep.node.state.commit.GroupCommit;
 import io.quorumkeep.node.state.commit.InternalCommands;
@@ -113,6 +114,7 @@ public final class Replica implements AutoCloseable {
   private final SealCoordinator seals;
   private final ClusterBootstrap formation;
   private final FeatureLevelAnnouncer announcement;
+  private final SoleSeedMonitor seeds;
   private final KeyLifecycleScheduler lifecycleScheduler;
   private final ErasureCoordinator erasure;
   private final OffsiteReporter offsiteReporter;
@@ -147,7 +149,7 @@ public final class Replica implements AutoCloseable {
         new ClusterStateMachine(
             store, digest, owner, settings.rules(), listeners.roles(), settings.capacity());
     this.submitter = RequestSubmitter.ofCallers(commit, time, longest);
-    this.materials = newMaterials();
+    this.materials = ReplicaServiceFactory.newMaterials(ports, stateMachine);
 
     this.commands =
         new InternalCommands(
@@ -170,6 +172,7 @@ public final class Replica implements AutoCloseable {
                 node, keyring, unsealing, materials, stateMachine::seal, shares::opened));
     this.formation = factory.newBootstrap();
     this.announcement = factory.newAnnouncer(members);
+    this.seeds = factory.newSeedMonitor(members);
     this.lifecycleScheduler = factory.newLifecycleScheduler();
     this.offsiteWaiters = factory.newOffsiteWaiters();
     this.offsiteReporter = factory.newOffsiteReporter();
@@ -214,6 +217,7 @@ public final class Replica implements AutoCloseable {
 
   private void startParts() {
     members.start(raft);
+    seeds.start();
     rowScrubber.start();
     comparator.start(raft.log(), raft.channel());
     PeerChannel comparing = comparator.exchange().piggybackOn(raft.channel());
@@ -320,6 +324,7 @@ public final class Replica implements AutoCloseable {
         new ClusterView.News(
             clocks::lastHeard,
             readiness()::problems,
+            seeds::warning,
             () -> faults.faults(clocks.lastHeard()),
             () -> health.get());
     return new ClusterView(raft.log(), store, StateDigest::ofReplica, news);
@@ -333,7 +338,8 @@ public final class Replica implements AutoCloseable {
         clocks,
         fitness,
         comparator,
-        witnesses);
+        witnesses,
+        seeds);
   }
 
   /** Why this node is no working member of a cluster yet; empty if it is one. */
@@ -442,6 +448,7 @@ public final class Replica implements AutoCloseable {
     checkpointer.stop();
     lifecycleScheduler.stop();
     announcement.stop();
+    seeds.stop();
     erasure.stop();
     offsiteReporter.stop();
     offsiteWaiters.stop();
@@ -465,25 +472,9 @@ public final class Replica implements AutoCloseable {
   }
 
   private GroupCommit newCommit(long incarnation, BatchObserver observer) {
-    return new GroupCommit(
-        settings.node(),
-        incarnation,
-        settings.batches(),
-        thread(ThreadRole.GROUP_COMMIT),
-        thread(ThreadRole.RESPONDER),
-        ports.time(),
-        settings.admission().apply(() -> stateMachine.facts()).and(witnesses),
-        observer);
-  }
-
-  private KeyMaterialService newMaterials() {
-    return new KeyMaterialService(
-        new KeyMaterialWrapper(keyring.secrets(), ports.entropy()),
-        keyring.secrets(),
-        this::clusterId,
-        stateMachine::origin,
-        stateMachine::erasure,
-        ports.algorithms());
+    AdmissionControl admission = settings.admission().apply(() -> stateMachine.facts());
+    return ReplicaServiceFactory.newCommit(
+        ports, settings, incarnation, admission.and(witnesses), observer);
   }
 
   private CompletableFuture<Void> storeConfirmed() {

@@ -211,6 +211,7 @@ final class LocalReplicas implements AutoCloseable {
                     new Principal("spiffe://" + TRUST_DOMAIN + "/node/" + name), ADMIN, others),
                 new Contact(name, self.peerAddress(), self.clientAddress()),
                 peers,
+                /* formsAlone= */ false,
                 List::of),
             ReplicaSettings.rulesOfThisBuild(),
             new ClusterStateMachine.Capacity(20_000, 64 << 20),

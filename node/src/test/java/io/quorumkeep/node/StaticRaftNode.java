@@ -39,6 +39,7 @@ public class StaticRaftNode implements RaftNode {
         new ClusterBootstrap.Identity(principal, null, List.of()),
         Contact.NONE,
         List.of(),
+        /* formsAlone= */ false,
         List::of);
   }
 

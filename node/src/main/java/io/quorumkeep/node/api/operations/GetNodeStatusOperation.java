@@ -30,6 +30,10 @@ final class GetNodeStatusOperation
             .setCommitIndex(status.commitIndex())
             .setAppliedIndex(status.appliedIndex())
             .addAllProblems(news.problems().get());
+    String warning = news.warning().get();
+    if (!warning.isEmpty()) {
+      answer.addWarnings(warning);
+    }
     for (ClusterView.Member member : status.members()) {
       MemberContact.Builder contact =
           MemberContact.newBuilder()

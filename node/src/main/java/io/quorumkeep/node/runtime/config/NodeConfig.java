@@ -49,6 +49,11 @@ public record NodeConfig(
     return new Member(node, peer.address(), client.address());
   }
 
+  /** Whether this node, without data, would form a cluster without asking any other. */
+  public boolean formsAlone() {
+    return !bootstrap.joinOnly() && members.stream().allMatch(each -> each.node().equals(node));
+  }
+
   /** This node as the only member of a cluster, with its data in {@code directory}. */
   public NodeConfig asSoleMember(Path directory) {
     return new NodeConfig(

@@ -37,9 +37,13 @@ final class ClusterProbe {
   /** Returns once this node has data, for example from a restore, or a member to get it from. */
   void awaitDataOrMember() throws InterruptedException {
     String problem =
-        "bootstrap.joinOnly is set: waiting for a restore, or for one of "
-            + others.stream().map(NodeConfig.Member::peerAddress).toList()
-            + " to start. If all disks are lost, restore a backup under a new cluster.name";
+        "bootstrap.joinOnly is set: waiting for a restore"
+            + (others.isEmpty()
+                ? ". To join a running cluster, list its members under 'members', and restart"
+                : ", or for one of "
+                    + others.stream().map(NodeConfig.Member::peerAddress).toList()
+                    + " to start")
+            + ". If all disks are lost, restore a backup under a new cluster.name";
     awaitDataOr(() -> runningMember().isEmpty() ? problem : "");
   }
 

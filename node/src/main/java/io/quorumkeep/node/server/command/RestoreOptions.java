@@ -178,6 +178,7 @@ final class RestoreOptions {
     if (printsStartCommand) {
       say("cluster " + begun.clusterId() + " is ready; start it with");
       say("  quorumkeep server --config " + config);
+      say("When you add other nodes, list them under 'members' in that file too.");
     } else {
       say("the new cluster's ID is " + begun.clusterId());
     }

@@ -26,6 +26,7 @@ public final class Doctor {
             new CertificateCheck(config, Instant.now()),
             new DiskCheck(config.dataDirectory(), config.raft().allowNonDurableDirectories()),
             new ReplicaCheck(config.dataDirectory()),
+            () -> node.isRunning() ? List.of() : seeds(config),
             new MemoryCheck(config.store()),
             new PortCheck(config, node.isRunning()),
             new KmsCheck(config.seal().kms(), config.dataDirectory().resolve("epoch")),
@@ -39,6 +40,17 @@ public final class Doctor {
       }
     }
     return findings.stream().noneMatch(Finding::isBroken);
+  }
+
+  /** A running node knows whether it has peers, and says this among its readiness checks. */
+  private static List<Finding> seeds(NodeConfig config) {
+    return config.formsAlone()
+        ? List.of(
+            Finding.notice(
+                "seeds",
+                "'members' lists only this node, so without data it forms a new cluster",
+                "if its cluster has other members, list them under 'members' too"))
+        : List.of();
   }
 
   /** Looks at one part of a node. Whatever it meets is a finding, and not an exception. */

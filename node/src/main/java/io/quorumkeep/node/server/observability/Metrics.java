@@ -119,6 +119,14 @@ public final class Metrics implements AutoCloseable {
     return new AuditMetrics(registry, store, facts, outboxMaxRecords, clock);
   }
 
+  /** Shows whether an empty disk would make this node form a second cluster. To be called once. */
+  public void watchSoleSeed(Supplier<String> warning) {
+    gauge(
+        "quorumkeep.sole.seed",
+        "1 while this node is configured as the only member of a cluster that has others",
+        () -> asNumber(!warning.get().isEmpty()));
+  }
+
   /** Shows how far an erasure is. To be called once. */
   public void watchErasure(Supplier<ErasureState> epochs) {
     gauge(

@@ -2,6 +2,7 @@
 package io.quorumkeep.node.server.observability;
 
 import io.quorumkeep.node.audit.checkpoint.RollbackDetector;
+import io.quorumkeep.node.cluster.formation.SoleSeedMonitor;
 import io.quorumkeep.node.cluster.health.ClockSkewMonitor;
 import io.quorumkeep.node.cluster.health.LeaderMonitor;
 import io.quorumkeep.node.state.commit.confirm.Confirmations;
@@ -25,7 +26,8 @@ public record ReadinessChecks(
     ClockSkewMonitor clocks,
     LeaderMonitor fitness,
     Confirmations confirmations,
-    RollbackDetector witnesses) {
+    RollbackDetector witnesses,
+    SoleSeedMonitor seeds) {
   private static final long MAX_LAG_ENTRIES = 1_000;
   private static final String WITNESSES = "witnesses";
 
@@ -34,6 +36,7 @@ public record ReadinessChecks(
     List<HealthCheck> all = new ArrayList<>(own());
     all.add(audit.health());
     all.add(HealthCheck.warning(WITNESSES, witnesses::trouble));
+    all.add(HealthCheck.warning("seeds", seeds::warning));
     return all;
   }
 

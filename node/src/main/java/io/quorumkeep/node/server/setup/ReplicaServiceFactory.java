@@ -10,6 +10,7 @@ import io.quorumkeep.node.cluster.backup.OffsiteReporter;
 import io.quorumkeep.node.cluster.backup.OffsiteWaiters;
 import io.quorumkeep.node.cluster.formation.ClusterBootstrap;
 import io.quorumkeep.node.cluster.formation.FeatureLevelAnnouncer;
+import io.quorumkeep.node.cluster.formation.SoleSeedMonitor;
 import io.quorumkeep.node.cluster.healing.FaultReportHandler;
 import io.quorumkeep.node.cluster.health.ClockSkewMonitor;
 import io.quorumkeep.node.cluster.health.LeaderMonitor;
@@ -18,6 +19,7 @@ import io.quorumkeep.node.cluster.health.LeaderStallDetector;
 import io.quorumkeep.node.cluster.membership.ClusterJoin;
 import io.quorumkeep.node.cluster.membership.MembershipCoordinator;
 import io.quorumkeep.node.cluster.membership.MembershipServices;
+import io.quorumkeep.node.crypto.KeyMaterialWrapper;
 import io.quorumkeep.node.domain.batch.CommandBody;
 import io.quorumkeep.node.keys.erasure.ErasureCoordinator;
 import io.quorumkeep.node.keys.erasure.ErasureDependencies;
@@ -29,6 +31,8 @@ import io.quorumkeep.node.keys.material.KeyMaterialService;
 import io.quorumkeep.node.keys.seal.EpochKeyring;
 import io.quorumkeep.node.runtime.time.Scheduler;
 import io.quorumkeep.node.runtime.time.ThreadRole;
+import io.quorumkeep.node.state.commit.AdmissionControl;
+import io.quorumkeep.node.state.commit.BatchObserver;
 import io.quorumkeep.node.state.commit.GroupCommit;
 import io.quorumkeep.node.state.commit.InternalCommands;
 import io.quorumkeep.node.state.commit.confirm.Confirmations;
@@ -66,6 +70,34 @@ public record ReplicaServiceFactory(
             Set.of(GroupCommit.forwardingMethod(), ClockSkewMonitor.METHOD),
             ports.halt(),
             onConfirmed));
+  }
+
+  public static GroupCommit newCommit(
+      ReplicaPorts ports,
+      ReplicaSettings settings,
+      long incarnation,
+      AdmissionControl admission,
+      BatchObserver observer) {
+    return new GroupCommit(
+        settings.node(),
+        incarnation,
+        settings.batches(),
+        ports.threads().of(ThreadRole.GROUP_COMMIT),
+        ports.threads().of(ThreadRole.RESPONDER),
+        ports.time(),
+        admission,
+        observer);
+  }
+
+  public static KeyMaterialService newMaterials(ReplicaPorts ports, ClusterStateMachine state) {
+    EpochKeyring keyring = ports.vault();
+    return new KeyMaterialService(
+        new KeyMaterialWrapper(keyring.secrets(), ports.entropy()),
+        keyring.secrets(),
+        () -> state.facts().clusterId(),
+        state::origin,
+        state::erasure,
+        ports.algorithms());
   }
 
   public BackupSessions newBackups() {
@@ -205,6 +237,11 @@ public record ReplicaServiceFactory(
         thread(ThreadRole.FORMATION),
         commands,
         stateMachine::features);
+  }
+
+  public SoleSeedMonitor newSeedMonitor(MembershipServices members) {
+    return new SoleSeedMonitor(
+        settings.place().formsAlone(), members::others, thread(ThreadRole.MEMBERS));
   }
 
   public AuditCheckpointer newCheckpointer() {

@@ -45,6 +45,7 @@ public record ReplicaSettings(
    * @param cluster the name of the cluster with its trust domain
    * @param contact how this node is reached
    * @param known the members that the configuration names
+   * @param formsAlone whether the configuration lets it form a cluster without any other node
    * @param scales how many members there are to be, if Kubernetes decides that
    */
   public record Place(
@@ -53,6 +54,7 @@ public record ReplicaSettings(
       ClusterBootstrap.Identity identity,
       Contact contact,
       List<Peer> known,
+      boolean formsAlone,
       Supplier<List<ScaleTarget>> scales) {}
 
   /** What this build evaluates by. */

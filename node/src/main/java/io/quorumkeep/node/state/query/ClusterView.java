@@ -79,12 +79,14 @@ public final class ClusterView {
    *
    * @param lastHeard when other members last gave a sign of life, by their names
    * @param problems what keeps the node from serving requests
+   * @param warning a risk in its configuration; empty if there is none
    * @param faults why other members are fenced, by their names
    * @param health null for a replica without servers
    */
   public record News(
       Supplier<Map<String, Instant>> lastHeard,
       Supplier<List<String>> problems,
+      Supplier<String> warning,
       Supplier<Map<String, String>> faults,
       Supplier<@Nullable HealthSnapshot> health) {}
 

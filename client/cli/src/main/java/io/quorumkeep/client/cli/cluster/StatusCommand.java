@@ -241,6 +241,9 @@ final class StatusCommand {
       answer
           .getProblemsList()
           .forEach(problem -> invocation.message(answer.getNode() + ": " + problem));
+      answer
+          .getWarningsList()
+          .forEach(warning -> invocation.message("warning: " + answer.getNode() + ": " + warning));
     }
   }
 

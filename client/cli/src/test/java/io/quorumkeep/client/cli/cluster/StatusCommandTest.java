@@ -83,6 +83,23 @@ class StatusCommandTest {
   }
 
   @Test
+  void givenNodeWithAWarning_whenAsked_thenItIsShownAndTheNodeIsReady() {
+    cluster.onAll(
+        "GetClusterStatus", request -> Optional.of(GetClusterStatusResponse.getDefaultInstance()));
+    cluster.onAll("GetNodeStatus", request -> Optional.of(seenBy("node-2", "node-2")));
+    cluster
+        .node(0)
+        .answer(
+            "GetNodeStatus", seenBy("node-1", "node-2").toBuilder().addWarnings("risk").build());
+    CliRun cli = CliRun.of(cluster, home);
+
+    assertThat(cli.run("cluster", "status")).isZero();
+
+    assertThat(cli.out()).containsPattern("node-1 +127.0.0.1:1 +ready");
+    assertThat(cli.err()).contains("warning: node-1: risk");
+  }
+
+  @Test
   void givenRestores_whenAsked_thenEachIsToldWithItsLossAndTheHold() {
     GetClusterStatusResponse status =
         GetClusterStatusResponse.newBuilder()
