@@ -63,6 +63,20 @@ groups:
           description: "The nodes of {{ $labels.job }} are up, but have had no leader for a minute."
           runbook_url: docs/operations/runbooks.md#quorumkeepnoleader
 
+      # The nodes have waited for a minute already.
+      - alert: QuorumkeepElectionStalled
+        expr: |
+          max by (job) (quorumkeep_raft_election_stalled) == 1
+            unless on (job) max by (job) (quorumkeep_raft_is_leader) == 1
+        labels: {severity: critical}
+        annotations:
+          summary: A connected majority elects no leader, so keys are unavailable.
+          description: >-
+            The election in {{ $labels.job }} has been stalled for over a minute.
+            {{- range printf `quorumkeep_raft_election_stalled{job=%q} == 1` $labels.job | query | sortByLabel `instance` }}
+            {{ .Labels.instance }}: {{ .Labels.reason }}.{{ end }}
+          runbook_url: docs/operations/runbooks.md#quorumkeepelectionstalled
+
       # It goes on firing while the node is down, which is when its disk may be replaced.
       - alert: QuorumkeepSoleSeed
         expr: |

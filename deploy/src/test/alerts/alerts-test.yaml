@@ -107,6 +107,24 @@ tests:
     promql_expr_test:
       - {expr: 'count(ALERTS{alertname="QuorumkeepNoLeader", alertstate="firing"})', eval_time: 20m, exp_samples: []}
       - {expr: 'count(ALERTS{alertname="QuorumkeepNoLeader", alertstate="firing"})', eval_time: 25m, exp_samples: [{labels: '{}', value: 1}]}
+  - name: QuorumkeepElectionStalled
+    interval: 1m
+    input_series:
+      - {series: 'quorumkeep_raft_election_stalled{job="pay/quorumkeep", instance="0", reason="n2 refused its vote"}', values: '_x10 1x20'}
+      - {series: 'quorumkeep_raft_election_stalled{job="pay/quorumkeep", instance="1", reason="n1 did not answer"}', values: '_x20 1x10'}
+      - {series: 'quorumkeep_raft_election_stalled{job="pay/quorumkeep", instance="2"}', values: '0x30'}
+      # At first there is a leader, which only one node does not hear.
+      - {series: 'quorumkeep_raft_is_leader{job="pay/quorumkeep", instance="2"}', values: '1x18 0x12'}
+    alert_rule_test:
+      - {eval_time: 15m, alertname: QuorumkeepElectionStalled, exp_alerts: []}
+      - eval_time: 25m
+        alertname: QuorumkeepElectionStalled
+        exp_alerts:
+          - exp_labels: {job: pay/quorumkeep, severity: critical}
+            exp_annotations:
+              summary: A connected majority elects no leader, so keys are unavailable.
+              description: "The election in pay/quorumkeep has been stalled for over a minute. 0: n2 refused its vote. 1: n1 did not answer."
+              runbook_url: docs/operations/runbooks.md#quorumkeepelectionstalled
   - name: QuorumkeepSoleSeed
     interval: 1m
     input_series:

@@ -337,6 +337,7 @@ public final class Node implements AutoCloseable {
   private void watch(NodeConfig config) {
     metrics.watchHealing(/* fenced= */ false, context.journal().history());
     metrics.watchRaft(replica.raft().log()::status);
+    metrics.watchElection(replica.readiness().elections()::stall);
     metrics.watchSoleSeed(replica.readiness().seeds()::warning);
     metrics.watchErasure(replica.stateMachine()::erasure);
     metrics.watchOffsite(replica.stateMachine()::offsiteRule, context.time()::now);

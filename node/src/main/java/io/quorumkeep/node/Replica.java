@@ -20,6 +20,7 @@ import io.quorumkeep.node.cluster.formation.SoleSeedMonitor;
 import io.quorumkeep.node.cluster.healing.FaultReportHandler;
 import io.quorumkeep.node.cluster.healing.ReplicaFence;
 import io.quorumkeep.node.cluster.health.ClockSkewMonitor;
+import io.quorumkeep.node.cluster.health.ElectionMonitor;
 import io.quorumkeep.node.cluster.health.LeaderMonitor;
 import io.quorumkeep.node.cluster.membership.MembershipServices;
 import io.quorumkeep.node.crypto.EntropySource;
@@ -121,6 +122,7 @@ public final class Replica implements AutoCloseable {
   private final FaultReportHandler faults;
   private final RowScrubber rowScrubber;
   private final LeaderMonitor fitness;
+  private final ElectionMonitor elections;
   private final RollbackDetector witnesses;
   private final AuditCheckpointer checkpointer;
   private volatile Supplier<@Nullable HealthSnapshot> health = () -> null;
@@ -164,6 +166,7 @@ public final class Replica implements AutoCloseable {
     this.clocks =
         new ClockSkewMonitor(
             members::others, settings.maxClockOffset(), thread(ThreadRole.LEADER_FITNESS), time);
+    this.elections = factory.newElectionMonitor(this::raft, clocks);
     Scheduler unsealing = thread(ThreadRole.UNSEALING);
     this.shares = new UnsealShareCollector(keyring, ports.shares(), unsealing);
     this.seals =
@@ -222,6 +225,7 @@ public final class Replica implements AutoCloseable {
     comparator.start(raft.log(), raft.channel());
     PeerChannel comparing = comparator.exchange().piggybackOn(raft.channel());
     clocks.start(comparing);
+    elections.start();
     commit.start(raft.log(), comparing, clocks);
     seals.start(raft.channel(), members::others);
     shares.start(raft.channel(), members::others);
@@ -325,6 +329,7 @@ public final class Replica implements AutoCloseable {
             clocks::lastHeard,
             readiness()::problems,
             seeds::warning,
+            elections::isStalled,
             () -> faults.faults(clocks.lastHeard()),
             () -> health.get());
     return new ClusterView(raft.log(), store, StateDigest::ofReplica, news);
@@ -333,6 +338,7 @@ public final class Replica implements AutoCloseable {
   ReadinessChecks readiness() {
     return new ReadinessChecks(
         raft,
+        elections,
         this::whyNotFormed,
         () -> materials.isSealed() ? whySealed() : "",
         clocks,
@@ -444,6 +450,7 @@ public final class Replica implements AutoCloseable {
     fitness.stop();
     rowScrubber.stop();
     clocks.stop();
+    elections.stop();
     witnesses.stop();
     checkpointer.stop();
     lifecycleScheduler.stop();

@@ -171,7 +171,7 @@ class BackupIT {
       String left = cluster.node("node-2").data().toString();
       String config = recovered.config().toString();
       CommandRun asked = CommandRun.ofServer("recover", "--config", config, "--from", left);
-      assertThat(asked.output()).contains("This member's last log entry is number");
+      assertThat(asked.output()).containsPattern("last log entry is number \\d+ of term [1-9]");
       assertThat(recovered.data()).isEmptyDirectory();
       CommandRun recover =
           CommandRun.ofServer("recover", "--config", config, "--from", left, "--yes", "--hold");

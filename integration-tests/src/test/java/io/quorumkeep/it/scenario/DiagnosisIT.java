@@ -87,7 +87,8 @@ class DiagnosisIT {
                 GetNodeStatusResponse seen =
                     client.admin().getNodeStatus(GetNodeStatusRequest.getDefaultInstance());
                 assertThat(seen.getLeader()).isEmpty();
-                assertThat(seen.getProblemsList()).contains("no leader is known");
+                assertThat(seen.getProblemsList())
+                    .anyMatch(problem -> problem.startsWith("no leader is known"));
                 assertThat(seen.getMembersList())
                     .hasSize(3)
                     .filteredOn(MemberContact::hasLastHeardTime)

@@ -91,7 +91,7 @@ public final class RecoverCommand implements Callable<Integer> {
       ClusterStateMachine state = cluster.stateMachine();
       OfflineRaftStorage.catchUp(from.resolve("raft"), state);
       ClusterFacts facts = state.facts();
-      tellWhereItEnds(facts);
+      tellWhereItEnds(facts, state.applied().term());
       if (!confirmed) {
         options.begin(config, cluster, source(facts), null);
         options.say("Nothing was changed. Add --yes to create the new cluster.");
@@ -124,10 +124,13 @@ public final class RecoverCommand implements Callable<Integer> {
         OPERATION, new Detail("last_time", facts.logTime().toString()));
   }
 
-  private void tellWhereItEnds(ClusterFacts facts) {
+  /** The term says which of two logs is newer: a deposed leader's may well be longer. */
+  private void tellWhereItEnds(ClusterFacts facts, long term) {
     options.say(
         "This member's last log entry is number "
             + facts.appliedIndex()
+            + " of term "
+            + term
             + ", from "
             + facts.logTime()
             + ". The last audit record is number "

@@ -3,6 +3,8 @@ package io.quorumkeep.node.server.observability;
 
 import io.micrometer.core.instrument.FunctionCounter;
 import io.micrometer.core.instrument.Gauge;
+import io.micrometer.core.instrument.MultiGauge;
+import io.micrometer.core.instrument.Tags;
 import io.micrometer.prometheusmetrics.PrometheusConfig;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import io.quorumkeep.node.audit.checkpoint.RollbackDetector;
@@ -53,6 +55,7 @@ public final class Metrics implements AutoCloseable {
   private final @Nullable JvmMetrics jvm;
   private final RequestMetrics requests;
   private final BatchMetrics batches;
+  private volatile Runnable updateLabels = () -> {};
 
   /**
    * @param version the version of the node, for {@code quorumkeep_build_info}
@@ -117,6 +120,24 @@ public final class Metrics implements AutoCloseable {
       long outboxMaxRecords,
       LongSupplier clock) {
     return new AuditMetrics(registry, store, facts, outboxMaxRecords, clock);
+  }
+
+  /**
+   * Shows whether the election is stalled, and why. To be called once.
+   *
+   * @param reason empty if it is not
+   */
+  public void watchElection(Supplier<String> reason) {
+    MultiGauge stalled =
+        MultiGauge.builder("quorumkeep.raft.election.stalled")
+            .description("1 if a connected majority of the voters has had no leader for a minute")
+            .register(registry);
+    updateLabels =
+        () -> {
+          String now = reason.get();
+          stalled.register(
+              List.of(MultiGauge.Row.of(Tags.of("reason", now), asNumber(!now.isEmpty()))));
+        };
   }
 
   /** Shows whether an empty disk would make this node form a second cluster. To be called once. */
@@ -370,6 +391,7 @@ public final class Metrics implements AutoCloseable {
 
   /** Writes all metrics in the Prometheus text format. */
   void scrape(OutputStream out) throws IOException {
+    updateLabels.run();
     registry.scrape(out, CONTENT_TYPE);
   }
 

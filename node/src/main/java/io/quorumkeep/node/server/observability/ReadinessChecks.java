@@ -4,6 +4,7 @@ package io.quorumkeep.node.server.observability;
 import io.quorumkeep.node.audit.checkpoint.RollbackDetector;
 import io.quorumkeep.node.cluster.formation.SoleSeedMonitor;
 import io.quorumkeep.node.cluster.health.ClockSkewMonitor;
+import io.quorumkeep.node.cluster.health.ElectionMonitor;
 import io.quorumkeep.node.cluster.health.LeaderMonitor;
 import io.quorumkeep.node.state.commit.confirm.Confirmations;
 import io.quorumkeep.raft.RaftNode;
@@ -21,6 +22,7 @@ import java.util.function.Supplier;
  */
 public record ReadinessChecks(
     RaftNode raft,
+    ElectionMonitor elections,
     Supplier<String> whyNotFormed,
     Supplier<String> whySealed,
     ClockSkewMonitor clocks,
@@ -59,7 +61,7 @@ public record ReadinessChecks(
 
   private List<HealthCheck> own() {
     return List.of(
-        HealthCheck.required("leader", this::whyNoLeader),
+        HealthCheck.required("leader", elections::problem),
         HealthCheck.required("caught-up", this::lag),
         HealthCheck.required("disk", raft::diskProblem),
         HealthCheck.required("formed", whyNotFormed),
@@ -70,14 +72,6 @@ public record ReadinessChecks(
             "clock", () -> Objects.requireNonNullElse(clocks.compare().problem(), "")),
         HealthCheck.required(
             "fit-to-lead", () -> Objects.requireNonNullElse(fitness.problem(), "")));
-  }
-
-  private String whyNoLeader() {
-    if (raft.log().status().leader() != null) {
-      return "";
-    }
-    String cause = raft.electionProblem();
-    return "no leader is known" + (cause.isEmpty() ? "" : "; " + cause);
   }
 
   private String lag() {

@@ -4,6 +4,7 @@ package io.quorumkeep.node.server.setup;
 import io.quorumkeep.node.cluster.backup.BackupSessions;
 import io.quorumkeep.node.cluster.formation.ClusterBootstrap;
 import io.quorumkeep.node.cluster.health.ClockSkewMonitor;
+import io.quorumkeep.node.cluster.health.MemberProbe;
 import io.quorumkeep.node.cluster.membership.MembershipServices;
 import io.quorumkeep.node.keys.erasure.ErasureCoordinator;
 import io.quorumkeep.node.keys.unseal.SealCoordinator;
@@ -48,6 +49,7 @@ public record PeerRoutes(
         (caller, request) ->
             CompletableFuture.supplyAsync(
                 () -> erasure.onRequest(request), threads.of(ThreadRole.ERASURE)));
+    handlers.put(MemberProbe.METHOD, MemberProbe.handler(() -> raft.get().log().status()));
     handlers.put(ReadBarrier.METHOD, (caller, nothing) -> catchUp.onAsk());
     handlers.putAll(roster.handlers());
     handlers.put(BackupSessions.METHOD, (caller, request) -> backups.onRead(request));

@@ -13,6 +13,7 @@ import io.quorumkeep.node.cluster.formation.FeatureLevelAnnouncer;
 import io.quorumkeep.node.cluster.formation.SoleSeedMonitor;
 import io.quorumkeep.node.cluster.healing.FaultReportHandler;
 import io.quorumkeep.node.cluster.health.ClockSkewMonitor;
+import io.quorumkeep.node.cluster.health.ElectionMonitor;
 import io.quorumkeep.node.cluster.health.LeaderMonitor;
 import io.quorumkeep.node.cluster.health.LeaderMonitor.Concern;
 import io.quorumkeep.node.cluster.health.LeaderStallDetector;
@@ -266,6 +267,17 @@ public record ReplicaServiceFactory(
             new Concern(
                 "self-test", () -> keyring.lock().isUntilRestart() ? keyring.whySealed() : null),
             new Concern("progress", new LeaderStallDetector(raft.log(), commit::hasWaiting))));
+  }
+
+  public ElectionMonitor newElectionMonitor(Supplier<RaftNode> raft, ClockSkewMonitor clocks) {
+    return new ElectionMonitor(
+        new ElectionMonitor.Sources(
+            () -> raft.get().log().status(),
+            () -> raft.get().channel(),
+            () -> raft.get().electionProblem(),
+            clocks::lastHeard),
+        thread(ThreadRole.LEADER_FITNESS),
+        ports.time());
   }
 
   public LeaseChecker newLeaseChecker() {

@@ -12,6 +12,7 @@ import java.time.Instant;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
+import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -80,6 +81,7 @@ public final class ClusterView {
    * @param lastHeard when other members last gave a sign of life, by their names
    * @param problems what keeps the node from serving requests
    * @param warning a risk in its configuration; empty if there is none
+   * @param stalled whether a connected majority has elected nobody for a minute
    * @param faults why other members are fenced, by their names
    * @param health null for a replica without servers
    */
@@ -87,6 +89,7 @@ public final class ClusterView {
       Supplier<Map<String, Instant>> lastHeard,
       Supplier<List<String>> problems,
       Supplier<String> warning,
+      BooleanSupplier stalled,
       Supplier<Map<String, String>> faults,
       Supplier<@Nullable HealthSnapshot> health) {}
 

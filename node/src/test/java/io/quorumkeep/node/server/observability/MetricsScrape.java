@@ -64,6 +64,7 @@ record MetricsScrape(Map<String, Family> families) {
         () -> new OffsiteRule(OffsiteState.NONE, WaitingVersions.of(List.of()), Instant.EPOCH),
         () -> Instant.EPOCH);
     metrics.watchKmsSeal(() -> true);
+    metrics.watchElection(() -> "");
     metrics.watchSoleSeed(() -> "");
     metrics.watchSeal(() -> true);
     metrics.watchHealing(false, List.of());

@@ -4,6 +4,8 @@ package io.quorumkeep.node.server.observability;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.grpc.Status;
+import java.util.Map;
+import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -13,6 +15,22 @@ class MetricsTest {
   @AfterEach
   void close() {
     metrics.close();
+  }
+
+  @Test
+  void givenStalledElection_whenItEnds_thenTheSeriesWithItsReasonIsGone() {
+    String name = "quorumkeep_raft_election_stalled";
+    AtomicReference<String> reason = new AtomicReference<>("n2 refused its vote");
+    try (Metrics node = new Metrics("1.2.3", /* ownsJvm= */ false)) {
+      node.watchElection(reason::get);
+      assertThat(MetricsScrape.of(node).family(name).samples())
+          .isEqualTo(Map.of(name + "{reason=\"n2 refused its vote\"}", 1.0));
+
+      reason.set("");
+
+      assertThat(MetricsScrape.of(node).family(name).samples())
+          .isEqualTo(Map.of(name + "{reason=\"\"}", 0.0));
+    }
   }
 
   @Test

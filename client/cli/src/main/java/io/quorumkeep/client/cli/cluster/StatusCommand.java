@@ -73,7 +73,8 @@ final class StatusCommand {
     if (answers.isEmpty() && refusal.isPresent()) {
       throw refusal.get();
     }
-    if (canElect(answers)) {
+    boolean stalled = answers.stream().anyMatch(GetNodeStatusResponse::getElectionStalled);
+    if (!stalled && canElect(answers)) {
       invocation.message("no leader yet; waiting for an election …");
       try {
         return showCluster(invocation);
@@ -91,10 +92,16 @@ final class StatusCommand {
       }
     }
     invocation.message(
-        "there is no leader, so the cluster cannot serve requests. Start the missing nodes: a"
-            + " majority of the voters must be running and able to reach each other. To"
-            + " diagnose a node, run 'quorumkeep doctor --config FILE' on its host");
+        "there is no leader, so the cluster cannot serve requests. " + advice(stalled));
     return ExitCode.UNAVAILABLE;
+  }
+
+  private static String advice(boolean stalled) {
+    return stalled
+        ? "A majority of the voters is connected, but has elected nobody for over a minute."
+            + " Keep all disks, and follow docs/operations/runbooks.md#quorumkeepelectionstalled"
+        : "Start the missing nodes: a majority of the voters must be running and able to reach"
+            + " each other. To diagnose a node, run 'quorumkeep doctor --config FILE' on its host";
   }
 
   private static ExitCode showCluster(CommandContext invocation) {

@@ -161,6 +161,23 @@ class StatusCommandTest {
   }
 
   @Test
+  void givenStalledElection_whenAsked_thenItSaysWhyWithoutWaitingForALeader() {
+    for (int i = 0; i < 3; i++) {
+      GetNodeStatusResponse.Builder seen = voter(seenBy("node-" + (i + 1), "")).toBuilder();
+      seen.setElectionStalled(true).setProblems(0, "node-2 refused its vote");
+      cluster.node(i).answer("GetNodeStatus", seen.build());
+    }
+    CliRun cli = CliRun.of(cluster, home);
+
+    assertThat(cli.run("cluster", "status")).isEqualTo(ExitCode.UNAVAILABLE.number());
+
+    assertThat(cli.err())
+        .contains("node-1: node-2 refused its vote", "runbooks.md#quorumkeepelectionstalled")
+        .doesNotContain("the missing nodes");
+    assertThat(cluster.requests(GetClusterStatusRequest.class)).isEmpty();
+  }
+
+  @Test
   void givenWrongCa_whenAsked_thenTheNodesAreNotSaidToBeMissing() {
     CliRun cli =
         CliRun.of(cluster, home).with("QUORUMKEEP_CA", cluster.callerCertificate().toString());

@@ -1,0 +1,164 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorumkeep.node.cluster.health;
+
+import io.quorumkeep.node.runtime.time.PollingLoop;
+import io.quorumkeep.node.runtime.time.Scheduler;
+import io.quorumkeep.node.runtime.time.TimeSource;
+import io.quorumkeep.raft.Peer;
+import io.quorumkeep.raft.PeerChannel;
+import io.quorumkeep.raft.PeerId;
+import io.quorumkeep.raft.RaftStatus;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Says why this node knows no leader. It tells a lost quorum, which ends when voters return, from a
+ * stalled election: a majority of the voters responds, and has elected nobody for a minute.
+ */
+public final class ElectionMonitor {
+  private static final Logger LOG = LoggerFactory.getLogger(ElectionMonitor.class);
+  private static final Duration INTERVAL = Duration.ofSeconds(1);
+  private static final Duration STALLED_AFTER = Duration.ofMinutes(1);
+
+  /** Members are asked every second, but a busy one may be late. */
+  private static final Duration SILENT_AFTER = Duration.ofSeconds(10);
+
+  /** A winner that gives up at once does not end a stall. */
+  private static final int POLLS_UNTIL_LED = 3;
+
+  private static final int MAX_REASON_LENGTH = 500;
+  private static final String RUNBOOK = "docs/operations/runbooks.md#quorumkeepelectionstalled";
+
+  private final Sources sources;
+  private final TimeSource time;
+  private final PollingLoop loop;
+  private final MemberProbe probe;
+  private long sinceNanos;
+  private int pollsWithLeader;
+  private volatile String stall = "";
+
+  /**
+   * What it reads.
+   *
+   * @param cause why this node's last election failed, or why it does not vote; may be empty
+   * @param lastHeard when each other member last responded, by its name
+   */
+  public record Sources(
+      Supplier<RaftStatus> status,
+      Supplier<PeerChannel> channel,
+      Supplier<String> cause,
+      Supplier<Map<String, Instant>> lastHeard) {}
+
+  /** Makes it; it finds no stall until it is started. */
+  public ElectionMonitor(Sources sources, Scheduler scheduler, TimeSource time) {
+    this.sources = sources;
+    this.time = time;
+    this.loop = new PollingLoop(scheduler, INTERVAL);
+    this.probe = new MemberProbe(time);
+    this.sinceNanos = time.nanos();
+  }
+
+  public void start() {
+    loop.start(this::poll);
+  }
+
+  public void stop() {
+    loop.stop();
+  }
+
+  /** Why no leader is known; empty if one is. Any thread may ask. */
+  public String problem() {
+    RaftStatus status = sources.status().get();
+    if (status.leader() != null) {
+      return "";
+    }
+    Voters voters = voters(status);
+    String others = "";
+    if (!voters.haveQuorum() && !voters.silent().isEmpty()) {
+      others = "there is no quorum: " + voters;
+    } else if (isStalled()) {
+      others = "the election has been stalled for over a minute: " + voters + ". See " + RUNBOOK;
+    }
+    return joined("no leader is known", sources.cause().get(), others);
+  }
+
+  private static String joined(String... parts) {
+    return Stream.of(parts).filter(part -> !part.isEmpty()).collect(Collectors.joining("; "));
+  }
+
+  public boolean isStalled() {
+    return !stall.isEmpty();
+  }
+
+  /**
+   * Why the election is stalled; empty if it is not. It changes at most once a minute, because each
+   * text is a time series.
+   */
+  public String stall() {
+    return stall;
+  }
+
+  private void poll() {
+    RaftStatus status = sources.status().get();
+    boolean isLed = status.leader() != null;
+    pollsWithLeader = isLed ? Math.min(POLLS_UNTIL_LED, pollsWithLeader + 1) : 0;
+    Voters voters = voters(status);
+    if (!isLed) {
+      Stream.concat(voters.silent().stream(), voters.denying().stream())
+          .forEach(voter -> probe.ask(sources.channel().get(), voter));
+    }
+    if (pollsWithLeader == POLLS_UNTIL_LED || !voters.haveQuorum()) {
+      sinceNanos = time.nanos();
+      stall = "";
+    } else if (!isLed && time.nanos() - sinceNanos >= STALLED_AFTER.toNanos()) {
+      sinceNanos = time.nanos();
+      String reason = joined(sources.cause().get(), voters.toString());
+      stall = reason.substring(0, Math.min(reason.length(), MAX_REASON_LENGTH));
+      LOG.warn("the election is stalled: {}. See {}", reason, RUNBOOK);
+    }
+  }
+
+  private Voters voters(RaftStatus status) {
+    Map<String, Instant> lastHeard = sources.lastHeard().get();
+    Instant recently = time.now().minus(SILENT_AFTER);
+    List<PeerId> all = status.members().stream().filter(Peer::voter).map(Peer::id).toList();
+    Map<Boolean, List<PeerId>> unheard =
+        all.stream()
+            .filter(voter -> !voter.equals(status.self()))
+            .filter(voter -> lastHeard.getOrDefault(voter.value(), Instant.MIN).isBefore(recently))
+            .collect(Collectors.partitioningBy(voter -> probe.isDeniedBy(voter, SILENT_AFTER)));
+    return new Voters(
+        all.size(), unheard.getOrDefault(false, List.of()), unheard.getOrDefault(true, List.of()));
+  }
+
+  /**
+   * The voters as this node knows them.
+   *
+   * @param denying those that are connected, but do not know this node as a member
+   */
+  private record Voters(int count, List<PeerId> silent, List<PeerId> denying) {
+    boolean haveQuorum() {
+      return 2 * silent.size() < count;
+    }
+
+    @Override
+    public String toString() {
+      return (count - silent.size() + " of " + count + " voters connected")
+          + names(", no response from ", silent)
+          + names(", this node is not known as a member to ", denying);
+    }
+
+    private static String names(String prefix, List<PeerId> voters) {
+      return voters.isEmpty()
+          ? ""
+          : voters.stream().map(PeerId::value).collect(Collectors.joining(" and ", prefix, ""));
+    }
+  }
+}
