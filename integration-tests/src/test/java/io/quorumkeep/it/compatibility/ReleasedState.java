@@ -12,7 +12,7 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /** What is kept of a released state: a folder with the name of its commit. */
-record ReleasedState(Path folder) {
+public record ReleasedState(Path folder) {
   private static final Path ALL = Path.of("src/test/resources/released");
 
   /** Has every key of the present build. The next state gets a copy. */
@@ -30,6 +30,11 @@ record ReleasedState(Path folder) {
     } catch (IOException e) {
       throw new UncheckedIOException("cannot list the released states", e);
     }
+  }
+
+  /** The commits of all released states. */
+  public static List<String> commits() {
+    return all().stream().map(ReleasedState::toString).toList();
   }
 
   Path file(String name) {

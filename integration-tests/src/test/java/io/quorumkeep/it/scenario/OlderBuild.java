@@ -1,70 +1,98 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorumkeep.it.scenario;
 
+import static java.nio.file.StandardOpenOption.CREATE;
+import static java.nio.file.StandardOpenOption.WRITE;
+
+import io.quorumkeep.dev.cluster.LocalCluster;
+import io.quorumkeep.dev.cluster.NodeProcess;
+import io.quorumkeep.it.compatibility.ReleasedState;
 import java.io.File;
 import java.io.IOException;
+import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.concurrent.TimeUnit;
 
 /**
- * The last build that did not know a feature level, made from the history of this repository: the
- * commit before the one that first named the level in the schema.
+ * The node of a released commit, built from the history of this repository. Each commit is built
+ * once and kept under {@code target}, where all tests and their JVMs share it.
+ *
+ * @param classPath its classes, and the libraries that it was made with
  */
-final class OlderBuild {
-  /** A Git pathspec that also matches where older commits keep the schema. */
-  private static final String SCHEMA = "proto/*.proto";
-
+public record OlderBuild(String commit, String classPath) {
+  private static final Path BUILDS = Path.of("target/older-builds").toAbsolutePath();
   private static final String LIBRARIES = "libraries";
   private static final int MINUTES_TO_BUILD = 10;
 
-  private final Path directory;
-
-  private OlderBuild(Path directory) {
-    this.directory = directory;
+  /** The recorded release that comes last in the history. */
+  public static OlderBuild lastRelease() throws IOException, InterruptedException {
+    List<String> command = new ArrayList<>(List.of("git", "rev-list", "--topo-order", "-1"));
+    for (String release : ReleasedState.commits()) {
+      command.add(resolve(release));
+    }
+    return of(run(Path.of(""), command));
   }
 
-  /**
-   * Builds it.
-   *
-   * @param directory for its sources and classes
-   */
-  static OlderBuild before(int level, Path directory) throws IOException, InterruptedException {
-    Path repository = Path.of(run(Path.of(""), "git", "rev-parse", "--show-toplevel"));
-    String first =
-        run(repository, "git", "log", "--reverse", "--format=%H", "-Ssince) = " + level, SCHEMA)
-            .lines()
-            .findFirst()
-            .orElseThrow(
-                () ->
-                    new IllegalStateException(
-                        "the history has no commit that brought feature level "
-                            + level
-                            + "; a shallow clone lacks it: git fetch --unshallow"));
-    Path archive = Files.createDirectories(directory).resolve("older.tar");
-    run(repository, "git", "archive", "--output", archive.toString(), first + "^");
-    run(directory, "tar", "-xf", archive.toString());
-    run(
-        directory,
-        ("mvn -B -q -ntp -Dspotless.check.skip -Denforcer.skip -Dfail.warn=false"
-                + " -Dmaven.test.skip -Djacoco.skip"
-                + " -Dep.nullaway=-XepDisableAllChecks --also-make --projects node test-compile"
-                + " dependency:build-classpath -Dmdep.includeScope=runtime"
-                + " -Dmdep.outputFile=target/"
-                + LIBRARIES)
-            .split(" ", -1));
-    return new OlderBuild(directory);
+  /** Builds a commit, unless that was done before. It must know Maven's profile {@code quick}. */
+  public static synchronized OlderBuild of(String revision)
+      throws IOException, InterruptedException {
+    String commit = resolve(revision);
+    Path directory = Files.createDirectories(BUILDS).resolve(commit);
+    Path done = directory.resolve("built");
+    try (FileChannel lock = FileChannel.open(BUILDS.resolve(commit + ".lock"), CREATE, WRITE)) {
+      var unused = lock.lock(); // until the file is closed
+      if (!Files.exists(done)) {
+        build(commit, directory);
+        Files.createFile(done);
+      }
+    }
+    Path node = directory.resolve("node/target");
+    return new OlderBuild(
+        commit,
+        node.resolve("classes")
+            + File.pathSeparator
+            + Files.readString(node.resolve(LIBRARIES)).strip());
   }
 
-  /** Its classes, and the libraries that it was made with. */
-  String classPath() throws IOException {
-    Path built = directory.resolve("node/target");
-    return built.resolve("classes")
-        + File.pathSeparator
-        + Files.readString(built.resolve(LIBRARIES)).strip();
+  /** The node runs this build from its next start on. */
+  public void installOn(NodeProcess node) {
+    node.install(classPath);
   }
 
-  private static String run(Path where, String... command)
+  /** The node runs the build under test again from its next start on. */
+  public static void uninstallFrom(NodeProcess node) {
+    node.install(System.getProperty("java.class.path"));
+  }
+
+  private static String resolve(String revision) throws IOException, InterruptedException {
+    try {
+      return run(Path.of(""), List.of("git", "rev-parse", "--verify", revision + "^{commit}"));
+    } catch (IllegalStateException e) {
+      throw new IllegalStateException(
+          "the history has no commit " + revision + "; in a shallow clone: git fetch --unshallow",
+          e);
+    }
+  }
+
+  private static void build(String commit, Path directory)
+      throws IOException, InterruptedException {
+    // An interrupted run may have left a part.
+    LocalCluster.delete(directory);
+    Path repository = Path.of(run(Path.of(""), List.of("git", "rev-parse", "--show-toplevel")));
+    Path archive = Files.createDirectories(directory).resolve("sources.tar");
+    run(repository, List.of("git", "archive", "--output", archive.toString(), commit));
+    run(directory, List.of("tar", "-xf", archive.toString()));
+    Files.delete(archive);
+    String maven =
+        "mvn -B -q -ntp -Dquick --also-make --projects node package dependency:build-classpath"
+            + (" -Dmdep.includeScope=runtime -Dmdep.outputFile=target/" + LIBRARIES);
+    run(directory, List.of(maven.split(" ", -1)));
+  }
+
+  private static String run(Path where, List<String> command)
       throws IOException, InterruptedException {
     Path output = Files.createTempFile("older-build", ".log");
     try {
