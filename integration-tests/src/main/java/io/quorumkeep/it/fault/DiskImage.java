@@ -1,15 +1,19 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorumkeep.it.fault;
 
+import io.quorumkeep.dev.cluster.Await;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.time.Duration;
 
 /** An ext4 file system in a sparse file, whose power can be cut. Mounting it needs root. */
 public final class DiskImage implements AutoCloseable {
   /** No periodic journal commit and no implicit flush on rename: only fsync can be relied on. */
   private static final String MOUNT_OPTIONS = "loop,commit=600,noauto_da_alloc,noinit_itable";
+
+  private static final Duration UNMOUNT_TIMEOUT = Duration.ofMinutes(1);
 
   private final Path image;
   private final Path mountPoint;
@@ -41,9 +45,22 @@ public final class DiskImage implements AutoCloseable {
       throw new IllegalStateException(image + " is not mounted");
     }
     NativeTools.run(powerCut.toString(), mountPoint.toString(), image.toString());
-    NativeTools.run("umount", mountPoint.toString());
+    // A tripwire may have a file open for a moment.
+    Await.until(mountPoint + " is unmounted", UNMOUNT_TIMEOUT, this::tryUnmount);
     mounted = false;
     mount();
+  }
+
+  private boolean tryUnmount() {
+    try {
+      NativeTools.run("umount", mountPoint.toString());
+      return true;
+    } catch (IllegalStateException e) {
+      if (String.valueOf(e.getMessage()).contains("busy")) {
+        return false;
+      }
+      throw e;
+    }
   }
 
   /** Throws {@link IllegalStateException} unless a power cut drops exactly the unsynced data. */

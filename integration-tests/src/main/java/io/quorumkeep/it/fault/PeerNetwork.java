@@ -15,6 +15,8 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
@@ -41,7 +43,7 @@ public final class PeerNetwork implements AutoCloseable {
   /** Blocks flows until it is closed. */
   public final class Partition implements AutoCloseable {
     private final Predicate<Flow> blocked;
-    private volatile boolean hit;
+    private final Set<Socket> held = ConcurrentHashMap.newKeySet();
 
     private Partition(Predicate<Flow> blocked) {
       this.blocked = blocked;
@@ -49,7 +51,15 @@ public final class PeerNetwork implements AutoCloseable {
 
     /** Whether it has held back any traffic. */
     public boolean wasHit() {
-      return hit;
+      return !held.isEmpty();
+    }
+
+    /** Ends the partition, and resets the connections whose bytes it holds, so none arrive late. */
+    public void closeAndDiscard() throws IOException {
+      for (Socket sink : held) {
+        sink.close();
+      }
+      close();
     }
 
     @Override
@@ -113,7 +123,7 @@ public final class PeerNetwork implements AutoCloseable {
       int length;
       do {
         length = source.getInputStream().read(buffer);
-        while (isBlocked(flow) && !sink.isClosed()) {
+        while (isBlocked(flow, sink) && !sink.isClosed()) {
           Await.pause(POLL);
         }
         sink.getOutputStream().write(buffer, 0, Math.max(0, length));
@@ -123,11 +133,11 @@ public final class PeerNetwork implements AutoCloseable {
     }
   }
 
-  private boolean isBlocked(Flow flow) {
+  private boolean isBlocked(Flow flow, Socket sink) {
     boolean blocked = false;
     for (Partition partition : partitions) {
       if (partition.blocked.test(flow)) {
-        partition.hit = true;
+        partition.held.add(sink);
         blocked = true;
       }
     }
