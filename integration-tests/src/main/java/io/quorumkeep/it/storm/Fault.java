@@ -9,6 +9,7 @@ import java.util.Set;
 enum Fault {
   KILL,
   PAUSE,
+  FREEZE,
   PARTITION,
   ONE_WAY_PARTITION,
   CLOCK_JUMP,
@@ -32,6 +33,11 @@ enum Fault {
   /** Whether it costs a replica. Three voters tolerate only one such fault at a time. */
   boolean destroysReplica() {
     return this == FLIPPED_BIT || this == CHANGED_ROWS || this == MEMBER_CHANGE;
+  }
+
+  /** Whether it begins at once and hits a node, so that it can be aimed at a {@link Moment}. */
+  boolean canBeAimed() {
+    return !destroysReplica() && this != CLOCK_JUMP && this != BROKER_KILL && this != LYING_FSYNC;
   }
 
   @Override

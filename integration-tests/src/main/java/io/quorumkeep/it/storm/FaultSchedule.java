@@ -44,10 +44,13 @@ final class FaultSchedule {
         destroysReplica |= fault.destroysReplica();
         remaining.remove(fault);
         Duration delay = Duration.ofMillis(random.nextInt(MAX_DELAY_MS));
-        Duration duration = Duration.ofMillis(random.nextInt(MIN_DURATION_MS, MAX_DURATION_MS));
-        round.add(new Step(fault, delay, duration, random.nextLong()));
+        round.add(new Step(fault, delay, duration(random), random.nextLong()));
       }
     }
     return round;
+  }
+
+  static Duration duration(Random random) {
+    return Duration.ofMillis(random.nextInt(MIN_DURATION_MS, MAX_DURATION_MS));
   }
 }

@@ -27,11 +27,7 @@ final class MemberChange {
   /** Uses either one {@code member add --replaces}, or an addition followed by a removal. */
   void exchange(NodeProcess leaving, boolean inOneStep) {
     List<Member> members = cluster.status().getMembersList();
-    NodeProcess spare =
-        cluster.local().nodes().stream()
-            .filter(node -> find(members, node).isEmpty())
-            .findFirst()
-            .orElseThrow();
+    NodeProcess spare = spare(members);
     // A removed node exits, and refuses to start again.
     cluster.supervisor(leaving).mayFail(true);
     AddMemberRequest add =
@@ -50,6 +46,20 @@ final class MemberChange {
     }
     cluster.await(leaving + " has left", () -> stateOf(leaving).isEmpty());
     cluster.supervisor(leaving).exclusively(cluster.supervisor(leaving)::kill);
+    // A new leader may remove the old member before it promotes the new one.
+    cluster.await(spare + " votes", cluster::hasAllVoters);
+  }
+
+  /** The node that the next exchange brings in. */
+  NodeProcess spare() {
+    return spare(cluster.status().getMembersList());
+  }
+
+  private NodeProcess spare(List<Member> members) {
+    return cluster.local().nodes().stream()
+        .filter(node -> find(members, node).isEmpty())
+        .findFirst()
+        .orElseThrow();
   }
 
   private NodeProcess startEmpty(NodeProcess node, List<Member> members) {

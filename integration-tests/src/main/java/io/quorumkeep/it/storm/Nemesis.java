@@ -6,6 +6,7 @@ import io.quorumkeep.dev.cluster.Await;
 import io.quorumkeep.dev.cluster.NodeProcess;
 import io.quorumkeep.it.fault.FakeWallClocks;
 import io.quorumkeep.it.fault.FaultyDisk;
+import io.quorumkeep.it.fault.FrozenNode;
 import io.quorumkeep.it.fault.PeerNetwork;
 import io.quorumkeep.it.fault.PeerNetwork.Flow;
 import io.quorumkeep.it.storm.FaultSchedule.Step;
@@ -32,6 +33,27 @@ final class Nemesis implements AutoCloseable {
       List.of(
           Duration.ofSeconds(5), Duration.ofMinutes(1), Duration.ofDays(40), Duration.ofDays(3650));
 
+  /** A member change waits for the cluster several times, and each wait has its own limit. */
+  private static final Duration LONGEST_ROUND = StormCluster.RECOVERY_TIMEOUT.multipliedBy(4);
+
+  /**
+   * How long a fault lasts.
+   *
+   * @param onBegin runs as soon as the fault is in place
+   */
+  record Span(Duration duration, Runnable onBegin) {
+    static final Span NONE = new Span(Duration.ZERO, () -> {});
+
+    Span instant() {
+      return new Span(Duration.ZERO, onBegin);
+    }
+
+    void pass() {
+      onBegin.run();
+      Await.pause(duration);
+    }
+  }
+
   private final ExecutorService threads =
       Executors.newCachedThreadPool(DaemonThreads.factory("nemesis"));
   private final Map<Fault, Integer> injected = new ConcurrentHashMap<>();
@@ -51,67 +73,87 @@ final class Nemesis implements AutoCloseable {
 
   /** Returns when all faults of the round have been lifted. */
   void run(List<Step> round) {
-    List<NodeProcess> members = cluster.members();
-    String leader = cluster.status().getLeader();
-    log.accept("members " + members + ", leader " + leader);
-    List<NodeProcess> candidates = new ArrayList<>(members);
-    // Listed twice, the leader is the target half of the time.
-    members.stream().filter(node -> node.name().equals(leader)).forEach(candidates::add);
+    List<NodeProcess> candidates = candidates();
     List<Runnable> tasks = new ArrayList<>();
     for (Step step : round) {
       Random random = new Random(step.seed());
       NodeProcess drawn = pick(candidates, random);
       // A member with latent damage is also the next to leave, so two sound replicas remain.
       NodeProcess node = step.fault().destroysReplica() ? damage.target(drawn) : drawn;
-      tasks.add(() -> run(step, node, random));
+      tasks.add(
+          () -> {
+            Await.pause(step.delay());
+            run(step.fault(), node, new Span(step.duration(), () -> {}), random);
+          });
     }
+    runAll(tasks);
+  }
+
+  /** The members at the start of a round. Listed twice, the leader is drawn half of the time. */
+  List<NodeProcess> candidates() {
+    List<NodeProcess> members = cluster.members();
+    String leader = cluster.status().getLeader();
+    log.accept("members " + members + ", leader " + leader);
+    List<NodeProcess> candidates = new ArrayList<>(members);
+    members.stream().filter(node -> node.name().equals(leader)).forEach(candidates::add);
+    return candidates;
+  }
+
+  /** Runs the tasks of a round concurrently, and supervises the nodes until they have ended. */
+  void runAll(List<Runnable> tasks) {
     List<CompletableFuture<Void>> running =
         tasks.stream().map(task -> CompletableFuture.runAsync(task, threads)).toList();
-    for (CompletableFuture<Void> fault : running) {
-      cluster.await("the faults of the round have ended", fault::isDone);
-      fault.join();
+    for (CompletableFuture<Void> task : running) {
+      if (!cluster.eventually(LONGEST_ROUND, task::isDone)) {
+        throw new IllegalStateException("the faults of the round have not ended");
+      }
+      task.join();
     }
   }
 
-  private void run(Step step, NodeProcess node, Random random) {
-    Await.pause(step.delay());
+  /** Injects one fault and lifts it. Returns whether it took effect. */
+  boolean run(Fault fault, NodeProcess node, Span span, Random random) {
     String what =
-        switch (step.fault()) {
-          case POWER_CUT_ALL, LYING_FSYNC, BROKER_KILL -> step.fault().toString();
-          default -> step.fault() + " on " + node;
+        switch (fault) {
+          case POWER_CUT_ALL, LYING_FSYNC, BROKER_KILL -> fault.toString();
+          default -> fault + " on " + node;
         };
     log.accept(what);
-    if (inject(step.fault(), node, step.duration(), random)) {
-      injected.merge(step.fault(), 1, Integer::sum);
-      log.accept(what + " ended");
-    } else {
+    boolean tookEffect = inject(fault, node, span, random);
+    cluster.noteLiftedFault();
+    if (!tookEffect) {
       log.accept(what + " had no effect, and is not counted");
+      return false;
     }
+    injected.merge(fault, 1, Integer::sum);
+    log.accept(what + " ended");
+    return true;
   }
 
-  private boolean inject(Fault fault, NodeProcess node, Duration duration, Random random) {
+  private boolean inject(Fault fault, NodeProcess node, Span span, Random random) {
     return switch (fault) {
-      case KILL -> on(node, () -> kill(node, duration));
-      case PAUSE -> on(node, () -> pause(node, duration));
-      case PARTITION -> block(twoWay(node, random), duration);
-      case ONE_WAY_PARTITION -> block(oneWay(node, random), duration);
-      case CLOCK_JUMP -> jumpClock(node, duration, random);
-      case POWER_CUT -> on(node, () -> cutPower(List.of(node), duration));
+      case KILL -> on(node, () -> kill(node, span));
+      case PAUSE -> on(node, () -> pause(node, span));
+      case FREEZE -> on(node, () -> freeze(node, span));
+      case PARTITION -> block(twoWay(node, random), span);
+      case ONE_WAY_PARTITION -> block(oneWay(node, random), span);
+      case CLOCK_JUMP -> jumpClock(node, span, random);
+      case POWER_CUT -> on(node, () -> cutPower(List.of(node), span));
       case POWER_CUT_ALL ->
-          onAll(cluster.local().nodes(), () -> cutPower(cluster.members(), Duration.ZERO));
-      case FAILING_FSYNC -> on(node, () -> failFsync(node, duration, random));
-      case HANGING_FSYNC -> on(node, () -> breakDisk(node, FaultyDisk.Mode.FSYNC_HANGS, duration));
-      case FULL_DISK -> on(node, () -> breakDisk(node, FaultyDisk.Mode.FULL, duration));
+          onAll(cluster.local().nodes(), () -> cutPower(cluster.members(), span.instant()));
+      case FAILING_FSYNC -> on(node, () -> failFsync(node, span, random));
+      case HANGING_FSYNC -> on(node, () -> breakDisk(node, FaultyDisk.Mode.FSYNC_HANGS, span));
+      case FULL_DISK -> on(node, () -> breakDisk(node, FaultyDisk.Mode.FULL, span));
       case FLIPPED_BIT -> on(node, () -> damage.flipBit(node, random));
       case CHANGED_ROWS -> on(node, () -> damage.changeRows(node));
-      case LYING_FSYNC -> onAll(cluster.local().nodes(), () -> loseSyncedWrites(duration));
+      case LYING_FSYNC -> onAll(cluster.local().nodes(), () -> loseSyncedWrites(span));
       case MEMBER_CHANGE -> {
         new MemberChange(cluster).exchange(node, random.nextBoolean());
         yield true;
       }
       case BROKER_KILL -> {
         cluster.broker().kill();
-        Await.pause(duration);
+        span.pass();
         cluster.broker().start();
         yield true;
       }
@@ -132,18 +174,37 @@ final class Nemesis implements AutoCloseable {
         .exclusively(() -> onAll(nodes.subList(1, nodes.size()), fault));
   }
 
-  private boolean kill(NodeProcess node, Duration duration) {
+  private boolean kill(NodeProcess node, Span span) {
     boolean wasRunning = cluster.supervisor(node).kill();
-    Await.pause(duration);
+    span.pass();
     cluster.supervisor(node).start();
     return wasRunning;
   }
 
-  private static boolean pause(NodeProcess node, Duration duration) {
+  private static boolean pause(NodeProcess node, Span span) {
+    return unlessExited(
+        node,
+        () -> {
+          node.pause();
+          span.pass();
+          node.resume();
+        });
+  }
+
+  private static boolean freeze(NodeProcess node, Span span) {
+    return unlessExited(
+        node,
+        () -> {
+          FrozenNode frozen = FrozenNode.freeze(node);
+          try (frozen) {
+            span.pass();
+          }
+        });
+  }
+
+  private static boolean unlessExited(NodeProcess node, Runnable fault) {
     try {
-      node.pause();
-      Await.pause(duration);
-      node.resume();
+      fault.run();
       return true;
     } catch (IllegalStateException e) {
       if (node.isAlive()) {
@@ -174,29 +235,29 @@ final class Nemesis implements AutoCloseable {
         node.equals(outbound ? flow.from() : flow.to()) && (responsesToo || flow.isRequest());
   }
 
-  private boolean block(Predicate<Flow> flows, Duration duration) {
+  private boolean block(Predicate<Flow> flows, Span span) {
     try (PeerNetwork.Partition partition = cluster.network().block(flows)) {
-      Await.pause(duration);
+      span.pass();
       return partition.wasHit();
     }
   }
 
-  private boolean jumpClock(NodeProcess node, Duration duration, Random random) {
+  private boolean jumpClock(NodeProcess node, Span span, Random random) {
     Duration jump = pick(CLOCK_JUMPS, random).multipliedBy(random.nextBoolean() ? 1 : -1);
     log.accept(node + ": clock is off by " + jump.toSeconds() + " s");
     // A node refuses to start while its clock says that its certificates are invalid.
     cluster.supervisor(node).mayFail(true);
     boolean wasRunning = node.isAlive();
     FakeWallClocks.set(node, jump);
-    Await.pause(duration);
+    span.pass();
     FakeWallClocks.set(node, Duration.ZERO);
     return wasRunning || node.isAlive();
   }
 
-  private boolean cutPower(List<NodeProcess> nodes, Duration duration) {
+  private boolean cutPower(List<NodeProcess> nodes, Span span) {
     killAtOnce(nodes);
     nodes.forEach(node -> cluster.disk(node).cutPower());
-    Await.pause(duration);
+    span.pass();
     nodes.forEach(node -> cluster.supervisor(node).start());
     return true;
   }
@@ -210,8 +271,8 @@ final class Nemesis implements AutoCloseable {
   }
 
   /** If the node halts, the data that it failed to sync is dropped in half of the cases. */
-  private boolean failFsync(NodeProcess node, Duration duration, Random random) {
-    boolean hit = breakDisk(node, FaultyDisk.Mode.FSYNC_FAILS, duration);
+  private boolean failFsync(NodeProcess node, Span span, Random random) {
+    boolean hit = breakDisk(node, FaultyDisk.Mode.FSYNC_FAILS, span);
     if (random.nextBoolean()
         && !node.isAlive()
         && !cluster.unavailable().containsKey(Fault.POWER_CUT)) {
@@ -220,27 +281,27 @@ final class Nemesis implements AutoCloseable {
     return hit;
   }
 
-  private boolean breakDisk(NodeProcess node, FaultyDisk.Mode mode, Duration duration) {
+  private boolean breakDisk(NodeProcess node, FaultyDisk.Mode mode, Span span) {
     if (mode != FaultyDisk.Mode.FSYNC_HANGS) {
       cluster.supervisor(node).mayFail(true);
     }
     try (FaultyDisk fault = FaultyDisk.inject(node, mode)) {
-      Await.pause(duration);
+      span.pass();
       return fault.hits() > 0;
     }
   }
 
-  private boolean loseSyncedWrites(Duration duration) {
+  private boolean loseSyncedWrites(Span span) {
     List<NodeProcess> nodes = cluster.members();
     List<FaultyDisk> lying =
         nodes.stream().map(node -> FaultyDisk.inject(node, FaultyDisk.Mode.FSYNC_LIES)).toList();
-    Await.pause(duration);
+    span.pass();
     killAtOnce(nodes);
     lying.forEach(FaultyDisk::close);
-    return cutPower(nodes, Duration.ZERO);
+    return cutPower(nodes, Span.NONE);
   }
 
-  private static <T> T pick(List<T> items, Random random) {
+  static <T> T pick(List<T> items, Random random) {
     return items.get(random.nextInt(items.size()));
   }
 

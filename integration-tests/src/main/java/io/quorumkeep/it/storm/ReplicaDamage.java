@@ -11,6 +11,7 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import java.util.Random;
@@ -34,6 +35,8 @@ final class ReplicaDamage {
           "raft/high-water-mark",
           "epoch");
 
+  private static final Duration DETECTION_TIMEOUT = Duration.ofMinutes(2);
+
   private final StormCluster cluster;
   private final Consumer<String> log;
   private @Nullable StoreRows oldRows;
@@ -45,23 +48,22 @@ final class ReplicaDamage {
     this.log = log;
   }
 
-  /** Restarts a node to copy the rows that {@link #changeRows} puts back. */
+  /** Restarts the first node to copy the rows that {@link #changeRows} puts back. */
   void rememberRows() {
     NodeProcess node = cluster.members().get(0);
-    node.stop();
+    stop(node);
     oldRows = StoreRows.read(node, Table.KEYS, Table.VERSIONS, Table.GRANTS);
-    node.start();
+    cluster.supervisor(node).start();
     cluster.awaitRecovery();
   }
 
   /** The node to damage next. Call this between rounds. */
   NodeProcess target(NodeProcess preferred) {
-    if (damaged == null
-        || !cluster.members().contains(damaged)
-        || !healHistory(damaged).equals(healsWhenDamaged)) {
+    if (damaged == null || !cluster.members().contains(damaged) || hasHealed(damaged)) {
       // A node that has only just healed must first get its vote back.
       cluster.awaitRecovery();
       damaged = preferred;
+      healsWhenDamaged = healHistory(preferred);
     }
     return damaged;
   }
@@ -105,12 +107,7 @@ final class ReplicaDamage {
 
   /** Undoes the rotations and revocations of the first keys in one node's store. */
   boolean changeRows(NodeProcess node) {
-    try {
-      node.stop();
-    } catch (IllegalStateException e) {
-      log.accept(node + " was killed, because it did not stop: " + e.getMessage());
-    }
-    cluster.supervisor(node).kill();
+    stop(node);
     healsWhenDamaged = healHistory(node);
     try {
       return Files.exists(node.data().resolve("store/LIVE"))
@@ -121,6 +118,27 @@ final class ReplicaDamage {
     } finally {
       cluster.supervisor(node).start();
     }
+  }
+
+  private void stop(NodeProcess node) {
+    try {
+      node.stop();
+    } catch (IllegalStateException e) {
+      log.accept(node + " was killed, because it did not stop: " + e.getMessage());
+    }
+    cluster.supervisor(node).kill();
+  }
+
+  /** Waits until the damaged node has healed, but not for long: damage may stay latent. */
+  void awaitHeal(NodeProcess node) {
+    if (cluster.eventually(DETECTION_TIMEOUT, () -> hasHealed(node))) {
+      cluster.await(node + " has rejoined", () -> StormCluster.isSound(node));
+    }
+  }
+
+  private boolean hasHealed(NodeProcess node) {
+    // The disk is unmounted for a moment during a power cut.
+    return cluster.supervisor(node).exclusively(() -> !healHistory(node).equals(healsWhenDamaged));
   }
 
   private static String healHistory(NodeProcess node) {

@@ -13,6 +13,7 @@ import io.quorumkeep.dev.cluster.NodeProcess;
 import io.quorumkeep.it.fault.DiskImage;
 import io.quorumkeep.it.fault.FakeWallClocks;
 import io.quorumkeep.it.fault.FaultyDisk;
+import io.quorumkeep.it.fault.FrozenNode;
 import io.quorumkeep.it.fault.PeerNetwork;
 import io.quorumkeep.v1.GetClusterStatusRequest;
 import io.quorumkeep.v1.GetClusterStatusResponse;
@@ -21,6 +22,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -60,15 +62,21 @@ final class StormCluster implements AutoCloseable {
   private final KafkaBroker broker;
   private final LocalCluster local;
   private final QuorumkeepClient client;
+  private volatile long lastFaultEnd = System.nanoTime();
 
-  StormCluster(Path directory, Consumer<String> log) {
+  /** The cluster starts {@code levelsBehind} below the feature level of this build. */
+  StormCluster(Path directory, int levelsBehind, Consumer<String> log) throws IOException {
+    List<String> flags = new ArrayList<>(List.of("-Xms128m"));
+    if (levelsBehind > 0) {
+      flags.add(FeatureLevelAgent.install(directory));
+    }
     broker = KafkaBroker.openOrCreate(directory.resolve("kafka"));
-    ClusterOptions options =
-        new ClusterOptions(VOTERS, null, List.of("-Xms128m"), SETTINGS).publishingTo(broker);
+    ClusterOptions options = new ClusterOptions(VOTERS, null, flags, SETTINGS).publishingTo(broker);
     try {
-      options = FaultyDisk.under(options);
+      options = FrozenNode.under(FaultyDisk.under(options));
     } catch (IllegalStateException e) {
-      markUnavailable(e.getMessage(), Fault.FAILING_FSYNC, Fault.HANGING_FSYNC, Fault.FULL_DISK);
+      markUnavailable(
+          e.getMessage(), Fault.FAILING_FSYNC, Fault.HANGING_FSYNC, Fault.FULL_DISK, Fault.FREEZE);
     }
     try {
       options = FakeWallClocks.under(options);
@@ -77,6 +85,7 @@ final class StormCluster implements AutoCloseable {
     }
     local = LocalCluster.create(directory, options);
     var unused = local.addNode(options);
+    Files.writeString(levelsBehindFile(), Integer.toString(levelsBehind));
     local.nodes().forEach(node -> supervisors.put(node, new Supervisor(node, log)));
     client = local.client(LocalCluster.ADMIN, CALL_TIMEOUT);
     Runtime.getRuntime().addShutdownHook(unmountOnExit);
@@ -91,6 +100,13 @@ final class StormCluster implements AutoCloseable {
     local.nodes().subList(0, VOTERS).forEach(node -> supervisor(node).start());
     broker.start();
     awaitRecovery();
+    await("the cluster has a feature level", () -> status().getFeatureLevel() > 0);
+    Files.delete(levelsBehindFile());
+  }
+
+  /** One member is enough. The level can be raised once the first node has restarted. */
+  private Path levelsBehindFile() {
+    return local.nodes().get(0).directory().resolve(FeatureLevelAgent.FILE);
   }
 
   private void mount() throws IOException {
@@ -150,7 +166,7 @@ final class StormCluster implements AutoCloseable {
 
   /** Repeats a call of the administrator until the cluster responds. */
   <T> T retry(Function<QuorumkeepClient, T> call) {
-    long deadline = System.nanoTime() + RECOVERY_TIMEOUT.toNanos();
+    long start = System.nanoTime();
     while (true) {
       try {
         return call.apply(client);
@@ -160,7 +176,7 @@ final class StormCluster implements AutoCloseable {
                 || e.outcomeUnknown()
                 || e.code() == ErrorCode.UNAVAILABLE
                 || e.code() == ErrorCode.DEADLINE_EXCEEDED;
-        if (!isTransient || System.nanoTime() > deadline) {
+        if (!isTransient || isOverdue(start, RECOVERY_TIMEOUT)) {
           throw e;
         }
         supervise();
@@ -178,15 +194,18 @@ final class StormCluster implements AutoCloseable {
   void awaitRecovery() {
     await(
         "three voters are ready",
-        () ->
-            members().stream().allMatch(StormCluster::isSound)
-                && status().getMembersList().stream().filter(Member::getVoter).count() == VOTERS);
+        () -> members().stream().allMatch(StormCluster::isSound) && hasAllVoters());
     supervisors.values().forEach(supervisor -> supervisor.mayFail(false));
   }
 
+  boolean hasAllVoters() {
+    return status().getMembersList().stream().filter(Member::getVoter).count() == VOTERS;
+  }
+
   /** A node that has healed is listed as a voter before it may vote again. */
-  private static boolean isSound(NodeProcess node) {
-    return node.isReady() && !Files.exists(node.data().resolve("rejoin"));
+  static boolean isSound(NodeProcess node) {
+    return node.isReady()
+        && Stream.of("rejoin", "raft/new-disk").map(node.data()::resolve).noneMatch(Files::exists);
   }
 
   /** Waits for a condition, and restarts nodes that halt meanwhile. */
@@ -199,14 +218,28 @@ final class StormCluster implements AutoCloseable {
 
   /** As {@link #await}, but returns false on a timeout. */
   boolean eventually(BooleanSupplier condition) {
-    long deadline = System.nanoTime() + RECOVERY_TIMEOUT.toNanos();
+    return eventually(RECOVERY_TIMEOUT, condition);
+  }
+
+  boolean eventually(Duration timeout, BooleanSupplier condition) {
+    long start = System.nanoTime();
     while (!condition.getAsBoolean()) {
-      if (System.nanoTime() > deadline) {
+      if (isOverdue(start, timeout)) {
         return false;
       }
       supervise();
     }
     return true;
+  }
+
+  /** Restarts all time limits, because the cluster cannot be expected to progress under a fault. */
+  void noteLiftedFault() {
+    lastFaultEnd = System.nanoTime();
+  }
+
+  private boolean isOverdue(long start, Duration timeout) {
+    long now = System.nanoTime();
+    return Math.min(now - start, now - lastFaultEnd) > timeout.toNanos();
   }
 
   private void supervise() {

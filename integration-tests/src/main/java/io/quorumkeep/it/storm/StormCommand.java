@@ -11,9 +11,11 @@ import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
+import java.util.function.IntConsumer;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
@@ -25,13 +27,18 @@ import picocli.CommandLine.Spec;
     name = "storm",
     mixinStandardHelpOptions = true,
     description =
-        "Runs three nodes and Kafka under random, overlapping faults, then checks the history"
+        "Runs three nodes and Kafka under random and aimed faults, then checks the history"
             + " of all calls. Power cuts need root.")
 public final class StormCommand implements Callable<Integer> {
   /** The history, the trail and the topic must fit on the heap. */
   private static final long MAX_CALLS = 1_000_000;
 
   private static final int ACKNOWLEDGED_BETWEEN_ROUNDS = 60;
+
+  /** Each raise keeps the cluster below the newest feature level for two more rounds. */
+  private static final int MINUTES_PER_RAISE = 15;
+
+  private static final int MAX_RAISES = 4;
 
   @Option(
       names = "--minutes",
@@ -60,6 +67,15 @@ public final class StormCommand implements Callable<Integer> {
               + " on purpose to test the checker.")
   private List<Fault> requested = new ArrayList<>();
 
+  @Option(
+      names = "--moments",
+      paramLabel = "MOMENT",
+      split = ",",
+      description =
+          "Any of ${COMPLETION-CANDIDATES}. Every round is aimed at these. Default: every second"
+              + " round is aimed, at all of them, unless --faults is given.")
+  private List<Moment> requestedMoments = new ArrayList<>();
+
   @Spec private CommandSpec spec = CommandSpec.create();
 
   private final List<Violation> violations = new ArrayList<>();
@@ -74,7 +90,7 @@ public final class StormCommand implements Callable<Integer> {
     Path directory = Files.createTempDirectory("quorumkeep-storm-");
     StormReport report = new StormReport(spec.commandLine().getOut(), directory);
     report.progress("seed " + seed + ": starting the cluster in " + directory);
-    try (StormCluster cluster = new StormCluster(directory, report::progress)) {
+    try (StormCluster cluster = new StormCluster(directory, raises(), report::progress)) {
       cluster.start();
       try (Workload workload = new Workload(cluster.local(), seed)) {
         run(cluster, workload, report);
@@ -88,16 +104,39 @@ public final class StormCommand implements Callable<Integer> {
     return 0;
   }
 
+  private Set<Moment> moments() {
+    if (!requestedMoments.isEmpty()) {
+      return EnumSet.copyOf(requestedMoments);
+    }
+    return requested.isEmpty() ? EnumSet.allOf(Moment.class) : Set.of();
+  }
+
+  private int raises() {
+    return moments().contains(Moment.LEVEL_RAISE)
+        ? Math.min(MAX_RAISES, 1 + minutes / MINUTES_PER_RAISE)
+        : 0;
+  }
+
   private void run(StormCluster cluster, Workload workload, StormReport report) throws IOException {
     Set<Fault> faults = possibleFaults(cluster, report);
     ReplicaDamage damage = new ReplicaDamage(cluster, report::progress);
     Nemesis nemesis = new Nemesis(cluster, damage, report::progress);
+    AimedRounds aimed = new AimedRounds(cluster, damage, nemesis, report::progress);
+    FaultSchedule random = new FaultSchedule(faults, seed);
+    AimSchedule aims = new AimSchedule(moments(), faults, raises(), seed);
+    IntConsumer rounds =
+        round -> {
+          boolean isAimed = round % 2 == 1 || !requestedMoments.isEmpty();
+          Optional<AimSchedule.Round> next = isAimed ? aims.nextRound() : Optional.empty();
+          next.ifPresentOrElse(aimed::run, () -> nemesis.run(random.nextRound()));
+        };
     try (nemesis) {
       workload.createFirstKeys();
-      if (faults.contains(Fault.CHANGED_ROWS)) {
+      if (faults.contains(Fault.CHANGED_ROWS) || !moments().isEmpty()) {
+        // This restart also lets the first node announce its real feature level.
         damage.rememberRows();
       }
-      runRounds(cluster, workload, nemesis, new FaultSchedule(faults, seed), report);
+      runRounds(cluster, workload, rounds, report);
       check(cluster, workload.history(), report);
     } catch (RuntimeException e) {
       e.printStackTrace(spec.commandLine().getErr());
@@ -108,7 +147,11 @@ public final class StormCommand implements Callable<Integer> {
     if (nemesis.injected().isEmpty()) {
       violations.add(new Violation(Check.PROGRESS, "no fault was injected"));
     }
+    if (aimed.isBlind()) {
+      violations.add(new Violation(Check.PROGRESS, "no moment that was aimed at was seen"));
+    }
     report.summarize(workload.history(), nemesis.injected());
+    report.summarize(moments(), aimed.hits());
     Set<Fault> missing = Fault.tolerated();
     missing.removeAll(nemesis.injected().keySet());
     if (!missing.isEmpty()) {
@@ -137,18 +180,14 @@ public final class StormCommand implements Callable<Integer> {
   }
 
   private void runRounds(
-      StormCluster cluster,
-      Workload workload,
-      Nemesis nemesis,
-      FaultSchedule schedule,
-      StormReport report) {
+      StormCluster cluster, Workload workload, IntConsumer rounds, StormReport report) {
     BackgroundLoops callers = workload.start(rate);
     try {
       long end = System.nanoTime() + TimeUnit.MINUTES.toNanos(minutes);
       awaitService(cluster, workload);
       for (int round = 1; System.nanoTime() < end; round++) {
         report.progress("round " + round + ", " + workload.acknowledged() + " calls acknowledged");
-        nemesis.run(schedule.nextRound());
+        rounds.accept(round);
         cluster.awaitRecovery();
         awaitService(cluster, workload);
       }

@@ -12,6 +12,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
 import java.util.StringJoiner;
 import java.util.TreeMap;
 import java.util.stream.Stream;
@@ -57,6 +58,15 @@ final class StormReport {
                 history.stream()
                     .map(call -> call.result().reason())
                     .filter(reason -> !reason.isEmpty())));
+  }
+
+  void summarize(Set<Moment> moments, List<AimSchedule.Aim> hits) {
+    for (Moment moment : moments) {
+      List<Fault> faults =
+          hits.stream().filter(hit -> hit.moment() == moment).map(AimSchedule.Aim::fault).toList();
+      String kinds = faults.isEmpty() ? "" : " (" + count(faults.stream()) + ")";
+      print("aimed at " + moment + ": " + faults.size() + kinds);
+    }
   }
 
   void keep(Evidence evidence) throws IOException {
