@@ -119,7 +119,7 @@ final class Candidate implements AutoCloseable {
       } catch (IOException | RuntimeException e) {
         if (!closed) {
           problem = "this node failed in an election: " + e.getMessage();
-          LOG.error("{}. It remains a follower, and will try again", problem, e);
+          LOG.error("{}. It will try again", problem, e);
           LockSupport.parkNanos(timeouts.max().toNanos() * TIMEOUTS_AFTER_FAILURE);
         }
       }

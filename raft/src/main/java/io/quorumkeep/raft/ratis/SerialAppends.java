@@ -3,14 +3,20 @@ package io.quorumkeep.raft.ratis;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.time.Duration;
+import java.util.concurrent.locks.LockSupport;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.proto.grpc.RaftServerProtocolServiceGrpc;
+import org.apache.ratis.server.RaftServer;
+import org.apache.ratis.server.protocol.TermIndex;
+import org.apache.ratis.server.raftlog.RaftLog;
 import org.apache.ratis.thirdparty.io.grpc.ForwardingServerCallListener.SimpleForwardingServerCallListener;
 import org.apache.ratis.thirdparty.io.grpc.Metadata;
 import org.apache.ratis.thirdparty.io.grpc.ServerCall;
 import org.apache.ratis.thirdparty.io.grpc.ServerCallHandler;
 import org.apache.ratis.thirdparty.io.grpc.ServerInterceptor;
+import org.apache.ratis.thirdparty.io.grpc.Status;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -18,10 +24,13 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Ratis 3.3.0 changes the log outside its lock. A vote in between would not see entries that are
  * acknowledged a moment later. It also adopts the configurations of an append first, and drops them
- * again with the entries that the append overwrites. Nobody waits for the disk here, and heartbeats
- * pass.
+ * again with the entries that the append overwrites. Only a repeated append waits for the disk
+ * here, and heartbeats pass.
  */
 final class SerialAppends implements ServerInterceptor {
+  private static final Duration FLUSH_TIMEOUT = Duration.ofSeconds(3);
+  private static final Duration FLUSH_POLL = Duration.ofMillis(1);
+
   private final Object lock = new Object();
   private volatile @Nullable ElectionState state;
 
@@ -39,12 +48,17 @@ final class SerialAppends implements ServerInterceptor {
       return listener;
     }
     return new SimpleForwardingServerCallListener<>(listener) {
+      private boolean isRefused;
+
       @Override
       public void onMessage(Q message) {
         if (message instanceof AppendEntriesRequestProto append && append.getEntriesCount() > 0) {
           synchronized (lock) {
-            super.onMessage(message);
-            restoreConfigurations(append);
+            isRefused = isRefused || !awaitEarlierCopy(append, call);
+            if (!isRefused) {
+              super.onMessage(message);
+              restoreConfigurations(append);
+            }
           }
         } else {
           super.onMessage(message);
@@ -59,6 +73,37 @@ final class SerialAppends implements ServerInterceptor {
         }
       }
     };
+  }
+
+  /**
+   * Ratis acknowledges entries that its log has already, even if they are not durable yet.
+   *
+   * @return false if that took too long, and the call was closed. The leader will try again
+   */
+  private boolean awaitEarlierCopy(AppendEntriesRequestProto append, ServerCall<?, ?> call) {
+    ElectionState known = state;
+    TermIndex last = TermIndex.valueOf(append.getEntries(append.getEntriesCount() - 1));
+    long deadline = System.nanoTime() + FLUSH_TIMEOUT.toNanos();
+    while (known != null && isPending(known.division(), last)) {
+      if (deadline - System.nanoTime() < 0) {
+        call.close(Status.UNAVAILABLE.withDescription("its disk is slow"), new Metadata());
+        return false;
+      }
+      LockSupport.parkNanos(FLUSH_POLL.toNanos());
+    }
+    return true;
+  }
+
+  /** While a truncation is pending, the flush index can lie beyond the log. */
+  private static boolean isPending(RaftServer.Division division, TermIndex entry) {
+    if (!division.getInfo().getLifeCycleState().isRunning()) {
+      return false;
+    }
+    RaftLog log = division.getRaftLog();
+    long flushed = log.getFlushIndex();
+    return entry.getIndex() > log.getSnapshotIndex()
+        && log.contains(entry)
+        && (flushed < entry.getIndex() || flushed >= log.getNextIndex());
   }
 
   private void restoreConfigurations(AppendEntriesRequestProto append) {

@@ -185,6 +185,27 @@ class ElectionTest {
   }
 
   @Test
+  void givenAppendThatIsNotDurable_whenItIsRepeated_thenItIsNotAcknowledgedBefore() {
+    try (ScriptedCluster cluster = new ScriptedCluster(directory, 3, 3)) {
+      RaftServer.Division third = lastSurvivor(cluster);
+      LogPosition last = ElectionState.lastEntry(third);
+      AppendEntriesRequestProto append = append(cluster, 100, last, entry());
+      CompletableFuture<Void> diskResponds = new CompletableFuture<>();
+      cluster.holdLogUntil(diskResponds);
+      try {
+        var unused = exchange(cluster, append);
+        cluster.await("the append", () -> ElectionState.lastEntry(third).isNewerThan(last));
+
+        assertThat(refusal(cluster, append)).isEqualTo("its disk is slow");
+        diskResponds.complete(null);
+        assertThat(exchange(cluster, append).join().getMatchIndex()).isEqualTo(last.index() + 1);
+      } finally {
+        diskResponds.complete(null);
+      }
+    }
+  }
+
+  @Test
   void givenAppendThatIsBeingTaken_whenAVoteWithoutItsEntriesArrives_thenItWaitsAndIsRefused() {
     try (ScriptedCluster cluster = new ScriptedCluster(directory, 3, 3)) {
       RaftServer.Division third = lastSurvivor(cluster);

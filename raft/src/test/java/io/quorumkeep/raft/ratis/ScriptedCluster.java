@@ -51,6 +51,7 @@ final class ScriptedCluster implements AutoCloseable {
   private final Set<ByteString> acknowledged = ConcurrentHashMap.newKeySet();
   private final Set<String> wiped = ConcurrentHashMap.newKeySet();
   private final AtomicInteger writes = new AtomicInteger();
+  private volatile CompletableFuture<Void> logDisk = CompletableFuture.completedFuture(null);
 
   /** Makes n1 to n{@code size}, and starts the first voters. */
   ScriptedCluster(Path directory, int firstVoters, int size) {
@@ -96,7 +97,19 @@ final class ScriptedCluster implements AutoCloseable {
                 Map.of(),
                 files.recordingHaltPolicy(name),
                 CommitEvidence.NONE,
-                new RatisNode.Hooks(DurableDirectories::force, List.of(network.at(name)))));
+                new RatisNode.Hooks(this::force, List.of(network.at(name)))));
+  }
+
+  /** A log that begins a new file, as for a new term, is not durable until then. */
+  void holdLogUntil(CompletableFuture<Void> done) {
+    logDisk = done;
+  }
+
+  private void force(Path directory) {
+    if (Thread.currentThread().getName().endsWith("LogWorker")) {
+      logDisk.join();
+    }
+    DurableDirectories.force(directory);
   }
 
   /** Nothing that the node says while it closes reaches anybody. */
