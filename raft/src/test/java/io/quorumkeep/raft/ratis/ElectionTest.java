@@ -384,7 +384,8 @@ class ElectionTest {
       RaftServer.Division node,
       Supplier<CompletableFuture<T>> append,
       Supplier<CompletableFuture<T>> other) {
-    try (AutoCloseableLock reader = ((RaftLogBase) node.getRaftLog()).readLock()) {
+    AutoCloseableLock reader = ((RaftLogBase) node.getRaftLog()).readLock();
+    try (reader) {
       CompletableFuture<T> first = append.get();
       cluster.await("the append", () -> node.getInfo().getCurrentTerm() == 100);
       CompletableFuture<T> second = other.get();

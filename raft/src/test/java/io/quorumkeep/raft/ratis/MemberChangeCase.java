@@ -42,22 +42,26 @@ record MemberChangeCase(Kind kind, int change, Step step, Fault fault, String vi
     LEADER_LEAVES_TWO("12 > 2"),
     LEADER_LEAVES_FOUR("1234 > 234");
 
-    private final List<String> words;
+    private final String script;
 
     Kind(String script) {
-      this.words = List.of(script.split(" "));
+      this.script = script;
+    }
+
+    private List<String> words() {
+      return List.of(script.split(" "));
     }
 
     int changes() {
-      return words.size() / 2;
+      return words().size() / 2;
     }
 
     Members members(int index) {
-      return Members.parse(words.get(2 * index));
+      return Members.parse(words().get(2 * index));
     }
 
     boolean enumerates(int change) {
-      return words.get(2 * change - 1).equals(">");
+      return words().get(2 * change - 1).equals(">");
     }
 
     /** The nodes that are down during the changes. */
@@ -179,7 +183,8 @@ record MemberChangeCase(Kind kind, int change, Step step, Fault fault, String vi
       return step == Step.DONE || kind == Kind.HEAL || !before().all().contains(subject());
     }
     return kind != Kind.HEAL
-        && Arrays.stream(Step.values(), 0, step.ordinal())
+        && Arrays.stream(Step.values())
+            .takeWhile(earlier -> earlier != step)
             .filter(earlier -> step.isJoint() ? earlier.isJoint() : earlier.isFinal())
             .noneMatch(earlier -> receivers(earlier).equals(receivers()));
   }

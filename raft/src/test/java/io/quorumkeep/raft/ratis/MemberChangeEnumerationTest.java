@@ -92,14 +92,14 @@ class MemberChangeEnumerationTest {
   private void run(
       List<MemberChangeCase> batch, AtomicInteger started, int total, List<String> failures) {
     Path files = directory.resolve(batch.get(0).toString().replace('/', '.'));
-    try (MemberChangeTrial trial = new MemberChangeTrial(batch.get(0).kind(), files)) {
+    try (MemberChangeTrial.Series series = new MemberChangeTrial.Series(files)) {
       for (MemberChangeCase each : batch) {
         int number = started.incrementAndGet();
         if (number % 50 == 0) {
           System.out.println("case " + number + " of " + total + ": " + each);
         }
         try {
-          trial.run(each);
+          series.run(each);
         } catch (AssertionError | RuntimeException e) {
           System.out.println("FAILED " + each + ": " + e);
           failures.add(each.toString());

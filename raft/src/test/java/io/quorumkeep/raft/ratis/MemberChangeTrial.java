@@ -11,53 +11,81 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
 
-/**
- * Runs cases of one change. Starting a cluster costs more than a case, so after a case that passed,
- * the change is undone, and the next case gets the same cluster with all its history.
- */
-final class MemberChangeTrial implements AutoCloseable {
-  /** An election that nobody asked for can come before the step. Then the case starts over. */
-  private static final int ATTEMPTS = 5;
-
-  private final Path directory;
+/** Runs one {@link MemberChangeCase}. */
+final class MemberChangeTrial {
+  private final MemberChangeCase plan;
   private final Kind kind;
-  private ScriptedCluster cluster;
-  private MemberChangeCase plan;
+  private final ScriptedCluster cluster;
 
-  MemberChangeTrial(Kind kind, Path directory) {
-    this.kind = kind;
-    this.directory = directory;
+  private MemberChangeTrial(MemberChangeCase plan, ScriptedCluster cluster) {
+    this.plan = plan;
+    this.kind = plan.kind();
+    this.cluster = cluster;
   }
 
-  void run(MemberChangeCase next) {
-    plan = next;
-    boolean isReusable = false;
-    try {
-      for (int attempt = 1; !reachStep(); attempt++) {
-        close();
-        if (attempt == ATTEMPTS) {
-          throw new AssertionError("the leader changed before the step, " + ATTEMPTS + " times");
+  /**
+   * Runs cases of one change. Starting a cluster costs more than a case, so after a case that
+   * passed, the change is undone, and the next case gets the same cluster with all its history.
+   */
+  static final class Series implements AutoCloseable {
+    /** An election that nobody asked for can come before the step. Then the case starts over. */
+    private static final int ATTEMPTS = 5;
+
+    private final Path directory;
+    private @Nullable ScriptedCluster shared;
+
+    Series(Path directory) {
+      this.directory = directory;
+    }
+
+    void run(MemberChangeCase plan) {
+      boolean isReusable = false;
+      try {
+        MemberChangeTrial trial = atItsStep(plan);
+        trial.survive();
+        // A node that has come back has seen the change, and cannot miss it again.
+        if (plan.kind().lost().equals(plan.kind().absent())) {
+          trial.undo();
+          isReusable = true;
+        }
+      } finally {
+        if (!isReusable) {
+          close();
         }
       }
-      survive();
-      // A node that has come back has seen the change, and cannot miss it again.
-      isReusable = kind.lost().equals(kind.absent());
-      if (isReusable) {
-        undo();
-      }
-    } catch (AssertionError | RuntimeException e) {
-      isReusable = false;
-      throw e;
-    } finally {
-      if (!isReusable) {
+    }
+
+    private MemberChangeTrial atItsStep(MemberChangeCase plan) {
+      for (int attempt = 0; attempt < ATTEMPTS; attempt++) {
+        ScriptedCluster cluster = shared;
+        if (cluster == null) {
+          cluster = new ScriptedCluster(directory, plan.kind().members(0).voters().size(), 5);
+          shared = cluster;
+          new MemberChangeTrial(plan, cluster).form();
+        }
+        MemberChangeTrial trial = new MemberChangeTrial(plan, cluster);
+        if (trial.reachStep()) {
+          return trial;
+        }
         close();
+      }
+      throw new AssertionError("the leader changed before the step, " + ATTEMPTS + " times");
+    }
+
+    @Override
+    public void close() {
+      ScriptedCluster cluster = shared;
+      shared = null;
+      if (cluster != null) {
+        cluster.close();
+        ScriptedCluster.delete(directory);
       }
     }
   }
 
   private void form() {
-    cluster = new ScriptedCluster(directory, kind.members(0).voters().size(), 5);
     cluster.settle(kind.members(0).all());
     cluster.lead(LEADER);
     kind.absent().forEach(cluster::crash);
@@ -94,15 +122,6 @@ final class MemberChangeTrial implements AutoCloseable {
     }
   }
 
-  @Override
-  public void close() {
-    if (cluster != null) {
-      cluster.close();
-      cluster = null;
-      ScriptedCluster.delete(directory);
-    }
-  }
-
   private void complete(int change) {
     startNewcomers(change);
     cluster.changeTo(kind.members(change));
@@ -117,9 +136,6 @@ final class MemberChangeTrial implements AutoCloseable {
   }
 
   private boolean reachStep() {
-    if (cluster == null) {
-      form();
-    }
     cluster.lead(LEADER);
     RatisNode leader = cluster.node(LEADER);
     if (plan.step() == Step.SNAPSHOT) {

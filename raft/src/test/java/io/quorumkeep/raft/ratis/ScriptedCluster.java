@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorumkeep.raft.ratis;
 
+import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
@@ -69,7 +70,7 @@ final class ScriptedCluster implements AutoCloseable {
   }
 
   RatisNode node(String name) {
-    return running.get(name);
+    return requireNonNull(running.get(name), name);
   }
 
   Set<String> running() {
@@ -115,7 +116,7 @@ final class ScriptedCluster implements AutoCloseable {
   /** Nothing that the node says while it closes reaches anybody. */
   void crash(String name) {
     network.isolate(name);
-    running.remove(name).close();
+    requireNonNull(running.remove(name), name).close();
   }
 
   void restartEmpty(String name) {
@@ -148,7 +149,7 @@ final class ScriptedCluster implements AutoCloseable {
   private Optional<RatisNode> leaderAmong(Collection<String> names) {
     return names.stream()
         .filter(this::leads)
-        .map(running::get)
+        .map(this::node)
         .max(Comparator.comparingLong(node -> node.log().status().term()));
   }
 
@@ -173,7 +174,7 @@ final class ScriptedCluster implements AutoCloseable {
         names,
         () -> written.get() != null,
         leader -> propose(leader, 0).thenAccept(written::set));
-    return written.get();
+    return requireNonNull(written.get());
   }
 
   /** Waits until all these nodes have a new entry, and may vote. */
@@ -241,7 +242,7 @@ final class ScriptedCluster implements AutoCloseable {
     await(
         what,
         () -> {
-          if (attempt.get().isDone() && !done.getAsBoolean()) {
+          if (requireNonNull(attempt.get()).isDone() && !done.getAsBoolean()) {
             leaderAmong(candidates)
                 .map(request)
                 .map(asked -> asked.orTimeout(TestCluster.ATTEMPT.toSeconds(), TimeUnit.SECONDS))

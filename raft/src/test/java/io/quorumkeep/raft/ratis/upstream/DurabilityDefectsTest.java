@@ -133,7 +133,8 @@ class DurabilityDefectsTest {
       throws IOException {
     startAsVoter();
     CompletableFuture<AppendEntriesReplyProto> longer;
-    try (AutoCloseableLock writerWaits = ((RaftLogBase) n1.log()).readLock()) {
+    AutoCloseableLock writerWaits = ((RaftLogBase) n1.log()).readLock();
+    try (writerWaits) {
       var unused = n1.server().appendEntriesAsync(afterFirstEntry(data(1, 1)));
       longer = n1.server().appendEntriesAsync(afterFirstEntry(data(1, 1), data(1, 2)));
     }
@@ -146,7 +147,8 @@ class DurabilityDefectsTest {
   void givenAppendInFlight_whenACandidateLacksIt_thenBothGetASuccess() throws IOException {
     startAsVoter();
     CompletableFuture<AppendEntriesReplyProto> append;
-    try (AutoCloseableLock writerWaits = ((RaftLogBase) n1.log()).readLock()) {
+    AutoCloseableLock writerWaits = ((RaftLogBase) n1.log()).readLock();
+    try (writerWaits) {
       append = n1.server().appendEntriesAsync(afterFirstEntry(data(1, 1)));
 
       assertThat(n1.vote("n3", 2, TermIndex.valueOf(1, 0)).getServerReply().getSuccess()).isTrue();
