@@ -33,22 +33,25 @@ public final class OfflineRaftStorage {
    *
    * @param directory that of the member's {@link RaftSettings}
    * @param copy is changed; the state of the member stays as it is
+   * @return where the log ends. That may be an entry of Raft's own, in a later term than the state
    * @throws StartRefusedException if the log is damaged, or does not reach what the member knew to
    *     be committed
    */
-  public static void catchUp(Path directory, ReplicatedStateMachine copy) {
+  public static LogPosition catchUp(Path directory, ReplicatedStateMachine copy) {
     try {
       Path group = onlyGroup(directory.resolve("log"));
       Path current = group.resolve("current");
       UUID clusterId = UUID.fromString(group.getFileName().toString());
+      LogPosition last;
       try (HighWaterMark mark =
           HighWaterMark.open(
               directory.resolve(HighWaterMark.FILE_NAME),
               Files.exists(current),
               HaltPolicy.process())) {
-        new StartupRecovery(group, copy, new SnapshotStore(clusterId, group)).run(mark);
+        last = new StartupRecovery(group, copy, new SnapshotStore(clusterId, group)).run(mark);
       }
       LogSegmentInspector.in(current).applyTo(copy);
+      return last;
     } catch (ReplicaFaultException e) {
       throw new StartRefusedException(String.valueOf(e.getMessage()), e);
     } catch (IOException e) {
@@ -71,9 +74,8 @@ public final class OfflineRaftStorage {
    * Lays out the directory of the first member of a new cluster, which begins with a state. When it
    * starts, its log goes on after {@link ReplicatedStateMachine#applied()}.
    *
-   * <p>It must be the only initial member. Ratis does not count votes of members whose log is
-   * empty, so the first member would never lead others; and two empty members must not begin
-   * without it.
+   * <p>It must be the only initial member. Members with new disks do not vote for it, and two of
+   * them must not begin without it.
    *
    * @throws StartRefusedException if there is a log already
    */

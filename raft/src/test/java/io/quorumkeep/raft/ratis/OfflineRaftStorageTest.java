@@ -52,10 +52,14 @@ class OfflineRaftStorageTest {
         cluster.propose("entry " + i);
       }
       cluster.stop("n1");
+      cluster.start("n1");
+      long term = cluster.node(cluster.awaitLeader()).log().status().term();
+      cluster.stop("n1");
       RecordingStateMachine copy = new RecordingStateMachine();
 
-      OfflineRaftStorage.catchUp(cluster.directory("n1"), copy);
+      LogPosition last = OfflineRaftStorage.catchUp(cluster.directory("n1"), copy);
 
+      assertThat(last.term()).isEqualTo(term).isGreaterThan(copy.applied().term());
       assertThat(copy.entries()).isEqualTo(cluster.stateMachine("n1").entries()).hasSize(25);
       assertThat(copy.applied()).isEqualTo(cluster.stateMachine("n1").applied());
     }

@@ -16,6 +16,7 @@ import io.quorumkeep.node.state.machine.ClusterStateMachine;
 import io.quorumkeep.node.state.store.KeyValueStore;
 import io.quorumkeep.node.state.store.rocksdb.RocksKeyValueStore;
 import io.quorumkeep.node.state.store.rocksdb.RocksTuning;
+import io.quorumkeep.raft.LogPosition;
 import io.quorumkeep.raft.StartRefusedException;
 import io.quorumkeep.raft.config.RaftSettings;
 import io.quorumkeep.raft.ratis.OfflineRaftStorage;
@@ -89,9 +90,9 @@ public final class RecoverCommand implements Callable<Integer> {
       copy(old, cluster);
       options.checkRows(cluster.store());
       ClusterStateMachine state = cluster.stateMachine();
-      OfflineRaftStorage.catchUp(from.resolve("raft"), state);
+      LogPosition last = OfflineRaftStorage.catchUp(from.resolve("raft"), state);
       ClusterFacts facts = state.facts();
-      tellWhereItEnds(facts, state.applied().term());
+      tellWhereItEnds(facts, last);
       if (!confirmed) {
         options.begin(config, cluster, source(facts), null);
         options.say("Nothing was changed. Add --yes to create the new cluster.");
@@ -125,12 +126,12 @@ public final class RecoverCommand implements Callable<Integer> {
   }
 
   /** The term says which of two logs is newer: a deposed leader's may well be longer. */
-  private void tellWhereItEnds(ClusterFacts facts, long term) {
+  private void tellWhereItEnds(ClusterFacts facts, LogPosition last) {
     options.say(
         "This member's last log entry is number "
-            + facts.appliedIndex()
+            + last.index()
             + " of term "
-            + term
+            + last.term()
             + ", from "
             + facts.logTime()
             + ". The last audit record is number "
