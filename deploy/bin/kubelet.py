@@ -68,7 +68,7 @@ class Kubelet:
             name = pod["metadata"]["name"]
             uid = pod["metadata"]["uid"]
             if "deletionTimestamp" in pod["metadata"]:
-                self.end(name)
+                self.end(name, pod["metadata"]["deletionGracePeriodSeconds"])
             elif uid not in self.begun:
                 self.mount()
                 claims = [each.get("persistentVolumeClaim") for each in pod["spec"]["volumes"]]
@@ -117,13 +117,20 @@ class Kubelet:
         network = self.networks[name][0] if name in self.networks else self.network_of_others
         self.processes[name] = self.machine.start(name, network, pod["spec"], container)
 
-    def end(self, name):
+    def end(self, name, grace):
         self.jobs.pop(name, None)
         process = self.processes.pop(name, None)
         self.reported.pop(name, None)
         if process:
             process.terminate()
-            process.wait(60)
+            try:
+                process.wait(grace)
+            except subprocess.TimeoutExpired:
+                # The shutdown of a node must fit into the grace period of the chart.
+                if grace > 1:
+                    raise
+                process.kill()
+                process.wait(60)
             say(f"{name} has stopped")
         kubectl("delete", "pod", name, "--force", "--grace-period=0", "--ignore-not-found")
 

@@ -1,0 +1,3 @@
+image: {repository: registry.example.org/quorumkeep}
+seal: {passphraseSecret: quorumkeep-passphrase}
+http: {enabled: true}
