@@ -68,8 +68,8 @@ public final class FrozenNode implements AutoCloseable {
   }
 
   /**
-   * Lets the node continue with a clock that runs at a fifth of its speed, until it is frozen again
-   * or restarted. On a busy machine, it can then still act before its first timeout.
+   * Lets the node continue with a clock that runs at a fifth of its speed, until it is frozen
+   * again. On a busy machine, it can then still act before its first timeout.
    */
   public void closeWithSlowClock() {
     thaw(/* slow= */ true);

@@ -27,7 +27,7 @@ static struct {
 } *control;
 
 __attribute__((constructor)) static void map_control(void) {
-  int fd = open("frozen-clock", O_RDWR | O_CREAT | O_TRUNC | O_CLOEXEC, 0600);
+  int fd = open("frozen-clock", O_RDWR | O_CREAT | O_CLOEXEC, 0600);
   if (fd < 0 || ftruncate(fd, sizeof *control) != 0 ||
       (control = mmap(NULL, sizeof *control, PROT_READ, MAP_SHARED, fd, 0)) == MAP_FAILED) {
     perror("cannot map frozen-clock");
