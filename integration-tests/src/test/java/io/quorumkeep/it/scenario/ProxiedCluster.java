@@ -39,7 +39,7 @@ import java.util.stream.Stream;
 /** Three voters and some spare nodes behind a {@link PeerNetwork}, and a client that makes keys. */
 final class ProxiedCluster implements AutoCloseable {
   /** Long enough that an overloaded machine is not mistaken for a cluster that is stuck. */
-  static final Duration TIMEOUT = Duration.ofMinutes(3);
+  static final Duration TIMEOUT = Duration.ofMinutes(5);
 
   /** A client that has no grant yet. */
   static final String SERVICE = "service";
@@ -143,9 +143,14 @@ final class ProxiedCluster implements AutoCloseable {
   /** Does something, and holds all peer traffic from when a node has written the entry. */
   Tripwire holdAt(Predicate<LogEntry> entry, Runnable cause) {
     Tripwire tripwire = new Tripwire(network, nodes(), new LogWatch(nodes(), entry));
-    cause.run();
-    await("the entry is written").atMost(TIMEOUT).until(tripwire::poll, Optional::isPresent);
-    return tripwire;
+    try {
+      cause.run();
+      await("the entry is written").atMost(TIMEOUT).until(tripwire::poll, Optional::isPresent);
+      return tripwire;
+    } catch (RuntimeException e) {
+      tripwire.close();
+      throw e;
+    }
   }
 
   /** Waits until the members are the voters, and checks that each running one has every key. */
