@@ -12,6 +12,7 @@ import io.quorumkeep.node.keys.seal.RootSeal;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import java.util.UUID;
 import java.util.stream.Stream;
@@ -66,6 +67,8 @@ class ReleasedKmsSealTest {
   void givenEpochFileOfReleasedState_whenItsKmsUnsealsIt_thenTheSecretIsTheSame(
       Path sample, @TempDir Path directory) throws IOException {
     Path copy = Files.copy(sample.resolve(EPOCH_FILE), directory.resolve(EPOCH_FILE));
+    // Git does not keep the permissions, which a node insists on.
+    Files.setPosixFilePermissions(copy, PosixFilePermissions.fromString("rw-------"));
     try (FakeKms kms = new FakeKms(directory);
         EpochKeyring keyring = open(copy, kms.seal(String.valueOf(sample.getFileName())))) {
       assertThat(keyring.unseal()).as("with a KMS that has another key").isFalse();
