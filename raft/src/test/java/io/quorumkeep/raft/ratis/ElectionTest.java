@@ -106,11 +106,14 @@ class ElectionTest {
     try (ScriptedCluster cluster = new ScriptedCluster(directory, 3, 3)) {
       cluster.settle(THREE);
       cluster.lead("n1");
-      cluster.crash("n1");
-      cluster.network().mend("n1");
       List<ManagedChannel> channels =
           List.of(connect(cluster, "n1", "n2"), connect(cluster, "n1", "n3"));
       try {
+        preVote(cluster, channels.get(0), "n1", "n2");
+        preVote(cluster, channels.get(1), "n1", "n3");
+
+        cluster.network().apply(onlyPreVotesFrom("n1"));
+
         cluster.await(
             "a leader",
             () -> {
@@ -435,6 +438,16 @@ class ElectionTest {
           thread.set(Thread.currentThread());
         }
         return message;
+      }
+    };
+  }
+
+  private static ScriptedNetwork.Rule onlyPreVotesFrom(String node) {
+    return new ScriptedNetwork.Rule() {
+      @Override
+      public @Nullable Object request(Route route, Object message) {
+        boolean isPreVote = message instanceof RequestVoteRequestProto vote && vote.getPreVote();
+        return isPreVote || !route.caller().equals(node) ? message : null;
       }
     };
   }

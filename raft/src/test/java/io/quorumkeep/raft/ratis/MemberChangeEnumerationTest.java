@@ -45,6 +45,7 @@ class MemberChangeEnumerationTest {
       List.of(
           // The winner has a joint entry in which a node is both voter and listener.
           "promote/123+4-1234/joint_on_all/isolation/n1",
+          "promote/123+4-1234/joint_on_peer/isolation/n1",
           // A voter has not heard of the only candidate that can win.
           "replace_unseen/1234-134/done/crash/n1",
           // The new voter restarts at its promotion, and its vote is needed.
@@ -56,8 +57,11 @@ class MemberChangeEnumerationTest {
           // A voter that leaves is still needed, as a voter or as the only candidate.
           "two_to_one/12-1/joint_on_subject/mute/n2",
           "replace/1234-124/joint_on_subject/crash/n1",
+          "leader_leaves_two/12-2/joint_on_leader/crash/n1",
           "leader_leaves_two/12-2/final_on_leader/isolation/n1",
           "leader_leaves/123-23/final_on_leader/crash/n2",
+          // A leader that has given up its vote must step down.
+          "leader_leaves/123-23/done/deaf/n2",
           // A node that a new leader has removed is added again.
           "remove/123-12/joint_on_all/isolation/n2",
           "remove_listener/123+4-123/joint_on_all/crash/n1",

@@ -201,17 +201,18 @@ final class MemberChangeTrial {
       }
       cluster.write(healthy);
     } else if (plan.fault() != Fault.EMPTY_DISK) {
-      cluster.await("the leader to step down", () -> !needsMore(cluster.node(LEADER), healthy));
+      cluster.await("the leader to step down", () -> !leaderNeedsMore(healthy));
     }
   }
 
-  /** Whether it leads, although these nodes are no quorum of its latest configuration. */
-  private boolean needsMore(RatisNode leader, List<String> healthy) {
+  /** Whether n1 leads, although these nodes are no quorum of its latest configuration. */
+  private boolean leaderNeedsMore(List<String> healthy) {
     if (!cluster.leads(LEADER)) {
       return false;
     }
     List<String> heard = plan.victim().equals(LEADER) ? List.of(LEADER) : healthy;
     return kind != Kind.HEAL
-        && !Voters.of(leader.division().getRaftConf()).isQuorum(id -> heard.contains(id.value()));
+        && !Voters.of(cluster.node(LEADER).division().getRaftConf())
+            .isQuorum(id -> heard.contains(id.value()));
   }
 }
