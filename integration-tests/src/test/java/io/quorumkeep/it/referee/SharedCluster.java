@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.quorumkeep.client.QuorumkeepClient;
 import io.quorumkeep.client.admin.QuorumkeepAdmin;
+import io.quorumkeep.dev.cluster.Checkout;
 import io.quorumkeep.dev.cluster.ClusterOptions;
 import io.quorumkeep.dev.cluster.LocalCluster;
 import io.quorumkeep.dev.cluster.NodeProcess;
@@ -23,6 +24,17 @@ import java.util.List;
 
 /** The three nodes, with their HTTP and KMIP planes, that all tests with real clients share. */
 final class SharedCluster implements AutoCloseable {
+  /**
+   * Clients create RSA keys within their own timeouts. With only the C1 compiler, which other test
+   * clusters use, that takes seven times as long. These flags enable C2 for cryptography alone.
+   */
+  private static final List<String> FAST_RSA =
+      List.of(
+          "-XX:TieredStopAtLevel=4",
+          "-XX:CompilerThreadPriority=0",
+          "-XX:+UnlockDiagnosticVMOptions",
+          "-XX:CompilerDirectivesFile=" + Checkout.root().resolve(".mvn/test-compiler.json"));
+
   private final Path directory;
   private final LocalCluster local;
   private final QuorumkeepClient client;
@@ -34,6 +46,7 @@ final class SharedCluster implements AutoCloseable {
         LocalCluster.create(
             directory.resolve("cluster"),
             ClusterOptions.threeNodes()
+                .withJvmFlags(FAST_RSA)
                 .withEnvironment("QUORUMKEEP_KMIP_OPAQUE_ENCRYPTION", "true"));
     local.openHttp().openKmip(0).start();
     client = local.client(LocalCluster.ADMIN, Duration.ofSeconds(60));
