@@ -18,13 +18,12 @@ import java.util.concurrent.TimeUnit;
 
 /**
  * The node of a released commit, built from the history of this repository. Each commit is built
- * once and kept under {@code target}, where all tests and their JVMs share it.
+ * once and kept in the user's cache directory, where all clones and their tests share it.
  *
  * @param classPath its classes, and the libraries that it was made with
  */
 public record OlderBuild(String commit, String classPath) {
-  private static final Path BUILDS = Path.of("target/older-builds").toAbsolutePath();
-  private static final String LIBRARIES = "libraries";
+  private static final Path BUILDS = cacheHome().resolve("quorumkeep/releases");
   private static final int MINUTES_TO_BUILD = 10;
 
   /** The recorded release that comes last in the history. */
@@ -49,12 +48,8 @@ public record OlderBuild(String commit, String classPath) {
         Files.createFile(done);
       }
     }
-    Path node = directory.resolve("node/target");
     return new OlderBuild(
-        commit,
-        node.resolve("classes")
-            + File.pathSeparator
-            + Files.readString(node.resolve(LIBRARIES)).strip());
+        commit, directory.resolve("classes") + File.pathSeparator + directory.resolve("lib/*"));
   }
 
   /** The node runs this build from its next start on. */
@@ -65,6 +60,13 @@ public record OlderBuild(String commit, String classPath) {
   /** The node runs the build under test again from its next start on. */
   public static void uninstallFrom(NodeProcess node) {
     node.install(System.getProperty("java.class.path"));
+  }
+
+  private static Path cacheHome() {
+    String chosen = System.getenv("XDG_CACHE_HOME");
+    return chosen == null || chosen.isEmpty()
+        ? Path.of(System.getProperty("user.home"), ".cache")
+        : Path.of(chosen);
   }
 
   private static String resolve(String revision) throws IOException, InterruptedException {
@@ -82,14 +84,15 @@ public record OlderBuild(String commit, String classPath) {
     // An interrupted run may have left a part.
     LocalCluster.delete(directory);
     Path repository = Path.of(run(Path.of(""), List.of("git", "rev-parse", "--show-toplevel")));
-    Path archive = Files.createDirectories(directory).resolve("sources.tar");
+    Path sources = Files.createDirectories(directory.resolve("sources"));
+    Path archive = sources.resolve("sources.tar");
     run(repository, List.of("git", "archive", "--output", archive.toString(), commit));
-    run(directory, List.of("tar", "-xf", archive.toString()));
-    Files.delete(archive);
-    String maven =
-        "mvn -B -q -ntp -Dquick --also-make --projects node package dependency:build-classpath"
-            + (" -Dmdep.includeScope=runtime -Dmdep.outputFile=target/" + LIBRARIES);
-    run(directory, List.of(maven.split(" ", -1)));
+    run(sources, List.of("tar", "-xf", archive.toString()));
+    run(sources, List.of("mvn -B -q -ntp -Dquick -am -pl node package".split(" ", -1)));
+    for (String result : List.of("classes", "lib")) {
+      Files.move(sources.resolve("node/target").resolve(result), directory.resolve(result));
+    }
+    LocalCluster.delete(sources);
   }
 
   private static String run(Path where, List<String> command)
