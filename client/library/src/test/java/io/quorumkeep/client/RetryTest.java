@@ -190,6 +190,9 @@ class RetryTest {
     client.retrieve(CARD).close();
 
     assertThat(requestIds()).hasSize(2).containsOnly(requestIds().get(0));
+    assertThat(cluster.nodes())
+        .filteredOn(node -> !node.requests(RetrieveKeyRequest.class).isEmpty())
+        .hasSize(2);
   }
 
   @Test
@@ -199,6 +202,9 @@ class RetryTest {
     client.retrieve(CARD).close();
 
     assertThat(requestIds()).hasSize(2).containsOnly(requestIds().get(0));
+    assertThat(cluster.nodes())
+        .filteredOn(node -> !node.requests(RetrieveKeyRequest.class).isEmpty())
+        .hasSize(2);
   }
 
   @Test

@@ -41,7 +41,6 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.ValueSource;
 
 @Timeout(60)
 class QuorumkeepCliTest {
@@ -497,34 +496,37 @@ class QuorumkeepCliTest {
   }
 
   @ParameterizedTest
-  @ValueSource(
-      strings = {
-        "",
-        "key",
-        "nonsense",
-        "key get",
-        "key get card",
-        "key get pay/card/0",
-        "key get pay/card --nonsense",
-        "key get pay/card -o yaml",
-        "key get pay/card --timeout soon",
-        "key get pay/card --ca /nowhere/ca.crt",
-        "key get pay/card --context /nowhere/context",
-        "key get pay/card --nodes ,",
-        "key rotate pay/card/3",
-        "key revoke pay/card --yes --reason whim",
-        "key create pay/card --algorithm DES",
-        "key create pay/card --protect-for long",
-        "key create pay/card --protect-for none",
-        "grant create g --principal p --resource * --permission everything",
-        "audit verify --file /nowhere/audit.ndjson",
-        "audit verify --file a --bootstrap-servers b",
-      })
-  void givenWrongCommandLine_whenRun_thenNothingIsSentAndTheExitCodeIsOne(String command) {
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          '' | command
+          key | command
+          nonsense | nonsense
+          key get | KEY
+          key get card | card
+          key get pay/card/0 | pay/card/0
+          key get pay/card --nonsense | --nonsense
+          key get pay/card -o yaml | yaml
+          key get pay/card --timeout soon | soon
+          key get pay/card --ca /nowhere/ca.crt | /nowhere/ca.crt
+          key get pay/card --context /nowhere/context | /nowhere/context
+          key get pay/card --nodes , | node
+          key rotate pay/card/3 | pay/card/3
+          key revoke pay/card --yes --reason whim | whim
+          key create pay/card --algorithm DES | DES
+          key create pay/card --protect-for long | long
+          key create pay/card --protect-for none | none
+          grant create g --principal p --resource * --permission everything | everything
+          audit verify --file /nowhere/audit.ndjson | /nowhere/audit.ndjson
+          audit verify --file a --bootstrap-servers b | --bootstrap-servers
+          """)
+  void givenWrongCommandLine_whenRun_thenNothingIsSentAndTheErrorNamesTheMistake(
+      String command, String mistake) {
     int exit = cli.run(command.isEmpty() ? new String[0] : command.split(" ", -1));
 
     assertThat(exit).isEqualTo(1);
-    assertThat(cli.err()).startsWith("error: ");
+    assertThat(cli.err().lines().findFirst().orElseThrow()).startsWith("error: ").contains(mistake);
     assertThat(cli.out()).isEmpty();
     assertThat(cluster.requests(Message.class)).isEmpty();
   }

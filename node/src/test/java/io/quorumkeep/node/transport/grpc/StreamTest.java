@@ -157,7 +157,7 @@ class StreamTest {
   }
 
   @Test
-  void givenStreamThatIsCutOff_whenAnswersCome_thenNothingBreaks() {
+  void givenStreamThatIsCutOff_whenAnswersCome_thenItsRequestIsReleasedAndOthersAreServed() {
     api.node().holdLog();
     Answers answers = open(true);
     answers.requests().onNext(request(1, NAME));
@@ -166,6 +166,7 @@ class StreamTest {
     answers.requests().cancel("enough", null);
     api.node().releaseLog();
 
+    Awaitility.await().until(() -> api.node().held() == 0);
     assertThat(
             RetrievalServiceGrpc.newBlockingStub(api.admin())
                 .retrieveKey(RetrieveKeyRequest.newBuilder().setName(NAME).build())
