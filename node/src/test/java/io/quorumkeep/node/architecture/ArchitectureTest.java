@@ -6,10 +6,12 @@ import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAPac
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.tngtech.archunit.core.domain.JavaAccess;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.core.importer.Location;
+import io.quorumkeep.node.domain.Origin;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -70,6 +72,20 @@ class ArchitectureTest {
         .dependOnClassesThat()
         .resideInAnyPackage(NODE + "..", "io.quorumkeep.v1..", "io.quorumkeep.log..")
         .check(RAFT_CLASSES);
+  }
+
+  /**
+   * A rule holds for every API. One rule for the AWS API is in released logs, and must stay. For a
+   * new one, let the adapter put a precondition into its request.
+   */
+  @Test
+  void givenRulesOfTheLog_whenChecked_thenNoFurtherOneAsksWhichAdapterWasUsed() {
+    assertThat(NODE_CLASSES.get(Origin.class).getMethod("front").getAccessesToSelf())
+        .map(JavaAccess::getOrigin)
+        .filteredOn(
+            caller -> caller.getOwner().getPackageName().matches(".*\\.(state|domain)\\b.*"))
+        .map(caller -> caller.getOwner().getSimpleName() + "." + caller.getName())
+        .containsOnly("AuditRecordWriter.detailsOf", "ChangeDispatcher.isAwsEdit");
   }
 
   /** Or the rules above would hold of nothing. */

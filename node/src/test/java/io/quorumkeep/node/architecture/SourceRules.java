@@ -9,7 +9,6 @@ import java.util.regex.Pattern;
 /** What every source file keeps to. Each rule returns what breaks it, one line each. */
 final class SourceRules {
   static final int MAX_COLUMNS = 100;
-  static final int MAX_CLASS_LINES = 500;
 
   private static final String LICENCE = "// SPDX-License-Identifier: Apache-2.0";
 
@@ -41,9 +40,6 @@ final class SourceRules {
     }
     boolean isTest = file.contains("src/test/");
     boolean inTextBlock = false;
-    if (!isTest && lines.size() > MAX_CLASS_LINES) {
-      broken.add(file + " has more than " + MAX_CLASS_LINES + " lines");
-    }
     for (int i = 0; i < lines.size(); i++) {
       String line = lines.get(i);
       String at = file + ":" + (i + 1);

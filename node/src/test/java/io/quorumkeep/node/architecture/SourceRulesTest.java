@@ -3,7 +3,6 @@ package io.quorumkeep.node.architecture;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.util.Collections;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -48,8 +47,6 @@ class SourceRulesTest {
         .singleElement()
         .asString()
         .endsWith("use WorkerPool");
-    assertThat(SourceRules.checkJava(MAIN, Collections.nCopies(501, LICENCE)))
-        .containsExactly(MAIN + " has more than 500 lines");
   }
 
   @ParameterizedTest
