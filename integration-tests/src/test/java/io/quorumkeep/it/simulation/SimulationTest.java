@@ -30,7 +30,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 @Execution(ExecutionMode.CONCURRENT)
 class SimulationTest {
-  /** {@code deploy/bin/verify rest} goes on with the next ones. */
+  /** {@code deploy/bin/verify long} goes on with the next ones. */
   private static final long SEEDS = Long.getLong("simulation.seeds", 200);
 
   private static final int SEEDS_TO_FIND_A_BUG = 200;

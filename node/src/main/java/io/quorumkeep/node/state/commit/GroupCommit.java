@@ -27,9 +27,9 @@ import org.slf4j.LoggerFactory;
 /**
  * Batches requests of all kinds, and reports each outcome to its caller.
  *
- * <p>A batch stays open while as many as may be are in progress, so it grows with the load and
- * waits for nothing when there is none. The {@link BatchSubmitter} gets it into the log. Each node
- * answers from its own copy of the state, after it applied the entry.
+ * <p>A batch stays open as long as the maximum number of batches is in flight. So it grows with the
+ * load, and is sent at once when there is no load. The {@link BatchSubmitter} gets it into the log.
+ * Each node answers from its own copy of the state, after it applied the entry.
  *
  * <p>A batch whose outcome is unknown is proposed again: every command carries a request id, so a
  * second application has no second effect.
