@@ -20,7 +20,7 @@ import io.quorumkeep.node.domain.key.KeyVersion;
 import io.quorumkeep.node.domain.key.WrappedMaterial;
 import io.quorumkeep.node.keys.seal.EmptyEpochStore;
 import io.quorumkeep.node.keys.seal.EpochStore;
-import io.quorumkeep.node.state.codec.JcaSha256;
+import io.quorumkeep.node.server.setup.ReplicaSettings;
 import io.quorumkeep.node.state.machine.ClusterStateMachine;
 import io.quorumkeep.node.state.machine.LostAuditRecords;
 import io.quorumkeep.node.state.machine.RestoreEntry;
@@ -154,7 +154,7 @@ final class DisasterInvariants {
             /* hold= */ false);
     var unused =
         new SuccessorClusterState(store, file, random::fill, rules)
-            .begin(cause, new LostAuditRecords(store, new JcaSha256()), secrets);
+            .begin(cause, new LostAuditRecords(store, ReplicaSettings.rulesOfThisBuild()), secrets);
   }
 
   private void check(Use use, StateReader restored, KeyMaterialWrapper wrapper) {

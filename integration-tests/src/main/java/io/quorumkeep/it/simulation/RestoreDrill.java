@@ -7,7 +7,7 @@ import io.quorumkeep.node.crypto.EpochSecrets;
 import io.quorumkeep.node.domain.Principal;
 import io.quorumkeep.node.domain.erasure.ErasureState;
 import io.quorumkeep.node.keys.seal.EpochStore;
-import io.quorumkeep.node.state.codec.JcaSha256;
+import io.quorumkeep.node.server.setup.ReplicaSettings;
 import io.quorumkeep.node.state.machine.LostAuditRecords;
 import io.quorumkeep.node.state.machine.RestoreEntry;
 import io.quorumkeep.node.state.store.InMemoryKeyValueStore;
@@ -118,7 +118,7 @@ final class RestoreDrill {
   }
 
   private LostAuditRecords trailAfter(InMemoryKeyValueStore store) {
-    LostAuditRecords lost = new LostAuditRecords(store, new JcaSha256());
+    LostAuditRecords lost = new LostAuditRecords(store, ReplicaSettings.rulesOfThisBuild());
     long published = world.bug() == SeededBug.RESTORE_WITHOUT_TRAIL ? 0 : world.topic().size();
     for (long sequence = 1; sequence <= published; sequence++) {
       lost.add(world.truth().record(sequence), world.truth().head(sequence));

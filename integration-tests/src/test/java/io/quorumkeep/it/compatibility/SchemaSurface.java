@@ -6,6 +6,7 @@ import com.google.protobuf.Descriptors.EnumDescriptor;
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Descriptors.FieldDescriptor.JavaType;
 import com.google.protobuf.Descriptors.FileDescriptor;
+import com.google.protobuf.Descriptors.MethodDescriptor;
 import com.google.protobuf.Descriptors.ServiceDescriptor;
 import com.google.protobuf.GeneratedFile;
 import com.google.protobuf.MessageOrBuilder;
@@ -13,6 +14,7 @@ import com.google.protobuf.TextFormat;
 import io.quorumkeep.kubernetes.v2.ProviderStatusRequest;
 import io.quorumkeep.log.v1.Entry;
 import io.quorumkeep.v1.Key;
+import io.quorumkeep.v1.OptionsProto;
 import java.util.Locale;
 import java.util.Set;
 import java.util.TreeSet;
@@ -125,7 +127,14 @@ final class SchemaSurface {
                         + (method.isServerStreaming() ? "stream " : "")
                         + method.getOutputType().getFullName()
                         + ")"
-                        + text(method.getOptions().toBuilder().clearDeprecated())));
+                        + text(boundOptions(method))));
+  }
+
+  /** Neither a caller nor the log depends on what a restore does with a method. */
+  private static MessageOrBuilder boundOptions(MethodDescriptor method) {
+    return method.getOptions().toBuilder()
+        .clearDeprecated()
+        .clearExtension(OptionsProto.afterRestore);
   }
 
   private static boolean isPublic(FileDescriptor file) {

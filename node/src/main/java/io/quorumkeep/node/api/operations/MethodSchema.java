@@ -8,6 +8,7 @@ import com.google.protobuf.Message;
 import io.quorumkeep.node.domain.KeyVersionName;
 import io.quorumkeep.node.domain.Permission;
 import io.quorumkeep.node.domain.audit.AuditRecord.Detail;
+import io.quorumkeep.node.domain.audit.RestoreHandling;
 import io.quorumkeep.node.domain.batch.ParsedRequest;
 import io.quorumkeep.v1.FeatureLevelProto;
 import io.quorumkeep.v1.OptionsProto;
@@ -27,6 +28,7 @@ public final class MethodSchema {
   private final @Nullable String method;
   private final List<Permission> permissions;
   private final List<Part> resource;
+  private final RestoreHandling afterRestore;
   private final @Nullable FieldDescriptor requestId;
   private final List<FieldDescriptor> secrets;
 
@@ -52,6 +54,7 @@ public final class MethodSchema {
       throw new IllegalArgumentException("no permission is named for " + method.getFullName());
     }
     this.resource = parts(request, operation.getResource());
+    this.afterRestore = afterRestore(method);
     this.method = nameBeside(permissions.get(0), method.getName());
     this.requestId = request.findFieldByName(REQUEST_ID);
     this.secrets =
@@ -63,6 +66,29 @@ public final class MethodSchema {
   /** Null if the permission says the same: {@code DESTROY_KEY} is enough for {@code DestroyKey}. */
   private static @Nullable String nameBeside(Permission permission, String method) {
     return permission.name().replace("_", "").equalsIgnoreCase(method) ? null : method;
+  }
+
+  private static RestoreHandling afterRestore(MethodDescriptor method) {
+    return switch (method.getOptions().getExtension(OptionsProto.afterRestore)) {
+      case AFTER_RESTORE_NOTHING -> RestoreHandling.NOTHING;
+      case AFTER_RESTORE_COUNT -> RestoreHandling.COUNT;
+      case AFTER_RESTORE_RESERVE -> RestoreHandling.RESERVE;
+      case AFTER_RESTORE_REPORT -> RestoreHandling.REPORT;
+      case AFTER_RESTORE_REPLAY -> RestoreHandling.REPLAY;
+      case AFTER_RESTORE_HOLD -> RestoreHandling.HOLD;
+      case AFTER_RESTORE_UNSPECIFIED, UNRECOGNIZED ->
+          throw new IllegalArgumentException(
+              method.getFullName() + " must declare the option after_restore");
+    };
+  }
+
+  public RestoreHandling afterRestore() {
+    return afterRestore;
+  }
+
+  /** The detail {@code method} of its audit records or, if they have none, their operation. */
+  String recordedName() {
+    return method == null ? permissions.get(0).name() : method;
   }
 
   private static Permission permission(MethodDescriptor method, io.quorumkeep.v1.Permission named) {

@@ -15,7 +15,9 @@ import io.quorumkeep.node.domain.Rejection;
 import io.quorumkeep.node.domain.RejectionReason;
 import io.quorumkeep.node.domain.Resource;
 import io.quorumkeep.node.domain.ResourceId;
+import io.quorumkeep.node.domain.audit.AuditRecord;
 import io.quorumkeep.node.domain.audit.AuditRecord.Detail;
+import io.quorumkeep.node.domain.audit.RestoreHandling;
 import io.quorumkeep.node.domain.batch.CommandBody;
 import io.quorumkeep.node.domain.batch.CommandOutcome;
 import io.quorumkeep.node.domain.batch.ParsedRequest;
@@ -54,6 +56,7 @@ public final class OperationRegistry implements RequestReader {
 
   private final Map<Descriptor, Entry<?, ?>> byRequest = new LinkedHashMap<>();
   private final Map<Integer, Entry<?, ?>> byNumber = new LinkedHashMap<>();
+  private final Map<String, MethodSchema> byRecordedName = new LinkedHashMap<>();
   private int highestLevel = HIGHEST_LEVEL_OF_RULES;
 
   /** An operation with its messages, and what the schema says of it. */
@@ -106,6 +109,7 @@ public final class OperationRegistry implements RequestReader {
     MethodSchema schema = new MethodSchema(methodOf(request.getDescriptorForType()));
     Entry<Q, A> entry = new Entry<>(schema, request, declared.answer(), declared.operation());
     byRequest.put(request.getDescriptorForType(), entry);
+    byRecordedName.put(schema.recordedName(), schema);
     if (byNumber.put(schema.number(), entry) != null || schema.number() < 1) {
       throw new IllegalArgumentException(
           "operation number " + schema.number() + " is a duplicate or invalid");
@@ -217,6 +221,20 @@ public final class OperationRegistry implements RequestReader {
           new ParsedRequest.Unreadable(
               new Rejection(RejectionReason.INVALID_ARGUMENT, e.description())));
     }
+  }
+
+  /**
+   * A record that names an unknown method comes from a newer build, and may be a restriction. One
+   * that names no method is of a key use, or of something that the cluster did by itself.
+   */
+  @Override
+  public RestoreHandling afterRestore(AuditRecord record) {
+    String method = record.detail("method");
+    MethodSchema schema = byRecordedName.get(method.isEmpty() ? record.operation() : method);
+    if (schema != null) {
+      return schema.afterRestore();
+    }
+    return method.isEmpty() ? RestoreHandling.NOTHING : RestoreHandling.HOLD;
   }
 
   private static ParsedRequest unreadable(RejectionReason reason) {

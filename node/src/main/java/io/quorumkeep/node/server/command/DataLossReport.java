@@ -65,7 +65,7 @@ record DataLossReport(LostAuditRecords lost, RestoreEntry.Result result, Consume
     }
     if (restore.held()) {
       say.accept(
-          "The cluster refuses uses of keys. Reapply the missing revocations, then run"
+          "The cluster refuses uses of keys. Reapply the missing restrictions, then run"
               + " 'quorumkeep cluster accept-loss'.");
     }
   }

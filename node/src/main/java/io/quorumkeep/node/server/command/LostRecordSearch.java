@@ -13,8 +13,8 @@ import io.quorumkeep.node.domain.checkpoint.AuditTree;
 import io.quorumkeep.node.runtime.config.NodeConfig;
 import io.quorumkeep.node.server.setup.AuditExportRunner;
 import io.quorumkeep.node.server.setup.NodeSettings;
+import io.quorumkeep.node.server.setup.ReplicaSettings;
 import io.quorumkeep.node.state.codec.ClusterFacts;
-import io.quorumkeep.node.state.codec.JcaSha256;
 import io.quorumkeep.node.state.machine.LostAuditRecords;
 import io.quorumkeep.node.state.store.KeyValueStore;
 import io.quorumkeep.node.state.store.StateReader;
@@ -50,7 +50,7 @@ final class LostRecordSearch {
     this.config = config;
     this.state = new StateReader(store);
     this.facts = state.cluster();
-    this.lost = new LostAuditRecords(store, new JcaSha256());
+    this.lost = new LostAuditRecords(store, ReplicaSettings.rulesOfThisBuild());
     this.say = say;
   }
 

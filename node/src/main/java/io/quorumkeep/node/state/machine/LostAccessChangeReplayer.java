@@ -54,22 +54,20 @@ final class LostAccessChangeReplayer {
     this.wasSealed = state.seal().inForce();
   }
 
+  /** Takes only the methods that the schema declares as replayed. */
   LostChangeOutcome repeat(Permission operation, LostChange change) {
     return switch (operation) {
       case CREATE_GRANT -> grants.create(change);
       case REVOKE_GRANT -> grants.revoke(change);
-      case CHANGE_ROLES -> grants.changeRole(change);
+      case CHANGE_ROLES -> grants.updateRole(change);
       case SET_NAMESPACE_POLICY -> tightenPolicy(change);
-      case CREATE_PROPOSAL, APPROVE_PROPOSAL ->
-          change.detail("method").equals("WithdrawProposal")
-              ? closeProposal(change.id(), change)
-              : LostChangeOutcome.LOST;
+      case CREATE_PROPOSAL, APPROVE_PROPOSAL -> closeProposal(change.id(), change);
       case ISSUE_CREDENTIAL ->
           switch (change.detail("method")) {
             // The new secret is lost, and the old one was to end.
             case "RotateCredential" -> revokeCredential(change);
             case "ProlongCredential" -> shortenCredential(change);
-            default -> LostChangeOutcome.LOST;
+            default -> LostChangeOutcome.FAILED;
           };
       case REVOKE_CREDENTIAL ->
           change.detail("method").equals("RevokeTokens")
@@ -85,7 +83,7 @@ final class LostAccessChangeReplayer {
       case END_CUSTODY -> endCustody(change);
       case SEAL -> seal(change);
       case LIFT_SEAL, UNSEAL -> liftSeal(change);
-      default -> LostChangeOutcome.LOST;
+      default -> LostChangeOutcome.FAILED;
     };
   }
 

@@ -9,6 +9,7 @@ import io.quorumkeep.node.domain.audit.AuditRecord;
 import io.quorumkeep.node.domain.audit.AuditRecordEncoding;
 import io.quorumkeep.node.domain.audit.ChainHead;
 import io.quorumkeep.node.domain.audit.LostChange;
+import io.quorumkeep.node.domain.batch.RequestReader;
 import io.quorumkeep.node.domain.key.Key;
 import io.quorumkeep.node.domain.key.KeyUseKind;
 import io.quorumkeep.node.domain.key.Usage;
@@ -40,38 +41,9 @@ public final class LostAuditRecords {
   /** Changes are held in memory, and repeated in one write. */
   private static final int MAX_CHANGES = 1_000_000;
 
-  /** Changes that are kept: to repeat them, to undo a repetition, or to show them as lost. */
-  private static final Set<String> CHANGES =
-      new TreeSet<>(
-          List.of(
-              "ACTIVATE_KEY",
-              "SUSPEND_KEY",
-              "REACTIVATE_KEY",
-              "REVOKE_KEY",
-              "UPDATE_KEY",
-              "SET_ATTRIBUTES",
-              "SCHEDULE_DESTRUCTION",
-              "CANCEL_DESTRUCTION",
-              "DESTROY_KEY",
-              "RECOVER_KEY",
-              "EXPORT_ARCHIVE",
-              "CHANGE_ALIASES",
-              "CHANGE_NAMESPACES",
-              "CREATE_GRANT",
-              "REVOKE_GRANT",
-              "CHANGE_ROLES",
-              "SET_NAMESPACE_POLICY",
-              "SET_OFFSITE_POLICY",
-              "CREATE_PROPOSAL",
-              "APPROVE_PROPOSAL",
-              "ISSUE_CREDENTIAL",
-              "REVOKE_CREDENTIAL",
-              "END_CUSTODY",
-              "SEAL",
-              "LIFT_SEAL"));
-
   private final StateReader state;
   private final Sha256 sha256;
+  private final RequestReader schema;
   private final ChainHead restored;
   private final SortedMap<Long, ChainHead> witnessed = new TreeMap<>();
   private final List<LostChange> changes = new ArrayList<>();
@@ -95,9 +67,10 @@ public final class LostAuditRecords {
   private long versions;
 
   /** Knows nothing yet of what followed the state in these rows. */
-  public LostAuditRecords(RowReader rows, Sha256 sha256) {
+  public LostAuditRecords(RowReader rows, ClusterStateMachine.Rules rules) {
     this.state = new StateReader(rows);
-    this.sha256 = sha256;
+    this.sha256 = rules.sha256();
+    this.schema = rules.requests();
     this.restored = state.cluster().auditHead();
     this.replayed = restored;
     this.formerId = state.cluster().clusterId();
@@ -222,13 +195,18 @@ public final class LostAuditRecords {
       AuditedKeyUse use = AuditedKeyUse.of(record);
       if (use != null) {
         countUse(use, change);
+      } else if (change.detail("method").equals("RenewToken")) {
+        keepLastRenewal(change);
       } else if (isKept(change)) {
         changes.add(change);
-      } else if (change.detail("method").equals("RenewToken")
-          && state.token(change.detail("token")) != null) {
-        renewals.merge(
-            change.detail("token"), change, (a, b) -> a.time().isAfter(b.time()) ? a : b);
       }
+    }
+  }
+
+  private void keepLastRenewal(LostChange renewal) {
+    String token = renewal.detail("token");
+    if (state.token(token) != null) {
+      renewals.merge(token, renewal, (a, b) -> a.time().isAfter(b.time()) ? a : b);
     }
   }
 
@@ -250,13 +228,18 @@ public final class LostAuditRecords {
     }
   }
 
-  /** What happened on schedule is still planned in the restored state, or by an earlier change. */
-  private static boolean isKept(LostChange change) {
+  /** Whether the restore must state an outcome for a change. */
+  private boolean isKept(LostChange change) {
     String operation = change.record().operation();
-    return (CHANGES.contains(operation) && change.detail("postponed_from").isEmpty())
-        ? change.detail("scheduled").isEmpty()
-            || operation.equals(Permission.CANCEL_DESTRUCTION.name())
-        : change.detail("method").equals("RevokeToken") || change.number("lifted_seal") != 0;
+    // What happened on schedule is still planned in the restored state, or by an earlier change.
+    boolean isStillPlanned =
+        !change.detail("postponed_from").isEmpty()
+            || (!change.detail("scheduled").isEmpty()
+                && !operation.equals(Permission.CANCEL_DESTRUCTION.name()));
+    // A share that only unsealed a node after its start has changed nothing in the cluster.
+    boolean isMereShare =
+        operation.equals(Permission.UNSEAL.name()) && change.number("lifted_seal") == 0;
+    return schema.afterRestore(change.record()).hasOutcome() && !isStillPlanned && !isMereShare;
   }
 
   /** How many records are known to be lost; null if nobody could tell. */

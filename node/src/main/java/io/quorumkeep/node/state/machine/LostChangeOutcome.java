@@ -9,6 +9,6 @@ public enum LostChangeOutcome {
   NEEDLESS,
   /** It forbids nothing, so it is not taken from a trail. An administrator may make it again. */
   LOST,
-  /** It forbids something that the restored state allows, and could not be repeated. */
+  /** It may forbid something that the restored state allows, and could not be repeated. */
   FAILED
 }

@@ -76,10 +76,7 @@ final class LostGrantChangeReplayer {
   }
 
   /** The role keeps the permissions that it had both before and after. */
-  LostChangeOutcome changeRole(LostChange change) {
-    if (!change.detail("method").equals("UpdateRole")) {
-      return LostChangeOutcome.LOST;
-    }
+  LostChangeOutcome updateRole(LostChange change) {
     List<LostChangeOutcome> outcomes = new ArrayList<>();
     Role role = state.grants().roles().find(change.id());
     if (role != null && !kept(role.permissions(), change).isEmpty()) {

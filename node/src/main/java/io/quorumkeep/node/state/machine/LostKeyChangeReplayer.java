@@ -109,15 +109,29 @@ final class LostKeyChangeReplayer {
     return new KeyDeadline(ScheduledActionKind.DESTROY, at, due.key(), due.version());
   }
 
-  /** Repeats what an operation on a key forbade. */
-  LostChangeOutcome repeat(Permission operation, LostChange change) {
+  /** Whether the key or version that a change names came after the backup. */
+  boolean isMissing(LostChange change) {
     Key key = state.key(change.key());
     int number = change.record().version();
+    return key == null || (number != 0 && state.versionOf(key, number) == null);
+  }
+
+  boolean isDestroyed(LostChange change) {
+    return stateOf(change) == KeyState.DESTROYED;
+  }
+
+  private KeyState stateOf(LostChange change) {
+    Key key = state.existing(change.key());
+    KeyVersion version = state.versionOf(key, change.record().version());
+    return version == null ? key.state() : version.state();
+  }
+
+  /** Repeats what an operation forbade. Its key or version must not be missing. */
+  LostChangeOutcome repeat(Permission operation, LostChange change) {
+    Key key = state.existing(change.key());
+    int number = change.record().version();
     KeyVersion version = state.versionOf(key, number);
-    if (key == null || (number != 0 && version == null)) {
-      return LostChangeOutcome.NEEDLESS;
-    }
-    KeyState before = version == null ? key.state() : version.state();
+    KeyState before = stateOf(change);
     if (before == KeyState.DESTROYED) {
       // A deleted escrow copy is back. It is the last copy, so an administrator must decide.
       boolean isRecoverable = version != null && version.archive() != null;
@@ -165,7 +179,7 @@ final class LostKeyChangeReplayer {
                   ? LostChangeOutcome.REPEATED
                   : LostChangeOutcome.LOST;
           case UPDATE_KEY -> tighten(change, key);
-          default -> LostChangeOutcome.LOST;
+          default -> LostChangeOutcome.FAILED;
         };
     if (isStandIn(operation, key.name(), number)) {
       standIns.add(target);

@@ -11,6 +11,7 @@ import io.quorumkeep.node.domain.Restore;
 import io.quorumkeep.node.domain.audit.AuditRecord;
 import io.quorumkeep.node.domain.audit.AuditRecord.Detail;
 import io.quorumkeep.node.domain.audit.LostChange;
+import io.quorumkeep.node.domain.audit.RestoreHandling;
 import io.quorumkeep.node.domain.batch.Command;
 import io.quorumkeep.node.domain.batch.CommandBody;
 import io.quorumkeep.node.domain.key.KeyCommand;
@@ -270,16 +271,27 @@ public final class RestoreEntry {
     return Math.toIntExact(MARGIN + byAge + (known > MARGIN / 2 ? known : 0));
   }
 
-  private static LostChangeOutcome repeat(
+  private LostChangeOutcome repeat(
       LostChange change, LostKeyChangeReplayer keys, LostAccessChangeReplayer access) {
-    Permission operation = Permission.valueOf(change.record().operation());
     String proposal = change.detail("proposal");
     if (!proposal.isEmpty()) {
       var unused = access.closeProposal(proposal.substring(proposal.indexOf('/') + 1), change);
     }
-    return change.record().resource().matches("namespaces/[^/]+/keys/[^/]+")
-        ? keys.repeat(operation, change)
-        : access.repeat(operation, change);
+    boolean isOfKey = change.record().resource().matches("namespaces/[^/]+/keys/[^/]+");
+    if (isOfKey && keys.isMissing(change)) {
+      return LostChangeOutcome.NEEDLESS;
+    }
+    RestoreHandling declared = rules.requests().afterRestore(change.record());
+    if (declared == RestoreHandling.REPLAY) {
+      Permission operation = Permission.valueOf(change.record().operation());
+      return isOfKey ? keys.repeat(operation, change) : access.repeat(operation, change);
+    }
+    if (declared == RestoreHandling.REPORT) {
+      return LostChangeOutcome.LOST;
+    }
+    return isOfKey && keys.isDestroyed(change)
+        ? LostChangeOutcome.NEEDLESS
+        : LostChangeOutcome.FAILED;
   }
 
   private List<Detail> details(ClusterFacts before, String clusterId, Result planned) {

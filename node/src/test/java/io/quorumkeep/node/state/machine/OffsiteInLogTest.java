@@ -35,6 +35,7 @@ import io.quorumkeep.node.domain.member.Contact;
 import io.quorumkeep.node.domain.member.MemberState;
 import io.quorumkeep.node.domain.offsite.OffsiteMark;
 import io.quorumkeep.node.domain.policy.ResourcePattern;
+import io.quorumkeep.node.server.setup.ReplicaSettings;
 import io.quorumkeep.node.state.codec.ClusterFacts;
 import io.quorumkeep.node.state.codec.JcaSha256;
 import io.quorumkeep.node.state.store.AuditRows;
@@ -235,7 +236,8 @@ class OffsiteInLogTest extends RestoreFixture {
 
   @Test
   void givenBackupFromBeforeThePolicy_whenRestoredWithTheTrail_thenPolicyIsRepeated() {
-    LostAuditRecords lost = new LostAuditRecords(restoredEarlier.store, new JcaSha256());
+    LostAuditRecords lost =
+        new LostAuditRecords(restoredEarlier.store, ReplicaSettings.rulesOfThisBuild());
 
     restore(restoredEarlier, read(restored, 1, lost), false);
 

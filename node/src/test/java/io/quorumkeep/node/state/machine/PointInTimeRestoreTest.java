@@ -38,7 +38,6 @@ import io.quorumkeep.node.domain.batch.Command;
 import io.quorumkeep.node.domain.batch.CommandBody;
 import io.quorumkeep.node.runtime.time.ThreadScheduler;
 import io.quorumkeep.node.server.setup.ReplicaSettings;
-import io.quorumkeep.node.state.codec.JcaSha256;
 import io.quorumkeep.node.state.codec.LogCodec;
 import io.quorumkeep.node.state.store.InMemoryKeyValueStore;
 import io.quorumkeep.node.state.store.KeyValueStore;
@@ -231,7 +230,7 @@ class PointInTimeRestoreTest {
         PointInTimeRestore restore =
             new PointInTimeRestore(replay, InMemoryKeyValueStore::new, line -> {})) {
       ArchivePosition reached = restore.restore(replay.baseFor(point, null), point, store, opened);
-      LostAuditRecords lost = new LostAuditRecords(store, new JcaSha256());
+      LostAuditRecords lost = new LostAuditRecords(store, ReplicaSettings.rulesOfThisBuild());
       restore.addLostRecords(reached, lost);
       assertThat(opened.epochs()).containsExactly(1);
       assertThat(restore.isIncomplete()).isEqualTo(lost.hasUnread());

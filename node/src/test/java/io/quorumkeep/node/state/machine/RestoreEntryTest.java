@@ -37,6 +37,7 @@ import io.quorumkeep.v1.CreateGrantRequest;
 import io.quorumkeep.v1.GrantConditions;
 import io.quorumkeep.v1.LiftSealRequest;
 import io.quorumkeep.v1.SealRequest;
+import io.quorumkeep.v1.UnsealRequest;
 import io.quorumkeep.v1.UpdateKeyRequest;
 import java.time.Duration;
 import java.util.List;
@@ -219,6 +220,16 @@ class RestoreEntryTest extends RestoreFixture {
   void givenLostSeal_whenRestored_thenItIsInForce() {
     afterBackup(request(SealRequest.getDefaultInstance()));
     assertThat(refusalAfterRestore()).isEqualTo(RejectionReason.SEALED);
+  }
+
+  @Test
+  void givenLostSealThatSharesLifted_whenRestored_thenItIsLifted() {
+    afterBackup(request(SealRequest.getDefaultInstance()));
+    long seal = former.lastRecord().sequence();
+    afterBackup(request(UnsealRequest.newBuilder().setLiftedSeal(seal).build()));
+
+    assertThat(restore(trail(), false).changes(LostChangeOutcome.REPEATED)).hasSize(2);
+    assertThat(refusal()).isNull();
   }
 
   @Test

@@ -76,7 +76,7 @@ abstract class RestoreFixture {
   }
 
   LostAuditRecords nothing() {
-    return new LostAuditRecords(restored.store, new JcaSha256());
+    return new LostAuditRecords(restored.store, ReplicaSettings.rulesOfThisBuild());
   }
 
   LostAuditRecords trail() {
