@@ -28,10 +28,7 @@
   <properties>
     <maven.compiler.release>17</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
-    <!-- Tests run with other digits, another calendar, another I and fewer characters than at home. -->
-    <argLine>-Duser.language=tr -Duser.country=TR -Duser.extensions=u-ca-buddhist-nu-arab -Duser.timezone=Asia/Kolkata -Dfile.encoding=US-ASCII ${test.pages} ${test.speed}</argLine>
-    <!-- Page faults are slow in VMs. Only Linux has this flag. -->
-    <test.pages>-XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages</test.pages>
+    <argLine>"@${maven.multiModuleProjectDirectory}/.mvn/test.flags" ${test.speed}</argLine>
     <!-- Most test JVMs end before Java's second compiler pays off, but for code that computes as long as RSA. -->
     <test.compiler>-XX:+UnlockDiagnosticVMOptions -XX:-DisplayVMOutput "-XX:CompilerDirectivesFile=${maven.multiModuleProjectDirectory}/.mvn/test-compiler.json"</test.compiler>
     <test.speed>-XX:+UseSerialGC ${test.compiler}</test.speed>
@@ -773,24 +770,6 @@
         <fail.warn>false</fail.warn>
       </properties>
       <build>
-        <pluginManagement>
-          <plugins>
-            <plugin>
-              <groupId>org.jacoco</groupId>
-              <artifactId>jacoco-maven-plugin</artifactId>
-              <executions>
-                <execution>
-                  <id>agent</id>
-                  <phase>none</phase>
-                </execution>
-                <execution>
-                  <id>floor</id>
-                  <phase>none</phase>
-                </execution>
-              </executions>
-            </plugin>
-          </plugins>
-        </pluginManagement>
         <plugins>
           <plugin>
             <groupId>org.apache.maven.plugins</groupId>
@@ -864,6 +843,24 @@
         </property>
       </activation>
       <build>
+        <pluginManagement>
+          <plugins>
+            <plugin>
+              <groupId>org.jacoco</groupId>
+              <artifactId>jacoco-maven-plugin</artifactId>
+              <executions>
+                <execution>
+                  <id>agent</id>
+                  <phase>none</phase>
+                </execution>
+                <execution>
+                  <id>floor</id>
+                  <phase>none</phase>
+                </execution>
+              </executions>
+            </plugin>
+          </plugins>
+        </pluginManagement>
         <plugins>
           <plugin>
             <groupId>org.apache.maven.plugins</groupId>
