@@ -292,6 +292,10 @@ class ElectionTest {
             return false;
           });
 
+      // A candidate holds this lock from the moment at which it wins until it has given up.
+      synchronized (second.division()) {
+        assertThat(second.division().getInfo().isLeader()).isFalse();
+      }
       cluster.write(List.of("n1", "n3"));
       cluster.assertSafe(THREE);
     }

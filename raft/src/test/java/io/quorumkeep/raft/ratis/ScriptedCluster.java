@@ -282,6 +282,7 @@ final class ScriptedCluster implements AutoCloseable {
       assertThat(own.subList(0, common)).as(name).isEqualTo(log.subList(0, common));
     }
     assertThat(network.leaders()).allSatisfy((term, leaders) -> assertThat(leaders).hasSize(1));
+    assertThat(network.sendersToThemselves()).as("leaders that sent to themselves").isEmpty();
     assertThat(files.halts()).isEmpty();
   }
 

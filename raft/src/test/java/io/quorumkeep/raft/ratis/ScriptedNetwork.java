@@ -45,6 +45,7 @@ final class ScriptedNetwork {
   private final Set<String> mute = ConcurrentHashMap.newKeySet();
   private final Set<Call<?, ?>> broken = ConcurrentHashMap.newKeySet();
   private final Map<Long, Set<String>> leaders = new ConcurrentHashMap<>();
+  private final Set<String> sendersToThemselves = ConcurrentHashMap.newKeySet();
   private volatile Rule rule = Rule.NONE;
 
   void deafen(String node) {
@@ -74,6 +75,11 @@ final class ScriptedNetwork {
   /** Who has sent appends, by term. */
   Map<Long, Set<String>> leaders() {
     return leaders;
+  }
+
+  /** Who has sent appends to itself. */
+  Set<String> sendersToThemselves() {
+    return sendersToThemselves;
   }
 
   ServerInterceptor at(String callee) {
@@ -179,6 +185,9 @@ final class ScriptedNetwork {
             leaders
                 .computeIfAbsent(append.getLeaderTerm(), term -> ConcurrentHashMap.newKeySet())
                 .add(route.caller());
+            if (route.caller().equals(route.callee())) {
+              sendersToThemselves.add(route.caller());
+            }
           }
           boolean isOpen = !losesRequests && carries(route.caller(), route.callee());
           Object arriving = isOpen ? rule.request(route, message) : null;
