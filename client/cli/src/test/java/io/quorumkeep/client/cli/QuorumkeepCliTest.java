@@ -516,7 +516,7 @@ class QuorumkeepCliTest {
           key revoke pay/card --yes --reason whim | whim
           key create pay/card --algorithm DES | DES
           key create pay/card --protect-for long | long
-          key create pay/card --protect-for none | none
+          key create pay/card --protect-for none | --without-end
           grant create g --principal p --resource * --permission everything | everything
           audit verify --file /nowhere/audit.ndjson | /nowhere/audit.ndjson
           audit verify --file a --bootstrap-servers b | --bootstrap-servers
