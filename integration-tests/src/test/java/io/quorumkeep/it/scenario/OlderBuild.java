@@ -24,7 +24,7 @@ import java.util.concurrent.TimeUnit;
  */
 public record OlderBuild(String commit, String classPath) {
   private static final Path BUILDS = cacheHome().resolve("quorumkeep/releases");
-  private static final int MINUTES_TO_BUILD = 10;
+  private static final int MINUTES_TO_BUILD = 20;
 
   /** The recorded release that comes last in the history. */
   public static OlderBuild lastRelease() throws IOException, InterruptedException {
@@ -35,7 +35,7 @@ public record OlderBuild(String commit, String classPath) {
     return of(run(Path.of(""), command));
   }
 
-  /** Builds a commit, unless that was done before. It must know Maven's profile {@code quick}. */
+  /** Builds a commit, unless that was done before. */
   public static synchronized OlderBuild of(String revision)
       throws IOException, InterruptedException {
     String commit = resolve(revision);
@@ -88,7 +88,11 @@ public record OlderBuild(String commit, String classPath) {
     Path archive = sources.resolve("sources.tar");
     run(repository, List.of("git", "archive", "--output", archive.toString(), commit));
     run(sources, List.of("tar", "-xf", archive.toString()));
-    run(sources, List.of("mvn -B -q -ntp -Dquick -am -pl node package".split(" ", -1)));
+    // Releases before dea80474 have no profile "quick".
+    String skips = "-DskipTests -Dspotless.check.skip -Dcyclonedx.skip";
+    run(
+        sources,
+        List.of(("mvn -B -q -ntp -Dquick " + skips + " -am -pl node package").split(" ", -1)));
     for (String result : List.of("classes", "lib")) {
       Files.move(sources.resolve("node/target").resolve(result), directory.resolve(result));
     }
