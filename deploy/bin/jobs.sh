@@ -16,17 +16,22 @@ plan_jobs() { # JOB …
   planned+=("$@")
 }
 
+call_job() { # JOB
+  local call
+  read -ra call <<<"check_$1"
+  (
+    set -e
+    "${call[@]}"
+  )
+}
+
 # Records the exit status and the times of a job. Never call it in a condition, because Bash would then
 # ignore "set -e" inside the job.
 measure() { # JOB
-  local TIMEFORMAT='%0R %0U %0S' folder call status
+  local TIMEFORMAT='%0R %0U %0S' folder status
   folder=$(folder_of "$1")
-  read -ra call <<<"check_$1"
   set +e
-  { time (
-    set -e
-    "${call[@]}"
-  ) 2>&3 3>&-; } 3>&2 2>"$folder/times"
+  { time call_job "$1" 2>&3 3>&-; } 3>&2 2>"$folder/times"
   status=$?
   set -e
   echo "$status" >"$folder/status"
