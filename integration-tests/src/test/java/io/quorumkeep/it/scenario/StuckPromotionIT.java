@@ -37,30 +37,42 @@ class StuckPromotionIT {
     try (ProxiedCluster cluster = new ProxiedCluster(directory.resolve("cluster"), OPTIONS, 1)) {
       cluster.nodes().forEach(older::installOn);
       cluster.start();
-      interruptPromotion(cluster);
-      long term = RaftFiles.lastTerm(cluster.nodes());
-      await("the cluster is stuck")
-          .atMost(ProxiedCluster.TIMEOUT)
-          .until(
-              () ->
-                  RaftFiles.lastTerm(cluster.nodes()) >= term + FAILED_TERMS
-                      && cluster.nodes().stream().noneMatch(NodeProcess::isReady));
-
-      for (NodeProcess node : cluster.nodes()) {
-        node.kill();
-        OlderBuild.uninstallFrom(node);
-        node.start();
+      NodeProcess promoted = cluster.nextSpare();
+      LogWatch hasEntry = new LogWatch(cluster.nodes(), entry -> entry.hasVoter(promoted));
+      // Only the promoted node could lead with the joint configuration, so it must not campaign.
+      Partition noCandidate =
+          cluster
+              .network()
+              .block(
+                  flow ->
+                      flow.isRequest() && flow.from().equals(promoted) && hasEntry.test(promoted));
+      try (noCandidate) {
+        interruptPromotion(cluster, hasEntry);
+        awaitStuck(cluster);
+        cluster.nodes().forEach(NodeProcess::kill);
       }
+
+      cluster.nodes().forEach(OlderBuild::uninstallFrom);
+      cluster.nodes().forEach(NodeProcess::start);
 
       cluster.awaitService();
       cluster.verify();
     }
   }
 
+  private static void awaitStuck(ProxiedCluster cluster) {
+    long term = RaftFiles.lastTerm(cluster.nodes());
+    await("the cluster is stuck")
+        .atMost(ProxiedCluster.TIMEOUT)
+        .until(
+            () ->
+                RaftFiles.lastTerm(cluster.nodes()) >= term + FAILED_TERMS
+                    && cluster.nodes().stream().noneMatch(NodeProcess::isReady));
+  }
+
   /** All nodes get the joint configuration, but the leader hears none of them confirm it. */
-  private static void interruptPromotion(ProxiedCluster cluster) {
+  private static void interruptPromotion(ProxiedCluster cluster, LogWatch hasEntry) {
     NodeProcess promoted = cluster.nextSpare();
-    LogWatch hasEntry = new LogWatch(cluster.nodes(), entry -> entry.hasVoter(promoted));
     NodeProcess replaced = cluster.other(cluster.leader());
     Tripwire promotion =
         cluster.holdAt(entry -> entry.hasVoter(promoted), () -> cluster.replace(replaced));
