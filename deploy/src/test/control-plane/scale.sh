@@ -107,7 +107,11 @@ has_voters() { # COUNT
   [ "$(call quorumkeep-admin cluster status --output json | grep -o '"voter": *true' | wc -l)" = "$1" ]
 }
 
+# A node shows its digest only on loopback.
 has_equal_replicas() {
-  curl -fsS -w '\n' "http://quorumkeep-{0,1,2}.pods.test:7445/digest" | grep . >digests || return
+  local pod
+  for pod in 0 1 2; do
+    ip netns exec "qk-pod-$pod" curl -fsS http://127.0.0.1:7445/digest || return
+  done >digests
   [ "$(wc -l <digests) $(sort -u digests | wc -l)" = "3 1" ]
 }
