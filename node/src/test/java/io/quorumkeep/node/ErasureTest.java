@@ -23,7 +23,6 @@ import io.quorumkeep.node.domain.erasure.ErasureCertificate;
 import io.quorumkeep.node.domain.erasure.ErasureCommand;
 import io.quorumkeep.node.domain.erasure.ErasurePhase;
 import io.quorumkeep.node.domain.erasure.ErasureRun;
-import io.quorumkeep.node.domain.erasure.ErasureState;
 import io.quorumkeep.node.domain.governance.GovernanceCommand;
 import io.quorumkeep.node.domain.governance.GuardedAction;
 import io.quorumkeep.node.domain.governance.GuardedOperation;
@@ -109,8 +108,7 @@ class ErasureTest {
     assertThat(second).extracting(Rejection::reason).isEqualTo(RejectionReason.ERASURE_RUNNING);
     for (int node = 0; node < 3; node++) {
       Replica replica = replicas.get(node);
-      ErasureState state = replica.stateMachine().erasure();
-      assertThat(state.materials().byEpoch()).containsOnlyKeys(2).containsValue(910L);
+      awaitMaterials(replica, 2, 910);
       awaitEpochs(node, 2);
       assertThat(retrieve(node, 5)).isEqualTo(before);
       assertThat(retrieve(node, 915)).hasSize(64);
@@ -264,6 +262,17 @@ class ErasureTest {
           .atMost(TIMEOUT)
           .until(() -> replicas.get(node).stateMachine().erasure().certificates() == certificates);
     }
+  }
+
+  /** A node other than the one that responded may apply the last creation a moment later. */
+  private static void awaitMaterials(Replica replica, int epoch, long count) {
+    await()
+        .atMost(TIMEOUT)
+        .untilAsserted(
+            () ->
+                assertThat(replica.stateMachine().erasure().materials().byEpoch())
+                    .containsOnlyKeys(epoch)
+                    .containsValue(count));
   }
 
   private void awaitEpochs(int node, Integer... epochs) {
