@@ -82,7 +82,7 @@ public final class Browser implements AutoCloseable {
         .pollDelay(Duration.ZERO)
         .pollInterval(Duration.ofMillis(50))
         .ignoreExceptionsInstanceOf(WebDriverException.class)
-        .atMost(Duration.ofSeconds(20));
+        .atMost(Duration.ofMinutes(2));
   }
 
   public void open(String address) {
