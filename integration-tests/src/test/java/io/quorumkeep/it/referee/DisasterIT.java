@@ -19,11 +19,13 @@ import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** {@code demo disaster} with the archive in S3, and then a second restore that goes back. */
 @RealClients
+@Tag("long")
 class DisasterIT {
   private static final Duration TIMEOUT = Duration.ofMinutes(2);
 

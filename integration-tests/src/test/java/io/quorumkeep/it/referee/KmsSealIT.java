@@ -32,10 +32,12 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A node that a real Vault, and then another cluster, unseals. */
 @RealClients
+@Tag("long")
 class KmsSealIT {
   private static final Duration TIMEOUT = Duration.ofSeconds(90);
   private static final String CARD = "namespaces/pay/keys/card";

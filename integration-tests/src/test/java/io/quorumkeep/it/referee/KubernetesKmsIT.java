@@ -15,10 +15,12 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Base64;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A real API server encrypts its secrets, set up as docs/guides/kubernetes-kms.md says. */
 @RealClients
+@Tag("long")
 class KubernetesKmsIT {
   private static final String CLIENT = "kubernetes-production";
   private static final String KEY = "namespaces/kubernetes/keys/production";

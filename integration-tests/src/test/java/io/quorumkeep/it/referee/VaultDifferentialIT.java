@@ -25,6 +25,7 @@ import java.util.concurrent.Executors;
 import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 import javax.net.ssl.SSLContext;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -33,6 +34,7 @@ import org.junit.jupiter.api.Test;
  * seed, and {@code -Dquorumkeep.seeds} their number.
  */
 @RealClients
+@Tag("long")
 class VaultDifferentialIT {
   private static final long FIRST_SEED = Long.getLong("quorumkeep.seed", 1);
   private static final int SEEDS = Integer.getInteger("quorumkeep.seeds", 30);
