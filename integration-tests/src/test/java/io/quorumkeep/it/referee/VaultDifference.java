@@ -70,8 +70,8 @@ enum VaultDifference {
               accepted("authentication failed")
                   .or(refused("authentication failed|associated_data")))),
   KEY_VERSION(
-      "A `key_version` beside `batch_input` applies to all items. For `rewrap`, one that equals the"
-          + " ciphertext's own names no target.",
+      "A `key_version` beside `batch_input` applies to all items. `rewrap` treats a `key_version`"
+          + " that equals the ciphertext's version as absent.",
       "Vault ignores the first. The second comes from passing a response on as it is.",
       of("encrypt|rewrap")
           .and(mismatch -> mismatch.request().body().has("key_version"))
