@@ -291,6 +291,10 @@ public final class RatisNode implements RaftNode {
   @Override
   public CompletableFuture<Void> changeMembers(
       List<Peer> before, List<Peer> after, Duration timeout) {
+    // It steps down once it has applied the latest configuration, so each new one would delay that.
+    if (before.stream().anyMatch(peer -> peer.id().equals(self) && !peer.voter())) {
+      return failed(AppendException.Outcome.NOT_PROPOSED, self + " has no vote, so it cannot lead");
+    }
     MembershipChange change = new MembershipChange(before, after).keeping(self);
     if (!change.changesOneVoteAtMost()) {
       return failed(AppendException.Outcome.NOT_PROPOSED, "a change may add or take only one vote");

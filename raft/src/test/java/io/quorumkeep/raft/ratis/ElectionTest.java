@@ -375,6 +375,21 @@ class ElectionTest {
     }
   }
 
+  @Test
+  void givenLeaderThatGaveUpItsVote_whenAskedAgain_thenItProposesNothing() {
+    try (ScriptedCluster cluster = new ScriptedCluster(directory, 3, 3)) {
+      cluster.settle(THREE);
+      cluster.lead("n1");
+      cluster.changeTo(Members.parse("23+1"));
+      cluster.settle(THREE);
+
+      assertThat(cluster.requestChange(cluster.node("n1"), Members.parse("23")))
+          .failsWithin(TestCluster.TIMEOUT)
+          .withThrowableThat()
+          .withMessageContaining("has no vote");
+    }
+  }
+
   /** Leaves n3 alone, so that the test can speak for the others. */
   private static RaftServer.Division lastSurvivor(ScriptedCluster cluster) {
     cluster.settle(THREE);

@@ -106,7 +106,7 @@ class MemberChangeEnumerationTest {
           series.run(each);
         } catch (AssertionError | RuntimeException e) {
           System.out.println("FAILED " + each + ": " + e);
-          failures.add(each.toString());
+          failures.add(each + ": " + e);
         }
       }
     }

@@ -35,6 +35,7 @@ final class MemberChangeTrial {
 
     private final Path directory;
     private @Nullable ScriptedCluster shared;
+    private int clusters;
 
     Series(Path directory) {
       this.directory = directory;
@@ -61,7 +62,8 @@ final class MemberChangeTrial {
       for (int attempt = 0; attempt < ATTEMPTS; attempt++) {
         ScriptedCluster cluster = shared;
         if (cluster == null) {
-          cluster = new ScriptedCluster(directory, plan.kind().members(0).voters().size(), 5);
+          clusters++;
+          cluster = new ScriptedCluster(files(), plan.kind().members(0).voters().size(), 5);
           shared = cluster;
           new MemberChangeTrial(plan, cluster).form();
         }
@@ -80,8 +82,13 @@ final class MemberChangeTrial {
       shared = null;
       if (cluster != null) {
         cluster.close();
-        ScriptedCluster.delete(directory);
+        ScriptedCluster.delete(files());
       }
+    }
+
+    /** Each cluster has its own, so that one that failed to start or close fails no other case. */
+    private Path files() {
+      return directory.resolve("cluster-" + clusters);
     }
   }
 
