@@ -205,8 +205,10 @@ final class ScriptedCluster implements AutoCloseable {
         running(),
         () -> leaderAmong(target.all()).filter(leader -> hasCommitted(leader, target)).isPresent(),
         leader -> requestChange(leader, target));
+    running.values().forEach(node -> node.introduce(List.of()));
   }
 
+  /** As with the coordinator, a new node stays introduced if a request for it times out. */
   CompletableFuture<Void> requestChange(RatisNode leader, Members target) {
     List<Peer> after =
         target.all().stream()
@@ -222,7 +224,7 @@ final class ScriptedCluster implements AutoCloseable {
     leader.introduce(after);
     return leader
         .changeMembers(leader.log().status().members(), after, TestCluster.ATTEMPT)
-        .whenComplete((done, failure) -> leader.introduce(List.of()));
+        .thenRun(() -> leader.introduce(List.of()));
   }
 
   private static boolean hasCommitted(RatisNode leader, Members target) {
