@@ -5,7 +5,6 @@ import io.quorumkeep.node.domain.Account;
 import io.quorumkeep.node.domain.KeyName;
 import io.quorumkeep.node.domain.Permission;
 import io.quorumkeep.node.domain.Principal;
-import io.quorumkeep.node.domain.Rejection;
 import io.quorumkeep.node.domain.audit.AuditRecord.Detail;
 import io.quorumkeep.node.domain.batch.ParsedRequest;
 import io.quorumkeep.node.domain.governance.Approval;
@@ -50,13 +49,8 @@ final class ApprovalChecker {
     this.writes = writes;
   }
 
-  /** Whether the policies of its namespace let a key command go on to be decided. */
+  /** Whether a key command has the approvals that the policy of its namespace asks for. */
   ApprovalStatus clear(KeyCommand command, Permission permission, Principal principal) {
-    if (command instanceof KeyCommand.Create create) {
-      String namespace = create.name().namespace();
-      Rejection weak = state.policy(namespace).refusal(namespace, create.algorithm());
-      return weak == null ? ApprovalStatus.Cleared.FREE : new ApprovalStatus.Refused(weak);
-    }
     GuardedOperation operation = GuardedOperation.ofNumber(permission.number());
     if (operation == null) {
       return ApprovalStatus.Cleared.FREE;

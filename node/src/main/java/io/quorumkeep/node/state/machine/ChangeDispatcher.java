@@ -11,18 +11,14 @@ import io.quorumkeep.node.domain.Restore;
 import io.quorumkeep.node.domain.audit.AuditRecord;
 import io.quorumkeep.node.domain.audit.AuditRecord.Detail;
 import io.quorumkeep.node.domain.batch.ParsedRequest;
-import io.quorumkeep.node.domain.checkpoint.CheckpointKey;
-import io.quorumkeep.node.domain.credential.CredentialKey;
+import io.quorumkeep.node.domain.checks.ChangeChecks;
 import io.quorumkeep.node.domain.erasure.ErasureDecision;
 import io.quorumkeep.node.domain.feature.Features;
 import io.quorumkeep.node.domain.governance.ApprovalStatus;
 import io.quorumkeep.node.domain.governance.Visibility;
 import io.quorumkeep.node.domain.key.AliasChange;
 import io.quorumkeep.node.domain.key.AliasChanged;
-import io.quorumkeep.node.domain.key.AttributeRules;
-import io.quorumkeep.node.domain.key.Key;
 import io.quorumkeep.node.domain.key.KeyCommand;
-import io.quorumkeep.node.domain.key.KeyDecider;
 import io.quorumkeep.node.domain.key.KeyDecision;
 import io.quorumkeep.node.domain.key.KeyEvent;
 import io.quorumkeep.node.domain.key.KeyVersion;
@@ -30,7 +26,6 @@ import io.quorumkeep.node.domain.member.Membership;
 import io.quorumkeep.node.domain.policy.Denial;
 import io.quorumkeep.node.domain.policy.GrantSet;
 import java.util.List;
-import java.util.Objects;
 import java.util.function.LongFunction;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -52,14 +47,8 @@ record ChangeDispatcher(
     LoginHandler logins,
     boolean isRepeated)
     implements ParsedRequest.Cases<Verdict> {
-  static final Rejection EPOCH_STALE =
-      new Rejection(
-          RejectionReason.EPOCH_STALE, "the epoch changed while the material was being wrapped");
 
   private static final int AWS_FREEZE_SINCE = 11;
-  private static final Rejection PENDING_DELETION =
-      new Rejection(
-          RejectionReason.DESTRUCTION_SCHEDULED, "the key is pending deletion; cancel that first");
 
   @Override
   public Verdict changeKey(ParsedRequest.ChangeKey change) {
@@ -74,35 +63,12 @@ record ChangeDispatcher(
     if (approvalStatus instanceof ApprovalStatus.Refused refused) {
       return Verdict.refused(refused.rejection());
     }
-    Key key = state.key(asked.name());
-    if (CheckpointKey.forbids(asked, key, state.features().rules())) {
-      return Verdict.refused(CheckpointKey.RESERVED);
-    }
-    if (CredentialKey.forbids(asked, key, state.features().rules())) {
-      return Verdict.refused(CredentialKey.RESERVED);
-    }
-    if (key != null && key.schedule().destruction() != null && isAwsEdit(asked)) {
-      return Verdict.refused(PENDING_DELETION);
-    }
-    KeyVersion version = state.versionOf(key, asked.version());
-    if (key == null && asked instanceof KeyCommand.Create && state.isLost(asked.name())) {
-      return Verdict.refused(KeyDecider.NAME_LOST);
-    }
-    KeyDecision decision =
-        AttributeRules.withUniqueNames(
-            KeyDecider.decide(key, version, asked, work.now(), principal, state.versionsLost(key)),
-            wanted -> work.keys().index().holder(asked.name().namespace(), wanted));
+    KeyDecision decision = checks().decide(asked, principal, isAwsEdit(asked));
     if (decision instanceof KeyDecision.Rejected rejected) {
       return Verdict.refused(rejected.rejection());
     }
     List<KeyEvent> events = ((KeyDecision.Accepted) decision).events();
-    if (!work.keys().isOfThisEpoch(events)) {
-      return Verdict.refused(EPOCH_STALE);
-    }
-    Rejection notOffsite = work.offsite().rule().refusal(events);
-    if (notOffsite != null) {
-      return Verdict.refused(notOffsite);
-    }
+    KeyVersion version = state.versionOf(state.key(asked.name()), asked.version());
     return new Verdict(
         null,
         AuditDetails.ofAttributes(version, events),
@@ -113,6 +79,11 @@ record ChangeDispatcher(
           work.keys().accepted(asked);
           return new Verdict.Left(events.size(), state.existing(asked.name()));
         });
+  }
+
+  private ChangeChecks checks() {
+    return new ChangeChecks(
+        new EntryChangeState(state, work.keys()), work.offsite().rule(), work.now());
   }
 
   /** AWS freezes a key that is pending deletion. Its adapter cannot see that without GET_KEY. */
@@ -140,23 +111,14 @@ record ChangeDispatcher(
     AliasChange asked = change.command();
     KeyName before = state.aliases().get(asked.name());
     KeyName after = asked.key();
-    for (KeyName key : Stream.of(before, after).filter(Objects::nonNull).toList()) {
+    for (KeyName key : checks().keysOf(asked)) {
       if (!grants.allow(principal, subject.permission(), key.toString())) {
         return Verdict.notPermitted(
             state, grants.denial(principal, subject.permission(), key.toString()), List.of());
       }
     }
-    Rejection refusal =
-        asked.refusal(
-            before == null ? null : state.existing(before),
-            after == null ? null : state.key(after));
+    Rejection refusal = checks().refusal(asked);
     boolean hasEvents = state.features().rules() >= AliasChanged.SINCE;
-    if (refusal == null
-        && hasEvents
-        && before == null
-        && state.aliases().count(asked.name().namespace()) >= AliasChange.MAX_IN_NAMESPACE) {
-      refusal = AliasChange.TOO_MANY;
-    }
     return refusal != null
         ? Verdict.refused(refusal)
         : Verdict.accepted(

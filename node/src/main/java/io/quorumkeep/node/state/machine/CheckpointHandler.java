@@ -13,6 +13,7 @@ import io.quorumkeep.node.domain.batch.CommandOutcome;
 import io.quorumkeep.node.domain.checkpoint.AuditTree;
 import io.quorumkeep.node.domain.checkpoint.CheckpointKey;
 import io.quorumkeep.node.domain.checkpoint.CheckpointToSign;
+import io.quorumkeep.node.domain.checks.UseChecks;
 import io.quorumkeep.node.domain.key.Key;
 import io.quorumkeep.node.domain.key.KeyDecider;
 import io.quorumkeep.node.domain.key.KeyDecision;
@@ -46,7 +47,7 @@ final class CheckpointHandler {
       return CommandOutcome.rejected(0, TOO_EARLY);
     }
     if (state.seal().inForce()) {
-      return CommandOutcome.rejected(0, KeyUseHandler.SEALED);
+      return CommandOutcome.rejected(0, UseChecks.SEALED);
     }
     create(command, CheckpointKey.ED25519, sign.ed25519());
     create(command, CheckpointKey.ML_DSA, sign.mlDsa());

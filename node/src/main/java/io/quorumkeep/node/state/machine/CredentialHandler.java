@@ -5,6 +5,8 @@ import io.quorumkeep.node.domain.Permission;
 import io.quorumkeep.node.domain.Principal;
 import io.quorumkeep.node.domain.Rejection;
 import io.quorumkeep.node.domain.audit.AuditRecord.Detail;
+import io.quorumkeep.node.domain.checks.ChangeChecks;
+import io.quorumkeep.node.domain.checks.UseChecks;
 import io.quorumkeep.node.domain.credential.Credential;
 import io.quorumkeep.node.domain.credential.CredentialCommand;
 import io.quorumkeep.node.domain.credential.CredentialEvent;
@@ -63,7 +65,7 @@ record CredentialHandler(
       return Verdict.notPermitted(state, denial, details);
     }
     return state.seal().inForce()
-        ? Verdict.refused(KeyUseHandler.SEALED, details)
+        ? Verdict.refused(UseChecks.SEALED, details)
         : Verdict.accepted(ApprovalStatus.Cleared.FREE, details, Verdict.NO_EFFECT);
   }
 
@@ -111,12 +113,12 @@ record CredentialHandler(
    */
   private @Nullable Rejection refusalOfSecret(@Nullable Key key, List<KeyEvent> creation) {
     if (state.seal().inForce()) {
-      return KeyUseHandler.SEALED;
+      return UseChecks.SEALED;
     }
     if (CredentialKey.isTaken(key)) {
       return CredentialKey.TAKEN;
     }
     boolean hasKey = key != null || (!creation.isEmpty() && work.keys().isOfThisEpoch(creation));
-    return hasKey ? null : ChangeDispatcher.EPOCH_STALE;
+    return hasKey ? null : ChangeChecks.EPOCH_STALE;
   }
 }

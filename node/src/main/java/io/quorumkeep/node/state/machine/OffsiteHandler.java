@@ -5,6 +5,7 @@ import io.quorumkeep.node.domain.Principal;
 import io.quorumkeep.node.domain.Rejection;
 import io.quorumkeep.node.domain.RejectionReason;
 import io.quorumkeep.node.domain.audit.AuditRecord.Detail;
+import io.quorumkeep.node.domain.checks.ChangeChecks;
 import io.quorumkeep.node.domain.governance.ApprovalStatus;
 import io.quorumkeep.node.domain.governance.GuardedAction;
 import io.quorumkeep.node.domain.governance.GuardedOperation;
@@ -119,7 +120,7 @@ record OffsiteHandler(
     }
     if (confirm.ownHead() == null) {
       // The receiving node has the record once it has applied this entry, and submits again.
-      return Verdict.refused(ChangeDispatcher.EPOCH_STALE);
+      return Verdict.refused(ChangeChecks.EPOCH_STALE);
     }
     if (!isNew
         && (report.sequence() < known.sequence() || report.epochs().equals(known.epochs()))) {

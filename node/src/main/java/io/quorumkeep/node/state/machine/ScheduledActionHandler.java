@@ -7,6 +7,7 @@ import io.quorumkeep.node.domain.RejectionReason;
 import io.quorumkeep.node.domain.batch.Command;
 import io.quorumkeep.node.domain.batch.CommandBody;
 import io.quorumkeep.node.domain.batch.CommandOutcome;
+import io.quorumkeep.node.domain.checks.ChangeChecks;
 import io.quorumkeep.node.domain.key.Key;
 import io.quorumkeep.node.domain.key.KeyDecision;
 import io.quorumkeep.node.domain.key.KeyEvent;
@@ -56,7 +57,7 @@ final class ScheduledActionHandler {
     }
     List<KeyEvent> events = ((KeyDecision.Accepted) decision).events();
     if (!writes.keys().isOfThisEpoch(events)) {
-      return CommandOutcome.rejected(0, ChangeDispatcher.EPOCH_STALE);
+      return CommandOutcome.rejected(0, ChangeChecks.EPOCH_STALE);
     }
     Rejection notOffsite = writes.offsite().rule().refusal(events);
     if (notOffsite != null) {

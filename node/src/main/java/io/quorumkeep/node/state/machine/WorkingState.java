@@ -5,25 +5,30 @@ import io.quorumkeep.node.domain.Ancestors;
 import io.quorumkeep.node.domain.ClusterSeal;
 import io.quorumkeep.node.domain.KeyName;
 import io.quorumkeep.node.domain.Label;
+import io.quorumkeep.node.domain.Origin;
 import io.quorumkeep.node.domain.Principal;
 import io.quorumkeep.node.domain.audit.AuditRecord;
 import io.quorumkeep.node.domain.checkpoint.AuditTree;
 import io.quorumkeep.node.domain.checkpoint.KeptCheckpoint;
+import io.quorumkeep.node.domain.checks.UseChecks;
 import io.quorumkeep.node.domain.erasure.ErasureState;
 import io.quorumkeep.node.domain.feature.Features;
 import io.quorumkeep.node.domain.governance.NamespacePolicy;
 import io.quorumkeep.node.domain.governance.Proposal;
 import io.quorumkeep.node.domain.key.Key;
 import io.quorumkeep.node.domain.key.KeyVersion;
+import io.quorumkeep.node.domain.key.Usage;
 import io.quorumkeep.node.domain.key.VersionAttribute;
 import io.quorumkeep.node.domain.key.WrappedMaterial;
 import io.quorumkeep.node.domain.member.Membership;
 import io.quorumkeep.node.domain.offsite.OffsiteState;
 import io.quorumkeep.node.domain.offsite.WaitingVersions;
+import io.quorumkeep.node.domain.policy.DailyUses;
 import io.quorumkeep.node.domain.policy.GrantSet;
 import io.quorumkeep.node.state.codec.ClusterFacts;
 import io.quorumkeep.node.state.codec.RequestResult;
 import io.quorumkeep.node.state.codec.StorageCodec;
+import io.quorumkeep.node.state.store.AliasRows;
 import io.quorumkeep.node.state.store.CachedRows;
 import io.quorumkeep.node.state.store.KeyIndex;
 import io.quorumkeep.node.state.store.KeyValueStore;
@@ -45,7 +50,7 @@ import org.jspecify.annotations.Nullable;
  * and the values asked for recently kept as objects, since reading one from the store costs a
  * hundred times as much. Used by the thread that applies only.
  */
-final class WorkingState {
+final class WorkingState implements UseChecks.State {
   private final CachedRows rows;
   private final StateReader reader;
   private final ObjectCache<KeyName, Key> keys;
@@ -119,7 +124,8 @@ final class WorkingState {
     return outcomes;
   }
 
-  @Nullable Key key(KeyName name) {
+  @Override
+  public @Nullable Key key(KeyName name) {
     return keys.get(name);
   }
 
@@ -145,7 +151,8 @@ final class WorkingState {
    *
    * @param key the key as it is, or null if there is none
    */
-  @Nullable KeyVersion versionOf(@Nullable Key key, int version) {
+  @Override
+  public @Nullable KeyVersion versionOf(@Nullable Key key, int version) {
     return key == null || version == 0
         ? null
         : key.seen(version(new VersionId(key.name(), version)));
@@ -204,11 +211,17 @@ final class WorkingState {
     return features;
   }
 
+  @Override
+  public int featureLevel() {
+    return features.rules();
+  }
+
   void put(Features next) {
     features = next;
   }
 
-  ClusterSeal seal() {
+  @Override
+  public ClusterSeal seal() {
     return seal;
   }
 
@@ -236,7 +249,8 @@ final class WorkingState {
     membership = next;
   }
 
-  Ancestors ancestors() {
+  @Override
+  public Ancestors ancestors() {
     return ancestors;
   }
 
@@ -283,6 +297,11 @@ final class WorkingState {
     versions.put(id, version);
   }
 
+  @Override
+  public Usage usage(KeyName name, int version) {
+    return uses.get(new VersionId(name, version));
+  }
+
   KeyUseCounters uses() {
     return uses;
   }
@@ -292,12 +311,18 @@ final class WorkingState {
     return row == null ? null : StorageCodec.REQUEST.decode(row);
   }
 
-  GrantSet grants() {
+  @Override
+  public GrantSet grants() {
     return grants;
   }
 
   void put(GrantSet next) {
     grants = next;
+  }
+
+  @Override
+  public boolean hasEnded(Origin caller, Instant time) {
+    return logins.hasEnded(caller, time);
   }
 
   LoginIndex logins() {
@@ -342,12 +367,18 @@ final class WorkingState {
     return aliases;
   }
 
+  @Override
+  public DailyUses dailyUses(String grantId) {
+    return grantCounts.get(grantId);
+  }
+
   GrantUseCounters grantCounts() {
     return grantCounts;
   }
 
   /** The policy in force for a namespace, or for what is in none if it is empty. */
-  NamespacePolicy policy(String namespace) {
+  @Override
+  public NamespacePolicy policy(String namespace) {
     NamespacePolicy policy = namespace.isEmpty() ? null : policies.get(namespace);
     return policy == null ? NamespacePolicy.DEFAULT : policy;
   }

@@ -1,20 +1,22 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorumkeep.node.state.query;
 
+import io.quorumkeep.node.domain.Ancestors;
+import io.quorumkeep.node.domain.ClusterSeal;
 import io.quorumkeep.node.domain.KeyName;
 import io.quorumkeep.node.domain.Login;
 import io.quorumkeep.node.domain.Origin;
-import io.quorumkeep.node.domain.Permission;
 import io.quorumkeep.node.domain.audit.AuditRecord;
-import io.quorumkeep.node.domain.history.AccessQuery;
-import io.quorumkeep.node.domain.history.HistoricalKey;
+import io.quorumkeep.node.domain.batch.CommandBody;
+import io.quorumkeep.node.domain.checks.UseChecks;
+import io.quorumkeep.node.domain.governance.NamespacePolicy;
 import io.quorumkeep.node.domain.key.Key;
+import io.quorumkeep.node.domain.key.KeyVersion;
+import io.quorumkeep.node.domain.key.Usage;
 import io.quorumkeep.node.domain.lease.Lease;
 import io.quorumkeep.node.domain.offsite.OffsiteRule;
 import io.quorumkeep.node.domain.policy.DailyUses;
-import io.quorumkeep.node.domain.policy.FieldsMet;
 import io.quorumkeep.node.domain.policy.GrantSet;
-import io.quorumkeep.node.domain.policy.KeyUseContext;
 import io.quorumkeep.node.state.store.AuditRows;
 import io.quorumkeep.node.state.store.KeyValueStore;
 import io.quorumkeep.node.state.store.StateReader;
@@ -23,6 +25,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -52,19 +55,19 @@ public final class LeaseQueries {
    */
   public List<Long> valid(Origin caller, List<Long> sequences) {
     Instant now = state.cluster().logTime();
-    Login login = caller.withoutCertificate().login();
-    if (state.seal().inForce()
-        || state.ancestors().isHeld()
-        || (login != null && !state.holds(login, now))) {
-      return List.of();
-    }
+    UseChecks checks =
+        new UseChecks(
+            new LeaseState(
+                state, grants.get(), state.features().rules(), state.seal(), state.ancestors()),
+            offsite.get(),
+            now);
     List<Long> valid = new ArrayList<>();
     for (long sequence : sequences) {
       Lease lease = find(sequence);
       if (lease == null || !lease.holder().equals(caller.principal())) {
         break;
       }
-      if (now.isBefore(lease.end()) && isAllowed(lease, caller, now)) {
+      if (now.isBefore(lease.end()) && isAllowed(lease, caller.withoutCertificate(), checks)) {
         valid.add(sequence);
       }
     }
@@ -89,30 +92,51 @@ public final class LeaseQueries {
     return record == null ? null : Lease.of(record);
   }
 
-  /** Budgets and daily limits are left out: the use was counted when it was allowed. */
-  private boolean isAllowed(Lease lease, Origin caller, Instant now) {
+  /** Whether the use that was leased would be allowed again, and for the same version. */
+  private static boolean isAllowed(Lease lease, Origin caller, UseChecks checks) {
     KeyName name = lease.version().key();
     int number = lease.version().version();
-    Key key = state.key(name);
-    OffsiteRule rule = offsite.get();
-    if (key == null
-        || rule.blocks(name, number, lease.kind())
-        || (lease.kind().protects() && number != rule.current(name, key.currentVersion()))) {
-      return false;
+    CommandBody.Use use =
+        lease.kind().protects()
+            ? new CommandBody.Use(name, 0, lease.kind(), 1, 0)
+            : new CommandBody.Use(name, number, lease.kind(), 0, 0);
+    UseChecks.Result result = checks.evaluate(caller, use.meeting(lease.fieldsMet()));
+    return result != null && result.rejection() == null && result.target().number() == number;
+  }
+
+  /** Shows no use as counted, because the leased use was counted when it was allowed. */
+  private record LeaseState(
+      StateReader rows, GrantSet grants, int featureLevel, ClusterSeal seal, Ancestors ancestors)
+      implements UseChecks.State {
+    @Override
+    public boolean hasEnded(Origin caller, Instant time) {
+      Login login = caller.login();
+      return login != null && !rows.holds(login, time);
     }
-    GrantSet inForce = grants.get().forAccount(caller.account());
-    Permission permission = lease.kind().permission();
-    FieldsMet met = lease.fieldsMet();
-    // The record cannot say whether the associated data meets a newer grant.
-    if (!inForce.askingForFields(lease.holder(), permission, name.toString()).stream()
-        .allMatch(met::wasComparedWith)) {
-      return false;
+
+    @Override
+    public DailyUses dailyUses(String grantId) {
+      return DailyUses.NONE;
     }
-    KeyUseContext use = new KeyUseContext(0, met::has, grant -> DailyUses.NONE);
-    HistoricalKey current = new HistoricalKey(number, key, key.seen(state.version(name, number)));
-    return new AccessQuery(
-                lease.holder(), caller.account(), permission, name.toString(), caller.source(), use)
-            .evaluate(inForce, current, now)
-        == null;
+
+    @Override
+    public @Nullable Key key(KeyName name) {
+      return rows.key(name);
+    }
+
+    @Override
+    public @Nullable KeyVersion versionOf(@Nullable Key key, int number) {
+      return key == null ? null : key.seen(rows.version(key.name(), number));
+    }
+
+    @Override
+    public Usage usage(KeyName name, int version) {
+      return Usage.NONE;
+    }
+
+    @Override
+    public NamespacePolicy policy(String namespace) {
+      return Objects.requireNonNullElse(rows.namespacePolicy(namespace), NamespacePolicy.DEFAULT);
+    }
   }
 }

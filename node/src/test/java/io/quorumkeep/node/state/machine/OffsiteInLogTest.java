@@ -12,17 +12,21 @@ import static org.assertj.core.api.Assertions.assertThatCode;
 
 import com.google.protobuf.ByteString;
 import io.quorumkeep.node.api.ApiRequests;
+import io.quorumkeep.node.api.operations.OperationRegistry;
 import io.quorumkeep.node.domain.Digest;
 import io.quorumkeep.node.domain.Permission;
+import io.quorumkeep.node.domain.Rejection;
 import io.quorumkeep.node.domain.audit.AuditRecord.Detail;
 import io.quorumkeep.node.domain.audit.ChainHead;
 import io.quorumkeep.node.domain.batch.Command;
 import io.quorumkeep.node.domain.batch.CommandBody;
+import io.quorumkeep.node.domain.batch.ParsedRequest;
 import io.quorumkeep.node.domain.batch.Settled;
 import io.quorumkeep.node.domain.erasure.Attestation;
 import io.quorumkeep.node.domain.erasure.EpochOffer;
 import io.quorumkeep.node.domain.erasure.ErasureCommand;
 import io.quorumkeep.node.domain.erasure.RewrapItem;
+import io.quorumkeep.node.domain.governance.Visibility;
 import io.quorumkeep.node.domain.key.KeyAlgorithm;
 import io.quorumkeep.node.domain.key.KeyAttributes;
 import io.quorumkeep.node.domain.key.KeyCommand;
@@ -34,10 +38,13 @@ import io.quorumkeep.node.domain.key.WrappedMaterial;
 import io.quorumkeep.node.domain.member.Contact;
 import io.quorumkeep.node.domain.member.MemberState;
 import io.quorumkeep.node.domain.offsite.OffsiteMark;
+import io.quorumkeep.node.domain.offsite.OffsiteState;
 import io.quorumkeep.node.domain.policy.ResourcePattern;
 import io.quorumkeep.node.server.setup.ReplicaSettings;
 import io.quorumkeep.node.state.codec.ClusterFacts;
 import io.quorumkeep.node.state.codec.JcaSha256;
+import io.quorumkeep.node.state.query.history.HistoryQueries;
+import io.quorumkeep.node.state.query.history.ScanLimits;
 import io.quorumkeep.node.state.store.AuditRows;
 import io.quorumkeep.v1.ApproveProposalRequest;
 import io.quorumkeep.v1.ConfirmOffsiteRequest;
@@ -49,6 +56,8 @@ import io.quorumkeep.v1.RaiseFeatureLevelRequest;
 import io.quorumkeep.v1.SetOffsitePolicyRequest;
 import io.quorumkeep.v1.WaiveOffsitePolicyRequest;
 import java.util.List;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -108,6 +117,30 @@ class OffsiteInLogTest extends RestoreFixture {
     assertThat(restored.state().key(OTHER)).isNull();
     accept(confirm(1));
     accept(create);
+  }
+
+  @Test
+  void givenSilentArchive_whenCreationIsValidated_thenTheDryRunSaysWhatTheLogSays() {
+    restored.setClock(now);
+    Command create = requests.create(OTHER);
+    assertThat(refusal(create)).isEqualTo(NOT_YET_OFF_SITE);
+
+    assertThat(predicted(create)).extracting(Rejection::reason).isEqualTo(NOT_YET_OFF_SITE);
+    accept(confirm(1));
+    assertThat(predicted(create)).isNull();
+  }
+
+  private @Nullable Rejection predicted(Command command) {
+    ParsedRequest asked =
+        OperationRegistry.all().read((CommandBody.Request) command.body(), OffsiteState.SINCE);
+    return Objects.requireNonNull(
+            new HistoryQueries(restored.store, Runnable::run, ScanLimits.DEFAULT)
+                .simulate(
+                    new Visibility(restored.state().grantSet(), ADMIN),
+                    simulator -> simulator.simulate(asked.change()))
+                .join()
+                .value())
+        .rejection();
   }
 
   @Test

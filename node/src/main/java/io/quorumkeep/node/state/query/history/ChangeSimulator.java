@@ -1,24 +1,20 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorumkeep.node.state.query.history;
 
-import io.quorumkeep.node.domain.AliasName;
 import io.quorumkeep.node.domain.KeyName;
 import io.quorumkeep.node.domain.Permission;
 import io.quorumkeep.node.domain.Principal;
 import io.quorumkeep.node.domain.Rejection;
 import io.quorumkeep.node.domain.batch.ParsedRequest;
-import io.quorumkeep.node.domain.checkpoint.CheckpointKey;
-import io.quorumkeep.node.domain.credential.CredentialKey;
+import io.quorumkeep.node.domain.checks.ChangeChecks;
 import io.quorumkeep.node.domain.governance.GovernanceCommand;
-import io.quorumkeep.node.domain.governance.NamespacePolicy;
 import io.quorumkeep.node.domain.governance.Visibility;
 import io.quorumkeep.node.domain.key.AliasChange;
-import io.quorumkeep.node.domain.key.Key;
 import io.quorumkeep.node.domain.key.KeyCommand;
 import io.quorumkeep.node.domain.key.KeyDecider;
 import io.quorumkeep.node.domain.key.KeyDecision;
-import io.quorumkeep.node.domain.key.KeyEvent;
-import io.quorumkeep.node.domain.key.KeyEvolution;
+import io.quorumkeep.node.domain.offsite.OffsiteRule;
+import io.quorumkeep.node.domain.offsite.WaitingVersions;
 import io.quorumkeep.node.domain.policy.Grant;
 import io.quorumkeep.node.domain.policy.GrantAdminRights;
 import io.quorumkeep.node.domain.policy.GrantSet;
@@ -30,33 +26,26 @@ import io.quorumkeep.node.domain.policy.RoleCommand;
 import io.quorumkeep.node.domain.policy.RoleRules;
 import io.quorumkeep.node.state.store.StateReader;
 import java.time.Instant;
-import java.util.LinkedHashMap;
-import java.util.Map;
-import java.util.Objects;
-import java.util.Optional;
-import java.util.TreeMap;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Evaluates a series of changes by the rules of the domain, and keeps their effects to itself.
+ * Evaluates a series of changes as the state machine would, and stores none of their effects.
  *
  * <p>What the caller may read is decided by the real grants, so a simulated grant reveals nothing.
  */
 public final class ChangeSimulator {
   private static final String EVERYTHING = ResourcePattern.EVERYTHING.text();
 
-  /** Stricter than the state machine, because a manifest would recreate every lost key unasked. */
   private final StateReader state;
 
   private final GrantSet realGrants;
   private final Principal caller;
   private final Instant now;
   private final long sequence;
-  private final Map<String, NamespacePolicy> policies = new TreeMap<>();
-  private final Map<KeyName, Key> keys = new LinkedHashMap<>();
-  private final Map<AliasName, Optional<KeyName>> aliases = new LinkedHashMap<>();
+  private final PlannedState planned;
+  private final ChangeChecks checks;
   private GrantSet grants;
 
   /**
@@ -77,6 +66,10 @@ public final class ChangeSimulator {
     this.caller = visibility.principal();
     this.now = state.cluster().logTime();
     this.sequence = state.cluster().auditHead().sequence() + 1;
+    this.planned = new PlannedState(state, visibility);
+    OffsiteRule offsite =
+        new OffsiteRule(state.offsite(), WaitingVersions.of(state.waitingVersions()), now);
+    this.checks = new ChangeChecks(planned, offsite, now);
   }
 
   /** The grants after the changes so far. */
@@ -123,37 +116,15 @@ public final class ChangeSimulator {
 
   private Outcome changeKey(KeyCommand command) {
     KeyName name = command.name();
-    boolean seesPolicy =
-        realGrants.allow(caller, Permission.CREATE_KEY, name.toString())
-            || realGrants.allow(caller, Permission.GET_NAMESPACE_POLICY, scope(name.namespace()));
-    Rejection forbidden =
-        seesPolicy && command instanceof KeyCommand.Create create
-            ? policy(name.namespace()).refusal(name.namespace(), create.algorithm())
-            : null;
-    if (forbidden != null) {
-      return Outcome.rejected(forbidden);
-    }
-    if (CheckpointKey.forbids(command, key(name), state.features().rules())) {
-      return Outcome.rejected(CheckpointKey.RESERVED);
-    }
-    if (CredentialKey.forbids(command, key(name), state.features().rules())) {
-      return Outcome.rejected(CredentialKey.RESERVED);
-    }
-    if (command instanceof KeyCommand.Create && key(name) == null) {
-      if (state.isLost(name)) {
-        return Outcome.rejected(KeyDecider.NAME_LOST);
-      }
-      if (state.ancestors().hasUnknownLoss()) {
-        return Outcome.rejected(KeyDecider.NAME_MAY_BE_LOST);
-      }
-    }
-    KeyDecision decision = KeyDecider.decide(key(name), null, command, now, caller);
+    KeyDecision decision = checks.decide(command, caller, /* refusedIfPendingDeletion= */ false);
     if (decision instanceof KeyDecision.Rejected rejected) {
       return Outcome.rejected(rejected.rejection());
     }
-    for (KeyEvent event : ((KeyDecision.Accepted) decision).events()) {
-      keys.put(name, KeyEvolution.evolve(key(name), null, event));
+    // Stricter than the state machine, because a manifest would recreate every lost key unasked.
+    if (command instanceof KeyCommand.Create && state.ancestors().hasUnknownLoss()) {
+      return Outcome.rejected(KeyDecider.NAME_MAY_BE_LOST);
     }
+    ((KeyDecision.Accepted) decision).events().forEach(planned::evolve);
     Permission needed =
         command instanceof KeyCommand.Create ? Permission.CREATE_KEY : Permission.UPDATE_KEY;
     boolean permitted =
@@ -164,31 +135,24 @@ public final class ChangeSimulator {
 
   private Outcome changeAlias(AliasChange change) {
     String namespace = change.name().namespace();
-    KeyName before =
-        aliases
-            .computeIfAbsent(
-                change.name(),
-                name ->
-                    Optional.ofNullable(state.alias(name)).map(target -> target.keyIn(namespace)))
-            .orElse(null);
     boolean permitted = grants.allow(caller, Permission.CHANGE_ALIASES, scope(namespace));
-    for (KeyName target : Stream.of(before, change.key()).filter(Objects::nonNull).toList()) {
+    for (KeyName target : checks.keysOf(change)) {
       if (!realGrants.allow(caller, Permission.GET_KEY, target.toString())) {
         return unreadable(Permission.GET_KEY, target.toString());
       }
       permitted &= grants.allow(caller, Permission.CHANGE_ALIASES, target.toString());
     }
-    Rejection refusal = change.refusal(key(before), key(change.key()));
+    Rejection refusal = checks.refusal(change);
     if (refusal != null) {
       return Outcome.rejected(refusal);
     }
-    aliases.put(change.name(), Optional.ofNullable(change.key()));
+    planned.put(change);
     return new Outcome(null, permitted, /* needsApproval= */ false);
   }
 
   private Outcome setPolicy(GovernanceCommand.SetNamespacePolicy set) {
-    boolean needsApproval = policy(set.namespace()).approvalsToBecome(set.policy()) > 0;
-    policies.put(set.namespace(), set.policy());
+    boolean needsApproval = planned.policy(set.namespace()).approvalsToBecome(set.policy()) > 0;
+    planned.put(set.namespace(), set.policy());
     return new Outcome(
         null,
         grants.allow(caller, Permission.SET_NAMESPACE_POLICY, scope(set.namespace())),
@@ -225,19 +189,6 @@ public final class ChangeSimulator {
 
   private void evolve(GrantSet before, PolicyEvent event) {
     grants = PolicyRules.evolve(before, event).forCallerOf(realGrants, now);
-  }
-
-  private @Nullable Key key(@Nullable KeyName name) {
-    if (name == null) {
-      return null;
-    }
-    return keys.containsKey(name) ? keys.get(name) : state.key(name);
-  }
-
-  private NamespacePolicy policy(String namespace) {
-    return policies.computeIfAbsent(
-        namespace,
-        name -> Objects.requireNonNullElse(state.namespacePolicy(name), NamespacePolicy.DEFAULT));
   }
 
   private static String scope(String namespace) {

@@ -1,19 +1,15 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.quorumkeep.node.state.machine;
+package io.quorumkeep.node.state.store;
 
 import io.quorumkeep.node.domain.AliasName;
 import io.quorumkeep.node.domain.KeyName;
 import io.quorumkeep.node.domain.key.AliasTarget;
-import io.quorumkeep.node.state.store.KeyValueStore;
-import io.quorumkeep.node.state.store.RowKeys;
-import io.quorumkeep.node.state.store.StateReader;
-import io.quorumkeep.node.state.store.Table;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** The aliases, with what the entry that is being applied did to them. One thread uses it. */
-final class AliasRows {
+/** The stored aliases, with the changes of one log entry or dry run. One thread uses it. */
+public final class AliasRows {
   private static final int MAX_COUNTED = 1_000;
 
   private final StateReader stored;
@@ -24,29 +20,29 @@ final class AliasRows {
   /** An alias that was deleted has no key. */
   private final Map<AliasName, @Nullable AliasTarget> changed = new LinkedHashMap<>();
 
-  AliasRows(StateReader stored) {
+  public AliasRows(StateReader stored) {
     this.stored = stored;
   }
 
-  @Nullable KeyName get(AliasName name) {
+  public @Nullable KeyName get(AliasName name) {
     AliasTarget target = changed.containsKey(name) ? changed.get(name) : stored.alias(name);
     return target == null ? null : target.keyIn(name.namespace());
   }
 
   /** Without a key, the alias is deleted. */
-  void put(AliasName name, @Nullable KeyName key, String managedBy) {
+  public void put(AliasName name, @Nullable KeyName key, String managedBy) {
     int added = (key == null ? 0 : 1) - (get(name) == null ? 0 : 1);
     counts.put(name.namespace(), count(name.namespace()) + added);
     changed.put(name, key == null ? null : new AliasTarget(key.key(), managedBy));
   }
 
-  int count(String namespace) {
+  public int count(String namespace) {
     return counts.computeIfAbsent(
         namespace, each -> stored.aliases(each, "", Integer.MAX_VALUE).size());
   }
 
   /** Writes what the entry changed. */
-  void write(KeyValueStore.Batch batch) {
+  public void write(KeyValueStore.Batch batch) {
     for (AliasName name : changed.keySet()) {
       byte[] row = RowKeys.alias(name.namespace(), name.id());
       AliasTarget target = changed.get(name);

@@ -1,0 +1,224 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorumkeep.node.domain.checks;
+
+import io.quorumkeep.node.domain.Ancestors;
+import io.quorumkeep.node.domain.ClusterSeal;
+import io.quorumkeep.node.domain.KeyName;
+import io.quorumkeep.node.domain.Origin;
+import io.quorumkeep.node.domain.Permission;
+import io.quorumkeep.node.domain.Principal;
+import io.quorumkeep.node.domain.Rejection;
+import io.quorumkeep.node.domain.RejectionReason;
+import io.quorumkeep.node.domain.batch.CommandBody;
+import io.quorumkeep.node.domain.checkpoint.CheckpointKey;
+import io.quorumkeep.node.domain.credential.CredentialKey;
+import io.quorumkeep.node.domain.credential.LoginLookup;
+import io.quorumkeep.node.domain.governance.NamespacePolicy;
+import io.quorumkeep.node.domain.key.Key;
+import io.quorumkeep.node.domain.key.KeyState;
+import io.quorumkeep.node.domain.key.KeyTrait;
+import io.quorumkeep.node.domain.key.KeyUseRules;
+import io.quorumkeep.node.domain.key.KeyUseVariant;
+import io.quorumkeep.node.domain.key.KeyVersion;
+import io.quorumkeep.node.domain.key.Usage;
+import io.quorumkeep.node.domain.offsite.OffsiteRule;
+import io.quorumkeep.node.domain.policy.DailyUses;
+import io.quorumkeep.node.domain.policy.Denial;
+import io.quorumkeep.node.domain.policy.FieldsMet;
+import io.quorumkeep.node.domain.policy.Grant;
+import io.quorumkeep.node.domain.policy.GrantSet;
+import io.quorumkeep.node.domain.policy.KeyUseContext;
+import java.time.Instant;
+import java.util.List;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Decides a use of a key: the login, the grants, the state of the cluster, the key and its budget,
+ * and the off-site policy.
+ *
+ * @param now log time
+ */
+public record UseChecks(State state, OffsiteRule offsite, Instant now) {
+  public static final Rejection SEALED =
+      new Rejection(RejectionReason.SEALED, "the cluster was sealed by command");
+
+  private static final Rejection HELD =
+      new Rejection(
+          RejectionReason.LOSS_NOT_ACCEPTED,
+          "the cluster was restored, and serves no key until an administrator accepts the loss");
+
+  private static final Rejection NO_MAC_SECRET =
+      new Rejection(RejectionReason.KEY_USAGE_FORBIDS, "the key has no MAC secret");
+
+  /** What these checks read. */
+  public interface State {
+    /** The feature level whose rules apply. */
+    int featureLevel();
+
+    /** Whether the caller came with a login that does not hold at that time. */
+    boolean hasEnded(Origin caller, Instant time);
+
+    GrantSet grants();
+
+    /** What a grant with a daily limit has allowed so far. */
+    DailyUses dailyUses(String grantId);
+
+    ClusterSeal seal();
+
+    Ancestors ancestors();
+
+    @Nullable Key key(KeyName name);
+
+    /** Null if there is no such key or version. */
+    @Nullable KeyVersion versionOf(@Nullable Key key, int number);
+
+    /** How much a version has protected so far. */
+    Usage usage(KeyName name, int version);
+
+    NamespacePolicy policy(String namespace);
+  }
+
+  /** The version that a use is for. Key and version are null if they do not exist. */
+  public record Target(@Nullable Key key, int number, @Nullable KeyVersion version) {}
+
+  /**
+   * What the checks say of a use.
+   *
+   * @param rejection null if it is allowed
+   * @param denial why, if it is the grants that refuse it
+   * @param counting the grant against whose daily limit an allowed use counts, if there is one
+   * @param waived whether only a waiver of the off-site policy lets this version be used
+   */
+  public record Result(
+      Target target,
+      @Nullable Rejection rejection,
+      @Nullable Denial denial,
+      @Nullable Grant counting,
+      boolean waived) {}
+
+  /**
+   * Returns null if the use cannot be decided, because a grant asks for fields that its associated
+   * data was not compared with.
+   */
+  public @Nullable Result evaluate(Origin caller, CommandBody.Use use) {
+    Target target = targetOf(use);
+    if (state.hasEnded(caller, now)) {
+      return new Result(target, LoginLookup.ENDED, null, null, /* waived= */ false);
+    }
+    String resource = use.name().toString();
+    Principal principal = caller.principal();
+    Permission permission = use.kind().permission();
+    GrantSet grants = state.grants().at(now, caller);
+    if (grants.lookIntoUses()) {
+      FieldsMet met = Objects.requireNonNullElse(use.fieldsMet(), FieldsMet.NOT_COMPARED);
+      List<Grant> asking = grants.askingForFields(principal, permission, resource);
+      if (!asking.stream().allMatch(met::wasComparedWith)) {
+        return null;
+      }
+      long uses = KeyUseContext.uses(use.kind(), use.operations());
+      grants = grants.forUse(new KeyUseContext(uses, met::has, state::dailyUses));
+    }
+    if (!grants.allow(principal, permission, resource)) {
+      Denial denial = grants.denial(principal, permission, resource);
+      return new Result(target, denial.rejectionOn(resource), denial, null, /* waived= */ false);
+    }
+    Rejection rejection = rejection(use, grants, principal, target.key(), target.version());
+    boolean waived = false;
+    if (offsite.waiting().size() > 0) {
+      rejection = offsiteRejection(use, grants, principal, target, rejection);
+      waived = rejection == null && offsite.waiting().find(use.name(), target.number()) != null;
+    }
+    if (rejection == null) {
+      rejection = KeyUseRules.unlessCurrent(use.version(), target.number());
+    }
+    Grant counting = rejection == null ? grants.counting(principal, permission, resource) : null;
+    return new Result(target, rejection, null, counting, waived);
+  }
+
+  private Target targetOf(CommandBody.Use use) {
+    Key key = state.key(use.name());
+    int number = key == null ? use.version() : versionNumber(key, use);
+    return new Target(key, number, state.versionOf(key, number));
+  }
+
+  private int versionNumber(Key key, CommandBody.Use use) {
+    boolean mayBeOlder =
+        !use.kind().protects() || key.attributes().versionLimits().olderVersionsProtect();
+    return use.version() != 0 && mayBeOlder ? use.version() : current(key, use);
+  }
+
+  /** The newest version that is off-site, unless the caller expects the one that waits. */
+  private int current(Key key, CommandBody.Use use) {
+    return offsite.waiting().size() == 0 || use.version() == key.currentVersion()
+        ? key.currentVersion()
+        : offsite.current(key.name(), key.currentVersion());
+  }
+
+  /** Applies the off-site rule to what the other rules decided. */
+  private @Nullable Rejection offsiteRejection(
+      CommandBody.Use use,
+      GrantSet grants,
+      Principal principal,
+      Target target,
+      @Nullable Rejection decided) {
+    Key key = target.key();
+    if (key == null) {
+      return decided;
+    }
+    if (decided == null) {
+      return offsite.blocks(key.name(), target.number(), use.kind()) ? OffsiteRule.WAITING : null;
+    }
+    boolean successorWouldServe =
+        use.version() == 0
+            && target.number() != key.currentVersion()
+            && rejection(use, grants, principal, key, state.versionOf(key, key.currentVersion()))
+                == null;
+    return successorWouldServe ? OffsiteRule.ofPreviousVersion(decided) : decided;
+  }
+
+  private @Nullable Rejection rejection(
+      CommandBody.Use use,
+      GrantSet grants,
+      Principal principal,
+      @Nullable Key key,
+      @Nullable KeyVersion version) {
+    if (state.seal().inForce()) {
+      return SEALED;
+    }
+    if (state.ancestors().isHeld()) {
+      return HELD;
+    }
+    if (CheckpointKey.forbids(use.name(), use.kind(), state.featureLevel())) {
+      return CheckpointKey.RESERVED;
+    }
+    if (CredentialKey.isIt(use.name(), key, state.featureLevel())) {
+      return CredentialKey.RESERVED;
+    }
+    boolean mayUseCompromised =
+        key != null
+            && version != null
+            && version.state().orStricter(key.state()) == KeyState.COMPROMISED
+            && grants.allow(principal, Permission.RETRIEVE_COMPROMISED_KEY, use.name().toString());
+    Rejection rejection = KeyUseRules.check(key, version, use.kind(), mayUseCompromised, now);
+    if (rejection == null && key != null) {
+      rejection = variantRejection(use.variant(), key);
+    }
+    if (rejection != null || key == null || version == null || !use.kind().protects()) {
+      return rejection;
+    }
+    Usage usage = state.usage(key.name(), version.number());
+    return key.attributes().budget().check(usage, use.operations(), use.bytes());
+  }
+
+  private @Nullable Rejection variantRejection(KeyUseVariant variant, Key key) {
+    return switch (variant) {
+      case PLAIN, HEADERLESS -> null;
+      case PKCS1 ->
+          state
+              .policy(key.name().namespace())
+              .pkcs1Refusal(key.name().namespace(), key.algorithm());
+      case MAC_SECRET -> key.usages().has(KeyTrait.MAC_SECRET) ? null : NO_MAC_SECRET;
+    };
+  }
+}
