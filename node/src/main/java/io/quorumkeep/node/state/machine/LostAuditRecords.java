@@ -232,10 +232,13 @@ public final class LostAuditRecords {
   private boolean isKept(LostChange change) {
     String operation = change.record().operation();
     // What happened on schedule is still planned in the restored state, or by an earlier change.
+    // But no deadline stands for the cluster's own decision to plan or to cancel a destruction.
+    boolean hasDeadline =
+        !operation.equals(Permission.CANCEL_DESTRUCTION.name())
+            && !operation.equals(Permission.SCHEDULE_DESTRUCTION.name());
     boolean isStillPlanned =
         !change.detail("postponed_from").isEmpty()
-            || (!change.detail("scheduled").isEmpty()
-                && !operation.equals(Permission.CANCEL_DESTRUCTION.name()));
+            || (!change.detail("scheduled").isEmpty() && hasDeadline);
     // A share that only unsealed a node after its start has changed nothing in the cluster.
     boolean isMereShare =
         operation.equals(Permission.UNSEAL.name()) && change.number("lifted_seal") == 0;

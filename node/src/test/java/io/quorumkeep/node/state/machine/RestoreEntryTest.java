@@ -10,7 +10,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.protobuf.FieldMask;
+import io.quorumkeep.node.api.ApiRequests;
 import io.quorumkeep.node.api.operations.OperationRegistry;
+import io.quorumkeep.node.api.operations.TimeMessages;
 import io.quorumkeep.node.domain.Permission;
 import io.quorumkeep.node.domain.Rejection;
 import io.quorumkeep.node.domain.RejectionReason;
@@ -20,21 +22,29 @@ import io.quorumkeep.node.domain.audit.AuditDecision;
 import io.quorumkeep.node.domain.audit.AuditRecord;
 import io.quorumkeep.node.domain.audit.AuditRecordEncoding;
 import io.quorumkeep.node.domain.audit.ChainHead;
+import io.quorumkeep.node.domain.batch.Command;
 import io.quorumkeep.node.domain.batch.CommandBody;
+import io.quorumkeep.node.domain.batch.Settled;
 import io.quorumkeep.node.domain.governance.Visibility;
+import io.quorumkeep.node.domain.key.KeyAlgorithm;
 import io.quorumkeep.node.domain.key.KeyCommand;
 import io.quorumkeep.node.domain.key.KeyDeadline;
 import io.quorumkeep.node.domain.key.KeyState;
+import io.quorumkeep.node.domain.key.KeyTrait;
 import io.quorumkeep.node.domain.key.KeyVersion;
 import io.quorumkeep.node.domain.key.RevocationReason;
+import io.quorumkeep.node.domain.key.ScheduledActionDecider;
 import io.quorumkeep.node.domain.key.ScheduledActionKind;
+import io.quorumkeep.node.domain.key.WrappedMaterial;
 import io.quorumkeep.node.domain.policy.ResourcePattern;
 import io.quorumkeep.node.state.codec.JcaSha256;
 import io.quorumkeep.node.state.query.history.HistoryQueries;
 import io.quorumkeep.node.state.query.history.ScanLimits;
 import io.quorumkeep.v1.AcceptLossRequest;
 import io.quorumkeep.v1.CreateGrantRequest;
+import io.quorumkeep.v1.CreateKeyRequest;
 import io.quorumkeep.v1.GrantConditions;
+import io.quorumkeep.v1.KeyTraits;
 import io.quorumkeep.v1.LiftSealRequest;
 import io.quorumkeep.v1.SealRequest;
 import io.quorumkeep.v1.UnsealRequest;
@@ -58,6 +68,40 @@ class RestoreEntryTest extends RestoreFixture {
     assertThat(result.postponed())
         .containsExactly(new KeyDeadline(ScheduledActionKind.DESTROY, now.plus(WEEK), KEY, 0));
     assertThat(refusal(destruction())).isEqualTo(RejectionReason.NOT_DUE);
+  }
+
+  @Test
+  void givenImportOnlyKeyThatExpiredAfterTheBackup_whenRestored_thenItsDestructionIsScheduled() {
+    raiseTo(KeyTrait.SINCE);
+    beforeBackup(
+        requests.of(
+            ADMIN,
+            ApiRequests.logged(
+                CreateKeyRequest.newBuilder()
+                    .setParent("namespaces/" + OTHER.namespace())
+                    .setKeyId(OTHER.key())
+                    .setAlgorithmValue(KeyAlgorithm.X_WING_AES_256.number())
+                    .setPreActive(true)
+                    .setOriginatorUsagePeriod(TimeMessages.of(WEEK))
+                    .setRecipientUsagePeriod(TimeMessages.of(WEEK))
+                    .setTraits(KeyTraits.newBuilder().setImportOnly(true))
+                    .build(),
+                Settled.ofMaterial(new WrappedMaterial(1, new byte[1]), 0))));
+    afterBackup(requests.change(new KeyCommand.Activate(OTHER)));
+    now = START.plus(Duration.ofDays(8));
+    former.setClock(now);
+    afterBackup(due(ScheduledActionKind.WARN), due(ScheduledActionKind.DEACTIVATE));
+
+    restore(trail(), false);
+
+    assertThat(restored.state().key(OTHER))
+        .extracting(key -> key.schedule().destruction())
+        .isEqualTo(now.plus(WEEK));
+  }
+
+  private Command due(ScheduledActionKind kind) {
+    return requests.of(
+        ADMIN, new CommandBody.Due(OTHER, new ScheduledActionDecider.Due(kind, 1, 0, null)));
   }
 
   @Test
