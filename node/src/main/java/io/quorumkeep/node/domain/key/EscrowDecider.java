@@ -51,6 +51,13 @@ final class EscrowDecider {
     return missing ? IMAGE_REQUIRED : null;
   }
 
+  /** Accepts an event that takes a version out of use, unless it needs an escrow copy first. */
+  static KeyDecision unlessImageIsMissing(
+      @Nullable Key key, @Nullable KeyVersion version, KeyEvent event) {
+    KeyDecision missing = key == null ? null : missingImage(key, version);
+    return missing == null ? KeyDecider.accepted(event) : missing;
+  }
+
   static KeyDecision archive(
       @Nullable Key key, @Nullable KeyVersion version, KeyCommand.Archive command, Instant now) {
     if (key == null) {

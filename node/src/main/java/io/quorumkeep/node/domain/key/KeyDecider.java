@@ -23,12 +23,6 @@ public final class KeyDecider {
   /** Versions of one key; a bound, not a policy. */
   public static final int MAX_VERSIONS = 100_000_000;
 
-  /** Versions that lose their material together with their key: all that most keys ever have. */
-  static final int DESTROYED_AT_ONCE = 16;
-
-  /** Versions of a destroyed key that lose their material in one of the steps that follow. */
-  static final int DESTROYED_IN_A_STEP = 1_000;
-
   public static final Rejection NAME_LOST =
       new Rejection(
           RejectionReason.KEY_ALREADY_EXISTS,
@@ -167,7 +161,7 @@ public final class KeyDecider {
 
     @Override
     public KeyDecision reactivate(KeyCommand.Reactivate command) {
-      KeyState state = stateOf(command);
+      KeyState state = stateOf(key, version, command);
       if (state == PRE_ACTIVE) {
         return rejected(
             RejectionReason.KEY_STATE_FORBIDS,
@@ -209,13 +203,7 @@ public final class KeyDecider {
       KeyDecision decision = transition(command, DEACTIVATED, deactivated);
       return decision instanceof KeyDecision.Rejected
           ? decision
-          : unlessImageIsMissing(deactivated);
-    }
-
-    /** Of a mirrored key, what takes a version out of use leaves an escrow copy of it behind. */
-    private KeyDecision unlessImageIsMissing(KeyEvent event) {
-      KeyDecision missing = key == null ? null : EscrowDecider.missingImage(key, version);
-      return missing == null ? accepted(event) : missing;
+          : EscrowDecider.unlessImageIsMissing(key, version, deactivated);
     }
 
     /** Any key but a destroyed one: a compromised key still has an owner to write down. */
@@ -277,46 +265,17 @@ public final class KeyDecider {
 
     @Override
     public KeyDecision scheduleDestruction(KeyCommand.ScheduleDestruction command) {
-      if (key != null && !key.isAt(command.expectedRevision())) {
-        return etagMismatch(key, command.expectedRevision());
-      }
-      KeyDecision refused = refusalOfDestruction(command);
-      if (refused != null) {
-        return refused;
-      }
-      if (plannedDestruction(command.version()) != null) {
-        return destructionPlanned();
-      }
-      return unlessImageIsMissing(
-          new KeyEvent.DestructionScheduled(
-              command.name(), now, command.version(), now.plus(command.after()), command.reason()));
+      return new DestructionDecider(key, version, now).scheduleDestruction(command);
     }
 
     @Override
     public KeyDecision cancelDestruction(KeyCommand.CancelDestruction command) {
-      if (key == null) {
-        return keyNotFound();
-      }
-      if (stateOf(command) == null) {
-        return versionNotFound();
-      }
-      if (plannedDestruction(command.version()) == null) {
-        return rejected(
-            RejectionReason.DESTRUCTION_NOT_SCHEDULED,
-            "it is not scheduled for destruction; nothing to cancel");
-      }
-      return accepted(
-          new KeyEvent.DestructionCancelled(
-              command.name(), now, command.version(), command.reason()));
+      return new DestructionDecider(key, version, now).cancelDestruction(command);
     }
 
     @Override
     public KeyDecision destroy(KeyCommand.Destroy command) {
-      KeyDecision refused = refusalOfDestruction(command);
-      return refused != null
-          ? refused
-          : unlessImageIsMissing(
-              destruction(Objects.requireNonNull(key), command.version(), now, command.reason()));
+      return new DestructionDecider(key, version, now).destroy(command);
     }
 
     @Override
@@ -339,42 +298,11 @@ public final class KeyDecider {
       return AttributeRules.set(key, version, command, now);
     }
 
-    private @Nullable KeyDecision refusalOfDestruction(KeyCommand command) {
-      if (key == null) {
-        return keyNotFound();
-      }
-      KeyState state = stateOf(command);
-      if (state == null) {
-        return versionNotFound();
-      }
-      if (state == DESTROYED || key.state() == DESTROYED) {
-        return forbidden(command.version() == 0 ? "key" : "version", DESTROYED, DESTROYED);
-      }
-      if (!key.attributes().deletable()) {
-        return rejected(
-            RejectionReason.KEY_NOT_DELETABLE,
-            "the key is not deletable; set deletable to true first");
-      }
-      if (command.version() == key.currentVersion()) {
-        return rejected(
-            RejectionReason.CURRENT_VERSION,
-            "version " + command.version() + " is current; rotate first, or destroy the key");
-      }
-      return null;
-    }
-
-    private @Nullable Instant plannedDestruction(int versionNumber) {
-      if (versionNumber == 0) {
-        return key == null ? null : key.schedule().destruction();
-      }
-      return version == null ? null : version.destruction();
-    }
-
     private KeyDecision transition(KeyCommand command, KeyState next, KeyEvent event) {
       if (key == null) {
         return keyNotFound();
       }
-      KeyState state = stateOf(command);
+      KeyState state = stateOf(key, version, command);
       if (state == null) {
         return versionNotFound();
       }
@@ -388,13 +316,6 @@ public final class KeyDecider {
         return forbidden(command.version() == 0 ? "key" : "version", state, next);
       }
       return accepted(event);
-    }
-
-    private @Nullable KeyState stateOf(KeyCommand command) {
-      if (command.version() == 0) {
-        return key == null ? null : key.state();
-      }
-      return version == null ? null : version.state();
     }
   }
 
@@ -417,18 +338,13 @@ public final class KeyDecider {
     return rotates ? List.of(new KeyEvent.RotationTriggered(key.name(), now)) : List.of();
   }
 
-  /** Destroys a version, or a key with as many versions as one event may; or goes on with that. */
-  static KeyEvent destruction(Key key, int version, Instant now, String reason) {
-    int done =
-        key.isUnfinished()
-            ? key.coveredVersions() + DESTROYED_IN_A_STEP
-            : key.initialGap() + DESTROYED_AT_ONCE;
-    return new KeyEvent.Destroyed(
-        key.name(),
-        now,
-        version,
-        reason,
-        version == 0 ? Math.max(0, key.currentVersion() - done) : 0);
+  /** The state of the key or version that a command names; null if there is none. */
+  static @Nullable KeyState stateOf(
+      @Nullable Key key, @Nullable KeyVersion version, KeyCommand command) {
+    if (command.version() == 0) {
+      return key == null ? null : key.state();
+    }
+    return version == null ? null : version.state();
   }
 
   static KeyEvent activation(KeyName name, int version, Instant now, KeyAttributes attributes) {
@@ -474,7 +390,7 @@ public final class KeyDecider {
     return rejected(RejectionReason.KEY_VERSION_NOT_FOUND, "the key has no such version");
   }
 
-  private static KeyDecision destructionPlanned() {
+  static KeyDecision destructionPlanned() {
     return rejected(
         RejectionReason.DESTRUCTION_SCHEDULED,
         "it is scheduled for destruction; cancel that first to use it");
@@ -484,7 +400,7 @@ public final class KeyDecider {
     return rejected(RejectionReason.KEY_NOT_FOUND, "no key has this name");
   }
 
-  private static KeyDecision forbidden(String what, KeyState state, KeyState next) {
+  static KeyDecision forbidden(String what, KeyState state, KeyState next) {
     return rejected(
         RejectionReason.KEY_STATE_FORBIDS, what + " is " + state + " and cannot become " + next);
   }

@@ -61,7 +61,7 @@ public final class ScheduledActionDecider {
     String obstacle = key.isUnfinished() ? null : obstacle(key, version);
     return KeyDecider.accepted(
         obstacle == null
-            ? KeyDecider.destruction(key, number, now, "as scheduled")
+            ? DestructionDecider.destruction(key, number, now, "as scheduled")
             : new KeyEvent.DestructionCancelled(key.name(), now, number, obstacle));
   }
 
