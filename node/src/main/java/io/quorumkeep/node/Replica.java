@@ -10,22 +10,15 @@ import io.quorumkeep.node.api.PayloadLimits;
 import io.quorumkeep.node.api.auth.LoginVerifier;
 import io.quorumkeep.node.audit.checkpoint.AuditCheckpointer;
 import io.quorumkeep.node.audit.checkpoint.RollbackDetector;
-import io.quorumkeep.node.cluster.backup.BackupLogFeed;
-import io.quorumkeep.node.cluster.backup.BackupSessions;
-import io.quorumkeep.node.cluster.backup.OffsiteReporter;
-import io.quorumkeep.node.cluster.backup.OffsiteWaiters;
 import io.quorumkeep.node.cluster.formation.ClusterBootstrap;
-import io.quorumkeep.node.cluster.formation.FeatureLevelAnnouncer;
-import io.quorumkeep.node.cluster.formation.SoleSeedMonitor;
 import io.quorumkeep.node.cluster.healing.FaultReportHandler;
 import io.quorumkeep.node.cluster.healing.ReplicaFence;
 import io.quorumkeep.node.cluster.health.ClockSkewMonitor;
 import io.quorumkeep.node.cluster.health.ElectionMonitor;
 import io.quorumkeep.node.cluster.health.LeaderMonitor;
+import io.quorumkeep.node.cluster.health.MemberProbe;
 import io.quorumkeep.node.cluster.membership.MembershipServices;
 import io.quorumkeep.node.crypto.EntropySource;
-import io.quorumkeep.node.keys.erasure.ErasureCoordinator;
-import io.quorumkeep.node.keys.lifecycle.KeyLifecycleScheduler;
 import io.quorumkeep.node.keys.material.CredentialSecretDeriver;
 import io.quorumkeep.node.keys.material.EscrowCopyFactory;
 import io.quorumkeep.node.keys.material.KeyMaterialService;
@@ -33,17 +26,21 @@ import io.quorumkeep.node.keys.material.KeyRetriever;
 import io.quorumkeep.node.keys.material.KeyUseSubmitter;
 import io.quorumkeep.node.keys.seal.EpochKeyring;
 import io.quorumkeep.node.keys.unseal.SealCoordinator;
-import io.quorumkeep.node.keys.unseal.UnsealShareCollector;
 import io.quorumkeep.node.runtime.time.Scheduler;
 import io.quorumkeep.node.runtime.time.ThreadRole;
 import io.quorumkeep.node.runtime.time.TimeSource;
 import io.quorumkeep.node.server.observability.HealthCheck;
 import io.quorumkeep.node.server.observability.ReadinessChecks;
+import io.quorumkeep.node.server.setup.BackupArea;
+import io.quorumkeep.node.server.setup.CheckpointArea;
+import io.quorumkeep.node.server.setup.FormationArea;
+import io.quorumkeep.node.server.setup.KeyLifecycleArea;
 import io.quorumkeep.node.server.setup.OperationBindings;
-import io.quorumkeep.node.server.setup.PeerRoutes;
+import io.quorumkeep.node.server.setup.ReplicaArea;
 import io.quorumkeep.node.server.setup.ReplicaPorts;
 import io.quorumkeep.node.server.setup.ReplicaServiceFactory;
 import io.quorumkeep.node.server.setup.ReplicaSettings;
+import io.quorumkeep.node.server.setup.SealArea;
 import io.quorumkeep.node.state.commit.AdmissionControl;
 import io.quorumkeep.node.state.commit.BatchObserver;
 import io.quorumkeep.node.state.commit.GroupCommit;
@@ -69,13 +66,13 @@ import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.EnumSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -98,9 +95,6 @@ public final class Replica implements AutoCloseable {
   private final ClusterStateMachine stateMachine;
   private final RequestSubmitter submitter;
   private final KeyMaterialService materials;
-  private final BackupSessions backups;
-  private final BackupLogFeed backupLog;
-  private final OffsiteWaiters offsiteWaiters;
   private final AuditQueries audit;
   private final RaftNode raft;
   private final ReadBarrier catchUp;
@@ -111,20 +105,19 @@ public final class Replica implements AutoCloseable {
   private final ReplicaServiceFactory factory;
   private final MembershipServices members;
   private final ClockSkewMonitor clocks;
-  private final UnsealShareCollector shares;
-  private final SealCoordinator seals;
-  private final ClusterBootstrap formation;
-  private final FeatureLevelAnnouncer announcement;
-  private final SoleSeedMonitor seeds;
-  private final KeyLifecycleScheduler lifecycleScheduler;
-  private final ErasureCoordinator erasure;
-  private final OffsiteReporter offsiteReporter;
   private final FaultReportHandler faults;
   private final RowScrubber rowScrubber;
   private final LeaderMonitor fitness;
   private final ElectionMonitor elections;
   private final RollbackDetector witnesses;
-  private final AuditCheckpointer checkpointer;
+  private final BackupArea backups;
+  private final SealArea sealing;
+  private final FormationArea formation;
+  private final CheckpointArea checkpoints;
+
+  /** In the order in which they start. */
+  private final List<ReplicaArea> areas;
+
   private volatile Supplier<@Nullable HealthSnapshot> health = () -> null;
 
   private Replica(ReplicaPorts ports, ReplicaSettings settings, ReplicaListeners listeners) {
@@ -158,8 +151,7 @@ public final class Replica implements AutoCloseable {
             RequestSubmitter.ofSelf(commit, time, longest), identity.node(), entropy);
     this.factory =
         new ReplicaServiceFactory(ports, settings, stateMachine, commands, materials, witnesses);
-    this.backups = factory.newBackups();
-    this.backupLog = factory.newBackupLog(this::raft, comparator);
+    this.backups = BackupArea.of(factory, this::raft, comparator);
     this.audit = factory.newAuditQueries();
     this.members =
         factory.newMembership(listeners.removed(), () -> readiness().problems().isEmpty());
@@ -167,21 +159,16 @@ public final class Replica implements AutoCloseable {
         new ClockSkewMonitor(
             members::others, settings.maxClockOffset(), thread(ThreadRole.LEADER_FITNESS), time);
     this.elections = factory.newElectionMonitor(this::raft, clocks);
-    Scheduler unsealing = thread(ThreadRole.UNSEALING);
-    this.shares = new UnsealShareCollector(keyring, ports.shares(), unsealing);
-    this.seals =
-        new SealCoordinator(
-            new SealCoordinator.Dependencies(
-                node, keyring, unsealing, materials, stateMachine::seal, shares::opened));
-    this.formation = factory.newBootstrap();
-    this.announcement = factory.newAnnouncer(members);
-    this.seeds = factory.newSeedMonitor(members);
-    this.lifecycleScheduler = factory.newLifecycleScheduler();
-    this.offsiteWaiters = factory.newOffsiteWaiters();
-    this.offsiteReporter = factory.newOffsiteReporter();
-    this.erasure = factory.newErasure(members, commit, this::raft, listeners.purging());
+    this.sealing = SealArea.of(factory, members);
+    this.formation = FormationArea.of(factory, members, this::raft);
+    this.checkpoints = CheckpointArea.of(factory);
+    KeyLifecycleArea lifecycle =
+        new KeyLifecycleArea(
+            factory.newLifecycleScheduler(),
+            factory.newErasure(members, commit, this::raft, listeners.purging()),
+            ports.threads());
+    this.areas = List.of(sealing, formation, checkpoints, lifecycle, backups);
     this.faults = factory.newFaultReports(this::raft);
-    this.checkpointer = factory.newCheckpointer();
 
     this.catchUp = new ReadBarrier(this::raft, thread(ThreadRole.CATCH_UP), this::storeConfirmed);
     this.raft = startLog(listeners);
@@ -199,15 +186,10 @@ public final class Replica implements AutoCloseable {
   private RaftNode startLog(ReplicaListeners listeners) {
     Runnable applied =
         () -> {
-          backupLog.onApplied();
-          seals.poll();
-          offsiteWaiters.applied();
-          offsiteReporter.applied();
+          areas.forEach(ReplicaArea::applied);
           listeners.applied().run();
         };
-    Map<String, PeerChannel.Handler> handlers =
-        new PeerRoutes(commit, clocks, erasure, members, backups, shares, seals, formation, catchUp)
-            .handlers(ports.threads(), this::raft, comparator.exchange());
+    Map<String, PeerChannel.Handler> handlers = comparator.exchange().extend(peerHandlers());
     handlers.put(FaultReportHandler.METHOD, faults);
     handlers.replaceAll((method, handler) -> fence.guard(handler));
     return ports
@@ -218,26 +200,28 @@ public final class Replica implements AutoCloseable {
             handlers);
   }
 
+  private Map<String, PeerChannel.Handler> peerHandlers() {
+    Map<String, PeerChannel.Handler> handlers = new LinkedHashMap<>(commit.peerHandlers());
+    handlers.put(
+        ClockSkewMonitor.METHOD,
+        (caller, request) -> CompletableFuture.completedFuture(clocks.read()));
+    handlers.put(MemberProbe.METHOD, MemberProbe.handler(() -> raft().log().status()));
+    handlers.put(ReadBarrier.METHOD, (caller, nothing) -> catchUp.onAsk());
+    handlers.putAll(members.handlers());
+    areas.forEach(area -> area.addHandlers(handlers));
+    return handlers;
+  }
+
   private void startParts() {
     members.start(raft);
-    seeds.start();
+
     rowScrubber.start();
     comparator.start(raft.log(), raft.channel());
     PeerChannel comparing = comparator.exchange().piggybackOn(raft.channel());
     clocks.start(comparing);
     elections.start();
     commit.start(raft.log(), comparing, clocks);
-    seals.start(raft.channel(), members::others);
-    shares.start(raft.channel(), members::others);
-    formation.start(raft, thread(ThreadRole.FORMATION), announcement::start);
-    witnesses.start(commands, checkpointer);
-    lifecycleScheduler.start(raft.log());
-    if (settings.signsRegularly()) {
-      checkpointer.start(raft.log());
-    }
-    erasure.start(raft.log(), raft.channel());
-    offsiteReporter.applied();
-    backups.start(raft.channel());
+    areas.forEach(area -> area.start(raft));
     fitness.start(
         raft.log(),
         () -> {
@@ -295,14 +279,12 @@ public final class Replica implements AutoCloseable {
                 stateMachine,
                 materials,
                 images,
-                checkpointer,
+                checkpoints.checkpointer(),
                 audit,
                 clusterView(),
-                shares,
-                seals,
+                sealing,
                 members,
-                backups,
-                backupLog)
+                backups)
             .router(),
         submitter,
         images,
@@ -310,7 +292,7 @@ public final class Replica implements AutoCloseable {
         origin -> stateMachine.grants().at(ports.time().now(), origin),
         thread(ThreadRole.ARCHIVE),
         this::storeConfirmed,
-        offsiteWaiters);
+        backups.waiters());
   }
 
   void reportHealth(List<HealthCheck> checks, Supplier<SortedMap<String, Instant>> certificates) {
@@ -328,7 +310,7 @@ public final class Replica implements AutoCloseable {
         new ClusterView.News(
             clocks::lastHeard,
             readiness()::problems,
-            seeds::warning,
+            formation.seeds()::warning,
             elections::isStalled,
             () -> faults.faults(clocks.lastHeard()),
             () -> health.get());
@@ -345,15 +327,13 @@ public final class Replica implements AutoCloseable {
         fitness,
         comparator,
         witnesses,
-        seeds);
+        formation.seeds());
   }
 
   /** Why this node is no working member of a cluster yet; empty if it is one. */
   String whyNotFormed() {
-    return Stream.of(members.problem(), formation.problem(), announcement.problem())
-        .filter(problem -> !problem.isEmpty())
-        .findFirst()
-        .orElse("");
+    String problem = members.problem();
+    return problem.isEmpty() ? formation.problem() : problem;
   }
 
   /** Why this node is sealed, if it is. */
@@ -408,11 +388,11 @@ public final class Replica implements AutoCloseable {
   }
 
   AuditCheckpointer checkpointer() {
-    return checkpointer;
+    return checkpoints.checkpointer();
   }
 
   SealCoordinator seals() {
-    return seals;
+    return sealing.seals();
   }
 
   RowScrubber rowScrubber() {
@@ -451,17 +431,8 @@ public final class Replica implements AutoCloseable {
     rowScrubber.stop();
     clocks.stop();
     elections.stop();
-    witnesses.stop();
-    checkpointer.stop();
-    lifecycleScheduler.stop();
-    announcement.stop();
-    seeds.stop();
-    erasure.stop();
-    offsiteReporter.stop();
-    offsiteWaiters.stop();
+    areas.forEach(ReplicaArea::stop);
     members.stop();
-    backups.stop();
-    backupLog.stop();
     comparator.stop();
     commit.stop();
   }

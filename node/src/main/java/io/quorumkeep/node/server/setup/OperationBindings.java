@@ -25,14 +25,10 @@ import io.quorumkeep.node.api.operations.SealOperations;
 import io.quorumkeep.node.api.operations.TokenOperations;
 import io.quorumkeep.node.audit.checkpoint.AuditCheckpointer;
 import io.quorumkeep.node.audit.checkpoint.ProofQueries;
-import io.quorumkeep.node.cluster.backup.BackupLogFeed;
-import io.quorumkeep.node.cluster.backup.BackupSessions;
 import io.quorumkeep.node.cluster.membership.MembershipServices;
 import io.quorumkeep.node.keys.material.CredentialSecretDeriver;
 import io.quorumkeep.node.keys.material.EscrowCopyFactory;
 import io.quorumkeep.node.keys.material.KeyMaterialService;
-import io.quorumkeep.node.keys.unseal.SealCoordinator;
-import io.quorumkeep.node.keys.unseal.UnsealShareCollector;
 import io.quorumkeep.node.runtime.time.Scheduler;
 import io.quorumkeep.node.runtime.time.ThreadRole;
 import io.quorumkeep.node.state.machine.ClusterStateMachine;
@@ -54,11 +50,9 @@ public record OperationBindings(
     AuditCheckpointer checkpointer,
     AuditQueries audit,
     ClusterView cluster,
-    UnsealShareCollector shares,
-    SealCoordinator seals,
+    SealArea sealing,
     MembershipServices roster,
-    BackupSessions backups,
-    BackupLogFeed backupLog) {
+    BackupArea backups) {
 
   public OperationRouter router() {
     KeyValueStore store = ports.store();
@@ -93,16 +87,20 @@ public record OperationBindings(
         .bind(
             ClusterOperations.group(),
             new ClusterOperations.Dependencies(queries, cluster, roster.changes()))
-        .bind(SealOperations.group(), new SealOperations.Dependencies(shares, seals))
+        .bind(
+            SealOperations.group(),
+            new SealOperations.Dependencies(sealing.shares(), sealing.seals()))
         .bind(AuditOperations.group(), audit)
         .bind(
             MemberOperations.group(), new MemberOperations.Dependencies(cluster, roster.changes()))
-        .bind(BackupOperations.group(), backups)
-        .bind(BackupOperations.logGroup(), backupLog)
+        .bind(BackupOperations.group(), backups.sessions())
+        .bind(BackupOperations.logGroup(), backups.log())
         .bind(
             CheckpointOperations.group(),
             new CheckpointOperations.Dependencies(proofs, checkpointer))
-        .bind(EvidenceOperations.group(), new EvidenceOperations.Dependencies(queries, shares))
+        .bind(
+            EvidenceOperations.group(),
+            new EvidenceOperations.Dependencies(queries, sealing.shares()))
         .requireComplete();
   }
 }
