@@ -25,7 +25,7 @@ public record Membership(SortedMap<String, Member> members, SortedMap<Long, Stri
       new Member(MemberState.ACTIVE, /* listener= */ false, "", Contact.NONE);
 
   /** Listeners too. Each costs the leader a copy of the log. */
-  private static final int MAX_MEMBERS = 32;
+  public static final int MAX_MEMBERS = 32;
 
   /** The oldest are forgotten first. */
   private static final int MAX_RETIRED = 1_000;

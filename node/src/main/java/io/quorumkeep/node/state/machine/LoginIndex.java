@@ -37,8 +37,6 @@ import org.jspecify.annotations.Nullable;
  * without a grant. So a client that logs in repeatedly harms only its own principal.
  */
 final class LoginIndex implements LoginLookup {
-  static final int MAX_TOKENS = 20_000;
-  static final int MAX_TOKENS_OF_ONE = 1_000;
   private static final int FREED_BY_AN_ENTRY = 64;
   private static final Comparator<LoginToken> BY_EXPIRY =
       Comparator.comparing(LoginToken::expiresAt).thenComparing(LoginToken::id);
@@ -91,8 +89,8 @@ final class LoginIndex implements LoginLookup {
    */
   @Nullable List<LoginToken> givingWay(LoginToken token, Instant now, @Nullable GrantSet grants) {
     NavigableSet<LoginToken> some = byPrincipal.get(token.principal().uri());
-    if (some == null || some.size() < MAX_TOKENS_OF_ONE) {
-      if (byExpiry.size() < MAX_TOKENS) {
+    if (some == null || some.size() < LoginToken.MAX_TOKENS_OF_ONE) {
+      if (byExpiry.size() < LoginToken.MAX_TOKENS) {
         return List.of();
       }
       some = largestShare(grants);

@@ -19,9 +19,9 @@ import org.jspecify.annotations.Nullable;
  * sort after those that every entry writes, so compacting those does not rewrite it.
  */
 public final class KeyIndex {
-  private static final byte BY_NAME = 0x50;
-  private static final byte BY_AGE = 0x51;
-  private static final byte BACKFILL = 0x52;
+  private static final byte BY_NAME = RowKind.INDEX_BY_NAME.prefix();
+  private static final byte BY_AGE = RowKind.INDEX_BY_AGE.prefix();
+  private static final byte BACKFILL = RowKind.INDEX_BACKFILL.prefix();
 
   /** A zero byte and the number of a version end every row. */
   private static final int VERSION_BYTES = 1 + Integer.BYTES;

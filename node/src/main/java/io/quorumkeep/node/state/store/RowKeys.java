@@ -17,17 +17,17 @@ import java.util.Arrays;
  */
 public final class RowKeys {
   private static final byte[] SINGLE = {0};
-  private static final byte[] SEAL = {1};
-  private static final byte[] MEMBERSHIP = {2};
-  private static final byte[] ANCESTORS = {3};
-  private static final byte[] TREE = {4, 0};
-  private static final byte[] OUTCOME_DIGEST = {4, 2};
-  private static final byte SUBTREE = 5;
-  private static final byte[] DAILY_USES = {6};
-  private static final byte KEPT_RECORD = 7;
-  private static final byte[] CREDENTIAL = {8};
-  private static final byte[] TOKEN = {9};
-  private static final byte[] ROW_DIGEST = {0x40};
+  private static final byte[] SEAL = {RowKind.SEAL.prefix()};
+  private static final byte[] MEMBERSHIP = {RowKind.MEMBERSHIP.prefix()};
+  private static final byte[] ANCESTORS = {RowKind.ANCESTORS.prefix()};
+  private static final byte[] TREE = {RowKind.AUDIT_HEADS.prefix(), 0};
+  private static final byte[] OUTCOME_DIGEST = {RowKind.AUDIT_HEADS.prefix(), 2};
+  private static final byte SUBTREE = RowKind.MERKLE_SUBTREES.prefix();
+  private static final byte[] DAILY_USES = {RowKind.DAILY_USES.prefix()};
+  private static final byte KEPT_RECORD = RowKind.KEPT_RECORDS.prefix();
+  private static final byte[] CREDENTIAL = {RowKind.CREDENTIALS.prefix()};
+  private static final byte[] TOKEN = {RowKind.TOKENS.prefix()};
+  private static final byte[] ROW_DIGEST = {RowKind.ROW_DIGEST.prefix()};
   private static final byte[] GRANT_EVENTS = {0};
   private static final int EVENT_BYTES = 9;
 
@@ -56,7 +56,7 @@ public final class RowKeys {
 
   /** In {@link Table#CLUSTER}: an ancestor created a key of this name, which is lost. */
   public static byte[] lostKey(KeyName name) {
-    return joined(new byte[] {0x18}, key(name));
+    return joined(new byte[] {RowKind.LOST_KEY_NAMES.prefix()}, key(name));
   }
 
   /** The row of {@link Table#CLUSTER} with the right edge of the Merkle tree. */
@@ -66,7 +66,7 @@ public final class RowKeys {
 
   /** The row of {@link Table#CLUSTER} with the last signed checkpoint. */
   public static byte[] checkpoint() {
-    return new byte[] {4, 1};
+    return new byte[] {RowKind.AUDIT_HEADS.prefix(), 1};
   }
 
   /** The row of {@link Table#CLUSTER} with the hash chain over all outcomes. */
@@ -176,27 +176,29 @@ public final class RowKeys {
 
   /** {@code 12 namespace 0 id}: the row of {@link Table#CLUSTER} with the key of an alias. */
   public static byte[] alias(String namespace, String id) {
-    return joined(new byte[] {12}, keysFrom(namespace, id));
+    return joined(new byte[] {RowKind.ALIASES.prefix()}, keysFrom(namespace, id));
   }
 
   /** {@code 13 id}: the row of {@link Table#CLUSTER} with a custom role. */
   public static byte[] role(String id) {
-    return joined(new byte[] {13}, id.getBytes(StandardCharsets.ISO_8859_1));
+    return joined(new byte[] {RowKind.ROLES.prefix()}, id.getBytes(StandardCharsets.ISO_8859_1));
   }
 
   /** {@code 14 namespace}: the row of {@link Table#CLUSTER} with a declared namespace. */
   public static byte[] declaredNamespace(String name) {
-    return joined(new byte[] {14}, name.getBytes(StandardCharsets.ISO_8859_1));
+    return joined(
+        new byte[] {RowKind.DECLARED_NAMESPACES.prefix()},
+        name.getBytes(StandardCharsets.ISO_8859_1));
   }
 
   /** The row of {@link Table#CLUSTER} with the off-site policy and marks. */
   public static byte[] offsite() {
-    return new byte[] {0x30};
+    return new byte[] {RowKind.OFFSITE_STATE.prefix()};
   }
 
   /** {@code 0x31 u64 sequence} in {@link Table#CLUSTER}: a version that is not off-site yet. */
   public static byte[] waitingVersion(long sequence) {
-    return joined(new byte[] {0x31}, sequence(sequence));
+    return joined(new byte[] {RowKind.WAITING_VERSIONS.prefix()}, sequence(sequence));
   }
 
   /** {@code namespace}: its policy. */

@@ -51,13 +51,13 @@ class LoginsInLogTest {
     String others = logIn(Requests.ADMIN, 10, 1).get(0);
     String lasting = logIn(Requests.APP, 9_000, 1).get(0);
     String first = logIn(Requests.APP, 20, 1).get(0);
-    logIn(Requests.APP, 60, LoginIndex.MAX_TOKENS_OF_ONE - 2);
+    logIn(Requests.APP, 60, LoginToken.MAX_TOKENS_OF_ONE - 2);
     assertThat(tokens()).contains(first);
 
     String last = logIn(Requests.APP, 5, 1).get(0);
 
     assertThat(tokens())
-        .hasSize(LoginIndex.MAX_TOKENS_OF_ONE + 1)
+        .hasSize(LoginToken.MAX_TOKENS_OF_ONE + 1)
         .contains(others, lasting, last)
         .doesNotContain(first);
   }
@@ -65,7 +65,7 @@ class LoginsInLogTest {
   @Test
   void givenPrincipalWithAllItsTokens_whenChildrenAreAsked_thenNoLoginOrAncestorGivesWay() {
     begin(14);
-    List<String> logins = logIn(Requests.APP, 60, LoginIndex.MAX_TOKENS_OF_ONE - 1);
+    List<String> logins = logIn(Requests.APP, 60, LoginToken.MAX_TOKENS_OF_ONE - 1);
     String first = ((LoginToken) Objects.requireNonNull(childOf(logins.get(0)).resource())).id();
     replica.reopen();
 
@@ -73,7 +73,7 @@ class LoginsInLogTest {
     assertThat(childOf(logins.get(0)).rejection()).isNull();
 
     assertThat(tokens())
-        .hasSize(LoginIndex.MAX_TOKENS_OF_ONE)
+        .hasSize(LoginToken.MAX_TOKENS_OF_ONE)
         .containsAll(logins)
         .doesNotContain(first);
   }
@@ -83,7 +83,7 @@ class LoginsInLogTest {
     begin(LEVEL);
     String only = logIn(Requests.APP, 10, 1).get(0);
     List<String> ofTheGreedy = logIn(Requests.ADMIN, 60, 999);
-    for (int i = 0; i < (LoginIndex.MAX_TOKENS - 1_000) / 500; i++) {
+    for (int i = 0; i < (LoginToken.MAX_TOKENS - 1_000) / 500; i++) {
       logIn(new Principal("spiffe://example.org/job-" + i), 30, 500);
     }
     replica.reopen();
@@ -91,7 +91,7 @@ class LoginsInLogTest {
     String last = logIn(Requests.APP, 10, 1).get(0);
 
     Set<String> left = tokens();
-    assertThat(left.size()).isEqualTo(LoginIndex.MAX_TOKENS);
+    assertThat(left.size()).isEqualTo(LoginToken.MAX_TOKENS);
     assertThat(left.contains(only) && left.contains(last)).isTrue();
     assertThat(ofTheGreedy.stream().filter(left::contains)).hasSize(998);
   }
@@ -100,13 +100,13 @@ class LoginsInLogTest {
   void givenFullCluster_whenSomePrincipalsHaveNoGrant_thenTheyGiveWayFirst() {
     begin(11);
     List<String> granted = logIn(Requests.ADMIN, 10, 1_000);
-    for (int i = 0; i < (LoginIndex.MAX_TOKENS - 1_000) / 500; i++) {
+    for (int i = 0; i < (LoginToken.MAX_TOKENS - 1_000) / 500; i++) {
       logIn(new Principal("spiffe://example.org/job-" + i), 30, 500);
     }
 
     logIn(Requests.APP, 10, 3);
 
-    assertThat(tokens().size()).isEqualTo(LoginIndex.MAX_TOKENS);
+    assertThat(tokens().size()).isEqualTo(LoginToken.MAX_TOKENS);
     assertThat(tokens().containsAll(granted)).isTrue();
   }
 
