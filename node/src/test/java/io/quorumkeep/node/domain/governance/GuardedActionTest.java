@@ -10,6 +10,8 @@ import static io.quorumkeep.node.domain.governance.GuardedOperation.SET_NAMESPAC
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.quorumkeep.node.domain.policy.ResourcePattern;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -40,12 +42,17 @@ class GuardedActionTest {
   }
 
   @Test
-  void givenPolicy_whenProposed_thenItsNamespaceIsTheScope() {
+  void givenPolicy_whenProposed_thenOnlyAGrantOnItsWholeNamespaceCoversIt() {
     GuardedAction action = GuardedAction.ofPolicy("pay", NamespacePolicy.DEFAULT);
 
-    assertThat(action.namespace()).isEqualTo("pay");
-    assertThat(action.scope()).isEqualTo("namespaces/pay/keys/*");
-    assertThat(action.target()).isEqualTo("namespaces/pay");
+    assertThat(
+            List.of(
+                "*",
+                "namespaces/pay/keys/*",
+                "namespaces/pay/keys/card",
+                "namespaces/other/keys/*"))
+        .filteredOn(granted -> new ResourcePattern(granted).covers(action.scope()))
+        .containsExactly("*", "namespaces/pay/keys/*");
   }
 
   @ParameterizedTest
