@@ -3,6 +3,7 @@ package io.quorumkeep.it.simulation;
 
 import io.quorumkeep.node.domain.audit.AuditRecord;
 import java.time.Duration;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** What an audit record says beside operation and resource. */
@@ -38,6 +39,12 @@ record AuditRecordDetails(AuditRecord record) {
     }
     String text = text(name);
     return text.equals("none") ? null : (Long) Duration.parse(text).toMillis();
+  }
+
+  /** The values, which the record separates by commas. */
+  List<String> list(String name) {
+    String text = text(name);
+    return text.isEmpty() ? List.of() : List.of(text.split(",", -1));
   }
 
   long number(String name, long otherwise) {

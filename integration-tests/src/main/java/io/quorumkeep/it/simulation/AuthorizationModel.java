@@ -227,7 +227,11 @@ final class AuthorizationModel {
       case "CREATE_GRANT" ->
           putGrant(record.sequence(), grantId(record), GrantModel.of(record).resolved(roles));
       case "CHANGE_ROLES" -> {
-        roles.put(record.resource(), List.of(details.text("permissions").split(",")));
+        if (details.text("method").equals("DeleteRole")) {
+          roles.remove(record.resource());
+        } else {
+          roles.put(record.resource(), details.list("permissions"));
+        }
         Map<String, GrantModel> next = new TreeMap<>(grantsAt(record.sequence()));
         next.replaceAll((id, grant) -> grant.resolved(roles));
         grants.put(record.sequence(), next);
@@ -270,6 +274,12 @@ final class AuthorizationModel {
     }
     if (before == null) {
       return "ROLE_NOT_FOUND";
+    }
+    if (details.text("method").equals("DeleteRole")) {
+      return grantsAt(record.sequence()).values().stream()
+              .anyMatch(grant -> grant.role().equals(record.resource()))
+          ? "ROLE_IN_USE"
+          : "";
     }
     boolean narrows = !List.of(details.text("permissions").split(",")).containsAll(before);
     boolean mayRevoke =
@@ -356,7 +366,7 @@ final class AuthorizationModel {
         String operation = details.text("proposed_operation");
         String resource = details.text("proposed_resource");
         PolicyModel policy = policyOf(resource);
-        long lifetimeMs = Math.min(SimWorkload.lifetimeOf(id).toMillis(), policy.lifetimeMs());
+        long lifetimeMs = Math.min(ProposalRequests.lifetimeOf(id).toMillis(), policy.lifetimeMs());
         proposals.put(
             id,
             new ProposalModel(
@@ -414,7 +424,7 @@ final class AuthorizationModel {
         ProposalModel proposal = proposals.get(record.resource());
         return proposal == null ? "*" : proposal.scope();
       }
-      case "SET_NAMESPACE_POLICY" -> {
+      case "SET_NAMESPACE_POLICY", "CHANGE_ALIASES", "CHANGE_NAMESPACES" -> {
         return scope(record.resource());
       }
       default -> {

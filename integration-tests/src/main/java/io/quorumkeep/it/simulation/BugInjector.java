@@ -2,8 +2,10 @@
 package io.quorumkeep.it.simulation;
 
 import com.google.protobuf.ByteString;
+import com.google.protobuf.Message;
 import io.quorumkeep.node.api.ApiRequests;
 import io.quorumkeep.node.api.operations.OperationRegistry;
+import io.quorumkeep.node.api.operations.TimeMessages;
 import io.quorumkeep.node.audit.export.AuditSink;
 import io.quorumkeep.node.audit.export.ExportedRecord;
 import io.quorumkeep.node.audit.export.SinkException;
@@ -18,6 +20,7 @@ import io.quorumkeep.node.domain.batch.Entry;
 import io.quorumkeep.node.domain.batch.ParsedRequest;
 import io.quorumkeep.node.domain.erasure.ErasureCommand;
 import io.quorumkeep.node.domain.erasure.RewrapItem;
+import io.quorumkeep.node.domain.find.IndexTerm;
 import io.quorumkeep.node.domain.governance.GovernanceCommand;
 import io.quorumkeep.node.domain.governance.Proposal;
 import io.quorumkeep.node.domain.key.Key;
@@ -28,10 +31,17 @@ import io.quorumkeep.node.domain.key.Usage;
 import io.quorumkeep.node.domain.policy.FieldsMet;
 import io.quorumkeep.node.state.codec.LogCodec;
 import io.quorumkeep.node.state.codec.StorageCodec;
+import io.quorumkeep.node.state.store.KeyIndex;
 import io.quorumkeep.node.state.store.KeyValueStore;
 import io.quorumkeep.node.state.store.RowKeys;
 import io.quorumkeep.node.state.store.StateReader;
 import io.quorumkeep.node.state.store.Table;
+import io.quorumkeep.v1.CheckLeasesRequest;
+import io.quorumkeep.v1.CheckLeasesResponse;
+import io.quorumkeep.v1.CreateKeyRequest;
+import io.quorumkeep.v1.RotateCredentialRequest;
+import io.quorumkeep.v1.ValidateChangesRequest;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -58,7 +68,7 @@ final class BugInjector {
   }
 
   static boolean isDailyUses(Table table, byte[] key) {
-    return table == Table.CLUSTER && key[0] == RowKeys.dailyUses("")[0];
+    return isLike(RowKeys.dailyUses(""), table, key);
   }
 
   private static void delete(KeyValueStore store, BiPredicate<Table, byte[]> lost) {
@@ -127,6 +137,8 @@ final class BugInjector {
           rewrite(bytes, null, command -> withNextVersion(command, state));
       case ROTATION_TWICE -> rewrite(bytes, null, command -> rotatedAgain(command, state));
       case PROPOSER_APPROVES -> rewrite(bytes, null, command -> approvedByOther(command, state));
+      case PROCESSED_WITH_CURRENT_VERSION -> rewrite(bytes, null, BugInjector::withCurrentVersion);
+      case UNSUPPORTED_LEVEL_ANNOUNCED -> rewrite(bytes, null, BugInjector::withHighestLevel);
       case REWRAPPED_BLOBS_SWAPPED -> rewrite(bytes, null, BugInjector::withBlobsSwapped);
       case EXPIRED_PROPOSAL_USABLE -> rewrite(bytes, null, BugInjector::withLongLife);
       case FIELDS_OF_OLD_GRANTS_TRUSTED -> rewrite(bytes, null, BugInjector::asIfComparedWithAll);
@@ -187,6 +199,47 @@ final class BugInjector {
     return with(use.meeting(new FieldsMet(Long.MAX_VALUE, met.malformed(), met.fields())), command);
   }
 
+  private static Command withCurrentVersion(Command command) {
+    return command.body() instanceof CommandBody.Use use
+            && !use.kind().releases()
+            && !use.kind().protects()
+        ? with(use.expecting(0), command)
+        : command;
+  }
+
+  private static Command withHighestLevel(Command command) {
+    // n1 tells the truth, so that the cluster begins at the level of the old build.
+    return command.body() instanceof CommandBody.SupportFeatureLevel said
+            && !said.member().equals("n1")
+        ? with(
+            new CommandBody.SupportFeatureLevel(
+                said.member(), OPERATIONS.highestLevel(), said.members()),
+            command)
+        : command;
+  }
+
+  /** A request as the node that takes it passes it on. */
+  static Message request(SeededBug bug, Message request) {
+    if (bug == SeededBug.TRAITS_DROPPED && request instanceof CreateKeyRequest create) {
+      return create.toBuilder().clearTraits().build();
+    }
+    if (bug == SeededBug.DRY_RUN_IGNORES_STATE
+        && request instanceof ValidateChangesRequest dryRun) {
+      return dryRun.toBuilder().setFieldsOnly(true).build();
+    }
+    return bug == SeededBug.OLD_SECRET_OUTLIVES_ROTATION
+            && request instanceof RotateCredentialRequest rotate
+        ? rotate.toBuilder().setOverlap(TimeMessages.of(Duration.ofHours(1))).build()
+        : request;
+  }
+
+  static CheckLeasesResponse leases(
+      SeededBug bug, CheckLeasesRequest request, CheckLeasesResponse right) {
+    return bug == SeededBug.LEASES_ALWAYS_CONFIRMED
+        ? right.toBuilder().addAllValidAuditSequences(request.getAuditSequencesList()).build()
+        : right;
+  }
+
   private static Command withLongLife(Command command) {
     return askedBy(command) instanceof ParsedRequest.Govern govern
             && govern.command() instanceof GovernanceCommand.CreateProposal create
@@ -230,6 +283,14 @@ final class BugInjector {
       case BATCH_ACTS_TWICE -> new LossyStore(right, (table, key, value) -> table == Table.BATCHES);
       case DAILY_USES_OUTLIVE_GRANT ->
           new LossyStore(right, (table, key, value) -> value == null && isDailyUses(table, key));
+      case ALIAS_NOT_DELETED ->
+          new LossyStore(
+              right,
+              (table, key, value) -> value == null && isLike(RowKeys.alias("", ""), table, key));
+      case NAMESPACE_NOT_STORED -> without(RowKeys.declaredNamespace(""), right);
+      case NAMES_NOT_INDEXED -> without(KeyIndex.byName("", IndexTerm.ANY_ATTRIBUTE, ""), right);
+      case EVIDENCE_NOT_KEPT -> without(RowKeys.keptRecord(0), right);
+      case MEMBERS_NOT_STORED -> without(RowKeys.membership(), right);
       case IMAGE_NOT_STORED -> new LossyStore(right, (table, key, value) -> table == Table.IMAGES);
       case POLICY_NOT_STORED ->
           new LossyStore(right, (table, key, value) -> table == Table.NAMESPACES);
@@ -239,6 +300,16 @@ final class BugInjector {
           new LossyStore(right, BugInjector::isEndOfDestruction);
       default -> right;
     };
+  }
+
+  /** A store that loses all rows of the same kind as this one. */
+  private static KeyValueStore without(byte[] example, KeyValueStore right) {
+    return new LossyStore(right, (table, key, value) -> isLike(example, table, key));
+  }
+
+  /** The first byte of a key of {@link Table#CLUSTER} says which kind of row it is. */
+  private static boolean isLike(byte[] example, Table table, byte[] key) {
+    return table == Table.CLUSTER && key[0] == example[0];
   }
 
   /** Hides the audit trail, from which recent uses are counted again. */

@@ -5,14 +5,13 @@ import com.google.protobuf.ByteString;
 import com.google.protobuf.Message;
 import com.google.protobuf.Timestamp;
 import io.quorumkeep.node.domain.Account;
-import io.quorumkeep.node.domain.KeyName;
 import io.quorumkeep.node.domain.Login;
 import io.quorumkeep.node.domain.Origin;
 import io.quorumkeep.node.domain.Principal;
 import io.quorumkeep.v1.CreateGrantRequest;
 import io.quorumkeep.v1.CreateRoleRequest;
+import io.quorumkeep.v1.DeleteRoleRequest;
 import io.quorumkeep.v1.Effect;
-import io.quorumkeep.v1.EncryptRequest;
 import io.quorumkeep.v1.GrantConditions;
 import io.quorumkeep.v1.Permission;
 import io.quorumkeep.v1.RevokeGrantRequest;
@@ -74,13 +73,17 @@ final class ConditionalGrantGenerator {
   }
 
   /** Creates or revokes a grant with conditions, or changes the role that some of them have. */
-  Message change(String principal, String resource) {
-    if (created.add(ROLE)) {
+  Message change(String principal, String resource, int level) {
+    boolean hasGroupsAndRoles = level >= Account.SINCE;
+    if (hasGroupsAndRoles && (created.add(ROLE) || random.chance(40))) {
       return CreateRoleRequest.newBuilder()
           .setRoleId("user")
           .addPermissions(Permission.PERMISSION_ENCRYPT)
           .addPermissions(Permission.PERMISSION_RETRIEVE_KEY)
           .build();
+    }
+    if (random.chance(40)) {
+      return DeleteRoleRequest.newBuilder().setName(ROLE).build();
     }
     if (random.chance(150)) {
       return UpdateRoleRequest.newBuilder()
@@ -101,7 +104,7 @@ final class ConditionalGrantGenerator {
     CreateGrantRequest.Builder grant =
         CreateGrantRequest.newBuilder()
             .setGrantId(id)
-            .setPrincipal(random.chance(300) ? GROUP : principal)
+            .setPrincipal(hasGroupsAndRoles && random.chance(300) ? GROUP : principal)
             .setResource(resource)
             .setEffect(deny ? Effect.EFFECT_DENY : Effect.EFFECT_ALLOW)
             .addPermissions(Permission.PERMISSION_ENCRYPT);
@@ -136,10 +139,7 @@ final class ConditionalGrantGenerator {
     return conditions;
   }
 
-  Message encryption(KeyName key) {
-    return EncryptRequest.newBuilder()
-        .setName(key.toString())
-        .setAssociatedData(ByteString.copyFromUtf8(random.pick(ASSOCIATED_DATA)))
-        .build();
+  static ByteString associatedData(SeededRandom random) {
+    return ByteString.copyFromUtf8(random.pick(ASSOCIATED_DATA));
   }
 }

@@ -9,7 +9,9 @@ import java.time.LocalTime;
 import java.time.OffsetDateTime;
 import java.time.ZoneOffset;
 import java.util.List;
+import java.util.Objects;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The conditions of a grant as the {@link ReferenceModel} sees them. It knows the forms that {@link
@@ -33,15 +35,22 @@ record ConditionsModel(
    *
    * @param associatedData what the client really sent, which no record shows
    * @param uses as how many it counts
+   * @param call what the client sent; null if the cluster did this by itself
    */
-  record Situation(Instant time, String source, String associatedData, long uses) {
-    static Situation of(AuditRecord record, String associatedData) {
+  record Situation(
+      Instant time, String source, String associatedData, long uses, @Nullable SimRequest call) {
+    static Situation of(AuditRecord record, @Nullable SimRequest call) {
+      String associatedData = call == null ? "" : call.associatedData();
       long uses =
           record.operation().equals("ENCRYPT")
               ? new AuditRecordDetails(record).number("operations", 1)
               : 1;
       return new Situation(
-          Instant.ofEpochMilli(record.timeMs()), record.source(), associatedData, uses);
+          Instant.ofEpochMilli(record.timeMs()), record.source(), associatedData, uses, call);
+    }
+
+    SimRequest sent() {
+      return Objects.requireNonNull(call, "no client sent this");
     }
 
     long day() {

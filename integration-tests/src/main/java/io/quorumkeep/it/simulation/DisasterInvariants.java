@@ -29,6 +29,7 @@ import io.quorumkeep.node.state.store.KeyValueStore;
 import io.quorumkeep.node.state.store.StateReader;
 import io.quorumkeep.v1.EncryptResponse;
 import io.quorumkeep.v1.OffsiteConfirmation;
+import io.quorumkeep.v1.RetrieveKeyResponse;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -36,7 +37,6 @@ import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -49,7 +49,6 @@ final class DisasterInvariants {
   private final DisasterBug bug;
   private final List<Use> uses = new ArrayList<>();
   private final Map<String, Predicate<StateReader>> restrictions = new LinkedHashMap<>();
-  private final Map<String, Integer> counts = new TreeMap<>();
 
   private record Use(KeyVersionName version, String kind, Predicate<SecretBytes> matches) {}
 
@@ -60,11 +59,7 @@ final class DisasterInvariants {
   }
 
   void count(String what) {
-    counts.merge(what, 1, Integer::sum);
-  }
-
-  Map<String, Integer> counts() {
-    return counts;
+    world.journal().count(what);
   }
 
   int uses() {
@@ -72,6 +67,9 @@ final class DisasterInvariants {
   }
 
   void encrypted(EncryptResponse response, String plaintext) {
+    if (wasWaived(response.getAuditSequence())) {
+      return;
+    }
     KeyVersionName name = KeyVersionName.parse(response.getName());
     uses.add(
         new Use(
@@ -80,10 +78,22 @@ final class DisasterInvariants {
             material -> plaintext.equals(decrypt(name.key(), response.getCiphertext(), material))));
   }
 
-  void released(String version, ByteString released) {
+  private boolean wasWaived(long sequence) {
+    boolean waived = new AuditRecordDetails(world.truth().record(sequence)).has("offsite");
+    if (waived) {
+      count("uses under a waiver");
+    }
+    return waived;
+  }
+
+  void released(RetrieveKeyResponse response) {
+    if (wasWaived(response.getAuditSequence())) {
+      return;
+    }
+    ByteString released = response.getMaterial();
     uses.add(
         new Use(
-            KeyVersionName.parse(version),
+            KeyVersionName.parse(response.getName()),
             "released keys",
             material -> released.equals(material.lend(bytes -> ByteString.copyFrom(bytes)))));
   }

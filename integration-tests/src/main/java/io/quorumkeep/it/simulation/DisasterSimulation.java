@@ -100,7 +100,7 @@ final class DisasterSimulation {
         workload.responses(),
         invariants.uses(),
         journal.injected(),
-        invariants.counts(),
+        journal.counts(),
         journal.violations());
   }
 
@@ -141,11 +141,19 @@ final class DisasterSimulation {
     new FaultInjector(world, nodes, random.split()).start();
     int operations = world.plan().operations();
     int erasure = random.below(operations);
+    // An erasure does not wait for an archive that was forgotten, so a run has one or the other.
+    boolean forgets = random.chance(150);
+    int waiver = random.below(3 * operations);
     int leap = random.below(3 * operations);
     for (int i = 0; i < operations; i++) {
       workload.next();
-      if (i == erasure) {
+      if (i == erasure && forgets) {
+        workload.forgetArchive();
+      } else if (i == erasure) {
         workload.erase();
+      }
+      if (i == waiver) {
+        workload.waive();
       }
       if (i == leap) {
         world.calendar().leap(Duration.ofDays(31));

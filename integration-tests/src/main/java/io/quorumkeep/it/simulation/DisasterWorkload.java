@@ -3,8 +3,14 @@ package io.quorumkeep.it.simulation;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Message;
+import io.quorumkeep.node.api.ApiRequests;
+import io.quorumkeep.node.api.operations.TimeMessages;
 import io.quorumkeep.node.domain.KeyName;
 import io.quorumkeep.node.domain.KeyVersionName;
+import io.quorumkeep.node.domain.Principal;
+import io.quorumkeep.node.domain.governance.GovernanceCommand;
+import io.quorumkeep.node.domain.governance.GuardedAction;
+import io.quorumkeep.node.domain.governance.GuardedOperation;
 import io.quorumkeep.node.domain.key.Key;
 import io.quorumkeep.node.domain.key.KeyState;
 import io.quorumkeep.node.domain.key.KeyVersion;
@@ -18,6 +24,7 @@ import io.quorumkeep.v1.Effect;
 import io.quorumkeep.v1.EncryptRequest;
 import io.quorumkeep.v1.EncryptResponse;
 import io.quorumkeep.v1.FinalizeDestructionRequest;
+import io.quorumkeep.v1.ForgetBackupArchiveRequest;
 import io.quorumkeep.v1.KeyAlgorithm;
 import io.quorumkeep.v1.Permission;
 import io.quorumkeep.v1.RetrieveKeyRequest;
@@ -35,6 +42,8 @@ import io.quorumkeep.v1.SealRequest;
 import io.quorumkeep.v1.SealResponse;
 import io.quorumkeep.v1.SuspendKeyRequest;
 import io.quorumkeep.v1.SuspendKeyResponse;
+import io.quorumkeep.v1.WaiveOffsitePolicyRequest;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -97,6 +106,42 @@ final class DisasterWorkload {
     send(FinalizeDestructionRequest.newBuilder());
   }
 
+  /** The follower registers the archive again, and until then nothing new may be used. */
+  void forgetArchive() {
+    send(ForgetBackupArchiveRequest.newBuilder().setArchive("main"));
+  }
+
+  /** With the approval of an officer. Only what is recorded as waived may be lost afterward. */
+  void waive() {
+    Principal officer = new Principal(RequestFactory.OFFICERS + "officer-0");
+    Duration duration = Duration.ofMinutes(5);
+    GuardedAction action =
+        GuardedAction.ofOffsite(GuardedOperation.WAIVE_OFFSITE_POLICY, duration.toString());
+    Message grant =
+        CreateGrantRequest.newBuilder()
+            .setGrantId("officer")
+            .setPrincipal(officer.uri())
+            .setResource("*")
+            .addPermissions(Permission.PERMISSION_APPROVE_PROPOSAL)
+            .setEffect(Effect.EFFECT_ALLOW)
+            .build();
+    Message proposal =
+        ApiRequests.message(new GovernanceCommand.CreateProposal("waive", action, "", null));
+    Message approval = ApiRequests.message(new GovernanceCommand.ApproveProposal("waive", ""));
+    Message waiver =
+        WaiveOffsitePolicyRequest.newBuilder()
+            .setDuration(TimeMessages.of(duration))
+            .setProposal("proposals/waive")
+            .setReason("the bucket is down")
+            .build();
+    var unused =
+        client
+            .call(grant, Message.class)
+            .thenCompose(granted -> client.call(proposal, Message.class))
+            .thenCompose(proposed -> client.call(officer, approval, Message.class))
+            .thenCompose(approved -> client.call(waiver, Message.class));
+  }
+
   void seal() {
     send(
         SealRequest.newBuilder(),
@@ -141,7 +186,7 @@ final class DisasterWorkload {
     send(
         RetrieveKeyRequest.newBuilder().setName(name.toString()),
         RetrieveKeyResponse.class,
-        response -> invariants.released(response.getName(), response.getMaterial()));
+        response -> invariants.released(response));
   }
 
   private void suspend(KeyVersionName name) {

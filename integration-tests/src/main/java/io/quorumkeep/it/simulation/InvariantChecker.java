@@ -2,6 +2,7 @@
 package io.quorumkeep.it.simulation;
 
 import io.quorumkeep.it.simulation.ConditionsModel.Situation;
+import io.quorumkeep.node.crypto.EpochSecrets;
 import io.quorumkeep.node.domain.KeyName;
 import io.quorumkeep.node.domain.KeyVersionName;
 import io.quorumkeep.node.domain.RejectionReason;
@@ -17,6 +18,10 @@ import io.quorumkeep.node.state.codec.StorageCodec;
 import io.quorumkeep.node.state.commit.RequestFailure;
 import io.quorumkeep.node.state.store.RowKeys;
 import io.quorumkeep.node.state.store.Table;
+import io.quorumkeep.v1.CheckLeasesResponse;
+import io.quorumkeep.v1.CreateKeyRequest;
+import io.quorumkeep.v1.ImportMaterialRequest;
+import io.quorumkeep.v1.ValidateChangesResponse;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -42,13 +47,13 @@ final class InvariantChecker {
   private final ReferenceReplica referenceReplica;
   private final ReferenceModel referenceModel = new ReferenceModel();
   private final ErasureInvariants epochs;
+  private final PredictionChecker predictions;
   private final Map<RequestId, List<AuditRecord>> records = new HashMap<>();
   private final Map<RequestId, SimResponse.Decided> decided = new HashMap<>();
   private final Set<String> recordedSources = new HashSet<>();
   private final Set<String> refusedSources = new HashSet<>();
   private final Map<String, String> materials = new HashMap<>();
   private final Map<String, String> owners = new HashMap<>();
-  private final Map<String, Integer> recorded = new TreeMap<>();
   private final Map<String, SimRequest> sent = new HashMap<>();
   private final Set<Long> counted = new HashSet<>();
   private final Map<String, Long> acknowledgedUses = new HashMap<>();
@@ -65,6 +70,7 @@ final class InvariantChecker {
     this.referenceReplica = referenceReplica;
     referenceReplica.listen(this::committed);
     referenceReplica.examine(this::compareState);
+    this.predictions = new PredictionChecker(journal);
     this.epochs = new ErasureInvariants(journal, referenceReplica);
   }
 
@@ -101,6 +107,15 @@ final class InvariantChecker {
     return found;
   }
 
+  /** All keys by the records so far, by their names. */
+  Map<String, KeyModel> keys() {
+    return referenceModel.keysNow();
+  }
+
+  @Nullable KeyModel key(KeyName name) {
+    return referenceModel.keyNow(name.toString());
+  }
+
   /** An attempt is on its way. */
   void sent(SimRequest.Attempt attempt) {
     sent.put(attempt.source(), attempt.call());
@@ -108,6 +123,7 @@ final class InvariantChecker {
 
   private void committed(AuditRecord record) {
     count(record);
+    predictions.committed(record);
     if (record.source().equals(SimCredentialClient.SOURCE)) {
       return; // It changes no key and no grant, and checks its answers itself.
     }
@@ -116,7 +132,11 @@ final class InvariantChecker {
     }
     checkOrigin(record);
     SimRequest call = sent.get(record.source());
-    Situation request = Situation.of(record, call == null ? "" : call.associatedData());
+    if (call != null && record.reason().equals(RejectionReason.INPUT_REFUSED.name())) {
+      inputRefused(record, call);
+      return;
+    }
+    Situation request = Situation.of(record, call);
     String expected = referenceModel.evaluate(record, request);
     if (!expected.equals(record.reason())) {
       journal.violated("S1", "record " + record + " should have ended with \"" + expected + "\"");
@@ -129,7 +149,9 @@ final class InvariantChecker {
     if (refusedSources.contains(record.source()) && !image) {
       journal.violated("R5", "attempt " + record.source() + " failed for good, yet: " + record);
     }
-    if (SimOperation.isUse(record.operation()) && recordedSources.contains(record.source())) {
+    if (SimOperation.isUse(record.operation())
+        && !(call != null && call.isReEncryption())
+        && recordedSources.contains(record.source())) {
       journal.violated("R5", "attempt " + record.source() + " is recorded twice: " + record);
     }
     ofId.add(record);
@@ -139,9 +161,25 @@ final class InvariantChecker {
     }
     if (record.decision() == AuditDecision.ALLOWED && expected.isEmpty()) {
       checkCount(record, request);
-      referenceModel.follow(record);
+      referenceModel.follow(record, request);
       epochs.follow(record);
     }
+  }
+
+  /** This record follows the one that allowed the use, and counts nothing. */
+  private void inputRefused(AuditRecord record, SimRequest call) {
+    if (call.expected().input() == Expectation.Input.VALID) {
+      journal.violated("S4", "what the cluster made itself is refused: " + record);
+    }
+    if (!wasAllowed(call, record.source())) {
+      journal.violated("A1", "a key was used before a record allowed it: " + record);
+    }
+    records.computeIfAbsent(record.requestId(), id -> new ArrayList<>()).add(record);
+  }
+
+  private boolean wasAllowed(SimRequest call, String source) {
+    return records.getOrDefault(call.id(), List.of()).stream()
+        .anyMatch(each -> each.source().equals(source) && each.reason().isEmpty());
   }
 
   private void checkCount(AuditRecord record, Situation request) {
@@ -155,16 +193,16 @@ final class InvariantChecker {
   private void count(AuditRecord record) {
     boolean due = ReferenceModel.isDue(record) || ErasureModel.isScheduledStart(record);
     String how = record.reason().isEmpty() ? (due ? " by itself" : "") : " " + record.reason();
-    recorded.merge(record.operation() + how, 1, Integer::sum);
+    journal.count(record.operation() + how);
+    if (record.operation().equals("CREATE_KEY") && record.reason().isEmpty()) {
+      KeyKindModel kind = KeyKindModel.of(new AuditRecordDetails(record));
+      journal.count("algorithm " + kind.algorithm());
+      kind.traits().forEach(trait -> journal.count("trait " + trait));
+    }
     String unmet = new AuditRecordDetails(record).text("unmet_condition");
     if (!unmet.isEmpty()) {
-      recorded.merge("unmet " + unmet.substring(0, unmet.indexOf(' ')), 1, Integer::sum);
+      journal.count("unmet " + unmet.substring(0, unmet.indexOf(' ')));
     }
-  }
-
-  /** How many records there are of each operation, by how it ended. */
-  Map<String, Integer> recorded() {
-    return recorded;
   }
 
   /** A record names who asked and what for, or the node that saw to what was due. */
@@ -189,9 +227,16 @@ final class InvariantChecker {
                 || (call.operation().needsImages() && ReferenceModel.isNeededImage(record)))
             && !ReferenceModel.isDue(record)
             && !isByNode(record)
+            && (!call.operation().isComputation()
+                || (call.isRecordedAs(record.operation())
+                    && record.resource().equals(call.name().key().toString())))
             && (call.uses() == 0
+                || !isProtecting(record)
                 || (details.number("operations", 1) == call.uses()
                     && details.number("bytes", 0) == call.bytes()));
+    if (call.request() instanceof CreateKeyRequest create) {
+      right &= KeyKindModel.of(details).traits().size() == create.getTraits().getAllFields().size();
+    }
     if (!right) {
       journal.violated("A1", "another request was made than is recorded: " + record);
     }
@@ -199,6 +244,13 @@ final class InvariantChecker {
         .anyMatch(each -> each.value().contains(ConditionalGrantGenerator.UNNAMED))) {
       journal.violated("A1", "associated data that no grant names is recorded: " + record);
     }
+  }
+
+  private static boolean isProtecting(AuditRecord record) {
+    KeyUseModel use = KeyUseModel.of(record.operation());
+    return use != null
+        && use.protects()
+        && !record.reason().equals(RejectionReason.INPUT_REFUSED.name());
   }
 
   /** Whether a record is of what nodes do for an erasure. */
@@ -214,6 +266,13 @@ final class InvariantChecker {
   void compareState() {
     epochs.check();
     compareCounts();
+    for (AreaModel area : referenceModel.areas()) {
+      Object found = area.found(referenceReplica.state());
+      if (!found.equals(area.expected())) {
+        journal.violated(
+            "S1", "the cluster has " + found + ", and by the records " + area.expected());
+      }
+    }
     Set<String> due = new TreeSet<>();
     referenceModel
         .keysNow()
@@ -321,7 +380,14 @@ final class InvariantChecker {
     }
     SimResponse.Decided answer = (SimResponse.Decided) reply;
     long upTo = referenceReplica.sequenceAt(node.facts().appliedIndex());
+    if (answer.shown() instanceof CheckLeasesResponse leases) {
+      checkLeases(node, attempt, leases, upTo);
+      return;
+    }
     AuditRecord record = recordOf(attempt, answer, upTo);
+    if (record == null && isImportOfErasedEpoch(attempt.call(), answer)) {
+      return;
+    }
     if (record == null) {
       journal.violated(
           "A1", attempt.source() + " got " + answer + " without a record up to " + upTo);
@@ -347,6 +413,11 @@ final class InvariantChecker {
       if (!node.healer().isCorrupt()) {
         checkRead(attempt, key, record, upTo);
       }
+    } else if (answer.shown() instanceof ValidateChangesResponse predicted) {
+      if (!node.healer().isCorrupt()) {
+        predictions.predicted(
+            Objects.requireNonNull(attempt.call().next()), record.sequence(), predicted);
+      }
     } else if (answer.shown() instanceof List<?> nodes) {
       for (Object each : nodes) {
         String member = (String) each;
@@ -357,11 +428,44 @@ final class InvariantChecker {
     acknowledged = Math.max(acknowledged, record.sequence());
   }
 
+  /** Imported material is sealed under an epoch. A node without that epoch refuses it at once. */
+  private boolean isImportOfErasedEpoch(SimRequest call, SimResponse.Decided answer) {
+    return call.operation() == SimOperation.IMPORT
+        && answer.reason() == RejectionReason.INVALID_ARGUMENT
+        && referenceReplica.state().erasure().epoch() > EpochSecrets.FIRST;
+  }
+
+  /** A lease is confirmed only if its use was allowed at some moment during the check. */
+  private void checkLeases(
+      SimNode node, SimRequest.Attempt attempt, CheckLeasesResponse response, long upTo) {
+    // Leases are checked outside the log, as metadata is read.
+    if (node.healer().isCorrupt() || !response.getConfirmed()) {
+      return;
+    }
+    long from = attempt.sinceAttempt();
+    long timeMs = referenceReplica.record(from).timeMs();
+    journal.count(
+        response.getValidAuditSequencesCount() == 0 ? "no lease confirmed" : "lease confirmed");
+    for (long sequence : response.getValidAuditSequencesList()) {
+      AuditRecord lease = referenceReplica.record(sequence);
+      KeyUseModel use = KeyUseModel.valueOf(lease.operation());
+      boolean holds =
+          timeMs < lease.timeMs() + new AuditRecordDetails(lease).number("lease_ms", 0)
+              && referenceModel.wasUsable(
+                  from, upTo, lease.principal(), lease.resource(), lease.version(), use, timeMs);
+      if (!holds) {
+        journal.violated(
+            "S2",
+            attempt.source() + " began after record " + from + " and keeps its lease of " + lease);
+      }
+    }
+  }
+
   private void failed(SimRequest.Attempt attempt, RequestFailure failure) {
     if (failure == RequestFailure.MATERIAL_UNREADABLE && attempt.call().operation().isUse()) {
       journal.violated("R5", attempt.source() + " got material that cannot be opened");
     }
-    if (failure.outcomeUnknown() || (failure == RequestFailure.OVERLOADED && cameLate(attempt))) {
+    if (failure.outcomeUnknown() || mayFailAfterItsRecord(attempt, failure)) {
       return;
     }
     refusedSources.add(attempt.source());
@@ -370,11 +474,36 @@ final class InvariantChecker {
     }
   }
 
-  /** A node does not compute what the log allowed after the caller's time was over. */
-  private boolean cameLate(SimRequest.Attempt attempt) {
-    return attempt.call().operation() == SimOperation.ENCRYPT
-        && records.getOrDefault(attempt.call().id(), List.of()).stream()
-            .anyMatch(each -> each.source().equals(attempt.source()) && each.reason().isEmpty());
+  /**
+   * A node computes after the log has allowed it, and does not if the caller's time is over. It may
+   * also fail to record that the input was refused, or lack the secret to seal imported material.
+   */
+  private boolean mayFailAfterItsRecord(SimRequest.Attempt attempt, RequestFailure failure) {
+    SimRequest call = attempt.call();
+    if (call.isReEncryption()) {
+      return true;
+    }
+    return call.operation().isComputation()
+        && wasAllowed(call, attempt.source())
+        && (failure == RequestFailure.OVERLOADED
+            || call.expected().input() != Expectation.Input.VALID
+            || (failure == RequestFailure.SEALED
+                && call.request() instanceof ImportMaterialRequest));
+  }
+
+  /**
+   * A read finds out after its barrier that there is no such key, and a computation that the
+   * algorithm cannot do it.
+   */
+  private static boolean isOutsideLog(SimRequest call, @Nullable RejectionReason reason) {
+    if (call.operation().isComputation()) {
+      return call.expected().input() == Expectation.Input.UNCHECKED
+          && (reason == RejectionReason.INVALID_ARGUMENT
+              || reason == RejectionReason.KEY_USAGE_FORBIDS);
+    }
+    return reason == RejectionReason.KEY_NOT_FOUND
+        || reason == RejectionReason.KEY_VERSION_NOT_FOUND
+        || reason == RejectionReason.IMAGE_NOT_FOUND;
   }
 
   /** The committed record that a response rests on, or null if there is none. */
@@ -385,7 +514,7 @@ final class InvariantChecker {
       boolean right =
           record.sequence() <= upTo
               && (answer.sequence() == 0 || record.sequence() == answer.sequence())
-              && (isOutsideLog(answer.reason()) || record.reason().equals(reason));
+              && (isOutsideLog(attempt.call(), answer.reason()) || record.reason().equals(reason));
       // A use or a read is answered by its own record only: it is not remembered.
       if (right
           && (attempt.call().operation().isRemembered()
@@ -394,13 +523,6 @@ final class InvariantChecker {
       }
     }
     return null;
-  }
-
-  /** A read finds out after its barrier that there is no such key. */
-  private static boolean isOutsideLog(@Nullable RejectionReason reason) {
-    return reason == RejectionReason.KEY_NOT_FOUND
-        || reason == RejectionReason.KEY_VERSION_NOT_FOUND
-        || reason == RejectionReason.IMAGE_NOT_FOUND;
   }
 
   /** The same request again comes to the same. */
@@ -422,10 +544,11 @@ final class InvariantChecker {
     SimRequest call = attempt.call();
     String resource = call.name().key().toString();
     long from = attempt.sinceAttempt();
-    boolean byNumber = call.name().version() > 0;
+    KeyUseModel use =
+        call.name().version() > 0 ? KeyUseModel.RETRIEVE_KEY_VERSION : KeyUseModel.RETRIEVE_KEY;
     long timeMs = referenceReplica.isCommitted(from) ? referenceReplica.record(from).timeMs() : 0;
-    if (!referenceModel.wasReleasable(
-        from, upTo, call.principal().uri(), resource, answer.version(), byNumber, timeMs)) {
+    if (!referenceModel.wasUsable(
+        from, upTo, call.principal().uri(), resource, answer.version(), use, timeMs)) {
       journal.violated(
           "S2",
           attempt.source()

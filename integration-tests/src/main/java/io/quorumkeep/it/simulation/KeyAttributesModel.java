@@ -23,12 +23,49 @@ record KeyAttributesModel(
     boolean exportable,
     boolean deletable,
     boolean mirrored,
-    String owner) {
-  /** If the request says nothing. */
-  static final KeyAttributesModel USUAL =
-      new KeyAttributesModel(null, null, null, 0, 0, 0, 0, true, true, false, "");
+    String owner,
+    KeyKindModel kind,
+    Limits limits) {
+  /** Which versions may be used. A minimum is 0 if there is none. */
+  record Limits(boolean olderVersionsProtect, long minProtect, long minProcess) {
+    static Limits of(AuditRecordDetails details) {
+      return new Limits(
+          details.flag("version_limits.older_versions_protect", false),
+          details.number("version_limits.min_protect_version", 0),
+          details.number("version_limits.min_process_version", 0));
+    }
+
+    long minimum(boolean protects) {
+      return protects ? Math.max(minProtect, minProcess) : minProcess;
+    }
+  }
 
   private static final long SAFE_OPERATIONS = 1L << 31;
+
+  /** Those of a new key. */
+  static KeyAttributesModel of(AuditRecordDetails details) {
+    return new KeyAttributesModel(
+            null,
+            null,
+            null,
+            0,
+            0,
+            0,
+            0,
+            true,
+            true,
+            false,
+            "",
+            KeyKindModel.of(details),
+            Limits.of(details))
+        .edited(details);
+  }
+
+  /** Whether a key with so many versions can have these attributes. */
+  boolean isPossibleWith(int versions) {
+    boolean rotatesByItself = rotationMs != null || rotationOperations > 0 || rotationBytes > 0;
+    return limits.minimum(true) <= versions && !(rotatesByItself && kind.rotatesOnlyByImport());
+  }
 
   KeyAttributesModel edited(AuditRecordDetails details) {
     boolean rotation = details.hasAnyOf("rotation_policy");
@@ -44,7 +81,9 @@ record KeyAttributesModel(
         details.flag("exportable", exportable),
         details.flag("deletable", deletable),
         details.flag("mirrored", mirrored),
-        details.has("owner") ? details.text("owner") : owner);
+        details.has("owner") ? details.text("owner") : owner,
+        kind,
+        details.hasAnyOf("version_limits") ? Limits.of(details) : limits);
   }
 
   boolean wouldExceedBudget(VersionModel version, long operations, long bytes) {

@@ -102,9 +102,13 @@ record KeyModel(
   }
 
   /** Why an edit is refused, or "". */
-  String update(boolean ofActivation) {
+  String update(AuditRecordDetails edit) {
+    boolean ofActivation = edit.has("scheduled_activation_time");
     boolean forbidden = ofActivation ? !state.equals("PRE_ACTIVE") : state.equals("DESTROYED");
-    return forbidden ? "KEY_STATE_FORBIDS" : "";
+    if (forbidden) {
+      return "KEY_STATE_FORBIDS";
+    }
+    return terms.edited(edit).isPossibleWith(current()) ? "" : "INVALID_ARGUMENT";
   }
 
   /** To a time, which may be over, or "none". */
@@ -248,6 +252,14 @@ record KeyModel(
                         && due.atMs() <= timeMs);
   }
 
+  /** An import-only key protects no stored data, so it is destroyed after its last version ends. */
+  boolean hasExpiredForImports(long timeMs) {
+    return terms.kind().has("import_only")
+        && terms.deletable()
+        && !isDestructionPlanned(0)
+        && isOver(version(current()).endMs(), timeMs);
+  }
+
   boolean isDestructionPlanned(int version) {
     return (version == 0 ? plans.destruction() : version(version).destructionMs()) != null;
   }
@@ -295,14 +307,20 @@ record KeyModel(
   }
 
   /** Why a version is not used at a time, or "". */
-  String use(int version, String operation, boolean compromisedToo, long timeMs) {
-    boolean byNumber = operation.equals("RETRIEVE_KEY_VERSION");
+  String use(int version, KeyUseModel use, boolean compromisedToo, long timeMs) {
+    boolean processes = !use.protects();
     if (version < 1 || version > versions.size()) {
       return "KEY_VERSION_NOT_FOUND";
     }
     VersionModel one = version(version);
-    if (!terms.exportable() && !operation.equals("ENCRYPT")) {
+    if (!terms.exportable() && use.releasesMaterial()) {
       return "KEY_NOT_EXPORTABLE";
+    }
+    if (!terms.kind().allows(use)) {
+      return "KEY_USAGE_FORBIDS";
+    }
+    if (terms.kind().lacksMaterial(version) || version < terms.limits().minimum(use.protects())) {
+      return "KEY_STATE_FORBIDS";
     }
     if (isDestructionPlanned(0) || isDestructionPlanned(version)) {
       return "DESTRUCTION_SCHEDULED";
@@ -314,12 +332,12 @@ record KeyModel(
             .orElseThrow();
     boolean good =
         worst.equals("ACTIVE")
-            || (byNumber && worst.equals("DEACTIVATED"))
-            || (byNumber && compromisedToo && worst.equals("COMPROMISED"));
+            || (processes && worst.equals("DEACTIVATED"))
+            || (processes && compromisedToo && worst.equals("COMPROMISED"));
     if (!good || one.activatedMs() == null) {
       return "KEY_STATE_FORBIDS";
     }
-    return isOver(byNumber ? one.endMs() : one.stopMs(), timeMs) ? "OUTSIDE_CRYPTOPERIOD" : "";
+    return isOver(processes ? one.endMs() : one.stopMs(), timeMs) ? "OUTSIDE_CRYPTOPERIOD" : "";
   }
 
   private static boolean isOver(@Nullable Long endMs, long timeMs) {

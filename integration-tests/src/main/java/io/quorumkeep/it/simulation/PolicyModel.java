@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorumkeep.it.simulation;
 
+import io.quorumkeep.node.domain.key.KeyAlgorithm;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
@@ -20,7 +21,6 @@ record PolicyModel(
 
   private static final List<String> GUARDED =
       List.of("DESTROY_KEY", "EXPORT_ARCHIVE", "RECOVER_KEY", "SET_NAMESPACE_POLICY");
-  private static final Map<String, Integer> STRENGTHS = Map.of("AES_128", 128, "AES_256", 256);
 
   PolicyModel {
     algorithms = List.copyOf(algorithms);
@@ -55,10 +55,14 @@ record PolicyModel(
 
   /** Why there can be no new key of an algorithm; or "". */
   String refusal(String algorithm) {
-    if (!allows(algorithm)) {
+    if (algorithm.equals("SECRET")) {
+      return algorithms.isEmpty() && strength <= USUAL.strength ? "" : "ALGORITHM_FORBIDDEN";
+    }
+    // No policy of a run names the legacy algorithms, and they are forbidden unless one does.
+    if (!allows(algorithm) || algorithm.endsWith("_PKCS1")) {
       return "ALGORITHM_FORBIDDEN";
     }
-    return STRENGTHS.getOrDefault(algorithm, 0) < strength ? "STRENGTH_TOO_LOW" : "";
+    return KeyAlgorithm.valueOf(algorithm).strengthBits() < strength ? "STRENGTH_TOO_LOW" : "";
   }
 
   /** Whether another policy asks for less in any point. */

@@ -20,9 +20,9 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The reference model: keys, grants, proposals, policies and erasures made from the audit records
- * alone, by rules written down once more and without a thought for speed. It says how each request
- * should have ended, and remembers how everything was after each record.
+ * The reference model: the state of the cluster, made from the audit records and from what clients
+ * sent, by rules that are written down a second time. It says how each request should have ended,
+ * and remembers how everything was after each record.
  */
 final class ReferenceModel {
   private final Map<String, NavigableMap<Long, KeyModel>> keys = new TreeMap<>();
@@ -34,6 +34,16 @@ final class ReferenceModel {
 
   /** The exports that used a proposal up. */
   private final Set<RequestId> exports = new HashSet<>();
+
+  private final FeatureLevelModel level = new FeatureLevelModel();
+  private final List<AreaModel> areas =
+      List.of(
+          new AliasModel(authority, this::keyNow),
+          new VersionNameModel(this::keyNow),
+          new NamespaceModel(),
+          new MemberModel(),
+          new EvidenceModel(),
+          level);
 
   private long consumingExport;
 
@@ -66,10 +76,29 @@ final class ReferenceModel {
     if (record.operation().equals("EXPORT_ARCHIVE")) {
       return export(record, may);
     }
-    return may ? evaluatePermitted(record) : "PERMISSION_DENIED";
+    return may ? evaluatePermitted(record, request) : "PERMISSION_DENIED";
   }
 
-  private String evaluatePermitted(AuditRecord record) {
+  List<AreaModel> areas() {
+    return areas;
+  }
+
+  private @Nullable AreaModel areaOf(AuditRecord record) {
+    return areas.stream()
+        .filter(area -> area.operations().contains(record.operation()))
+        .findFirst()
+        .orElse(null);
+  }
+
+  private String evaluatePermitted(AuditRecord record, Situation request) {
+    KeyUseModel use = KeyUseModel.of(record.operation());
+    if (use != null) {
+      return use(record, use, request.sent().versionFor(record.operation()));
+    }
+    AreaModel area = areaOf(record);
+    if (area != null) {
+      return area.evaluate(record, request.sent());
+    }
     return switch (record.operation()) {
       case "CREATE_GRANT",
           "REVOKE_GRANT",
@@ -78,9 +107,9 @@ final class ReferenceModel {
           "CREATE_PROPOSAL",
           "APPROVE_PROPOSAL" ->
           authority.evaluate(record);
-      case "GET_KEY", "SEAL", "LIFT_SEAL" -> "";
+      case "GET_KEY", "LIST_KEYS", "ROTATE_ROOT_KEYS", "SEAL", "LIFT_SEAL" -> "";
       case "FINALIZE_DESTRUCTION" -> erasure.evaluate(record);
-      case "RETRIEVE_KEY", "RETRIEVE_KEY_VERSION", "ENCRYPT" -> use(record);
+
       case "CREATE_KEY" -> firstOf(authority.refusalOfAlgorithm(record), changeOf(record));
       case "DESTROY_KEY", "RECOVER_KEY" -> firstOf(authority.clearance(record), changeOf(record));
       default -> changeOf(record);
@@ -136,6 +165,9 @@ final class ReferenceModel {
       return "KEY_NOT_FOUND";
     }
     String operation = record.operation();
+    if (operation.equals("SCHEDULE_DESTRUCTION")) {
+      return key.hasExpiredForImports(record.timeMs()) ? "" : "NOT_DUE";
+    }
     // A destruction whose day has come is given up if the key is not deletable any more, and a
     // version that is to be deactivated may need its escrow copy first.
     boolean givenUp = operation.equals("CANCEL_DESTRUCTION");
@@ -165,34 +197,41 @@ final class ReferenceModel {
         || record.version() == key.current() + 1;
   }
 
-  private String use(AuditRecord record) {
-    AuditRecordDetails details = new AuditRecordDetails(record);
-    boolean byNumber = record.operation().equals("RETRIEVE_KEY_VERSION");
+  /** {@code asked} is the version that the caller named, or 0. */
+  private String use(AuditRecord record, KeyUseModel use, int asked) {
     String refusal =
         useOfKey(
             record.sequence(),
             record.principal(),
             record.resource(),
             record.version(),
-            record.operation(),
+            use,
             record.timeMs());
     KeyModel key = keyAt(record.sequence(), record.resource());
-    if (!refusal.isEmpty() || byNumber || key == null) {
+    if (key == null) {
       return refusal;
     }
-    if (record.version() != key.current()) {
-      return "the version is not the current one";
+    boolean mayBeOlder = !use.protects() || key.terms().limits().olderVersionsProtect();
+    int version = asked != 0 && mayBeOlder ? asked : key.current();
+    if (record.version() != version) {
+      return "the version should be " + version;
     }
-    VersionModel version = key.version(record.version());
+    if (!refusal.isEmpty() || !use.protects()) {
+      return refusal;
+    }
+    AuditRecordDetails details = new AuditRecordDetails(record);
     long operations = details.number("operations", 1);
-    return key.terms().wouldExceedBudget(version, operations, details.number("bytes", 0))
-        ? "USAGE_BUDGET_EXHAUSTED"
-        : "";
+    if (key.terms()
+        .wouldExceedBudget(key.version(version), operations, details.number("bytes", 0))) {
+      return "USAGE_BUDGET_EXHAUSTED";
+    }
+    return asked == 0 || asked == version ? "" : "INVALID_ARGUMENT";
   }
 
   private static String change(AuditRecord record, @Nullable KeyModel key) {
     if (record.operation().equals("CREATE_KEY")) {
-      return key == null ? "" : "KEY_ALREADY_EXISTS";
+      boolean isPossible = KeyAttributesModel.of(new AuditRecordDetails(record)).isPossibleWith(1);
+      return key != null ? "KEY_ALREADY_EXISTS" : isPossible ? "" : "INVALID_ARGUMENT";
     }
     if (key == null) {
       return "KEY_NOT_FOUND";
@@ -200,8 +239,7 @@ final class ReferenceModel {
     int version = record.version();
     return switch (record.operation()) {
       case "ACTIVATE_KEY" -> awake(key, "PRE_ACTIVE");
-      case "ROTATE_KEY" ->
-          isNextVersion(record, key) ? awake(key, "ACTIVE") : "the version is not the next one";
+      case "ROTATE_KEY" -> firstOf(awake(key, "ACTIVE"), rotation(record, key));
       case "SUSPEND_KEY" -> key.transition(version, "SUSPENDED");
       case "REACTIVATE_KEY" -> key.reactivation(version, record.timeMs());
       case "REVOKE_KEY" -> {
@@ -209,8 +247,7 @@ final class ReferenceModel {
         String refusal = key.transition(version, state);
         yield state.equals("DEACTIVATED") ? withImages(refusal, key, version) : refusal;
       }
-      case "UPDATE_KEY" ->
-          key.update(new AuditRecordDetails(record).has("scheduled_activation_time"));
+      case "UPDATE_KEY" -> key.update(new AuditRecordDetails(record));
       case "SCHEDULE_DESTRUCTION" -> {
         String refusal = key.destruction(version);
         yield refusal.isEmpty() && key.isDestructionPlanned(version)
@@ -232,6 +269,14 @@ final class ReferenceModel {
     };
   }
 
+  private static String rotation(AuditRecord record, KeyModel key) {
+    long imported = new AuditRecordDetails(record).number("imported_version", 0);
+    if (imported == 0 ? key.terms().kind().rotatesOnlyByImport() : imported != key.current() + 1) {
+      return "INVALID_ARGUMENT";
+    }
+    return isNextVersion(record, key) ? "" : "the version is not the next one";
+  }
+
   /** What a mirrored key gives up needs escrow copies, if nothing else refuses it. */
   private static String withImages(String refusal, KeyModel key, int version) {
     return refusal.isEmpty() && key.lacksImage(version) ? "ARCHIVE_IMAGE_REQUIRED" : refusal;
@@ -250,7 +295,12 @@ final class ReferenceModel {
   }
 
   /** Takes over what an allowed request changed. */
-  void follow(AuditRecord record) {
+  void follow(AuditRecord record, Situation request) {
+    AreaModel area = areaOf(record);
+    if (area != null) {
+      area.follow(record, request.sent());
+      return;
+    }
     AuditRecordDetails details = new AuditRecordDetails(record);
     if (ErasureModel.isStep(record) || ErasureModel.isStart(record)) {
       erasure.follow(record);
@@ -266,7 +316,8 @@ final class ReferenceModel {
           "APPROVE_PROPOSAL" ->
           authority.follow(record);
       case "CREATE_KEY" -> putKey(record, created(record, details));
-      case "GET_KEY", "FIRST_FEATURE_LEVEL" -> {}
+      case "GET_KEY", "LIST_KEYS", "ROTATE_ROOT_KEYS" -> {}
+      case "FIRST_FEATURE_LEVEL" -> level.follow(record);
       case "SEAL", "LIFT_SEAL" -> sealed.put(record.sequence(), record.operation().equals("SEAL"));
       case "EXPORT_ARCHIVE" -> {
         if (consumingExport != record.sequence()) {
@@ -287,6 +338,11 @@ final class ReferenceModel {
     int version = record.version();
     long timeMs = record.timeMs();
     boolean due = isDue(record);
+    KeyUseModel use = KeyUseModel.of(record.operation());
+    if (use != null) {
+      long operations = use.protects() ? details.number("operations", 1) : 0;
+      return key.used(version, operations, details.number("bytes", 0), timeMs);
+    }
     return switch (record.operation()) {
       case "ACTIVATE_KEY" -> key.activated(timeMs);
       case "ROTATE_KEY" -> key.rotated(timeMs);
@@ -307,9 +363,7 @@ final class ReferenceModel {
       case "ARCHIVE_KEY" -> key.archived(version, details.text("commitment"));
       case "RECOVER_KEY" -> key.recovered(version);
       case "WARN_OF_EXPIRY" -> key.warned(version, timeMs);
-      case "RETRIEVE_KEY", "ENCRYPT" ->
-          key.used(version, details.number("operations", 1), details.number("bytes", 0), timeMs);
-      case "RETRIEVE_KEY_VERSION" -> key.used(version, 0, 0, timeMs);
+
       default -> throw new IllegalStateException("no rule for " + record.operation());
     };
   }
@@ -322,7 +376,7 @@ final class ReferenceModel {
   }
 
   private static KeyModel created(AuditRecord record, AuditRecordDetails details) {
-    KeyAttributesModel terms = KeyAttributesModel.USUAL.edited(details);
+    KeyAttributesModel terms = KeyAttributesModel.of(details);
     String time = details.text("activation_time");
     long atMs = time.isEmpty() ? 0 : Instant.parse(time).toEpochMilli();
     if (atMs > record.timeMs()) {
@@ -357,6 +411,10 @@ final class ReferenceModel {
     return now;
   }
 
+  @Nullable KeyModel keyNow(String resource) {
+    return keyAt(Long.MAX_VALUE, resource);
+  }
+
   /** The key as it was after record {@code seq}, or null. */
   @Nullable KeyModel keyAt(long seq, String resource) {
     NavigableMap<Long, KeyModel> history = keys.get(resource);
@@ -364,18 +422,19 @@ final class ReferenceModel {
     return at == null ? null : at.getValue();
   }
 
-  /** Why a version would not be released after record {@code seq}, or "". */
-  private String release(
-      long seq, String principal, String resource, int version, boolean byNumber, long timeMs) {
-    String permission = byNumber ? "RETRIEVE_KEY_VERSION" : "RETRIEVE_KEY";
-    return authority.mayI(seq, principal, permission, resource)
-        ? useOfKey(seq, principal, resource, version, permission, timeMs)
-        : "PERMISSION_DENIED";
+  /** Whether a version could be used after record {@code seq}. Only the current one protects. */
+  private boolean isUsable(
+      long seq, String principal, String resource, int version, KeyUseModel use, long timeMs) {
+    KeyModel key = keyAt(seq, resource);
+    return key != null
+        && (!use.protects() || version == key.current())
+        && authority.mayI(seq, principal, use.name(), resource)
+        && useOfKey(seq, principal, resource, version, use, timeMs).isEmpty();
   }
 
   /** Why a use that the grants allow would be refused after record {@code seq}, or "". */
   private String useOfKey(
-      long seq, String principal, String resource, int version, String operation, long timeMs) {
+      long seq, String principal, String resource, int version, KeyUseModel use, long timeMs) {
     if (sealed.floorEntry(seq).getValue()) {
       return "SEALED";
     }
@@ -384,23 +443,23 @@ final class ReferenceModel {
       return "KEY_NOT_FOUND";
     }
     boolean compromisedToo = authority.mayI(seq, principal, "RETRIEVE_COMPROMISED_KEY", resource);
-    return key.use(version, operation, compromisedToo, timeMs);
+    return key.use(version, use, compromisedToo, timeMs);
   }
 
   /**
-   * Whether a version could be released at some moment from record {@code from} to record {@code
-   * to}, both included.
+   * Whether a version could be used at some moment from record {@code from} to record {@code to},
+   * both included.
    *
    * @param fromMs log time at record {@code from}; later moments are evaluated by it as well, which
    *     forgives a cryptoperiod that ends between the two
    */
-  boolean wasReleasable(
+  boolean wasUsable(
       long from,
       long to,
       String principal,
       String resource,
       int version,
-      boolean byNumber,
+      KeyUseModel use,
       long fromMs) {
     NavigableSet<Long> moments = new TreeSet<>(authority.changes(from, to));
     moments.add(from);
@@ -410,7 +469,7 @@ final class ReferenceModel {
       moments.addAll(history.subMap(from, true, to, true).keySet());
     }
     return moments.stream()
-        .anyMatch(seq -> release(seq, principal, resource, version, byNumber, fromMs).isEmpty());
+        .anyMatch(seq -> isUsable(seq, principal, resource, version, use, fromMs));
   }
 
   /** Whether the key was so at some moment from record {@code from} to record {@code to}. */
@@ -439,6 +498,7 @@ final class ReferenceModel {
         && SimOperation.isRemembered(record.operation())
         && !record.operation().equals("REWRAP_MATERIALS")
         && !isNeededImage(record)
-        && !(isDue(record) && record.operation().equals("ARCHIVE_KEY"));
+        && !(isDue(record)
+            && List.of("ARCHIVE_KEY", "SCHEDULE_DESTRUCTION").contains(record.operation()));
   }
 }

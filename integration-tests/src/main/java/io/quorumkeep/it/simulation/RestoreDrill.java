@@ -4,6 +4,7 @@ package io.quorumkeep.it.simulation;
 import io.quorumkeep.node.api.operations.OperationRegistry;
 import io.quorumkeep.node.cluster.backup.SuccessorClusterState;
 import io.quorumkeep.node.crypto.EpochSecrets;
+import io.quorumkeep.node.domain.Ancestors;
 import io.quorumkeep.node.domain.Principal;
 import io.quorumkeep.node.domain.erasure.ErasureState;
 import io.quorumkeep.node.keys.seal.EpochStore;
@@ -50,7 +51,7 @@ final class RestoreDrill {
     if (!node.isUp()
         || !node.healer().isHealthy()
         || node.isSealed()
-        || node.facts().appliedIndex() == 0) {
+        || !tracksLosses(node.store())) {
       return null;
     }
     ErasureState erasure = new StateReader(node.store()).erasure();
@@ -67,6 +68,11 @@ final class RestoreDrill {
       }
     }
     return new Backup(copy(node.store()), needed);
+  }
+
+  /** At lower feature levels, a restore does not keep the names of lost keys from being reused. */
+  private static boolean tracksLosses(RowReader rows) {
+    return new StateReader(rows).features().level() >= Ancestors.LOSS_SINCE;
   }
 
   /** Row by row, because a checkpoint would change what the next crash can lose. */
@@ -91,7 +97,9 @@ final class RestoreDrill {
   void restore(Instant now) {
     Backup taken = backup;
     if (taken == null) {
-      world.journal().violated("R17", "no node could be backed up");
+      if (tracksLosses(world.truth().store())) {
+        world.journal().violated("R17", "no node could be backed up");
+      }
       return;
     }
     InMemoryKeyValueStore store = taken.store();

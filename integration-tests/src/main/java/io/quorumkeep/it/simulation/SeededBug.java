@@ -107,6 +107,30 @@ enum SeededBug {
   SNAPSHOT_NOT_CHECKED,
   /** A fenced node discards its data whatever its peers respond. */
   HEALED_WITHOUT_MAJORITY,
+  /** A ciphertext, signature or MAC is always checked with the current version of its key. */
+  PROCESSED_WITH_CURRENT_VERSION,
+  /** A new key gets none of the traits that were asked for. */
+  TRAITS_DROPPED,
+  /** A node confirms every lease that it is asked about. */
+  LEASES_ALWAYS_CONFIRMED,
+  /** A dry run checks only the fields of a change. */
+  DRY_RUN_IGNORES_STATE,
+  /** A deleted alias stays in the store. */
+  ALIAS_NOT_DELETED,
+  /** The declaration of a namespace is not stored. */
+  NAMESPACE_NOT_STORED,
+  /** The index of attributes is not stored, so two versions can get the same Name. */
+  NAMES_NOT_INDEXED,
+  /** The records that are to be kept forever are not. */
+  EVIDENCE_NOT_KEPT,
+  /** Invitations and removals of members are not stored. */
+  MEMBERS_NOT_STORED,
+  /** A node announces a feature level that its build does not support. */
+  UNSUPPORTED_LEVEL_ANNOUNCED,
+  /** A node reports a new root key, and keeps the old one. */
+  ROOT_KEY_NOT_REPLACED,
+  /** The previous secret of a credential stays valid, though no overlap was asked for. */
+  OLD_SECRET_OUTLIVES_ROTATION,
   /** A restore is not given the audit records that followed its backup. */
   RESTORE_WITHOUT_TRAIL
 }

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorumkeep.it.simulation;
 
+import com.google.protobuf.ByteString;
 import java.util.List;
 import java.util.SplittableRandom;
 
@@ -50,6 +51,12 @@ final class SeededRandom {
 
   <T> T pick(List<T> choices) {
     return choices.get(random.nextInt(choices.size()));
+  }
+
+  ByteString bytes(int count) {
+    byte[] bytes = new byte[count];
+    fill(bytes);
+    return ByteString.copyFrom(bytes);
   }
 
   void fill(byte[] target) {

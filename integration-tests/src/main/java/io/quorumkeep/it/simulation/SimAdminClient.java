@@ -1,22 +1,29 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorumkeep.it.simulation;
 
-import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.Message;
 import io.quorumkeep.it.simulation.EventLoop.Scope;
 import io.quorumkeep.node.domain.Origin;
+import io.quorumkeep.node.domain.Principal;
 import io.quorumkeep.v1.ReadLogRequest;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
-/** Calls a random node as the administrator. Responses arrive only while {@code life} lasts. */
+/**
+ * Calls a random node, by default as the administrator. Responses arrive only while {@code life}
+ * lasts.
+ */
 record SimAdminClient(SimEnvironment world, List<SimNode> nodes, SeededRandom random, Scope life) {
   private static final Duration TIMEOUT = Duration.ofSeconds(1);
 
   /** A call also fails when its node dies, as a connection would. */
   <A extends Message> CompletableFuture<A> call(Message request, Class<A> type) {
+    return call(Simulation.ADMIN, request, type);
+  }
+
+  <A extends Message> CompletableFuture<A> call(Principal caller, Message request, Class<A> type) {
     CompletableFuture<A> result = new CompletableFuture<>();
     SimNode node = random.pick(nodes);
     boolean isLongPoll = request instanceof ReadLogRequest;
@@ -25,11 +32,7 @@ record SimAdminClient(SimEnvironment world, List<SimNode> nodes, SeededRandom ra
       var unused =
           node.edge()
               .gateway()
-              .answer(
-                  new Origin(Simulation.ADMIN, "10.0.0.1:1"),
-                  timeout,
-                  request,
-                  (Message response) -> copy(response))
+              .answer(new Origin(caller, "10.0.0.1:1"), timeout, request, BatchCalls::copy)
               .whenComplete(
                   (response, failure) ->
                       world
@@ -44,6 +47,7 @@ record SimAdminClient(SimEnvironment world, List<SimNode> nodes, SeededRandom ra
                                   result.completeExceptionally(
                                       new IOException("the response was lost"));
                                 } else {
+                                  world.journal().served(request);
                                   result.complete(type.cast(response));
                                 }
                               }));
@@ -68,14 +72,5 @@ record SimAdminClient(SimEnvironment world, List<SimNode> nodes, SeededRandom ra
                 call.completeExceptionally(new IOException("the node does not respond"));
               }
             });
-  }
-
-  /** The node zeroizes the secrets in its own message. */
-  private static Message copy(Message response) {
-    try {
-      return response.getParserForType().parseFrom(response.toByteArray());
-    } catch (InvalidProtocolBufferException e) {
-      throw new IllegalStateException(e);
-    }
   }
 }

@@ -4,6 +4,7 @@ package io.quorumkeep.it.simulation;
 import com.google.protobuf.Message;
 import io.quorumkeep.common.CompletionExceptions;
 import io.quorumkeep.node.Replica;
+import io.quorumkeep.node.api.ApiException;
 import io.quorumkeep.node.api.ApiGateway;
 import io.quorumkeep.node.api.CryptoDispatcher;
 import io.quorumkeep.node.api.OperationDispatcher;
@@ -14,6 +15,7 @@ import io.quorumkeep.node.api.auth.LoginVerifier;
 import io.quorumkeep.node.api.operations.ErrorCatalog;
 import io.quorumkeep.node.api.operations.RequestRejectedException;
 import io.quorumkeep.node.crypto.KeyMaterialWrapper;
+import io.quorumkeep.node.crypto.MacSecret;
 import io.quorumkeep.node.crypto.SecretBytes;
 import io.quorumkeep.node.crypto.UnwrapException;
 import io.quorumkeep.node.crypto.WrappingContext;
@@ -25,6 +27,7 @@ import io.quorumkeep.node.domain.Principal;
 import io.quorumkeep.node.domain.RejectionReason;
 import io.quorumkeep.node.domain.RequestId;
 import io.quorumkeep.node.domain.key.Key;
+import io.quorumkeep.node.domain.key.KeyTrait;
 import io.quorumkeep.node.domain.key.KeyVersion;
 import io.quorumkeep.node.domain.key.WrappedMaterial;
 import io.quorumkeep.node.domain.policy.GrantSet;
@@ -35,13 +38,15 @@ import io.quorumkeep.node.state.codec.JcaSha256;
 import io.quorumkeep.node.state.commit.RequestFailedException;
 import io.quorumkeep.node.state.commit.RequestFailure;
 import io.quorumkeep.node.state.store.StateReader;
-import io.quorumkeep.v1.EncryptRequest;
-import io.quorumkeep.v1.EncryptResponse;
+import io.quorumkeep.v1.CheckLeasesRequest;
+import io.quorumkeep.v1.CheckLeasesResponse;
 import io.quorumkeep.v1.GetImageResponse;
 import io.quorumkeep.v1.GetKeyRequest;
 import io.quorumkeep.v1.GetKeyResponse;
 import io.quorumkeep.v1.RetrieveKeyRequest;
+import io.quorumkeep.v1.RetrieveKeyResponse;
 import io.quorumkeep.v1.SealResponse;
+import io.quorumkeep.v1.ValidateChangesResponse;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.HashMap;
@@ -117,42 +122,111 @@ final class SimApiEndpoint {
         bug == SeededBug.LOGIN_JUDGED_AT_EDGE && request instanceof RetrieveKeyRequest;
     Origin origin =
         new Origin(who.principal(), source, "json", "", dropsLogin ? null : who.login());
-    return gateway.answer(origin, timeout, request, reader);
+    return gateway.answer(
+        origin,
+        timeout,
+        BugInjector.request(bug, request),
+        (Message response) -> {
+          journal.served(request);
+          return reader.apply(response);
+        });
   }
 
   /** Sends a request through production code. The response comes once, or never if this ends. */
-  void send(SimRequest.Attempt attempt, Consumer<SimResponse> answered) {
+  void send(SimRequest.Attempt attempt, Consumer<SimResponse> client) {
     SimRequest call = attempt.call();
-    Message request = call.request();
-    if (request == null) {
+    Message request =
+        call.request() == null ? retrievalOf(call) : BugInjector.request(bug, call.request());
+    Consumer<SimResponse> answered =
+        reply -> {
+          if (reply instanceof SimResponse.Decided decided && decided.reason() == null) {
+            journal.served(request);
+          }
+          client.accept(reply);
+        };
+    if (call.batched()) {
+      inBatch(attempt, request, answered);
+    } else if (call.operation().isComputation()) {
+      compute(attempt, request, answered);
+    } else if (call.operation().isUse()) {
       retrieve(attempt, answered);
-    } else if (request instanceof EncryptRequest) {
-      encrypt(attempt, request, answered);
+    } else if (request instanceof CheckLeasesRequest leases) {
+      answer(
+          viaGateway(attempt, request),
+          checked -> shows(BugInjector.leases(bug, leases, (CheckLeasesResponse) checked)),
+          answered);
     } else if (bug == SeededBug.READ_WITHOUT_BARRIER && request instanceof GetKeyRequest) {
       answered.accept(withoutBarrier(call.name().key()));
     } else if (call.operation() == SimOperation.SEAL) {
       answer(api.answer(caller(attempt), request), SimApiEndpoint::sealed, answered);
     } else if (call.operation().isRead()) {
-      answer(api.answer(caller(attempt), request), shown -> read(call.name(), shown), answered);
+      answer(api.answer(caller(attempt), request), shown -> read(call, shown), answered);
     } else {
       answer(api.submit(caller(attempt), request), SimResponse.Decided::of, answered);
     }
   }
 
-  /** All items are alike, so they share a record and end alike. */
-  private void encrypt(SimRequest.Attempt attempt, Message item, Consumer<SimResponse> answered) {
+  private static Message retrievalOf(SimRequest call) {
+    return RetrieveKeyRequest.newBuilder()
+        .setName(call.name().toString())
+        .setProtectOperations(call.uses())
+        .setProtectBytes(call.bytes())
+        .build();
+  }
+
+  /** All items are alike, so they share a record. */
+  private void compute(SimRequest.Attempt attempt, Message item, Consumer<SimResponse> answered) {
     SimRequest call = attempt.call();
     List<CryptoDispatcher.IdentifiedRequest> items =
         Collections.nCopies(
-            (int) call.uses(), new CryptoDispatcher.IdentifiedRequest(item, call.id()));
+            BatchCalls.itemsOf(call),
+            new CryptoDispatcher.IdentifiedRequest(BatchCalls.copy(item), call.id()));
     answer(
         cryptoDispatcher
             .answer(caller(attempt).origin(), items, attempt.timeout())
-            .thenCompose(all -> all.get(0)),
-        made ->
-            new SimResponse.Decided(
-                ((EncryptResponse) made).getAuditSequence(), null, null, 0, null),
+            .thenApply(all -> all.stream().map(CompletableFuture::join).toList()),
+        responses -> computed(call, responses),
         answered);
+  }
+
+  private SimResponse computed(SimRequest call, List<Message> responses) {
+    responses.forEach(response -> check(call, response));
+    Message first = responses.get(0);
+    long sequence =
+        (Long) first.getField(first.getDescriptorForType().findFieldByName("audit_sequence"));
+    return new SimResponse.Decided(sequence, null, null, 0, null);
+  }
+
+  private void check(SimRequest call, Message response) {
+    if (!call.expected().isRight().test(response)) {
+      journal.violated("S4", node + " gives a wrong response to " + call);
+    }
+  }
+
+  private void inBatch(SimRequest.Attempt attempt, Message item, Consumer<SimResponse> answered) {
+    SimRequest call = attempt.call();
+    Message batch = BatchCalls.of(call, item);
+    answer(
+        viaGateway(attempt, batch).thenApply(BatchCalls::results),
+        results -> {
+          journal.served(batch);
+          if (results.get(0) instanceof RetrieveKeyResponse key) {
+            int version = KeyVersionName.parse(key.getName()).version();
+            return new SimResponse.Decided(
+                key.getAuditSequence(),
+                null,
+                null,
+                version,
+                fingerprint(key.getMaterial().toByteArray()));
+          }
+          return call.operation().isComputation() ? computed(call, results) : shows(null);
+        },
+        answered);
+  }
+
+  private CompletableFuture<Message> viaGateway(SimRequest.Attempt attempt, Message request) {
+    return gateway.answer(
+        caller(attempt).origin(), attempt.timeout(), BatchCalls.copy(request), BatchCalls::copy);
   }
 
   private static OperationDispatcher.Caller caller(SimRequest.Attempt attempt) {
@@ -166,14 +240,22 @@ final class SimApiEndpoint {
   private <T> void answer(
       CompletableFuture<T> future, Function<T, SimResponse> reply, Consumer<SimResponse> answered) {
     var unused =
-        future.handle(
-            (outcome, failure) -> {
-              answered.accept(failure == null ? reply.apply(outcome) : failed(failure));
-              return null;
-            });
+        future
+            .handle(
+                (outcome, failure) -> {
+                  answered.accept(failure == null ? reply.apply(outcome) : failed(failure));
+                  return null;
+                })
+            .exceptionally(
+                thrown -> {
+                  journal.violated("R8", "checking a response failed with " + thrown);
+                  return null;
+                });
   }
 
-  private SimResponse read(KeyVersionName name, Message shown) {
+  private SimResponse read(SimRequest call, Message shown) {
+    KeyVersionName name = call.name();
+    check(call, shown);
     if (shown instanceof GetKeyResponse response) {
       var key = response.getKey();
       return shows(
@@ -182,11 +264,11 @@ final class SimApiEndpoint {
               key.getState().name().substring("KEY_STATE_".length()),
               key.getCurrentVersion()));
     }
-    byte[] image = ((GetImageResponse) shown).getContent().toByteArray();
-    if (!safe.holds(image, name)) {
+    if (shown instanceof GetImageResponse image
+        && !safe.holds(image.getContent().toByteArray(), name)) {
       journal.violated("S4", node + " exports an image of something else than " + name);
     }
-    return shows(null);
+    return shows(shown instanceof ValidateChangesResponse ? shown : null);
   }
 
   private static SimResponse sealed(Message answer) {
@@ -194,8 +276,8 @@ final class SimApiEndpoint {
     return new SimResponse.Decided(0, null, nodes, 0, null);
   }
 
-  private static SimResponse shows(SimResponse.@Nullable SeenKey key) {
-    return new SimResponse.Decided(0, null, key, 0, null);
+  private static SimResponse shows(@Nullable Object shown) {
+    return new SimResponse.Decided(0, null, shown, 0, null);
   }
 
   private SimResponse withoutBarrier(KeyName name) {
@@ -208,16 +290,26 @@ final class SimApiEndpoint {
 
   private SimResponse failed(Throwable failure) {
     Throwable cause = CompletionExceptions.unwrap(failure);
-    if (cause instanceof RequestFailedException known) {
-      return new SimResponse.Failed(known.failure());
+    ErrorCatalog error =
+        cause instanceof RequestFailedException known
+            ? ErrorCatalog.of(known.failure())
+            : cause instanceof RequestRejectedException refused
+                ? refused.error()
+                : cause instanceof ApiException status ? status.error() : ErrorCatalog.INTERNAL;
+    for (RequestFailure each : RequestFailure.values()) {
+      // SEALED is both a failure of a node and a decision of the log. A status does not say which.
+      boolean isDecision =
+          each == RequestFailure.SEALED && !(cause instanceof RequestFailedException);
+      if (ErrorCatalog.of(each) == error && !(cause instanceof RequestRejectedException)) {
+        return new SimResponse.Failed(isDecision ? RequestFailure.OUTCOME_UNKNOWN : each);
+      }
     }
-    if (cause instanceof RequestRejectedException early
-        && early.error() == ErrorCatalog.FEATURE_NOT_ENABLED) {
-      // Not every node has said yet what it supports. Later the same request may do.
+    if (error == ErrorCatalog.FEATURE_NOT_ENABLED) {
+      // This node has not applied the level yet. Later the same request will do.
       return new SimResponse.Failed(RequestFailure.REFUSED_BY_LEADER);
     }
-    if (cause instanceof RequestRejectedException refused) {
-      return SimResponse.Decided.refused(0, RejectionReason.valueOf(refused.error().name()));
+    if (error != ErrorCatalog.INTERNAL) {
+      return SimResponse.Decided.refused(0, RejectionReason.valueOf(error.name()));
     }
     journal.violated("R5", "production code failed with " + failure);
     return new SimResponse.Failed(RequestFailure.OUTCOME_UNKNOWN);
@@ -277,7 +369,12 @@ final class SimApiEndpoint {
             key.algorithm().name(),
             key.usages().boundMask());
     try (SecretBytes open = wrapper.unwrap(context, material.epoch(), material.blob())) {
-      return open.lend(this::fingerprint);
+      if (!key.usages().has(KeyTrait.MAC_SECRET)) {
+        return open.lend(this::fingerprint);
+      }
+      try (SecretBytes released = MacSecret.keyOf(open)) {
+        return released.lend(this::fingerprint);
+      }
     } catch (UnwrapException e) {
       return null;
     }

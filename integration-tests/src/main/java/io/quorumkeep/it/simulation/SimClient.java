@@ -197,7 +197,12 @@ final class SimClient {
 
     private void end() {
       ended = true;
-      goOn();
+      SimRequest next = call.next();
+      if (next == null) {
+        goOn();
+      } else {
+        new Session(next, name + "/" + ++sessions).send();
+      }
     }
   }
 

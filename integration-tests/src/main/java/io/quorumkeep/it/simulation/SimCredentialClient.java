@@ -13,15 +13,20 @@ import io.quorumkeep.node.api.auth.AuthenticationException;
 import io.quorumkeep.node.api.auth.Authenticator;
 import io.quorumkeep.node.api.auth.CallerIdentity;
 import io.quorumkeep.node.api.operations.ErrorCatalog;
+import io.quorumkeep.node.api.operations.TimeMessages;
 import io.quorumkeep.node.domain.Login;
-import io.quorumkeep.node.domain.Principal;
+import io.quorumkeep.node.domain.credential.Credential;
 import io.quorumkeep.node.state.commit.RequestFailedException;
 import io.quorumkeep.node.state.commit.RequestFailure;
 import io.quorumkeep.v1.CreateCredentialRequest;
 import io.quorumkeep.v1.CreateTokenRequest;
+import io.quorumkeep.v1.ProlongCredentialRequest;
+import io.quorumkeep.v1.RenewTokenRequest;
 import io.quorumkeep.v1.RetrieveKeyRequest;
 import io.quorumkeep.v1.RevokeCredentialRequest;
 import io.quorumkeep.v1.RevokeTokenRequest;
+import io.quorumkeep.v1.RevokeTokensRequest;
+import io.quorumkeep.v1.RotateCredentialRequest;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
@@ -40,9 +45,9 @@ final class SimCredentialClient {
   /** What the records of this client have as their source. */
   static final String SOURCE = "holder";
 
-  private static final Principal PRINCIPAL = new Principal("spiffe://holders.example.org/holder");
   private static final CallerIdentity ADMIN = new CallerIdentity(Simulation.ADMIN, null);
   private static final Duration TIMEOUT = Duration.ofMillis(400);
+  private static final Duration PROLONGATION = Duration.ofDays(200);
   private static final int MAX_ATTEMPTS = 10;
   private static final int MAX_ROUNDS = 8;
 
@@ -94,8 +99,8 @@ final class SimCredentialClient {
     Message request =
         CreateCredentialRequest.newBuilder()
             .setCredentialId(id)
-            .setPrincipal(PRINCIPAL.uri())
-            .setRequestId(new UUID(random.any(), random.any()).toString())
+            .setPrincipal(principalOf(id))
+            .setRequestId(newRequestId())
             .build();
     change(
         asAdmin(),
@@ -118,28 +123,86 @@ final class SimCredentialClient {
                 if (decided.saysEnded() && logTime().isBefore(since.plusSeconds(3_600))) {
                   world.journal().violated("R1", "a new token of " + id + " is refused");
                 }
-                revoke(id, bySecret, byToken);
+                extendThenRevoke(id, bySecret, byToken);
               });
         });
   }
 
-  private void revoke(String id, Proof bySecret, Proof byToken) {
-    if (random.chance(300)) {
-      change(byToken, RevokeTokenRequest.getDefaultInstance(), none -> useRevoked(id, byToken));
-      return;
+  /** Each round has its own, so that a late request of one revokes nothing of the next. */
+  private static String principalOf(String id) {
+    return "spiffe://holders.example.org/" + id;
+  }
+
+  private String newRequestId() {
+    return new UUID(random.any(), random.any()).toString();
+  }
+
+  private void extendThenRevoke(String id, Proof bySecret, Proof byToken) {
+    Instant since = logTime();
+    switch (random.below(5)) {
+      case 0 ->
+          change(
+              byToken,
+              RenewTokenRequest.getDefaultInstance(),
+              none -> revoke(id, bySecret, byToken));
+      case 1 ->
+          change(
+              asAdmin(),
+              ProlongCredentialRequest.newBuilder()
+                  .setName(Login.CREDENTIALS + id)
+                  .setLifetime(TimeMessages.of(PROLONGATION))
+                  .setRequestId(newRequestId())
+                  .build(),
+              none -> {
+                Credential prolonged = world.truth().state().credential(id);
+                if (prolonged == null || prolonged.expiresAt().isBefore(since.plus(PROLONGATION))) {
+                  world
+                      .journal()
+                      .violated("S1", id + " was prolonged at " + since + ", and ends sooner");
+                }
+                revoke(id, bySecret, byToken);
+              });
+      default -> revoke(id, bySecret, byToken);
     }
-    Message request =
-        RevokeCredentialRequest.newBuilder()
-            .setName(Login.CREDENTIALS + id)
-            .setRequestId(new UUID(random.any(), random.any()).toString())
-            .build();
-    change(asAdmin(), request, none -> useRevoked(id, random.pick(List.of(bySecret, byToken))));
+  }
+
+  private void revoke(String id, Proof bySecret, Proof byToken) {
+    String name = Login.CREDENTIALS + id;
+    switch (random.below(7)) {
+      case 0, 1 ->
+          change(byToken, RevokeTokenRequest.getDefaultInstance(), none -> useRevoked(id, byToken));
+      case 2 ->
+          change(
+              asAdmin(),
+              RevokeTokensRequest.newBuilder()
+                  .setPrincipal(principalOf(id))
+                  .setRequestId(newRequestId())
+                  .build(),
+              none -> useRevoked(id, byToken));
+      case 3 ->
+          change(
+              asAdmin(),
+              RotateCredentialRequest.newBuilder()
+                  .setName(name)
+                  .setOverlap(TimeMessages.of(Duration.ZERO))
+                  .setRequestId(newRequestId())
+                  .build(),
+              next -> useRevoked(id, bySecret));
+      default ->
+          change(
+              asAdmin(),
+              RevokeCredentialRequest.newBuilder()
+                  .setName(name)
+                  .setRequestId(newRequestId())
+                  .build(),
+              none -> useRevoked(id, random.pick(List.of(bySecret, byToken))));
+    }
   }
 
   private void useRevoked(String id, Proof proof) {
     ask(
         proof,
-        USE,
+        random.chance(850) ? USE : RenewTokenRequest.getDefaultInstance(),
         MAX_ATTEMPTS,
         decided -> {
           if (!decided.saysEnded()) {

@@ -24,6 +24,7 @@ final class SimEpochStore implements EpochStore {
   private SortedMap<Integer, byte[]> onDisk = new TreeMap<>();
   private String clusterId = Simulation.CLUSTER;
   private long lockedBy;
+  private int rootKeys;
 
   /**
    * Makes the file of a node that was offered the secret of a new cluster.
@@ -96,7 +97,15 @@ final class SimEpochStore implements EpochStore {
 
   @Override
   public void rotateRootKey(EpochSecrets secrets) {
-    throw new UnsupportedOperationException("nobody asks for it here");
+    write(clusterId, onDisk);
+    if (bug != SeededBug.ROOT_KEY_NOT_REPLACED) {
+      rootKeys++;
+    }
+  }
+
+  /** How often the root key was replaced. */
+  int rootKeys() {
+    return rootKeys;
   }
 
   @Override

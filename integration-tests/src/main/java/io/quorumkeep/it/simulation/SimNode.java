@@ -3,6 +3,7 @@ package io.quorumkeep.it.simulation;
 
 import com.google.protobuf.ByteString;
 import io.quorumkeep.it.simulation.EventLoop.Scope;
+import io.quorumkeep.node.api.operations.OperationRegistry;
 import io.quorumkeep.node.crypto.EpochSecrets;
 import io.quorumkeep.node.domain.key.Key;
 import io.quorumkeep.node.domain.key.KeyVersion;
@@ -42,6 +43,7 @@ final class SimNode {
   private InMemoryKeyValueStore store;
   private long clockOffsetSeconds;
   private int checkpoints;
+  private int supportedLevel;
   private SimProcess process;
 
   /** A checkpoint on the disk. */
@@ -58,6 +60,7 @@ final class SimNode {
     if (number == 1) {
       epochStore.mayLackFirstSecret();
     }
+    this.supportedLevel = world.plan().firstLevel();
     this.entropySeed = random.any();
     this.process = new SimProcess(this, world, random.split());
     world.log().greet(this);
@@ -265,6 +268,19 @@ final class SimNode {
     world
         .loop()
         .after(random.between(MILLISECOND, 20 * MILLISECOND), stopping.life(), () -> crash(false));
+  }
+
+  /** The highest feature level of the build that is installed. */
+  int supportedLevel() {
+    return supportedLevel;
+  }
+
+  void upgrade() {
+    world.journal().note(() -> id + " is upgraded");
+    supportedLevel = OperationRegistry.all().highestLevel();
+    if (isUp()) {
+      restart();
+    }
   }
 
   private void startLater(long believedIndex, long delayNanos) {

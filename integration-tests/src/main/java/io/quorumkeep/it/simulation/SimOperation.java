@@ -39,10 +39,29 @@ enum SimOperation {
   /** A grant with conditions comes or goes, or its role changes. */
   CHANGE_CONDITIONS(8),
   /** One item, or several that share a record. */
-  ENCRYPT(8);
+  ENCRYPT(8),
 
-  private static final Set<String> READS = Set.of("GET_KEY", "EXPORT_ARCHIVE");
-  private static final Set<String> USES = Set.of("RETRIEVE_KEY", "RETRIEVE_KEY_VERSION", "ENCRYPT");
+  // Only broad runs have the following.
+
+  /** Any request of the crypto service. */
+  COMPUTE(45),
+  CHECK_LEASES(3),
+  CHANGE_ALIAS(6),
+  CHANGE_NAMESPACE(2),
+  SET_ATTRIBUTES(10),
+  /** Evidence for auditors. */
+  TESTIFY(4),
+  CHANGE_MEMBERS(3),
+  RAISE_LEVEL(1),
+  ROTATE_ROOT_KEYS(1),
+  /** A new key or version with imported material. It only follows another request. */
+  IMPORT(0),
+  /** A dry run. It only precedes another request. */
+  VALIDATE(0);
+
+  /** A dry run is recorded as a listing. */
+  private static final Set<String> READS =
+      Set.of("GET_KEY", "EXPORT_ARCHIVE", "LIST_KEYS", "ROTATE_ROOT_KEYS");
 
   private final int weight;
 
@@ -60,13 +79,21 @@ enum SimOperation {
     return this == REVOKE || this == SCHEDULE_DESTRUCTION || this == CARRY_OUT;
   }
 
+  boolean isOnlyInBroadRuns() {
+    return compareTo(COMPUTE) >= 0;
+  }
+
+  boolean isComputation() {
+    return this == ENCRYPT || this == COMPUTE;
+  }
+
   boolean isRead() {
-    return this == GET || this == EXPORT;
+    return this == GET || this == EXPORT || this == VALIDATE || this == ROTATE_ROOT_KEYS;
   }
 
   /** Whether the same request again acts no second time, and gets the same response. */
   boolean isRemembered() {
-    return !isRead() && !isUse();
+    return !isRead() && !isUse() && this != CHECK_LEASES;
   }
 
   /** As {@link #isRemembered()}, by the name in the audit record. */
@@ -76,11 +103,11 @@ enum SimOperation {
 
   /** Whether it uses a key. */
   boolean isUse() {
-    return this == RETRIEVE || this == RETRIEVE_VERSION || this == ENCRYPT;
+    return this == RETRIEVE || this == RETRIEVE_VERSION || isComputation();
   }
 
   /** As {@link #isUse()}, by the name in the audit record. */
   static boolean isUse(String recorded) {
-    return USES.contains(recorded);
+    return KeyUseModel.of(recorded) != null;
   }
 }

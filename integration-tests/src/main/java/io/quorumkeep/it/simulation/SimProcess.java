@@ -7,7 +7,6 @@ import io.quorumkeep.node.IdleScheduler;
 import io.quorumkeep.node.Replica;
 import io.quorumkeep.node.ReplicaListeners;
 import io.quorumkeep.node.StaticRaftNode;
-import io.quorumkeep.node.api.operations.OperationRegistry;
 import io.quorumkeep.node.cluster.formation.PreviousClusterSources;
 import io.quorumkeep.node.crypto.EntropySource;
 import io.quorumkeep.node.crypto.EpochSecrets;
@@ -136,7 +135,7 @@ final class SimProcess {
         new AuditRetention(AuditRetention.FOREVER.age(), plan.retainedRecords(), this::readUpTo);
     return new ReplicaSettings(
         StaticRaftNode.place(node.id(), new Principal(Simulation.NODES + node.id())),
-        Simulation.rules(OperationRegistry.all()),
+        Simulation.rules(node.supportedLevel()),
         new ClusterStateMachine.Capacity(plan.cacheCapacity(), ROW_CACHE_BYTES, retention),
         plan.batches(),
         facts -> new AuditBacklogLimit(facts, plan.outboxMaxRecords()),

@@ -19,6 +19,8 @@ import io.quorumkeep.node.state.machine.ClusterStateMachine;
 import io.quorumkeep.node.state.machine.EventReplay;
 import io.quorumkeep.node.state.store.InMemoryKeyValueStore;
 import io.quorumkeep.node.state.store.MemoryDisk;
+import io.quorumkeep.node.state.store.RowKind;
+import io.quorumkeep.node.state.store.Table;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -52,21 +54,29 @@ public final class Simulation {
   private final SimWorkload workload;
   private final SimCredentialClient holder;
   private final RestoreDrill drill;
+  private final SimUpgrade upgrade;
   private final CorruptionInjector corruption;
   private final List<SimNode> nodes;
   private final List<SimClient> clients = new ArrayList<>();
   private int events;
+  private long nextComparisonNanos;
 
-  /** What all state machines evaluate by. */
+  /** What the state machines of the current build evaluate by. */
   static ClusterStateMachine.Rules rules(OperationRegistry operations) {
+    return rules(operations.highestLevel());
+  }
+
+  /** The same for a build that supports only this feature level. */
+  static ClusterStateMachine.Rules rules(int featureLevel) {
     return new ClusterStateMachine.Rules(
-        new JcaSha256(), operations, operations.highestLevel(), RECENT_USES);
+        new JcaSha256(), OperationRegistry.all(), featureLevel, RECENT_USES);
   }
 
   /**
    * How a run ended.
    *
-   * @param recorded how many audit records there are of each operation, by how it ended
+   * @param recorded how many audit records there are of each operation, by how it ended, and how
+   *     often each method succeeded
    * @param violations of promises; empty if all held
    */
   public record Result(
@@ -108,12 +118,7 @@ public final class Simulation {
     this.journal = world.journal();
     this.referenceReplica = world.truth();
     this.nodes = newNodes(world, random, firstSecret);
-    this.workload =
-        new SimWorkload(
-            plan,
-            world.calendar(),
-            new TargetVersionPicker(world.checker(), world.safe()),
-            random.split());
+    this.workload = new SimWorkload(world, random.split());
     for (int i = 1; i <= plan.clients(); i++) {
       clients.add(new SimClient("c" + i, world, workload, nodes, random.split()));
     }
@@ -124,6 +129,7 @@ public final class Simulation {
     this.drill = new RestoreDrill(world, nodes, random.split());
     this.corruption = new CorruptionInjector(world, nodes, random.split());
     corruption.start();
+    this.upgrade = new SimUpgrade(plan, nodes, random.split());
   }
 
   static SimEnvironment newEnvironment(
@@ -206,7 +212,7 @@ public final class Simulation {
         world.checker().answers(),
         world.checker().releases(),
         journal.injected(),
-        world.checker().recorded(),
+        journal.counts(),
         journal.violations());
   }
 
@@ -217,6 +223,7 @@ public final class Simulation {
             "R6", otherwise + " after " + loop.nowNanos() / SECOND + " s: " + unrest());
       }
       drill.backUpIfDue(workload.made());
+      upgrade.upgradeIfDue(workload.made());
     }
   }
 
@@ -256,7 +263,7 @@ public final class Simulation {
       }
     }
     for (SimNode node : nodes) {
-      if (node.healer().isCorrupt() && !referenceReplica.hasSameRows(node.store())) {
+      if (node.healer().isCorrupt() && stillHasChangedRows(node)) {
         return node + " has changed rows";
       }
     }
@@ -265,6 +272,14 @@ public final class Simulation {
       return "an erasure is " + erasure;
     }
     return referenceReplica.state().dueAt(latest(), null, 1).isEmpty() ? "" : "something is due";
+  }
+
+  /** Comparing all rows takes long, so a difference is believed for a simulated second. */
+  private boolean stillHasChangedRows(SimNode node) {
+    if (loop.nowNanos() >= nextComparisonNanos && !referenceReplica.hasSameRows(node.store())) {
+      nextComparisonNanos = loop.nowNanos() + SECOND;
+    }
+    return loop.nowNanos() < nextComparisonNanos;
   }
 
   /** By this time everything that is due must have been done. */
@@ -287,7 +302,24 @@ public final class Simulation {
       }
     }
     checkEvents(referenceReplica.store());
+    checkRowKinds();
     drill.restore(latest());
+  }
+
+  /** Each kind of row must say how it grows, so none may be written without a declaration. */
+  private void checkRowKinds() {
+    referenceReplica
+        .store()
+        .scan(
+            Table.CLUSTER,
+            new byte[0],
+            (key, value) -> {
+              if (RowKind.of(Table.CLUSTER, key) == null) {
+                journal.violated(
+                    "R8", "RowKind does not declare the rows that begin with " + key[0]);
+              }
+              return true;
+            });
   }
 
   private void checkEvents(InMemoryKeyValueStore one) {

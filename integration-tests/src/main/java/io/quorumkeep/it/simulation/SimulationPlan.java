@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorumkeep.it.simulation;
 
+import io.quorumkeep.node.api.operations.OperationRegistry;
+import io.quorumkeep.node.domain.key.KeyAlgorithm;
 import io.quorumkeep.node.state.commit.BatchSettings;
 import io.quorumkeep.raft.PeerId;
 import java.time.Duration;
@@ -10,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * What a seed draws: how large the cluster is, how fast, what its clients do, and which faults
@@ -21,6 +24,10 @@ import java.util.stream.IntStream;
  * @param outboxMaxRecords audit records that may wait for the topic before callers are refused
  * @param retainedRecords published audit records that a node keeps
  * @param erasesDaily whether nodes begin erasures by themselves
+ * @param broad whether the run has all operations and all kinds of keys. The others spend their
+ *     requests on the life of a few AES keys
+ * @param firstLevel the feature level of the build that the nodes begin with
+ * @param slowAlgorithm of one key, in the few runs that have such a key
  * @param weights how often clients do what
  */
 record SimulationPlan(
@@ -37,6 +44,9 @@ record SimulationPlan(
     long retainedRecords,
     Set<Fault> faults,
     boolean erasesDaily,
+    boolean broad,
+    int firstLevel,
+    @Nullable KeyAlgorithm slowAlgorithm,
     Map<SimOperation, Integer> weights) {
   private static final int MIN_OPERATIONS = 300;
   private static final int MIN_FAULT_KINDS = 6;
@@ -44,7 +54,14 @@ record SimulationPlan(
   /** Has room for every step of an erasure, and not for every edit of labels. */
   private static final int SMALL_ENTRY_BYTES = 14 << 10;
 
+  /** That of the second release. */
+  private static final int OLDEST_LEVEL = 10;
+
   static SimulationPlan draw(SeededRandom random) {
+    boolean broad = random.chance(500);
+    int highest = OperationRegistry.all().highestLevel();
+    int firstLevel =
+        broad && random.chance(300) ? random.between(OLDEST_LEVEL, highest - 1) : highest;
     return new SimulationPlan(
         random.chance(200) ? 5 : 3,
         random.between(4, 8),
@@ -59,7 +76,10 @@ record SimulationPlan(
         random.chance(500) ? random.between(1, 100) : Long.MAX_VALUE,
         faults(random),
         random.chance(200),
-        weights(random));
+        broad,
+        firstLevel,
+        broad && random.chance(10) ? random.pick(KeyKindGenerator.SLOW) : null,
+        weights(random, broad, firstLevel < highest));
   }
 
   /** For a {@link DisasterSimulation}, which has its own workload and moves the calendar itself. */
@@ -81,6 +101,9 @@ record SimulationPlan(
         random.chance(300) ? random.between(1, 20) : Long.MAX_VALUE,
         faults,
         /* erasesDaily= */ false,
+        /* broad= */ false,
+        OperationRegistry.all().highestLevel(),
+        null,
         Map.of());
   }
 
@@ -113,10 +136,19 @@ record SimulationPlan(
     return faults;
   }
 
-  private static Map<SimOperation, Integer> weights(SeededRandom random) {
+  private static Map<SimOperation, Integer> weights(
+      SeededRandom random, boolean broad, boolean upgrades) {
     Map<SimOperation, Integer> weights = new EnumMap<>(SimOperation.class);
     for (SimOperation operation : SimOperation.values()) {
-      weights.put(operation, random.chance(150) ? 0 : 1 + random.below(2 * operation.weight()));
+      if (operation.weight() > 0 && (broad || !operation.isOnlyInBroadRuns())) {
+        // A restore that lost a change of attributes holds the cluster, so less can be checked.
+        int leftOut = operation == SimOperation.SET_ATTRIBUTES ? 600 : 150;
+        weights.put(
+            operation, random.chance(leftOut) ? 0 : 1 + random.below(2 * operation.weight()));
+      }
+    }
+    if (upgrades) {
+      weights.merge(SimOperation.RAISE_LEVEL, 8, Integer::sum);
     }
     weights.merge(SimOperation.CREATE, 3, Integer::sum);
     weights.merge(SimOperation.RETRIEVE, 20, Integer::sum);

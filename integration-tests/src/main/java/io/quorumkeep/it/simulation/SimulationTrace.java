@@ -1,12 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorumkeep.it.simulation;
 
+import com.google.protobuf.Message;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -18,12 +20,15 @@ import org.jspecify.annotations.Nullable;
  * after the event in which there was one.
  */
 final class SimulationTrace {
+  static final String SERVED = "served ";
+
   private final EventLoop loop;
   private final Set<Fault> enabled;
   private final SeededRandom random;
   private final @Nullable Consumer<String> trace;
   private final Map<Fault, Integer> injected = new EnumMap<>(Fault.class);
   private final List<String> violations = new ArrayList<>();
+  private final Map<String, Integer> counts = new TreeMap<>();
   private boolean healed;
 
   SimulationTrace(
@@ -76,6 +81,20 @@ final class SimulationTrace {
   void violated(String promise, String what) {
     violations.add(promise + ": " + what);
     note(() -> "VIOLATION " + promise + ": " + what);
+  }
+
+  /** Counts something that a run is meant to reach. */
+  void count(String what) {
+    counts.merge(what, 1, Integer::sum);
+  }
+
+  /** Counts a request that succeeded, by its type. */
+  void served(Message request) {
+    count(SERVED + request.getDescriptorForType().getName());
+  }
+
+  Map<String, Integer> counts() {
+    return counts;
   }
 
   boolean isClean() {

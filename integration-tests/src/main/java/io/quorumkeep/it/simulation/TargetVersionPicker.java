@@ -1,7 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorumkeep.it.simulation;
 
+import io.quorumkeep.node.domain.KeyName;
 import io.quorumkeep.node.domain.KeyVersionName;
+import io.quorumkeep.node.domain.key.KeyAlgorithm;
+import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -21,6 +24,32 @@ record TargetVersionPicker(InvariantChecker checker, SimRecoveryKeyHolder safe) 
   @Nullable KeyVersionName active(SeededRandom random) {
     KeyVersionName found = any(random, checker.versions(each -> each.state().equals("ACTIVE")));
     return found == null ? null : new KeyVersionName(found.key(), 0);
+  }
+
+  /** The current version of a key of this algorithm; null if there is none. */
+  @Nullable KeyVersionName newestOf(KeyAlgorithm algorithm, SeededRandom random) {
+    List<KeyVersionName> found = new ArrayList<>();
+    checker
+        .keys()
+        .forEach(
+            (name, key) -> {
+              if (key.terms().kind().algorithm().equals(algorithm.name())) {
+                found.add(new KeyVersionName(KeyName.parse(name), key.current()));
+              }
+            });
+    return any(random, found);
+  }
+
+  boolean isDestroyed(KeyVersionName name) {
+    KeyModel key = checker.key(name.key());
+    return key != null
+        && name.version() <= key.current()
+        && key.version(name.version()).isDestroyed();
+  }
+
+  KeyKindModel kindOf(KeyName name) {
+    KeyModel key = checker.key(name);
+    return key == null ? KeyKindModel.UNKNOWN : key.terms().kind();
   }
 
   private static @Nullable KeyVersionName any(SeededRandom random, List<KeyVersionName> found) {

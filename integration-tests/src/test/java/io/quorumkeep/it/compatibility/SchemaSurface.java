@@ -15,6 +15,7 @@ import io.quorumkeep.kubernetes.v2.ProviderStatusRequest;
 import io.quorumkeep.log.v1.Entry;
 import io.quorumkeep.v1.Key;
 import io.quorumkeep.v1.OptionsProto;
+import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 import java.util.TreeSet;
@@ -24,19 +25,32 @@ import java.util.stream.Stream;
  * All messages and services. Those between nodes and in the store are known by their numbers alone,
  * so their fields may get other names.
  */
-final class SchemaSurface {
+public final class SchemaSurface {
   private static final String PUBLIC = Key.getDescriptor().getFile().getPackage();
 
   private final Set<String> lines = new TreeSet<>();
 
   private SchemaSurface() {}
 
+  /** All methods of the public API. */
+  public static List<MethodDescriptor> publicMethods() {
+    return filesBeside(Key.class)
+        .flatMap(file -> file.getServices().stream())
+        .flatMap(service -> service.getMethods().stream())
+        .toList();
+  }
+
+  private static Stream<FileDescriptor> filesBeside(Class<?> message) {
+    return JavaSurface.classesBeside(message).stream()
+        .filter(GeneratedFile.class::isAssignableFrom)
+        .map(SchemaSurface::file);
+  }
+
   static Set<String> lines() {
     SchemaSurface surface = new SchemaSurface();
     Stream.of(Key.class, Entry.class, ProviderStatusRequest.class)
-        .flatMap(message -> JavaSurface.classesBeside(message).stream())
-        .filter(GeneratedFile.class::isAssignableFrom)
-        .forEach(type -> surface.add(file(type)));
+        .flatMap(SchemaSurface::filesBeside)
+        .forEach(surface::add);
     return surface.lines;
   }
 

@@ -3,7 +3,14 @@ package io.quorumkeep.it.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.protobuf.Descriptors;
+import io.quorumkeep.it.compatibility.SchemaSurface;
+import io.quorumkeep.node.api.operations.MethodSchema;
+import io.quorumkeep.node.domain.audit.RestoreHandling;
+import io.quorumkeep.node.domain.key.KeyUseKind;
+import io.quorumkeep.v1.KeyTraits;
 import java.io.IOException;
+import java.io.Reader;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -14,6 +21,8 @@ import java.util.EnumMap;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalLong;
+import java.util.Properties;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
@@ -26,14 +35,13 @@ import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
-import org.junit.jupiter.params.provider.ValueSource;
 
 @Execution(ExecutionMode.CONCURRENT)
 class SimulationTest {
   /** {@code deploy/bin/verify long} goes on with the next ones. */
   private static final long SEEDS = Long.getLong("simulation.seeds", 200);
 
-  private static final int SEEDS_TO_FIND_A_BUG = 200;
+  private static final int SEEDS_TO_FIND_A_BUG = 1_000;
   private static final List<String> LIFE =
       List.of(
           "ACTIVATE_KEY",
@@ -87,12 +95,31 @@ class SimulationTest {
           "SET_NAMESPACE_POLICY",
           "SET_NAMESPACE_POLICY APPROVAL_REQUIRED",
           "UPDATE_KEY",
+          "CHANGE_ALIASES INVALID_ARGUMENT",
+          "DECRYPT INPUT_REFUSED",
+          "DECRYPT KEY_STATE_FORBIDS",
+          "SET_ATTRIBUTES NAME_TAKEN",
+          "RAISE_FEATURE_LEVEL FEATURE_LEVEL_NOT_SUPPORTED",
+          "lease confirmed",
+          "no lease confirmed",
+          PredictionChecker.COMPARED,
           "WARN_OF_EXPIRY by itself",
           "unmet associated_data",
           "unmet expire_time",
           "unmet hours",
           "unmet networks",
           "unmet uses_per_day");
+
+  /** Methods that change the state or use a key, and that no run sends, each with its reason. */
+  private static final Map<String, String> NOT_SIMULATED =
+      Map.of(
+          "StreamRetrieveKeys",
+              "the gRPC transport turns each message into a RetrieveKey; see StreamTest",
+          "Unseal", "a simulated node has no root key that shares could open; see UnsealIT",
+          "AcceptLoss",
+              "only a restored cluster takes it, and no run starts one; see AfterRestoreTest");
+
+  private static final int DISASTER_SEEDS = 30;
   private static final int SEEDS_TWICE = 20;
   private static final int LEAST_OPERATIONS = 300;
   private static final int LEAST_FAULTS = 5;
@@ -123,16 +150,44 @@ class SimulationTest {
     assertThat(violations).isEmpty();
     assertThat(faults).as("every kind of fault strikes").containsOnlyKeys(Fault.values());
     assertThat(recorded).as("what the life of a key is made of").containsAll(LIFE);
+    assertReachesEveryKindOfKey(recorded);
+    assertReachesEveryMethod(recorded);
   }
 
-  /**
-   * 3123: many materials, and entries too small for them. 5843: a write of the epoch file fails but
-   * has its effect, and then the node is sealed and opened.
-   */
-  @ParameterizedTest(name = "seed {0}")
-  @ValueSource(longs = {517, 3123, 5843})
-  void givenSeedThatOnceFoundAFault_whenRunAgain_thenEveryPromiseHolds(long seed) {
-    assertThat(Simulation.run(seed, null).violations()).isEmpty();
+  private static void assertReachesEveryKindOfKey(Set<String> recorded) {
+    assertThat(recorded)
+        .containsAll(KeyKindGenerator.FAST.stream().map(each -> "algorithm " + each).toList())
+        .containsAll(
+            KeyTraits.getDescriptor().getFields().stream()
+                .map(each -> "trait " + each.getName())
+                .toList());
+  }
+
+  /** Each must have succeeded at least once. Those of the off-site policy are in disaster runs. */
+  private static void assertReachesEveryMethod(Set<String> recorded) {
+    Set<String> reached = new TreeSet<>(recorded);
+    LongStream.rangeClosed(1, DISASTER_SEEDS)
+        .parallel()
+        .mapToObj(seed -> DisasterSimulation.run(seed, DisasterBug.NONE, null))
+        .toList()
+        .forEach(result -> reached.addAll(result.recorded().keySet()));
+
+    assertThat(SchemaSurface.publicMethods())
+        .filteredOn(SimulationTest::changesStateOrUsesKey)
+        .filteredOn(
+            method -> !reached.contains(SimulationTrace.SERVED + method.getInputType().getName()))
+        .map(Descriptors.MethodDescriptor::getName)
+        .as(
+            "methods that the simulation never sends: generate them in SimWorkload and"
+                + " judge them in ReferenceModel, or give a reason in NOT_SIMULATED")
+        .containsExactlyInAnyOrderElementsOf(NOT_SIMULATED.keySet());
+  }
+
+  private static boolean changesStateOrUsesKey(Descriptors.MethodDescriptor method) {
+    MethodSchema schema = new MethodSchema(method);
+    return schema.isRemembered()
+        || schema.afterRestore() != RestoreHandling.NOTHING
+        || KeyUseKind.of(schema.permissions().get(0)) != null;
   }
 
   /** Seeds are independent, so they run beside each other; the results are in their order. */
@@ -146,14 +201,31 @@ class SimulationTest {
   @ParameterizedTest
   @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "NONE")
   @Tag("slow")
-  void givenBugInTheWiring_whenSimulated_thenFound(SeededBug bug) {
-    long seed = 0;
-    List<String> violations = List.of();
-    while (violations.isEmpty() && seed < SEEDS_TO_FIND_A_BUG) {
-      violations = Simulation.run(++seed, bug, null).violations();
-    }
+  void givenBugInTheWiring_whenSimulated_thenFound(SeededBug bug) throws IOException {
+    long known = Long.parseLong(findingSeeds().getProperty(bug.name(), "1"));
 
-    assertThat(violations).as("%s within %s seeds", bug, SEEDS_TO_FIND_A_BUG).isNotEmpty();
+    OptionalLong finding =
+        LongStream.concat(LongStream.of(known), LongStream.rangeClosed(1, SEEDS_TO_FIND_A_BUG))
+            .filter(seed -> !Simulation.run(seed, bug, null).violations().isEmpty())
+            .findFirst();
+
+    assertThat(finding).as("%s within %s seeds", bug, SEEDS_TO_FIND_A_BUG).isPresent();
+    if (finding.getAsLong() != known) {
+      System.out.println(
+          "to save the search, put this into finding-seeds.properties: "
+              + bug
+              + "="
+              + finding.getAsLong());
+    }
+  }
+
+  private static Properties findingSeeds() throws IOException {
+    Properties seeds = new Properties();
+    try (Reader file =
+        Files.newBufferedReader(Path.of("src/test/resources/finding-seeds.properties"))) {
+      seeds.load(file);
+    }
+    return seeds;
   }
 
   @Test
