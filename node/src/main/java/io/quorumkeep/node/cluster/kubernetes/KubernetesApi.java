@@ -3,21 +3,17 @@ package io.quorumkeep.node.cluster.kubernetes;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import io.quorumkeep.tls.TrustManagers;
+import io.quorumkeep.node.runtime.http.BoundedHttpClient;
 import java.io.IOException;
-import java.io.InputStream;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.security.GeneralSecurityException;
-import java.security.cert.CertificateFactory;
 import java.time.Duration;
 import java.util.Map;
-import javax.net.ssl.SSLContext;
-import javax.net.ssl.TrustManager;
+import java.util.concurrent.ExecutionException;
 
 /** Reads and patches objects in this pod's namespace, as its service account. */
 public final class KubernetesApi {
@@ -26,17 +22,20 @@ public final class KubernetesApi {
   private static final ObjectMapper JSON = new ObjectMapper();
   private static final int OK = 200;
 
+  /** Kubernetes stores no object of more than 1.5 MiB by default, and its JSON is longer. */
+  static final int MAX_BYTES = 4 << 20;
+
   private final URI server;
   private final Path account;
   private final String namespace;
-  private final HttpClient http;
+  private final BoundedHttpClient http;
 
   /** The directory {@code account} has the files {@code namespace} and {@code token}. */
-  public KubernetesApi(URI server, Path account, HttpClient http) {
+  public KubernetesApi(URI server, Path account, HttpClient.Builder http) {
     this.server = server;
     this.account = account;
     this.namespace = read(account, "namespace");
-    this.http = http;
+    this.http = new BoundedHttpClient(http, TIMEOUT, MAX_BYTES);
   }
 
   /**
@@ -55,11 +54,12 @@ public final class KubernetesApi {
     return new KubernetesApi(
         URI.create("https://" + authority + ":" + port),
         ACCOUNT,
-        HttpClient.newBuilder().connectTimeout(TIMEOUT).sslContext(tls(ACCOUNT)).build());
+        HttpClient.newBuilder()
+            .sslContext(BoundedHttpClient.tls("Kubernetes", ACCOUNT.resolve("ca.crt"), null)));
   }
 
   JsonNode get(String group, String object) throws IOException {
-    return send(request(group, object).build());
+    return send(request(group, object));
   }
 
   void patch(String group, String object, Map<String, ?> changes) throws IOException {
@@ -68,27 +68,27 @@ public final class KubernetesApi {
             request(group, object)
                 .header("Content-Type", "application/merge-patch+json")
                 .method(
-                    "PATCH", HttpRequest.BodyPublishers.ofString(JSON.writeValueAsString(changes)))
-                .build());
+                    "PATCH",
+                    HttpRequest.BodyPublishers.ofString(JSON.writeValueAsString(changes))));
   }
 
   private HttpRequest.Builder request(String group, String object) {
     return HttpRequest.newBuilder(server.resolve(group + "/namespaces/" + namespace + "/" + object))
-        .timeout(TIMEOUT)
         // Kubernetes rotates the token while the process runs.
         .header("Authorization", "Bearer " + read(account, "token"));
   }
 
-  private JsonNode send(HttpRequest request) throws IOException {
-    String call = request.method() + " " + request.uri();
+  private JsonNode send(HttpRequest.Builder request) throws IOException {
+    HttpRequest built = request.build();
+    String call = built.method() + " " + built.uri();
     HttpResponse<String> response;
     try {
-      response = http.send(request, HttpResponse.BodyHandlers.ofString());
+      response = http.send(request).get();
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       throw new IOException(call + " was interrupted", e);
-    } catch (IOException e) {
-      throw new IOException(call + " failed", e);
+    } catch (ExecutionException e) {
+      throw new IOException(call + " failed: " + e.getCause(), e);
     }
     if (response.statusCode() != OK) {
       throw new IOException(call + " returned " + response.statusCode());
@@ -101,18 +101,6 @@ public final class KubernetesApi {
       return Files.readString(account.resolve(file)).strip();
     } catch (IOException e) {
       throw new IllegalStateException("the pod has no credentials in " + account, e);
-    }
-  }
-
-  private static SSLContext tls(Path account) {
-    try (InputStream in = Files.newInputStream(account.resolve("ca.crt"))) {
-      TrustManager[] trust =
-          TrustManagers.of(CertificateFactory.getInstance("X.509").generateCertificates(in));
-      SSLContext context = SSLContext.getInstance("TLSv1.3");
-      context.init(null, trust, null);
-      return context;
-    } catch (IOException | GeneralSecurityException e) {
-      throw new IllegalStateException("the pod has no CA certificate in " + account, e);
     }
   }
 }

@@ -3,32 +3,25 @@ package io.quorumkeep.node.runtime.http;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.quorumkeep.common.BoundedBody;
+import io.quorumkeep.tls.ClientTls;
 import io.quorumkeep.tls.Pem;
 import io.quorumkeep.tls.TlsIdentity;
-import io.quorumkeep.tls.TrustManagers;
 import java.io.IOException;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
-import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
-import java.security.KeyStore;
-import java.security.cert.X509Certificate;
 import java.time.Duration;
-import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionStage;
-import java.util.concurrent.Flow;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
-import javax.net.ssl.KeyManager;
-import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
 import org.jspecify.annotations.Nullable;
 
-/** A client of HTTP whose responses are bounded in time and length. It follows no redirection. */
+/** An HTTP client whose responses are bounded in time and length. It follows no redirects. */
 public final class BoundedHttpClient {
   private final HttpClient client;
   private final Duration timeout;
@@ -57,31 +50,11 @@ public final class BoundedHttpClient {
       if (ca == null && identity == null) {
         return SSLContext.getDefault();
       }
-      SSLContext context = SSLContext.getInstance("TLS");
-      context.init(
-          identity == null ? null : keyManagers(identity),
-          ca == null ? null : TrustManagers.of(Pem.certificates("the CA of " + server, ca)),
-          null);
-      return context;
+      return ClientTls.context(
+          ca == null ? List.of() : Pem.certificates("the CA of " + server, ca), identity);
     } catch (GeneralSecurityException | IOException e) {
       throw new IllegalStateException("cannot trust the CA of " + server + " in " + ca, e);
     }
-  }
-
-  private static KeyManager[] keyManagers(TlsIdentity identity)
-      throws GeneralSecurityException, IOException {
-    char[] password = {};
-    KeyStore store = KeyStore.getInstance("PKCS12");
-    store.load(null, null);
-    store.setKeyEntry(
-        "client",
-        identity.privateKey(),
-        password,
-        identity.chain().toArray(X509Certificate[]::new));
-    KeyManagerFactory factory =
-        KeyManagerFactory.getInstance(KeyManagerFactory.getDefaultAlgorithm());
-    factory.init(store, password);
-    return factory.getKeyManagers();
   }
 
   /** Sends a request whose response is text. */
@@ -89,7 +62,7 @@ public final class BoundedHttpClient {
     return send(request, bytes -> new String(bytes, UTF_8));
   }
 
-  /** The time-out of a request ends with the headers of the response, so the whole has another. */
+  /** Sends a request. Unlike the JDK's own timeout, this one also covers the response body. */
   public <T> CompletableFuture<HttpResponse<T>> send(
       HttpRequest.Builder request, Function<byte[], T> decoder) {
     CompletableFuture<HttpResponse<T>> call =
@@ -99,57 +72,5 @@ public final class BoundedHttpClient {
     return call.copy()
         .orTimeout(timeout.toMillis(), TimeUnit.MILLISECONDS)
         .whenComplete((response, failure) -> call.cancel(/* mayInterruptIfRunning= */ true));
-  }
-
-  private static final class BoundedBody implements HttpResponse.BodySubscriber<byte[]> {
-    private final ByteBuffer bytes;
-    private final CompletableFuture<byte[]> body = new CompletableFuture<>();
-
-    BoundedBody(int maxBytes) {
-      bytes = ByteBuffer.allocate(maxBytes);
-    }
-
-    @Override
-    public CompletionStage<byte[]> getBody() {
-      return body;
-    }
-
-    @Override
-    public void onSubscribe(Flow.Subscription subscription) {
-      var unused = body.whenComplete((done, failure) -> cancelIfFailed(subscription, failure));
-      subscription.request(Long.MAX_VALUE);
-    }
-
-    private static void cancelIfFailed(
-        Flow.Subscription subscription, @Nullable Throwable failure) {
-      if (failure != null) {
-        subscription.cancel();
-      }
-    }
-
-    @Override
-    public void onNext(List<ByteBuffer> parts) {
-      for (ByteBuffer part : parts) {
-        if (part.remaining() > bytes.remaining()) {
-          onError(
-              new IllegalStateException(
-                  "its response is longer than " + bytes.capacity() + " bytes"));
-          return;
-        }
-        bytes.put(part);
-      }
-    }
-
-    @Override
-    public void onError(Throwable failure) {
-      body.completeExceptionally(failure);
-    }
-
-    @Override
-    public void onComplete() {
-      byte[] received = Arrays.copyOf(bytes.array(), bytes.position());
-      Arrays.fill(bytes.array(), (byte) 0);
-      body.complete(received);
-    }
   }
 }

@@ -2,20 +2,22 @@
 package io.quorumkeep.node.server.doctor;
 
 import io.quorumkeep.node.runtime.config.HostAndPort;
-import java.io.IOException;
+import io.quorumkeep.node.runtime.http.BoundedHttpClient;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
-import java.net.http.HttpResponse;
 import java.time.Duration;
 import java.util.Set;
+import java.util.concurrent.ExecutionException;
 
 /** Reads pages of the operations plane of a node on this machine. */
 final class OperationsEndpointClient {
   private static final Duration TIMEOUT = Duration.ofSeconds(3);
+  private static final int MAX_BYTES = 16 << 20;
   private static final Set<String> ANY = Set.of("0.0.0.0", "::", "[::]");
 
-  private final HttpClient client = HttpClient.newBuilder().connectTimeout(TIMEOUT).build();
+  private final BoundedHttpClient client =
+      new BoundedHttpClient(HttpClient.newBuilder(), TIMEOUT, MAX_BYTES);
   private final HostAndPort address;
 
   OperationsEndpointClient(HostAndPort listen) {
@@ -25,11 +27,12 @@ final class OperationsEndpointClient {
 
   /** The text of the page, whatever its status; empty if there is no response. */
   String read(String path) {
-    HttpRequest request =
-        HttpRequest.newBuilder(URI.create("http://" + address + path)).timeout(TIMEOUT).build();
     try {
-      return client.send(request, HttpResponse.BodyHandlers.ofString()).body();
-    } catch (IOException e) {
+      return client
+          .send(HttpRequest.newBuilder(URI.create("http://" + address + path)))
+          .get()
+          .body();
+    } catch (ExecutionException e) {
       return "";
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();

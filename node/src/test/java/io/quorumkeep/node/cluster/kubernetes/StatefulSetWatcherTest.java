@@ -53,10 +53,7 @@ class StatefulSetWatcherTest {
 
   @Test
   void givenStatefulSet_whenScaled_thenTheNumberFollowsAndStaysWithoutAnAnswer() {
-    URI api = URI.create("http://127.0.0.1:" + kubernetes.getAddress().getPort());
-    try (StatefulSetWatcher watch =
-        StatefulSetWatcher.start(
-            new KubernetesApi(api, account, HttpClient.newHttpClient()), "quorumkeep")) {
+    try (StatefulSetWatcher watch = StatefulSetWatcher.start(api(), "quorumkeep")) {
       await().atMost(TIMEOUT).until(() -> watch.getAsInt() == 3);
 
       answer = "{\"spec\": {\"replicas\": 5}}";
@@ -65,6 +62,25 @@ class StatefulSetWatcherTest {
       answer = "";
       await().during(Duration.ofSeconds(6)).atMost(TIMEOUT).until(() -> watch.getAsInt() == 5);
     }
+  }
+
+  @Test
+  void givenOversizedResponse_whenRead_thenRefused() {
+    answer = "{}" + " ".repeat(KubernetesApi.MAX_BYTES);
+    KubernetesApi api = api();
+
+    // On a busy machine, a call may time out before it has read that much.
+    await()
+        .atMost(Duration.ofMinutes(1))
+        .untilAsserted(
+            () ->
+                assertThatThrownBy(() -> api.get("/apis/apps/v1", "statefulsets/quorumkeep"))
+                    .hasMessageContaining("its response is longer than"));
+  }
+
+  private KubernetesApi api() {
+    URI server = URI.create("http://127.0.0.1:" + kubernetes.getAddress().getPort());
+    return new KubernetesApi(server, account, HttpClient.newBuilder());
   }
 
   @Test

@@ -141,7 +141,7 @@ class UnattendedRestoreTest {
 
   private UnattendedRestore job(String name) {
     URI server = URI.create("http://127.0.0.1:" + kubernetes.getAddress().getPort());
-    KubernetesApi api = new KubernetesApi(server, directory, HttpClient.newHttpClient());
+    KubernetesApi api = new KubernetesApi(server, directory, HttpClient.newBuilder());
     return new UnattendedRestore(config, new CompletedRestores(api, name), line -> {});
   }
 

@@ -5,14 +5,15 @@ import io.quorumkeep.client.cli.args.UsageException;
 import io.quorumkeep.client.cli.io.ExitCode;
 import io.quorumkeep.client.cli.io.OutputTarget;
 import io.quorumkeep.client.cli.io.Terminal;
+import io.quorumkeep.common.BoundedBody;
 import io.quorumkeep.http.HttpRefusal;
 import io.quorumkeep.http.JsonOutput;
 import io.quorumkeep.http.JsonValue;
 import io.quorumkeep.text.SavedText;
+import io.quorumkeep.tls.ClientTls;
 import io.quorumkeep.tls.Pem;
 import io.quorumkeep.tls.TlsFiles;
 import io.quorumkeep.tls.TlsIdentity;
-import io.quorumkeep.tls.TrustManagers;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -21,7 +22,6 @@ import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
-import java.security.KeyStore;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.util.Arrays;
@@ -37,8 +37,6 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import javax.net.ssl.KeyManager;
-import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SNIHostName;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLException;
@@ -118,9 +116,7 @@ final class VaultConnection {
               + " VAULT_CACERT");
     }
     try {
-      List<X509Certificate> authorities = authorities();
-      SSLContext context = SSLContext.getInstance("TLS");
-      context.init(identity(), authorities.isEmpty() ? null : TrustManagers.of(authorities), null);
+      SSLContext context = ClientTls.context(authorities(), identity());
       SSLParameters parameters = context.getDefaultSSLParameters();
       setting("TLS_SERVER_NAME")
           .ifPresent(name -> parameters.setServerNames(List.of(new SNIHostName(name))));
@@ -144,7 +140,7 @@ final class VaultConnection {
     }
   }
 
-  private KeyManager @Nullable [] identity() throws GeneralSecurityException, IOException {
+  private @Nullable TlsIdentity identity() {
     Optional<Path> certificate = setting("CLIENT_CERT").map(Path::of);
     Optional<Path> key = setting("CLIENT_KEY").map(Path::of);
     if (certificate.isPresent() != key.isPresent()) {
@@ -154,15 +150,7 @@ final class VaultConnection {
       return null;
     }
     // Only its chain and key are used, so it needs no CA.
-    TlsIdentity identity = new TlsFiles(certificate.get(), key.get(), certificate.get()).read();
-    KeyStore store = KeyStore.getInstance("PKCS12");
-    store.load(null, null);
-    char[] none = new char[0];
-    store.setKeyEntry(
-        "client", identity.privateKey(), none, identity.chain().toArray(X509Certificate[]::new));
-    KeyManagerFactory factory = KeyManagerFactory.getInstance("PKIX");
-    factory.init(store, none);
-    return factory.getKeyManagers();
+    return new TlsFiles(certificate.get(), key.get(), certificate.get()).read();
   }
 
   /** Vault's namespace; empty for the root. */

@@ -6,8 +6,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import com.nimbusds.oauth2.sdk.http.HTTPRequest;
 import com.nimbusds.oauth2.sdk.http.HTTPResponse;
 import io.quorumkeep.client.cli.args.UsageException;
+import io.quorumkeep.tls.ClientTls;
 import io.quorumkeep.tls.Pem;
-import io.quorumkeep.tls.TrustManagers;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.HttpURLConnection;
@@ -15,7 +15,6 @@ import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.cert.CertificateException;
 import java.util.Optional;
-import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLSocketFactory;
 
 /** Sends requests to the provider. Unlike the SDK's own sender, it limits the response size. */
@@ -31,9 +30,7 @@ final class ProviderConnection {
 
   private static SSLSocketFactory trusting(Path ca) {
     try {
-      SSLContext context = SSLContext.getInstance("TLS");
-      context.init(null, TrustManagers.of(Pem.certificates("the provider's CA", ca)), null);
-      return context.getSocketFactory();
+      return ClientTls.context(Pem.certificates("the provider's CA", ca), null).getSocketFactory();
     } catch (GeneralSecurityException | IOException e) {
       throw new UsageException("cannot use the provider's CA in " + ca, e);
     }

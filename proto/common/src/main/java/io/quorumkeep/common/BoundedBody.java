@@ -1,10 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.quorumkeep.client.cli.migrate;
+package io.quorumkeep.common;
 
 import java.io.IOException;
 import java.net.http.HttpResponse;
 import java.nio.ByteBuffer;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
@@ -12,14 +11,14 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Flow;
 import org.jspecify.annotations.Nullable;
 
-/** Collects a response of limited size, and leaves no other copy of it. */
-final class BoundedBody implements HttpResponse.BodySubscriber<byte[]> {
+/** Collects an HTTP response of limited size. It may hold secrets, so no other copy is left. */
+public final class BoundedBody implements HttpResponse.BodySubscriber<byte[]> {
   private final CompletableFuture<byte[]> body = new CompletableFuture<>();
   private final int maxBytes;
-  private byte[] bytes = new byte[0];
+  private ByteBuffer bytes = ByteBuffer.allocate(0);
   private Flow.@Nullable Subscription subscription;
 
-  BoundedBody(int maxBytes) {
+  public BoundedBody(int maxBytes) {
     this.maxBytes = maxBytes;
   }
 
@@ -36,26 +35,39 @@ final class BoundedBody implements HttpResponse.BodySubscriber<byte[]> {
 
   @Override
   public void onNext(List<ByteBuffer> buffers) {
-    long length = bytes.length + buffers.stream().mapToLong(ByteBuffer::remaining).sum();
+    if (body.isDone()) {
+      return; // Buffers that were in flight can still arrive after the cancellation.
+    }
+    long length = bytes.position() + buffers.stream().mapToLong(ByteBuffer::remaining).sum();
     if (length > maxBytes) {
       Objects.requireNonNull(subscription).cancel();
-      onError(new IOException("the response has more than " + maxBytes + " bytes"));
+      onError(new IOException("its response is longer than " + maxBytes + " bytes"));
       return;
     }
-    ByteBuffer longer = ByteBuffer.allocate((int) length).put(bytes);
-    buffers.forEach(longer::put);
-    Arrays.fill(bytes, (byte) 0);
-    bytes = longer.array();
+    if (length > bytes.capacity()) {
+      ByteBuffer larger =
+          ByteBuffer.allocate((int) Math.min(maxBytes, 2 * length)).put(bytes.flip());
+      zeroize();
+      bytes = larger;
+    }
+    buffers.forEach(bytes::put);
   }
 
   @Override
   public void onError(Throwable failure) {
-    Arrays.fill(bytes, (byte) 0);
+    zeroize();
     body.completeExceptionally(failure);
   }
 
   @Override
   public void onComplete() {
-    body.complete(bytes);
+    byte[] received = new byte[bytes.position()];
+    bytes.get(0, received);
+    zeroize();
+    body.complete(received);
+  }
+
+  private void zeroize() {
+    bytes.put(0, new byte[bytes.limit()]);
   }
 }
