@@ -655,10 +655,18 @@
           <threads>1</threads>
           <targetClasses>
             <param>io.quorumkeep.node.domain.*</param>
+            <param>io.quorumkeep.node.state.machine.*</param>
           </targetClasses>
           <targetTests>
             <param>io.quorumkeep.node.domain.*</param>
+            <param>io.quorumkeep.node.state.machine.*</param>
           </targetTests>
+          <!-- A mutant that survives runs every test that reaches it, and these take seconds each. -->
+          <excludedGroups>exhaustive,slow</excludedGroups>
+          <!-- PIT starts a JVM for each class. -->
+          <parseSurefireArgLine>false</parseSurefireArgLine>
+          <jvmArgs>-XX:+UseSerialGC,-XX:TieredStopAtLevel=1,-Xmx512m</jvmArgs>
+          <outputFormats>HTML,XML</outputFormats>
         </configuration>
         <dependencies>
           <dependency>

@@ -18,6 +18,7 @@ import io.quorumkeep.node.domain.key.UsagePeriods;
 import java.time.Instant;
 import java.util.List;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -187,6 +188,7 @@ class KeyFilterTest {
 
   @ParameterizedTest(name = "seed {0}")
   @MethodSource("io.quorumkeep.node.Seeds#all")
+  @Tag("exhaustive")
   void givenPiecesInAnyOrder_whenParsed_thenReadOrRefusedButNeverFailed(long seed) {
     String[] pieces = {
       "state", "=", "!=", "ACTIVE", "AND", "labels.a", ":", "*", "\"x\"", "<=", "create_time",

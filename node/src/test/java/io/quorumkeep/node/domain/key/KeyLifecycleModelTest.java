@@ -18,6 +18,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -26,6 +27,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * the answer is the same to the reason, and afterwards every state, date, count and deadline is. A
  * failure names its seed and all steps.
  */
+@Tag("exhaustive")
 class KeyLifecycleModelTest {
   private static final int LIVES = 2_200;
   private static final int STEPS = 60;

@@ -16,6 +16,7 @@ import java.util.Set;
 import java.util.function.BiPredicate;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -23,6 +24,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * Holds the questions to {@link GrantSet} against a slow evaluator that takes the words of a grant
  * literally. A pattern means the names of a small universe that it matches as a regular expression.
  */
+@Tag("exhaustive")
 class GrantsModelTest {
   private static final int POLICIES = 150;
   private static final int QUESTIONS = 60;

@@ -28,6 +28,7 @@ import java.util.Objects;
 import java.util.Random;
 import java.util.TreeMap;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The tree that apply builds, and its proofs, against the definition in RFC 6962. */
@@ -39,6 +40,7 @@ class AuditTreeTest {
   private long requests;
 
   @Test
+  @Tag("exhaustive")
   void givenEntriesOfAnySizeAndRestarts_whenTheTreeGrows_thenRootAndProofsAreThoseOfTheRfc() {
     begin(AuditTree.SINCE);
     while (size() < 4_500) {

@@ -39,10 +39,12 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Random commands, to the state machine and to {@link DualControlModel}: both say the same. */
+@Tag("exhaustive")
 class DualControlModelTest {
   private static final int ENTRIES = 4_000;
   private static final int COMMANDS_IN_AN_ENTRY = 10;

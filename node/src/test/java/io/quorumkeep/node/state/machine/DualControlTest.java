@@ -27,6 +27,7 @@ import java.util.Objects;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What no script can say of dual control: one entry, a restart, and the limits. */
@@ -138,6 +139,7 @@ class DualControlTest {
   }
 
   @Test
+  @Tag("exhaustive")
   void givenAsManyOpenProposalsAsMayBe_whenOneIsClosedOrExpires_thenThereIsRoom() {
     int ofOne = GovernanceRules.MAX_OPEN_OF_ONE;
     int people = GovernanceRules.MAX_OPEN_PROPOSALS / ofOne;

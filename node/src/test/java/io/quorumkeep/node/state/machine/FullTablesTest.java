@@ -29,6 +29,7 @@ import io.quorumkeep.v1.SetAliasRequest;
 import io.quorumkeep.v1.SetNamespaceRequest;
 import java.util.List;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -41,6 +42,7 @@ class FullTablesTest {
   private final Requests requests = new Requests();
 
   @Test
+  @Tag("exhaustive")
   void givenFullNamespace_whenAnAliasIsCreated_thenRefusedUntilOneIsDeleted() {
     begin(AliasChanged.SINCE);
     replica.apply(requests.create(KEY));
@@ -57,6 +59,7 @@ class FullTablesTest {
 
   @ParameterizedTest
   @ValueSource(ints = {10, 11})
+  @Tag("exhaustive")
   void givenTableFullOfExpiredGrants_whenADenyComes_thenOneGivesWayFromLevel11(int level) {
     begin(level);
     CreateGrantRequest.Builder grant =

@@ -39,6 +39,7 @@ import java.util.stream.IntStream;
 import java.util.zip.GZIPInputStream;
 import java.util.zip.GZIPOutputStream;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -61,6 +62,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * <p>{@code digests.txt} names the files with the digests of what they say, so that none can be
  * recreated with another content.
  */
+@Tag("exhaustive")
 class JudgedRequestsTest {
   private static final Path FILES = Path.of("src/test/resources/golden/judged");
   private static final Path DIGESTS = FILES.resolve("digests.txt");

@@ -26,6 +26,7 @@ import java.util.Random;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -33,6 +34,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * Lives as in KeyLifecycleModelTest, but through the log, the codecs and the store, several
  * commands in an entry: the outcomes, the rows and the index of deadlines are as the model says.
  */
+@Tag("exhaustive")
 class LifeOnReplicaTest {
   private static final int LIVES = 60;
   private static final int ENTRIES = 40;

@@ -33,6 +33,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** How many credentials and tokens there may be, and what a start makes of them. */
@@ -79,6 +80,7 @@ class LoginsInLogTest {
   }
 
   @Test
+  @Tag("exhaustive")
   void givenFullCluster_whenSomebodyLogsIn_thenThePrincipalWithTheMostLosesOne() {
     begin(LEVEL);
     String only = logIn(Requests.APP, 10, 1).get(0);
@@ -97,6 +99,7 @@ class LoginsInLogTest {
   }
 
   @Test
+  @Tag("exhaustive")
   void givenFullCluster_whenSomePrincipalsHaveNoGrant_thenTheyGiveWayFirst() {
     begin(11);
     List<String> granted = logIn(Requests.ADMIN, 10, 1_000);
@@ -125,6 +128,7 @@ class LoginsInLogTest {
   }
 
   @Test
+  @Tag("exhaustive")
   void givenAsManyCredentialsAsMayBe_whenOneMoreIsAskedFor_thenRefusedAlsoAfterAStart() {
     begin(LEVEL);
     replica.apply(

@@ -38,6 +38,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -46,6 +47,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * The past made again from events is what it was: random histories, applied one command at a time,
  * with a view of the state kept after each.
  */
+@Tag("exhaustive")
 class PastTest {
   private static final int ENTRIES = 120;
   private static final int MOST_VERSIONS = 4;

@@ -25,6 +25,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The same log gives the same state: whoever applies it, and however often it begins again. */
+@Tag("exhaustive")
 class ReplayTest {
   private static final int ENTRIES = 250;
 
