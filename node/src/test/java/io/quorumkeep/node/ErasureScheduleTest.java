@@ -11,17 +11,12 @@ import io.quorumkeep.node.domain.RequestId;
 import io.quorumkeep.node.domain.batch.CommandOutcome;
 import io.quorumkeep.node.domain.erasure.ErasureCertificate;
 import io.quorumkeep.node.domain.erasure.ErasureState;
-import io.quorumkeep.node.domain.key.KeyAlgorithm;
-import io.quorumkeep.node.domain.key.KeyAttributes;
 import io.quorumkeep.node.domain.key.KeyCommand;
-import io.quorumkeep.node.domain.key.KeyUsages;
-import io.quorumkeep.node.domain.key.UsagePeriods;
 import io.quorumkeep.node.state.commit.RequestSubmitter;
 import io.quorumkeep.node.state.store.StateReader;
 import io.quorumkeep.raft.PeerId;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.AfterEach;
@@ -104,17 +99,7 @@ class ErasureScheduleTest {
 
   private KeyName create(String name) {
     KeyName key = new KeyName("pay", name);
-    accepted(
-        lifecycle()
-            .create(
-                request(),
-                new ApiClient.NewKey(
-                    key,
-                    KeyAlgorithm.AES_256,
-                    KeyUsages.DATA_ENCRYPTION,
-                    false,
-                    null,
-                    KeyAttributes.of(UsagePeriods.WITHOUT_END, List.of()))));
+    accepted(lifecycle().create(request(), ApiClient.NewKey.aes(key)));
     return key;
   }
 

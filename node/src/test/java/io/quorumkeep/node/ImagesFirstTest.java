@@ -9,10 +9,8 @@ import io.quorumkeep.node.domain.KeyName;
 import io.quorumkeep.node.domain.Origin;
 import io.quorumkeep.node.domain.RequestId;
 import io.quorumkeep.node.domain.batch.CommandOutcome;
-import io.quorumkeep.node.domain.key.KeyAlgorithm;
 import io.quorumkeep.node.domain.key.KeyAttributes;
 import io.quorumkeep.node.domain.key.KeyCommand;
-import io.quorumkeep.node.domain.key.KeyUsages;
 import io.quorumkeep.node.domain.key.RotationPolicy;
 import io.quorumkeep.node.domain.key.UsageBudget;
 import io.quorumkeep.node.domain.key.UsagePeriods;
@@ -78,12 +76,7 @@ class ImagesFirstTest {
             true,
             RotationPolicy.MANUAL,
             UsageBudget.SAFE);
-    var created =
-        keys.create(
-                request(),
-                new ApiClient.NewKey(
-                    NAME, KeyAlgorithm.AES_256, KeyUsages.DATA_ENCRYPTION, false, null, mirrored))
-            .join();
+    var created = keys.create(request(), ApiClient.NewKey.aes(NAME, mirrored)).join();
     assertThat(created.rejection()).isNull();
     for (int version = 2; version <= VERSIONS; version++) {
       assertThat(keys.rotate(request(), NAME).join().rejection()).isNull();

@@ -10,12 +10,10 @@ import io.quorumkeep.node.domain.KeyVersionName;
 import io.quorumkeep.node.domain.Origin;
 import io.quorumkeep.node.domain.Principal;
 import io.quorumkeep.node.domain.RequestId;
-import io.quorumkeep.node.domain.key.KeyAlgorithm;
 import io.quorumkeep.node.domain.key.KeyAttributes;
 import io.quorumkeep.node.domain.key.KeyCommand;
 import io.quorumkeep.node.domain.key.KeyEdit;
 import io.quorumkeep.node.domain.key.KeyState;
-import io.quorumkeep.node.domain.key.KeyUsages;
 import io.quorumkeep.node.domain.key.KeyVersion;
 import io.quorumkeep.node.domain.key.StoredImage;
 import io.quorumkeep.node.domain.key.UsagePeriods;
@@ -161,13 +159,7 @@ class MirroredDueTest {
             mirrored,
             plain.rotation(),
             plain.budget());
-    var outcome =
-        lifecycle
-            .create(
-                request(admin),
-                new ApiClient.NewKey(
-                    name, KeyAlgorithm.AES_256, KeyUsages.DATA_ENCRYPTION, false, null, attributes))
-            .join();
+    var outcome = lifecycle.create(request(admin), ApiClient.NewKey.aes(name, attributes)).join();
     assertThat(outcome.rejection()).isNull();
   }
 

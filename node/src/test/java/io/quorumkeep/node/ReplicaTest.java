@@ -10,10 +10,6 @@ import io.quorumkeep.node.domain.KeyVersionName;
 import io.quorumkeep.node.domain.Origin;
 import io.quorumkeep.node.domain.RequestId;
 import io.quorumkeep.node.domain.batch.CommandOutcome;
-import io.quorumkeep.node.domain.key.KeyAlgorithm;
-import io.quorumkeep.node.domain.key.KeyAttributes;
-import io.quorumkeep.node.domain.key.KeyUsages;
-import io.quorumkeep.node.domain.key.UsagePeriods;
 import io.quorumkeep.node.keys.material.KeyRetriever;
 import io.quorumkeep.node.keys.material.KeyUseResult;
 import io.quorumkeep.node.state.commit.RequestSubmitter;
@@ -66,13 +62,7 @@ class ReplicaTest {
     return lifecycle
         .create(
             new RequestSubmitter.Request(ADMIN, new RequestId(7, 7), 1, TIMEOUT),
-            new ApiClient.NewKey(
-                name,
-                KeyAlgorithm.AES_256,
-                KeyUsages.DATA_ENCRYPTION,
-                false,
-                null,
-                KeyAttributes.of(UsagePeriods.WITHOUT_END, List.of())))
+            ApiClient.NewKey.aes(name))
         .get();
   }
 

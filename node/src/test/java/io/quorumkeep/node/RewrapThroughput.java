@@ -8,10 +8,6 @@ import io.quorumkeep.node.domain.RequestId;
 import io.quorumkeep.node.domain.batch.CommandOutcome;
 import io.quorumkeep.node.domain.erasure.ErasurePhase;
 import io.quorumkeep.node.domain.erasure.ErasureRun;
-import io.quorumkeep.node.domain.key.KeyAlgorithm;
-import io.quorumkeep.node.domain.key.KeyAttributes;
-import io.quorumkeep.node.domain.key.KeyUsages;
-import io.quorumkeep.node.domain.key.UsagePeriods;
 import io.quorumkeep.node.state.commit.RequestSubmitter;
 import io.quorumkeep.v1.FinalizeDestructionRequest;
 import java.nio.file.Files;
@@ -77,14 +73,7 @@ final class RewrapThroughput {
     for (int number = from; number < to; number++) {
       answers.add(
           lifecycle.create(
-              request(number),
-              new ApiClient.NewKey(
-                  new KeyName("pay", "card-" + number),
-                  KeyAlgorithm.AES_256,
-                  KeyUsages.DATA_ENCRYPTION,
-                  false,
-                  null,
-                  KeyAttributes.of(UsagePeriods.WITHOUT_END, List.of()))));
+              request(number), ApiClient.NewKey.aes(new KeyName("pay", "card-" + number))));
     }
     answers.forEach(CompletableFuture::join);
   }

@@ -16,9 +16,7 @@ import io.quorumkeep.node.audit.checkpoint.RollbackDetector;
 import io.quorumkeep.node.domain.KeyName;
 import io.quorumkeep.node.domain.Origin;
 import io.quorumkeep.node.domain.RequestId;
-import io.quorumkeep.node.domain.key.KeyAlgorithm;
 import io.quorumkeep.node.domain.key.KeyAttributes;
-import io.quorumkeep.node.domain.key.KeyUsages;
 import io.quorumkeep.node.domain.key.UsagePeriods;
 import io.quorumkeep.node.runtime.time.ThreadScheduler;
 import io.quorumkeep.node.state.commit.RequestFailure;
@@ -264,11 +262,7 @@ class RollbackTest {
     SingleNode node = serving(witness);
     KeyName key = new KeyName("pay", "card");
     KeyAttributes attributes = KeyAttributes.of(UsagePeriods.WITHOUT_END, List.of());
-    ask(
-        node,
-        new ApiClient.NewKey(
-                key, KeyAlgorithm.AES_256, KeyUsages.DATA_ENCRYPTION, false, null, attributes)
-            .message());
+    ask(node, ApiClient.NewKey.aes(key, attributes).message());
     ask(
         node,
         ScheduleDestructionRequest.newBuilder().setName(key.toString()).setReason("over").build());

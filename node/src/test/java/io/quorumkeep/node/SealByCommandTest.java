@@ -12,10 +12,6 @@ import io.quorumkeep.node.domain.KeyVersionName;
 import io.quorumkeep.node.domain.Origin;
 import io.quorumkeep.node.domain.RequestId;
 import io.quorumkeep.node.domain.batch.Settled;
-import io.quorumkeep.node.domain.key.KeyAlgorithm;
-import io.quorumkeep.node.domain.key.KeyAttributes;
-import io.quorumkeep.node.domain.key.KeyUsages;
-import io.quorumkeep.node.domain.key.UsagePeriods;
 import io.quorumkeep.node.keys.material.KeyRetriever;
 import io.quorumkeep.node.keys.material.KeyUseResult;
 import io.quorumkeep.node.keys.unseal.SealCoordinator;
@@ -52,15 +48,7 @@ class SealByCommandTest {
     await().atMost(TIMEOUT).until(() -> replicas.get(0).stateMachine().features().level() >= 5);
     assertThat(
             LocalReplicas.client(replicas.get(0))
-                .create(
-                    request(),
-                    new ApiClient.NewKey(
-                        CARD,
-                        KeyAlgorithm.AES_256,
-                        KeyUsages.DATA_ENCRYPTION,
-                        false,
-                        null,
-                        KeyAttributes.of(UsagePeriods.WITHOUT_END, List.of())))
+                .create(request(), ApiClient.NewKey.aes(CARD))
                 .join()
                 .rejection())
         .isNull();

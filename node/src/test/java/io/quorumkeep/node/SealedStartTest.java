@@ -14,10 +14,6 @@ import io.quorumkeep.node.domain.Origin;
 import io.quorumkeep.node.domain.Permission;
 import io.quorumkeep.node.domain.RequestId;
 import io.quorumkeep.node.domain.batch.CommandOutcome;
-import io.quorumkeep.node.domain.key.KeyAlgorithm;
-import io.quorumkeep.node.domain.key.KeyAttributes;
-import io.quorumkeep.node.domain.key.KeyUsages;
-import io.quorumkeep.node.domain.key.UsagePeriods;
 import io.quorumkeep.node.domain.policy.GrantEffect;
 import io.quorumkeep.node.domain.policy.PolicyCommand;
 import io.quorumkeep.node.domain.policy.PrincipalPattern;
@@ -51,18 +47,7 @@ class SealedStartTest {
     replicas = LocalReplicas.start(directory);
     awaitUnsealed();
     ApiClient client = LocalReplicas.client(replicas.get(0));
-    CommandOutcome created =
-        client
-            .create(
-                request(),
-                new ApiClient.NewKey(
-                    CARD,
-                    KeyAlgorithm.AES_256,
-                    KeyUsages.DATA_ENCRYPTION,
-                    false,
-                    null,
-                    KeyAttributes.of(UsagePeriods.WITHOUT_END, List.of())))
-            .join();
+    CommandOutcome created = client.create(request(), ApiClient.NewKey.aes(CARD)).join();
     assertThat(created.rejection()).isNull();
   }
 

@@ -13,11 +13,7 @@ import io.quorumkeep.node.domain.KeyName;
 import io.quorumkeep.node.domain.KeyVersionName;
 import io.quorumkeep.node.domain.Origin;
 import io.quorumkeep.node.domain.RequestId;
-import io.quorumkeep.node.domain.key.KeyAlgorithm;
-import io.quorumkeep.node.domain.key.KeyAttributes;
 import io.quorumkeep.node.domain.key.KeyImage;
-import io.quorumkeep.node.domain.key.KeyUsages;
-import io.quorumkeep.node.domain.key.UsagePeriods;
 import io.quorumkeep.node.keys.lifecycle.ThrottledEscrow;
 import io.quorumkeep.node.keys.material.EscrowCopyFactory;
 import io.quorumkeep.node.runtime.time.TimeSource;
@@ -25,7 +21,6 @@ import io.quorumkeep.node.state.commit.RequestSubmitter;
 import io.quorumkeep.node.state.store.StateReader;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
@@ -153,18 +148,7 @@ class ThrottledEscrowTest {
             new RequestId(9, ids.incrementAndGet()),
             1,
             TIMEOUT);
-    var outcome =
-        node.client()
-            .create(
-                request,
-                new ApiClient.NewKey(
-                    name,
-                    KeyAlgorithm.AES_256,
-                    KeyUsages.DATA_ENCRYPTION,
-                    false,
-                    null,
-                    KeyAttributes.of(UsagePeriods.WITHOUT_END, List.of())))
-            .join();
+    var outcome = node.client().create(request, ApiClient.NewKey.aes(name)).join();
     assertThat(outcome.rejection()).isNull();
     return new KeyVersionName(name, 1);
   }

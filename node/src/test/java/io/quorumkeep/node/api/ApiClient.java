@@ -9,9 +9,11 @@ import io.quorumkeep.node.domain.key.KeyAlgorithm;
 import io.quorumkeep.node.domain.key.KeyAttributes;
 import io.quorumkeep.node.domain.key.KeyCommand;
 import io.quorumkeep.node.domain.key.KeyUsages;
+import io.quorumkeep.node.domain.key.UsagePeriods;
 import io.quorumkeep.node.domain.key.WrappedMaterial;
 import io.quorumkeep.node.state.commit.RequestSubmitter;
 import java.time.Instant;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
@@ -34,6 +36,16 @@ public final class ApiClient {
       boolean preActive,
       @Nullable Instant activation,
       KeyAttributes attributes) {
+    /** An active AES-256 key without a cryptoperiod. */
+    public static NewKey aes(KeyName name) {
+      return aes(name, KeyAttributes.of(UsagePeriods.WITHOUT_END, List.of()));
+    }
+
+    public static NewKey aes(KeyName name, KeyAttributes attributes) {
+      return new NewKey(
+          name, KeyAlgorithm.AES_256, KeyUsages.DATA_ENCRYPTION, false, null, attributes);
+    }
+
     /** The request that asks for it. */
     public Message message() {
       return ApiRequests.message(

@@ -30,7 +30,8 @@ public final class ArchiveLogReader {
 
   /**
    * The next chunk, or null at the head or at a gap. The first chunk may begin with entries that
-   * the base already has.
+   * the base already has. There is a gap where the cluster purged entries before a follower read
+   * them, and only a later base leads past it.
    *
    * @throws BackupException if a segment is missing, corrupt, or not part of the chain
    */
@@ -55,14 +56,6 @@ public final class ArchiveLogReader {
       }
     }
     return null;
-  }
-
-  /**
-   * Whether the cluster purged the following entries before a follower read them. Only a later base
-   * leads further. If there is none, nothing after the gap was confirmed.
-   */
-  public boolean stoppedAtGap() {
-    return gap;
   }
 
   private BackupException broken(ArchiveSegment segment) {

@@ -7,6 +7,7 @@ import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
 import io.quorumkeep.node.audit.export.InMemoryAuditSink.Fault;
 import io.quorumkeep.node.domain.audit.ChainHead;
+import io.quorumkeep.node.runtime.time.ManualScheduler;
 import io.quorumkeep.node.state.store.InMemoryKeyValueStore;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -42,7 +43,7 @@ class AuditPublisherTest {
           Duration.ofMinutes(10),
           BACKLOG_LIMIT);
 
-  private final StepScheduler scheduler = new StepScheduler();
+  private final ManualScheduler scheduler = new ManualScheduler();
   private final AuditTrail trail = new AuditTrail();
   private final InMemoryTopic topic = new InMemoryTopic();
   private final InMemoryAuditSink sink = new InMemoryAuditSink(topic);
@@ -77,7 +78,7 @@ class AuditPublisherTest {
     AuditPublisher publisher = publisher(trail, sink);
 
     publisher.start(1);
-    scheduler.run(LONG_ENOUGH);
+    scheduler.runFor(LONG_ENOUGH);
 
     assertThat(topic.lines()).isEqualTo(trail.lines());
     assertThat(recorded.published).isEqualTo(37);
@@ -91,11 +92,11 @@ class AuditPublisherTest {
     trail.append(30);
 
     publisher(trail, sink).start(1);
-    scheduler.run(LONG_ENOUGH);
+    scheduler.runFor(LONG_ENOUGH);
     assertThat(topic.lines()).hasSize(7);
 
     trail.confirm(trail.head());
-    scheduler.run(LONG_ENOUGH);
+    scheduler.runFor(LONG_ENOUGH);
     assertThat(topic.lines()).isEqualTo(trail.lines());
   }
 
@@ -107,7 +108,7 @@ class AuditPublisherTest {
     changed.confirm(trail.head());
 
     publisher(changed, sink).start(1);
-    scheduler.run(LONG_ENOUGH);
+    scheduler.runFor(LONG_ENOUGH);
 
     assertThat(topic.lines()).isEmpty();
   }
@@ -118,7 +119,7 @@ class AuditPublisherTest {
     AuditPublisher publisher = publisher(trail, sink);
 
     publisher.wake();
-    scheduler.run(LONG_ENOUGH);
+    scheduler.runFor(LONG_ENOUGH);
 
     assertThat(topic.lines()).isEmpty();
   }
@@ -127,11 +128,11 @@ class AuditPublisherTest {
   void givenIdle_whenWoken_thenPublishesAtOnce() {
     AuditPublisher publisher = publisher(trail, sink);
     publisher.start(1);
-    scheduler.run(Duration.ofMillis(100));
+    scheduler.runFor(Duration.ofMillis(100));
     trail.append(3);
 
     publisher.wake();
-    scheduler.run(Duration.ZERO);
+    scheduler.runFor(Duration.ZERO);
 
     assertThat(topic.lines()).hasSize(3);
   }
@@ -140,10 +141,10 @@ class AuditPublisherTest {
   void givenIdle_whenNobodyWakesIt_thenFindsRecordsAllTheSame() {
     AuditPublisher publisher = publisher(trail, sink);
     publisher.start(1);
-    scheduler.run(Duration.ofMillis(100));
+    scheduler.runFor(Duration.ofMillis(100));
     trail.append(3);
 
-    scheduler.run(SETTINGS.poll());
+    scheduler.runFor(SETTINGS.poll());
 
     assertThat(topic.lines()).hasSize(3);
   }
@@ -153,17 +154,17 @@ class AuditPublisherTest {
     trail.append(3);
     AuditPublisher publisher = publisher(trail, sink);
     publisher.start(1);
-    scheduler.run(LONG_ENOUGH);
+    scheduler.runFor(LONG_ENOUGH);
 
     assertThat(publisher.stop()).isNotDone();
-    scheduler.run(Duration.ZERO);
+    scheduler.runFor(Duration.ZERO);
     trail.append(3);
     publisher.wake();
-    scheduler.run(LONG_ENOUGH);
+    scheduler.runFor(LONG_ENOUGH);
     assertThat(topic.lines()).hasSize(3);
 
     publisher.start(2);
-    scheduler.run(LONG_ENOUGH);
+    scheduler.runFor(LONG_ENOUGH);
     assertThat(topic.lines()).isEqualTo(trail.lines());
   }
 
@@ -176,7 +177,7 @@ class AuditPublisherTest {
     AuditPublisher publisher = publisher(trail, sink);
 
     publisher.start(1);
-    scheduler.run(LONG_ENOUGH);
+    scheduler.runFor(LONG_ENOUGH);
 
     assertThat(topic.lines()).isEqualTo(trail.lines());
     assertThat(recorded.failures).isEqualTo(2);
@@ -190,7 +191,7 @@ class AuditPublisherTest {
     trail.append(1);
     publisher(trail, sink).start(1);
 
-    scheduler.run(Duration.ofMinutes(10));
+    scheduler.runFor(Duration.ofMinutes(10));
 
     List<Long> waits = recorded.waits();
     assertThat(waits).hasSize(19);
@@ -208,9 +209,9 @@ class AuditPublisherTest {
     for (int i = 0; i < 5; i++) {
       trail.append(2);
       publisher.wake();
-      scheduler.run(Duration.ofMillis(100));
+      scheduler.runFor(Duration.ofMillis(100));
     }
-    scheduler.run(LONG_ENOUGH);
+    scheduler.runFor(LONG_ENOUGH);
 
     assertThat(cursor).containsExactly(10L);
   }
@@ -220,7 +221,7 @@ class AuditPublisherTest {
     trail.append(250);
 
     publisher(trail, sink).start(1);
-    scheduler.run(Duration.ofMillis(500));
+    scheduler.runFor(Duration.ofMillis(500));
 
     assertThat(cursor).containsExactly(100L, 200L);
   }
@@ -230,10 +231,10 @@ class AuditPublisherTest {
     reportsAreLost = true;
     trail.append(3);
     publisher(trail, sink).start(1);
-    scheduler.run(Duration.ofSeconds(2));
+    scheduler.runFor(Duration.ofSeconds(2));
 
     reportsAreLost = false;
-    scheduler.run(LONG_ENOUGH);
+    scheduler.runFor(LONG_ENOUGH);
 
     assertThat(cursor).hasSizeBetween(2, 4).containsOnly(3L);
   }
@@ -244,14 +245,14 @@ class AuditPublisherTest {
     trail.append(3);
     AuditPublisher old = publisher(trail, sink);
     old.start(1);
-    scheduler.run(Duration.ofMillis(100));
+    scheduler.runFor(Duration.ofMillis(100));
     stop(old);
-    scheduler.run(Duration.ZERO);
+    scheduler.runFor(Duration.ZERO);
     cursor.clear();
 
     reportsAreLost = false;
     publisher(trail, new InMemoryAuditSink(topic)).start(2);
-    scheduler.run(LONG_ENOUGH);
+    scheduler.runFor(LONG_ENOUGH);
 
     assertThat(cursor).containsExactly(3L);
   }
@@ -260,7 +261,7 @@ class AuditPublisherTest {
   void givenTopicDeleted_whenStartedAgain_thenRebuiltByteForByte() {
     trail.append(25);
     publisher(trail, sink).start(1);
-    scheduler.run(LONG_ENOUGH);
+    scheduler.runFor(LONG_ENOUGH);
     List<String> before = topic.lines();
     topic.truncate(0);
 
@@ -268,7 +269,7 @@ class AuditPublisherTest {
     another.append(12);
     another.append(13);
     publisher(another, new InMemoryAuditSink(topic)).start(2);
-    scheduler.run(LONG_ENOUGH);
+    scheduler.runFor(LONG_ENOUGH);
 
     assertThat(topic.lines()).isEqualTo(before);
   }
@@ -277,12 +278,12 @@ class AuditPublisherTest {
   void givenAllRecordsExpired_whenAnotherNodeStarts_thenGoesOnAfterThem() {
     trail.append(25);
     publisher(trail, sink).start(1);
-    scheduler.run(LONG_ENOUGH);
+    scheduler.runFor(LONG_ENOUGH);
     topic.expire();
     trail.append(5);
 
     publisher(trail, new InMemoryAuditSink(topic)).start(2);
-    scheduler.run(LONG_ENOUGH);
+    scheduler.runFor(LONG_ENOUGH);
 
     assertThat(topic.lines()).isEqualTo(trail.lines().subList(25, 30));
   }
@@ -291,10 +292,10 @@ class AuditPublisherTest {
   void givenTopicMadeAnewWhileNothingIsWritten_whenAnHourPasses_thenFilledAgain() {
     trail.append(25);
     publisher(trail, sink).start(1);
-    scheduler.run(LONG_ENOUGH);
+    scheduler.runFor(LONG_ENOUGH);
     topic.replace();
 
-    scheduler.run(Duration.ofMinutes(61));
+    scheduler.runFor(Duration.ofMinutes(61));
 
     assertThat(topic.lines()).isEqualTo(trail.lines());
   }
@@ -303,13 +304,13 @@ class AuditPublisherTest {
   void givenNewTopicThatHadOnlySomeRecordsYet_whenTheyExpired_thenFilledFromTheStart() {
     trail.append(25);
     publisher(trail, sink).start(1);
-    scheduler.run(LONG_ENOUGH);
+    scheduler.runFor(LONG_ENOUGH);
     topic.replace();
     topic.add(trail.exported(1).subList(0, 10));
     topic.expire();
 
     publisher(trail, new InMemoryAuditSink(topic)).start(2);
-    scheduler.run(LONG_ENOUGH);
+    scheduler.runFor(LONG_ENOUGH);
 
     assertThat(topic.lines()).isEqualTo(trail.lines());
   }
@@ -318,19 +319,19 @@ class AuditPublisherTest {
   void givenAnotherHistory_whenStarted_thenAddsNothingUntilSomebodyActs() {
     trail.append(5);
     publisher(trail, sink).start(1);
-    scheduler.run(LONG_ENOUGH);
+    scheduler.runFor(LONG_ENOUGH);
     AuditTrail fork = new AuditTrail(new InMemoryKeyValueStore(), "node-of-another-past");
     fork.append(9);
 
     publisher(fork, new InMemoryAuditSink(topic)).start(2);
-    scheduler.run(LONG_ENOUGH);
+    scheduler.runFor(LONG_ENOUGH);
 
     assertThat(recorded.halts).first().asString().contains("disagree", "record 5");
     assertThat(recorded.settled).isFalse();
     assertThat(topic.lines()).isEqualTo(trail.lines());
 
     topic.truncate(0);
-    scheduler.run(SETTINGS.backOffMax().plusSeconds(1));
+    scheduler.runFor(SETTINGS.backOffMax().plusSeconds(1));
 
     assertThat(topic.lines()).isEqualTo(fork.lines());
     assertThat(recorded.settled).isTrue();
@@ -340,15 +341,15 @@ class AuditPublisherTest {
   void givenSinkAheadOfTheStore_whenTheStoreCatchesUp_thenGoesOn() {
     trail.append(5);
     publisher(trail, sink).start(1);
-    scheduler.run(LONG_ENOUGH);
+    scheduler.runFor(LONG_ENOUGH);
     AuditTrail late = new AuditTrail();
     late.append(3);
 
     publisher(late, new InMemoryAuditSink(topic)).start(2);
-    scheduler.run(LONG_ENOUGH);
+    scheduler.runFor(LONG_ENOUGH);
     assertThat(topic.lines()).hasSize(5);
     late.append(4);
-    scheduler.run(LONG_ENOUGH);
+    scheduler.runFor(LONG_ENOUGH);
 
     assertThat(topic.lines()).isEqualTo(late.lines());
   }
@@ -357,10 +358,10 @@ class AuditPublisherTest {
   void givenSinkAheadOfTheStore_whenItStaysSo_thenHalts() {
     trail.append(5);
     publisher(trail, sink).start(1);
-    scheduler.run(LONG_ENOUGH);
+    scheduler.runFor(LONG_ENOUGH);
 
     publisher(new AuditTrail(), new InMemoryAuditSink(topic)).start(2);
-    scheduler.run(Duration.ofMinutes(11));
+    scheduler.runFor(Duration.ofMinutes(11));
 
     assertThat(recorded.halts).first().asString().contains("never wrote");
     assertThat(topic.lines()).hasSize(5);
@@ -370,14 +371,14 @@ class AuditPublisherTest {
   void givenOldRecordsGone_whenTheSinkNeedsThem_thenHalts() {
     trail.append(5);
     publisher(trail, sink).start(1);
-    scheduler.run(LONG_ENOUGH);
+    scheduler.runFor(LONG_ENOUGH);
     AuditTrail later = new AuditTrail();
     later.append(10);
     later.append(10);
     later.dropFirstRow();
 
     publisher(later, new InMemoryAuditSink(topic)).start(2);
-    scheduler.run(LONG_ENOUGH);
+    scheduler.runFor(LONG_ENOUGH);
 
     assertThat(recorded.halts).first().asString().contains("are gone");
     assertThat(topic.lines()).hasSize(5);
@@ -393,9 +394,9 @@ class AuditPublisherTest {
     trail.append(5);
     AuditPublisher publisher = publisher(trail, files);
     publisher.start(1);
-    scheduler.run(LONG_ENOUGH);
+    scheduler.runFor(LONG_ENOUGH);
     stop(publisher);
-    scheduler.run(Duration.ZERO);
+    scheduler.runFor(Duration.ZERO);
     assertThat(publisher.readUpTo()).isEqualTo(Long.MAX_VALUE);
     trail.append(5);
     trail.append(5);
@@ -404,7 +405,7 @@ class AuditPublisherTest {
 
     publisher.start(3);
     assertThat(publisher.readUpTo()).isZero();
-    scheduler.run(LONG_ENOUGH);
+    scheduler.runFor(LONG_ENOUGH);
 
     assertThat(directory.resolve("audit.ndjson.until-5")).exists();
     assertThat(Files.readAllLines(file))
@@ -420,7 +421,7 @@ class AuditPublisherTest {
     trail.dropFirstRow();
 
     publisher(trail, sink).start(1);
-    scheduler.run(LONG_ENOUGH);
+    scheduler.runFor(LONG_ENOUGH);
 
     assertThat(topic.records()).hasSize(10);
     assertThat(topic.records().get(0).record().sequence()).isEqualTo(11);
@@ -435,7 +436,7 @@ class AuditPublisherTest {
     sink.limit(10);
 
     publisher(trail, sink).start(1);
-    scheduler.run(LONG_ENOUGH);
+    scheduler.runFor(LONG_ENOUGH);
 
     assertThat(topic.lines()).isEqualTo(trail.lines().subList(leftOut, 25));
   }
@@ -468,15 +469,15 @@ class AuditPublisherTest {
           (random.nextBoolean() ? sink : otherSink).plan(faults[random.nextInt(faults.length)]);
         }
       }
-      scheduler.run(Duration.ofMillis(random.nextInt(400)));
+      scheduler.runFor(Duration.ofMillis(random.nextInt(400)));
       assertThat(ExportedRecord.advance(ChainHead.start(), topic.records()).sequence())
           .as("seed %s, round %s: dense from 1 on", seed, round)
           .isEqualTo(topic.records().size());
     }
     stop(two);
-    scheduler.run(Duration.ZERO);
+    scheduler.runFor(Duration.ZERO);
     one.start(1_000);
-    scheduler.run(Duration.ofMinutes(10));
+    scheduler.runFor(Duration.ofMinutes(10));
 
     assertThat(topic.lines()).as("seed %s", seed).isEqualTo(trail.lines());
     assertThat(recorded.halts).isEmpty();
@@ -498,7 +499,7 @@ class AuditPublisherTest {
   void givenAnIdleCluster_whenBackfilling_thenItRunsAtFullSpeed() {
     startBackfill(3_000);
 
-    scheduler.run(Duration.ofSeconds(1));
+    scheduler.runFor(Duration.ofSeconds(1));
 
     assertThat(topic.lines()).isEqualTo(trail.lines());
   }
@@ -518,9 +519,9 @@ class AuditPublisherTest {
     AuditPublisher publisher = publisher(trail, sink);
     trail.append(1);
     publisher.start(1);
-    scheduler.run(Duration.ofSeconds(1));
+    scheduler.runFor(Duration.ofSeconds(1));
     stop(publisher);
-    scheduler.run(Duration.ofSeconds(1));
+    scheduler.runFor(Duration.ofSeconds(1));
     for (int i = 1; i < records; i++) {
       trail.append(1);
     }
@@ -531,7 +532,7 @@ class AuditPublisherTest {
   private void load(Duration duration) {
     for (long i = duration.dividedBy(SETTINGS.pause()); i > 0; i--) {
       trail.append(1);
-      scheduler.run(SETTINGS.pause());
+      scheduler.runFor(SETTINGS.pause());
     }
   }
 
@@ -555,7 +556,7 @@ class AuditPublisherTest {
     return new AuditPublisher(
         from.source(),
         to,
-        new AuditPublisher.Drive(scheduler, scheduler, new Random(1), SETTINGS),
+        new AuditPublisher.Drive(scheduler, scheduler::after, new Random(1), SETTINGS),
         sequence -> {
           cursor.add(sequence);
           if (!reportsAreLost) {
@@ -582,7 +583,7 @@ class AuditPublisherTest {
     public void failed(SinkException failure, int attempt) {
       settled = false;
       failures++;
-      failedAtMs.add(scheduler.nowMs());
+      failedAtMs.add(scheduler.now().toEpochMilli());
     }
 
     @Override
