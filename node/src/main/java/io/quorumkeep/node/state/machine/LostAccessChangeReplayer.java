@@ -138,6 +138,8 @@ final class LostAccessChangeReplayer {
       return LostChangeOutcome.NEEDLESS;
     }
     List<Detail> details = new ArrayList<>(AuditDetails.of("withdraw", proposal));
+    // Without the method, a later restore would take this record for an approval.
+    details.add(new Detail("method", "WithdrawProposal"));
     details.add(RestoreEntry.repeats(change));
     writes
         .governance()
