@@ -265,6 +265,21 @@ class ErasureDeciderTest {
     assertThat(certificate.attestations()).hasSize(4);
   }
 
+  @Test
+  void givenMemberThatHasAttested_whenItLeaves_thenTheErasureStillWaitsForTheOthers() {
+    reach(Stage.ALL_BUT_ONE_ATTESTED);
+
+    assertThat(ErasureDecider.left(state, "n1", new ErasureDecider.Position(now, 1_001, ALICE)))
+        .containsExactly(new ErasureEvent.Left(now, "n1"));
+  }
+
+  @Test
+  void givenOfferedSecret_whenAskedWhatIsNeeded_thenItIsKeptBeforeTheTurn() {
+    reach(Stage.OFFERED);
+
+    assertThat(state.needed()).containsEntry(2, MINE);
+  }
+
   private ErasureCertificate certificate =
       new ErasureCertificate(
           9,
