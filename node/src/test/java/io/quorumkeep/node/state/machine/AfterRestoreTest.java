@@ -3,14 +3,9 @@ package io.quorumkeep.node.state.machine;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.google.protobuf.Descriptors;
 import com.google.protobuf.Message;
-import com.google.protobuf.TextFormat;
-import io.grpc.MethodDescriptor;
-import io.grpc.protobuf.ProtoMethodDescriptorSupplier;
 import io.quorumkeep.node.SingleNode;
 import io.quorumkeep.node.api.ApiGateway;
-import io.quorumkeep.node.api.operations.MethodSchema;
 import io.quorumkeep.node.api.operations.OperationRegistry;
 import io.quorumkeep.node.domain.Login;
 import io.quorumkeep.node.domain.Origin;
@@ -24,18 +19,14 @@ import io.quorumkeep.node.state.store.InMemoryKeyValueStore;
 import io.quorumkeep.node.state.store.KeyValueStore;
 import io.quorumkeep.node.state.store.StateReader;
 import io.quorumkeep.node.state.store.Table;
-import io.quorumkeep.node.transport.grpc.ApiMethods;
 import io.quorumkeep.v1.CreateTokenResponse;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -49,9 +40,6 @@ class AfterRestoreTest {
   private static final Path CASES = Path.of("src/test/resources/after-restore.txt");
   private static final String KEY = "namespaces/pay/keys/card";
   private static final Principal APPROVER = new Principal("spiffe://quorumkeep.test/approver");
-  private static final Map<String, MethodDescriptor<?, ?>> METHODS =
-      ApiMethods.all().stream()
-          .collect(Collectors.toMap(MethodDescriptor::getBareMethodName, method -> method));
 
   /** The changes that a restore may ignore, each with the reason. */
   private static final Map<String, String> NOT_INHERITED =
@@ -62,15 +50,15 @@ class AfterRestoreTest {
           "ForgetBackupArchive", "the archives belong to the former cluster");
 
   static Stream<String> accountedMethods() {
-    return METHODS.keySet().stream()
+    return TextRequests.METHODS.keySet().stream()
         .filter(name -> declared(name).hasOutcome() || declared(name) == RestoreHandling.RESERVE)
         .sorted();
   }
 
   @Test
   void givenMethodThatChangesState_whenARestoreIgnoresIt_thenThereIsAReason() {
-    assertThat(METHODS.keySet())
-        .filteredOn(name -> schema(name).isRemembered())
+    assertThat(TextRequests.METHODS.keySet())
+        .filteredOn(name -> TextRequests.schema(name).isRemembered())
         .filteredOn(name -> declared(name) == RestoreHandling.NOTHING)
         .as("methods with a request ID and AFTER_RESTORE_NOTHING; give the reason in this test")
         .containsExactlyInAnyOrderElementsOf(NOT_INHERITED.keySet());
@@ -78,21 +66,21 @@ class AfterRestoreTest {
 
   @Test
   void givenMethodThatIsCounted_whenLookedUp_thenItIsAKeyUse() {
-    assertThat(METHODS.keySet())
+    assertThat(TextRequests.METHODS.keySet())
         .filteredOn(name -> declared(name) == RestoreHandling.COUNT)
         .contains("Encrypt", "RetrieveKey")
-        .noneMatch(name -> OperationRegistry.all().has(descriptor(name)));
+        .noneMatch(name -> OperationRegistry.all().has(TextRequests.descriptor(name)));
   }
 
   @Test
   void givenCases_whenComparedWithTheSchema_thenEachMethodHasOne() throws IOException {
-    assertThat(cases().keySet())
+    assertThat(TextRequests.cases(CASES).keySet())
         .as("the cases in " + CASES)
         .containsExactlyInAnyOrderElementsOf(accountedMethods().toList());
   }
 
   static Stream<String> methodsWithRequests() throws IOException {
-    return cases().entrySet().stream()
+    return TextRequests.cases(CASES).entrySet().stream()
         .filter(each -> !each.getValue().get(0).startsWith("elsewhere "))
         .map(Map.Entry::getKey);
   }
@@ -102,7 +90,8 @@ class AfterRestoreTest {
   void givenRequestAfterTheBackup_whenRestoredTwice_thenBothDoAsDeclared(String method)
       throws IOException {
     try (FormerCluster former = new FormerCluster(method)) {
-      List<String> lines = new ArrayList<>(cases().getOrDefault(method, List.of()));
+      List<String> lines =
+          new ArrayList<>(TextRequests.cases(CASES).getOrDefault(method, List.of()));
       if (!lines.contains("backup")) {
         lines.add(lines.size() - 1, "backup");
       }
@@ -118,10 +107,19 @@ class AfterRestoreTest {
       String method, KeyValueStore backup, List<KeyValueStore> trails) {
     LostAuditRecords lost = new LostAuditRecords(backup, ReplicaSettings.rulesOfThisBuild());
     for (KeyValueStore trail : trails) {
-      String clusterId = new StateReader(trail).cluster().clusterId();
+      StateReader state = new StateReader(trail);
+      String clusterId = state.cluster().clusterId();
+      // The trail of a restored cluster begins with the record of its restore.
+      long first = Math.max(1, state.ancestors().firstSequence());
       AuditRows.read(
-          trail, new JcaSha256(), 1, (record, before, after) -> lost.add(clusterId, record, after));
+          trail,
+          new JcaSha256(),
+          first,
+          (record, before, after) -> lost.add(clusterId, record, after));
     }
+    assertThat(lost.forkRecords() > 0)
+        .as("has read an earlier restore")
+        .isEqualTo(trails.size() > 1);
     RestoreEntry.Cause cause =
         new RestoreEntry.Cause(
             "RESTORE_BACKUP", "n1", SingleNode.ADMIN, List.of(), Instant.now(), /* hold= */ false);
@@ -135,7 +133,7 @@ class AfterRestoreTest {
     if (declared == RestoreHandling.RESERVE) {
       assertThat(lost.keys().size() + lost.highestVersions().size()).isEqualTo(1);
     } else {
-      String operation = schema(method).permissions().get(0).name();
+      String operation = TextRequests.schema(method).permissions().get(0).name();
       assertThat(result.changes(outcomeOf(declared)))
           .as("the outcomes are %s", result.changes())
           .anyMatch(
@@ -183,10 +181,10 @@ class AfterRestoreTest {
           run(
               ("CreateProposal proposal_id: 'p' action {operation: GUARDED_OPERATION_" + words[1])
                   + (" resource: '" + words[2] + "'}"));
-          ask(APPROVER, request("ApproveProposal name: 'proposals/p'"));
+          ask(APPROVER, TextRequests.parse("ApproveProposal name: 'proposals/p'"));
         }
         default -> {
-          if (ask(SingleNode.ADMIN, request(withValues(line)))
+          if (ask(SingleNode.ADMIN, TextRequests.parse(withValues(line)))
               instanceof CreateTokenResponse created) {
             token = created.getToken().getTokenId();
           }
@@ -224,20 +222,6 @@ class AfterRestoreTest {
     }
   }
 
-  private static Message request(String line) {
-    String[] parts = (line + " ").split(" ", 2);
-    Object prototype =
-        ((MethodDescriptor.PrototypeMarshaller<?>) method(parts[0]).getRequestMarshaller())
-            .getMessagePrototype();
-    Message.Builder request = ((Message) prototype).newBuilderForType();
-    try {
-      TextFormat.merge(parts[1], request);
-    } catch (TextFormat.ParseException e) {
-      throw new IllegalArgumentException("cannot parse " + line, e);
-    }
-    return request.build();
-  }
-
   private static KeyValueStore copy(KeyValueStore store) {
     KeyValueStore copy = new InMemoryKeyValueStore();
     try (KeyValueStore.View view = store.view();
@@ -256,38 +240,7 @@ class AfterRestoreTest {
     return copy;
   }
 
-  private static Map<String, List<String>> cases() throws IOException {
-    Map<String, List<String>> cases = new TreeMap<>();
-    List<String> lines = new ArrayList<>();
-    for (String line : Files.readAllLines(CASES)) {
-      if (line.startsWith("[")) {
-        lines = new ArrayList<>();
-        cases.put(line.substring(1, line.length() - 1), lines);
-      } else if (!line.isEmpty() && !line.startsWith("#")) {
-        lines.add(line);
-      }
-    }
-    return cases;
-  }
-
   private static RestoreHandling declared(String method) {
-    return schema(method).afterRestore();
-  }
-
-  private static MethodSchema schema(String method) {
-    return new MethodSchema(descriptor(method));
-  }
-
-  private static Descriptors.MethodDescriptor descriptor(String name) {
-    return ((ProtoMethodDescriptorSupplier) method(name).getSchemaDescriptor())
-        .getMethodDescriptor();
-  }
-
-  private static MethodDescriptor<?, ?> method(String name) {
-    MethodDescriptor<?, ?> method = METHODS.get(name);
-    if (method == null) {
-      throw new IllegalArgumentException("the schema has no method " + name);
-    }
-    return method;
+    return TextRequests.schema(method).afterRestore();
   }
 }

@@ -62,6 +62,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The off-site rule, as every replica evaluates it. */
 class OffsiteInLogTest extends RestoreFixture {
@@ -219,6 +220,20 @@ class OffsiteInLogTest extends RestoreFixture {
   }
 
   @Test
+  void givenListenerThatHasConfirmed_whenItLeaves_thenOnlyItsCopyStopsCounting() {
+    addListener("far");
+    accept(policy(2, "archives/main", "listeners/n2"));
+    accept(listener(""));
+
+    accept(node(new CommandBody.SettleMember("n2", MemberState.REMOVED, false)));
+
+    assertThat(restored.state().offsite().marks())
+        .extracting(OffsiteMark::copy)
+        .containsExactly("archives/main");
+    assertThat(refusal(listener(""))).isEqualTo(OFF_SITE_COPY_REFUSED);
+  }
+
+  @Test
   void givenRequiredListener_whenItLacksTheNextSecret_thenEpochDoesNotChange() {
     addListener("far");
     accept(policy(2, "archives/main", "listeners/n2"));
@@ -275,6 +290,42 @@ class OffsiteInLogTest extends RestoreFixture {
     restore(restoredEarlier, read(restored, 1, lost), false);
 
     assertThat(restoredEarlier.state().offsite().policy().text()).isEqualTo("archives/main:1");
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "SuspendKey name: '$KEY'",
+        "RevokeGrant name: 'grants/app'",
+        "Seal",
+        "RevokeTokens principal: 'spiffe://example.org/app'",
+        "RevokeToken token_id: '$TOKEN'"
+      })
+  void givenRestriction_whenNoCopyHasIt_thenItIsNotReportedAsOffsite(String restriction) {
+    ScriptedCommands commands = new ScriptedCommands();
+    commands.learnLogin(restored.one(commands.parse("app CreateToken", 0)));
+    assertThat(restored.state().offsite().hasUnconfirmedChanges()).isFalse();
+
+    accept(commands.parse("admin " + restriction, 0));
+
+    assertThat(restored.state().offsite().hasUnconfirmedChanges()).isTrue();
+  }
+
+  @Test
+  void givenWaitingVersion_whenItsEscrowCopyIsExported_thenRefused() {
+    accept(requests.rotate(KEY, 2));
+
+    assertThat(refusal(request(TextRequests.parse("GetImage name: '" + KEY + "/versions/2'"))))
+        .isEqualTo(NOT_YET_OFF_SITE);
+  }
+
+  @Test
+  void givenConfirmedVersion_whenItIsReleased_thenAnErasureKnowsThatCopiesMustHaveIt() {
+    long rotation = restored.one(requests.rotate(KEY, 2)).sequence();
+
+    accept(confirm(1));
+
+    assertThat(restored.state().offsite().backlog().released()).isEqualTo(rotation);
   }
 
   private Command create(KeyUseKind kind) {

@@ -169,6 +169,21 @@ class RestoredLimitsTest extends RestoreFixture {
   }
 
   @Test
+  void givenCustodyThatEndedAfterTheBackup_whenRestored_thenItsEndIsKeptOnRecord() {
+    beforeBackup(
+        request(
+            TextRequests.parse("AcceptCustody person: 'A' custody: 'share 1' duties: 'keeps it'")));
+    afterBackup(
+        request(TextRequests.parse("EndCustody acceptance: " + former.lastRecord().sequence())));
+
+    restore(trail(), false);
+
+    assertThat(restored.lastRecord().operation()).isEqualTo("END_CUSTODY");
+    assertThat(restored.state().keptRecord(restored.lastRecord().sequence()))
+        .isEqualTo(restored.lastRecord());
+  }
+
+  @Test
   void givenCustodyThatBeganAndEndedAfterTheBackup_whenRestored_thenNoOtherIsEnded() {
     afterBackup(
         request(

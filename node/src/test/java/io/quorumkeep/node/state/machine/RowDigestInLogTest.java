@@ -4,8 +4,11 @@ package io.quorumkeep.node.state.machine;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.quorumkeep.node.api.operations.OperationRegistry;
 import io.quorumkeep.node.domain.Digest;
 import io.quorumkeep.node.domain.KeyName;
+import io.quorumkeep.node.domain.Rejection;
+import io.quorumkeep.node.domain.RejectionReason;
 import io.quorumkeep.node.domain.batch.CommandBody;
 import io.quorumkeep.node.state.digest.RowDigest;
 import io.quorumkeep.node.state.store.KeyValueStore;
@@ -14,6 +17,7 @@ import io.quorumkeep.node.state.store.Table;
 import io.quorumkeep.raft.ReplicaFaultException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -83,14 +87,43 @@ class RowDigestInLogTest {
 
   @Test
   void givenChangedRow_whenItsSnapshotIsTakenReceivedOrInstalled_thenEachStepRefuses() {
-    begin(RowDigest.STORED_SINCE);
+    begin(OperationRegistry.all().highestLevel());
     edit(batch -> batch.delete(Table.KEYS, RowKeys.key(KEY)));
-    ClusterStateMachine machine = replica.machine();
+    NotifyingStateMachine machine = unconfirmed();
 
     assertThatThrownBy(() -> machine.checkpoint(SNAPSHOT))
         .isInstanceOf(ReplicaFaultException.class);
     assertThatThrownBy(() -> machine.verify(SNAPSHOT)).isInstanceOf(ReplicaFaultException.class);
     assertThatThrownBy(() -> machine.restore(SNAPSHOT)).isInstanceOf(ReplicaFaultException.class);
+  }
+
+  @Test
+  void givenNoVoterThatAgrees_whenASnapshotIsDue_thenNoneIsTakenOrPublished() {
+    begin(RowDigest.STORED_SINCE);
+    NotifyingStateMachine machine = unconfirmed();
+
+    assertThat(machine.mayCheckpoint()).isFalse();
+    assertThat(machine.confirmCheckpoint(machine.checkpoint(SNAPSHOT))).isNotDone();
+  }
+
+  @Test
+  void givenCachedActiveKey_whenASnapshotHasItSuspended_thenItIsNotReleased() {
+    begin(RowDigest.STORED_SINCE);
+    long suspension = replica.one(requests.suspend(KEY, 0)).sequence();
+    replica.machine().checkpoint(SNAPSHOT);
+    replica.apply(requests.reactivate(KEY, 0), requests.use(Requests.ADMIN, KEY, 0));
+
+    replica.machine().restore(SNAPSHOT);
+
+    assertThat(replica.machine().facts().auditHead().sequence()).isEqualTo(suspension);
+    assertThat(replica.one(requests.use(Requests.ADMIN, KEY, 0)).rejection())
+        .extracting(Rejection::reason)
+        .isEqualTo(RejectionReason.KEY_STATE_FORBIDS);
+  }
+
+  private NotifyingStateMachine unconfirmed() {
+    return new NotifyingStateMachine(
+        replica.machine(), () -> {}, () -> false, index -> new CompletableFuture<>());
   }
 
   private void begin(int level) {

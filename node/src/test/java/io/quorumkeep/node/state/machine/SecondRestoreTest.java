@@ -7,6 +7,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.quorumkeep.node.domain.RejectionReason;
 import io.quorumkeep.node.domain.key.KeyCommand;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A backup is restored, that cluster is lost too, and the same backup is restored again. */
 class SecondRestoreTest extends RestoreFixture {
@@ -69,6 +71,29 @@ class SecondRestoreTest extends RestoreFixture {
     restore(read(former, former.lastRecord().sequence(), nothing()), false);
 
     assertThat(refusal(requests.create(OTHER))).isEqualTo(RejectionReason.KEY_ALREADY_EXISTS);
+  }
+
+  @Test
+  void givenGapInTheTrailOfTheFirstRestore_whenRestoredAgain_thenTheClusterIsHeld() {
+    restoreEarlier(trail());
+    LostAuditRecords lost = read(restoredEarlier, forkedAt, trail());
+    restoredEarlier.apply(requests.suspend(KEY, 0), requests.create(OTHER));
+
+    restore(read(restoredEarlier, restoredEarlier.lastRecord().sequence(), lost), false);
+
+    assertThat(refusal()).isEqualTo(RejectionReason.LOSS_NOT_ACCEPTED);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {Requests.CLUSTER, "restored"})
+  void givenTrailThatIsCutOff_whenRestoredAgain_thenTheClusterIsHeld(String clusterId) {
+    restoreEarlier(trail());
+    LostAuditRecords lost = read(restoredEarlier, forkedAt, trail());
+    assertThat(lost.hasUnread()).isFalse();
+
+    lost.cutOff(clusterId, former.lastRecord().sequence());
+
+    assertThat(restore(lost, false).restore().held()).isTrue();
   }
 
   private void restoreEarlier(LostAuditRecords lost) {

@@ -69,8 +69,10 @@ class RowKindTest {
   void givenDeclarations_whenWrittenAsATable_thenThePageHasIt() throws IOException {
     StringBuilder table =
         new StringBuilder(
-            "| rows | added by | limit in all | limit for one principal |\n"
-                + "| --- | --- | --- | --- |\n");
+            """
+            | rows | added by | limit in all | limit for one principal |
+            | --- | --- | --- | --- |
+            """);
     for (RowKind kind : RowKind.values()) {
       Growth growth = kind.growth();
       if (!growth.equals(Growth.FIXED)) {
