@@ -102,10 +102,9 @@ final class ProposalRequests {
     }
     if (random.chance(350)) {
       KeyVersionName name = recoverable();
-      return GuardedAction.ofKey(
-          random.chance(750) ? GuardedOperation.RECOVER_KEY : GuardedOperation.EXPORT_ARCHIVE,
-          name.key(),
-          name.version());
+      return random.chance(750)
+          ? GuardedAction.ofKey(GuardedOperation.RECOVER_KEY, name.key(), name.version())
+          : export(name);
     }
     KeyVersionName archived = random.chance(500) ? targets.archived(random) : null;
     int version = random.chance(700) ? random.between(1, 2) : 0;
@@ -115,6 +114,13 @@ final class ProposalRequests {
             GuardedOperation.DESTROY_KEY,
             archived.key(),
             random.chance(700) ? archived.version() : 0);
+  }
+
+  /** Few runs have a destroyed version with an escrow copy, so the copy of a living one will do. */
+  private GuardedAction export(KeyVersionName wanted) {
+    KeyVersionName living = targets.isDestroyed(wanted) ? null : targets.archived(random);
+    KeyVersionName name = living == null ? wanted : living;
+    return GuardedAction.ofKey(GuardedOperation.EXPORT_ARCHIVE, name.key(), name.version());
   }
 
   /** Mostly a version that can be brought back, if there is one. */
