@@ -12,12 +12,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
 import io.quorumkeep.node.domain.Permission;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /** Usages, traits, version limits and budgets, each at its boundary. */
 class KeyRestrictionsTest {
@@ -163,6 +166,43 @@ class KeyRestrictionsTest {
     assertThat(KeyUseVariant.HEADERLESS.readsVaultFormat(key, imported)).isTrue();
     assertThat(KeyUseVariant.HEADERLESS.readsVaultFormat(key, generated)).isFalse();
     assertThat(KeyUseVariant.PLAIN.readsVaultFormat(key, imported)).isFalse();
+  }
+
+  @ParameterizedTest
+  @EnumSource(names = {"SUSPENDED", "DEACTIVATED"})
+  void givenVersionPastItsCryptoperiod_whenReactivated_thenRefused(KeyState state) {
+    Instant end = KeyFixtures.PERIODS.startingAt(CREATED).deactivation();
+
+    assertThat(
+            KeyDecider.decide(
+                key(CIPHER, ATTRIBUTES),
+                versionThatIs(state),
+                new KeyCommand.Reactivate(NAME, 1),
+                end,
+                ALICE))
+        .isInstanceOf(KeyDecision.Rejected.class);
+  }
+
+  @Test
+  void givenEdit_whenItSetsOrKeepsTheRotationPeriod_thenARotationIsPlanned() {
+    RotationPolicy daily = new RotationPolicy(Duration.ofDays(1), 0, 0);
+    KeyCommand edit =
+        new KeyCommand.Update(
+            NAME, new KeyEdit(null, null, null, null, null, null, null, daily, null), 0, "");
+    Key key = key(CIPHER, ATTRIBUTES);
+
+    for (Instant now : List.of(NOON, NOON.plusSeconds(60))) {
+      KeyDecision decision = KeyDecider.decide(key, null, edit, now, ALICE);
+      key = KeyEvolution.evolve(key, ((KeyDecision.Accepted) decision).events().get(0));
+
+      assertThat(key.schedule().rotation()).isEqualTo(NOON.plus(Duration.ofDays(1)));
+    }
+  }
+
+  @ParameterizedTest
+  @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "STORAGE")
+  void givenPurposeOfAKey_whenNoCryptoperiodIsNamed_thenItStillEnds(KeyUsages.Purpose purpose) {
+    assertThat(purpose.defaultPeriods().recipientUsage()).isNotNull();
   }
 
   private static List<KeyUseKind> allowedUses(KeyUsages usages) {

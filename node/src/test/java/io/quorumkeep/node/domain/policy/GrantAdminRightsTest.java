@@ -150,6 +150,17 @@ class GrantAdminRightsTest {
     assertThat(met.wasComparedWith(grant.withPermissions(List.of(DECRYPT), 2))).isFalse();
   }
 
+  @Test
+  void givenMalformedOrNoAssociatedData_whenAGrantAsksForFields_thenItDeniesButNeverAllows() {
+    Grant grant = grantOfRole(ofTenant("a"), ENCRYPT);
+    FieldsMet malformed = FieldsMet.compare(new byte[] {-1}, List.of(grant));
+    AssociatedField field = new AssociatedField("tenant", "a");
+
+    assertThat(malformed.has(field, GrantEffect.DENY)).isTrue();
+    assertThat(malformed.has(field, GrantEffect.ALLOW)).isFalse();
+    assertThat(GrantSet.of(List.of(grant)).at(NOON, "").allow(APP, ENCRYPT, PAY)).isFalse();
+  }
+
   private static Conditions ofTenant(String tenant) {
     return new Conditions(
         null, List.of(), List.of(), List.of(new AssociatedField("tenant", tenant)), 0);

@@ -80,6 +80,20 @@ class AuditRetentionTest {
     assertThat(AuditRows.firstSequence(replica.store)).isBetween(2L, 1_501L);
   }
 
+  @Test
+  void givenUsesWithoutAStoredCount_whenAllIsPublished_thenTheirRecordsStayForTheNextStart() {
+    replica.retain(new AuditRetention(Duration.ofDays(1), 1, readUpTo::get));
+    for (int i = 0; i < 100; i++) {
+      replica.apply(requests.use(Requests.ADMIN, KEY, 0));
+      publish();
+    }
+
+    replica.reopen();
+
+    assertThat(held()).isBetween(NEEDED, NEEDED + 5);
+    assertThat(replica.machine().usage(KEY, 1).count()).isEqualTo(100);
+  }
+
   private void use(int entries) {
     for (int i = 0; i < entries; i++) {
       List<Command> uses = new ArrayList<>();

@@ -16,6 +16,7 @@ import io.quorumkeep.node.api.operations.OperationRegistry;
 import io.quorumkeep.node.domain.Digest;
 import io.quorumkeep.node.domain.Permission;
 import io.quorumkeep.node.domain.Rejection;
+import io.quorumkeep.node.domain.RejectionReason;
 import io.quorumkeep.node.domain.audit.AuditRecord.Detail;
 import io.quorumkeep.node.domain.audit.ChainHead;
 import io.quorumkeep.node.domain.batch.Command;
@@ -326,6 +327,17 @@ class OffsiteInLogTest extends RestoreFixture {
     accept(confirm(1));
 
     assertThat(restored.state().offsite().backlog().released()).isEqualTo(rotation);
+  }
+
+  @Test
+  void givenNoWaiver_whenOneIsEnded_thenRefusedSoThatNoWaitingVersionCountsAsWaived() {
+    assertThat(refusal(request(TextRequests.parse("WaiveOffsitePolicy duration {}"))))
+        .isEqualTo(RejectionReason.INVALID_ARGUMENT);
+  }
+
+  @Test
+  void givenConfirmationThatNamesNoCluster_whenItClaimsRecords_thenRefused() {
+    assertThat(refusal(confirm(report(1).clearClusterId()))).isEqualTo(OFF_SITE_COPY_REFUSED);
   }
 
   private Command create(KeyUseKind kind) {

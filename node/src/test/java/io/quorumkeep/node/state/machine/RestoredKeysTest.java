@@ -10,6 +10,7 @@ import io.quorumkeep.node.api.operations.OperationRegistry;
 import io.quorumkeep.node.domain.Permission;
 import io.quorumkeep.node.domain.RejectionReason;
 import io.quorumkeep.node.domain.batch.Command;
+import io.quorumkeep.node.domain.key.KeyCommand;
 import io.quorumkeep.node.domain.key.UsagePeriods;
 import io.quorumkeep.node.domain.policy.ResourcePattern;
 import java.util.stream.IntStream;
@@ -114,6 +115,20 @@ class RestoredKeysTest extends RestoreFixture {
     restore(read(former, first + skipped, nothing()), false);
 
     assertThat(restored.state().ancestors().mayHaveLostNames()).isEqualTo(mayBeLost);
+  }
+
+  @Test
+  void givenDestructionThatTheClusterCanceled_whenRestored_thenItIsNotPlannedAgain() {
+    beforeBackup(
+        requests.change(new KeyCommand.ScheduleDestruction(KEY, 0, WEEK, "")),
+        parse(
+            "admin UpdateKey key {name: '$KEY' deletable: false}"
+                + " update_mask {paths: 'deletable'}"));
+    now = now.plus(WEEK);
+    former.setClock(now);
+    afterBackup(destruction());
+
+    assertThat(refusalAfterRestore()).isNull();
   }
 
   private Command parse(String line) {

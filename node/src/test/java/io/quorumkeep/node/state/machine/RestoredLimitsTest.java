@@ -24,6 +24,8 @@ import io.quorumkeep.node.domain.key.KeyCommand;
 import io.quorumkeep.node.domain.key.KeyImage;
 import io.quorumkeep.node.domain.key.KeyTrait;
 import io.quorumkeep.node.domain.policy.ResourcePattern;
+import io.quorumkeep.node.state.store.RowKeys;
+import io.quorumkeep.node.state.store.Table;
 import io.quorumkeep.v1.AcceptCustodyRequest;
 import io.quorumkeep.v1.ApproveProposalRequest;
 import io.quorumkeep.v1.ArchiveKeyVersionRequest;
@@ -223,6 +225,8 @@ class RestoredLimitsTest extends RestoreFixture {
         request(
             DeleteImageRequest.newBuilder().setName(version).setProposal("proposals/p").build()));
 
+    assertThat(restored.store.get(Table.IMAGES, RowKeys.version(KEY, 1))).isNotNull();
+    assertThat(former.store.get(Table.IMAGES, RowKeys.version(KEY, 1))).isNull();
     assertThat(restore(trail(), false).restore().held()).isTrue();
   }
 

@@ -2,6 +2,7 @@
 package io.quorumkeep.node.state.machine;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
 
 import io.quorumkeep.node.api.operations.OperationRegistry;
 import io.quorumkeep.node.domain.Permission;
@@ -86,6 +87,7 @@ class RestrictionsTest extends RestoreFixture {
         default -> send(line);
       }
     }
+    assertThatCode(() -> EventReplay.check(former.store)).doesNotThrowAnyException();
   }
 
   @Test
