@@ -65,6 +65,11 @@ final class EagerCommitAppender extends GrpcLogAppender {
     }
   }
 
+  /** Whether the follower lacks entries. A snapshot has its own connection and timeout. */
+  boolean awaitsAcknowledgment() {
+    return !snapshots.isBusy() && getFollower().getMatchIndex() < getRaftLog().getNextIndex() - 1;
+  }
+
   /** 0 if a heartbeat is due now. */
   @Override
   public long getHeartbeatWaitTimeMs() {
@@ -175,7 +180,7 @@ final class EagerCommitAppender extends GrpcLogAppender {
     if (getFollowerId().equals(getServer().getId())) {
       return;
     }
-    deps.news().add(this);
+    deps.appenders().add(this);
     try {
       super.run();
     } catch (RaftLogIOException e) {
@@ -184,7 +189,7 @@ final class EagerCommitAppender extends GrpcLogAppender {
       }
       throw e;
     } finally {
-      deps.news().remove(this);
+      deps.appenders().remove(this);
     }
   }
 }

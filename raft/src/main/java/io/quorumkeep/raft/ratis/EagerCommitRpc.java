@@ -26,7 +26,7 @@ final class EagerCommitRpc implements RpcType {
 
   /** What this transport needs that Ratis does not know. */
   record Dependencies(
-      CommitNotifier news,
+      LeaderAppenders appenders,
       PeerStreamServer streams,
       PeerCredentials credentials,
       RaftMembership members,

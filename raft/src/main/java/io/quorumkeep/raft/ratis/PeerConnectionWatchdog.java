@@ -27,10 +27,17 @@ import org.slf4j.LoggerFactory;
  * <p>After an outage of the network, an old connection works again only when TCP or gRPC tries the
  * next time, which they do less and less often. So a member would be missing for as long again as
  * the outage took. Ratis 3.3.0 has no setting for that, and keeps its connections to itself.
+ *
+ * <p>Entries and heartbeats have separate connections, and a firewall can drop the idle one alone.
+ * So a follower that answers heartbeats but acknowledges no entries gets new connections too.
  */
 final class PeerConnectionWatchdog implements Runnable {
   private static final Logger LOG = LoggerFactory.getLogger(PeerConnectionWatchdog.class);
   private static final String CLIENT = "org.apache.ratis.grpc.server.GrpcServerProtocolClient";
+
+  /** An acknowledgment waits for a disk, so it may take this many times as long as a heartbeat. */
+  private static final int ACKNOWLEDGMENT_FACTOR = 3;
+
   private static final VarHandle CHANNEL;
   private static final VarHandle HEARTBEATS;
 
@@ -47,6 +54,8 @@ final class PeerConnectionWatchdog implements Runnable {
 
   private final RaftServer.Division division;
   private final GrpcPeerChannel channel;
+  private final LeaderAppenders appenders;
+  private final StalledFollowers stalled;
   private final long silenceMillis;
   private final long timeoutNanos;
 
@@ -57,13 +66,18 @@ final class PeerConnectionWatchdog implements Runnable {
   private final Set<RaftPeerId> reconnected = new HashSet<>();
 
   PeerConnectionWatchdog(
-      RaftServer.Division division, GrpcPeerChannel channel, ElectionTimeouts timeouts) {
+      RaftServer.Division division,
+      GrpcPeerChannel channel,
+      LeaderAppenders appenders,
+      ElectionTimeouts timeouts) {
     this.division = division;
     this.channel = channel;
+    this.appenders = appenders;
     this.silenceMillis = timeouts.max().toMillis();
     this.timeoutNanos =
         Math.max(
             GrpcPeerChannel.LONGEST_SILENCE.toNanos(), timeouts.max().multipliedBy(3).toNanos());
+    this.stalled = new StalledFollowers(ACKNOWLEDGMENT_FACTOR * timeoutNanos);
   }
 
   @Override
@@ -86,8 +100,18 @@ final class PeerConnectionWatchdog implements Runnable {
           reconnect(member);
         }
       }
+      reconnectStalled(silent);
     } catch (IOException | RuntimeException e) {
       LOG.warn("cannot replace an unresponsive connection", e);
+    }
+  }
+
+  private void reconnectStalled(Set<RaftPeerId> silent) throws IOException {
+    Map<RaftPeerId, Long> behind = appenders.followersBehind();
+    behind.keySet().removeAll(silent);
+    for (RaftPeerId follower : stalled.poll(behind, System.nanoTime())) {
+      LOG.warn("{} answers heartbeats but acknowledges no entries; reconnecting", follower);
+      reconnect(follower);
     }
   }
 

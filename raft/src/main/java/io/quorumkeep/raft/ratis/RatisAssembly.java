@@ -32,7 +32,7 @@ import org.apache.ratis.util.ExitUtils;
 record RatisAssembly(
     RaftMembership members,
     PeerCredentials credentials,
-    CommitNotifier news,
+    LeaderAppenders appenders,
     PeerStreamServer streams,
     RatisStateMachine stateMachine,
     HighWaterMark mark,
@@ -81,7 +81,7 @@ record RatisAssembly(
     return new RatisAssembly(
         members,
         new PeerCredentials(settings.tls(), settings.self().id(), members),
-        new CommitNotifier(),
+        new LeaderAppenders(),
         streams,
         new RatisStateMachine(
             settings.self().id().value(),
@@ -169,7 +169,7 @@ record RatisAssembly(
     EagerCommitRpc.set(
         parameters,
         new EagerCommitRpc.Dependencies(
-            news, streams, credentials, members, historyFile.terms(), this::diagnose));
+            appenders, streams, credentials, members, historyFile.terms(), this::diagnose));
     GrpcConfigKeys.Server.setServicesCustomizer(parameters, customizer(handlers, network));
     RaftServer server =
         RaftServer.newBuilder()

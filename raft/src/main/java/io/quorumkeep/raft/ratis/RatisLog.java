@@ -33,14 +33,14 @@ final class RatisLog implements ReplicatedLog {
   private final AtomicLong callIds;
   private final Admission admission;
   private final Supplier<RaftStatus> status;
-  private final CommitNotifier notifier;
+  private final LeaderAppenders appenders;
 
   RatisLog(
       RaftClientAsynchronousProtocol division,
       Requests requests,
       LogLimits limits,
       Supplier<RaftStatus> status,
-      CommitNotifier notifier) {
+      LeaderAppenders appenders) {
     this.division = division;
     this.self = requests.self();
     this.groupId = requests.groupId();
@@ -48,7 +48,7 @@ final class RatisLog implements ReplicatedLog {
     this.callIds = requests.callIds();
     this.admission = new Admission(limits.maxOutstandingEntries());
     this.status = status;
-    this.notifier = notifier;
+    this.appenders = appenders;
   }
 
   @Override
@@ -87,7 +87,7 @@ final class RatisLog implements ReplicatedLog {
 
   @Override
   public void announceCommit() {
-    notifier.announce(status.get().commitIndex());
+    appenders.announce(status.get().commitIndex());
   }
 
   @Override

@@ -117,7 +117,8 @@ public final class RatisNode implements RaftNode {
     if (!(division instanceof RaftClientAsynchronousProtocol proposals)) {
       throw new IllegalStateException("this version of Ratis does not accept in-process appends");
     }
-    this.log = new RatisLog(proposals, requests, settings.limits(), this::status, parts.news());
+    this.log =
+        new RatisLog(proposals, requests, settings.limits(), this::status, parts.appenders());
     this.background = newBackground(self);
     this.stepDown = new LeaderStepDown(division, requests, settings.electionTimeouts());
     this.life = new ServerShutdownWatchdog(division, haltPolicy);
@@ -159,7 +160,8 @@ public final class RatisNode implements RaftNode {
             parts.termDiscovery(),
             new VoteEligibilityCheck(ballot, parts.termDiscovery(), division, channel, otherFirst),
             new PeerAddressUpdater(server, members),
-            new PeerConnectionWatchdog(division, channel, settings.electionTimeouts()));
+            new PeerConnectionWatchdog(
+                division, channel, parts.appenders(), settings.electionTimeouts()));
     for (Runnable watch : watches) {
       ScheduledFuture<?> unused =
           background.scheduleWithFixedDelay(watch, 0, pollMillis, TimeUnit.MILLISECONDS);
