@@ -32,7 +32,7 @@ import org.junit.jupiter.api.parallel.Isolated;
 @Isolated
 class MemberChangeEnumerationTest {
   private static final String PATTERN = System.getProperty("quorumkeep.cases", "");
-  private static final long SEED = Long.getLong("quorumkeep.seed", System.nanoTime());
+  private static final long SEED = Long.getLong("quorumkeep.seed", 1);
   private static final int SHARE = 25;
 
   private static final int CASES_PER_CLUSTER = 25;
