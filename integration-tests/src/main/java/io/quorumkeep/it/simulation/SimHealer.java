@@ -117,6 +117,7 @@ final class SimHealer implements HaltPolicy {
       world.journal().violated("R3", node + " discards its data before a majority has all of it");
     }
     state = State.REJOINING;
+    node.epochStore().lock(0);
     node.startEmpty(others().toList());
   }
 

@@ -112,6 +112,7 @@ class DamagedDiskIT {
             LOG,
             file -> FileDamage.flip(file, FileDamage.usedLength(file) - 9, 0)),
         row("log cut", LOG, DamagedDiskIT::cut),
+        row("log cut, and sealed by an unknown order", LOG, DamagedDiskIT::cutAndSeal),
         row("log middle flipped", LOG, DamagedDiskIT::flip),
         row("raft-meta emptied", VOTE, file -> FileDamage.truncate(file, 0)),
         row("term lowered", VOTE, file -> replace(file, "term=\\d+", "term=0")),
@@ -294,6 +295,12 @@ class DamagedDiskIT {
 
   private static void flipFirstBlock(Path file) throws IOException {
     FileDamage.flip(file, 10, 0);
+  }
+
+  /** A diverged replica can give a seal a number that no seal has in the real history. */
+  private static void cutAndSeal(Path log) throws IOException {
+    cut(log);
+    Files.writeString(log.resolveSibling("../../../../epoch.locked"), "999999999\n");
   }
 
   private static void cut(Path file) throws IOException {

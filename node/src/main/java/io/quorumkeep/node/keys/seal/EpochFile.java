@@ -69,6 +69,15 @@ public final class EpochFile implements EpochStore {
     }
   }
 
+  /** Durably forgets that a seal of the cluster has locked this file, which must not be open. */
+  public static void clearSealMarker(Path path) {
+    try {
+      SealMarkerFile.beside(path).write(0);
+    } catch (IOException e) {
+      throw new EpochFileException("cannot read the seal marker of " + path, e);
+    }
+  }
+
   /** Returns the cluster that an intact slot names, or "" if there is none. Changes nothing. */
   public static String clusterIdOf(Path path) {
     EpochFileSlot slot = newestSlotOf(path);

@@ -166,6 +166,9 @@ public final class ReplicaHealer {
       quarantine.moveIn(
           fault, List.of(config.audit().file().path(), config.audit().evidence().file()));
       LOG.info("moved the log and store to {}; rejoining without a vote", quarantine.directory());
+      // A diverged replica may have numbered a seal wrongly, and then no later entry would lift it.
+      // Every seal that it has applied is lifted by now, because a majority has its secrets.
+      EpochFile.clearSealMarker(epochFile());
       reclaimSpace();
     }
   }
