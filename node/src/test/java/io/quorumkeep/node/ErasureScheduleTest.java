@@ -18,6 +18,7 @@ import io.quorumkeep.raft.PeerId;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -115,15 +116,20 @@ class ErasureScheduleTest {
     return new RequestSubmitter.Request(ADMIN, new RequestId(7, ids.incrementAndGet()), 1, TIMEOUT);
   }
 
+  /** A transfer gives up after an election timeout, which a busy machine can miss. */
   private void moveLeadership() {
-    int leader = leader();
-    int next = (leader + 1) % 3;
-    replicas
-        .get(leader)
-        .raft()
-        .transferLeadership(new PeerId("node-" + (next + 1)), TIMEOUT)
-        .join();
-    await().atMost(TIMEOUT).until(() -> replicas.get(next).raft().log().status().isLeader());
+    int next = (leader() + 1) % 3;
+    PeerId successor = new PeerId("node-" + (next + 1));
+    await()
+        .atMost(TIMEOUT)
+        .ignoreExceptionsInstanceOf(CompletionException.class)
+        .untilAsserted(
+            () -> {
+              if (leader() != next) {
+                replicas.get(leader()).raft().transferLeadership(successor, TIMEOUT).join();
+              }
+              assertThat(leader()).isEqualTo(next);
+            });
   }
 
   private int leader() {

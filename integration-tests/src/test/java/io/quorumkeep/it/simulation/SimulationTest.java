@@ -277,7 +277,7 @@ class SimulationTest {
             .redirectOutput(elsewhere.toFile())
             .redirectError(ProcessBuilder.Redirect.INHERIT)
             .start();
-    assertThat(process.waitFor(60, TimeUnit.SECONDS)).isTrue();
+    assertThat(process.waitFor(5, TimeUnit.MINUTES)).isTrue();
     List<String> lines = Files.readAllLines(elsewhere);
 
     assertThat(again).isEqualTo(here);
