@@ -144,8 +144,30 @@ public final class LoginVerifier implements Authenticator {
               + " of this token was revoked, or has expired");
     }
     return token.source().isOfIssuer()
-        ? ofIssuer.apply(token)
+        ? confirmedByIssuer(token)
         : CompletableFuture.completedFuture(new CallerIdentity(token.principal(), token.login()));
+  }
+
+  /**
+   * Only the token that was obtained with the JWT records its signing key and rule. Its descendants
+   * are valid as long as the issuer confirms that token.
+   */
+  private CompletableFuture<CallerIdentity> confirmedByIssuer(LoginToken token) {
+    LoginToken first = token;
+    while (!first.parent().isEmpty()) {
+      first = deps.known().get().token(first.parent());
+      if (first == null) {
+        throw AuthenticationException.unproved(
+            WRONG, "an ancestor of token " + token.id() + " was revoked");
+      }
+    }
+    return ofIssuer
+        .apply(first)
+        .thenApply(
+            holder ->
+                new CallerIdentity(
+                    holder.principal(),
+                    Objects.requireNonNull(holder.login()).byToken(token.id())));
   }
 
   private boolean holds(Login login) {

@@ -19,6 +19,7 @@ import io.quorumkeep.node.domain.audit.AuditRecord;
 import io.quorumkeep.node.domain.audit.AuditRecord.Detail;
 import io.quorumkeep.node.domain.credential.CredentialKey;
 import io.quorumkeep.node.domain.credential.CredentialSecret;
+import io.quorumkeep.node.domain.credential.LoginToken;
 import io.quorumkeep.node.state.commit.RequestFailedException;
 import io.quorumkeep.node.state.machine.EventReplay;
 import io.quorumkeep.node.state.store.AuditRows;
@@ -57,9 +58,11 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
+import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
@@ -369,6 +372,34 @@ class LoginVerifierTest {
 
     assertUnknown(logins.ofToken(chosen, "caller"));
     assertRefused(who, CreateTokenRequest.getDefaultInstance(), ErrorCatalog.PERMISSION_DENIED);
+  }
+
+  @Test
+  void givenGrandchildOfAJwtLogin_whenTheSigningKeyIsWithdrawn_thenItIsRefused() {
+    Set<String> signingKeys = new HashSet<>(Set.of("key"));
+    LoginVerifier verifier = new LoginVerifier(node.logins(), logins::ofJwt, issuer(signingKeys));
+    Login jwt = Login.ofIssuer("ci", START.plusSeconds(90)).signedBy("key", "rule", false);
+    Message child = CreateTokenRequest.newBuilder().setChild(true).build();
+    String parent = token(new CallerIdentity(APP, jwt));
+    String middle = secretOf(verifier.ofToken(parent, "caller").join(), child);
+    String youngest = secretOf(verifier.ofToken(middle, "caller").join(), child);
+    assertThat(tokenOf(verifier.ofToken(youngest, "caller").join()).getParentTokenId())
+        .isEqualTo(tokenOf(bearer(middle)).getTokenId());
+
+    signingKeys.clear();
+
+    for (String token : List.of(parent, middle, youngest)) {
+      assertThatThrownBy(verifier.ofToken(token, "caller")::join).hasRootCauseMessage("withdrawn");
+    }
+  }
+
+  /** Like the real one, it accepts a token without a signer, and leaves the signer out. */
+  private static Function<LoginToken, CompletableFuture<CallerIdentity>> issuer(Set<String> keys) {
+    return token ->
+        token.source().signer().isEmpty() || keys.contains(token.source().signer())
+            ? CompletableFuture.completedFuture(
+                new CallerIdentity(token.principal(), token.login().signedBy("", "", false)))
+            : CompletableFuture.failedFuture(new AuthenticationException("withdrawn"));
   }
 
   @Test
