@@ -3,7 +3,6 @@ package io.quorumkeep.node.api;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.UnsafeByteOperations;
-import io.quorumkeep.common.Hashing;
 import io.quorumkeep.node.api.operations.CreateKeyParser;
 import io.quorumkeep.node.api.operations.ErrorCatalog;
 import io.quorumkeep.node.api.operations.KeyMessages;
@@ -16,6 +15,7 @@ import io.quorumkeep.node.crypto.SecretBytes;
 import io.quorumkeep.node.crypto.algorithm.KeyKind;
 import io.quorumkeep.node.crypto.algorithm.KeyKindRegistry;
 import io.quorumkeep.node.crypto.algorithm.KeyTransport;
+import io.quorumkeep.node.crypto.algorithm.MaterialFingerprint;
 import io.quorumkeep.node.domain.KeyName;
 import io.quorumkeep.node.domain.KeyVersionName;
 import io.quorumkeep.node.domain.key.KeyAlgorithm;
@@ -88,7 +88,7 @@ final class KeyImportExportOperations {
               UnsafeByteOperations.unsafeWrap(
                   materials.sealFor(
                       target.name(), target.algorithm(), target.usages(), material, macSecret)))
-          .setFingerprint(fingerprint(kind, material));
+          .setFingerprint(ByteString.copyFrom(MaterialFingerprint.of(kind, material)));
     } catch (InvalidMaterialException e) {
       throw RequestRejectedException.ofField(ErrorCatalog.INVALID_ARGUMENT, "wrapped_material", e);
     }
@@ -97,12 +97,6 @@ final class KeyImportExportOperations {
   private static SecretBytes unwrap(KeyHandle key, ByteString wrapped) {
     return KeyTransport.unwrap(
         key.open(), wrapped.toByteArray(), key.usages().has(KeyTrait.IMPORT_ONLY));
-  }
-
-  private static ByteString fingerprint(KeyKind kind, SecretBytes material) {
-    byte[] publicKey = kind.publicKey(material);
-    return ByteString.copyFrom(
-        publicKey == null ? material.lend(Hashing::sha256) : Hashing.sha256(publicKey));
   }
 
   private static KeyAlgorithm recipient(ExportKeyRequest request) {

@@ -2,10 +2,14 @@
 package io.quorumkeep.node.transport.grpc;
 
 import static io.quorumkeep.node.transport.grpc.ApiFixture.refusal;
+import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
 import com.google.rpc.ErrorInfo;
+import io.quorumkeep.common.Hashing;
+import io.quorumkeep.node.crypto.SecretBytes;
+import io.quorumkeep.node.crypto.algorithm.KeyTransport;
 import io.quorumkeep.v1.AuditRecord;
 import io.quorumkeep.v1.AuditServiceGrpc;
 import io.quorumkeep.v1.ComputeItem;
@@ -26,6 +30,7 @@ import io.quorumkeep.v1.GovernanceServiceGrpc;
 import io.quorumkeep.v1.GuardedAction;
 import io.quorumkeep.v1.GuardedOperation;
 import io.quorumkeep.v1.ImportMaterialRequest;
+import io.quorumkeep.v1.ImportMaterialResponse;
 import io.quorumkeep.v1.KeyAlgorithm;
 import io.quorumkeep.v1.KeyServiceGrpc;
 import io.quorumkeep.v1.KeyUsage;
@@ -44,12 +49,17 @@ import java.util.Base64;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Random;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicInteger;
+import javax.crypto.Mac;
+import javax.crypto.spec.SecretKeySpec;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class CryptoServiceTest {
   private static final ByteString TEXT = ByteString.copyFromUtf8("4111 1111 1111 1111");
@@ -234,6 +244,46 @@ class CryptoServiceTest {
         move(transport, algorithm);
       }
     }
+  }
+
+  @ParameterizedTest
+  @CsvSource({"32, ''", "64, ''", "65, quorumkeep fingerprint", "1024, quorumkeep fingerprint"})
+  void givenHmacKey_whenImported_thenItsFingerprintIsTheDocumentedOneAndNoKey(
+      int length, String prefix) throws GeneralSecurityException {
+    byte[] material = new byte[length];
+    new Random(length).nextBytes(material);
+
+    byte[] fingerprint = importHmacKey(material).getFingerprint().toByteArray();
+
+    assertThat(hmac(fingerprint)).isNotEqualTo(hmac(material));
+    assertThat(fingerprint).isEqualTo(Hashing.sha256(prefix.getBytes(US_ASCII), material));
+  }
+
+  private static ImportMaterialResponse importHmacKey(byte[] material) {
+    String pair =
+        create(
+            KeyAlgorithm.KEY_ALGORITHM_X25519,
+            KeyUsage.KEY_USAGE_ENCRYPT,
+            KeyUsage.KEY_USAGE_DECRYPT);
+    ByteString publicKey =
+        crypto.getPublicKey(GetPublicKeyRequest.newBuilder().setName(pair).build()).getPublicKey();
+    try (SecretBytes copy = SecretBytes.takeOwnership(material.clone())) {
+      byte[] wrapped =
+          KeyTransport.wrap("X25519", publicKey.toByteArray(), new Random(1)::nextBytes, copy);
+      return crypto.importMaterial(
+          ImportMaterialRequest.newBuilder()
+              .setName(pair)
+              .setWrappedMaterial(ByteString.copyFrom(wrapped))
+              .setKey("namespaces/pay/keys/mac")
+              .setAlgorithm(KeyAlgorithm.KEY_ALGORITHM_HMAC_SHA256)
+              .build());
+    }
+  }
+
+  private static byte[] hmac(byte[] key) throws GeneralSecurityException {
+    Mac mac = Mac.getInstance("HmacSHA256");
+    mac.init(new SecretKeySpec(key, "HmacSHA256"));
+    return mac.doFinal(TEXT.toByteArray());
   }
 
   private static void move(KeyAlgorithm transport, KeyAlgorithm algorithm) {

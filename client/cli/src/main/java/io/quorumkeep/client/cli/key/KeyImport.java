@@ -104,6 +104,8 @@ final class KeyImport {
     invocation.message(
         "SHA-256 of the material, or of the public key: "
             + HexFormat.of().formatHex(sealed.getFingerprint().toByteArray()));
+    invocation.message(
+        "Material of more than 64 bytes is hashed with the prefix \"quorumkeep fingerprint\".");
     return sealed.getSealedMaterial();
   }
 
