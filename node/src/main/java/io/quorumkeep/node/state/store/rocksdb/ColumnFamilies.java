@@ -40,6 +40,11 @@ final class ColumnFamilies {
    */
   private static final double MEMTABLE_FILTER_SHARE = 0.02;
 
+  /** RocksDB's own choice for write buffers of 8 MiB and more. */
+  private static final long MAX_ARENA_BLOCK_BYTES = 1 << 20;
+
+  private static final int MIN_ARENA_BLOCKS_PER_TABLE = 4;
+
   private final NativeObjects natives;
   private final RocksTuning tuning;
   private final Cache cache;
@@ -126,7 +131,17 @@ final class ColumnFamilies {
         .setTableFormatConfig(blocks)
         .setCompressionType(CompressionType.LZ4_COMPRESSION)
         .setWriteBufferSize(tuning.writeBufferBytes())
+        .setArenaBlockSize(arenaBlockBytes())
         .setMaxWriteBufferNumber(MAX_WRITE_BUFFERS)
         .setForceConsistencyChecks(true);
+  }
+
+  /**
+   * A memtable takes a whole block for its first row. RocksDB sizes the block as if each table had
+   * the write buffer to itself, so a few tables would fill a small one with every commit.
+   */
+  private long arenaBlockBytes() {
+    long blocks = (long) Table.values().length * MIN_ARENA_BLOCKS_PER_TABLE;
+    return Math.min(MAX_ARENA_BLOCK_BYTES, tuning.writeBufferBytes() / blocks);
   }
 }

@@ -90,6 +90,19 @@ class RocksKeyValueStoreTest extends KeyValueStoreContract {
   }
 
   @Test
+  void givenSmallWriteBuffer_whenCommitsToSeveralTablesFillLittleOfIt_thenNoneIsFlushed()
+      throws IOException {
+    Path root = temporary.resolve("small");
+    try (KeyValueStore small = RocksKeyValueStore.open(root, SMALL)) {
+      for (int batch = 1; batch <= 30; batch++) {
+        StoreLoad.write(small, batch);
+      }
+
+      assertThat(tables(root)).isZero();
+    }
+  }
+
+  @Test
   void givenTableThatOnlyGrowsAtItsEnd_whenManySnapshotsAreTaken_thenItsFilesStayFew()
       throws IOException {
     Path root = temporary.resolve("old");
