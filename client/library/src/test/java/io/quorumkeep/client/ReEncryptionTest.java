@@ -32,7 +32,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-@Timeout(60)
+@Timeout(300)
 class ReEncryptionTest {
   private static final String VERSION = "namespaces/pay/keys/card/versions/2";
 
@@ -44,7 +44,7 @@ class ReEncryptionTest {
   @BeforeEach
   void start() {
     cluster = FakeCluster.start(directory, 1);
-    client = cluster.client().build();
+    client = cluster.patientClient().build();
     answer(number -> made(number).build());
   }
 

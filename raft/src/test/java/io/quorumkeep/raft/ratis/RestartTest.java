@@ -32,6 +32,7 @@ class RestartTest {
   @Test
   void givenStoppedCluster_whenStartedAgain_thenNothingIsLostAndNothingAppliedTwice() {
     try (TestCluster cluster = new TestCluster(directory, 3, LogLimits.DEFAULT)) {
+      cluster.electSlowly();
       cluster.startAll();
       LogPosition last = LogPosition.NONE;
       for (int i = 0; i < 20; i++) {

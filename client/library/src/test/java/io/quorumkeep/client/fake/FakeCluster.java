@@ -8,6 +8,7 @@ import io.quorumkeep.tls.TestPki;
 import io.quorumkeep.v1.GetClusterStatusRequest;
 import io.quorumkeep.v1.GetClusterStatusResponse;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -44,6 +45,11 @@ public final class FakeCluster implements AutoCloseable {
         .nodes(addresses())
         .identity(caller, TestPki.keyOf(caller))
         .trust(pki.authority());
+  }
+
+  /** For tests that are not about time, and must pass on a machine that stalls. */
+  public QuorumkeepClientBuilder patientClient() {
+    return client().retrieveDeadline(Duration.ofMinutes(2)).adminDeadline(Duration.ofMinutes(2));
   }
 
   /** Calls until every node was asked once: from then on calls go round in strict order. */

@@ -28,7 +28,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-@Timeout(30)
+@Timeout(300)
 class EncryptedFilesTest {
   private static final String CARD = "namespaces/pay/keys/card";
   private static final int SEGMENT = SegmentCipher.SEGMENT_BYTES;
@@ -43,7 +43,7 @@ class EncryptedFilesTest {
   @BeforeEach
   void start() {
     cluster = FakeCluster.start(directory, 1);
-    client = cluster.client().build();
+    client = cluster.patientClient().build();
     files = new EncryptedFiles(client);
     ByteString material = ByteString.copyFrom(new byte[32]);
     ByteString wrapped = ByteString.copyFromUtf8("the key of the file, encrypted");

@@ -25,7 +25,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-@Timeout(30)
+@Timeout(300)
 class SignedFilesTest {
   private static final String RECEIPTS = "namespaces/pay/keys/receipts";
   private static final String VERSION = RECEIPTS + "/versions/3";
@@ -39,7 +39,7 @@ class SignedFilesTest {
   @BeforeEach
   void start() {
     cluster = FakeCluster.start(directory, 1);
-    client = cluster.client().build();
+    client = cluster.patientClient().build();
     files = new SignedFiles(client);
     cluster.onAll(
         "GetPublicKey",

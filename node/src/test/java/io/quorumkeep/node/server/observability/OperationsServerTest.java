@@ -228,10 +228,10 @@ class OperationsServerTest {
     }
   }
 
-  /** Fails if the response takes long, as an impatient probe would on a busy machine. */
+  /** Fails if the response waits until the server drops stalled clients, after ten seconds. */
   private HttpResponse<String> getSoon(String path) throws IOException, InterruptedException {
     return client.send(
-        HttpRequest.newBuilder(uri(path)).timeout(Duration.ofSeconds(3)).GET().build(),
+        HttpRequest.newBuilder(uri(path)).timeout(Duration.ofSeconds(8)).GET().build(),
         BodyHandlers.ofString());
   }
 
