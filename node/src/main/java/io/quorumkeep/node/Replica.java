@@ -255,15 +255,24 @@ public final class Replica implements AutoCloseable {
   }
 
   public KeyRetriever retrieval() {
-    return new KeyRetriever(submitter, materials);
+    return new KeyRetriever(submitter, useSubmitter(), materials);
+  }
+
+  private KeyUseSubmitter useSubmitter() {
+    return new KeyUseSubmitter(submitter, materials, this::isSealedByCommand);
+  }
+
+  private boolean isSealedByCommand() {
+    return stateMachine.seal().inForce();
   }
 
   /** Behind the gateway: computes with keys. */
   public CryptoDispatcher computations(Executor calculators) {
     return new CryptoDispatcher(
-        new KeyUseSubmitter(submitter, materials),
+        useSubmitter(),
         submitter,
-        new KeyHandleProvider(materials, ports.entropy(), this::clusterId),
+        new KeyHandleProvider(
+            materials, ports.entropy(), this::clusterId, () -> stateMachine.features().rules()),
         calculators,
         () -> stateMachine.features().rules(),
         stateMachine::grants);
@@ -292,7 +301,8 @@ public final class Replica implements AutoCloseable {
         origin -> stateMachine.grants().at(ports.time().now(), origin),
         thread(ThreadRole.ARCHIVE),
         this::storeConfirmed,
-        backups.waiters());
+        backups.waiters(),
+        this::isSealedByCommand);
   }
 
   void reportHealth(List<HealthCheck> checks, Supplier<SortedMap<String, Instant>> certificates) {

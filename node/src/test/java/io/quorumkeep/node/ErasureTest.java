@@ -383,7 +383,8 @@ class ErasureTest {
   private String retrieve(int node, int number, boolean macSecret) {
     Replica replica = replicas.get(node);
     CompletableFuture<String> answer = new CompletableFuture<>();
-    new KeyRetriever(replica.submissions(), replica.materials())
+    replica
+        .retrieval()
         .retrieve(
             ADMIN,
             List.of(

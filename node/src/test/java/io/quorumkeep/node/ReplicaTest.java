@@ -67,7 +67,7 @@ class ReplicaTest {
   }
 
   private static String retrieve(Replica replica, KeyName name, long id) {
-    KeyRetriever retrieval = new KeyRetriever(replica.submissions(), replica.materials());
+    KeyRetriever retrieval = replica.retrieval();
     CompletableFuture<String> answer = new CompletableFuture<>();
     RequestId requestId = new RequestId(id, System.identityHashCode(replica));
     retrieval.retrieve(

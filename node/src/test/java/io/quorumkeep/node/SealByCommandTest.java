@@ -156,7 +156,8 @@ class SealByCommandTest {
   private String retrieve(int node, AtomicBoolean late) {
     Replica replica = replicas.get(node);
     CompletableFuture<String> answer = new CompletableFuture<>();
-    new KeyRetriever(replica.submissions(), replica.materials())
+    replica
+        .retrieval()
         .retrieve(
             ADMIN,
             List.of(

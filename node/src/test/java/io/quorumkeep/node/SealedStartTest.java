@@ -135,7 +135,8 @@ class SealedStartTest {
   private String retrieve(int node) {
     Replica replica = replicas.get(node);
     CompletableFuture<String> answer = new CompletableFuture<>();
-    new KeyRetriever(replica.submissions(), replica.materials())
+    replica
+        .retrieval()
         .retrieve(
             ADMIN,
             List.of(

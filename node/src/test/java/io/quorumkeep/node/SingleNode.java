@@ -246,12 +246,16 @@ public final class SingleNode implements AutoCloseable {
    * @param lostRecords how many are lost and unread; null if that is unknown
    */
   public static SingleNode restored(int gap, @Nullable Long lostRecords) {
+    return restored(gap, lostRecords, OperationRegistry.all().highestLevel());
+  }
+
+  /** The same at a feature level. */
+  public static SingleNode restored(int gap, @Nullable Long lostRecords, int featureLevel) {
     Instant now = Instant.now().truncatedTo(ChronoUnit.SECONDS);
     Restore restore =
         new Restore(
             1, CLUSTER_ID, now.plusSeconds(1), now, lostRecords, 0, gap, /* held= */ false, 0);
-    return start(
-        new SingleNode(USUAL, now, List.of(), restore), OperationRegistry.all().highestLevel());
+    return start(new SingleNode(USUAL, now, List.of(), restore), featureLevel);
   }
 
   private static SingleNode start(SingleNode node, int featureLevel) {
@@ -341,7 +345,7 @@ public final class SingleNode implements AutoCloseable {
   }
 
   /** The same, with a place of one's own for what takes long. */
-  CryptoDispatcher computations(Executor slow) {
+  public CryptoDispatcher computations(Executor slow) {
     return replica.computations(slow);
   }
 

@@ -60,6 +60,9 @@ import java.util.function.Supplier;
  * must decrypt, verify or unwrap after any number of crashes, rotations and erasures.
  */
 final class ComputationRequests {
+  /** What an Ed25519 data key pair counts against a budget. */
+  private static final int DATA_KEY_PAIR_BYTES = 256;
+
   private static final int REMEMBERED = 20;
   private static final int LEASES_IN_A_CHECK = 4;
   private static final ByteString CONTEXT = ByteString.copyFromUtf8("context=1");
@@ -235,7 +238,7 @@ final class ComputationRequests {
   private SimRequest dataKeyPair(KeyName key) {
     return protect(
             key,
-            0,
+            DATA_KEY_PAIR_BYTES,
             GenerateDataKeyPairRequest.newBuilder()
                 .setAlgorithmValue(KeyAlgorithm.ED25519.number()))
         .expecting(

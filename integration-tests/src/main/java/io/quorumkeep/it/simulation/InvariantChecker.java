@@ -136,6 +136,10 @@ final class InvariantChecker {
       inputRefused(record, call);
       return;
     }
+    if (call != null && isRefusalByNode(record)) {
+      refusedByNode(record, call);
+      return;
+    }
     Situation request = Situation.of(record, call);
     String expected = referenceModel.evaluate(record, request);
     if (!expected.equals(record.reason())) {
@@ -163,6 +167,19 @@ final class InvariantChecker {
       checkCount(record, request);
       referenceModel.follow(record, request);
       epochs.follow(record);
+    }
+  }
+
+  /** A request that does not fit its key, or a change that needs key material under a seal. */
+  private static boolean isRefusalByNode(AuditRecord record) {
+    return !record.detail("allowed_by").isEmpty()
+        || (record.reason().equals(RejectionReason.SEALED.name())
+            && !SimOperation.isUse(record.operation()));
+  }
+
+  private void refusedByNode(AuditRecord record, SimRequest call) {
+    if (!record.detail("allowed_by").isEmpty() && !wasAllowed(call, record.source())) {
+      journal.violated("A1", "a use failed that no record allowed: " + record);
     }
   }
 
@@ -234,7 +251,7 @@ final class InvariantChecker {
                 || !isProtecting(record)
                 || (details.number("operations", 1) == call.uses()
                     && details.number("bytes", 0) == call.bytes()));
-    if (call.request() instanceof CreateKeyRequest create) {
+    if (call.request() instanceof CreateKeyRequest create && !isRefusalByNode(record)) {
       right &= KeyKindModel.of(details).traits().size() == create.getTraits().getAllFields().size();
     }
     if (!right) {
@@ -250,7 +267,8 @@ final class InvariantChecker {
     KeyUseModel use = KeyUseModel.of(record.operation());
     return use != null
         && use.protects()
-        && !record.reason().equals(RejectionReason.INPUT_REFUSED.name());
+        && !record.reason().equals(RejectionReason.INPUT_REFUSED.name())
+        && !isRefusalByNode(record);
   }
 
   /** Whether a record is of what nodes do for an erasure. */

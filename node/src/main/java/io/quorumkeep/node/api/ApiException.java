@@ -24,8 +24,22 @@ public final class ApiException extends RuntimeException {
 
   /** The reason, by which a protocol adapter chooses the error of its protocol. */
   public ErrorCatalog error() {
+    return ErrorCatalog.valueOf(info().getReason());
+  }
+
+  /** Whether the whole cluster is sealed, so that no other node would do better. */
+  public boolean isSealedByCommand() {
+    return info().containsMetadata("sealed_by");
+  }
+
+  /** Whether the error itself says that the request may have taken effect. */
+  public boolean isOutcomeUnknown() {
+    return info().getMetadataOrDefault("outcome", "").equals("UNKNOWN");
+  }
+
+  private ErrorInfo info() {
     try {
-      return ErrorCatalog.valueOf(status.getDetails(0).unpack(ErrorInfo.class).getReason());
+      return status.getDetails(0).unpack(ErrorInfo.class);
     } catch (InvalidProtocolBufferException e) {
       throw new IllegalStateException("the first detail of an error is its reason", e);
     }

@@ -15,10 +15,12 @@ import io.quorumkeep.node.domain.Account;
 import io.quorumkeep.node.domain.Login;
 import io.quorumkeep.node.domain.Origin;
 import io.quorumkeep.node.domain.RequestId;
+import io.quorumkeep.node.domain.batch.CommandBody;
 import io.quorumkeep.node.domain.credential.DualControlEligibility;
 import io.quorumkeep.node.domain.feature.Features;
 import io.quorumkeep.node.keys.material.KeyRetriever;
 import io.quorumkeep.node.state.commit.RequestFailure;
+import io.quorumkeep.node.state.commit.RequestSubmitter;
 import io.quorumkeep.v1.BatchCreateKeysRequest;
 import io.quorumkeep.v1.BatchRetrieveKeysRequest;
 import io.quorumkeep.v1.CheckLeasesRequest;
@@ -132,6 +134,17 @@ public final class ApiGateway {
       SecretFields.wipeAll(request);
     }
     return reply.done;
+  }
+
+  /**
+   * Records that a protocol adapter refuses a call by a rule of its protocol. The adapter responds
+   * when the future is done, which never fails.
+   */
+  public CompletableFuture<Void> recordRefusal(
+      Origin origin, Duration timeout, RequestId id, CommandBody.Refusal refusal) {
+    return cryptoDispatcher
+        .refusals()
+        .record(new RequestSubmitter.Request(origin.withoutCertificate(), id, 0, timeout), refusal);
   }
 
   /** Whether more requests of a caller would only wait. A stream should then leave them unread. */

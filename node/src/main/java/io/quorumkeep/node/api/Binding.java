@@ -8,9 +8,13 @@ import io.quorumkeep.node.crypto.InvalidCryptoInputException;
 import io.quorumkeep.node.crypto.SecretBytes;
 import io.quorumkeep.node.crypto.algorithm.PlaintextKey;
 import io.quorumkeep.node.domain.key.KeyTrait;
+import java.util.function.UnaryOperator;
 
 /** What a ciphertext is bound to beside its key version. It decrypts only with the same values. */
 record Binding(byte[] associatedData, byte[] context) {
+
+  /** Below this feature level, other nodes could not decrypt what is bound in Vault's format. */
+  private static final int BINDS_CONTEXT_SINCE = 16;
 
   static Binding of(ByteString associatedData, ByteString context) {
     return new Binding(associatedData.toByteArray(), context.toByteArray());
@@ -38,20 +42,49 @@ record Binding(byte[] associatedData, byte[] context) {
     return context;
   }
 
-  /** The same in Vault's format, which leaves out a context that derives no key. */
-  byte[] authenticatedByVault(KeyHandle key) {
-    boolean isUnbound = context.length != 0 && !key.usages().has(KeyTrait.DERIVED);
-    if (isUnbound && associatedData.length == 0 && key.hasFieldConditions()) {
+  /** The same for a new ciphertext in Vault's format. */
+  byte[] authenticatedWithoutHeader(KeyHandle key) {
+    return key.featureLevel() < BINDS_CONTEXT_SINCE
+        ? authenticatedByVault(key)
+        : unlessHeader(authenticated(key));
+  }
+
+  /**
+   * Decrypts a ciphertext in Vault's format. One from Vault, or from an earlier feature level, is
+   * not bound to a context that derives no key.
+   */
+  byte[] decryptWithoutHeader(KeyHandle key, UnaryOperator<byte[]> decrypt) {
+    if (!hasPlainContext(key) || associatedData.length != 0) {
+      return decrypt.apply(authenticatedByVault(key));
+    }
+    try {
+      return decrypt.apply(unlessHeader(context));
+    } catch (InvalidCryptoInputException notBound) {
+      return decrypt.apply(authenticatedByVault(key));
+    }
+  }
+
+  private boolean hasPlainContext(KeyHandle key) {
+    return context.length != 0 && !key.usages().has(KeyTrait.DERIVED);
+  }
+
+  /** What Vault authenticates: it leaves out a context that derives no key. */
+  private byte[] authenticatedByVault(KeyHandle key) {
+    if (hasPlainContext(key) && associatedData.length == 0 && key.hasFieldConditions()) {
       throw refused(
           "context",
           "Vault's format does not authenticate the context of a key that is not derived, so it"
               + " cannot meet a grant's conditions");
     }
-    // Otherwise a ciphertext with a header would decrypt as one of Vault's.
-    if (Ciphertext.readOrNull(associatedData) != null) {
+    return unlessHeader(associatedData);
+  }
+
+  /** Otherwise a ciphertext with a header would decrypt as one of Vault's. */
+  private static byte[] unlessHeader(byte[] data) {
+    if (Ciphertext.readOrNull(data) != null) {
       throw new InvalidCryptoInputException();
     }
-    return associatedData;
+    return data;
   }
 
   static RequestRejectedException refused(String field, String why) {

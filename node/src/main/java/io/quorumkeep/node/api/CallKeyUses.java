@@ -47,7 +47,8 @@ final class CallKeyUses {
       RequestId id,
       @Nullable FieldsMet fieldsMet,
       @Nullable Duration lease,
-      KeyUseVariant variant) {}
+      KeyUseVariant variant,
+      String counterpart) {}
 
   CallKeyUses(int featureLevel) {
     this.featureLevel = featureLevel;
@@ -60,7 +61,15 @@ final class CallKeyUses {
       return addAlone(use, id);
     }
     Same same =
-        new Same(use.name(), use.version(), kind, id, use.fieldsMet(), use.lease(), use.variant());
+        new Same(
+            use.name(),
+            use.version(),
+            kind,
+            id,
+            use.fieldsMet(),
+            use.lease(),
+            use.variant(),
+            use.counterpart());
     Integer index = known.get(same);
     if (index == null || counts.get(index) == MAX_SHARING) {
       Place place = addAlone(use, id);

@@ -70,8 +70,9 @@ public final class CryptoDispatcher {
   private final KeyUseSubmitter useSubmitter;
   private final RequestSubmitter submitter;
   private final KeyHandleProvider keys;
-  private final Executor slow;
+  private final RoundRobinExecutor slow;
   private final IntSupplier featureLevel;
+  private final RefusalRecorder refusals;
   private final Supplier<GrantSet> grants;
   private final PayloadBudget payloads = new PayloadBudget();
 
@@ -94,8 +95,9 @@ public final class CryptoDispatcher {
     this.useSubmitter = useSubmitter;
     this.submitter = submitter;
     this.keys = keys;
-    this.slow = slow;
+    this.slow = new RoundRobinExecutor(slow);
     this.featureLevel = featureLevel;
+    this.refusals = new RefusalRecorder(submitter, featureLevel);
     this.grants = grants;
     CryptoOperations.declare(this);
     SigningOperations.declare(this);
@@ -188,6 +190,10 @@ public final class CryptoDispatcher {
     submitter.requireRoom(origin, items);
   }
 
+  RefusalRecorder refusals() {
+    return refusals;
+  }
+
   int featureLevel() {
     return featureLevel.getAsInt();
   }
@@ -270,16 +276,20 @@ public final class CryptoDispatcher {
           if (sending.isLarge() || takeLong(sent, results)) {
             computeSlowly(sent, results, sending);
           } else {
-            compute(sent, results, sending, sent.size());
+            compute(sent, results, sending);
           }
         });
   }
 
   private void computeSlowly(List<Computing<?>> sent, List<KeyUseResult> results, Sending sending) {
-    try {
-      slow.execute(() -> compute(sent, results, sending, 1));
-    } catch (RejectedExecutionException e) {
-      sent.forEach(each -> each.fail(new RequestFailedException(RequestFailure.SHUTTING_DOWN)));
+    // One item at a time, so that other callers wait for one item, and not for a whole call.
+    Executor turns = slow.of(sending.origin().principal());
+    for (Computing<?> each : sent) {
+      try {
+        turns.execute(() -> compute(List.of(each), results, sending));
+      } catch (RejectedExecutionException e) {
+        each.fail(new RequestFailedException(RequestFailure.SHUTTING_DOWN));
+      }
     }
   }
 
@@ -303,26 +313,20 @@ public final class CryptoDispatcher {
    *
    * <p>The log does not evaluate a use if this node lacked a grant that asks for fields of its
    * associated data. By now this node has applied that grant, so it sends the request again.
-   *
-   * @param together so many items are computed while their keys are open: all of them, or one
    */
-  private void compute(
-      List<Computing<?>> sent, List<KeyUseResult> results, Sending sending, int together) {
+  private void compute(List<Computing<?>> sent, List<KeyUseResult> results, Sending sending) {
     List<Computing<?>> again = new ArrayList<>(0);
-    for (int first = 0; first < sent.size(); first += together) {
-      List<Computing<?>> items = sent.subList(first, first + together);
-      boolean isLate = submitter.nanos() - sending.deadline() >= 0;
-      keys.lend(
-          loan -> {
-            for (Computing<?> each : items) {
-              if (!isLate && sending.attempt() < MAX_ATTEMPTS && each.wasNotJudged(results)) {
-                again.add(each);
-              } else {
-                each.compute(results, isLate, loan);
-              }
+    boolean isLate = submitter.nanos() - sending.deadline() >= 0;
+    keys.lend(
+        loan -> {
+          for (Computing<?> each : sent) {
+            if (!isLate && sending.attempt() < MAX_ATTEMPTS && each.wasNotJudged(results)) {
+              again.add(each);
+            } else {
+              each.compute(results, isLate, loan);
             }
-          });
-    }
+          }
+        });
     if (!again.isEmpty()) {
       long left = Math.max(1, sending.deadline() - submitter.nanos());
       send(sending.next(), again, Duration.ofNanos(left));
@@ -369,6 +373,7 @@ public final class CryptoDispatcher {
               expected != 0 && asked.kind().protects() && level >= CommandBody.Use.EXPECTS_SINCE;
           CommandBody.Use use = expects ? asked.expecting(expected) : asked;
           use = level < KeyTrait.SINCE ? use.as(KeyUseVariant.PLAIN) : use;
+          use = level < CommandBody.Use.COUNTERPART_SINCE ? use.with("") : use;
           CommandBody.Use told = known.lookIntoUses() ? compared(use, places.size(), known) : use;
           places.add(shared.add(told, submission.id()));
         }
@@ -445,9 +450,25 @@ public final class CryptoDispatcher {
             new CommandBody.FailedUse(
                 first.key().name(), first.version().number(), entry.kind(), first.sequence()),
             first.key().algorithm().isSecretKey());
+      } catch (RequestRejectedException e) {
+        refuse(allowed.get(0), e);
       } catch (RuntimeException e) {
         fail(e);
       }
+    }
+
+    /** The use was recorded as allowed, but the request does not fit its key. */
+    private void refuse(KeyUseResult.Allowed use, RequestRejectedException why) {
+      CommandBody.Refusal refusal =
+          new CommandBody.Refusal(
+              entry.kind().permission().name(),
+              use.key().name().toString(),
+              use.version().number(),
+              RefusalRecorder.reasonOf(why.error()),
+              "",
+              "",
+              use.sequence());
+      var unused = refusals.record(submission, refusal).thenRun(() -> fail(why));
     }
 
     /**

@@ -28,8 +28,21 @@ final class DataKeyPairOperation implements CryptoOperation<GenerateDataKeyPairR
 
   @Override
   public List<CommandBody.Use> uses(GenerateDataKeyPairRequest request) {
-    var unused = algorithm(request);
-    return List.of(CryptoOperations.protect(KeyUseKind.GENERATE_DATA_KEY, request.getName(), 0));
+    return List.of(
+        CryptoOperations.protect(
+            KeyUseKind.GENERATE_DATA_KEY,
+            request.getName(),
+            maxPrivateKeyBytes(algorithm(request))));
+  }
+
+  /** What the private key counts against a budget. It does not exist yet, so this is a bound. */
+  static int maxPrivateKeyBytes(KeyAlgorithm algorithm) {
+    return switch (algorithm) {
+      case RSA_2048, RSA_2048_PKCS1 -> 1_280;
+      case RSA_3072, RSA_3072_PKCS1 -> 1_856;
+      case RSA_4096, RSA_4096_PKCS1 -> 2_432;
+      default -> 256;
+    };
   }
 
   private static KeyAlgorithm algorithm(GenerateDataKeyPairRequest request) {

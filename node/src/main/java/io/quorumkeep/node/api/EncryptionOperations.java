@@ -46,7 +46,7 @@ final class EncryptionOperations {
     byte[] header = Ciphertext.header(key.name(), scheme.number());
     byte[] bound =
         asVault
-            ? binding.authenticatedByVault(key)
+            ? binding.authenticatedWithoutHeader(key)
             : Ciphertext.bound(header, binding.authenticated(key));
     byte[] body;
     if (isConvergent) {
@@ -95,12 +95,13 @@ final class EncryptionOperations {
     SecretBytes material = binding.material(key);
     if (key.variant() == KeyUseVariant.HEADERLESS) {
       EncryptionScheme usual = key.scheme(EncryptionScheme.class);
-      byte[] bound =
-          key.readsVaultFormat() || isStandard(key)
-              ? binding.authenticatedByVault(key)
-              : Ciphertext.bound(
-                  Ciphertext.header(key.name(), usual.number()), binding.authenticated(key));
-      return usual.decrypt(material, bound, ciphertext);
+      if (key.readsVaultFormat() || isStandard(key)) {
+        return binding.decryptWithoutHeader(
+            key, bound -> usual.decrypt(material, bound, ciphertext));
+      }
+      byte[] header = Ciphertext.header(key.name(), usual.number());
+      return usual.decrypt(
+          material, Ciphertext.bound(header, binding.authenticated(key)), ciphertext);
     }
     List<EncryptionScheme> taken = key.schemes(EncryptionScheme.class);
     Ciphertext read = Ciphertext.read(ciphertext);

@@ -130,6 +130,10 @@ final class KeyHandle implements AutoCloseable {
     return taken;
   }
 
+  int featureLevel() {
+    return keys.featureLevel();
+  }
+
   KeyUsages usages() {
     return use.key().usages();
   }

@@ -12,6 +12,7 @@ import io.quorumkeep.node.state.commit.RequestFailedException;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.function.Consumer;
+import java.util.function.IntSupplier;
 import java.util.function.Supplier;
 
 /** Opens the material of keys for computations, and zeroizes it afterwards. */
@@ -20,9 +21,14 @@ public final class KeyHandleProvider {
   private final ExpandedKeyCache expanded;
   private final EntropySource entropy;
   private final Supplier<String> clusterId;
+  private final IntSupplier featureLevel;
 
   public KeyHandleProvider(
-      KeyMaterialService materials, EntropySource entropy, Supplier<String> clusterId) {
+      KeyMaterialService materials,
+      EntropySource entropy,
+      Supplier<String> clusterId,
+      IntSupplier featureLevel) {
+    this.featureLevel = featureLevel;
     this.materials = materials;
     this.expanded = new ExpandedKeyCache(materials);
     this.entropy = entropy;
@@ -68,6 +74,10 @@ public final class KeyHandleProvider {
                 loan.bySequence.values().forEach(KeyHandle::close);
               }
             });
+  }
+
+  int featureLevel() {
+    return featureLevel.getAsInt();
   }
 
   KeyMaterialService materials() {

@@ -3,6 +3,7 @@ package io.quorumkeep.node.api;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.UnsafeByteOperations;
+import io.quorumkeep.common.Hashing;
 import io.quorumkeep.node.api.operations.CreateKeyParser;
 import io.quorumkeep.node.api.operations.ErrorCatalog;
 import io.quorumkeep.node.api.operations.KeyMessages;
@@ -18,6 +19,7 @@ import io.quorumkeep.node.crypto.algorithm.KeyTransport;
 import io.quorumkeep.node.crypto.algorithm.MaterialFingerprint;
 import io.quorumkeep.node.domain.KeyName;
 import io.quorumkeep.node.domain.KeyVersionName;
+import io.quorumkeep.node.domain.checkpoint.CheckpointKey;
 import io.quorumkeep.node.domain.key.KeyAlgorithm;
 import io.quorumkeep.node.domain.key.KeyTrait;
 import io.quorumkeep.node.domain.key.KeyUsages;
@@ -29,6 +31,7 @@ import io.quorumkeep.v1.ExportKeyResponse;
 import io.quorumkeep.v1.GenerateDataKeyPairRequest;
 import io.quorumkeep.v1.ImportMaterialRequest;
 import io.quorumkeep.v1.ImportMaterialResponse;
+import java.util.HexFormat;
 
 /** Imports and exports key material, always wrapped. */
 final class KeyImportExportOperations {
@@ -38,8 +41,9 @@ final class KeyImportExportOperations {
     all.add(
         ImportMaterialRequest.getDefaultInstance(),
         request -> {
-          var unused = NewKey.of(request);
-          return CryptoOperations.process(KeyUseKind.IMPORT_MATERIAL, request.getName());
+          KeyVersionName target = NewKey.of(request).name();
+          return CryptoOperations.process(KeyUseKind.IMPORT_MATERIAL, request.getName())
+              .with(target.toString());
         },
         (request, key) -> importMaterial(request, key, materials));
     all.add(
@@ -47,7 +51,8 @@ final class KeyImportExportOperations {
         request -> {
           var unused = recipient(request);
           return CryptoOperations.process(KeyUseKind.EXPORT_KEY, request.getName())
-              .as(request.getMacSecret() ? KeyUseVariant.MAC_SECRET : KeyUseVariant.PLAIN);
+              .as(request.getMacSecret() ? KeyUseVariant.MAC_SECRET : KeyUseVariant.PLAIN)
+              .with(fingerprint(request.getRecipientPublicKey()));
         },
         KeyImportExportOperations::export);
     all.add(GenerateDataKeyPairRequest.getDefaultInstance(), new DataKeyPairOperation(materials));
@@ -73,6 +78,10 @@ final class KeyImportExportOperations {
   private static ImportMaterialResponse.Builder importMaterial(
       ImportMaterialRequest request, KeyHandle key, KeyMaterialService materials) {
     NewKey target = NewKey.of(request);
+    // At a feature level at which the log is not told the target.
+    if (CheckpointKey.isOne(target.name().key(), key.featureLevel())) {
+      throw RequestRejectedException.of(CheckpointKey.RESERVED);
+    }
     KeyKind kind = KeyKindRegistry.of(target.algorithm().label());
     try (SecretBytes material = unwrap(key, request.getWrappedMaterial());
         SecretBytes macSecret =
@@ -97,6 +106,10 @@ final class KeyImportExportOperations {
   private static SecretBytes unwrap(KeyHandle key, ByteString wrapped) {
     return KeyTransport.unwrap(
         key.open(), wrapped.toByteArray(), key.usages().has(KeyTrait.IMPORT_ONLY));
+  }
+
+  private static String fingerprint(ByteString publicKey) {
+    return HexFormat.of().formatHex(Hashing.sha256(publicKey.toByteArray()));
   }
 
   private static KeyAlgorithm recipient(ExportKeyRequest request) {

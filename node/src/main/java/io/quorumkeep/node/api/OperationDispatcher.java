@@ -2,6 +2,7 @@
 package io.quorumkeep.node.api;
 
 import com.google.protobuf.Message;
+import io.quorumkeep.common.CompletionExceptions;
 import io.quorumkeep.node.api.operations.CanonicalMessages;
 import io.quorumkeep.node.api.operations.ErrorCatalog;
 import io.quorumkeep.node.api.operations.ExtendedNamesCheck;
@@ -23,6 +24,7 @@ import io.quorumkeep.node.domain.batch.CommandBody;
 import io.quorumkeep.node.domain.batch.CommandOutcome;
 import io.quorumkeep.node.domain.batch.ParsedRequest;
 import io.quorumkeep.node.domain.batch.Settled;
+import io.quorumkeep.node.domain.checks.UseChecks;
 import io.quorumkeep.node.domain.key.KeyCommand;
 import io.quorumkeep.node.domain.policy.GrantSet;
 import io.quorumkeep.node.keys.material.EscrowCopyFactory;
@@ -32,8 +34,10 @@ import io.quorumkeep.node.state.commit.RequestFailedException;
 import io.quorumkeep.node.state.commit.RequestFailure;
 import io.quorumkeep.node.state.commit.RequestSubmitter;
 import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
+import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.IntSupplier;
 import java.util.function.Supplier;
@@ -67,6 +71,7 @@ public final class OperationDispatcher {
   private final Supplier<CompletableFuture<Void>> storeConfirmed;
   private final EscrowBackfill missing;
   private final OffsiteResponder offsite;
+  private final BooleanSupplier isSealedByCommand;
   private final DeferredAuditRecorder lateRecords;
   private final PayloadBudget slow = new PayloadBudget(MAX_SLOW, 1 << 20);
 
@@ -87,7 +92,9 @@ public final class OperationDispatcher {
       Function<Origin, GrantSet> grants,
       Executor worker,
       Supplier<CompletableFuture<Void>> storeConfirmed,
-      OffsiteWaiters offsite) {
+      OffsiteWaiters offsite,
+      BooleanSupplier isSealedByCommand) {
+    this.isSealedByCommand = isSealedByCommand;
     this.offsite = new OffsiteResponder(offsite);
     this.operations = operations;
     this.submitter = submitter;
@@ -162,7 +169,39 @@ public final class OperationDispatcher {
     } catch (RuntimeException e) {
       answer = CompletableFuture.failedFuture(e);
     }
-    return answer.whenComplete((done, failure) -> route.schema().wipe(request));
+    return answer
+        .exceptionallyCompose(failure -> explainSeal(route, caller, request, failure))
+        .whenComplete((done, failure) -> route.schema().wipe(request));
+  }
+
+  /**
+   * A change that needs key material fails before it reaches the log, so its refusal is recorded
+   * here.
+   */
+  private <A> CompletableFuture<A> explainSeal(
+      Route<?, ?, ?> route, Caller caller, Message request, Throwable failure) {
+    if (!(CompletionExceptions.unwrap(failure) instanceof RequestFailedException failed)
+        || failed.failure() != RequestFailure.SEALED
+        || !isSealedByCommand.getAsBoolean()) {
+      return CompletableFuture.failedFuture(failure);
+    }
+    ParsedRequest.Subject subject = route.schema().subject(request, List.of());
+    CommandBody.Refusal refusal =
+        new CommandBody.Refusal(
+            subject.permission().name(),
+            subject.resource(),
+            subject.version(),
+            RejectionReason.SEALED,
+            "",
+            "",
+            0);
+    return new RefusalRecorder(submitter, featureLevel)
+        .record(
+            new RequestSubmitter.Request(caller.origin(), caller.id(), 0, caller.timeout()),
+            refusal)
+        .thenCompose(
+            recorded ->
+                CompletableFuture.failedFuture(RequestRejectedException.of(UseChecks.SEALED)));
   }
 
   /** Only the log can tell whether a login other than a certificate still holds. */

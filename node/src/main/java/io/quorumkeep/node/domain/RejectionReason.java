@@ -35,6 +35,8 @@ public enum RejectionReason {
   TOO_MANY_ROLES,
   /** Without it nobody could repair the grants any more, neither alone nor with others. */
   LAST_ADMINISTRATOR,
+  /** The namespace has as many keys as its policy allows. */
+  TOO_MANY_KEYS,
   /** The key has as many versions as it may. */
   TOO_MANY_VERSIONS,
   /** The request id was used with another request. */

@@ -40,6 +40,9 @@ final class KeyFieldMeaning {
       case "compact_ciphertexts" ->
           "Whether the Vault API [omits the"
               + " header](../guides/crypto.md#ciphertexts-without-a-header).";
+      case "import_target" ->
+          "The only key that it [imports"
+              + " material](../guides/crypto.md#import-byok-and-export) for, if any.";
       default -> throw new AssertionError("say what " + field + " means");
     };
   }

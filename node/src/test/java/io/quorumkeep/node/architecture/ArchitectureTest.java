@@ -7,6 +7,7 @@ import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.tngtech.archunit.core.domain.JavaAccess;
+import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
@@ -86,6 +87,49 @@ class ArchitectureTest {
             caller -> caller.getOwner().getPackageName().matches(".*\\.(state|domain)\\b.*"))
         .map(caller -> caller.getOwner().getSimpleName() + "." + caller.getName())
         .containsOnly("AuditRecordWriter.detailsOf", "ChangeDispatcher.isAwsEdit");
+  }
+
+  /**
+   * An adapter that judged by its node's clock would have rules of its own. It gets log time with
+   * each key that it reads. These classes only check a signature's age, or show the time.
+   */
+  @Test
+  void givenProtocolAdapters_whenChecked_thenNoFurtherOneReadsTheClock() {
+    assertThat(NODE_CLASSES)
+        .filteredOn(
+            type ->
+                type.getPackageName()
+                    .matches(".*\\.transport\\.(kmip\\.operations|http\\.(aws|vault))"))
+        .flatMap(JavaClass::getMethodCallsFromSelf)
+        .filteredOn(
+            call ->
+                call.getName().matches("now|currentTimeMillis")
+                    && !call.getTargetOwner().getSimpleName().equals("ManagedObject"))
+        .map(call -> call.getOriginOwner().getSimpleName())
+        .containsOnly("AwsAdapter", "KmipExchange", "VaultAuthEndpoints", "VaultSysEndpoints");
+  }
+
+  /**
+   * Whether a key may be used is for the log to say. These classes read its state to show it, or
+   * for a precondition of their protocol, and {@code RefusalTracker} records what they refuse.
+   */
+  @Test
+  void givenProtocolAdapters_whenChecked_thenNoFurtherClassReadsTheStateOfAKey() {
+    assertThat(NODE_CLASSES)
+        .filteredOn(type -> type.getPackageName().contains(".transport."))
+        .flatMap(JavaClass::getMethodCallsFromSelf)
+        .filteredOn(
+            call -> call.getTargetOwner().getName().matches("io\\.quorumkeep\\.v1\\.Key(Version)?"))
+        .filteredOn(
+            call -> call.getName().matches(".*State(Value)?|.*(Destruction|Compromise)Time"))
+        .map(call -> call.getOriginOwner().getSimpleName())
+        .containsOnly(
+            "KeyActions",
+            "KmsCall",
+            "TransitKeyDescription",
+            "TransitKeyEndpoints",
+            "ManagedObject",
+            "DerivedAttributes");
   }
 
   /** Or the rules above would hold of nothing. */

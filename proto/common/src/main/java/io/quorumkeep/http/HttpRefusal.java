@@ -2,6 +2,7 @@
 package io.quorumkeep.http;
 
 import com.google.protobuf.Any;
+import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.rpc.Code;
 import com.google.rpc.ErrorInfo;
 import com.google.rpc.Status;
@@ -68,6 +69,15 @@ public final class HttpRefusal extends RuntimeException {
 
   public int httpCode() {
     return httpCode;
+  }
+
+  /** The reason that programs branch on. */
+  public String reason() {
+    try {
+      return status.getDetails(0).unpack(ErrorInfo.class).getReason();
+    } catch (InvalidProtocolBufferException e) {
+      throw new IllegalStateException("the first detail of an error is its reason", e);
+    }
   }
 
   public Status status() {

@@ -13,6 +13,7 @@ import io.quorumkeep.v1.FindVersionsResponse;
 import io.quorumkeep.v1.FoundVersion;
 import io.quorumkeep.v1.SetAttributesRequest;
 import io.quorumkeep.v1.SetAttributesResponse;
+import java.time.Instant;
 import java.util.List;
 
 /** The operations of {@code KeyService} on the attributes of versions. */
@@ -38,7 +39,11 @@ public final class AttributeOperations {
     to.question(
         FindVersionsRequest.getDefaultInstance(),
         FindVersionsResponse.getDefaultInstance(),
-        AttributeOperations::find);
+        AttributeOperations::find,
+        request ->
+            new ParsedRequest.Search(
+                RequestFieldParser.namespace(request.getParent()),
+                parse(request.getAttributesList())));
     return to;
   }
 
@@ -59,26 +64,29 @@ public final class AttributeOperations {
     return (visibility, queries) -> {
       VersionSearch.Found found =
           RequestRejectedException.valueOf(queries.versions(search, page.size() + 1, visibility));
+      Instant now = queries.now();
       Page<StateQueries.KeyAnswer, FoundVersion> shown =
-          page.of(found.versions(), AttributeOperations::message);
+          page.of(found.versions(), each -> message(each, queries, now));
       String next = shown.next(last -> VersionSearch.placeOf(last.key(), last.version()));
       return FindVersionsResponse.newBuilder()
           .addAllVersions(shown.messages())
+          .setReadTime(TimeMessages.of(now))
           .setNextPageToken(
               next.isEmpty() && !found.resumeAt().isEmpty() ? page.token(found.resumeAt()) : next)
           .build();
     };
   }
 
-  private static FoundVersion message(StateQueries.KeyAnswer found) {
+  private static FoundVersion message(
+      StateQueries.KeyAnswer found, StateQueries queries, Instant now) {
     return FoundVersion.newBuilder()
         .setKey(KeyMessages.key(found.key()))
-        .setVersion(KeyMessages.version(found))
+        .setVersion(KeyMessages.version(found, queries, now))
         .build();
   }
 
   /** Reads the attributes of one version. */
-  static List<VersionAttribute> parse(List<Attribute> messages) {
+  public static List<VersionAttribute> parse(List<Attribute> messages) {
     if (messages.isEmpty()) {
       return List.of();
     }

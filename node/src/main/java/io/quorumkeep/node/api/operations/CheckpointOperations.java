@@ -5,8 +5,8 @@ import com.google.protobuf.ByteString;
 import io.quorumkeep.audit.Checkpoint;
 import io.quorumkeep.audit.RecordProof;
 import io.quorumkeep.audit.SignedNote;
-import io.quorumkeep.audit.VerifierKey;
 import io.quorumkeep.node.audit.checkpoint.AuditCheckpointer;
+import io.quorumkeep.node.audit.checkpoint.CheckpointSigner;
 import io.quorumkeep.node.audit.checkpoint.ProofQueries;
 import io.quorumkeep.node.domain.KeyName;
 import io.quorumkeep.node.domain.Principal;
@@ -93,7 +93,12 @@ public final class CheckpointOperations {
         .thenApply(
             keys ->
                 ListCheckpointKeysResponse.newBuilder()
-                    .addAllKeys(keys.stream().map(VerifierKey::toString).toList())
+                    .addAllKeys(keys.stream().map(each -> each.key().toString()).toList())
+                    .addAllImportedKeys(
+                        keys.stream()
+                            .filter(CheckpointSigner.ListedKey::isImported)
+                            .map(each -> each.key().toString())
+                            .toList())
                     .build());
   }
 

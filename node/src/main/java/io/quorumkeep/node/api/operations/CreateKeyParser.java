@@ -153,7 +153,26 @@ public final class CreateKeyParser {
         KeyUsageMessages.rotation(request.getRotationPolicy()),
         KeyUsageMessages.budget(request.getUsageBudget()),
         KeyUsageMessages.limits(request.getVersionLimits()),
-        request.getCompactCiphertexts());
+        request.getCompactCiphertexts(),
+        importTarget(request));
+  }
+
+  private static String importTarget(CreateKeyRequest request) {
+    String target = request.getImportTarget();
+    if (target.isEmpty()) {
+      return target;
+    }
+    if (!request.getTraits().getImportOnly()) {
+      throw RequestRejectedException.ofField(
+          ErrorCatalog.INVALID_ARGUMENT,
+          "import_target",
+          "import_target needs the trait import_only");
+    }
+    // Any valid ID stands in for the asterisk, so that the rest is checked.
+    var unused =
+        RequestFieldParser.value(
+            "import_target", () -> KeyName.parse(target.replaceFirst("/keys/\\*$", "/keys/any")));
+    return target;
   }
 
   private static UsagePeriods periods(CreateKeyRequest request) {

@@ -8,6 +8,7 @@ import io.quorumkeep.node.domain.erasure.ErasureRun;
 import io.quorumkeep.node.domain.erasure.ErasureState;
 import io.quorumkeep.node.domain.offsite.OffsiteErasure;
 import io.quorumkeep.node.domain.offsite.OffsiteMark;
+import io.quorumkeep.node.domain.offsite.OffsitePolicy;
 import io.quorumkeep.node.domain.offsite.OffsiteRule;
 import io.quorumkeep.v1.Erasure;
 import io.quorumkeep.v1.ErasureMember;
@@ -83,8 +84,14 @@ final class ErasureMessages {
             .setStartedBy(certificate.startedBy())
             .setReason(certificate.reason())
             .setDestroyedVersions(certificate.destroyedVersions())
-            .setRewrapped(certificate.rewrapped())
-            .addAllSkippedListeners(certificate.skipped());
+            .setRewrapped(certificate.rewrapped());
+    for (String skipped : certificate.skipped()) {
+      if (skipped.startsWith(OffsitePolicy.ARCHIVES)) {
+        out.addForgottenArchives(skipped);
+      } else {
+        out.addSkippedListeners(skipped);
+      }
+    }
     certificate.attestations().forEach(each -> out.addAttestations(attestation(each)));
     return out.build();
   }

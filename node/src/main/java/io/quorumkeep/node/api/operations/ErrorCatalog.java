@@ -49,11 +49,15 @@ public enum ErrorCatalog {
   GRANT_NOT_FOUND(Code.NOT_FOUND, "No grant has this name.", "Check the name with ListGrants."),
   GRANT_ALREADY_EXISTS(
       Code.ALREADY_EXISTS, "A grant has this name.", "Choose another name, or replace that grant."),
+  TOO_MANY_KEYS(
+      Code.FAILED_PRECONDITION,
+      "The namespace has as many keys as its policy allows. Destroyed keys do not count.",
+      "Destroy unused keys, or raise `max_keys` in the namespace policy."),
   TOO_MANY_ALIASES(
       Code.FAILED_PRECONDITION, "The namespace is at its alias limit.", "Delete unused aliases."),
   TOO_MANY_GRANTS(
       Code.FAILED_PRECONDITION,
-      "The cluster has reached its grant limit. The message gives the limit.",
+      "The cluster or the caller has reached its grant limit. The message gives the limit.",
       "Revoke unused grants, or replace several grants with one that has a pattern."),
   ROLE_NOT_FOUND(Code.NOT_FOUND, "No role has this name.", "Check the name with ListRoles."),
   ROLE_ALREADY_EXISTS(Code.ALREADY_EXISTS, "A role has this name.", "Choose another name."),
@@ -110,7 +114,8 @@ public enum ErrorCatalog {
   KEY_RESERVED(
       Code.FAILED_PRECONDITION,
       "This key is reserved for the cluster, which uses it to sign checkpoints or derive"
-          + " credential secrets. Callers can read and rotate it. With a checkpoint key, they"
+          + " credential secrets. Callers can read it, and rotate it to generated material. With"
+          + " a checkpoint key, they"
           + " can also verify signatures and revoke earlier versions.",
       "Use another key."),
   RECORD_NOT_FOUND(
@@ -270,7 +275,9 @@ public enum ErrorCatalog {
       Code.UNAVAILABLE,
       Duration.ofSeconds(1),
       "The node does not have the current secret that protects key material, so it can neither read"
-          + " nor create keys. Or the whole cluster was sealed by command.",
+          + " nor create keys. Or the whole cluster was sealed by command, and the"
+          + " ErrorInfo metadata"
+          + " says sealed_by=command.",
       "Retry, on another node if possible. Operators: check `quorumkeep cluster seal-status`,"
           + " /readyz and the node's log."),
   CLUSTER_NOT_FORMED(
@@ -328,7 +335,8 @@ public enum ErrorCatalog {
           + " revoke the key without an escrow copy, switch mirroring off first."),
   LOSS_NOT_ACCEPTED(
       Code.FAILED_PRECONDITION,
-      "The cluster was restored, and may lack revocations that were made after" + " the backup.",
+      "The cluster was restored, and may lack revocations, keys or KMIP Names from after"
+          + " the backup.",
       "Operators: reapply them, then run `quorumkeep cluster accept-loss` (see [Backup and"
           + " restore](../operations/backup.md#accept-the-loss))."),
   NOT_YET_OFF_SITE(

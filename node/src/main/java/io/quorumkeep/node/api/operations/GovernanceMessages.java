@@ -31,6 +31,9 @@ public final class GovernanceMessages {
     if (maxLease != null) {
       out.setMaxLease(TimeMessages.of(maxLease));
     }
+    if (policy.maxKeys() != 0) {
+      out.setMaxKeys(policy.maxKeys());
+    }
     policy.algorithms().forEach(algorithm -> out.addAlgorithmsValue(algorithm.number()));
     for (GuardedOperation operation : GuardedOperation.values()) {
       if (operation.isInNamespace()) {
@@ -70,7 +73,8 @@ public final class GovernanceMessages {
           strength == 0 ? SecurityStrength.DEFAULT_BITS : strength,
           approvals(field + ".required_approvals", policy.getRequiredApprovalsList()),
           lifetime,
-          maxLease);
+          maxLease,
+          policy.getMaxKeys());
     } catch (IllegalArgumentException e) {
       throw RequestRejectedException.ofField(ErrorCatalog.INVALID_ARGUMENT, field, e);
     }

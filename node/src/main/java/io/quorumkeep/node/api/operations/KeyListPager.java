@@ -4,6 +4,7 @@ package io.quorumkeep.node.api.operations;
 import io.quorumkeep.node.domain.key.Key;
 import io.quorumkeep.node.state.query.KeyDates;
 import io.quorumkeep.node.state.query.KeySearch;
+import io.quorumkeep.node.state.query.VersionsInService;
 import io.quorumkeep.v1.ListKeysRequest;
 import io.quorumkeep.v1.ListKeysResponse;
 
@@ -55,6 +56,13 @@ record KeyListPager(PageRequest page, KeySearch search) {
     io.quorumkeep.v1.KeyDates.Builder out = io.quorumkeep.v1.KeyDates.newBuilder();
     TimeMessages.ifAny(dates.lastUse(), out::setLastUseTime);
     TimeMessages.ifAny(dates.dueAt(), out::setDueTime);
-    return out.setDue(dates.due()).build();
+    VersionsInService service = dates.service();
+    if (service.kmipState() != null) {
+      out.setKmipStateValue(service.kmipState().number());
+    }
+    return out.setDue(dates.due())
+        .addAllNames(service.names())
+        .addAllOlderVersionsInService(service.older())
+        .build();
   }
 }

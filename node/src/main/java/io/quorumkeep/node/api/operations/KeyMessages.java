@@ -9,18 +9,23 @@ import io.quorumkeep.node.domain.key.Key;
 import io.quorumkeep.node.domain.key.KeyAlgorithm;
 import io.quorumkeep.node.domain.key.KeyAttributes;
 import io.quorumkeep.node.domain.key.KeySchedule;
+import io.quorumkeep.node.domain.key.KeyState;
 import io.quorumkeep.node.domain.key.KeyVersion;
+import io.quorumkeep.node.domain.key.KmipLifecycle;
 import io.quorumkeep.node.domain.key.Revocation;
 import io.quorumkeep.node.domain.key.RevocationReason;
 import io.quorumkeep.node.domain.key.RotationPolicy;
 import io.quorumkeep.node.domain.key.Usage;
 import io.quorumkeep.node.domain.key.UsageBudget;
 import io.quorumkeep.node.domain.key.UsagePeriods;
+import io.quorumkeep.node.domain.key.VersionAttribute;
 import io.quorumkeep.node.domain.key.VersionLimits;
 import io.quorumkeep.node.domain.key.VersionMetadata;
 import io.quorumkeep.node.state.query.StateQueries;
 import io.quorumkeep.v1.KeyTraits;
 import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -66,6 +71,9 @@ public final class KeyMessages {
     if (attributes.compactCiphertexts()) {
       out.setCompactCiphertexts(true);
     }
+    if (!attributes.importTarget().isEmpty()) {
+      out.setImportTarget(attributes.importTarget());
+    }
     KeyTraits traits = KeyUsageMessages.traits(key.usages());
     if (!traits.equals(KeyTraits.getDefaultInstance())) {
       out.setTraits(traits);
@@ -95,6 +103,31 @@ public final class KeyMessages {
       reason.accept(reason(revocation.reason()));
       TimeMessages.ifAny(revocation.compromisedAt(), compromiseTime);
     }
+  }
+
+  /** A version with what follows from KMIP's attributes, as it is now. */
+  static io.quorumkeep.v1.KeyVersion version(
+      StateQueries.KeyAnswer found, StateQueries queries, Instant now) {
+    List<VersionAttribute> attributes = found.version().attributes();
+    if (attributes.isEmpty()) {
+      return version(found);
+    }
+    io.quorumkeep.v1.KeyVersion.Builder out = version(found).toBuilder();
+    KmipLifecycle lifecycle = new KmipLifecycle(attributes, /* isPublic= */ false);
+    KeyState state = lifecycle.stateAt(now);
+    if (found.version().state() == KeyState.ACTIVE && state != KeyState.ACTIVE) {
+      out.setKmipStateValue(state.number());
+    }
+    Instant end = lifecycle.protectionEnd();
+    if (end != null
+        && (!out.hasProtectStopTime()
+            || end.getEpochSecond() <= out.getProtectStopTime().getSeconds())) {
+      out.setProtectStopTime(TimeMessages.of(end));
+    }
+    if (!found.key().attributes().exportable() && VersionAttribute.haveExportFlags(attributes)) {
+      out.setNeverExportable(queries.history().wasNeverExportable(found.key().name()));
+    }
+    return out.build();
   }
 
   static io.quorumkeep.v1.KeyVersion version(StateQueries.KeyAnswer found) {

@@ -102,12 +102,10 @@ public final class KeyOperations {
         ScheduleDestructionRequest.getDefaultInstance(),
         ScheduleDestructionResponse.getDefaultInstance(),
         new ScheduleDestruction());
-    to.change(
+    to.add(
         CancelDestructionRequest.getDefaultInstance(),
         CancelDestructionResponse.getDefaultInstance(),
-        key(
-            request ->
-                named(request.getName(), request.getReason(), KeyCommand.CancelDestruction::new)));
+        new CancelDestruction());
     to.change(
         DestroyKeyRequest.getDefaultInstance(),
         DestroyKeyResponse.getDefaultInstance(),
@@ -143,10 +141,12 @@ public final class KeyOperations {
 
   private static GetKeyResponse describe(KeyVersionName name, StateQueries queries) {
     StateQueries.KeyAnswer found = RequestRejectedException.valueOf(queries.key(name));
+    Instant now = queries.now();
     GetKeyResponse.Builder response =
         GetKeyResponse.newBuilder()
             .setKey(KeyMessages.key(found.key()))
-            .setVersion(KeyMessages.version(found));
+            .setVersion(KeyMessages.version(found, queries, now))
+            .setReadTime(TimeMessages.of(now));
     int skipped = queries.skippedBefore(found);
     if (skipped != 0) {
       response.setSkippedVersions(skipped);
@@ -344,8 +344,18 @@ public final class KeyOperations {
     @Override
     public CompletableFuture<RotateKeyResponse> answer(
         RotateKeyRequest request, CommandOutcome outcome, Dependencies deps) {
-      return CompletableFuture.completedFuture(
-          OperationRegistry.showing(RotateKeyResponse.getDefaultInstance(), outcome));
+      RotateKeyResponse response =
+          OperationRegistry.showing(RotateKeyResponse.getDefaultInstance(), outcome);
+      if (request.getAttributesCount() > 0) {
+        return CompletableFuture.completedFuture(response);
+      }
+      Key key = (Key) Objects.requireNonNull(outcome.resource());
+      return deps.queries()
+          .read(
+              () ->
+                  response.toBuilder()
+                      .addAllWarnings(new KmipWarnings(deps.queries()).afterRotation(key))
+                      .build());
     }
   }
 
@@ -413,6 +423,29 @@ public final class KeyOperations {
                               RequestRejectedException.valueOf(
                                   deps.queries()
                                       .key(RequestFieldParser.keyVersionName(request.getName())))))
+                      .build());
+    }
+  }
+
+  private static final class CancelDestruction
+      implements Operation<CancelDestructionRequest, CancelDestructionResponse, Dependencies> {
+    @Override
+    public ParsedRequest.Change read(CancelDestructionRequest request, Settled settled) {
+      return new ParsedRequest.ChangeKey(
+          named(request.getName(), request.getReason(), KeyCommand.CancelDestruction::new));
+    }
+
+    @Override
+    public CompletableFuture<CancelDestructionResponse> answer(
+        CancelDestructionRequest request, CommandOutcome outcome, Dependencies deps) {
+      KeyVersionName name = RequestFieldParser.keyVersionName(request.getName());
+      CancelDestructionResponse response =
+          OperationRegistry.showing(CancelDestructionResponse.getDefaultInstance(), outcome);
+      return deps.queries()
+          .read(
+              () ->
+                  response.toBuilder()
+                      .addAllWarnings(new KmipWarnings(deps.queries()).afterCancellation(name))
                       .build());
     }
   }

@@ -155,7 +155,7 @@ public final class MethodSchema {
   }
 
   /** What a request is about, and what the audit record shows of it. */
-  ParsedRequest.Subject subject(Message request, List<Detail> settled) {
+  public ParsedRequest.Subject subject(Message request, List<Detail> settled) {
     StringBuilder name = new StringBuilder();
     for (Part part : resource) {
       name.append(part.text());

@@ -97,7 +97,7 @@ public final class NamespaceOperations {
     return (visibility, queries) -> {
       Page<String, Namespace> page =
           asked.of(
-              queries.namespaces(after, asked.size() + 1, visibility),
+              queries.namespaces(after, asked.size() + 1, visibility, request.getDeclaredOnly()),
               name -> request.getWithDetails() ? detailed(name, queries) : named(name).build());
       return ListNamespacesResponse.newBuilder()
           .addAllNamespaces(page.messages())

@@ -81,7 +81,8 @@ public final class OffsiteOperations {
 
   private static OffsiteCommand forget(ForgetBackupArchiveRequest request) {
     var unused = RequestFieldParser.reason(request.getReason());
-    return new OffsiteCommand.Forget(copy(request.getArchive()));
+    return new OffsiteCommand.Forget(
+        copy(request.getArchive()), RequestFieldParser.optionalProposal(request.getProposal()));
   }
 
   private static String copy(String archive) {

@@ -60,19 +60,28 @@ public final class OperationGroup<D> {
    */
   <Q extends Message, A extends Message> void question(
       Q request, A answer, Function<Q, Reply<A, D>> read) {
+    question(request, answer, read, asked -> ParsedRequest.Read.FREE);
+  }
+
+  /** Declares a question of which the log judges more than the caller's permission. */
+  <Q extends Message, A extends Message> void question(
+      Q request,
+      A answer,
+      Function<Q, Reply<A, D>> read,
+      Function<Q, ParsedRequest.Change> judged) {
     Function<Q, Reply<CompletableFuture<A>, D>> completed =
         asked -> {
           Reply<A, D> reply = read.apply(asked);
           return (visibility, dependencies) ->
               CompletableFuture.completedFuture(reply.to(visibility, dependencies));
         };
-    add(request, answer, new Question<>(completed, true));
+    add(request, answer, new Question<>(completed, judged, true));
   }
 
   /** As {@link #question}, for one that sees to its thread itself. */
   <Q extends Message, A extends Message> void longQuestion(
       Q request, A answer, Function<Q, Reply<CompletableFuture<A>, D>> read) {
-    add(request, answer, new Question<>(read, false));
+    add(request, answer, new Question<>(read, asked -> ParsedRequest.Read.FREE, false));
   }
 
   /** Answers a question of somebody who was authorized. */
@@ -96,12 +105,14 @@ public final class OperationGroup<D> {
   }
 
   private record Question<Q extends Message, A extends Message, D>(
-      Function<Q, Reply<CompletableFuture<A>, D>> read, boolean answersFromStore)
+      Function<Q, Reply<CompletableFuture<A>, D>> read,
+      Function<Q, ParsedRequest.Change> judged,
+      boolean answersFromStore)
       implements Operation<Q, A, D> {
     @Override
     public ParsedRequest.Change read(Q request, Settled settled) {
       var unused = read.apply(request);
-      return ParsedRequest.Read.FREE;
+      return judged.apply(request);
     }
 
     @Override

@@ -3,6 +3,7 @@ package io.quorumkeep.node.api.operations;
 
 import io.quorumkeep.node.domain.Permission;
 import io.quorumkeep.node.domain.Rejection;
+import io.quorumkeep.node.domain.RejectionReason;
 import io.quorumkeep.node.state.query.StateQueries;
 import java.util.Collections;
 import java.util.Objects;
@@ -43,6 +44,9 @@ public final class RequestRejectedException extends RuntimeException {
     // A refusal that is repeated has lost its words: they are not part of the replicated state.
     RequestRejectedException refused =
         of(error, rejection.detail().isEmpty() ? error.meaning() : rejection.detail());
+    if (rejection.reason() == RejectionReason.SEALED) {
+      return refused.with("sealed_by", "command");
+    }
     Permission missing = rejection.missing();
     return missing == null ? refused : refused.with("permission", missing.name());
   }

@@ -5,6 +5,7 @@ import io.quorumkeep.node.domain.Ancestors;
 import io.quorumkeep.node.domain.batch.CommandOutcome;
 import io.quorumkeep.node.domain.batch.ParsedRequest;
 import io.quorumkeep.node.domain.batch.Settled;
+import io.quorumkeep.node.domain.key.LostName;
 import io.quorumkeep.v1.AcceptLossRequest;
 import io.quorumkeep.v1.AcceptLossResponse;
 import io.quorumkeep.v1.Restore;
@@ -16,10 +17,32 @@ import java.util.concurrent.CompletableFuture;
 /** Shows what restores have lost, and lets an administrator accept it. */
 final class RestoreOperations
     implements Operation<AcceptLossRequest, AcceptLossResponse, ClusterOperations.Dependencies> {
+  private static final int MAX_RELEASED = 64;
+  private static final int MAX_NAME_LENGTH = 1_024;
+
   @Override
   public ParsedRequest.Change read(AcceptLossRequest request, Settled settled) {
     var unused = RequestFieldParser.reason(request.getReason());
-    return new ParsedRequest.AcceptLoss();
+    if (request.getReleaseNamesCount() > MAX_RELEASED) {
+      throw RequestRejectedException.ofField(
+          ErrorCatalog.TOO_MANY_ITEMS,
+          "release_names",
+          "release at most " + MAX_RELEASED + " Names at a time");
+    }
+    return new ParsedRequest.AcceptLoss(
+        request.getReleaseNamesList().stream().flatMap(name -> partsOf(name).stream()).toList());
+  }
+
+  private static List<LostName> partsOf(String released) {
+    String[] parts =
+        RequestFieldParser.text("release_names", released, MAX_NAME_LENGTH).split("/", 2);
+    if (parts.length != 2) {
+      throw RequestRejectedException.ofField(
+          ErrorCatalog.INVALID_ARGUMENT,
+          "release_names",
+          "a Name to release must have the form {namespace}/{Name}");
+    }
+    return LostName.partsOf(parts[0], parts[1]);
   }
 
   @Override

@@ -3,7 +3,6 @@ package io.quorumkeep.node.audit.checkpoint;
 
 import io.quorumkeep.audit.Checkpoint;
 import io.quorumkeep.audit.SignedNote;
-import io.quorumkeep.audit.VerifierKey;
 import io.quorumkeep.node.crypto.EntropySource;
 import io.quorumkeep.node.domain.batch.CommandBody;
 import io.quorumkeep.node.domain.batch.CommandOutcome;
@@ -103,7 +102,7 @@ public final class AuditCheckpointer {
   }
 
   /** The public keys of checkpoints. */
-  public CompletableFuture<List<VerifierKey>> keys() {
+  public CompletableFuture<List<CheckpointSigner.ListedKey>> keys() {
     return CompletableFuture.supplyAsync(() -> signatures.verifierKeys(origin()), scheduler);
   }
 

@@ -83,11 +83,14 @@ public final class CheckpointSigner {
   }
 
   /** The last versions of both keys, the newest first, without those that are compromised. */
-  public List<VerifierKey> verifierKeys(String origin) {
+  public List<ListedKey> verifierKeys(String origin) {
     return newestSigners(LISTED_VERSIONS).stream()
-        .map(signer -> verifierKey(origin, signer))
+        .map(signer -> new ListedKey(verifierKey(origin, signer), signer.version().imported()))
         .toList();
   }
+
+  /** A public key, and whether a caller chose its private key. */
+  public record ListedKey(VerifierKey key, boolean isImported) {}
 
   private List<CheckpointToSign.Signer> newestSigners(int versions) {
     List<CheckpointToSign.Signer> signers = new ArrayList<>();

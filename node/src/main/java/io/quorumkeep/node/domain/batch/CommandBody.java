@@ -3,6 +3,7 @@ package io.quorumkeep.node.domain.batch;
 
 import io.quorumkeep.node.domain.KeyName;
 import io.quorumkeep.node.domain.Principal;
+import io.quorumkeep.node.domain.RejectionReason;
 import io.quorumkeep.node.domain.checkpoint.KeptCheckpoint;
 import io.quorumkeep.node.domain.erasure.EpochOffer;
 import io.quorumkeep.node.domain.erasure.ErasureCommand;
@@ -33,6 +34,8 @@ public sealed interface CommandBody {
    * @param bytes how many bytes it is to protect, if the caller knows
    * @param fieldsMet null unless a grant asks for fields in its associated data
    * @param lease how long the caller wants to cache a data key; null if it does not
+   * @param counterpart the name of the version that an import is for, or the SHA-256 of the public
+   *     key that an export is for; otherwise empty
    */
   record Use(
       KeyName name,
@@ -42,8 +45,12 @@ public sealed interface CommandBody {
       long bytes,
       @Nullable FieldsMet fieldsMet,
       @Nullable Duration lease,
-      KeyUseVariant variant)
+      KeyUseVariant variant,
+      String counterpart)
       implements CommandBody {
+    /** From this feature level on, a use has its counterpart. */
+    public static final int COUNTERPART_SINCE = 16;
+
     /** From this feature level on, a computation that protects may name a version. */
     public static final int EXPECTS_SINCE = 11;
 
@@ -60,24 +67,29 @@ public sealed interface CommandBody {
     }
 
     public Use(KeyName name, int version, KeyUseKind kind, long operations, long bytes) {
-      this(name, version, kind, operations, bytes, null, null, KeyUseVariant.PLAIN);
+      this(name, version, kind, operations, bytes, null, null, KeyUseVariant.PLAIN, "");
     }
 
     /** This use, by the version of this number or not at all. */
     public Use expecting(int number) {
-      return new Use(name, number, kind, operations, bytes, fieldsMet, lease, variant);
+      return new Use(name, number, kind, operations, bytes, fieldsMet, lease, variant, counterpart);
     }
 
     public Use meeting(FieldsMet met) {
-      return new Use(name, version, kind, operations, bytes, met, lease, variant);
+      return new Use(name, version, kind, operations, bytes, met, lease, variant, counterpart);
     }
 
     public Use leasing(Duration wanted) {
-      return new Use(name, version, kind, operations, bytes, fieldsMet, wanted, variant);
+      return new Use(
+          name, version, kind, operations, bytes, fieldsMet, wanted, variant, counterpart);
     }
 
     public Use as(KeyUseVariant next) {
-      return new Use(name, version, kind, operations, bytes, fieldsMet, lease, next);
+      return new Use(name, version, kind, operations, bytes, fieldsMet, lease, next, counterpart);
+    }
+
+    public Use with(String other) {
+      return new Use(name, version, kind, operations, bytes, fieldsMet, lease, variant, other);
     }
 
     /** This use and another one of the same key, kind and lease, which met the same fields. */
@@ -90,7 +102,8 @@ public sealed interface CommandBody {
           Math.addExact(bytes, other.bytes),
           fieldsMet,
           lease,
-          variant);
+          variant,
+          counterpart);
     }
 
     /** How many protecting operations it is for, which count against the budget of the key. */
@@ -128,6 +141,35 @@ public sealed interface CommandBody {
     @Override
     public <R> R match(Cases<R> cases) {
       return cases.failedUse(this);
+    }
+  }
+
+  /**
+   * A node refused a call for a reason that the log did not decide, such as a rule of the caller's
+   * protocol. Asked by that node, before it tells the caller.
+   *
+   * @param operation as the audit record names it
+   * @param call the protocol's own name for the call; may be empty
+   * @param error the protocol's own name for the error; may be empty
+   * @param allowedBy the audit record of a use that was allowed for this call, or 0
+   */
+  record Refusal(
+      String operation,
+      String resource,
+      int version,
+      RejectionReason reason,
+      String call,
+      String error,
+      long allowedBy)
+      implements CommandBody {
+    public static final int SINCE = 16;
+
+    /** The operation of a call that a protocol adapter refused. */
+    public static final String OF_ADAPTER = "PROTOCOL_CALL";
+
+    @Override
+    public <R> R match(Cases<R> cases) {
+      return cases.refusal(this);
     }
   }
 
@@ -299,6 +341,8 @@ public sealed interface CommandBody {
     R use(Use use);
 
     R failedUse(FailedUse failed);
+
+    R refusal(Refusal refusal);
 
     R request(Request request);
 

@@ -10,7 +10,9 @@ import io.quorumkeep.node.domain.erasure.ErasureCommand;
 import io.quorumkeep.node.domain.governance.GovernanceCommand;
 import io.quorumkeep.node.domain.key.AliasChange;
 import io.quorumkeep.node.domain.key.KeyCommand;
+import io.quorumkeep.node.domain.key.LostName;
 import io.quorumkeep.node.domain.key.NamespaceSettings;
+import io.quorumkeep.node.domain.key.VersionAttribute;
 import io.quorumkeep.node.domain.offsite.OffsiteCommand;
 import io.quorumkeep.node.domain.policy.PolicyCommand;
 import io.quorumkeep.node.domain.policy.RoleCommand;
@@ -52,6 +54,11 @@ public record ParsedRequest(Subject subject, Change change) {
   /** What a request wants, by the rules that evaluate it. */
   public sealed interface Change {
     <R> R match(Cases<R> cases);
+
+    /** Whether it changes nothing, and is answered from the state. */
+    default boolean isRead() {
+      return this instanceof Read || this instanceof Search;
+    }
   }
 
   public record ChangeKey(KeyCommand command) implements Change {
@@ -178,8 +185,12 @@ public record ParsedRequest(Subject subject, Change change) {
     }
   }
 
-  /** Accepts what restores have lost. */
-  public record AcceptLoss() implements Change {
+  /** Accepts what restores have lost, and releases Names that they reserved. */
+  public record AcceptLoss(List<LostName> released) implements Change {
+    public AcceptLoss {
+      released = List.copyOf(released);
+    }
+
     @Override
     public <R> R match(Cases<R> cases) {
       return cases.acceptLoss(this);
@@ -220,6 +231,18 @@ public record ParsedRequest(Subject subject, Change change) {
     @Override
     public <R> R match(Cases<R> cases) {
       return cases.read(this);
+    }
+  }
+
+  /** A {@link Read} of the versions in a namespace that have some attributes. */
+  public record Search(String namespace, List<VersionAttribute> attributes) implements Change {
+    public Search {
+      attributes = List.copyOf(attributes);
+    }
+
+    @Override
+    public <R> R match(Cases<R> cases) {
+      return cases.search(this);
     }
   }
 
@@ -293,6 +316,8 @@ public record ParsedRequest(Subject subject, Change change) {
     R liftSeal(LiftSeal lift);
 
     R read(Read read);
+
+    R search(Search search);
 
     R happened(Happened happened);
 

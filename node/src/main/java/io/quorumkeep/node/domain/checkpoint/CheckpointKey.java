@@ -10,6 +10,7 @@ import io.quorumkeep.node.domain.key.KeyAttributes;
 import io.quorumkeep.node.domain.key.KeyCommand;
 import io.quorumkeep.node.domain.key.KeyUsages;
 import io.quorumkeep.node.domain.key.KeyUseKind;
+import io.quorumkeep.node.domain.key.OwnKeys;
 import io.quorumkeep.node.domain.key.RotationPolicy;
 import io.quorumkeep.node.domain.key.UsageBudget;
 import io.quorumkeep.node.domain.key.UsagePeriods;
@@ -29,8 +30,8 @@ public enum CheckpointKey {
   public static final Rejection RESERVED =
       new Rejection(
           RejectionReason.KEY_RESERVED,
-          "this key signs checkpoints: callers can only read it, verify with it, rotate it, and"
-              + " revoke its earlier versions");
+          "this key signs checkpoints: callers can only read it, verify with it, rotate it to"
+              + " generated material, and revoke its earlier versions");
 
   private static final String NAMESPACE = "quorumkeep-system";
 
@@ -61,7 +62,7 @@ public enum CheckpointKey {
             && change.version() > 0
             && change.version() < key.currentVersion();
     return isOne(change.name(), featureLevel)
-        && !(change instanceof KeyCommand.Rotate)
+        && !OwnKeys.isAllowedRotation(change, featureLevel)
         && !revokesEarlierVersion;
   }
 

@@ -2,6 +2,7 @@
 package io.quorumkeep.node.domain.checks;
 
 import io.quorumkeep.node.domain.AliasName;
+import io.quorumkeep.node.domain.Ancestors;
 import io.quorumkeep.node.domain.KeyName;
 import io.quorumkeep.node.domain.Principal;
 import io.quorumkeep.node.domain.Rejection;
@@ -18,8 +19,12 @@ import io.quorumkeep.node.domain.key.KeyDecider;
 import io.quorumkeep.node.domain.key.KeyDecision;
 import io.quorumkeep.node.domain.key.KeyEvent;
 import io.quorumkeep.node.domain.key.KeyVersion;
+import io.quorumkeep.node.domain.key.KmipLifecycleChanges;
+import io.quorumkeep.node.domain.key.LostName;
+import io.quorumkeep.node.domain.key.VersionAttribute;
 import io.quorumkeep.node.domain.offsite.OffsiteRule;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.Stream;
@@ -55,6 +60,11 @@ public record ChangeChecks(State state, OffsiteRule offsite, Instant now) {
     /** Whether a key of this name was lost in a restore. */
     boolean isLost(KeyName name);
 
+    /** Whether a restore reserved this, and nobody has released it. */
+    boolean isLost(LostName name);
+
+    Ancestors ancestors();
+
     /** How many numbers after the current version a cluster before a restore may have used. */
     int versionsLost(@Nullable Key key);
 
@@ -68,6 +78,9 @@ public record ChangeChecks(State state, OffsiteRule offsite, Instant now) {
     @Nullable KeyName alias(AliasName name);
 
     int aliasCount(String namespace);
+
+    /** How many keys of a namespace are not destroyed. Exact up to the highest quota. */
+    int keyCount(String namespace);
   }
 
   /**
@@ -88,10 +101,70 @@ public record ChangeChecks(State state, OffsiteRule offsite, Instant now) {
             KeyDecider.decide(key, version, asked, now, principal, state.versionsLost(key)),
             wanted -> state.holder(asked.name().namespace(), wanted));
     if (decision instanceof KeyDecision.Accepted accepted) {
-      refusal =
-          state.isOfThisEpoch(accepted.events()) ? offsite.refusal(accepted.events()) : EPOCH_STALE;
+      refusal = refusalOfEvents(version, accepted.events());
     }
     return refusal == null ? decision : new KeyDecision.Rejected(refusal);
+  }
+
+  private @Nullable Rejection refusalOfEvents(@Nullable KeyVersion before, List<KeyEvent> events) {
+    if (!state.isOfThisEpoch(events)) {
+      return EPOCH_STALE;
+    }
+    Rejection refusal = offsite.refusal(events);
+    if (refusal != null || state.featureLevel() < LostName.SINCE) {
+      return refusal;
+    }
+    if (events.get(0) instanceof KeyEvent.Created && state.ancestors().hasUnknownLoss()) {
+      return KeyDecider.NAME_MAY_BE_LOST;
+    }
+    for (KeyEvent event : events) {
+      // Later events of this type only take a Name from another version.
+      if (event instanceof KeyEvent.AttributesSet set) {
+        return refusalOfAttributes(before, set, events.get(0) instanceof KeyEvent.Rotated);
+      }
+    }
+    return null;
+  }
+
+  private @Nullable Rejection refusalOfAttributes(
+      @Nullable KeyVersion before, KeyEvent.AttributesSet set, boolean rotates) {
+    List<VersionAttribute> had = before == null ? List.of() : before.attributes();
+    List<String> given = new ArrayList<>(VersionAttribute.namesIn(set.attributes()));
+    given.removeAll(VersionAttribute.namesIn(had));
+    Rejection refusal = refusalByLoss(set.name().namespace(), given);
+    if (refusal == null && rotates && !given.isEmpty()) {
+      refusal = offsite.refusalToMoveNames();
+    }
+    return refusal == null ? KmipLifecycleChanges.refusal(had, set.attributes(), now) : refusal;
+  }
+
+  /**
+   * Why a search for versions must fail; null if it need not. Told that nothing matches, a client
+   * would create a new key in the place of a lost one.
+   */
+  public @Nullable Rejection refusalOfSearch(String namespace, List<VersionAttribute> wanted) {
+    List<String> names = VersionAttribute.namesIn(wanted);
+    return names.isEmpty() && state.ancestors().hasUnknownLoss()
+        ? KeyDecider.SEARCH_MAY_BE_SHORT
+        : refusalByLoss(namespace, names);
+  }
+
+  /**
+   * A Name may be lost if a restore reserved it, or if no version has it and the loss is unknown.
+   */
+  private @Nullable Rejection refusalByLoss(String namespace, List<String> names) {
+    Rejection reserved = LostName.refusal(namespace, names, state::isLost);
+    return reserved == null
+            && state.ancestors().hasUnknownLoss()
+            && !names.stream().allMatch(name -> isHeld(namespace, name))
+        ? KeyDecider.NAME_MAY_BE_LOST
+        : reserved;
+  }
+
+  /** Whether a version has a Name, and is neither destroyed nor scheduled for destruction. */
+  public boolean isHeld(String namespace, String name) {
+    AttributeRules.Holder holder = state.holder(namespace, name);
+    return holder != null && !holder.isGivenUp();
   }
 
   private @Nullable Rejection refusal(
@@ -111,9 +184,15 @@ public record ChangeChecks(State state, OffsiteRule offsite, Instant now) {
           ? PENDING_DELETION
           : null;
     }
-    return asked instanceof KeyCommand.Create && state.isLost(asked.name())
-        ? KeyDecider.NAME_LOST
-        : null;
+    if (!(asked instanceof KeyCommand.Create)) {
+      return null;
+    }
+    return state.isLost(asked.name()) ? KeyDecider.NAME_LOST : refusalByQuota(asked.name());
+  }
+
+  private @Nullable Rejection refusalByQuota(KeyName name) {
+    NamespacePolicy policy = state.policyForNew(name);
+    return policy == null ? null : policy.quotaRefusal(() -> state.keyCount(name.namespace()));
   }
 
   private @Nullable Rejection refusalByPolicy(KeyCommand.Create create) {
@@ -130,6 +209,12 @@ public record ChangeChecks(State state, OffsiteRule offsite, Instant now) {
             && before == null
             && state.featureLevel() >= AliasChanged.SINCE
             && state.aliasCount(asked.name().namespace()) >= AliasChange.MAX_IN_NAMESPACE;
+    if (refusal == null
+        && before == null
+        && state.featureLevel() >= LostName.SINCE
+        && state.ancestors().hasUnknownLoss()) {
+      return KeyDecider.NAME_MAY_BE_LOST;
+    }
     return isFull ? AliasChange.TOO_MANY : refusal;
   }
 

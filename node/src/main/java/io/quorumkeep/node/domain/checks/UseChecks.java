@@ -4,6 +4,8 @@ package io.quorumkeep.node.domain.checks;
 import io.quorumkeep.node.domain.Ancestors;
 import io.quorumkeep.node.domain.ClusterSeal;
 import io.quorumkeep.node.domain.KeyName;
+import io.quorumkeep.node.domain.KeyVersionName;
+import io.quorumkeep.node.domain.KmipClients;
 import io.quorumkeep.node.domain.Origin;
 import io.quorumkeep.node.domain.Permission;
 import io.quorumkeep.node.domain.Principal;
@@ -17,10 +19,13 @@ import io.quorumkeep.node.domain.governance.NamespacePolicy;
 import io.quorumkeep.node.domain.key.Key;
 import io.quorumkeep.node.domain.key.KeyState;
 import io.quorumkeep.node.domain.key.KeyTrait;
+import io.quorumkeep.node.domain.key.KeyUseKind;
 import io.quorumkeep.node.domain.key.KeyUseRules;
 import io.quorumkeep.node.domain.key.KeyUseVariant;
 import io.quorumkeep.node.domain.key.KeyVersion;
+import io.quorumkeep.node.domain.key.KmipLifecycle;
 import io.quorumkeep.node.domain.key.Usage;
+import io.quorumkeep.node.domain.key.UsageBudget;
 import io.quorumkeep.node.domain.offsite.OffsiteRule;
 import io.quorumkeep.node.domain.policy.DailyUses;
 import io.quorumkeep.node.domain.policy.Denial;
@@ -28,6 +33,7 @@ import io.quorumkeep.node.domain.policy.FieldsMet;
 import io.quorumkeep.node.domain.policy.Grant;
 import io.quorumkeep.node.domain.policy.GrantSet;
 import io.quorumkeep.node.domain.policy.KeyUseContext;
+import io.quorumkeep.node.domain.policy.ResourcePattern;
 import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
@@ -102,7 +108,7 @@ public record UseChecks(State state, OffsiteRule offsite, Instant now) {
    * data was not compared with.
    */
   public @Nullable Result evaluate(Origin caller, CommandBody.Use use) {
-    Target target = targetOf(use);
+    Target target = targetOf(caller.principal(), use);
     if (state.hasEnded(caller, now)) {
       return new Result(target, LoginLookup.ENDED, null, null, /* waived= */ false);
     }
@@ -136,16 +142,23 @@ public record UseChecks(State state, OffsiteRule offsite, Instant now) {
     return new Result(target, rejection, null, counting, waived);
   }
 
-  private Target targetOf(CommandBody.Use use) {
+  private Target targetOf(Principal caller, CommandBody.Use use) {
     Key key = state.key(use.name());
-    int number = key == null ? use.version() : versionNumber(key, use);
+    int number = key == null ? use.version() : versionNumber(caller, key, use);
     return new Target(key, number, state.versionOf(key, number));
   }
 
-  private int versionNumber(Key key, CommandBody.Use use) {
-    boolean mayBeOlder =
-        !use.kind().protects() || key.attributes().versionLimits().olderVersionsProtect();
-    return use.version() != 0 && mayBeOlder ? use.version() : current(key, use);
+  private int versionNumber(Principal caller, Key key, CommandBody.Use use) {
+    return use.version() != 0 && (!use.kind().protects() || olderVersionsProtect(caller, key))
+        ? use.version()
+        : current(key, use);
+  }
+
+  /** A KMIP client knows a key only by one version, so it cannot follow a rotation. */
+  private boolean olderVersionsProtect(Principal caller, Key key) {
+    return key.attributes().versionLimits().olderVersionsProtect()
+        || (state.featureLevel() >= KmipLifecycle.SINCE
+            && key.name().namespace().equals(KmipClients.namespaceOf(caller)));
   }
 
   /** The newest version that is off-site, unless the caller expects the one that waits. */
@@ -200,15 +213,43 @@ public record UseChecks(State state, OffsiteRule offsite, Instant now) {
             && version != null
             && version.state().orStricter(key.state()) == KeyState.COMPROMISED
             && grants.allow(principal, Permission.RETRIEVE_COMPROMISED_KEY, use.name().toString());
-    Rejection rejection = KeyUseRules.check(key, version, use.kind(), mayUseCompromised, now);
+    Rejection rejection =
+        state.featureLevel() >= KmipLifecycle.SINCE
+            ? KeyUseRules.check(key, version, use.kind(), mayUseCompromised, now)
+            : KeyUseRules.checkWithoutAttributes(key, version, use.kind(), mayUseCompromised, now);
     if (rejection == null && key != null) {
-      rejection = variantRejection(use.variant(), key);
+      rejection =
+          use.kind() == KeyUseKind.IMPORT_MATERIAL
+              ? importRejection(use, key)
+              : variantRejection(use.variant(), key);
     }
     if (rejection != null || key == null || version == null || !use.kind().protects()) {
       return rejection;
     }
     Usage usage = state.usage(key.name(), version.number());
-    return key.attributes().budget().check(usage, use.operations(), use.bytes());
+    UsageBudget budget = key.attributes().budget();
+    boolean ignoresBytes = budget.bytes() == 0 && state.featureLevel() >= Usage.SATURATES_SINCE;
+    return budget.check(usage, use.operations(), ignoresBytes ? 0 : use.bytes());
+  }
+
+  private @Nullable Rejection importRejection(CommandBody.Use use, Key wrapping) {
+    String only = wrapping.attributes().importTarget();
+    KeyName target =
+        use.counterpart().isEmpty() ? null : KeyVersionName.parse(use.counterpart()).key();
+    if (!only.isEmpty()
+        && (target == null || !new ResourcePattern(only).covers(target.toString()))) {
+      return new Rejection(
+          RejectionReason.KEY_USAGE_FORBIDS, "this key imports material only for " + only);
+    }
+    if (target == null) {
+      return null;
+    }
+    if (CheckpointKey.isOne(target, state.featureLevel())) {
+      return CheckpointKey.RESERVED;
+    }
+    return CredentialKey.isIt(target, state.key(target), state.featureLevel())
+        ? CredentialKey.RESERVED
+        : null;
   }
 
   private @Nullable Rejection variantRejection(KeyUseVariant variant, Key key) {

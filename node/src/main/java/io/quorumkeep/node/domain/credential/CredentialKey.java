@@ -10,6 +10,7 @@ import io.quorumkeep.node.domain.key.KeyAttributes;
 import io.quorumkeep.node.domain.key.KeyCommand;
 import io.quorumkeep.node.domain.key.KeyEvent;
 import io.quorumkeep.node.domain.key.KeyUsages;
+import io.quorumkeep.node.domain.key.OwnKeys;
 import io.quorumkeep.node.domain.key.RotationPolicy;
 import io.quorumkeep.node.domain.key.UsageBudget;
 import io.quorumkeep.node.domain.key.UsagePeriods;
@@ -31,7 +32,8 @@ public final class CredentialKey {
   public static final Rejection RESERVED =
       new Rejection(
           RejectionReason.KEY_RESERVED,
-          "credential secrets are derived from this key: callers can only read it and rotate it");
+          "credential secrets are derived from this key: callers can only read it, and rotate it"
+              + " to generated material");
 
   /** Why no secret is issued if somebody took the name at a lower feature level. */
   public static final Rejection TAKEN =
@@ -64,7 +66,8 @@ public final class CredentialKey {
 
   /** Whether a change is refused to every caller. */
   public static boolean forbids(KeyCommand change, @Nullable Key key, int featureLevel) {
-    return isIt(change.name(), key, featureLevel) && !(change instanceof KeyCommand.Rotate);
+    return isIt(change.name(), key, featureLevel)
+        && !OwnKeys.isAllowedRotation(change, featureLevel);
   }
 
   /** Makes the key. It has no end, because each credential has its own. */

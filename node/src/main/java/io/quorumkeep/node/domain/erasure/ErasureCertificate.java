@@ -19,7 +19,8 @@ import java.util.stream.Stream;
  * @param destroyedVersions how many versions were destroyed and not yet covered by a certificate
  * @param rewrapped how many materials were there to be moved
  * @param attestations one of each member that was not skipped, in the order of the log
- * @param skipped unreachable listeners, which may still hold the old secret
+ * @param skipped unreachable listeners and forgotten backup archives, which may still hold the old
+ *     secret
  */
 public record ErasureCertificate(
     long number,
@@ -44,8 +45,11 @@ public record ErasureCertificate(
     }
   }
 
-  /** With the attestations of backup archives after those of the members. */
-  public ErasureCertificate and(List<Attestation> archives) {
+  /**
+   * With the attestations of backup archives after those of the members, and the forgotten
+   * archives.
+   */
+  public ErasureCertificate and(List<Attestation> archives, List<String> forgotten) {
     return new ErasureCertificate(
         number,
         epoch,
@@ -57,6 +61,6 @@ public record ErasureCertificate(
         destroyedVersions,
         rewrapped,
         Stream.concat(attestations.stream(), archives.stream()).toList(),
-        skipped);
+        Stream.concat(skipped.stream(), forgotten.stream()).toList());
   }
 }

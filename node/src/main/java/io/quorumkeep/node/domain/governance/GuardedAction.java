@@ -52,6 +52,7 @@ public record GuardedAction(
       case UPDATE_ROLE -> resource = canonicalRole(resource);
       case SET_OFFSITE_POLICY -> resource = OFFSITE + OffsitePolicy.parse(offsite(resource)).text();
       case WAIVE_OFFSITE_POLICY -> resource = OFFSITE + waiver(offsite(resource));
+      case FORGET_BACKUP_ARCHIVE -> checkArchive(offsite(resource));
     }
     if (version < 0 || (version > 0 && !resource.contains("/keys/"))) {
       throw new IllegalArgumentException("only keys have versions, starting at 1");
@@ -170,6 +171,14 @@ public record GuardedAction(
     } catch (DateTimeParseException e) {
       throw new IllegalArgumentException("a waiver must have the form offsite/PT4H", e);
     }
+  }
+
+  private static void checkArchive(String copy) {
+    if (!copy.startsWith(OffsitePolicy.ARCHIVES)) {
+      throw new IllegalArgumentException(
+          "an archive must have the form offsite/archives/{archive}");
+    }
+    ResourceId.check(copy.substring(OffsitePolicy.ARCHIVES.length()), "a backup archive");
   }
 
   private static void checkKey(String resource) {

@@ -21,6 +21,8 @@ public enum GuardedOperation {
   /** Weakening the off-site policy. */
   SET_OFFSITE_POLICY(120, false),
   WAIVE_OFFSITE_POLICY(122, false),
+  /** Forgetting a backup archive that the off-site policy names. */
+  FORGET_BACKUP_ARCHIVE(123, false),
   /** Narrowing a granted role that can approve. */
   UPDATE_ROLE(130, false);
 

@@ -12,6 +12,7 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.IntSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -24,14 +25,21 @@ import org.jspecify.annotations.Nullable;
  *     where it says nothing
  * @param proposalLifetime the longest that a proposal lives, 5 minutes to 30 days
  * @param maxLease the longest lease on a data key; null for {@link #DEFAULT_MAX_LEASE}
+ * @param maxKeys how many keys that are not destroyed the namespace may have; 0 for no limit
  */
 public record NamespacePolicy(
     List<KeyAlgorithm> algorithms,
     int minimumStrengthBits,
     SortedMap<GuardedOperation, Integer> approvals,
     Duration proposalLifetime,
-    @Nullable Duration maxLease)
+    @Nullable Duration maxLease,
+    int maxKeys)
     implements Resource {
+  /**
+   * The highest quota. Each node counts the keys of a namespace that has one, once after its start.
+   */
+  public static final int HIGHEST_MAX_KEYS = 100_000;
+
   /** Approvals needed where no policy says anything: two persons, so safe by default. */
   public static final int DEFAULT_APPROVALS = 1;
 
@@ -71,15 +79,18 @@ public record NamespacePolicy(
     if (maxLease != null) {
       Lease.checkDuration(maxLease);
     }
+    if (maxKeys < 0 || maxKeys > HIGHEST_MAX_KEYS) {
+      throw new IllegalArgumentException("max_keys must be from 0 to " + HIGHEST_MAX_KEYS);
+    }
   }
 
-  /** A policy with the default for leases. */
+  /** A policy with the default for leases, and without a quota. */
   public NamespacePolicy(
       List<KeyAlgorithm> algorithms,
       int minimumStrengthBits,
       SortedMap<GuardedOperation, Integer> approvals,
       Duration proposalLifetime) {
-    this(algorithms, minimumStrengthBits, approvals, proposalLifetime, null);
+    this(algorithms, minimumStrengthBits, approvals, proposalLifetime, null, 0);
   }
 
   private static void check(GuardedOperation operation, int count) {
@@ -111,13 +122,14 @@ public record NamespacePolicy(
 
   /**
    * Whether {@code next} asks for less than this does in any point: fewer approvals, less strength,
-   * longer leases, or an algorithm that is not allowed now. How long proposals live is no such
-   * point.
+   * longer leases, more keys, or an algorithm that is not allowed now. How long proposals live is
+   * no such point.
    */
   public boolean isLoweredBy(NamespacePolicy next) {
     if (next.minimumStrengthBits < minimumStrengthBits
         || (next.takesSecrets() && !takesSecrets())
-        || next.longestLease().compareTo(longestLease()) > 0) {
+        || next.longestLease().compareTo(longestLease()) > 0
+        || (maxKeys != 0 && (next.maxKeys == 0 || next.maxKeys > maxKeys))) {
       return true;
     }
     for (GuardedOperation operation : GuardedOperation.values()) {
@@ -182,6 +194,15 @@ public record NamespacePolicy(
                 + " bits, but the namespace requires "
                 + minimumStrengthBits
                 + advice(namespace, algorithm));
+  }
+
+  /** Why there is no room for another key, or null if there is. Counts only if there is a quota. */
+  public @Nullable Rejection quotaRefusal(IntSupplier keys) {
+    return maxKeys == 0 || keys.getAsInt() < maxKeys
+        ? null
+        : new Rejection(
+            RejectionReason.TOO_MANY_KEYS,
+            "the namespace has reached its quota of " + maxKeys + " keys");
   }
 
   private static String advice(String namespace, KeyAlgorithm algorithm) {

@@ -14,7 +14,7 @@ public final class AttributeRules {
 
   /** The version that has a Name, as it is now. */
   public record Holder(Key key, KeyVersion version) {
-    private boolean isGivenUp() {
+    public boolean isGivenUp() {
       return version.state() == KeyState.DESTROYED
           || version.destruction() != null
           || key.schedule().destruction() != null;

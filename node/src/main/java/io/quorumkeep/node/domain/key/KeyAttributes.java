@@ -16,6 +16,8 @@ import java.util.List;
  * @param mirrored whether a version must have an escrow copy in the archive before it is
  *     deactivated or destroyed
  * @param compactCiphertexts whether ciphertexts have no header if the caller allows that
+ * @param importTarget the only key, or all keys of the only namespace, that this one imports
+ *     material for; empty for any. No edit changes it
  */
 public record KeyAttributes(
     UsagePeriods usagePeriods,
@@ -28,7 +30,8 @@ public record KeyAttributes(
     RotationPolicy rotation,
     UsageBudget budget,
     VersionLimits versionLimits,
-    boolean compactCiphertexts) {
+    boolean compactCiphertexts,
+    String importTarget) {
   /** Characters of an owner. */
   public static final int MAX_OWNER_LENGTH = 256;
 
@@ -69,7 +72,8 @@ public record KeyAttributes(
         rotation,
         budget,
         VersionLimits.DEFAULT,
-        false);
+        false,
+        "");
   }
 
   /** Attributes of which only these are not as they are by default. */

@@ -28,7 +28,13 @@ public final class KeyDecider {
           RejectionReason.KEY_ALREADY_EXISTS,
           "a key with this name was lost in a restore; choose another name");
 
-  /** For tools that create whatever key is missing. */
+  public static final Rejection SEARCH_MAY_BE_SHORT =
+      new Rejection(
+          RejectionReason.LOSS_NOT_ACCEPTED,
+          "the cluster was restored, and may have lost keys that match. Find out which are missing,"
+              + " then run \"quorumkeep cluster accept-loss\"");
+
+  /** Many programs create whatever key is missing. */
   public static final Rejection NAME_MAY_BE_LOST =
       new Rejection(
           RejectionReason.LOSS_NOT_ACCEPTED,

@@ -111,7 +111,8 @@ public record KeyEdit(
         orElse(rotation, before.rotation()),
         orElse(budget, before.budget()),
         orElse(versionLimits, before.versionLimits()),
-        orElse(compactCiphertexts, before.compactCiphertexts()));
+        orElse(compactCiphertexts, before.compactCiphertexts()),
+        before.importTarget());
   }
 
   private static <T> T orElse(@Nullable T edited, T before) {

@@ -99,6 +99,19 @@ public enum KeyUseKind {
     return (usages.mask() & usage) == usage || (isMac() && usages.has(KeyTrait.MAC_SECRET));
   }
 
+  /** Its bit in KMIP's Cryptographic Usage Mask; 0 if it only hands a key out. */
+  public int usage() {
+    return usage;
+  }
+
+  /** Whether the public half of a key pair is enough for it. */
+  public boolean needsOnlyPublicKey() {
+    return switch (this) {
+      case ENCRYPT, GENERATE_DATA_KEY, WRAP_KEY, VERIFY, ENCAPSULATE, GET_PUBLIC_KEY -> true;
+      default -> false;
+    };
+  }
+
   public boolean isMac() {
     return this == GENERATE_MAC || this == VERIFY_MAC;
   }

@@ -13,7 +13,8 @@ import org.jspecify.annotations.Nullable;
  * <p>A version protects only while it is ACTIVE, and by default only the current one does. A
  * version processes while it is ACTIVE or DEACTIVATED, and COMPROMISED with the right to it.
  * SUSPENDED, PRE_ACTIVE and DESTROYED allow nothing, and neither does what is to be destroyed:
- * whoever needs it still shall notice while that can be cancelled.
+ * whoever needs it still shall notice while that can be cancelled. The attributes of a version may
+ * restrict it further: see {@link KmipLifecycle}.
  */
 public final class KeyUseRules {
   public static final Rejection NOT_IMPORTED =
@@ -47,6 +48,19 @@ public final class KeyUseRules {
    * @param now log time
    */
   public static @Nullable Rejection check(
+      @Nullable Key key,
+      @Nullable KeyVersion version,
+      KeyUseKind kind,
+      boolean mayUseCompromised,
+      Instant now) {
+    Rejection rejection = checkWithoutAttributes(key, version, kind, mayUseCompromised, now);
+    return rejection != null || key == null || version == null || version.attributes().isEmpty()
+        ? rejection
+        : KmipLifecycle.refusal(key.algorithm(), version.attributes(), kind, now);
+  }
+
+  /** As {@link #check} below the feature level {@link KmipLifecycle#SINCE}. */
+  public static @Nullable Rejection checkWithoutAttributes(
       @Nullable Key key,
       @Nullable KeyVersion version,
       KeyUseKind kind,

@@ -3,6 +3,7 @@ package io.quorumkeep.node.domain.key;
 
 import java.time.Instant;
 import java.util.List;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -67,6 +68,20 @@ public record KeyVersion(
 
   public List<VersionAttribute> attributes() {
     return metadata == null ? List.of() : metadata.attributes();
+  }
+
+  /** How it is shown while it answers for the Names that a successor took from it. */
+  public KeyVersion withNamesOf(KeyVersion successor) {
+    if (metadata == null) {
+      return this;
+    }
+    List<VersionAttribute> all =
+        Stream.concat(
+                attributes().stream(),
+                successor.attributes().stream().filter(VersionAttribute::isName))
+            .toList();
+    return withMetadata(
+        new VersionMetadata(all, metadata.digests(), metadata.changedAt(), metadata.revokedAt()));
   }
 
   KeyVersion withMetadata(@Nullable VersionMetadata next) {

@@ -20,6 +20,9 @@ public record Usage(
     }
   }
 
+  /** From this feature level on, a key without a byte budget is never refused for its bytes. */
+  public static final int SATURATES_SINCE = 16;
+
   public static final Usage NONE = new Usage(0, 0, 0, Instant.EPOCH, 0);
 
   /** With one release more. */
@@ -27,8 +30,13 @@ public record Usage(
     return new Usage(
         Math.addExact(count, 1),
         Math.addExact(operations, moreOperations),
-        Math.addExact(bytes, moreBytes),
+        saturatedSum(bytes, moreBytes),
         now,
         sequence);
+  }
+
+  /** Callers declare bytes as they like, so their sum stops at the largest number. */
+  public static long saturatedSum(long bytes, long more) {
+    return more > Long.MAX_VALUE - bytes ? Long.MAX_VALUE : bytes + more;
   }
 }

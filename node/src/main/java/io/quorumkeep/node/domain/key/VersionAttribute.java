@@ -117,6 +117,12 @@ public record VersionAttribute(String name, String value, Type type, boolean ofP
     return attributes.stream().filter(VersionAttribute::isName).map(each -> each.value).toList();
   }
 
+  /** Whether KMIP's Sensitive or Extractable is among them, whose history KMIP reports. */
+  public static boolean haveExportFlags(List<VersionAttribute> attributes) {
+    return attributes.stream()
+        .anyMatch(each -> each.name.equals("Sensitive") || each.name.equals("Extractable"));
+  }
+
   public boolean isName() {
     return name.equals(NAME);
   }

@@ -29,5 +29,5 @@ public sealed interface OffsiteCommand {
   record Confirm(OffsiteMark report, String clusterId, Digest head, @Nullable Digest ownHead)
       implements OffsiteCommand {}
 
-  record Forget(String copy) implements OffsiteCommand {}
+  record Forget(String copy, String proposal) implements OffsiteCommand {}
 }

@@ -38,11 +38,17 @@ public record OffsiteErasure(OffsiteState state, Instant now) {
         allowed.add(event);
       } else if (state.archives().stream()
           .noneMatch(mark -> mark.mayHoldEpochBefore(erased.certificate().epoch() + 1))) {
+        List<String> unattested =
+            state.forgotten().stream()
+                .filter(mark -> mark.mayHoldEpochBefore(erased.certificate().epoch() + 1))
+                .map(OffsiteMark::copy)
+                .distinct()
+                .toList();
         allowed.add(
             new ErasureEvent.Erased(
                 erased
                     .certificate()
-                    .and(state.archives().stream().map(this::attestation).toList())));
+                    .and(state.archives().stream().map(this::attestation).toList(), unattested)));
       }
     }
     return allowed;

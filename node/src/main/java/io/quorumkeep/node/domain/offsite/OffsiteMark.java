@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorumkeep.node.domain.offsite;
 
+import io.quorumkeep.node.domain.Principal;
 import java.time.Instant;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -15,6 +16,7 @@ import org.jspecify.annotations.Nullable;
  * @param confirmedAt log time; null if it has confirmed nothing
  * @param epochs whose secrets it holds
  * @param offer the fingerprint of the next epoch's secret, if a listener holds it; else empty
+ * @param principal who reports for an archive; empty for a listener, and at lower feature levels
  */
 public record OffsiteMark(
     String copy,
@@ -23,9 +25,22 @@ public record OffsiteMark(
     long index,
     @Nullable Instant confirmedAt,
     List<Integer> epochs,
-    String offer) {
+    String offer,
+    String principal) {
   public OffsiteMark {
     epochs = epochs.stream().distinct().sorted().toList();
+  }
+
+  /** A report, before the log has said whose it is. */
+  public OffsiteMark(
+      String copy,
+      String archiveId,
+      long sequence,
+      long index,
+      @Nullable Instant confirmedAt,
+      List<Integer> epochs,
+      String offer) {
+    this(copy, archiveId, sequence, index, confirmedAt, epochs, offer, "");
   }
 
   public static OffsiteMark none(String copy) {
@@ -42,6 +57,12 @@ public record OffsiteMark(
   }
 
   OffsiteMark at(long nextSequence, long nextIndex, @Nullable Instant time) {
-    return new OffsiteMark(copy, archiveId, nextSequence, nextIndex, time, epochs, offer);
+    return new OffsiteMark(
+        copy, archiveId, nextSequence, nextIndex, time, epochs, offer, principal);
+  }
+
+  public OffsiteMark reportedBy(Principal reporter) {
+    return new OffsiteMark(
+        copy, archiveId, sequence, index, confirmedAt, epochs, offer, reporter.uri());
   }
 }

@@ -23,6 +23,10 @@ public record OffsiteRule(OffsiteState state, WaitingVersions waiting, Instant n
       new Rejection(
           RejectionReason.NOT_YET_OFF_SITE,
           "no key can be created while the off-site copies do not confirm");
+  private static final Rejection NAME_STAYS =
+      new Rejection(
+          RejectionReason.NOT_YET_OFF_SITE,
+          "no Name can move to a new version while the off-site copies do not confirm");
   private static final Rejection FULL =
       new Rejection(
           RejectionReason.NOT_YET_OFF_SITE,
@@ -66,10 +70,16 @@ public record OffsiteRule(OffsiteState state, WaitingVersions waiting, Instant n
     if (waiting.size() >= WaitingVersions.MAX) {
       return FULL;
     }
-    boolean isDown = state.confirmedAt() == null || state.isStalled(now);
-    return events.get(0) instanceof KeyEvent.Created && isDown && !state.isWaived(now)
-        ? STALLED
-        : null;
+    return events.get(0) instanceof KeyEvent.Created && isDown() ? STALLED : null;
+  }
+
+  /** Why a rotation cannot move a Name to its new version now, or null if it can. */
+  public @Nullable Rejection refusalToMoveNames() {
+    return state.hasPolicy() && isDown() ? NAME_STAYS : null;
+  }
+
+  private boolean isDown() {
+    return (state.confirmedAt() == null || state.isStalled(now)) && !state.isWaived(now);
   }
 
   /** Why a node is not a listener in another site, or null if it is one. */

@@ -11,6 +11,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -20,6 +21,7 @@ import org.jspecify.annotations.Nullable;
  * @param waiverEnd of the last waiver, also after it has ended
  * @param lastBackupAt when the last full backup was started
  * @param lastDrillAt when the last successful drill was recorded
+ * @param forgotten archives that were declared gone, until a certificate of erasure has named them
  */
 public record OffsiteState(
     OffsitePolicy policy,
@@ -27,10 +29,18 @@ public record OffsiteState(
     OffsiteBacklog backlog,
     @Nullable Instant waiverEnd,
     @Nullable Instant lastBackupAt,
-    @Nullable Instant lastDrillAt) {
+    @Nullable Instant lastDrillAt,
+    List<OffsiteMark> forgotten) {
   public static final int SINCE = 11;
+
+  /** From this feature level on, an archive has a principal, and forgetting it leaves a trace. */
+  public static final int GUARDED_ARCHIVES_SINCE = 16;
+
+  private static final int MAX_FORGOTTEN = 64;
+
   public static final OffsiteState NONE =
-      new OffsiteState(OffsitePolicy.NONE, List.of(), OffsiteBacklog.NONE, null, null, null);
+      new OffsiteState(
+          OffsitePolicy.NONE, List.of(), OffsiteBacklog.NONE, null, null, null, List.of());
 
   /** How long a change waits for its confirmation. */
   public static final Duration TIMEOUT = Duration.ofSeconds(5);
@@ -42,6 +52,7 @@ public record OffsiteState(
 
   public OffsiteState {
     marks = marks.stream().sorted(Comparator.comparing(OffsiteMark::copy)).toList();
+    forgotten = List.copyOf(forgotten);
   }
 
   public boolean hasPolicy() {
@@ -146,7 +157,8 @@ public record OffsiteState(
         backlog.waitingSince(null).releasing(hasPolicy() ? 0 : sequence),
         next.equals(OffsitePolicy.NONE) ? null : waiverEnd,
         lastBackupAt,
-        lastDrillAt);
+        lastDrillAt,
+        forgotten);
   }
 
   public OffsiteState released(long sequence) {
@@ -157,16 +169,30 @@ public record OffsiteState(
     return with(marks.stream().filter(gone.negate()).toList(), backlog);
   }
 
+  /** Remembers that an archive was declared gone. Beyond the bound, the first ones stay. */
+  public OffsiteState remembering(OffsiteMark gone) {
+    return withForgotten(
+        Stream.concat(forgotten.stream(), Stream.of(gone)).limit(MAX_FORGOTTEN).toList());
+  }
+
+  public OffsiteState withoutForgotten(Predicate<OffsiteMark> settled) {
+    return withForgotten(forgotten.stream().filter(settled.negate()).toList());
+  }
+
+  private OffsiteState withForgotten(List<OffsiteMark> next) {
+    return new OffsiteState(policy, marks, backlog, waiverEnd, lastBackupAt, lastDrillAt, next);
+  }
+
   public OffsiteState waivedUntil(Instant end) {
-    return new OffsiteState(policy, marks, backlog, end, lastBackupAt, lastDrillAt);
+    return new OffsiteState(policy, marks, backlog, end, lastBackupAt, lastDrillAt, forgotten);
   }
 
   public OffsiteState backedUp(Instant now) {
-    return new OffsiteState(policy, marks, backlog, waiverEnd, now, lastDrillAt);
+    return new OffsiteState(policy, marks, backlog, waiverEnd, now, lastDrillAt, forgotten);
   }
 
   public OffsiteState drilled(Instant now) {
-    return new OffsiteState(policy, marks, backlog, waiverEnd, lastBackupAt, now);
+    return new OffsiteState(policy, marks, backlog, waiverEnd, lastBackupAt, now, forgotten);
   }
 
   /** The state of a successor cluster. It keeps the policy, but no copy holds its log yet. */
@@ -177,10 +203,12 @@ public record OffsiteState(
         OffsiteBacklog.NONE.releasing(hasPolicy() ? sequence : 0),
         null,
         lastBackupAt,
-        lastDrillAt);
+        lastDrillAt,
+        forgotten);
   }
 
   private OffsiteState with(List<OffsiteMark> nextMarks, OffsiteBacklog nextBacklog) {
-    return new OffsiteState(policy, nextMarks, nextBacklog, waiverEnd, lastBackupAt, lastDrillAt);
+    return new OffsiteState(
+        policy, nextMarks, nextBacklog, waiverEnd, lastBackupAt, lastDrillAt, forgotten);
   }
 }

@@ -17,6 +17,9 @@ public final class PolicyRules {
   /** From this feature level on, an expired grant gives way to a new one. */
   public static final int EVICTION_SINCE = 11;
 
+  private static final Rejection EXISTS =
+      new Rejection(RejectionReason.GRANT_ALREADY_EXISTS, "a grant with this name already exists");
+
   private PolicyRules() {}
 
   /** What would come of a policy command. */
@@ -39,8 +42,25 @@ public final class PolicyRules {
    */
   public static Decision decide(
       GrantSet grants, PolicyCommand command, Instant now, long sequence, Principal principal) {
+    return decide(grants, command, now, sequence, principal, GrantQuota.WITHOUT_SHARES);
+  }
+
+  /** The same, within the caller's share of the table. */
+  public static Decision decide(
+      GrantSet grants,
+      PolicyCommand command,
+      Instant now,
+      long sequence,
+      Principal principal,
+      GrantQuota quota) {
     if (command instanceof PolicyCommand.Create create) {
-      return create(grants, create, now, sequence, principal);
+      Rejection refusal =
+          grants.find(create.grantId()) == null
+              ? quota.refusal(grants, create.effect(), principal, now)
+              : EXISTS;
+      return refusal == null
+          ? define(grants, create, now, sequence, principal)
+          : new Decision.Rejected(refusal);
     }
     Grant grant = grants.find(command.grantId());
     if (grant == null) {
@@ -77,24 +97,6 @@ public final class PolicyRules {
         .filter(grant -> grant.conditions().haveExpiredAt(now))
         .min(Comparator.comparing(grant -> Objects.requireNonNull(grant.conditions().expiresAt())))
         .orElse(null);
-  }
-
-  private static Decision create(
-      GrantSet grants,
-      PolicyCommand.Create command,
-      Instant now,
-      long sequence,
-      Principal principal) {
-    if (grants.find(command.grantId()) != null) {
-      return rejected(
-          RejectionReason.GRANT_ALREADY_EXISTS, "a grant with this name already exists");
-    }
-    if (grants.size() >= GrantSet.MAX_GRANTS) {
-      return rejected(
-          RejectionReason.TOO_MANY_GRANTS,
-          "the cluster has reached its limit of " + GrantSet.MAX_GRANTS + " grants");
-    }
-    return define(grants, command, now, sequence, principal);
   }
 
   private static Decision define(

@@ -23,8 +23,9 @@ public final class KeyRetriever {
   private final KeyUseSubmitter useSubmitter;
   private final KeyMaterialService materials;
 
-  public KeyRetriever(RequestSubmitter submitter, KeyMaterialService materials) {
-    this.useSubmitter = new KeyUseSubmitter(submitter, materials);
+  public KeyRetriever(
+      RequestSubmitter submitter, KeyUseSubmitter useSubmitter, KeyMaterialService materials) {
+    this.useSubmitter = useSubmitter;
     this.submitter = submitter;
     this.materials = materials;
   }

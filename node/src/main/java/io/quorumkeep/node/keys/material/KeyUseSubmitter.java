@@ -17,6 +17,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReferenceArray;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
 
@@ -28,7 +29,12 @@ public final class KeyUseSubmitter {
   private final RequestSubmitter submitter;
   private final KeyMaterialService materials;
 
-  public KeyUseSubmitter(RequestSubmitter submitter, KeyMaterialService materials) {
+  private final BooleanSupplier isSealedByCommand;
+
+  /** Under a seal by command, uses still go to the log, which refuses and records them. */
+  public KeyUseSubmitter(
+      RequestSubmitter submitter, KeyMaterialService materials, BooleanSupplier isSealedByCommand) {
+    this.isSealedByCommand = isSealedByCommand;
     this.submitter = submitter;
     this.materials = materials;
   }
@@ -44,7 +50,7 @@ public final class KeyUseSubmitter {
    */
   public void send(
       Origin origin, List<Item> items, Duration timeout, Consumer<List<KeyUseResult>> receiver) {
-    if (materials.isSealed()) {
+    if (materials.isSealed() && !isSealedByCommand.getAsBoolean()) {
       KeyUseResult sealed = new KeyUseResult.Failed(RequestFailure.SEALED);
       receiver.accept(items.stream().map(item -> sealed).toList());
       return;

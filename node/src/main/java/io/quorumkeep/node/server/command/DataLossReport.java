@@ -20,7 +20,8 @@ record DataLossReport(LostAuditRecords lost, RestoreEntry.Result result, Consume
               + restore.stateAt()
               + " is lost, and no trail or witness shows what happened. Revoked grants and"
               + " credentials, and suspended or compromised keys, may work again. Pass the old"
-              + " audit trail with --trail, or use --hold.");
+              + " audit trail with --trail, or use --hold. No key can be created until you run"
+              + " 'quorumkeep cluster accept-loss'.");
     } else if (count == 0) {
       say.accept("No audit record is known after number " + (restore.sequence() - 1) + ".");
     } else {
@@ -39,6 +40,12 @@ record DataLossReport(LostAuditRecords lost, RestoreEntry.Result result, Consume
       say.accept("Also lost: " + lost.forkRecords() + " records of earlier restores.");
     }
     lost.keys().forEach(key -> say.accept("lost key: " + key));
+    lost.names().forEach(name -> say.accept("lost Name: " + name));
+    if (!lost.names().isEmpty()) {
+      say.accept(
+          "KMIP clients can neither locate nor reuse these Names until you run 'quorumkeep cluster"
+              + " accept-loss --release-name NAMESPACE/NAME'.");
+    }
     lost.highestVersions()
         .forEach(
             (key, version) ->

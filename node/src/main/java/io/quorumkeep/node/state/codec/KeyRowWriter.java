@@ -142,6 +142,7 @@ final class KeyRowWriter {
     out.int64(3, attributes.versionLimits().minProcess());
     out.endUnlessEmpty(limits);
     out.bool(11, attributes.compactCiphertexts());
+    out.string(12, attributes.importTarget());
     out.endUnlessEmpty(start);
   }
 

@@ -5,11 +5,13 @@ import io.quorumkeep.node.domain.KeyVersionName;
 import io.quorumkeep.node.domain.Permission;
 import io.quorumkeep.node.domain.Restore;
 import io.quorumkeep.node.domain.audit.AuditRecord.Detail;
+import io.quorumkeep.node.domain.batch.CommandBody;
 import io.quorumkeep.node.domain.governance.GuardedAction;
 import io.quorumkeep.node.domain.governance.NamespacePolicy;
 import io.quorumkeep.node.domain.governance.Proposal;
 import io.quorumkeep.node.domain.key.KeyEvent;
 import io.quorumkeep.node.domain.key.KeyVersion;
+import io.quorumkeep.node.domain.key.KmipLifecycleChanges;
 import io.quorumkeep.node.domain.key.VersionAttribute;
 import io.quorumkeep.node.domain.policy.AssociatedField;
 import io.quorumkeep.node.domain.policy.Conditions;
@@ -30,7 +32,46 @@ import org.jspecify.annotations.Nullable;
  * looking elsewhere. The fields of the request itself are shown as the schema says.
  */
 final class AuditDetails {
+  /** Of a call that failed after a use was allowed: the audit record of that use. */
+  static final String ALLOWED_BY = "allowed_by";
+
   private AuditDetails() {}
+
+  static List<Detail> of(CommandBody.Refusal refusal) {
+    return Stream.of(
+            new Detail("call", refusal.call()),
+            new Detail("error", refusal.error()),
+            new Detail(
+                ALLOWED_BY, refusal.allowedBy() == 0 ? "" : Long.toString(refusal.allowedBy())))
+        .filter(detail -> !detail.value().isEmpty())
+        .toList();
+  }
+
+  /** The new values of the attributes of KMIP's life cycle that a command changed. */
+  static List<Detail> ofLifecycle(@Nullable KeyVersion before, List<KeyEvent> events) {
+    for (KeyEvent event : events) {
+      if (event instanceof KeyEvent.AttributesSet set) {
+        return KmipLifecycleChanges.details(
+            before == null ? List.of() : before.attributes(), set.attributes());
+      }
+    }
+    return List.of();
+  }
+
+  /** What a search asks for: the names of its attributes, and the values of Name. */
+  static List<Detail> ofSearch(List<VersionAttribute> wanted) {
+    String attributes =
+        wanted.stream()
+            .map(VersionAttribute::name)
+            .distinct()
+            .sorted()
+            .collect(Collectors.joining(","));
+    return Stream.of(
+            new Detail("attributes", attributes),
+            new Detail("names", String.join(",", VersionAttribute.namesIn(wanted))))
+        .filter(detail -> !detail.value().isEmpty())
+        .toList();
+  }
 
   /**
    * Which attributes a command changed, the Names that its version has now, and the versions that
@@ -153,6 +194,9 @@ final class AuditDetails {
     Duration maxLease = policy.maxLease();
     if (maxLease != null) {
       details.add(new Detail("max_lease", maxLease.toString()));
+    }
+    if (policy.maxKeys() != 0) {
+      details.add(new Detail("max_keys", Integer.toString(policy.maxKeys())));
     }
     return details;
   }

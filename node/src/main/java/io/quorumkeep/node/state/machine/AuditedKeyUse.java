@@ -44,8 +44,14 @@ record AuditedKeyUse(VersionId version, long operations, long bytes) {
     return new AuditedKeyUse(version, use.protecting(), use.bytes());
   }
 
-  /** What the record of a use says about its size and its associated data. */
+  /** What the record of a use says about its size, its associated data and its counterpart. */
   static List<Detail> details(CommandBody.Use use) {
+    if (!use.counterpart().isEmpty()) {
+      String name = use.kind() == KeyUseKind.EXPORT_KEY ? "recipient_sha256" : "target";
+      return Stream.concat(
+              details(use.with("")).stream(), Stream.of(new Detail(name, use.counterpart())))
+          .toList();
+    }
     FieldsMet met = use.fieldsMet();
     return met == null
         ? size(use)

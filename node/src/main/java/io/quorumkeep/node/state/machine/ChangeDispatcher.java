@@ -22,9 +22,13 @@ import io.quorumkeep.node.domain.key.KeyCommand;
 import io.quorumkeep.node.domain.key.KeyDecision;
 import io.quorumkeep.node.domain.key.KeyEvent;
 import io.quorumkeep.node.domain.key.KeyVersion;
+import io.quorumkeep.node.domain.key.KmipLifecycle;
+import io.quorumkeep.node.domain.key.LostName;
+import io.quorumkeep.node.domain.key.VersionAttribute;
 import io.quorumkeep.node.domain.member.Membership;
 import io.quorumkeep.node.domain.policy.Denial;
 import io.quorumkeep.node.domain.policy.GrantSet;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.function.LongFunction;
 import java.util.stream.Stream;
@@ -69,9 +73,13 @@ record ChangeDispatcher(
     }
     List<KeyEvent> events = ((KeyDecision.Accepted) decision).events();
     KeyVersion version = state.versionOf(state.key(asked.name()), asked.version());
+    List<Detail> details = new ArrayList<>(AuditDetails.ofAttributes(version, events));
+    if (state.featureLevel() >= KmipLifecycle.SINCE) {
+      details.addAll(AuditDetails.ofLifecycle(version, events));
+    }
     return new Verdict(
         null,
-        AuditDetails.ofAttributes(version, events),
+        details,
         events.get(0).version(),
         approvalStatus,
         sequence -> {
@@ -259,11 +267,19 @@ record ChangeDispatcher(
           new Rejection(
               RejectionReason.INVALID_ARGUMENT, "the cluster has no loss on record to accept"));
     }
+    for (LostName name : accept.released()) {
+      if (!work.keys().lostNames().isReserved(name)) {
+        return Verdict.refused(
+            new Rejection(
+                RejectionReason.INVALID_ARGUMENT, "no restore has reserved the Name " + name));
+      }
+    }
     return Verdict.accepted(
         ApprovalStatus.Cleared.FREE,
         AuditDetails.ofLoss(restores.get(restores.size() - 1)),
         sequence -> {
           state.put(state.ancestors().accepted(sequence));
+          work.keys().lostNames().release(accept.released());
           return new Verdict.Left(0, null);
         });
   }
@@ -308,6 +324,25 @@ record ChangeDispatcher(
     return approvalStatus instanceof ApprovalStatus.Refused refused
         ? Verdict.refused(refused.rejection())
         : Verdict.allowed(approvalStatus);
+  }
+
+  @Override
+  public Verdict search(ParsedRequest.Search search) {
+    Verdict read = read(ParsedRequest.Read.FREE);
+    if (read.rejection() != null || state.featureLevel() < LostName.SINCE) {
+      return read;
+    }
+    List<Detail> details = new ArrayList<>(AuditDetails.ofSearch(search.attributes()));
+    Rejection refusal = checks().refusalOfSearch(search.namespace(), search.attributes());
+    if (refusal != null) {
+      return Verdict.refused(refusal, details);
+    }
+    List<String> names = VersionAttribute.namesIn(search.attributes());
+    if (!names.isEmpty()) {
+      boolean exists = names.stream().allMatch(name -> checks().isHeld(search.namespace(), name));
+      details.add(new Detail("name_exists", Boolean.toString(exists)));
+    }
+    return Verdict.accepted(read.clearance(), details, Verdict.NO_EFFECT);
   }
 
   @Override

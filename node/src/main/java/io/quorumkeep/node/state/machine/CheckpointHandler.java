@@ -57,7 +57,7 @@ final class CheckpointHandler {
       Key key = state.key(kind.keyName());
       KeyVersion version = key == null ? null : state.versionOf(key, key.currentVersion());
       Rejection rejection =
-          KeyUseRules.check(
+          KeyUseRules.checkWithoutAttributes(
               key, version, KeyUseKind.SIGN, /* mayUseCompromised= */ false, writes.now());
       if (rejection != null || key == null || version == null) {
         return CommandOutcome.rejected(0, Objects.requireNonNull(rejection));

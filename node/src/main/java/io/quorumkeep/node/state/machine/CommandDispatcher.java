@@ -82,6 +82,20 @@ final class CommandDispatcher implements CommandBody.Cases<CommandOutcome> {
   }
 
   @Override
+  public CommandOutcome refusal(CommandBody.Refusal refusal) {
+    Rejection rejection = new Rejection(refusal.reason(), "");
+    long sequence =
+        records.write(
+            command,
+            refusal.operation(),
+            refusal.resource(),
+            refusal.version(),
+            rejection,
+            AuditDetails.of(refusal));
+    return CommandOutcome.rejected(sequence, rejection);
+  }
+
+  @Override
   public CommandOutcome request(CommandBody.Request request) {
     return requests.evaluate(command, request);
   }

@@ -2,6 +2,7 @@
 package io.quorumkeep.node.state.machine;
 
 import io.quorumkeep.node.domain.AliasName;
+import io.quorumkeep.node.domain.Ancestors;
 import io.quorumkeep.node.domain.KeyName;
 import io.quorumkeep.node.domain.checks.ChangeChecks;
 import io.quorumkeep.node.domain.governance.NamespacePolicy;
@@ -9,6 +10,7 @@ import io.quorumkeep.node.domain.key.AttributeRules;
 import io.quorumkeep.node.domain.key.Key;
 import io.quorumkeep.node.domain.key.KeyEvent;
 import io.quorumkeep.node.domain.key.KeyVersion;
+import io.quorumkeep.node.domain.key.LostName;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -40,6 +42,16 @@ record EntryChangeState(WorkingState state, KeyRows keys) implements ChangeCheck
   }
 
   @Override
+  public boolean isLost(LostName name) {
+    return keys.lostNames().isReserved(name);
+  }
+
+  @Override
+  public Ancestors ancestors() {
+    return state.ancestors();
+  }
+
+  @Override
   public int versionsLost(@Nullable Key key) {
     return state.versionsLost(key);
   }
@@ -62,5 +74,10 @@ record EntryChangeState(WorkingState state, KeyRows keys) implements ChangeCheck
   @Override
   public int aliasCount(String namespace) {
     return state.aliases().count(namespace);
+  }
+
+  @Override
+  public int keyCount(String namespace) {
+    return keys.count(namespace);
   }
 }

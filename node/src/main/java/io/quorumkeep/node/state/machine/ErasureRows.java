@@ -69,6 +69,11 @@ final class ErasureRows {
         rewrapped.materials().forEach(moved -> move(moved, seen));
       } else if (event instanceof ErasureEvent.Erased erased) {
         certificates.add(erased.certificate());
+        state.put(
+            state
+                .offsite()
+                .withoutForgotten(
+                    mark -> mark.mayHoldEpochBefore(erased.certificate().epoch() + 1)));
       }
       events.add(sequence, ordinal++, event);
     }

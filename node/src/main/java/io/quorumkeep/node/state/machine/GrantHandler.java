@@ -7,6 +7,7 @@ import io.quorumkeep.node.domain.governance.ApprovalStatus;
 import io.quorumkeep.node.domain.policy.Denial;
 import io.quorumkeep.node.domain.policy.Grant;
 import io.quorumkeep.node.domain.policy.GrantAdminRights;
+import io.quorumkeep.node.domain.policy.GrantQuota;
 import io.quorumkeep.node.domain.policy.GrantSet;
 import io.quorumkeep.node.domain.policy.PolicyCommand;
 import io.quorumkeep.node.domain.policy.PolicyEvent;
@@ -48,7 +49,8 @@ record GrantHandler(
             asked,
             work.now(),
             work.nextSequence(),
-            principal);
+            principal,
+            GrantQuota.of(state.featureLevel(), grants, principal));
     if (decision instanceof PolicyRules.Decision.Rejected rejected) {
       return Verdict.refused(rejected.rejection());
     }

@@ -13,6 +13,7 @@ import io.quorumkeep.node.domain.key.KeyVersion;
 import io.quorumkeep.node.domain.key.WrappedMaterial;
 import io.quorumkeep.node.state.codec.StorageCodec;
 import io.quorumkeep.node.state.store.CachedRows;
+import io.quorumkeep.node.state.store.KeyCounts;
 import io.quorumkeep.node.state.store.RowKeys;
 import io.quorumkeep.node.state.store.Table;
 import java.time.Instant;
@@ -37,6 +38,7 @@ final class KeyRows {
   private final DeadlineRows deadlines = new DeadlineRows();
   private final EscrowRows images = new EscrowRows();
   private final IndexRows index;
+  private final LostNameRows lostNames;
 
   KeyRows(WorkingState state, EventRows events, OffsiteRows offsite, Instant now) {
     this.offsite = offsite;
@@ -44,6 +46,16 @@ final class KeyRows {
     this.events = events;
     this.now = now;
     this.index = new IndexRows(state);
+    this.lostNames = new LostNameRows(state);
+  }
+
+  /** As {@link KeyCounts#of}. */
+  int count(String namespace) {
+    return state.keyCounts().of(namespace, keys);
+  }
+
+  LostNameRows lostNames() {
+    return lostNames;
   }
 
   IndexRows index() {
@@ -74,6 +86,7 @@ final class KeyRows {
     }
     deadlines.changed(KeyDeadline.of(before), KeyDeadline.of(key));
     index.changed(before, key);
+    state.keyCounts().changed(before, key);
     state.put(state.erasure().counting(before, key));
     if (event.version() > 0) {
       state.put(concerned, evolveVersion(concerned, versionBefore, event));
@@ -162,5 +175,6 @@ final class KeyRows {
     deadlines.write(batch, newKeys);
     images.write(batch);
     index.write(batch);
+    lostNames.write(batch);
   }
 }

@@ -29,8 +29,6 @@ import org.jspecify.annotations.Nullable;
  * even if its request ID came before, so that no key leaves after a revocation was acknowledged.
  */
 final class KeyUseHandler {
-  /** Of a use that failed: the audit record by which it was allowed. */
-  private static final String ALLOWED_BY = "allowed_by";
 
   private static final Detail WAIVED = new Detail("offsite", "waived");
 
@@ -144,7 +142,7 @@ final class KeyUseHandler {
             INPUT_REFUSED,
             failed.sequence() == 0
                 ? List.of()
-                : List.of(new Detail(ALLOWED_BY, Long.toString(failed.sequence()))));
+                : List.of(new Detail(AuditDetails.ALLOWED_BY, Long.toString(failed.sequence()))));
     return CommandOutcome.rejected(sequence, INPUT_REFUSED);
   }
 }

@@ -116,7 +116,8 @@ final class LostAccessChangeReplayer {
             Math.toIntExact(change.number("minimum_strength_bits")),
             approvals,
             Duration.parse(change.detail("proposal_lifetime")),
-            change.duration("max_lease"));
+            change.duration("max_lease"),
+            Math.toIntExact(change.number("max_keys")));
     if (before.isLoweredBy(after)) {
       return after.isLoweredBy(before) ? LostChangeOutcome.FAILED : LostChangeOutcome.LOST;
     }

@@ -12,7 +12,10 @@ import io.quorumkeep.node.domain.audit.LostChange;
 import io.quorumkeep.node.domain.batch.RequestReader;
 import io.quorumkeep.node.domain.key.Key;
 import io.quorumkeep.node.domain.key.KeyUseKind;
+import io.quorumkeep.node.domain.key.KeyVersion;
+import io.quorumkeep.node.domain.key.LostName;
 import io.quorumkeep.node.domain.key.Usage;
+import io.quorumkeep.node.domain.key.VersionAttribute;
 import io.quorumkeep.node.domain.policy.DailyUses;
 import io.quorumkeep.node.domain.policy.KeyUseContext;
 import io.quorumkeep.node.state.store.RowReader;
@@ -48,6 +51,7 @@ public final class LostAuditRecords {
   private final SortedMap<Long, ChainHead> witnessed = new TreeMap<>();
   private final List<LostChange> changes = new ArrayList<>();
   private final SortedSet<KeyName> keys = new TreeSet<>();
+  private final SortedSet<LostName> names = new TreeSet<>();
   private final SortedMap<KeyName, Integer> highestVersions = new TreeMap<>();
   private final Map<VersionId, Usage> protections = new LinkedHashMap<>();
   private final SortedMap<String, DailyUses> dailyUses = new TreeMap<>();
@@ -185,6 +189,10 @@ public final class LostAuditRecords {
     if (record.decision() != AuditDecision.ALLOWED) {
       return;
     }
+    if (!change.detail("names").isEmpty()
+        && !record.operation().equals(Permission.LIST_KEYS.name())) {
+      reserveNames(change);
+    }
     if (record.operation().equals(Permission.CREATE_KEY.name())) {
       keys.add(change.key());
       versions += isVerified ? 1 : 0;
@@ -199,6 +207,27 @@ public final class LostAuditRecords {
         keepLastRenewal(change);
       } else if (isKept(change)) {
         changes.add(change);
+      }
+    }
+  }
+
+  /**
+   * Reserves the Names that a version had after a change, but does not have in the restored state.
+   */
+  private void reserveNames(LostChange change) {
+    KeyName key = change.key();
+    KeyVersion restoredVersion =
+        state.key(key) == null ? null : state.version(key, change.record().version());
+    List<String> kept =
+        restoredVersion == null
+            ? List.of()
+            : VersionAttribute.namesIn(restoredVersion.attributes());
+    List<LostName> keptParts = LostName.partsOf(key.namespace(), String.join(",", kept));
+    List<LostName> parts = LostName.partsOf(key.namespace(), change.detail("names"));
+    // A part that is kept may also belong to a lost Name with a comma.
+    for (LostName part : parts) {
+      if (Collections.frequency(parts, part) > Collections.frequency(keptParts, part)) {
+        names.add(part);
       }
     }
   }
@@ -268,6 +297,11 @@ public final class LostAuditRecords {
   /** Keys that were created, and are lost with all their versions. */
   public SortedSet<KeyName> keys() {
     return Collections.unmodifiableSortedSet(keys);
+  }
+
+  /** Names that led to other material than they do in the restored state, if they lead to any. */
+  public SortedSet<LostName> names() {
+    return Collections.unmodifiableSortedSet(names);
   }
 
   /** The highest lost version of each key that was rotated. */

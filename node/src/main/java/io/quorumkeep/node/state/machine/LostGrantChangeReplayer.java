@@ -9,6 +9,7 @@ import io.quorumkeep.node.domain.policy.AssociatedField;
 import io.quorumkeep.node.domain.policy.Conditions;
 import io.quorumkeep.node.domain.policy.Grant;
 import io.quorumkeep.node.domain.policy.GrantEffect;
+import io.quorumkeep.node.domain.policy.GrantQuota;
 import io.quorumkeep.node.domain.policy.Network;
 import io.quorumkeep.node.domain.policy.PolicyCommand;
 import io.quorumkeep.node.domain.policy.PolicyRules;
@@ -178,8 +179,9 @@ final class LostGrantChangeReplayer {
   }
 
   private LostChangeOutcome apply(PolicyCommand command, ToLongFunction<Grant> record) {
+    GrantQuota quota = new GrantQuota(state.featureLevel(), /* isAdministrator= */ true);
     if (!(PolicyRules.decide(
-            state.grants(), command, writes.now(), writes.nextSequence(), principal)
+            state.grants(), command, writes.now(), writes.nextSequence(), principal, quota)
         instanceof PolicyRules.Decision.Accepted accepted)) {
       return LostChangeOutcome.FAILED;
     }

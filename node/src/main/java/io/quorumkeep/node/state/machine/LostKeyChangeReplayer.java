@@ -16,17 +16,20 @@ import io.quorumkeep.node.domain.key.KeyEdit;
 import io.quorumkeep.node.domain.key.KeyEvent;
 import io.quorumkeep.node.domain.key.KeyState;
 import io.quorumkeep.node.domain.key.KeyVersion;
+import io.quorumkeep.node.domain.key.KmipLifecycleChanges;
 import io.quorumkeep.node.domain.key.RevocationReason;
 import io.quorumkeep.node.domain.key.RotationPolicy;
 import io.quorumkeep.node.domain.key.ScheduledActionKind;
 import io.quorumkeep.node.domain.key.UsageBudget;
 import io.quorumkeep.node.domain.key.UsagePeriods;
+import io.quorumkeep.node.domain.key.VersionAttribute;
 import io.quorumkeep.node.domain.key.VersionLimits;
 import io.quorumkeep.node.state.store.StateReader;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
@@ -179,6 +182,7 @@ final class LostKeyChangeReplayer {
                   ? LostChangeOutcome.REPEATED
                   : LostChangeOutcome.LOST;
           case UPDATE_KEY -> tighten(change, key);
+          case SET_ATTRIBUTES -> restrict(change, Objects.requireNonNull(version));
           default -> LostChangeOutcome.FAILED;
         };
     if (isStandIn(operation, key.name(), number)) {
@@ -226,8 +230,52 @@ final class LostKeyChangeReplayer {
     return new KeyCommand.ScheduleDestruction(change.key(), change.record().version(), after, WHY);
   }
 
+  private LostChangeOutcome restrict(LostChange change, KeyVersion version) {
+    if (KmipLifecycleChanges.lacksValues(change)) {
+      return LostChangeOutcome.FAILED;
+    }
+    List<VersionAttribute> next;
+    try {
+      next = KmipLifecycleChanges.replayed(version.attributes(), change);
+    } catch (IllegalArgumentException noRoom) {
+      return LostChangeOutcome.FAILED;
+    }
+    return next.equals(version.attributes())
+        ? LostChangeOutcome.LOST
+        : first(change, new KeyCommand.SetAttributes(change.key(), version.number(), next, 0));
+  }
+
+  /** The key stays locked, but its history must show that it was not, or KMIP would deny it. */
+  private void recordExportability(LostChange change, Key key) {
+    KeyEdit on = new KeyEdit(null, null, null, null, null, true, null, null, null);
+    KeyEdit off = new KeyEdit(null, null, null, null, null, false, null, null, null);
+    for (KeyEdit edit : List.of(on, off)) {
+      KeyCommand update = new KeyCommand.Update(key.name(), edit, 0, WHY);
+      if (KeyDecider.decide(state.existing(key.name()), null, update, writes.now(), principal)
+          instanceof KeyDecision.Accepted accepted) {
+        List<Detail> details =
+            List.of(
+                new Detail("exportable", String.valueOf(edit.exportable())),
+                RestoreEntry.repeats(change));
+        writes
+            .keys()
+            .evolve(
+                recorder.write(Permission.UPDATE_KEY.name(), key.name().toString(), 0, details),
+                accepted.events());
+      }
+    }
+  }
+
+  private boolean hasExportFlags(Key key) {
+    KeyVersion first = state.versionOf(key, key.initialGap() + 1);
+    return first != null && VersionAttribute.haveExportFlags(first.attributes());
+  }
+
   private LostChangeOutcome tighten(LostChange change, Key key) {
     KeyAttributes had = key.attributes();
+    if (!had.exportable() && change.detail("exportable").equals("true") && hasExportFlags(key)) {
+      recordExportability(change, key);
+    }
     UsageBudget budget =
         new UsageBudget(
             lower(had.budget().operations(), change.number("usage_budget.max_operations")),

@@ -32,7 +32,7 @@ record OffsiteHandler(
     }
     return command instanceof OffsiteCommand.Waive waive
         ? waive(waive)
-        : forget(((OffsiteCommand.Forget) command).copy());
+        : forget((OffsiteCommand.Forget) command);
   }
 
   private Verdict setPolicy(OffsiteCommand.SetPolicy set) {
@@ -88,22 +88,41 @@ record OffsiteHandler(
         sequence -> writes.offsite().put(before.waivedUntil(end)));
   }
 
-  private Verdict forget(String copy) {
+  /**
+   * Another archive could take the place of a forgotten one, so this weakens a policy that names
+   * it.
+   */
+  private Verdict forget(OffsiteCommand.Forget forget) {
+    String copy = forget.copy();
     OffsiteMark known = state.offsite().mark(copy);
     if (known.archiveId().isEmpty()) {
       return refused(copy + " is not registered");
     }
     return accepted(
-        ApprovalStatus.Cleared.FREE,
+        approvals.clear(
+            GuardedAction.ofOffsite(GuardedOperation.FORGET_BACKUP_ARCHIVE, copy),
+            guardsArchives() && isInPolicy(copy) ? 1 : 0,
+            forget.proposal(),
+            principal),
         epochs(known),
         sequence -> {
-          writes.offsite().put(state.offsite().without(known::equals));
+          OffsiteState without = state.offsite().without(known::equals);
+          writes.offsite().put(guardsArchives() ? without.remembering(known) : without);
           writes.erasure().archivesChanged(sequence, principal);
         });
   }
 
+  private boolean guardsArchives() {
+    return state.featureLevel() >= OffsiteState.GUARDED_ARCHIVES_SINCE;
+  }
+
+  private boolean isInPolicy(String copy) {
+    return state.offsite().policy().copies().contains(copy);
+  }
+
   private Verdict confirm(OffsiteCommand.Confirm confirm) {
-    OffsiteMark report = confirm.report();
+    OffsiteMark report =
+        guardsArchives() ? confirm.report().reportedBy(principal) : confirm.report();
     OffsiteMark known = state.offsite().mark(report.copy());
     boolean isNew = known.archiveId().isEmpty();
     if (isNew && state.offsite().archives().size() >= OffsitePolicy.MAX_COPIES) {
@@ -115,6 +134,12 @@ record OffsiteHandler(
               + report.copy()
               + "; choose another name, or run 'quorumkeep offsite forget' if that one is gone");
     }
+    boolean changesHands = !known.principal().equals(report.principal());
+    if (changesHands && !known.principal().isEmpty() && isInPolicy(report.copy())) {
+      return refused(
+          (report.copy() + " is confirmed only by " + known.principal())
+              + "; to hand it over, run 'quorumkeep offsite forget' with an approval");
+    }
     if (isOfOtherHistory(confirm)) {
       return refused("the archive holds a history that this cluster does not have");
     }
@@ -123,13 +148,24 @@ record OffsiteHandler(
       return Verdict.refused(ChangeChecks.EPOCH_STALE);
     }
     if (!isNew
-        && (report.sequence() < known.sequence() || report.epochs().equals(known.epochs()))) {
+        && (report.sequence() < known.sequence()
+            || (report.epochs().equals(known.epochs()) && !changesHands))) {
       return Verdict.unrecorded(() -> writes.offsite().confirm(report));
     }
     return accepted(
         ApprovalStatus.Cleared.FREE,
         epochs(report),
         sequence -> {
+          // An archive that registers again reports its epochs itself.
+          writes
+              .offsite()
+              .put(
+                  state
+                      .offsite()
+                      .withoutForgotten(
+                          gone ->
+                              gone.archiveId().equals(report.archiveId())
+                                  && gone.principal().equals(report.principal())));
           writes.offsite().confirm(report);
           writes.offsite().changed();
           writes.erasure().archivesChanged(sequence, principal);

@@ -71,7 +71,7 @@ final class RequestHandler {
       return CommandOutcome.rejected(
           record(command, asked.subject(), Verdict.refused(REUSED)), REUSED);
     }
-    boolean isRead = asked.change() instanceof ParsedRequest.Read;
+    boolean isRead = asked.change().isRead();
     if (earlier != null && !isRead) {
       return asked.subject().permission() == Permission.ISSUE_CREDENTIAL
               && earlier.resource() instanceof Credential issued

@@ -16,6 +16,7 @@ import io.quorumkeep.node.domain.batch.Command;
 import io.quorumkeep.node.domain.batch.CommandBody;
 import io.quorumkeep.node.domain.key.KeyCommand;
 import io.quorumkeep.node.domain.key.KeyDeadline;
+import io.quorumkeep.node.domain.key.LostName;
 import io.quorumkeep.node.domain.key.Usage;
 import io.quorumkeep.node.state.codec.AccountDetails;
 import io.quorumkeep.node.state.codec.ClusterFacts;
@@ -41,7 +42,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>It writes the record of the restore, repeats the restrictions that were lost, and postpones
  * destructions. A trail is not signed, so nothing is taken from it that allows more than the
- * restored state did. The one exception is a cancelled destruction, because it saves a key.
+ * restored state did. The exceptions are a cancelled destruction, because it saves a key, and
+ * KMIP's Activation Date.
  */
 public final class RestoreEntry {
   /** Version numbers to skip for rotations that never reached a trail. */
@@ -171,6 +173,8 @@ public final class RestoreEntry {
         AuditRetention.FOREVER);
     try (KeyValueStore.Batch batch = store.begin()) {
       lost.keys().forEach(name -> batch.put(Table.CLUSTER, RowKeys.lostKey(name), new byte[] {1}));
+      lost.names()
+          .forEach(name -> batch.put(Table.CLUSTER, RowKeys.lostName(name), new byte[] {1}));
       lost.protections().forEach((id, more) -> spend(batch, id, more));
       batch.commit();
     }
@@ -186,7 +190,7 @@ public final class RestoreEntry {
           new Usage(
               had.count(),
               had.operations() + more.operations(),
-              had.bytes() + more.bytes(),
+              Usage.saturatedSum(had.bytes(), more.bytes()),
               had.lastUsedAt(),
               had.lastSequence());
       batch.put(
@@ -221,16 +225,17 @@ public final class RestoreEntry {
             "*",
             0,
             planned == null ? List.of() : details(state.facts(), clusterId, planned));
-    // Older builds would neither hold nor skip, so they must not join.
-    if (state.features().level() < Ancestors.LOSS_SINCE) {
+    // Older builds would neither hold, skip nor reserve, so they must not join.
+    int level = lost.names().isEmpty() ? Ancestors.LOSS_SINCE : LostName.SINCE;
+    if (state.features().level() < level) {
       List<Detail> levels =
           List.of(
-              new Detail("level", Integer.toString(Ancestors.LOSS_SINCE)),
+              new Detail("level", Integer.toString(level)),
               new Detail("from", Integer.toString(state.features().level())));
       new FeatureLevelHandler(state, writes)
           .change(
               recorder.write(Permission.RAISE_FEATURE_LEVEL.name(), "*", 0, levels),
-              state.features().at(Ancestors.LOSS_SINCE));
+              state.features().at(level));
     }
     writes.offsite().restored(sequence);
     LostKeyChangeReplayer keys =

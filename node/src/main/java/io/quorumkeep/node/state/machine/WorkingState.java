@@ -30,6 +30,7 @@ import io.quorumkeep.node.state.codec.RequestResult;
 import io.quorumkeep.node.state.codec.StorageCodec;
 import io.quorumkeep.node.state.store.AliasRows;
 import io.quorumkeep.node.state.store.CachedRows;
+import io.quorumkeep.node.state.store.KeyCounts;
 import io.quorumkeep.node.state.store.KeyIndex;
 import io.quorumkeep.node.state.store.KeyValueStore;
 import io.quorumkeep.node.state.store.RowKeys;
@@ -58,6 +59,7 @@ final class WorkingState implements UseChecks.State {
   private final KeyUseCounters uses;
   private final GrantUseCounters grantCounts;
   private final AliasRows aliases;
+  private final KeyCounts keyCounts;
   private final NamespaceRows namespaces;
   private final ObjectCache<String, NamespacePolicy> policies;
   private final ObjectCache<String, Proposal> proposals;
@@ -101,6 +103,7 @@ final class WorkingState implements UseChecks.State {
     this.logins = new LoginIndex(reader);
     this.outcomes = new OutcomeDigest(rows, rules.sha256());
     this.aliases = new AliasRows(reader);
+    this.keyCounts = new KeyCounts(rows);
     this.namespaces = new NamespaceRows(reader);
     this.open = new OpenProposalCounter();
     reader.proposals(
@@ -361,6 +364,10 @@ final class WorkingState implements UseChecks.State {
 
   NamespaceRows namespaces() {
     return namespaces;
+  }
+
+  KeyCounts keyCounts() {
+    return keyCounts;
   }
 
   AliasRows aliases() {

@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
  * number of namespaces that it may not see: the caller sees all but those that a deny names, or
  * else only those that its grants name.
  */
-record NamespaceSearch(RowReader rows, Visibility visibility) {
+record NamespaceSearch(RowReader rows, Visibility visibility, boolean declaredOnly) {
   /** Sorts before every character of a name, and after the zero that ends one in a row. */
   private static final char FIRST = '\1';
 
@@ -62,7 +62,7 @@ record NamespaceSearch(RowReader rows, Visibility visibility) {
 
   private @Nullable String firstFrom(String text) {
     List<String> candidates = new ArrayList<>(new StateReader(rows).declaredNamespaces(text, 1));
-    for (Table table : List.of(Table.KEYS, Table.NAMESPACES)) {
+    for (Table table : declaredOnly ? List.<Table>of() : List.of(Table.KEYS, Table.NAMESPACES)) {
       String first = firstFrom(table, text);
       if (first != null) {
         candidates.add(first);

@@ -24,6 +24,7 @@ import io.quorumkeep.node.domain.key.KeyDecider;
 import io.quorumkeep.node.domain.key.KeyVersion;
 import io.quorumkeep.node.domain.key.NamespaceSettings;
 import io.quorumkeep.node.domain.key.Usage;
+import io.quorumkeep.node.domain.key.VersionAttribute;
 import io.quorumkeep.node.domain.offsite.OffsiteRule;
 import io.quorumkeep.node.domain.policy.ResourcePattern;
 import io.quorumkeep.node.state.codec.ClusterFacts;
@@ -109,6 +110,15 @@ public final class StateQueries {
         token -> filter.matches(token) && state.holds(token.login(), now), after, limit);
   }
 
+  /** Log time. No later entry has an earlier one. */
+  public Instant now() {
+    return state.cluster().logTime();
+  }
+
+  public KeyEventSearch history() {
+    return new KeyEventSearch(store);
+  }
+
   public OffsiteRule offsite() {
     return offsite.get();
   }
@@ -169,16 +179,39 @@ public final class StateQueries {
   }
 
   /**
-   * Versions by their attributes. After a restore that may have lost some, it never says that there
-   * is none: the caller would create a new key in its place.
+   * Versions by their attributes. After a restore that may have lost some, it answers only if it
+   * found a version by its Name: the caller would create a new key in the place of a missing one.
    */
   public Answer<VersionSearch.Found> versions(
       VersionSearch search, int limit, Visibility visibility) {
     VersionSearch.Found found = search.in(store, uses, limit, visibility::lists);
-    boolean hasNone = found.versions().isEmpty() && found.resumeAt().isEmpty();
-    return hasNone && state.ancestors().hasUnknownLoss()
-        ? Answer.refused(KeyDecider.NAME_MAY_BE_LOST)
-        : Answer.of(found);
+    List<String> names = VersionAttribute.namesIn(search.attributes());
+    if ((names.isEmpty() || found.versions().isEmpty()) && state.ancestors().hasUnknownLoss()) {
+      return Answer.refused(
+          names.isEmpty() ? KeyDecider.SEARCH_MAY_BE_SHORT : KeyDecider.NAME_MAY_BE_LOST);
+    }
+    return Answer.of(
+        names.isEmpty()
+            ? found
+            : new VersionSearch.Found(
+                found.versions().stream().map(each -> inService(each, names.get(0))).toList(),
+                found.resumeAt()));
+  }
+
+  /** A Name that moved to a version that is not off-site yet still leads to its former holder. */
+  private KeyAnswer inService(KeyAnswer holder, String name) {
+    Key key = holder.key();
+    OffsiteRule rule = offsite();
+    if (!rule.blocks(key.name(), holder.version().number())) {
+      return holder;
+    }
+    int number =
+        history().lastHolder(key.name(), name, version -> !rule.blocks(key.name(), version));
+    KeyVersion former = number == 0 ? null : key.seen(state.version(key.name(), number));
+    return former == null
+        ? holder
+        : new KeyAnswer(
+            key, former.withNamesOf(holder.version()), uses.usage(key.name(), number), null);
   }
 
   /**
@@ -186,8 +219,9 @@ public final class StateQueries {
    *
    * @param after the one after which to begin; empty for the first
    */
-  public List<String> namespaces(String after, int limit, Visibility visibility) {
-    return new NamespaceSearch(store, visibility).list(after, limit);
+  public List<String> namespaces(
+      String after, int limit, Visibility visibility, boolean declaredOnly) {
+    return new NamespaceSearch(store, visibility, declaredOnly).list(after, limit);
   }
 
   /** Null if the namespace is not declared. */

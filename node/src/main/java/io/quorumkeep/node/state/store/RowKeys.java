@@ -4,6 +4,7 @@ package io.quorumkeep.node.state.store;
 import io.quorumkeep.node.domain.CorruptLogException;
 import io.quorumkeep.node.domain.KeyName;
 import io.quorumkeep.node.domain.key.KeyDeadline;
+import io.quorumkeep.node.domain.key.LostName;
 import io.quorumkeep.node.domain.key.ScheduledActionKind;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -57,6 +58,13 @@ public final class RowKeys {
   /** In {@link Table#CLUSTER}: an ancestor created a key of this name, which is lost. */
   public static byte[] lostKey(KeyName name) {
     return joined(new byte[] {RowKind.LOST_KEY_NAMES.prefix()}, key(name));
+  }
+
+  /** {@code 0x19 namespace 0 part}: the row of {@link Table#CLUSTER} that reserves a lost Name. */
+  public static byte[] lostName(LostName name) {
+    return joined(
+        new byte[] {RowKind.LOST_KMIP_NAMES.prefix()},
+        (name.namespace() + '\0' + name.part()).getBytes(StandardCharsets.UTF_8));
   }
 
   /** The row of {@link Table#CLUSTER} with the right edge of the Merkle tree. */

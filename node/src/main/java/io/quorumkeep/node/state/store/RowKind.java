@@ -10,6 +10,7 @@ import io.quorumkeep.node.domain.key.KeyDecider;
 import io.quorumkeep.node.domain.key.NamespaceSettings;
 import io.quorumkeep.node.domain.member.Membership;
 import io.quorumkeep.node.domain.offsite.WaitingVersions;
+import io.quorumkeep.node.domain.policy.GrantQuota;
 import io.quorumkeep.node.domain.policy.GrantSet;
 import io.quorumkeep.node.domain.policy.RoleRules;
 import io.quorumkeep.node.state.store.Growth.Limit;
@@ -65,6 +66,8 @@ public enum RowKind {
           Permission.CHANGE_NAMESPACES)),
   LOST_KEY_NAMES(
       0x18, new Growth("a restore", Limit.by("the keys that restores lost"), Limit.NO_CALLER)),
+  LOST_KMIP_NAMES(
+      0x19, new Growth("a restore", Limit.by("the Names that restores lost"), Limit.NO_CALLER)),
   OFFSITE_STATE(0x30, Growth.FIXED),
   WAITING_VERSIONS(
       0x31,
@@ -94,7 +97,15 @@ public enum RowKind {
   ESCROW_COPIES(Table.IMAGES, Growth.with("versions", VERSIONS.growth)),
   GRANTS(
       Table.GRANTS,
-      Growth.by(Limit.atMost(GrantSet.MAX_GRANTS), Limit.NONE, Permission.CREATE_GRANT)),
+      Growth.by(
+          Limit.by(
+              Limit.atMost(GrantSet.MAX_GRANTS).text()
+                  + "; with denies, "
+                  + Limit.atMost(GrantQuota.MAX_WITH_DENIES).text()),
+          Limit.by(
+              Limit.atMost(GrantQuota.SHARE).text()
+                  + " of each effect, unless it may grant on `*`"),
+          Permission.CREATE_GRANT)),
   DAILY_USES(0x06, Growth.with("grants", GRANTS.growth)),
   EVENTS(Table.EVENTS, new Growth("any allowed change", Limit.NONE, Limit.NONE)),
   KEY_HISTORY(Table.KEY_HISTORY, Growth.with("events", EVENTS.growth)),

@@ -23,12 +23,14 @@ import io.quorumkeep.node.domain.key.AliasTarget;
 import io.quorumkeep.node.domain.key.Key;
 import io.quorumkeep.node.domain.key.KeyDeadline;
 import io.quorumkeep.node.domain.key.KeyVersion;
+import io.quorumkeep.node.domain.key.LostName;
 import io.quorumkeep.node.domain.key.NamespaceSettings;
 import io.quorumkeep.node.domain.key.Usage;
 import io.quorumkeep.node.domain.member.Membership;
 import io.quorumkeep.node.domain.offsite.OffsiteState;
 import io.quorumkeep.node.domain.offsite.WaitingVersion;
 import io.quorumkeep.node.domain.policy.Grant;
+import io.quorumkeep.node.domain.policy.GrantQuota;
 import io.quorumkeep.node.domain.policy.GrantSet;
 import io.quorumkeep.node.domain.policy.Role;
 import io.quorumkeep.node.domain.policy.RoleSet;
@@ -119,6 +121,15 @@ public final class StateReader implements LoginLookup {
   /** Whether an ancestor created a key of this name after the state that was restored. */
   public boolean isLost(KeyName name) {
     return rows.get(Table.CLUSTER, RowKeys.lostKey(name)) != null;
+  }
+
+  /** Counters that know nothing yet. */
+  public KeyCounts keyCounts() {
+    return new KeyCounts(rows);
+  }
+
+  public boolean isLost(LostName name) {
+    return rows.get(Table.CLUSTER, RowKeys.lostName(name)) != null;
   }
 
   /**
@@ -260,7 +271,7 @@ public final class StateReader implements LoginLookup {
   public GrantSet grantSet() {
     List<Role> roles =
         following(RowKeys.role(""), StorageCodec.ROLE, each -> true, Integer.MAX_VALUE);
-    return GrantSet.of(grants("", GrantSet.MAX_GRANTS + 1), RoleSet.of(roles));
+    return GrantSet.of(grants("", GrantQuota.MAX_WITH_DENIES), RoleSet.of(roles));
   }
 
   /**

@@ -4,14 +4,18 @@ package io.quorumkeep.node.transport.http;
 import com.google.protobuf.Message;
 import io.grpc.netty.shaded.io.netty.handler.codec.http.HttpRequest;
 import io.grpc.netty.shaded.io.netty.handler.codec.http.QueryStringDecoder;
+import io.quorumkeep.common.CompletionExceptions;
 import io.quorumkeep.http.HttpRefusal;
 import io.quorumkeep.http.PercentEscapes;
 import io.quorumkeep.node.api.ApiGateway;
+import io.quorumkeep.node.api.RefusalTracker;
 import io.quorumkeep.node.api.auth.AuthenticationException;
 import io.quorumkeep.node.api.auth.Authenticator;
 import io.quorumkeep.node.api.auth.CallerIdentity;
 import io.quorumkeep.node.domain.Origin;
+import io.quorumkeep.node.domain.RejectionReason;
 import io.quorumkeep.node.domain.RequestId;
+import io.quorumkeep.node.domain.batch.CommandBody;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -23,6 +27,8 @@ import org.jspecify.annotations.Nullable;
 /** One request on the HTTP plane, and the way from it to the gateway. */
 public final class HttpCall {
   private static final byte[] NO_BODY = {};
+  private static final int BAD_REQUEST = 400;
+  private static final int NOT_FOUND = 404;
 
   private final HttpRequest head;
   private final QueryStringDecoder target;
@@ -30,6 +36,8 @@ public final class HttpCall {
   private final HttpApiServer.Dependencies deps;
   private final ProtocolAdapter adapter;
   private final AtomicBoolean hasChanged = new AtomicBoolean();
+  private final RefusalTracker refusals = new RefusalTracker();
+  private volatile @Nullable Origin lastOrigin;
   private volatile RequestId requestId;
   private byte[] body = NO_BODY;
   private volatile String asked = "";
@@ -153,9 +161,56 @@ public final class HttpCall {
     asked = request.getDescriptorForType().getName();
     Origin origin =
         new Origin(who.principal(), peer.source(), adapter.name(), peer.keyExchange(), who.login());
+    lastOrigin = origin;
     RequestId id =
         ApiGateway.isRemembered(request) && hasChanged.getAndSet(true) ? null : requestId;
-    return deps.gateway().answer(origin, deps.settings().requestTimeout(), request, id, reader);
+    Function<A, T> tracked =
+        response -> {
+          refusals.allowed(response);
+          return reader.apply(response);
+        };
+    return deps.gateway()
+        .answer(origin, deps.settings().requestTimeout(), request, id, tracked)
+        .whenComplete(
+            (response, failure) -> {
+              if (failure != null) {
+                refusals.failed(request, failure);
+              }
+            });
+  }
+
+  /** Ends as the adapter's answer does. If that is a refusal of its own, it is recorded first. */
+  CompletableFuture<HttpApiResponse> audited(CompletableFuture<HttpApiResponse> answer) {
+    return answer
+        .exceptionallyCompose(
+            failure -> recordIfRefused(null, failure).thenCompose(recorded -> answer))
+        .thenCompose(response -> recordIfRefused(response, null).thenApply(recorded -> response));
+  }
+
+  /** A refusal that comes before the adapter has seen a key does not depend on the key. */
+  private CompletableFuture<Void> recordIfRefused(
+      @Nullable HttpApiResponse response, @Nullable Throwable failure) {
+    Origin origin = lastOrigin;
+    CommandBody.Refusal refusal = null;
+    if (refusals.hasSeenKey() && !refusals.isRecorded()) {
+      if (failure != null && CompletionExceptions.unwrap(failure) instanceof HttpRefusal own) {
+        refusal =
+            refusals.refusal("*", adapter.reasonOf(own), adapter.callName(this), own.reason());
+      } else if (response != null && response.code() >= BAD_REQUEST) {
+        // Vault's API hides a key that is scheduled for destruction.
+        RejectionReason reason =
+            response.code() == NOT_FOUND
+                ? RejectionReason.KEY_NOT_FOUND
+                : RejectionReason.INVALID_ARGUMENT;
+        refusal =
+            refusals.refusal(
+                "*", reason, adapter.callName(this), Integer.toString(response.code()));
+      }
+    }
+    return origin == null || refusal == null
+        ? CompletableFuture.completedFuture(null)
+        : deps.gateway()
+            .recordRefusal(origin, deps.settings().requestTimeout(), requestId, refusal);
   }
 
   /**

@@ -234,7 +234,7 @@ final class HttpConnection extends ChannelInboundHandlerAdapter
       return CompletableFuture.failedFuture(HttpErrors.webPage());
     }
     try {
-      return call.front().answer(call);
+      return call.audited(call.front().answer(call));
     } catch (RuntimeException e) {
       return CompletableFuture.failedFuture(e);
     }

@@ -2,6 +2,7 @@
 package io.quorumkeep.node.transport.http;
 
 import io.quorumkeep.http.HttpRefusal;
+import io.quorumkeep.node.domain.RejectionReason;
 import java.util.concurrent.CompletableFuture;
 
 /**
@@ -21,6 +22,16 @@ public interface ProtocolAdapter {
   /** The header that carries {@link HttpCall#requestId} in every response; empty for none. */
   default String requestIdHeader() {
     return "";
+  }
+
+  /** What the audit record of a refusal by this adapter calls a request. */
+  default String callName(HttpCall call) {
+    return call.verb() + " " + call.rawPath();
+  }
+
+  /** The reason in that record. */
+  default RejectionReason reasonOf(HttpRefusal refusal) {
+    return RejectionReason.INVALID_ARGUMENT;
   }
 
   /** An error as the clients of this protocol expect it. */

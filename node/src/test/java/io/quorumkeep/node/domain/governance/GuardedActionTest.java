@@ -122,6 +122,7 @@ class GuardedActionTest {
             "30 SET_NAMESPACE_POLICY",
             "120 SET_OFFSITE_POLICY",
             "122 WAIVE_OFFSITE_POLICY",
+            "123 FORGET_BACKUP_ARCHIVE",
             "130 UPDATE_ROLE");
     for (GuardedOperation operation : GuardedOperation.values()) {
       assertThat(GuardedOperation.ofNumber(operation.number())).isEqualTo(operation);

@@ -178,6 +178,7 @@ class ConditionsInLogTest {
             .askingForFields(APP, KeyUseKind.ENCRYPT.permission(), KEY.toString());
     FieldsMet met = FieldsMet.compare(associatedData.getBytes(UTF_8), asking);
     return requests.of(
-        APP, new CommandBody.Use(KEY, 0, KeyUseKind.ENCRYPT, 1, 0, met, null, KeyUseVariant.PLAIN));
+        APP,
+        new CommandBody.Use(KEY, 0, KeyUseKind.ENCRYPT, 1, 0, met, null, KeyUseVariant.PLAIN, ""));
   }
 }

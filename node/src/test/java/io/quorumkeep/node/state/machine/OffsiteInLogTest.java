@@ -33,8 +33,12 @@ import io.quorumkeep.node.domain.key.KeyAttributes;
 import io.quorumkeep.node.domain.key.KeyCommand;
 import io.quorumkeep.node.domain.key.KeyUsages;
 import io.quorumkeep.node.domain.key.KeyUseKind;
+import io.quorumkeep.node.domain.key.KeyVersion;
+import io.quorumkeep.node.domain.key.LostName;
 import io.quorumkeep.node.domain.key.RevocationReason;
+import io.quorumkeep.node.domain.key.Usage;
 import io.quorumkeep.node.domain.key.UsagePeriods;
+import io.quorumkeep.node.domain.key.VersionAttribute;
 import io.quorumkeep.node.domain.key.WrappedMaterial;
 import io.quorumkeep.node.domain.member.Contact;
 import io.quorumkeep.node.domain.member.MemberState;
@@ -44,6 +48,8 @@ import io.quorumkeep.node.domain.policy.ResourcePattern;
 import io.quorumkeep.node.server.setup.ReplicaSettings;
 import io.quorumkeep.node.state.codec.ClusterFacts;
 import io.quorumkeep.node.state.codec.JcaSha256;
+import io.quorumkeep.node.state.query.StateQueries;
+import io.quorumkeep.node.state.query.VersionSearch;
 import io.quorumkeep.node.state.query.history.HistoryQueries;
 import io.quorumkeep.node.state.query.history.ScanLimits;
 import io.quorumkeep.node.state.store.AuditRows;
@@ -58,6 +64,7 @@ import io.quorumkeep.v1.SetOffsitePolicyRequest;
 import io.quorumkeep.v1.WaiveOffsitePolicyRequest;
 import java.util.List;
 import java.util.Objects;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -267,6 +274,87 @@ class OffsiteInLogTest extends RestoreFixture {
     accept(request(ForgetBackupArchiveRequest.newBuilder().setArchive("main").build()));
 
     assertThat(restored.state().certificates(0, 1).get(0).attestations()).hasSize(1);
+  }
+
+  @Test
+  void givenArchiveInThePolicy_whenForgotten_thenItNeedsApprovalAndTheCertificateNamesIt() {
+    raiseRestoredTo(OffsiteState.GUARDED_ARCHIVES_SINCE);
+    eraseOnMembers();
+    ScriptedCommands commands = new ScriptedCommands();
+
+    assertThat(refusal(commands.parse("admin ForgetBackupArchive archive: 'main'", 1)))
+        .isEqualTo(APPROVAL_REQUIRED);
+    Stream.of(
+            "admin CreateProposal proposal_id: 'f' action {operation:"
+                + " GUARDED_OPERATION_FORGET_BACKUP_ARCHIVE resource: 'offsite/archives/main'}",
+            "app ApproveProposal name: 'proposals/f'",
+            "admin ForgetBackupArchive archive: 'main' proposal: 'proposals/f'")
+        .forEach(line -> accept(commands.parse(line, 1)));
+
+    assertThat(restored.state().certificates(0, 1).get(0).skipped())
+        .containsExactly("archives/main");
+    assertThat(restored.state().offsite().forgotten()).isEmpty();
+    assertThatCode(() -> EventReplay.check(restored.store)).doesNotThrowAnyException();
+  }
+
+  @Test
+  void givenArchiveInThePolicy_whenAnotherPrincipalConfirms_thenRefusedAndRecorded() {
+    raiseRestoredTo(OffsiteState.GUARDED_ARCHIVES_SINCE);
+    accept(requests.grant("operator", APP, ResourcePattern.EVERYTHING, Permission.CONFIRM_OFFSITE));
+    accept(confirm(1));
+    assertThat(restored.lastRecord().operation()).isEqualTo("CONFIRM_OFFSITE");
+    accept(requests.rotate(KEY, 2));
+
+    assertThat(refusal(requests.of(APP, confirm(1).body()))).isEqualTo(OFF_SITE_COPY_REFUSED);
+
+    assertThat(restored.lastRecord().reason()).isEqualTo("OFF_SITE_COPY_REFUSED");
+    assertThat(current()).isEqualTo(1);
+  }
+
+  @Test
+  void givenNameThatMovesToAWaitingVersion_whenSought_thenItLeadsToTheVersionThatWorks() {
+    raiseRestoredTo(LostName.SINCE);
+    ScriptedCommands commands = new ScriptedCommands();
+    String name = " attributes {name: 'Name' value: 'master'}";
+    accept(commands.parse("admin SetAttributes name: '$KEY/versions/1'" + name, 1));
+    accept(commands.parse("admin RotateKey name: '$KEY'" + name, 2));
+
+    assertThat(holderOf("master")).isEqualTo(1);
+    restored.setClock(now);
+    assertThat(refusal(commands.parse("admin RotateKey name: '$KEY'" + name, 3)))
+        .isEqualTo(NOT_YET_OFF_SITE);
+    accept(confirm(1));
+    assertThat(holderOf("master")).isEqualTo(2);
+  }
+
+  private int holderOf(String name) {
+    StateQueries queries =
+        new StateQueries(
+            restored.store,
+            (key, version) -> Usage.NONE,
+            restored.machine()::offsiteRule,
+            Runnable::run);
+    VersionSearch search =
+        VersionSearch.of(
+            KEY.namespace(), List.of(VersionAttribute.text(VersionAttribute.NAME, name)), "");
+    KeyVersion found =
+        Objects.requireNonNull(
+                queries
+                    .versions(search, 2, new Visibility(restored.state().grantSet(), ADMIN))
+                    .value())
+            .versions()
+            .get(0)
+            .version();
+    assertThat(VersionAttribute.namesIn(found.attributes())).containsExactly(name);
+    return found.number();
+  }
+
+  private void raiseRestoredTo(int level) {
+    accept(node(new CommandBody.SupportFeatureLevel("n1", level, List.of("n1"))));
+    accept(
+        node(
+            ApiRequests.logged(
+                RaiseFeatureLevelRequest.getDefaultInstance(), Settled.ofMembers(List.of("n1")))));
   }
 
   @Test

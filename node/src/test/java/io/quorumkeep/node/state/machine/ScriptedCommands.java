@@ -53,6 +53,10 @@ final class ScriptedCommands {
     callers.put("approver", new Origin(APPROVER, ""));
     callers.put("app", new Origin(APP, "").with(certificate));
     callers.put("workload", new Origin(APP, "", "vault", "X25519", jwt));
+    callers.put(
+        "kmip",
+        new Origin(new Principal("spiffe://example.org/kmip/" + KEY.namespace() + "/db"), ""));
+    callers.put("stranger", new Origin(new Principal("spiffe://example.org/kmip/other/db"), ""));
     callers.put("aws", new Origin(ADMIN, "", "aws", "", null));
   }
 
@@ -123,7 +127,8 @@ final class ScriptedCommands {
             Long.parseLong(take(options, "bytes", "0")),
             null,
             lease == null ? null : Duration.parse(lease),
-            KeyUseVariant.valueOf(take(options, "variant", "PLAIN")));
+            KeyUseVariant.valueOf(take(options, "variant", "PLAIN")),
+            take(options, "for", ""));
     assertThat(options).as("unknown options").isEmpty();
     return use;
   }

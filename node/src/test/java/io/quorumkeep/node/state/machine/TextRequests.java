@@ -18,8 +18,8 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /** Reads files of test cases, whose requests are in the text format of protobuf. */
-final class TextRequests {
-  static final Map<String, MethodDescriptor<?, ?>> METHODS =
+public final class TextRequests {
+  public static final Map<String, MethodDescriptor<?, ?>> METHODS =
       ApiMethods.all().stream()
           .collect(Collectors.toMap(MethodDescriptor::getBareMethodName, method -> method));
 
@@ -41,7 +41,7 @@ final class TextRequests {
   }
 
   /** Parses the name of a method, followed by the fields of its request. */
-  static Message parse(String line) {
+  public static Message parse(String line) {
     String[] parts = (line + " ").split(" ", 2);
     Object prototype =
         ((MethodDescriptor.PrototypeMarshaller<?>) method(parts[0]).getRequestMarshaller())
@@ -55,7 +55,7 @@ final class TextRequests {
     return request.build();
   }
 
-  static MethodSchema schema(String method) {
+  public static MethodSchema schema(String method) {
     return new MethodSchema(descriptor(method));
   }
 

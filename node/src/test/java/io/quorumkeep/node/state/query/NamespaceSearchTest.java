@@ -53,7 +53,7 @@ class NamespaceSearchTest {
             Instant.EPOCH,
             SHOP);
     return new NamespaceSearch(
-        new CountedRows(), new Visibility(GrantSet.of(List.of(grant)), new Principal(SHOP)));
+        new CountedRows(), new Visibility(GrantSet.of(List.of(grant)), new Principal(SHOP)), false);
   }
 
   private final class CountedRows implements RowReader {

@@ -30,8 +30,6 @@ class RowKindTest {
           "USE_COUNTS",
           "DEADLINES",
           "ESCROW_COPIES",
-          "GRANTS",
-          "DAILY_USES",
           "EVENTS",
           "KEY_HISTORY",
           "AUDIT_RECORDS",

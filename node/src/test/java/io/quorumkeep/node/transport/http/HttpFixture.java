@@ -130,6 +130,11 @@ public final class HttpFixture implements AutoCloseable {
     return plane;
   }
 
+  /** Leaves the node running, for a fixture that shares it. */
+  public void closePlane() {
+    plane.close();
+  }
+
   public int port() {
     return plane.port();
   }

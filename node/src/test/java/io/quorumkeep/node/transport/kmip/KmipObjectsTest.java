@@ -332,7 +332,9 @@ class KmipObjectsTest extends KmipTestBase {
         < - fails FeatureNotSupported
         """);
 
-    assertThat(fixture.recordsAfter(before)).hasSize(2);
+    assertThat(fixture.recordsAfter(before))
+        .extracting(record -> record.getOperation())
+        .containsExactly("RETRIEVE_KEY_VERSION", "PROTOCOL_CALL", "GENERATE_RANDOM_BYTES");
   }
 
   @Test

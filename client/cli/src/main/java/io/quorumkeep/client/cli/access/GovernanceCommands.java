@@ -139,11 +139,12 @@ public final class GovernanceCommands {
                 .argument(
                     "OPERATION",
                     "destroy-key, recover-key, export-archive, set-namespace-policy,"
-                        + " revoke-grant, update-role, set-offsite-policy or waive-offsite-policy.")
+                        + " revoke-grant, update-role, set-offsite-policy, waive-offsite-policy or"
+                        + " forget-backup-archive.")
                 .argument(
                     "RESOURCE",
                     "pay/card, pay/card/3, a namespace, a grant, ROLE:PERMISSION,…, off-site"
-                        + " copies or a duration, depending on the operation.")
+                        + " copies, a duration or an archive, depending on the operation.")
                 .field("--id", "proposal_id", "Its name. Default: a generated name.")
                 .field("--reason", CommonHelp.WHY)
                 .field("--lifetime", "Its lifetime, such as 2h, up to the policy's limit.")
@@ -187,6 +188,8 @@ public final class GovernanceCommands {
       case GUARDED_OPERATION_SET_NAMESPACE_POLICY -> ResourceNameExpander.namespace(text);
       case GUARDED_OPERATION_SET_OFFSITE_POLICY -> "offsite/" + text;
       case GUARDED_OPERATION_WAIVE_OFFSITE_POLICY -> "offsite/" + DurationFormat.parse(text);
+      case GUARDED_OPERATION_FORGET_BACKUP_ARCHIVE ->
+          "offsite/archives/" + text.replaceFirst("^archives/", "");
       case GUARDED_OPERATION_UPDATE_ROLE -> RoleCommands.proposed(text);
       case GUARDED_OPERATION_REVOKE_GRANT -> ResourceNameExpander.grant(text);
       case GUARDED_OPERATION_EXPORT_ARCHIVE ->

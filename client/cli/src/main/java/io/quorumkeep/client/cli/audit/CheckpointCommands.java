@@ -24,6 +24,7 @@ import io.quorumkeep.text.SavedText;
 import io.quorumkeep.v1.AuditRecord;
 import io.quorumkeep.v1.GetCheckpointRequest;
 import io.quorumkeep.v1.ListCheckpointKeysRequest;
+import io.quorumkeep.v1.ListCheckpointKeysResponse;
 import io.quorumkeep.v1.ProveAuditRecordsRequest;
 import io.quorumkeep.v1.ProveAuditRecordsResponse;
 import java.io.EOFException;
@@ -51,6 +52,10 @@ public final class CheckpointCommands {
           .repeated();
 
   private static final String OUT = "Write to a new file. Default: standard output.";
+
+  /** In a file for --trust, the comment before a key whose private key came from a caller. */
+  private static final String IMPORTED = "# imported:";
+
   private static final int MOST_BYTES = 4 << 20;
   private static final int PROGRESS_EVERY = 2_000;
 
@@ -98,17 +103,35 @@ public final class CheckpointCommands {
   }
 
   private static ExitCode keys(CommandContext invocation) throws IOException {
-    List<String> keys =
-        invocation
-            .admin()
-            .listCheckpointKeys(ListCheckpointKeysRequest.getDefaultInstance())
-            .getKeysList();
+    ListCheckpointKeysResponse listed =
+        invocation.admin().listCheckpointKeys(ListCheckpointKeysRequest.getDefaultInstance());
+    List<String> keys = listed.getKeysList();
     if (keys.isEmpty()) {
       return notFound(
           invocation,
           "the cluster has no checkpoint keys yet; 'audit checkpoint --fresh' creates them");
     }
-    return invocation.write(String.join("\n", keys) + "\n");
+    String text =
+        keys.stream()
+            .map(
+                key ->
+                    (listed.getImportedKeysList().contains(key) ? IMPORTED + "\n" : "")
+                        + key
+                        + "\n")
+            .collect(Collectors.joining());
+    warnOfImports(invocation, "the cluster", text);
+    return invocation.write(text);
+  }
+
+  private static void warnOfImports(CommandContext invocation, String source, String keys) {
+    if (keys.lines().map(String::strip).anyMatch(IMPORTED::equals)) {
+      invocation.message(
+          ("warning: "
+                  + source
+                  + " lists a checkpoint key that a caller imported, and that caller can")
+              + " sign any checkpoint. Rotate the key, revoke that version as compromised, and run"
+              + " 'audit keys' again.");
+    }
   }
 
   private static ExitCode checkpoint(CommandContext invocation) throws IOException {
@@ -223,6 +246,7 @@ public final class CheckpointCommands {
     List<VerifierKey> keys = new ArrayList<>();
     for (String file : invocation.texts("--trust")) {
       String text = SavedText.of(invocation.inputs().read(file, MOST_BYTES, "a key file"));
+      warnOfImports(invocation, file, text);
       try {
         keys.addAll(TrustedKeys.parse(text).keys());
       } catch (IllegalArgumentException e) {

@@ -34,7 +34,12 @@ public final class ClusterCommands {
         CliCommand.calling(
                 "accept-loss",
                 ClusterServiceGrpc.getAcceptLossMethod(),
-                "Lets a restored cluster serve keys despite its data loss.")
+                "Lets a restored cluster serve and create keys despite its data loss.")
+            .field(
+                "--release-name",
+                "release_names",
+                "NAMESPACE/NAME: a lost KMIP Name that other material may have from now on."
+                    + " May be repeated.")
             .field("--reason", CommonHelp.WHY),
         CliCommand.calling(
                 "rotate-root-keys",

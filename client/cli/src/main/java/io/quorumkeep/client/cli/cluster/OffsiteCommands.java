@@ -45,9 +45,11 @@ public final class OffsiteCommands {
         CliCommand.calling(
                 "forget",
                 OffsiteServiceGrpc.getForgetBackupArchiveMethod(),
-                "Unregisters a backup archive that no longer exists.")
+                "Unregisters a backup archive that no longer exists.",
+                "Requires an approved proposal if the off-site policy names it.")
             .about(
                 "ARCHIVE", name -> name.replaceFirst("^archives/", ""), "main, or archives/main.")
+            .guardedAs("forget-backup-archive")
             .field("--reason", CommonHelp.WHY)
             .asking("Erasures will complete even if %s can still open the erased material.")
             .does(OffsiteCommands::forget));

@@ -267,6 +267,10 @@ public final class CommandContext implements AutoCloseable {
   public void print(Message response) {
     output.print(response);
     reportOffsite(response);
+    FieldDescriptor warnings = OutputPrinter.warningsField(response);
+    if (warnings != null) {
+      ((List<?>) response.getField(warnings)).forEach(warning -> message("warning: " + warning));
+    }
   }
 
   /** Says whether the change in a response is off-site, if the cluster has a policy. */

@@ -101,6 +101,9 @@ enum ErrorHints {
   ROLE_GRANTS(
       "revoke that grant first; 'quorumkeep grant list' shows each grant's role", "ROLE_IN_USE"),
   FEWER_ROLES("delete unused roles", "TOO_MANY_ROLES"),
+  FEWER_KEYS(
+      "destroy keys that are not needed, or run 'quorumkeep namespace policy set --max-keys'",
+      "TOO_MANY_KEYS"),
   FEWER_ALIASES("delete aliases that are not needed", "TOO_MANY_ALIASES"),
   FEWER_GRANTS(
       "revoke unused grants, or replace several with one that has a pattern such as pay/*",

@@ -18,7 +18,13 @@ public final class NamespacePolicyEditor {
   private static final String APPROVALS = "--approvals";
 
   private static final List<String> FLAGS =
-      List.of("--algorithms", "--minimum-strength", APPROVALS, "--proposals-live", "--max-lease");
+      List.of(
+          "--algorithms",
+          "--minimum-strength",
+          APPROVALS,
+          "--proposals-live",
+          "--max-lease",
+          "--max-keys");
 
   private NamespacePolicyEditor() {}
 
@@ -46,7 +52,11 @@ public final class NamespacePolicyEditor {
         .field(
             "--max-lease",
             path + ".max_lease",
-            "How long a client may cache a data key, 1s to 24h. A new namespace has 5m.");
+            "How long a client may cache a data key, 1s to 24h. A new namespace has 5m.")
+        .field(
+            "--max-keys",
+            path + ".max_keys",
+            "How many keys that are not destroyed it may have, up to 100,000; 0 for no limit.");
   }
 
   public static boolean areGiven(CommandContext invocation) {

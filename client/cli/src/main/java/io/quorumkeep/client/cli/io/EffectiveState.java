@@ -41,6 +41,9 @@ public final class EffectiveState {
         limits.add("the version is also " + name(version.getState()));
       }
     }
+    if (version.hasKmipState()) {
+      limits.add(name(version.getKmipState()) + ", by its KMIP dates");
+    }
     Stream.of(key.getScheduledDestructionTime(), version.getScheduledDestructionTime())
         .filter(time -> !time.equals(Timestamp.getDefaultInstance()))
         .map(Times::instant)

@@ -11,13 +11,17 @@ import com.google.protobuf.Timestamp;
 import com.google.protobuf.Value;
 import com.google.protobuf.util.JsonFormat;
 import io.quorumkeep.client.cli.args.MessageFieldParser;
+import io.quorumkeep.v1.Attribute;
+import io.quorumkeep.v1.FoundVersion;
 import io.quorumkeep.v1.Grant;
 import java.io.PrintStream;
 import java.util.ArrayList;
 import java.util.Iterator;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -42,7 +46,8 @@ public final class OutputPrinter {
                   + " conditions.uses_per_day"),
           Map.entry(
               "FoundVersion",
-              "version.name key.algorithm key.state version.state version.create_time"),
+              "version.name key.algorithm key.state version.state version.create_time"
+                  + " kmip_names version.kmip_state"),
           Map.entry("Namespace", "name"),
           Map.entry("Role", "name built_in managed_by description"),
           Map.entry(
@@ -64,7 +69,7 @@ public final class OutputPrinter {
           Map.entry(
               "ErasureCertificate",
               "number epoch complete_time turn_time destroyed_versions rewrapped attestations"
-                  + " skipped_listeners reason"));
+                  + " skipped_listeners forgotten_archives reason"));
 
   /** Few grants have conditions. Such a column is left out if no row has anything in it. */
   private static final String CONDITIONS = "conditions.";
@@ -74,6 +79,9 @@ public final class OutputPrinter {
       List.of(
           "scheduled_destruction_time",
           "skipped_listeners",
+          "forgotten_archives",
+          "kmip_names",
+          "version.kmip_state",
           "site",
           "lease_expire_time",
           "role",
@@ -105,6 +113,7 @@ public final class OutputPrinter {
     FieldDescriptor offsite = offsiteField(answer);
     List<FieldDescriptor> fields = new ArrayList<>(answer.getDescriptorForType().getFields());
     fields.remove(offsite);
+    fields.remove(warningsField(answer));
     Message shown =
         fields.size() == 1
                 && isMessage(fields.get(0))
@@ -128,6 +137,12 @@ public final class OutputPrinter {
   public static @Nullable FieldDescriptor offsiteField(Message response) {
     FieldDescriptor field = response.getDescriptorForType().findFieldByName("offsite");
     return field != null && field.getJavaType() == JavaType.ENUM ? field : null;
+  }
+
+  /** The field with the warnings about a change, or null if the response has none. */
+  public static @Nullable FieldDescriptor warningsField(Message response) {
+    boolean isOfChange = offsiteField(response) != null;
+    return isOfChange ? response.getDescriptorForType().findFieldByName("warnings") : null;
   }
 
   /** Prints messages of one type, each as a line. */
@@ -208,6 +223,18 @@ public final class OutputPrinter {
   }
 
   public static TextTable rows(Descriptor type, List<? extends Message> messages) {
+    return rows(type, messages, Map.of());
+  }
+
+  /**
+   * A table with further columns.
+   *
+   * @param more the cells of each by its header; one whose cells are all empty is left out
+   */
+  public static TextTable rows(
+      Descriptor type, List<? extends Message> messages, Map<String, List<String>> more) {
+    Map<String, List<String>> further = new LinkedHashMap<>(more);
+    further.values().removeIf(cells -> cells.stream().allMatch(String::isEmpty));
     List<String> paths =
         COLUMNS.containsKey(type.getName())
             ? Stream.of(COLUMNS.getOrDefault(type.getName(), "").split(" ", -1))
@@ -220,12 +247,16 @@ public final class OutputPrinter {
                 .toList();
     TextTable table =
         new TextTable(
-            paths.stream()
+            Stream.concat(paths.stream(), further.keySet().stream())
                 .map(path -> path.replace(CONDITIONS, ""))
                 .map(path -> path.replaceAll("[_.]", " ").toUpperCase(Locale.ROOT))
                 .toArray(String[]::new));
-    for (Message message : messages) {
-      table.row(paths.stream().map(path -> cell(message, path)).toArray(String[]::new));
+    for (int i = 0; i < messages.size(); i++) {
+      int row = i;
+      Stream<String> own = paths.stream().map(path -> cell(messages.get(row), path));
+      Stream<String> added =
+          further.values().stream().map(cells -> cells.get(row).isEmpty() ? "-" : cells.get(row));
+      table.row(Stream.concat(own, added).toArray(String[]::new));
     }
     return table;
   }
@@ -241,6 +272,14 @@ public final class OutputPrinter {
   private static String cell(Message message, String path) {
     if (message instanceof Grant grant && grant.hasRole() && path.equals("permissions")) {
       return "(of the role)";
+    }
+    if (message instanceof FoundVersion found && path.equals("kmip_names")) {
+      String names =
+          found.getVersion().getAttributesList().stream()
+              .filter(attribute -> attribute.getName().equals("Name"))
+              .map(Attribute::getValue)
+              .collect(Collectors.joining(", "));
+      return names.isEmpty() ? "-" : names;
     }
     int dot = path.indexOf('.');
     FieldDescriptor field =

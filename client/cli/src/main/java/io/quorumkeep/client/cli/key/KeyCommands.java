@@ -52,7 +52,8 @@ public final class KeyCommands {
                 "Such as 'state = ACTIVE AND labels.team = \"pay\"'; see docs/guides/find.md.")
             .field("--due-before", "Only keys with an action due before this time.")
             .field("--unused-since", "Only keys not used since this time.")
-            .sets("--reverse", "order_by", "name desc", "Sort by name in descending order."),
+            .sets("--reverse", "order_by", "name desc", "Sort by name in descending order.")
+            .does(KeyListCommand::run),
         AttributeCommands.find(),
         AttributeCommands.change(),
         CliCommand.calling(
@@ -182,6 +183,10 @@ public final class KeyCommands {
                     "FILE",
                     "Register these bytes without wrapping: a raw key, PKCS#8, or a SECRET.",
                     "material"))
+            .flag(
+                KeyImport.IMPORT_FOR,
+                "KEY",
+                "Make a key pair that can do nothing but import material for this one key.")
             .field("--first-version", "The number of the imported version. Default: 1.")
             .flag(
                 "--if-missing",

@@ -16,11 +16,14 @@ import io.quorumkeep.v1.ImportMaterialRequest;
 import io.quorumkeep.v1.ImportMaterialResponse;
 import io.quorumkeep.v1.Key;
 import io.quorumkeep.v1.KeyServiceGrpc;
+import io.quorumkeep.v1.KeyUsage;
 import io.quorumkeep.v1.RotateKeyRequest;
 import java.util.HexFormat;
 
 /** Creates a key or a version, with imported material (BYOK) if the flags name some. */
 final class KeyImport {
+  static final String IMPORT_FOR = "--import-for";
+
   private static final String MATERIAL = "--wrapped-material";
   private static final String MAC_SECRET = "--wrapped-mac-secret";
   private static final String PAIR = "--wrapped-for";
@@ -37,6 +40,13 @@ final class KeyImport {
   static ExitCode create(CommandContext invocation) {
     CreateKeyRequest.Builder request = invocation.fill(CreateKeyRequest.newBuilder());
     request.addAllAttributes(AttributeCommands.given(invocation));
+    if (invocation.has(IMPORT_FOR)) {
+      request.setImportTarget(ResourceNameExpander.key(invocation.text(IMPORT_FOR).orElseThrow()));
+      request.getTraitsBuilder().setImportOnly(true);
+      if (request.getUsagesCount() == 0) {
+        request.addUsages(KeyUsage.KEY_USAGE_DECRYPT);
+      }
+    }
     if (invocation.has("--material") && request.getMaterial().isEmpty()) {
       throw new UsageException("the file of --material is empty");
     }

@@ -46,7 +46,12 @@ public enum ResourceKind {
           POLICY.field(
               "maxLease",
               "policy.max_lease",
-              "How long a client may cache a data key, 1s to 24h. Default: 5m."));
+              "How long a client may cache a data key, 1s to 24h. Default: 5m."),
+          POLICY.field(
+              "maxKeys",
+              "policy.max_keys",
+              "How many keys that are not destroyed it may have, up to 100,000. Default: no"
+                  + " limit."));
 
   private static final List<ManifestField> KEY_FIELDS =
       List.of(

@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.FieldMask;
+import io.quorumkeep.client.QuorumkeepException;
 import io.quorumkeep.client.admin.QuorumkeepAdmin;
 import io.quorumkeep.client.admin.Times;
 import io.quorumkeep.common.Hashing;
@@ -41,9 +42,10 @@ import org.jspecify.annotations.Nullable;
 /**
  * The cluster's key pair for which Vault wraps the material of one namespace.
  *
- * <p>Whoever may import with it can put that material into another key, so it has a namespace of
- * its own, out of reach of the applications' grants. Its labels hold the original settings of the
- * keys that a run is changing in Vault, so that they survive the death of the process.
+ * <p>Whoever may import with it can put that material into another key of that namespace, so it has
+ * a namespace of its own, out of reach of the applications' grants. Its labels hold the original
+ * settings of the keys that a run is changing in Vault, so that they survive the death of the
+ * process.
  */
 final class ImportKey {
   private static final String NAMESPACE = "namespaces/vault-migration";
@@ -60,10 +62,12 @@ final class ImportKey {
   private final SecureRandom random = new SecureRandom();
   private final QuorumkeepAdmin admin;
   private final String id;
+  private final String target;
   private @Nullable Key key;
   private ByteString publicKey = ByteString.EMPTY;
 
-  private ImportKey(QuorumkeepAdmin admin, String id, @Nullable Key key) {
+  private ImportKey(QuorumkeepAdmin admin, String id, String target, @Nullable Key key) {
+    this.target = target;
     this.admin = admin;
     this.id = id;
     this.key = key;
@@ -72,15 +76,22 @@ final class ImportKey {
   /** Looks for it, and changes nothing. Names are never reused, so they are numbered. */
   static ImportKey find(QuorumkeepAdmin admin, String namespace) {
     String stem = namespace.substring(namespace.indexOf('/') + 1).replace('~', '.');
+    String target = namespace + "/keys/*";
     for (int number = 1; number <= MAX_GENERATIONS; number++) {
       String id = stem.substring(0, Math.min(stem.length(), MAX_STEM)) + "-" + number;
       Optional<Key> found =
           ClusterKey.get(admin, NAMESPACE + "/keys/" + id).map(GetKeyResponse::getKey);
-      if (found.isEmpty() || found.get().getState() == KeyState.KEY_STATE_ACTIVE) {
-        return new ImportKey(admin, id, found.orElse(null));
+      if (found.isEmpty() || serves(found.get(), target)) {
+        return new ImportKey(admin, id, target, found.orElse(null));
       }
     }
     throw MigrationException.blocked("all names for import keys in " + NAMESPACE + " are taken");
+  }
+
+  /** Two namespaces can have the same stem. */
+  private static boolean serves(Key key, String target) {
+    return key.getState() == KeyState.KEY_STATE_ACTIVE
+        && (!key.hasImportTarget() || key.getImportTarget().equals(target));
   }
 
   String name() {
@@ -111,7 +122,7 @@ final class ImportKey {
   /** Creates it, or cancels its destruction. Returns its SubjectPublicKeyInfo. */
   ByteString open() {
     if (key == null) {
-      key = admin.createKey(creation()).getKey();
+      key = create();
     } else if (key.hasScheduledDestructionTime()) {
       var request = CancelDestructionRequest.newBuilder().setName(name()).setReason(KeyPlan.REASON);
       key = admin.cancelDestruction(request.build()).getKey();
@@ -121,6 +132,18 @@ final class ImportKey {
       publicKey = admin.call(CryptoServiceGrpc.getGetPublicKeyMethod(), request).getPublicKey();
     }
     return publicKey;
+  }
+
+  /** A cluster at an earlier feature level cannot tie it to the namespace. */
+  private Key create() {
+    try {
+      return admin.createKey(creation().toBuilder().setImportTarget(target).build()).getKey();
+    } catch (QuorumkeepException e) {
+      if (!e.reason().equals("FEATURE_NOT_ENABLED")) {
+        throw e;
+      }
+      return admin.createKey(creation()).getKey();
+    }
   }
 
   /** Opens it, and returns its public key as PEM. */

@@ -17,6 +17,7 @@ import io.quorumkeep.node.domain.offsite.OffsiteRule;
 import io.quorumkeep.node.domain.offsite.WaitingVersions;
 import io.quorumkeep.node.domain.policy.Grant;
 import io.quorumkeep.node.domain.policy.GrantAdminRights;
+import io.quorumkeep.node.domain.policy.GrantQuota;
 import io.quorumkeep.node.domain.policy.GrantSet;
 import io.quorumkeep.node.domain.policy.PolicyCommand;
 import io.quorumkeep.node.domain.policy.PolicyEvent;
@@ -120,7 +121,7 @@ public final class ChangeSimulator {
     if (decision instanceof KeyDecision.Rejected rejected) {
       return Outcome.rejected(rejected.rejection());
     }
-    // Stricter than the state machine, because a manifest would recreate every lost key unasked.
+    // At every feature level, because a manifest would recreate every lost key unasked.
     if (command instanceof KeyCommand.Create && state.ancestors().hasUnknownLoss()) {
       return Outcome.rejected(KeyDecider.NAME_MAY_BE_LOST);
     }
@@ -164,7 +165,14 @@ public final class ChangeSimulator {
     boolean needsApproval = PolicyRules.needsApproval(grants, command, rights);
     Grant expired = PolicyRules.givingWay(grants, command, now);
     GrantSet before = expired == null ? grants : grants.without(expired.id());
-    PolicyRules.Decision decision = PolicyRules.decide(before, command, now, sequence, caller);
+    PolicyRules.Decision decision =
+        PolicyRules.decide(
+            before,
+            command,
+            now,
+            sequence,
+            caller,
+            GrantQuota.of(planned.featureLevel(), grants, caller));
     if (decision instanceof PolicyRules.Decision.Rejected rejected) {
       return Outcome.rejected(rejected.rejection());
     }

@@ -13,6 +13,7 @@ import io.quorumkeep.node.domain.key.Key;
 import io.quorumkeep.node.domain.key.KeyVersion;
 import io.quorumkeep.node.domain.policy.Denial;
 import io.quorumkeep.node.domain.policy.Grant;
+import io.quorumkeep.node.domain.policy.GrantQuota;
 import io.quorumkeep.node.domain.policy.GrantSet;
 import io.quorumkeep.node.domain.policy.PolicyCommand;
 import io.quorumkeep.node.domain.policy.PolicyRules;
@@ -266,8 +267,10 @@ public final class HistoryQueries {
     GrantSet grants = state.grantSet();
     Instant now = state.cluster().logTime();
     long last = state.cluster().auditHead().sequence();
+    GrantQuota quota =
+        GrantQuota.of(state.features().rules(), visibility.grants(), visibility.principal());
     PolicyRules.Decision decision =
-        PolicyRules.decide(grants, change, now, last + 1, visibility.principal());
+        PolicyRules.decide(grants, change, now, last + 1, visibility.principal(), quota);
     if (decision instanceof PolicyRules.Decision.Rejected rejected) {
       return Answer.refused(rejected.rejection());
     }

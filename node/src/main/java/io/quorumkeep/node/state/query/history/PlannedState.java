@@ -2,6 +2,7 @@
 package io.quorumkeep.node.state.query.history;
 
 import io.quorumkeep.node.domain.AliasName;
+import io.quorumkeep.node.domain.Ancestors;
 import io.quorumkeep.node.domain.KeyName;
 import io.quorumkeep.node.domain.Permission;
 import io.quorumkeep.node.domain.checks.ChangeChecks;
@@ -13,9 +14,11 @@ import io.quorumkeep.node.domain.key.Key;
 import io.quorumkeep.node.domain.key.KeyEvent;
 import io.quorumkeep.node.domain.key.KeyEvolution;
 import io.quorumkeep.node.domain.key.KeyVersion;
+import io.quorumkeep.node.domain.key.LostName;
 import io.quorumkeep.node.domain.policy.GrantSet;
 import io.quorumkeep.node.domain.policy.ResourcePattern;
 import io.quorumkeep.node.state.store.AliasRows;
+import io.quorumkeep.node.state.store.KeyCounts;
 import io.quorumkeep.node.state.store.StateReader;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -30,6 +33,7 @@ final class PlannedState implements ChangeChecks.State {
   private final Visibility visibility;
   private final int featureLevel;
   private final AliasRows aliases;
+  private final KeyCounts keyCounts;
   private final Map<String, NamespacePolicy> policies = new TreeMap<>();
   private final Map<KeyName, Key> keys = new LinkedHashMap<>();
 
@@ -38,10 +42,14 @@ final class PlannedState implements ChangeChecks.State {
     this.visibility = visibility;
     this.featureLevel = stored.features().rules();
     this.aliases = new AliasRows(stored);
+    this.keyCounts = stored.keyCounts();
   }
 
   void evolve(KeyEvent event) {
-    keys.put(event.name(), KeyEvolution.evolve(key(event.name()), null, event));
+    Key before = key(event.name());
+    Key after = KeyEvolution.evolve(before, null, event);
+    keys.put(event.name(), after);
+    keyCounts.changed(before, after);
   }
 
   void put(AliasChange change) {
@@ -89,6 +97,16 @@ final class PlannedState implements ChangeChecks.State {
     return stored.isLost(name);
   }
 
+  @Override
+  public boolean isLost(LostName name) {
+    return stored.isLost(name);
+  }
+
+  @Override
+  public Ancestors ancestors() {
+    return stored.ancestors();
+  }
+
   /** Only a rotation needs it, and a plan has none. */
   @Override
   public int versionsLost(@Nullable Key key) {
@@ -114,5 +132,10 @@ final class PlannedState implements ChangeChecks.State {
   @Override
   public int aliasCount(String namespace) {
     return aliases.count(namespace);
+  }
+
+  @Override
+  public int keyCount(String namespace) {
+    return keyCounts.of(namespace, keys);
   }
 }

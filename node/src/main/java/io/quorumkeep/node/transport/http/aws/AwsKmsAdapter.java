@@ -4,6 +4,7 @@ package io.quorumkeep.node.transport.http.aws;
 import io.quorumkeep.http.HttpRefusal;
 import io.quorumkeep.http.JsonValue;
 import io.quorumkeep.node.api.auth.Authenticator;
+import io.quorumkeep.node.domain.RejectionReason;
 import io.quorumkeep.node.domain.RequestId;
 import io.quorumkeep.node.runtime.time.TimeSource;
 import io.quorumkeep.node.transport.http.HttpApiResponse;
@@ -46,5 +47,20 @@ public final class AwsKmsAdapter extends AwsAdapter {
   @Override
   public HttpApiResponse refusal(HttpRefusal refusal) {
     return AwsError.answer(refusal);
+  }
+
+  @Override
+  public String callName(HttpCall call) {
+    return call.header("X-Amz-Target");
+  }
+
+  @Override
+  public RejectionReason reasonOf(HttpRefusal refusal) {
+    return switch (AwsError.of(refusal)) {
+      case DISABLED, INVALID_STATE -> RejectionReason.KEY_STATE_FORBIDS;
+      case INVALID_KEY_USAGE -> RejectionReason.KEY_USAGE_FORBIDS;
+      case NOT_FOUND -> RejectionReason.KEY_NOT_FOUND;
+      default -> RejectionReason.INVALID_ARGUMENT;
+    };
   }
 }

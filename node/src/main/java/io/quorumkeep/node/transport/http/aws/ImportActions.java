@@ -5,6 +5,7 @@ import com.google.protobuf.ByteString;
 import com.google.protobuf.Duration;
 import io.quorumkeep.http.JsonOutput;
 import io.quorumkeep.node.api.operations.ErrorCatalog;
+import io.quorumkeep.node.domain.batch.CommandBody;
 import io.quorumkeep.node.transport.http.HttpApiResponse;
 import io.quorumkeep.v1.CreateKeyRequest;
 import io.quorumkeep.v1.CreateKeyResponse;
@@ -104,6 +105,9 @@ final class ImportActions {
             .setOriginatorUsagePeriod(VALIDITY)
             .setRecipientUsagePeriod(VALIDITY)
             .setExportable(false);
+    if (call.http().featureLevel() >= CommandBody.Use.COUNTERPART_SINCE) {
+      create.setImportTarget(name.resource());
+    }
     ByteString token = ByteString.copyFromUtf8(name.resource() + " " + call.requestId());
     return readPendingKey(call)
         .thenCompose(pending -> call.read(create, CreateKeyResponse::getKey))

@@ -7,6 +7,7 @@ import io.quorumkeep.node.domain.Ancestors;
 import io.quorumkeep.node.transport.http.HttpApiResponse;
 import io.quorumkeep.node.transport.http.HttpCall;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
@@ -14,6 +15,42 @@ import java.util.function.Supplier;
 /** Routes a request below a mount. */
 final class TransitRoutes {
   private static final Set<String> TRUE = Set.of("true", "True", "TRUE", "t", "T", "1");
+
+  /** An endpoint, which gets the two segments after its operation. */
+  @FunctionalInterface
+  private interface Write {
+    CompletableFuture<HttpApiResponse> answer(TransitCall call, String first, String second);
+  }
+
+  private static final Write SIGN =
+      (call, key, hash) -> new TransitSigningEndpoints(call, key, hash).sign();
+  private static final Write VERIFY =
+      (call, key, hash) -> new TransitSigningEndpoints(call, key, hash).verify();
+  private static final Write HMAC =
+      (call, key, hash) -> new TransitSigningEndpoints(call, key, hash).hmac();
+
+  /** By the operation, and the number of segments that follow it. */
+  private static final Map<String, Write> WRITES =
+      Map.ofEntries(
+          Map.entry(
+              "encrypt/1", (call, key, none) -> TransitEncryptionEndpoints.encrypt(call, key)),
+          Map.entry(
+              "decrypt/1", (call, key, none) -> TransitEncryptionEndpoints.decrypt(call, key)),
+          Map.entry("rewrap/1", (call, key, none) -> TransitEncryptionEndpoints.rewrap(call, key)),
+          Map.entry("datakey/2", TransitEncryptionEndpoints::dataKey),
+          Map.entry("random/0", TransitEncryptionEndpoints::random),
+          Map.entry("random/1", TransitEncryptionEndpoints::random),
+          Map.entry("random/2", TransitEncryptionEndpoints::random),
+          Map.entry("sign/1", SIGN),
+          Map.entry("sign/2", SIGN),
+          Map.entry("verify/1", VERIFY),
+          Map.entry("verify/2", VERIFY),
+          Map.entry("hmac/1", HMAC),
+          Map.entry("hmac/2", HMAC),
+          Map.entry("keys/1", (call, key, none) -> TransitKeyEndpoints.create(call)),
+          Map.entry("keys/*/rotate", (call, key, action) -> TransitKeyEndpoints.rotate(call)),
+          Map.entry("keys/*/config", (call, key, action) -> TransitKeyConfig.configure(call)),
+          Map.entry("keys/*/trim", (call, key, action) -> TransitKeyConfig.trim(call)));
 
   private TransitRoutes() {}
 
@@ -56,23 +93,11 @@ final class TransitRoutes {
 
   private static Supplier<CompletableFuture<HttpApiResponse>> write(
       TransitCall call, String shape, String first, String second) {
-    return switch (shape) {
-      case "encrypt/1" -> () -> TransitEncryptionEndpoints.encrypt(call, first);
-      case "decrypt/1" -> () -> TransitEncryptionEndpoints.decrypt(call, first);
-      case "rewrap/1" -> () -> TransitEncryptionEndpoints.rewrap(call, first);
-      case "datakey/2" -> () -> TransitEncryptionEndpoints.dataKey(call, first, second);
-      case "random/0", "random/1", "random/2" ->
-          () -> TransitEncryptionEndpoints.random(call, first, second);
-      case "sign/1", "sign/2" -> () -> new TransitSigningEndpoints(call, first, second).sign();
-      case "verify/1", "verify/2" ->
-          () -> new TransitSigningEndpoints(call, first, second).verify();
-      case "hmac/1", "hmac/2" -> () -> new TransitSigningEndpoints(call, first, second).hmac();
-      case "keys/1" -> () -> TransitKeyEndpoints.create(call);
-      case "keys/*/rotate" -> () -> TransitKeyEndpoints.rotate(call);
-      case "keys/*/config" -> () -> TransitKeyConfig.configure(call);
-      case "keys/*/trim" -> () -> TransitKeyConfig.trim(call);
-      default -> throw HttpRefusal.unknownPath();
-    };
+    Write write = WRITES.get(shape);
+    if (write == null) {
+      throw HttpRefusal.unknownPath();
+    }
+    return () -> write.answer(call, first, second);
   }
 
   private static void requireList(HttpCall call) {

@@ -33,6 +33,10 @@ record VaultMountEndpoints(HttpCall call, CallerIdentity who) {
 
   private static final int PAGE_SIZE = 1_000;
   private static final int MAX_PAGES = 10;
+  private static final int DECLARED_ONLY_SINCE = 16;
+  private static final String ONLY_DECLARED =
+      "there are too many namespaces to list, so only the mounts that were enabled are"
+          + " shown; use quorumkeep namespace list";
 
   /** Transit issues no leases, so these have no effect in Vault either. Clients read them back. */
   private static final List<String> TTLS = List.of("default_lease_ttl", "max_lease_ttl");
@@ -52,7 +56,7 @@ record VaultMountEndpoints(HttpCall call, CallerIdentity who) {
       if (!call.verb().equals("GET")) {
         throw HttpRefusal.wrongVerb("GET");
       }
-      return list(new ArrayList<>(), "", 1);
+      return list(new ArrayList<>(), "", 1, /* declaredOnly= */ false);
     }
     boolean isTune = path.size() > 1 && path.get(path.size() - 1).equals("tune");
     String name =
@@ -165,7 +169,15 @@ record VaultMountEndpoints(HttpCall call, CallerIdentity who) {
             : out -> describe(out, namespace));
   }
 
-  private CompletableFuture<HttpApiResponse> list(List<Namespace> mounts, String token, int page) {
+  /**
+   * Anybody who may create keys can add namespaces, so beyond a bound only declared ones are
+   * listed.
+   */
+  private CompletableFuture<HttpApiResponse> list(
+      List<Namespace> mounts, String token, int page, boolean declaredOnly) {
+    if (page > MAX_PAGES && !declaredOnly && call.featureLevel() >= DECLARED_ONLY_SINCE) {
+      return list(new ArrayList<>(), "", 1, /* declaredOnly= */ true);
+    }
     if (page > MAX_PAGES) {
       throw HttpRefusal.invalid("", "there are too many mounts: use quorumkeep namespace list");
     }
@@ -174,6 +186,7 @@ record VaultMountEndpoints(HttpCall call, CallerIdentity who) {
             .setWithDetails(true)
             .setPageSize(PAGE_SIZE)
             .setPageToken(token)
+            .setDeclaredOnly(declaredOnly)
             .build();
     return call.ask(who, request, (ListNamespacesResponse found) -> found)
         .thenCompose(
@@ -182,13 +195,15 @@ record VaultMountEndpoints(HttpCall call, CallerIdentity who) {
                   .filter(VaultMountEndpoints::isMount)
                   .forEach(mounts::add);
               if (!found.getNextPageToken().isEmpty()) {
-                return list(mounts, found.getNextPageToken(), page + 1);
+                return list(mounts, found.getNextPageToken(), page + 1, declaredOnly);
               }
               Consumer<JsonOutput> all =
                   out ->
                       mounts.forEach(
                           each -> out.object(pathOf(each), mount -> describe(mount, each)));
-              return CompletableFuture.completedFuture(VaultResponses.dataAlsoAtTop(all));
+              return CompletableFuture.completedFuture(
+                  VaultResponses.dataAlsoAtTop(
+                      all, declaredOnly ? List.of(ONLY_DECLARED) : List.of()));
             });
   }
 

@@ -64,8 +64,12 @@ final class VaultResponses {
 
   /** Old paths below sys repeat their data beside the envelope, and some clients read it there. */
   static HttpApiResponse dataAlsoAtTop(Consumer<JsonOutput> data) {
+    return dataAlsoAtTop(data, List.of());
+  }
+
+  static HttpApiResponse dataAlsoAtTop(Consumer<JsonOutput> data, List<String> warnings) {
     return HttpApiResponse.json(
-        200, JsonOutput.object(fields("data", data, List.of()).andThen(data)));
+        200, JsonOutput.object(fields("data", data, warnings).andThen(data)));
   }
 
   /**

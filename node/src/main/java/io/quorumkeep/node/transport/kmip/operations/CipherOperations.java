@@ -3,7 +3,7 @@ package io.quorumkeep.node.transport.kmip.operations;
 
 import com.google.protobuf.ByteString;
 import io.quorumkeep.node.api.Ciphertext;
-import io.quorumkeep.node.domain.key.KeyUsages;
+import io.quorumkeep.node.domain.key.KeyUseKind;
 import io.quorumkeep.node.transport.kmip.wire.ProtocolVersion;
 import io.quorumkeep.node.transport.kmip.wire.Tag;
 import io.quorumkeep.node.transport.kmip.wire.Ttlv;
@@ -47,12 +47,12 @@ final class CipherOperations {
   }
 
   static CompletableFuture<Ttlv> encrypt(KmipCall call) {
-    return CryptoParameters.of(call, KeyUsages.ENCRYPT)
+    return CryptoParameters.of(call, KeyUseKind.ENCRYPT)
         .thenCompose(parameters -> new CipherOperations(call, parameters).encrypt());
   }
 
   static CompletableFuture<Ttlv> decrypt(KmipCall call) {
-    return CryptoParameters.of(call, KeyUsages.DECRYPT)
+    return CryptoParameters.of(call, KeyUseKind.DECRYPT)
         .thenCompose(parameters -> new CipherOperations(call, parameters).decrypt());
   }
 

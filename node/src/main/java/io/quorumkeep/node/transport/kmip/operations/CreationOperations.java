@@ -221,6 +221,10 @@ final class CreationOperations {
                                     .build())))
         .thenApply(
             rotated -> {
+              if (rotated.getKey().hasWaitingVersion()) {
+                // The Names lead to the old version until the new one is off-site.
+                call.withholdOutcome();
+              }
               ObjectId next = id.withVersion(ManagedObject.newestVersion(rotated.getKey()));
               call.leave(next);
               return KmipCall.response(next.encode());

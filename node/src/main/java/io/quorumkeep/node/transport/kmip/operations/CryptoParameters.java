@@ -1,7 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorumkeep.node.transport.kmip.operations;
 
-import io.quorumkeep.node.domain.key.KeyUsages;
+import io.quorumkeep.node.api.ApiException;
+import io.quorumkeep.node.api.ErrorStatusMapper;
+import io.quorumkeep.node.api.operations.KeyMessages;
+import io.quorumkeep.node.domain.Rejection;
+import io.quorumkeep.node.domain.key.KeyUseKind;
+import io.quorumkeep.node.domain.key.KmipLifecycle;
 import io.quorumkeep.node.transport.kmip.wire.KmipException;
 import io.quorumkeep.node.transport.kmip.wire.ProtocolVersion;
 import io.quorumkeep.node.transport.kmip.wire.ResultReason;
@@ -49,27 +54,22 @@ record CryptoParameters(ManagedObject object, KeyType type, Ttlv fields, Protoco
           Tag.P_SOURCE);
 
   /**
-   * Reads the object of a request, and checks that its mask, State and dates allow the use. The
-   * cluster then judges the use by its own rules.
-   *
-   * @param usage one bit of the Cryptographic Usage Mask
+   * Reads the object of a request. Whether its State, dates and mask allow the use is for the log
+   * to say.
    */
-  static CompletableFuture<CryptoParameters> of(KmipCall call, int usage) {
+  static CompletableFuture<CryptoParameters> of(KmipCall call, KeyUseKind kind) {
     return call.describe(call.id())
         .thenApply(
             object -> {
-              boolean protects =
-                  (usage & (KeyUsages.ENCRYPT | KeyUsages.SIGN | KeyUsages.MAC_GENERATE)) != 0;
-              requireUsable(object, protects);
               KeyType type = object.keyType();
-              boolean needsPrivate = usage == KeyUsages.DECRYPT || usage == KeyUsages.SIGN;
-              if (type == null
-                  || (object.usageMask() & usage) == 0
-                  || (needsPrivate && object.id().isPublic())) {
+              if (type == null || !isRightHalf(object, type, kind)) {
                 throw ResultReason.INCOMPATIBLE_CRYPTOGRAPHIC_USAGE_MASK.because(
                     type == null
                         ? "the cluster only stores this object, and does not compute with it"
-                        : "the object's type or Cryptographic Usage Mask does not allow this");
+                        : "this operation is for the other half of the key pair");
+              }
+              if (call.session().gateway().featureLevel() < KmipLifecycle.SINCE) {
+                requireUsable(object, kind);
               }
               Ttlv stored =
                   object.read(
@@ -82,19 +82,23 @@ record CryptoParameters(ManagedObject object, KeyType type, Ttlv fields, Protoco
             });
   }
 
-  private static void requireUsable(ManagedObject object, boolean protects) {
-    ObjectState state = object.state();
-    if (protects
-        ? state != ObjectState.ACTIVE
-        : state == ObjectState.PRE_ACTIVE || state.isDestroyed()) {
-      throw state.forbids("it cannot be used for this");
-    }
-    StandardAttribute start = StandardAttribute.PROCESS_START_DATE;
-    if (protects
-        ? object.hasPassed(StandardAttribute.PROTECT_STOP_DATE)
-        : object.has(start.label()) && !object.hasPassed(start)) {
-      throw ResultReason.WRONG_KEY_LIFECYCLE_STATE.because(
-          protects ? "its Protect Stop Date has passed" : "its Process Start Date has not come");
+  /** The log is told only the version, and not which half of it a client named. */
+  private static boolean isRightHalf(ManagedObject object, KeyType type, KeyUseKind kind) {
+    return !type.isPair()
+        || ((object.usageMask() & kind.usage()) != 0
+            && (kind.needsOnlyPublicKey() || !object.id().isPublic()));
+  }
+
+  /** Applies the log's rule, at a feature level at which the log does not. */
+  private static void requireUsable(ManagedObject object, KeyUseKind kind) {
+    Rejection refusal =
+        KmipLifecycle.refusal(
+            KeyMessages.algorithm("algorithm", object.key().getAlgorithmValue()),
+            object.versionAttributes(),
+            kind,
+            object.now());
+    if (refusal != null) {
+      throw KmipErrors.of(new ApiException(ErrorStatusMapper.of(refusal, null)));
     }
   }
 

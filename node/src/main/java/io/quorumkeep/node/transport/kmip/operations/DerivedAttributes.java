@@ -4,6 +4,7 @@ package io.quorumkeep.node.transport.kmip.operations;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Timestamp;
 import io.quorumkeep.common.Hashing;
+import io.quorumkeep.node.domain.key.KmipLifecycle;
 import io.quorumkeep.node.transport.kmip.wire.Tag;
 import io.quorumkeep.node.transport.kmip.wire.Ttlv;
 import io.quorumkeep.v1.GetKeyResponse;
@@ -11,6 +12,7 @@ import io.quorumkeep.v1.Key;
 import io.quorumkeep.v1.KeyState;
 import io.quorumkeep.v1.KeyVersion;
 import java.nio.charset.StandardCharsets;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -106,12 +108,12 @@ final class DerivedAttributes {
     boolean isLocked = !key.getExportable() && !object.id().isPublic();
     boolean isSensitive =
         isLocked && object.read(StandardAttribute.SENSITIVE, Ttlv::asBoolean, false);
-    boolean neverLeft =
+    boolean isBarred =
         isLocked && !object.read(StandardAttribute.EXTRACTABLE, Ttlv::asBoolean, true);
     set(Ttlv.bool(Tag.SENSITIVE, isSensitive));
-    set(Ttlv.bool(Tag.ALWAYS_SENSITIVE, isSensitive));
-    set(Ttlv.bool(Tag.EXTRACTABLE, !isLocked || (isSensitive && !neverLeft)));
-    set(Ttlv.bool(Tag.NEVER_EXTRACTABLE, neverLeft));
+    set(Ttlv.bool(Tag.ALWAYS_SENSITIVE, isSensitive && version.getNeverExportable()));
+    set(Ttlv.bool(Tag.EXTRACTABLE, !isLocked || (isSensitive && !isBarred)));
+    set(Ttlv.bool(Tag.NEVER_EXTRACTABLE, isBarred && version.getNeverExportable()));
     set(Ttlv.bool(Tag.FRESH, isFresh(object)));
     set(Ttlv.number(Tag.LEASE_TIME, Ttlv.Type.INTERVAL, LEASE_SECONDS));
     set(Ttlv.integer(Tag.PROTECTION_STORAGE_MASK, SOFTWARE));
@@ -130,7 +132,12 @@ final class DerivedAttributes {
     if (!object.isOfKmip()) {
       setTime(Tag.ACTIVATION_DATE, version.getActivationTime());
     }
-    setTime(Tag.PROTECT_STOP_DATE, version.getProtectStopTime());
+    // The version's own time may come from a stored date, which is shown as it is.
+    Instant storedEnd =
+        new KmipLifecycle(object.versionAttributes(), /* isPublic= */ false).protectionEnd();
+    if (!ManagedObject.instantOf(version.getProtectStopTime()).equals(storedEnd)) {
+      setTime(Tag.PROTECT_STOP_DATE, version.getProtectStopTime());
+    }
     setTime(Tag.DEACTIVATION_DATE, version.getDeactivationTime());
     setTime(Tag.DESTROY_DATE, key.getScheduledDestructionTime());
     setTime(Tag.DESTROY_DATE, version.getScheduledDestructionTime());

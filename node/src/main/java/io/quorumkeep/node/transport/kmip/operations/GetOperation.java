@@ -18,11 +18,34 @@ import java.util.concurrent.CompletionException;
 
 /** Get. A key or a secret costs one audit record, because its retrieval says all that is needed. */
 final class GetOperation {
+  private static final int NOT_WRAPPED = 1;
+  private static final int AS_REGISTERED = 2;
+
   private GetOperation() {}
 
   static CompletableFuture<Ttlv> get(KmipCall call) {
+    int wrapType = call.payload().read(Tag.KEY_WRAP_TYPE, Ttlv::asEnumeration, AS_REGISTERED);
+    if (wrapType != NOT_WRAPPED && wrapType != AS_REGISTERED) {
+      throw ResultReason.INVALID_FIELD.because(
+          "Key Wrap Type must be Not Wrapped or As Registered");
+    }
     return objectOf(
-        call, call.id(), call.payload().read(Tag.KEY_FORMAT_TYPE, Ttlv::asEnumeration, 0));
+            call, call.id(), call.payload().read(Tag.KEY_FORMAT_TYPE, Ttlv::asEnumeration, 0))
+        .thenApply(
+            response -> {
+              if (wrapType == NOT_WRAPPED && isWrapped(response)) {
+                response.wipe();
+                throw ResultReason.FEATURE_NOT_SUPPORTED.because(
+                    "the object was registered wrapped, and the cluster does not unwrap it");
+              }
+              return response;
+            });
+  }
+
+  private static boolean isWrapped(Ttlv item) {
+    return item.is(Tag.KEY_WRAPPING_DATA)
+        || (item.type() == Ttlv.Type.STRUCTURE
+            && item.items().stream().anyMatch(GetOperation::isWrapped));
   }
 
   /** The response payload. {@code format} is a Key Format Type, or 0 for the default. */

@@ -3,6 +3,7 @@ package io.quorumkeep.node.transport.kmip.operations;
 
 import com.google.protobuf.Message;
 import io.quorumkeep.node.api.ApiGateway;
+import io.quorumkeep.node.api.RefusalTracker;
 import io.quorumkeep.node.api.operations.ErrorCatalog;
 import io.quorumkeep.node.domain.RequestId;
 import io.quorumkeep.node.transport.kmip.wire.KmipException;
@@ -35,13 +36,13 @@ final class KmipCall {
           ErrorCatalog.OUTCOME_UNKNOWN,
           ErrorCatalog.OVERLOADED,
           ErrorCatalog.TOO_MUCH_CONTENTION,
-          ErrorCatalog.NOT_YET_OFF_SITE,
           ErrorCatalog.IMAGES_INCOMPLETE);
 
   private final KmipSession session;
   private final AttributeCodec codec;
   private final Ttlv payload;
   private final long deadline;
+  private final RefusalTracker refusals = new RefusalTracker();
   private @Nullable ObjectId placeholder;
   private boolean isOutcomeUnknown;
 
@@ -88,6 +89,15 @@ final class KmipCall {
     return placeholder;
   }
 
+  /** As {@link #id}, but null if the payload names no object. */
+  @Nullable ObjectId namedObject() {
+    try {
+      return id();
+    } catch (KmipException none) {
+      return null;
+    }
+  }
+
   @Nullable ObjectId placeholder() {
     return placeholder;
   }
@@ -99,6 +109,17 @@ final class KmipCall {
   /** Whether a change may have taken effect although its request failed. */
   boolean isOutcomeUnknown() {
     return isOutcomeUnknown;
+  }
+
+  /**
+   * The change took effect, but its result cannot be used, so the client must not be told either.
+   */
+  void withholdOutcome() {
+    isOutcomeUnknown = true;
+  }
+
+  RefusalTracker refusals() {
+    return refusals;
   }
 
   boolean hasTimeLeft() {
@@ -150,6 +171,7 @@ final class KmipCall {
                                 RETRY_DELAY.toNanos(),
                                 TimeUnit.NANOSECONDS);
                   } else {
+                    refusals.failed(message, failure);
                     result.completeExceptionally(failure);
                   }
                 },
@@ -157,7 +179,9 @@ final class KmipCall {
   }
 
   /** The gateway would report what the reader refuses as an internal error. */
-  private static <A, T> Consumer<CompletableFuture<T>> read(A response, Function<A, T> reader) {
+  private <A extends Message, T> Consumer<CompletableFuture<T>> read(
+      A response, Function<A, T> reader) {
+    refusals.allowed(response);
     try {
       T value = reader.apply(response);
       return result -> result.complete(value);
@@ -168,9 +192,15 @@ final class KmipCall {
 
   private boolean isTransient(Throwable failure, Message request) {
     ErrorCatalog error = KmipErrors.causeOf(failure);
+    if (error == ErrorCatalog.NOT_YET_OFF_SITE) {
+      // A key that was created waits for its confirmation. Any other refusal would only be
+      // repeated.
+      isOutcomeUnknown = KmipErrors.isOutcomeUnknown(failure);
+      return isOutcomeUnknown;
+    }
     if (error == ErrorCatalog.OUTCOME_UNKNOWN || error == ErrorCatalog.DEADLINE_EXCEEDED) {
       isOutcomeUnknown |= ApiGateway.isRemembered(request);
-    } else if (error != null && !TRANSIENT.contains(error) && !KmipErrors.isOfThisNode(error)) {
+    } else if (error != null && !TRANSIENT.contains(error) && !KmipErrors.isOfThisNode(failure)) {
       // The log has answered for this request ID, and so for all attempts.
       isOutcomeUnknown &= error == ErrorCatalog.AUDIT_OUTBOX_FULL;
     }
@@ -187,7 +217,7 @@ final class KmipCall {
                     "KMIP has no object for this identifier, whose key is "
                         + found.getKey().getAlgorithm());
               }
-              return new ManagedObject(id, found, session.time().now());
+              return new ManagedObject(id, found);
             });
   }
 

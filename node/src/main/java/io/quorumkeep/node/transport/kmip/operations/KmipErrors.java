@@ -6,6 +6,7 @@ import io.quorumkeep.common.CompletionExceptions;
 import io.quorumkeep.node.api.ApiException;
 import io.quorumkeep.node.api.ErrorStatusMapper;
 import io.quorumkeep.node.api.operations.ErrorCatalog;
+import io.quorumkeep.node.domain.RejectionReason;
 import io.quorumkeep.node.transport.kmip.wire.KmipException;
 import io.quorumkeep.node.transport.kmip.wire.ResultReason;
 import org.jspecify.annotations.Nullable;
@@ -22,17 +23,36 @@ final class KmipErrors {
   }
 
   /** Whether another node may do better. KMIP's clients try one only if the connection fails. */
-  static boolean isOfThisNode(ErrorCatalog error) {
-    return switch (error) {
+  static boolean isOfThisNode(Throwable failure) {
+    if (!(CompletionExceptions.unwrap(failure) instanceof ApiException known)) {
+      return false;
+    }
+    return switch (known.error()) {
+      case SEALED -> !known.isSealedByCommand();
       case NO_LEADER,
           OUTCOME_UNKNOWN,
           DEADLINE_EXCEEDED,
-          SEALED,
           SHUTTING_DOWN,
           CLUSTER_NOT_FORMED,
           WITNESS_NOT_HEARD ->
           true;
       default -> false;
+    };
+  }
+
+  static boolean isOutcomeUnknown(Throwable failure) {
+    return CompletionExceptions.unwrap(failure) instanceof ApiException known
+        && known.isOutcomeUnknown();
+  }
+
+  /** The reason that an audit record gives for a refusal by this adapter. */
+  static RejectionReason recordedReason(ResultReason reason) {
+    return switch (reason) {
+      case WRONG_KEY_LIFECYCLE_STATE, OBJECT_DESTROYED -> RejectionReason.KEY_STATE_FORBIDS;
+      case INCOMPATIBLE_CRYPTOGRAPHIC_USAGE_MASK -> RejectionReason.KEY_USAGE_FORBIDS;
+      case OBJECT_NOT_FOUND -> RejectionReason.KEY_NOT_FOUND;
+      case NON_UNIQUE_NAME_ATTRIBUTE -> RejectionReason.NAME_TAKEN;
+      default -> RejectionReason.INVALID_ARGUMENT;
     };
   }
 
@@ -54,7 +74,7 @@ final class KmipErrors {
       case KEY_USAGE_FORBIDS -> ResultReason.INCOMPATIBLE_CRYPTOGRAPHIC_USAGE_MASK;
       case KEY_NOT_EXPORTABLE -> ResultReason.NOT_EXTRACTABLE;
       case INPUT_REFUSED -> ResultReason.CRYPTOGRAPHIC_FAILURE;
-      case OVERLOADED, MESSAGE_TOO_LARGE -> ResultReason.SERVER_LIMIT_EXCEEDED;
+      case OVERLOADED, MESSAGE_TOO_LARGE, TOO_MANY_KEYS -> ResultReason.SERVER_LIMIT_EXCEEDED;
       case FEATURE_NOT_ENABLED -> ResultReason.FEATURE_NOT_SUPPORTED;
       case INVALID_ARGUMENT, INVALID_NAME, UNKNOWN_ENUM_VALUE, TOO_MANY_ITEMS ->
           ResultReason.INVALID_FIELD;

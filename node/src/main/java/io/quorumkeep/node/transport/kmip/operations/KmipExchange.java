@@ -2,7 +2,9 @@
 package io.quorumkeep.node.transport.kmip.operations;
 
 import io.grpc.Status;
-import io.quorumkeep.node.api.operations.ErrorCatalog;
+import io.quorumkeep.node.api.RefusalTracker;
+import io.quorumkeep.node.domain.batch.CommandBody;
+import io.quorumkeep.node.domain.policy.ResourcePattern;
 import io.quorumkeep.node.transport.kmip.wire.KmipException;
 import io.quorumkeep.node.transport.kmip.wire.ProtocolVersion;
 import io.quorumkeep.node.transport.kmip.wire.ResultReason;
@@ -140,7 +142,8 @@ public final class KmipExchange {
     Item item = new Item(request, operation == null ? "none" : operation.name(), call, began);
     var unused =
         payload
-            .handle((response, failure) -> conclude(item, response, failure))
+            .handle(Outcome::new)
+            .thenCompose(outcome -> conclude(item, outcome.payload(), outcome.failure()))
             .thenAcceptAsync(
                 goesOn -> {
                   if (goesOn) {
@@ -157,6 +160,8 @@ public final class KmipExchange {
 
   private record Item(Ttlv request, String operation, @Nullable KmipCall call, long began) {}
 
+  private record Outcome(Ttlv payload, @Nullable Throwable failure) {}
+
   private static void requireNoCriticalExtension(Ttlv request) {
     for (Ttlv extension : request.all(Tag.MESSAGE_EXTENSION)) {
       if (extension.read(Tag.CRITICALITY_INDICATOR, Ttlv::asBoolean, false)) {
@@ -165,10 +170,41 @@ public final class KmipExchange {
     }
   }
 
-  /** Adds the response to an item, and says whether another item follows. */
-  private boolean conclude(Item item, Ttlv payload, @Nullable Throwable failure) {
-    KmipCall call = item.call();
+  /** Records a refusal that the log has not recorded, and then responds to the item. */
+  private CompletableFuture<Boolean> conclude(
+      Item item, Ttlv payload, @Nullable Throwable failure) {
     Throwable why = failure == null ? unlessItFits(item, payload) : failure;
+    KmipCall call = item.call();
+    RefusalTracker refusals = call == null ? new RefusalTracker() : call.refusals();
+    // A change whose response does not fit has taken effect, so its record is right.
+    if (why == null
+        || refusals.isRecorded()
+        || (failure == null && !refusals.hasUsedKey())
+        || (call != null && call.isOutcomeUnknown())) {
+      return CompletableFuture.completedFuture(respond(item, payload, why));
+    }
+    ResultReason error = KmipErrors.of(why).reason();
+    CommandBody.Refusal refusal =
+        refusals.refusal(
+            resourceOf(call), KmipErrors.recordedReason(error), item.operation(), error.name());
+    return session
+        .gateway()
+        .recordRefusal(
+            session.origin(), session.timeout(), session.gateway().newRequestId(), refusal)
+        .thenApplyAsync(recorded -> respond(item, payload, why), session.thread());
+  }
+
+  /** The key that an item names, or else all keys of the namespace. */
+  private String resourceOf(@Nullable KmipCall call) {
+    ObjectId named = call == null ? null : call.namedObject();
+    return named == null
+        ? ResourcePattern.allKeysOf(session.namespace()).text()
+        : named.keyName().toString();
+  }
+
+  /** Adds the response to an item, and says whether another item follows. */
+  private boolean respond(Item item, Ttlv payload, @Nullable Throwable why) {
+    KmipCall call = item.call();
     session
         .observer()
         .finished(
@@ -176,10 +212,10 @@ public final class KmipExchange {
             item.operation(),
             why == null ? Status.Code.OK : KmipErrors.codeOf(why),
             session.time().nanos() - item.began());
-    ErrorCatalog error = why == null ? null : KmipErrors.causeOf(why);
+
     // After the first item, closing would withhold the results of the earlier ones.
     if ((call != null && call.isOutcomeUnknown())
-        || (error != null && KmipErrors.isOfThisNode(error) && responses.isEmpty())) {
+        || (why != null && KmipErrors.isOfThisNode(why) && responses.isEmpty())) {
       responses.forEach(Ttlv::wipe);
       done.complete(Optional.empty());
       return false;

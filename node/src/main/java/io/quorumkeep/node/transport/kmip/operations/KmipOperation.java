@@ -62,7 +62,7 @@ enum KmipOperation {
       UNIQUE_IDENTIFIER,
       Tag.CRYPTOGRAPHIC_USAGE_MASK,
       Tag.LEASE_TIME),
-  GET(0x0A, V1_0, GetOperation::get, UNIQUE_IDENTIFIER, Tag.KEY_FORMAT_TYPE),
+  GET(0x0A, V1_0, GetOperation::get, UNIQUE_IDENTIFIER, Tag.KEY_FORMAT_TYPE, Tag.KEY_WRAP_TYPE),
   GET_ATTRIBUTES(
       0x0B,
       V1_0,

@@ -2,6 +2,7 @@
 package io.quorumkeep.node.transport.kmip.operations;
 
 import io.quorumkeep.node.api.ApiGateway;
+import io.quorumkeep.node.domain.KmipClients;
 import io.quorumkeep.node.domain.Origin;
 import io.quorumkeep.node.domain.Principal;
 import io.quorumkeep.node.runtime.time.TimeSource;
@@ -10,8 +11,6 @@ import io.quorumkeep.node.transport.kmip.wire.ResultReason;
 import io.quorumkeep.node.transport.netty.CallObserver;
 import java.time.Duration;
 import java.util.concurrent.ScheduledExecutorService;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 
 /**
  * What all requests of one connection share.
@@ -33,22 +32,19 @@ public record KmipSession(
   /** Names the protocol in audit records and metrics. */
   public static final String FRONT = "kmip";
 
-  private static final Pattern NAMESPACE =
-      Pattern.compile("spiffe://.*?/kmip/([A-Za-z0-9][A-Za-z0-9._-]{0,62})(/.*)?");
-
   /**
    * The namespace that a SPIFFE ID names. Replicas of one database thus share their keys.
    *
    * @throws KmipException if it names none
    */
   public static String namespaceOf(Principal principal) {
-    Matcher path = NAMESPACE.matcher(principal.uri());
-    if (!path.matches()) {
+    String namespace = KmipClients.namespaceOf(principal);
+    if (namespace == null) {
       throw ResultReason.AUTHENTICATION_NOT_SUCCESSFUL.because(
           principal.uri()
               + " names no namespace: a KMIP client's SPIFFE ID has the path /kmip/NAMESPACE/NAME."
               + " Run \"quorumkeep kmip enroll\"");
     }
-    return path.group(1);
+    return namespace;
   }
 }

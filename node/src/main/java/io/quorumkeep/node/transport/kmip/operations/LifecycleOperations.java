@@ -22,6 +22,7 @@ import org.jspecify.annotations.Nullable;
 final class LifecycleOperations {
   private static final int KEY_COMPROMISE = 2;
   private static final int CA_COMPROMISE = 3;
+  private static final int MAX_VERSIONS_READ = 32;
 
   private LifecycleOperations() {}
 
@@ -113,8 +114,8 @@ final class LifecycleOperations {
   }
 
   /**
-   * The cluster destroys a current version only together with its key. If the key has other
-   * versions, a rotation first makes this one an older version, so that they stay.
+   * The key goes with its last object. Otherwise, the cluster destroys a current version only
+   * together with its key, so a rotation first makes this one an older version.
    */
   private static CompletableFuture<Ttlv> schedule(KmipCall call, ManagedObject object) {
     ObjectId id = object.id();
@@ -124,18 +125,47 @@ final class LifecycleOperations {
             .setName(id.versionName())
             .setAfter(TimeMessages.of(KeyCommand.ScheduleDestruction.SHORTEST));
     int newest = ManagedObject.newestVersion(key);
-    if (id.version() < newest || !key.getDeletable()) {
+    if (!key.getDeletable()) {
       return send(call, id, request.setEtag(key.getEtag()).build());
     }
-    if (newest == 1) {
-      return send(call, id, request.setName(key.getName()).setEtag(key.getEtag()).build());
+    return hasNoOtherObject(call, object, newest)
+        .thenCompose(
+            isLast -> {
+              if (isLast || id.version() < newest) {
+                request.setName(isLast ? key.getName() : id.versionName());
+                return send(call, id, request.setEtag(key.getEtag()).build());
+              }
+              return call.ask(
+                      RotateKeyRequest.newBuilder()
+                          .setName(key.getName())
+                          .setReason("to destroy version " + newest)
+                          .build())
+                  .thenCompose(rotated -> send(call, id, request.build()));
+            });
+  }
+
+  /** Looks at the versions from {@code number} down. It says no if there are too many. */
+  private static CompletableFuture<Boolean> hasNoOtherObject(
+      KmipCall call, ManagedObject object, int number) {
+    if (number == 0 || ManagedObject.newestVersion(object.key()) - number >= MAX_VERSIONS_READ) {
+      return CompletableFuture.completedFuture(number == 0);
     }
-    return call.ask(
-            RotateKeyRequest.newBuilder()
-                .setName(key.getName())
-                .setReason("to destroy version " + newest)
-                .build())
-        .thenCompose(rotated -> send(call, id, request.build()));
+    CompletableFuture<ManagedObject> read =
+        number == object.id().version()
+            ? CompletableFuture.completedFuture(object)
+            : call.describe(object.id().withVersion(number));
+    return read.thenCompose(
+        other -> {
+          // Such a version was made only to destroy the one before it, and no client was told of
+          // it.
+          boolean isFiller =
+              object.isOfKmip()
+                  && other.version().getAttributesCount() == 0
+                  && other.version().getUseCount() == 0;
+          return number == object.id().version() || other.state().isDestroyed() || isFiller
+              ? hasNoOtherObject(call, object, number - 1 - other.found().getSkippedVersions())
+              : CompletableFuture.completedFuture(false);
+        });
   }
 
   static CompletableFuture<Ttlv> check(KmipCall call) {

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorumkeep.node.transport.kmip.operations;
 
+import com.google.protobuf.Timestamp;
 import io.quorumkeep.common.CompletionExceptions;
 import io.quorumkeep.node.transport.kmip.wire.ProtocolVersion;
 import io.quorumkeep.node.transport.kmip.wire.ResultReason;
@@ -41,6 +42,9 @@ final class LocateOperation {
   private long matches;
   private boolean isComplete;
 
+  /** Whether it went by an identifier, or by a Name that the cluster found. */
+  private boolean needsConfirmation;
+
   private LocateOperation(KmipCall call, List<KmipAttribute> criteria, int offset, int wanted) {
     this.call = call;
     this.criteria = criteria;
@@ -71,7 +75,20 @@ final class LocateOperation {
     boolean pages = maximum > 0 || offset > 0;
     int wanted = maximum == 0 || maximum > MAX_RESULTS ? MAX_RESULTS + 1 : maximum;
     LocateOperation search = new LocateOperation(call, criteria, offset, wanted);
-    return search.run().thenApply(done -> search.response(pages));
+    return search
+        .run()
+        .thenCompose(LocateOperation::confirmAbsence)
+        .thenApply(done -> search.response(pages));
+  }
+
+  /**
+   * The cluster refuses a search that a restore may have cut short. It cannot know of a result that
+   * became empty here, so it is asked once more, for everything.
+   */
+  private CompletableFuture<?> confirmAbsence() {
+    return found.isEmpty() && needsConfirmation
+        ? call.ask(FindVersionsRequest.newBuilder().setParent(call.parent()).setPageSize(1).build())
+        : CompletableFuture.completedFuture(null);
   }
 
   /** The newest object with some attributes. */
@@ -144,6 +161,7 @@ final class LocateOperation {
               } else if (KmipErrors.of(failure).reason() != ResultReason.OBJECT_NOT_FOUND) {
                 throw new CompletionException(CompletionExceptions.unwrap(failure));
               }
+              needsConfirmation = true;
               isComplete = true;
               return this;
             });
@@ -168,7 +186,10 @@ final class LocateOperation {
     return call.<FindVersionsResponse>ask(request)
         .thenCompose(
             page -> {
-              page.getVersionsList().forEach(this::consider);
+              page.getVersionsList().forEach(version -> consider(version, page.getReadTime()));
+              needsConfirmation |=
+                  page.getVersionsCount() > 0
+                      && criteria.stream().anyMatch(each -> each.is(StandardAttribute.NAME));
               isComplete = page.getNextPageToken().isEmpty();
               if (isComplete || found.size() == wanted) {
                 return CompletableFuture.completedFuture(this);
@@ -185,16 +206,17 @@ final class LocateOperation {
             });
   }
 
-  private void consider(FoundVersion version) {
+  private void consider(FoundVersion version, Timestamp readTime) {
     GetKeyResponse both =
         GetKeyResponse.newBuilder()
             .setKey(version.getKey())
             .setVersion(version.getVersion())
+            .setReadTime(readTime)
             .build();
     ObjectId own = ObjectId.ofVersion(version.getVersion().getName());
     for (ObjectId id : List.of(own, own.otherHalf())) {
       if (ManagedObject.exists(id, version.getKey())) {
-        consider(new ManagedObject(id, both, call.session().time().now()));
+        consider(new ManagedObject(id, both));
       }
     }
   }

@@ -2,6 +2,8 @@
 package io.quorumkeep.node.transport.kmip.operations;
 
 import com.google.protobuf.Timestamp;
+import io.quorumkeep.node.domain.key.KmipLifecycle;
+import io.quorumkeep.node.domain.key.VersionAttribute;
 import io.quorumkeep.node.transport.kmip.wire.Ttlv;
 import io.quorumkeep.v1.Attribute;
 import io.quorumkeep.v1.GetKeyResponse;
@@ -22,22 +24,23 @@ import org.jspecify.annotations.Nullable;
  * A key version, or the public half of one, as KMIP sees it.
  *
  * <p>KMIP hands out keys that are Pre-Active, and the cluster does not. So a key that KMIP created
- * is ACTIVE in the cluster, and Pre-Active here until its stored Activation Date has passed.
+ * is ACTIVE in the cluster, and {@link KmipLifecycle} keeps it from computing until its stored
+ * Activation Date has passed.
  */
 final class ManagedObject {
   /** Marks a public half as destroyed. It can be computed as long as its private key exists. */
-  static final String DESTROYED_HALF = KmipAttribute.INTERNAL + "destroyed";
+  static final String DESTROYED_HALF = KmipLifecycle.Field.DESTROYED.label();
 
   private final ObjectId id;
   private final GetKeyResponse found;
   private final Instant now;
   private final List<KmipAttribute> stored = new ArrayList<>();
 
-  /** What a version is at a time. A change that the log has made already counts as past. */
-  ManagedObject(ObjectId id, GetKeyResponse found, Instant now) {
+  /** What a version is at the log time of its read. */
+  ManagedObject(ObjectId id, GetKeyResponse found) {
     this.id = id;
     this.found = found;
-    this.now = Collections.max(List.of(now, instantOf(version().getUpdateTime())));
+    this.now = instantOf(found.getReadTime());
     for (Attribute attribute : version().getAttributesList()) {
       KmipAttribute read = isOwn(attribute) ? KmipAttribute.ofStored(attribute) : null;
       if (read != null) {
@@ -101,6 +104,12 @@ final class ManagedObject {
     return stored.stream().anyMatch(attribute -> attribute.name().equals(name));
   }
 
+  /** All attributes of the version, as the cluster's rules take them. */
+  List<VersionAttribute> versionAttributes() {
+    return io.quorumkeep.node.api.operations.AttributeOperations.parse(
+        version().getAttributesList());
+  }
+
   /** Whether a stored date is there, and not in the future. */
   boolean hasPassed(StandardAttribute date) {
     return read(date, time -> !time.asTime().isAfter(now), false);
@@ -141,13 +150,13 @@ final class ManagedObject {
     if (isCompromised) {
       return ObjectState.COMPROMISED;
     }
+    int byDates = new KmipLifecycle(versionAttributes(), id.isPublic()).stateAt(now).number();
     if (isIn(KeyState.KEY_STATE_SUSPENDED)
         || (isIn(KeyState.KEY_STATE_DEACTIVATED) && !id.isPublic())
-        || hasPassed(StandardAttribute.DEACTIVATION_DATE)) {
+        || byDates == KeyState.KEY_STATE_DEACTIVATED_VALUE) {
       return ObjectState.DEACTIVATED;
     }
-    return isIn(KeyState.KEY_STATE_PRE_ACTIVE)
-            || (isOfKmip() && !hasPassed(StandardAttribute.ACTIVATION_DATE))
+    return isIn(KeyState.KEY_STATE_PRE_ACTIVE) || byDates == KeyState.KEY_STATE_PRE_ACTIVE_VALUE
         ? ObjectState.PRE_ACTIVE
         : ObjectState.ACTIVE;
   }

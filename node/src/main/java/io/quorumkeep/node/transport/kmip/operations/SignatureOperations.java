@@ -5,7 +5,7 @@ import com.google.protobuf.ByteString;
 import com.google.protobuf.Message;
 import io.quorumkeep.common.CompletionExceptions;
 import io.quorumkeep.node.api.operations.ErrorCatalog;
-import io.quorumkeep.node.domain.key.KeyUsages;
+import io.quorumkeep.node.domain.key.KeyUseKind;
 import io.quorumkeep.node.transport.kmip.wire.ResultReason;
 import io.quorumkeep.node.transport.kmip.wire.Tag;
 import io.quorumkeep.node.transport.kmip.wire.Ttlv;
@@ -27,7 +27,7 @@ final class SignatureOperations {
   private SignatureOperations() {}
 
   static CompletableFuture<Ttlv> sign(KmipCall call) {
-    return CryptoParameters.of(call, KeyUsages.SIGN)
+    return CryptoParameters.of(call, KeyUseKind.SIGN)
         .thenCompose(
             parameters -> {
               ObjectId id = parameters.id();
@@ -49,7 +49,7 @@ final class SignatureOperations {
   }
 
   static CompletableFuture<Ttlv> verifySignature(KmipCall call) {
-    return CryptoParameters.of(call, KeyUsages.VERIFY)
+    return CryptoParameters.of(call, KeyUseKind.VERIFY)
         .thenCompose(
             parameters -> {
               VerifyRequest.Builder request =
@@ -76,7 +76,7 @@ final class SignatureOperations {
   }
 
   static CompletableFuture<Ttlv> mac(KmipCall call) {
-    return CryptoParameters.of(call, KeyUsages.MAC_GENERATE)
+    return CryptoParameters.of(call, KeyUseKind.GENERATE_MAC)
         .thenCompose(
             parameters -> {
               ObjectId id = parameters.id();
@@ -94,7 +94,7 @@ final class SignatureOperations {
   }
 
   static CompletableFuture<Ttlv> verifyMac(KmipCall call) {
-    return CryptoParameters.of(call, KeyUsages.MAC_VERIFY)
+    return CryptoParameters.of(call, KeyUseKind.VERIFY_MAC)
         .thenCompose(
             parameters ->
                 validity(

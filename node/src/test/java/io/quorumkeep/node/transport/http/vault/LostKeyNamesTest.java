@@ -36,7 +36,8 @@ class LostKeyNamesTest {
 
   @Test
   void givenLossThatIsNotAccepted_whenClientsCreateTheirKeys_thenOnlyExistingOnesAreFound() {
-    try (HttpFixture http = HttpFixture.of(SingleNode.restored(1_000, null), directory)) {
+    // At this feature level the log still creates keys, so the adapter must refuse.
+    try (HttpFixture http = HttpFixture.of(SingleNode.restored(1_000, null, 15), directory)) {
       VaultCaller admin = VaultCaller.admin(http);
       admin.gateway(
           CreateKeyRequest.newBuilder()

@@ -1,0 +1,77 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorumkeep.node.domain.policy;
+
+import io.quorumkeep.node.domain.Permission;
+import io.quorumkeep.node.domain.Principal;
+import io.quorumkeep.node.domain.Rejection;
+import io.quorumkeep.node.domain.RejectionReason;
+import io.quorumkeep.node.domain.feature.Features;
+import java.time.Instant;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Shares out the grant table, so that no caller can fill it, and a deny has room when allows do
+ * not.
+ *
+ * @param isAdministrator whether the caller may create grants on everything
+ */
+public record GrantQuota(int featureLevel, boolean isAdministrator) {
+  /** Below this feature level, all callers share one limit, for allows and denies alike. */
+  public static final int SINCE = 16;
+
+  /** The size of the table. The places beyond {@link GrantSet#MAX_GRANTS} are for denies. */
+  public static final int MAX_WITH_DENIES = GrantSet.MAX_GRANTS + 2_000;
+
+  /** How many allows, and how many denies, a caller who is no administrator may have created. */
+  public static final int SHARE = 2_000;
+
+  static final GrantQuota WITHOUT_SHARES =
+      new GrantQuota(Features.FIRST, /* isAdministrator= */ true);
+
+  /** The last places for each effect, which only administrators get. */
+  private static final int RESERVE = 1_000;
+
+  public static GrantQuota of(int featureLevel, GrantSet grants, Principal caller) {
+    return new GrantQuota(
+        featureLevel,
+        grants.allowWithoutDenies(
+            caller, Permission.CREATE_GRANT, ResourcePattern.EVERYTHING.text()));
+  }
+
+  /**
+   * Why there is no room for another grant; null if there is. An expired grant counts for no share.
+   */
+  @Nullable Rejection refusal(GrantSet grants, GrantEffect effect, Principal caller, Instant now) {
+    int capacity =
+        featureLevel >= SINCE && effect == GrantEffect.DENY ? MAX_WITH_DENIES : GrantSet.MAX_GRANTS;
+    if (grants.size() >= capacity) {
+      return full("the cluster has reached its limit of " + capacity + " grants");
+    }
+    if (featureLevel < SINCE || isAdministrator || grants.size() < SHARE) {
+      return null;
+    }
+    List<Grant> living =
+        grants.all().stream().filter(grant -> !grant.conditions().haveExpiredAt(now)).toList();
+    if (living.size() >= capacity - RESERVE) {
+      return full(
+          "the cluster has "
+              + living.size()
+              + " grants; only a caller with create-grant on * can add more");
+    }
+    long own =
+        living.stream()
+            .filter(grant -> grant.effect() == effect && grant.creator().equals(caller.uri()))
+            .count();
+    return own >= SHARE
+        ? full(
+            "a caller without create-grant on * may have created at most "
+                + SHARE
+                + " such grants; revoke some")
+        : null;
+  }
+
+  private static Rejection full(String why) {
+    return new Rejection(RejectionReason.TOO_MANY_GRANTS, why);
+  }
+}
