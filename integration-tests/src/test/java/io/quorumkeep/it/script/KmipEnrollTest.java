@@ -110,6 +110,34 @@ class KmipEnrollTest {
   }
 
   @Test
+  void givenClientThatWasLockedOut_whenEnrolledAgain_thenRefusedUnlessItIsMeantToBeRevived()
+      throws IOException {
+    assertThat(enroll("--out ~/one").exitCode()).isZero();
+    assertThat(run("grant revoke kmip.db.client --yes").exitCode()).isZero();
+
+    for (String flags : List.of("--out ~/two", "--out ~/two --grant another")) {
+      assertThat(enroll(flags).printed()).contains("would let its old certificates in again");
+    }
+
+    assertThat(run("grant list").printed()).doesNotContain("/kmip/db/client");
+    assertThat(enroll("--out ~/two --name successor").printed())
+        .contains("created")
+        .doesNotContain("warning");
+    assertThat(enroll("--out ~/three --revive").printed())
+        .contains("created", "also one that was locked out");
+  }
+
+  @Test
+  void givenDeclaredNamespaceWithKeys_whenEnrolled_thenItWarnsButNotAtARenewal()
+      throws IOException {
+    assertThat(run("namespace set db --description payments").exitCode()).isZero();
+    assertThat(run("key create db/card").exitCode()).isZero();
+
+    assertThat(enroll("--out ~/one").printed()).contains("warning: namespaces/db has keys already");
+    assertThat(enroll("--out ~/two").printed()).doesNotContain("warning");
+  }
+
+  @Test
   void givenRequestInAnyFormThatWantsToBeACa_whenEnrolled_thenOnlyItsKeyAndSubjectAreCertified()
       throws Exception {
     PKCS10CertificationRequest request = request(2048, false);

@@ -3,18 +3,17 @@ package io.quorumkeep.client.cli.kmip;
 
 import io.quorumkeep.client.QuorumkeepException;
 import io.quorumkeep.client.admin.Pages;
-import io.quorumkeep.client.admin.QuorumkeepAdmin;
 import io.quorumkeep.client.cli.args.UsageException;
 import io.quorumkeep.client.cli.command.CommandContext;
 import io.quorumkeep.common.KmipPermissions;
 import io.quorumkeep.v1.CreateGrantRequest;
 import io.quorumkeep.v1.Effect;
 import io.quorumkeep.v1.GetNamespaceRequest;
-import io.quorumkeep.v1.GetNamespaceResponse;
 import io.quorumkeep.v1.Grant;
 import io.quorumkeep.v1.KeyServiceGrpc;
 import io.quorumkeep.v1.ListGrantsRequest;
 import io.quorumkeep.v1.ListGrantsResponse;
+import io.quorumkeep.v1.Namespace;
 import io.quorumkeep.v1.Permission;
 import io.quorumkeep.v1.SetNamespaceRequest;
 import java.util.Set;
@@ -35,16 +34,26 @@ record ClientAccess(CommandContext invocation, String namespace, String trustDom
     if (readsCompromised) {
       grant.addPermissions(Permission.PERMISSION_RETRIEVE_COMPROMISED_KEY);
     }
+    if (!exists(grantId)) {
+      checkEarlierUse(principal(name));
+    }
     create(grant.build());
     optionally(
         "the namespace is not declared, so it is listed only once it has a key", this::declare);
-    optionally(
-        "RNG Retrieve needs the grant " + RANDOM_GRANT + ", which was not created",
-        () ->
-            create(
-                grant(RANDOM_GRANT, "spiffe://" + trustDomain + "/kmip/*", "*")
-                    .addPermissions(Permission.PERMISSION_GENERATE_RANDOM_BYTES)
-                    .build()));
+    allowRandomBytes();
+  }
+
+  private void allowRandomBytes() {
+    String consequence = "RNG Retrieve needs the grant " + RANDOM_GRANT + ", which was not created";
+    CreateGrantRequest grant =
+        grant(RANDOM_GRANT, "spiffe://" + trustDomain + "/kmip/*", "*")
+            .addPermissions(Permission.PERMISSION_GENERATE_RANDOM_BYTES)
+            .build();
+    try {
+      optionally(consequence, () -> create(grant));
+    } catch (UsageException e) {
+      invocation.message("warning: " + consequence + ": another grant has that name");
+    }
   }
 
   private static CreateGrantRequest.Builder grant(String id, String principal, String resource) {
@@ -90,23 +99,70 @@ record ClientAccess(CommandContext invocation, String namespace, String trustDom
   }
 
   private void declare() {
-    String name = "namespaces/" + namespace;
-    QuorumkeepAdmin admin = invocation.admin();
-    GetNamespaceResponse found =
-        admin.call(
-            KeyServiceGrpc.getGetNamespaceMethod(),
-            GetNamespaceRequest.newBuilder().setName(name).build());
-    if (found.getNamespace().getDeclared()) {
-      return;
+    Namespace found = readNamespace();
+    if (!found.getDeclared()) {
+      var unused =
+          invocation
+              .admin()
+              .call(
+                  KeyServiceGrpc.getSetNamespaceMethod(),
+                  SetNamespaceRequest.newBuilder()
+                      .setName("namespaces/" + namespace)
+                      .setDescription("KMIP")
+                      .build());
     }
-    if (found.getNamespace().getInUse()) {
+  }
+
+  private Namespace readNamespace() {
+    GetNamespaceRequest request =
+        GetNamespaceRequest.newBuilder().setName("namespaces/" + namespace).build();
+    return invocation.admin().call(KeyServiceGrpc.getGetNamespaceMethod(), request).getNamespace();
+  }
+
+  /** False if the caller may not list grants. */
+  private boolean exists(String grantId) {
+    try {
+      return grants().anyMatch(grant -> grant.getName().equals("grants/" + grantId));
+    } catch (QuorumkeepException.PermissionDenied unknown) {
+      return false;
+    }
+  }
+
+  /**
+   * A new grant gives access to the keys that are there, and to every certificate of its principal.
+   */
+  private void checkEarlierUse(String principal) {
+    optionally(
+        "it is not known whether the namespace has keys, or whether this client was locked out",
+        () -> {
+          Namespace found = readNamespace();
+          if (found.getInUse()) {
+            invocation.message(
+                "warning: namespaces/"
+                    + namespace
+                    + " has keys already, and this client can retrieve them");
+          }
+          if (found.getInUse() || found.getDeclared()) {
+            checkLockout(principal);
+          }
+        });
+  }
+
+  private void checkLockout(String principal) {
+    RevocationSearch.Result revocation = new RevocationSearch(invocation.admin()).of(principal);
+    if (revocation == RevocationSearch.Result.FOUND && !invocation.has("--revive")) {
+      throw new UsageException(
+          ("a grant of "
+                  + principal
+                  + " was revoked, and a new one would let its old certificates in again.")
+              + " Choose another --name, or pass --revive if no certificate was stolen.");
+    }
+    if (revocation != RevocationSearch.Result.NONE) {
       invocation.message(
-          "warning: " + name + " has keys already, and this client can retrieve them");
+          "warning: every unexpired certificate of "
+              + principal
+              + " works from now on, also one that was locked out");
     }
-    var unused =
-        admin.call(
-            KeyServiceGrpc.getSetNamespaceMethod(),
-            SetNamespaceRequest.newBuilder().setName(name).setDescription("KMIP").build());
   }
 
   /** An administrator of one namespace may lack the right. The client works all the same. */
@@ -118,8 +174,6 @@ record ClientAccess(CommandContext invocation, String namespace, String trustDom
         throw e;
       }
       invocation.message("warning: " + consequence + ": " + e.getMessage());
-    } catch (UsageException e) {
-      invocation.message("warning: " + consequence + ": another grant has that name");
     }
   }
 }

@@ -86,6 +86,10 @@ public final class EnrollCommand {
             "The KMIP addresses (QUORUMKEEP_KMIP). Default: port 5696 of the nodes.")
         .flag("--grant", "GRANT", "The name of the grant. Default: kmip.NAMESPACE.NAME.")
         .flag("--allow-compromised", "", "Let the client retrieve keys that are compromised.")
+        .flag(
+            "--revive",
+            "",
+            "Enroll a name whose grant was revoked. Its earlier certificates work again.")
         .does(invocation -> new EnrollCommand(invocation).run());
   }
 
