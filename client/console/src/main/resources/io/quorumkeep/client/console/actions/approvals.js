@@ -21,6 +21,7 @@ const policyFacts = (policy) => ({
     'One for each operation',
   'Proposals live': span(policy.proposalLifetime ?? '86400s'),
   'Longest lease': span(policy.maxLease ?? '300s'),
+  'Most keys': policy.maxKeys,
 });
 
 /** All that a proposal says: what is approved must have been seen. */

@@ -30,6 +30,8 @@ const SAFE_OPERATIONS = 2 ** 31;
 const TRAITS = { macSecret: 'MAC secret', derived: 'Derived', convergent: 'Convergent' };
 
 const yes = (value) => (value ? 'Yes' : 'No');
+const namesIn = (attributes = []) =>
+  attributes.filter(({ name }) => name === 'Name').map(({ value }) => value);
 const period = (duration) => (duration ? span(duration) : 'Without end');
 
 function rotation({ period: every, maxOperations, maxBytes } = {}) {
@@ -40,11 +42,12 @@ function rotation({ period: every, maxOperations, maxBytes } = {}) {
   ].filter(Boolean).map((each) => div(each));
 }
 
-function about(key) {
+function about(key, version) {
   const labels = Object.entries(key.labels).map((pair) => pair.join('='));
   const rules = rotation(key.rotationPolicy);
   const traits = Object.keys(TRAITS).filter((trait) => key.traits?.[trait]);
   return facts({
+    'KMIP Name': namesIn(version.attributes).join(', '),
     Algorithm: algorithm(key.algorithm),
     For: key.usages.map(words).join(', '),
     Traits: traits.map((trait) => TRAITS[trait]).join(', '),
@@ -102,9 +105,10 @@ function Versions({ subject: key }) {
   const answer = useAnswer((signal) => versionsFrom(key.name, newest, signal), [key.name, newest]);
   const older = answer.value?.next ?? 0;
   const columns = {
-    Version: ({ name }) => [
+    Version: ({ name, attributes }) => [
       name.split('/').at(-1),
       name.endsWith(`/${key.currentVersion}`) && muted(' current'),
+      namesIn(attributes).map((each) => div(muted('Name ', bdi(each)))),
     ],
     State: (version) => [
       versionState(key, version),
@@ -177,7 +181,7 @@ function page({ key, version }, parameters, may) {
       ),
       div(
         { class: 'column' },
-        card('About', about(key), commandLine(command('key get', [short]))),
+        card('About', about(key, version), commandLine(command('key get', [short]))),
         card(`Budget of version ${key.currentVersion}`, budget(key, version)),
         restricted('Aliases', ['read-aliases', namespace], h(KeyAliases, { name: key.name })),
       ),

@@ -34,11 +34,19 @@ const FILTERS = [
 ];
 
 const COLUMNS = {
-  Key: ({ name, aliases }) =>
-    div({ class: 'wrap' }, resource(name), aliases.length > 0 && div(muted(`Alias ${some(aliases)}`))),
+  Key: ({ name, aliases, names = [] }) =>
+    div(
+      { class: 'wrap' },
+      resource(name),
+      aliases.length > 0 && div(muted(`Alias ${some(aliases)}`)),
+      names.length > 0 && div(muted('Name ', bdi(some(names)))),
+    ),
   State: (key) => keyState(key),
   Algorithm: (key) => algorithm(key.algorithm),
-  '#Version': (key) => key.currentVersion,
+  '#Version': ({ currentVersion, olderVersionsInService: older = [] }) => [
+    currentVersion,
+    older.length > 0 && div(muted(`and ${some(older)}`)),
+  ],
   Owner: (key) => key.owner && div({ class: 'wrap' }, bdi(key.owner)),
   Labels({ labels }) {
     const all = Object.entries(labels).map((pair) => pair.join('='));

@@ -33,7 +33,7 @@ const OBSTACLES =
 const has = (subject, obstacle) =>
   obstacle === 'AWAITS_DESTRUCTION'
     ? subject?.scheduledDestructionTime
-    : subject?.state === `KEY_STATE_${obstacle}`;
+    : [subject?.state, subject?.kmipState].includes(`KEY_STATE_${obstacle}`);
 
 /** The gravest obstacle of a subject or of `other`, which is then named by `prefix`. */
 function stopped(subject, other, prefix) {
@@ -68,7 +68,10 @@ export function keyState(key, current, now = Date.now()) {
 
 /** A version is usable only as far as its key is. */
 export function versionState(key, version, now = Date.now()) {
-  const old = !version.name.endsWith(`/${key.currentVersion}`);
+  const old =
+    !version.name.endsWith(`/${key.currentVersion}`) &&
+    !key.versionLimits?.olderVersionsProtect &&
+    !version.lastUsePrincipal?.includes('/kmip/');
   const processes = !(Date.parse(version.deactivationTime) <= now);
   return (
     stopped(version, key, 'Key') ||
