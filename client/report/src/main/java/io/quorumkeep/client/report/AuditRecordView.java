@@ -90,6 +90,13 @@ record AuditRecordView(AuditRecord record, @Nullable Instant resumed) {
     return isAllowed() && asked(operations);
   }
 
+  /** Whether it asked for a key or a version with material from outside the cluster. */
+  boolean bringsMaterial() {
+    return asked("IMPORT_MATERIAL", "RECOVER_KEY")
+        || (asked("CREATE_KEY") && !(detail("registered") + detail("first_version")).isEmpty())
+        || (asked("ROTATE_KEY") && !detail("imported_version").isEmpty());
+  }
+
   /** The value of a detail; empty if the record has none of this name. */
   String detail(String name) {
     for (AuditDetail detail : record.getDetailsList()) {

@@ -66,6 +66,7 @@ final class ClusterInventory {
   private final Set<String> gaps = new LinkedHashSet<>();
   private final Map<KeyAlgorithm, Long> livingKeys = new EnumMap<>(KeyAlgorithm.class);
   private final Map<String, KeyVersion> versions = new HashMap<>();
+  private final Map<String, KeyDates> dates = new HashMap<>();
   private final TruncatedList<String> closedNamespaces = new TruncatedList<>(MOST_NAMED);
   private boolean lacksKeys;
   private boolean lacksGrants;
@@ -194,6 +195,11 @@ final class ClusterInventory {
     return Optional.ofNullable(versions.get(key.getName()));
   }
 
+  /** What a list says of the versions of one of the {@link #keys}. */
+  KeyDates dates(Key key) {
+    return dates.getOrDefault(key.getName(), KeyDates.getDefaultInstance());
+  }
+
   /** All grants. A cluster has a bounded number of them. */
   List<Grant> grants() {
     if (grants == null) {
@@ -274,21 +280,29 @@ final class ClusterInventory {
 
   private void readKeys(String namespace, TruncatedList<Key> into) {
     ListKeysRequest.Builder request =
-        ListKeysRequest.newBuilder().setParent(namespace).setPageSize(PAGE);
+        ListKeysRequest.newBuilder().setParent(namespace).setPageSize(PAGE).setWithDates(true);
     try {
       Pages.of(
               token -> admin.listKeys(request.setPageToken(token).build()),
               ListKeysResponse::getNextPageToken)
-          .flatMap(page -> page.getKeysList().stream())
-          .filter(key -> key.getState() != KeyState.KEY_STATE_DESTROYED)
           .forEach(
-              key -> {
-                livingKeys.merge(key.getAlgorithm(), 1L, Long::sum);
-                into.add(() -> key);
-                progress.accept("listed the keys up to " + key.getName());
-              });
+              page ->
+                  IntStream.range(0, page.getKeysCount())
+                      .forEach(i -> add(page.getKeys(i), page.getDates(i), into)));
     } catch (QuorumkeepException.PermissionDenied e) {
       closedNamespaces.add(() -> namespace);
+    }
+  }
+
+  private void add(Key key, KeyDates ofKey, TruncatedList<Key> into) {
+    if (key.getState() != KeyState.KEY_STATE_DESTROYED) {
+      livingKeys.merge(key.getAlgorithm(), 1L, Long::sum);
+      into.add(
+          () -> {
+            dates.put(key.getName(), ofKey);
+            return key;
+          });
+      progress.accept("listed the keys up to " + key.getName());
     }
   }
 

@@ -14,12 +14,15 @@ final class IntegrityEvidence {
     section.note("This report does not compare the nodes with each other.");
     section.summary("The chain of audit records", "What, Value", () -> chain(trail));
     section.events(
-        "Material that was brought in", fact -> fact.did("IMPORT_MATERIAL", "RECOVER_KEY"));
+        "Material that was brought in", fact -> fact.isAllowed() && fact.bringsMaterial());
+    section.events(
+        "KMIP Names that passed to other material",
+        fact -> fact.isAllowed() && !fact.detail("name_taken_from").isEmpty());
     section.tally(
         "Refused attempts to bring material in, or to take the name of a key",
         fact ->
-            (!fact.isAllowed() && fact.asked("IMPORT_MATERIAL", "RECOVER_KEY"))
-                || fact.record().getReason().equals("KEY_ALREADY_EXISTS"));
+            (!fact.isAllowed() && fact.bringsMaterial())
+                || List.of("KEY_ALREADY_EXISTS", "NAME_TAKEN").contains(fact.record().getReason()));
   }
 
   static void completeness(
@@ -101,7 +104,8 @@ final class IntegrityEvidence {
 
   static void separation(SectionBuilder section) {
     section.note("This report does not compare key material with that of other clusters.");
-    section.events("Imports", fact -> fact.did("IMPORT_MATERIAL"));
+    section.events(
+        "Imports", fact -> fact.isAllowed() && fact.bringsMaterial() && !fact.asked("RECOVER_KEY"));
     section.events(
         "Exports and backups", fact -> fact.did("EXPORT_KEY", "EXPORT_ARCHIVE", "CREATE_BACKUP"));
     TruncatedList<AuditRecordView> beginnings = section.sample();

@@ -16,6 +16,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.ToLongFunction;
+import java.util.stream.Collectors;
 
 /** The sections about which keys there are, how they were made, and how long they are used. */
 final class KeyEvidence {
@@ -42,7 +43,7 @@ final class KeyEvidence {
         key ->
             Report.Line.of(
                 List.of(created.applyAsLong(key.getName()), changed.applyAsLong(key.getName())),
-                ReportTextFormatter.name(key.getName()),
+                ReportTextFormatter.name(key.getName()) + kmipNames(key, inventory),
                 ReportTextFormatter.constant(key.getAlgorithm(), "KEY_ALGORITHM_"),
                 AlgorithmFacts.strength(key.getAlgorithm()),
                 ReportTextFormatter.constants(key.getUsagesList(), "KEY_USAGE_"),
@@ -75,6 +76,25 @@ final class KeyEvidence {
                 ReportTextFormatter.time(key.getNextRotationTime(), "not planned"),
                 inventory.version(key).map(v -> standing(key, v, inventory.now())).orElse(HIDDEN)));
     section.incompleteIf(inventory.lacksKeys());
+    TruncatedList<Key> withOlder = section.sample();
+    keys.kept().stream()
+        .filter(key -> inventory.dates(key).getOlderVersionsInServiceCount() > 0)
+        .forEach(key -> withOlder.add(() -> key));
+    section.table(
+        "Older versions that may still protect data, or that have a KMIP Name",
+        "Key, Versions",
+        withOlder,
+        key ->
+            Report.Line.of(
+                List.of(made.applyAsLong(key.getName())),
+                ReportTextFormatter.name(key.getName()) + kmipNames(key, inventory),
+                inventory.dates(key).getOlderVersionsInServiceList().stream()
+                    .map(String::valueOf)
+                    .collect(Collectors.joining(", "))));
+    section.incompleteIf(inventory.lacksKeys() || keys.leftOut() > 0);
+    section.tally(
+        "Versions with which KMIP clients protected data",
+        fact -> fact.did("ENCRYPT", "SIGN", "GENERATE_MAC") && fact.principal().contains("/kmip/"));
     section.events(
         "Activations, rotations, warnings and ends",
         fact ->
@@ -84,6 +104,11 @@ final class KeyEvidence {
     section.tally(
         "Uses that were refused outside the cryptoperiod",
         fact -> fact.record().getReason().equals("OUTSIDE_CRYPTOPERIOD"));
+  }
+
+  private static String kmipNames(Key key, ClusterInventory inventory) {
+    List<String> names = inventory.dates(key).getNamesList();
+    return names.isEmpty() ? "" : " (" + String.join(", ", names) + ")";
   }
 
   private static boolean changesPeriods(AuditRecordView update) {
@@ -99,6 +124,11 @@ final class KeyEvidence {
     if (key.hasScheduledDestructionTime()) {
       return "to be destroyed at "
           + ReportTextFormatter.time(key.getScheduledDestructionTime(), "");
+    }
+    if (version.hasKmipState()) {
+      return "the version is "
+          + ReportTextFormatter.constant(version.getKmipState(), "KEY_STATE_")
+          + " by its KMIP dates";
     }
     if (version.hasProtectStopTime() && !Times.instant(version.getProtectStopTime()).isAfter(now)) {
       return "OVERDUE: its period is over, and no version follows";
@@ -125,7 +155,7 @@ final class KeyEvidence {
     section.each(
         "New keys",
         "Time, Key, Algorithm, By, Policy of the namespace then",
-        fact -> fact.did("CREATE_KEY"),
+        fact -> fact.did("CREATE_KEY") && !fact.bringsMaterial(),
         fact -> {
           AuditRecordView policy = policies.get(fact.resource().replaceFirst("/keys/[^/]+$", ""));
           boolean allKnown = trail.isWhole() && policies.size() < MOST_NAMESPACES;
@@ -137,7 +167,11 @@ final class KeyEvidence {
               fact.actor(),
               policy != null ? policy(policy) : allKnown ? "the default" : "not in the records");
         });
-    section.events("New versions and imports", fact -> fact.did("ROTATE_KEY", "IMPORT_MATERIAL"));
+    section.events(
+        "New versions and imports",
+        fact ->
+            fact.did("ROTATE_KEY", "IMPORT_MATERIAL")
+                || (fact.did("CREATE_KEY") && fact.bringsMaterial()));
     section.events("Changes of policies", fact -> fact.did("SET_NAMESPACE_POLICY"));
     Set<String> byPolicy = Set.of("ALGORITHM_FORBIDDEN", "STRENGTH_TOO_LOW");
     section.events(

@@ -59,9 +59,12 @@ final class RetirementEvidence {
   }
 
   private static String skipped(ErasureCertificate certificate) {
-    return certificate.getSkippedListenersCount() == 0
-        ? ""
-        : "; NOT by the unreachable " + String.join(", ", certificate.getSkippedListenersList());
+    return missing("unreachable", certificate.getSkippedListenersList())
+        + missing("forgotten", certificate.getForgottenArchivesList());
+  }
+
+  private static String missing(String why, List<String> copies) {
+    return copies.isEmpty() ? "" : "; NOT by the " + why + " " + String.join(", ", copies);
   }
 
   /** Attestations name the epoch after the one whose secret is gone. */
