@@ -41,6 +41,7 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.IntSupplier;
 import java.util.function.Supplier;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -55,6 +56,7 @@ import org.slf4j.LoggerFactory;
 public final class OperationDispatcher {
   private static final Logger LOG = LoggerFactory.getLogger(OperationDispatcher.class);
   private static final int MAX_ATTEMPTS = 8;
+  private static final Pattern RESOURCE_NAME = Pattern.compile("[\\w.~/*-]{1,256}");
 
   /** New key pairs that may wait to be made: each takes up to seconds. */
   private static final int MAX_SLOW = 32;
@@ -186,10 +188,12 @@ public final class OperationDispatcher {
       return CompletableFuture.failedFuture(failure);
     }
     ParsedRequest.Subject subject = route.schema().subject(request, List.of());
+    // The request may have failed before its fields were checked.
+    boolean isName = RESOURCE_NAME.matcher(subject.resource()).matches();
     CommandBody.Refusal refusal =
         new CommandBody.Refusal(
             subject.permission().name(),
-            subject.resource(),
+            isName ? subject.resource() : "*",
             subject.version(),
             RejectionReason.SEALED,
             "",
