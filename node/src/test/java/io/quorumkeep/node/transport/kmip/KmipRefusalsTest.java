@@ -109,8 +109,8 @@ class KmipRefusalsTest extends KmipTestBase {
         """);
     String latches =
         """
-        > GetAttributes ID=$locked AttributeName="Never Extractable" AttributeName="Always"
- + " Sensitive"
+        > GetAttributes ID=$locked AttributeName="Never Extractable"
+          AttributeName="Always Sensitive"
         < GetAttributes ID=$locked @NeverExtractable=LATCH @AlwaysSensitive=LATCH
         """;
     client.play(latches.replace("LATCH", "true"));
@@ -128,8 +128,7 @@ class KmipRefusalsTest extends KmipTestBase {
   }
 
   @Test
-  void
-      givenFeatureLevelAtWhichTheLogIgnoresKmipDates_whenAPreActiveKeyEncrypts_thenTheNodeRefuses() {
+  void givenEarlierFeatureLevel_whenAPreActiveKeyEncrypts_thenTheNodeRefuses() {
     restart(SingleNode.startAt(15));
 
     client.play(
