@@ -30,6 +30,9 @@ import org.jspecify.annotations.Nullable;
 final class EagerCommitAppender extends GrpcLogAppender {
   static final long ANNOUNCE_DELAY_MS = 20;
 
+  /** After this many election timeouts, an append that no longer awaits a reply is sent again. */
+  private static final int TIMEOUTS_BEFORE_REPEAT = 2;
+
   private final EagerCommitRpc.Dependencies deps;
   private final PeerId peer;
   private final ListenerCatchUpWorkaround welcome;
@@ -126,6 +129,7 @@ final class EagerCommitAppender extends GrpcLogAppender {
       throws RaftLogIOException {
     welcome.poll();
     countCommittedAsMatched();
+    repeatUnacknowledged();
     if (lacksLog && getHeartbeatWaitTimeMs() > 0) {
       return null;
     }
@@ -171,6 +175,25 @@ final class EagerCommitAppender extends GrpcLogAppender {
     long committed = Math.min(follower.getCommitIndex(), getRaftLog().getLastCommittedIndex());
     if (committed < follower.getNextIndex() && follower.updateMatchIndex(committed)) {
       getLeaderState().onFollowerSuccessAppendEntries(follower);
+    }
+  }
+
+  /**
+   * When a stream fails, Ratis 3.3.0 forgets the appends that awaited a reply. If the follower has
+   * their entries, only the reply to a later append tells the leader. A new leader accepts no entry
+   * before its first one is committed, so it would lead forever without committing anything.
+   */
+  private void repeatUnacknowledged() {
+    FollowerInfo follower = getFollower();
+    long last = follower.getNextIndex() - 1;
+    if (follower.getMatchIndex() < last
+        && getRaftLog().getLastCommittedIndex() < last
+        && !lacksLog
+        && !hasAppendEntries()
+        && !hasPendingDataRequests()
+        && appended.elapsedTimeMs()
+            > TIMEOUTS_BEFORE_REPEAT * (long) getServer().properties().maxRpcTimeoutMs()) {
+      follower.decreaseNextIndex(last);
     }
   }
 

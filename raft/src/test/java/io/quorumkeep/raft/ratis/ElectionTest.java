@@ -15,6 +15,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
@@ -184,6 +185,23 @@ class ElectionTest {
 
       assertThat(replies.get(1).join().getMatchIndex()).isEqualTo(last.index() + 3);
       assertThat(ElectionState.lastEntry(third).index()).isEqualTo(last.index() + 3);
+    }
+  }
+
+  @Test
+  void givenLostAcknowledgmentOfALeadersFirstEntry_whenTheStreamIsReset_thenItCommits() {
+    try (ScriptedCluster cluster = new ScriptedCluster(directory, 3, 3)) {
+      cluster.settle(THREE);
+      cluster.lead("n1");
+      long term = cluster.write(THREE).term();
+      AtomicBoolean isLost = new AtomicBoolean();
+      cluster.network().apply(losingAcknowledgmentsAfter(term, isLost));
+      cluster.crash("n1");
+      cluster.await("the acknowledgment", isLost::get);
+
+      cluster.network().apply(ScriptedNetwork.Rule.NONE);
+
+      cluster.assertSafe(List.of("n2", "n3"));
     }
   }
 
@@ -491,6 +509,21 @@ class ElectionTest {
                 && append.getLeaderTerm() != exceptTerm
             ? null
             : message;
+      }
+    };
+  }
+
+  private static ScriptedNetwork.Rule losingAcknowledgmentsAfter(long term, AtomicBoolean isLost) {
+    return new ScriptedNetwork.Rule() {
+      @Override
+      public boolean deliversResponse(Route route, Object message) {
+        boolean loses =
+            message instanceof AppendEntriesReplyProto reply
+                && reply.getTerm() > term
+                && reply.getMatchIndex() >= 0
+                && reply.getResult() == AppendEntriesReplyProto.AppendResult.SUCCESS;
+        isLost.compareAndSet(false, loses);
+        return !loses;
       }
     };
   }
