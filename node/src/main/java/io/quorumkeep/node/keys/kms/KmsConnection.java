@@ -81,14 +81,21 @@ final class KmsConnection {
       try (SecretBytes body = SecretBytes.takeOwnership(response.body())) {
         if (response.statusCode() / 100 != 2) {
           String error = body.lend(bytes -> errorText(request, bytes));
-          throw new UnsealException(
-              at(request) + " returned status " + response.statusCode() + error);
+          String message = at(request) + " returned status " + response.statusCode() + error;
+          throw isTransient(response.statusCode(), error)
+              ? new KmsUnavailableException(message)
+              : new UnsealException(message);
         }
         return body.lend(reader);
       }
     } catch (HttpRefusal e) {
       throw new UnsealException(at(request) + " sent an unexpected response: " + e.getMessage(), e);
     }
+  }
+
+  /** AWS throttles with the status 400. */
+  private static boolean isTransient(int status, String error) {
+    return status == 408 || status == 429 || status >= 500 || error.contains("ThrottlingException");
   }
 
   private HttpResponse<byte[]> send(KmsRequest request) {
@@ -105,13 +112,13 @@ final class KmsConnection {
         LOG.debug("retrying {} once on a new connection", request, e);
         return send(request);
       }
-      throw new UnsealException(at(request) + " " + describe(e.getCause()), e);
+      throw new KmsUnavailableException(at(request) + " " + describe(e.getCause()), e);
     } catch (IllegalArgumentException | IllegalStateException e) {
       throw new UnsealException("cannot call " + at(request) + ": " + e.getMessage(), e);
     } catch (InterruptedException e) {
       responding = false;
       Thread.currentThread().interrupt();
-      throw new UnsealException("interrupted while waiting for " + at(request), e);
+      throw new KmsUnavailableException("interrupted while waiting for " + at(request), e);
     }
   }
 

@@ -137,6 +137,8 @@ public final class KmsSeal implements Seal {
       return version.equals(currentVersion)
           ? new Status(State.CURRENT, text)
           : new Status(State.OLD_VERSION, text + ", but the current version is " + currentVersion);
+    } catch (KmsUnavailableException e) {
+      throw e;
     } catch (UnsealException e) {
       return new Status(
           State.UNDECRYPTABLE, "works, but does not decrypt the root key: " + e.getMessage());

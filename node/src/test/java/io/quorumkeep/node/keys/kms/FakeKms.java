@@ -46,6 +46,9 @@ public final class FakeKms implements AutoCloseable, TimeSource {
     HANG,
     DISCONNECT,
     NOT_FOUND,
+    THROTTLE,
+    THROTTLE_AS_AWS,
+    UNAVAILABLE,
     REDIRECT,
     HTML,
     EMPTY,
@@ -144,6 +147,9 @@ public final class FakeKms implements AutoCloseable, TimeSource {
         case HANG -> {}
         case DISCONNECT -> http.close();
         case NOT_FOUND -> respond(http, 404, "{'errors': ['no handler']}");
+        case THROTTLE -> respond(http, 429, "slow down");
+        case THROTTLE_AS_AWS -> respond(http, 400, "{'__type': 'ThrottlingException'}");
+        case UNAVAILABLE -> respond(http, 503, "try again");
         case REDIRECT -> {
           http.getResponseHeaders().add("Location", url() + "/elsewhere");
           respond(http, 307, "moved");

@@ -134,6 +134,27 @@ class KmsSealMonitorTest {
     assertThat(file).hasBinaryContent(before);
   }
 
+  @ParameterizedTest
+  @EnumSource(names = {"THROTTLE", "THROTTLE_AS_AWS", "UNAVAILABLE"})
+  void givenOneTransientFailureAtAnyCall_whenChecked_thenTheRootKeyStays(FakeKms.Fault fault)
+      throws IOException {
+    Started node = form(kms.seal("transit"));
+    byte[] before = Files.readAllBytes(file);
+
+    // A check encrypts and decrypts a probe, and then decrypts the root key.
+    for (int call = 1; call <= 3; call++) {
+      int failing = call;
+      kms.requests.clear();
+      kms.onRequest = () -> kms.fault = kms.requests.size() == failing ? fault : FakeKms.Fault.NONE;
+      node.monitor().check();
+
+      assertThat(node.monitor().problem()).contains("returned status");
+      assertThat(file).hasBinaryContent(before);
+    }
+
+    assertThat(audited).isEmpty();
+  }
+
   @Test
   void givenUnsealedNode_whenAnEpochIsErased_thenNoKmsIsCalled() {
     Started node = form(kms.seal("awsKms"));
