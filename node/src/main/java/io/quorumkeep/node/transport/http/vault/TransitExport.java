@@ -23,6 +23,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.function.IntFunction;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /** The path export. Secrets are retrievals of versions, so the key must be exportable. */
 final class TransitExport {
@@ -60,7 +61,13 @@ final class TransitExport {
 
   private CompletableFuture<HttpApiResponse> export(String version) {
     requirePart();
-    List<Integer> numbers = numbers(version);
+    return (version.isEmpty()
+            ? allNumbers()
+            : CompletableFuture.completedFuture(List.of(number(version))))
+        .thenCompose(this::exportVersions);
+  }
+
+  private CompletableFuture<HttpApiResponse> exportVersions(List<Integer> numbers) {
     if (part.equals(PUBLIC)) {
       ComputeRequest.Builder request = ComputeRequest.newBuilder();
       numbers.forEach(
@@ -115,25 +122,37 @@ final class TransitExport {
     }
   }
 
-  private List<Integer> numbers(String version) {
+  private int number(String version) {
     int latest = key.getCurrentVersion();
-    if (!version.isEmpty()) {
-      JsonValue asked = JsonValue.of("the version", version.replaceFirst("^v", ""));
-      long number = version.equals("latest") ? latest : asked.number(0);
-      if (number < 1 || number > latest) {
-        throw asked.refusal("must be \"latest\", or from 1 to " + latest);
-      }
-      return List.of((int) number);
+    JsonValue asked = JsonValue.of("the version", version.replaceFirst("^v", ""));
+    long number = version.equals("latest") ? latest : asked.number(0);
+    if (number < 1 || number > latest) {
+      throw asked.refusal("must be \"latest\", or from 1 to " + latest);
     }
+    return (int) number;
+  }
+
+  private CompletableFuture<List<Integer>> allNumbers() {
+    return numbersUpTo(key.getCurrentVersion(), List.of());
+  }
+
+  /** Steps down over the numbers that a restore or import skipped, until the rest fit a batch. */
+  private CompletableFuture<List<Integer>> numbersUpTo(int newest, List<Integer> later) {
     int oldest = Math.max(1, key.getVersionLimits().getMinProcessVersion());
-    if (latest - oldest >= MAX_VERSIONS) {
-      throw HttpRefusal.invalid(
-          "",
-          "the key has more than "
-              + MAX_VERSIONS
-              + " version numbers: export one version at a time");
+    if (later.size() + Math.max(0, newest - oldest + 1) <= MAX_VERSIONS) {
+      return CompletableFuture.completedFuture(
+          Stream.concat(IntStream.rangeClosed(oldest, newest).boxed(), later.stream()).toList());
     }
-    return IntStream.rangeClosed(oldest, latest).boxed().toList();
+    if (later.size() == MAX_VERSIONS) {
+      throw HttpRefusal.invalid(
+          "", "the key has more than " + MAX_VERSIONS + " versions: export one version at a time");
+    }
+    return call.getKey(newest)
+        .thenCompose(
+            found ->
+                numbersUpTo(
+                    newest - 1 - found.getSkippedVersions(),
+                    Stream.concat(Stream.of(newest), later.stream()).toList()));
   }
 
   /** Vault exports the PEM of ECDSA keys, and only that, without its final line break. */

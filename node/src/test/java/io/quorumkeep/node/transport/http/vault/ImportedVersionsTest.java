@@ -121,6 +121,16 @@ class ImportedVersionsTest {
   }
 
   @Test
+  void givenManySkippedNumbers_whenAllVersionsAreExported_thenOnlyVersionsCount() {
+    CreateKeyRequest.Builder key = key("far", "AES_256").setFirstVersion(5_000);
+    admin.gateway(key.setSealedMaterial(seal(key, 5_000, MATERIAL, "")).build());
+    admin.gateway(rotation(key, 5_001).build());
+
+    assertThat(admin.read("t/export/encryption-key/far").at("data.keys").fields())
+        .containsOnlyKeys("5000", "5001");
+  }
+
+  @Test
   void givenTrimmedKey_whenItsVersionsAreImported_thenTheyKeepTheirNumbersAndCanBeDestroyed() {
     CreateKeyRequest.Builder key = key("late", "AES_256").setFirstVersion(20);
     admin.gateway(key.setSealedMaterial(seal(key, 20, MATERIAL, "")).build());
