@@ -20,6 +20,7 @@ import io.quorumkeep.node.crypto.SystemEntropy;
 import io.quorumkeep.node.domain.KeyName;
 import io.quorumkeep.node.domain.Origin;
 import io.quorumkeep.node.domain.Principal;
+import io.quorumkeep.node.domain.offsite.OffsiteMark;
 import io.quorumkeep.node.keys.material.KeyMaterialService;
 import io.quorumkeep.node.keys.material.KeyUseResult;
 import io.quorumkeep.node.server.setup.ReplicaSettings;
@@ -49,6 +50,8 @@ import java.util.function.BiConsumer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** A real follower, node and directory. */
 class BackupFollowerTest {
@@ -217,6 +220,66 @@ class BackupFollowerTest {
     assertThatThrownBy(() -> ArchiveVerifier.verify(archive)).hasMessageContaining("the chain");
   }
 
+  @ParameterizedTest
+  @CsvSource({
+    "segment, deleted",
+    "segment, truncated",
+    "state, deleted",
+    "state, truncated",
+    "manifest, deleted",
+    "manifest, truncated",
+    "keys, deleted",
+    "keys, truncated"
+  })
+  void givenDamage_whenFollowing_thenTheMarkIsWithdrawnUntilANewBaseIsComplete(
+      String file, String damage) throws IOException {
+    writeSegments(follower, 2);
+    Path target = file.equals("segment") ? segment(2) : inNewestBase(file);
+    follower.baseGate = new CompletableFuture<>();
+
+    if (damage.equals("deleted")) {
+      Files.delete(target);
+    } else {
+      Files.write(target, new byte[1]);
+    }
+    follower.runUntil(() -> mark().confirmedAt() == null);
+    createKey();
+    writeSegments(follower, 10);
+    assertThat(mark().sequence()).isZero();
+    assertThat(follower.log).filteredOn(line -> line.contains("is damaged")).hasSize(1);
+
+    follower.baseGate.complete(null);
+    follower.runUntil(() -> mark().sequence() == node.auditSequence());
+    assertRestoresEverything(archive.requireHead(), (state, secrets) -> {});
+  }
+
+  @Test
+  void givenMissingSegment_whenAFollowerStarts_thenItConfirmsNothing() throws IOException {
+    writeSegments(follower, 2);
+    Files.delete(segment(2));
+    createKey();
+    FollowerFixture next = newFollower(2);
+    next.baseGate = new CompletableFuture<>();
+
+    writeSegments(next, 3);
+
+    assertThat(next.confirmedSequence).hasValue(0);
+    next.runUntil(() -> mark().confirmedAt() == null);
+  }
+
+  @Test
+  void givenEmptyMountPoint_whenFollowing_thenTheMarkIsWithdrawnAndNoBaseIsWrittenThere()
+      throws IOException {
+    Files.move(root, root.resolveSibling("volume"));
+    Files.createDirectory(root);
+    createKey();
+
+    follower.runUntil(
+        () -> mark().confirmedAt() == null && follower.log.toString().contains("has disappeared"));
+
+    assertThat(root.resolve("bases")).doesNotExist();
+  }
+
   @Test
   void givenPollingSession_whenGrantIsRevoked_thenTheNextReadIsDeniedAndAudited() {
     Principal reader = new Principal("spiffe://quorumkeep.test/reader");
@@ -245,6 +308,15 @@ class BackupFollowerTest {
 
     assertThatThrownBy(follower.call(reader, read)::join).hasCauseInstanceOf(ApiException.class);
     assertThat(node.auditSequence()).isEqualTo(before + 3);
+  }
+
+  private OffsiteMark mark() {
+    return new StateReader(node.store()).offsite().mark("archives/main");
+  }
+
+  private Path inNewestBase(String file) throws IOException {
+    String base = archive.requireHead().catalog().newestBase().orElseThrow().name();
+    return root.resolve("bases").resolve(base).resolve(file);
   }
 
   private FollowerFixture newFollower(int keepBases) {
@@ -287,10 +359,15 @@ class BackupFollowerTest {
 
   private void assertRestoresEverything(BiConsumer<StateReader, EpochSecrets> check)
       throws IOException {
+    assertRestoresEverything(ArchiveVerifier.verify(archive).head(), check);
+  }
+
+  private void assertRestoresEverything(
+      ArchiveSegment head, BiConsumer<StateReader, EpochSecrets> check) throws IOException {
     BackupArchiveReplay replay =
         new BackupArchiveReplay(
             archive,
-            ArchiveVerifier.verify(archive).head(),
+            head,
             keys -> SecretBytes.takeOwnership(SingleNode.RECOVERY.open(keys).orElseThrow()),
             ReplicaSettings.rulesOfThisBuild(),
             line -> {});

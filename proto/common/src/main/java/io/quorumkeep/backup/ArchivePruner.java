@@ -5,8 +5,11 @@ import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.Consumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -24,15 +27,24 @@ final class ArchivePruner {
 
   private final BackupArchive archive;
   private final InstantSource clock;
-  private final FollowerTask<List<ArchiveCatalog.Base>> secrets;
+  private final Consumer<String> log;
+  private final FollowerTask<Pass> secrets;
   private final FollowerTask<Long> segments;
   private List<ArchiveCatalog.Base> retained = List.of();
   private Instant due = Instant.MIN;
   private long firstSegment;
 
+  /**
+   * No secret older than those of {@code retained} is left.
+   *
+   * @param postponed why other objects are, for example because of Object Lock
+   */
+  private record Pass(List<ArchiveCatalog.Base> retained, List<IOException> postponed) {}
+
   ArchivePruner(BackupArchive archive, BackupFollower.Ports ports) {
     this.archive = archive;
     this.clock = ports.clock();
+    this.log = ports.log();
     this.secrets = new FollowerTask<>("destroy old bases and key objects", MAX_BACKOFF, ports);
     this.segments = new FollowerTask<>("delete old segments", MAX_BACKOFF, ports);
   }
@@ -49,9 +61,16 @@ final class ArchivePruner {
 
   /** Segments are a task of their own, so that an erasure does not wait for thousands of them. */
   void step(List<ArchiveCatalog.Base> bases) {
-    List<ArchiveCatalog.Base> done = secrets.poll();
+    Pass done = secrets.poll();
     if (done != null) {
-      retained = done;
+      retained = done.retained();
+      if (!done.postponed().isEmpty()) {
+        log.accept(
+            "cannot delete "
+                + done.postponed().size()
+                + " old bases or key objects yet, which hold no erased secret: "
+                + done.postponed().get(0).getMessage());
+      }
       due = clock.instant().plus(INTERVAL);
     }
     if (secrets.isReady()
@@ -66,27 +85,50 @@ final class ArchivePruner {
     }
   }
 
-  private List<ArchiveCatalog.Base> destroyAllBut(List<ArchiveCatalog.Base> bases)
-      throws IOException {
+  /** One locked object holds up neither the others, nor an erasure that does not concern it. */
+  private Pass destroyAllBut(List<ArchiveCatalog.Base> bases) throws IOException {
     long newest = bases.get(bases.size() - 1).index();
+    int oldestEpoch = bases.get(0).oldestEpoch();
+    List<IOException> postponed = new ArrayList<>();
+    List<IOException> blocking = new ArrayList<>();
     ObjectStore folders = archive.store().child(BackupArchive.BASES);
     for (String name : folders.retainedChildren()) {
       Matcher parts = BASE_NAME.matcher(name);
       if (parts.matches()
           && Long.parseLong(parts.group(1)) <= newest
           && bases.stream().noneMatch(base -> base.name().equals(name))) {
-        destroyBase(folders.child(name));
+        try {
+          destroyBase(folders.child(name));
+        } catch (IOException e) {
+          (holdsNothingBefore(oldestEpoch, folders.child(name)) ? postponed : blocking).add(e);
+        }
       }
     }
     ObjectStore epochs = archive.store().createChild(BackupArchive.EPOCHS);
     for (long epoch : BackupArchive.numbers(epochs.retainedChildren())) {
       if (!ArchiveCatalog.needsKey(bases, epoch)) {
         ObjectStore folder = epochs.child(BackupArchive.padded(epoch));
-        folder.destroyAll("");
-        folder.remove();
+        try {
+          folder.destroyAll("");
+          folder.remove();
+        } catch (IOException e) {
+          (epoch >= oldestEpoch ? postponed : blocking).add(e);
+        }
       }
     }
-    return bases;
+    if (!blocking.isEmpty()) {
+      throw blocking.get(0);
+    }
+    return new Pass(bases, postponed);
+  }
+
+  /** A base without a readable manifest may hold any epoch. */
+  private static boolean holdsNothingBefore(int epoch, ObjectStore base) {
+    try {
+      return Collections.min(new BackupFiles(base).description().epochs()) >= epoch;
+    } catch (BackupException unreadable) {
+      return false;
+    }
   }
 
   static void destroyBase(ObjectStore folder) throws IOException {

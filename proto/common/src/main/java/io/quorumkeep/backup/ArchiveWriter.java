@@ -18,6 +18,16 @@ final class ArchiveWriter {
   private String id = "";
   private @Nullable ArchiveSegment head;
   private boolean current;
+  private boolean lacksBase;
+
+  /** The store responds, but no longer has the archive's end. A new base cannot repair that. */
+  static final class DisappearedException extends IOException {
+    private static final long serialVersionUID = 1L;
+
+    DisappearedException(String what, ObjectStore store) {
+      super(what + " has disappeared from " + store);
+    }
+  }
 
   ArchiveWriter(BackupArchive archive, String newId) {
     this.archive = archive;
@@ -53,19 +63,37 @@ final class ArchiveWriter {
               + "); shut the old cluster down, and follow its successor to a new location");
     }
     if ((last == null ? 0 : last.number()) < segments()) {
-      throw new IOException("segment " + segments() + " has disappeared from " + archive.store());
+      throw new DisappearedException("segment " + segments(), archive.store());
     }
     if (id.isEmpty()) {
       id = identify();
     }
     if (last != null) {
-      if (!last.catalog().bases().isEmpty() && !hasNewestBase(last.catalog())) {
-        throw new IOException("the newest base has disappeared from " + archive.store());
-      }
+      lacksBase = lacksBase(last);
       archive.folderOf(last.number()).sync();
     }
     head = last;
     current = true;
+  }
+
+  /** Whether the keys of the newest base were gone when the head was last read or written. */
+  boolean lacksBase() {
+    return lacksBase;
+  }
+
+  private boolean lacksBase(ArchiveSegment last) throws IOException {
+    if (last.catalog().bases().isEmpty() || hasNewestBase(last.catalog())) {
+      return false;
+    }
+    // An empty mount point must not become the archive.
+    if (!archive.store().files().contains(ID)) {
+      throw new DisappearedException("the newest base", archive.store());
+    }
+    ArchiveSegment latest = readHead();
+    if (latest == null || !latest.catalog().newestBase().equals(last.catalog().newestBase())) {
+      throw new IOException("another follower has just replaced the newest base");
+    }
+    return true;
   }
 
   private @Nullable ArchiveSegment readHead() throws IOException {
@@ -108,6 +136,7 @@ final class ArchiveWriter {
     if (archive.put(segment) && before != null && hasNewestBase(before.catalog())) {
       head = segment;
       current = true;
+      lacksBase = false;
     }
     refresh();
   }

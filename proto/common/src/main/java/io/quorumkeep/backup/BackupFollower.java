@@ -25,6 +25,9 @@ public final class BackupFollower {
   /** Every segment lists all bases. */
   public static final int MAX_BASES = 32;
 
+  /** The feature level from which a cluster takes a report of damage. */
+  private static final int DAMAGE_SINCE = 16;
+
   private static final int MAX_REPORTED_EPOCHS = 64;
   private static final Duration TICK = Duration.ofMillis(100);
   private static final Duration MAX_BACKOFF = Duration.ofSeconds(1);
@@ -35,15 +38,16 @@ public final class BackupFollower {
   private final LogShipper shipper;
   private final BaseBackupJob baseJob;
   private final ArchivePruner pruner;
+  private final ArchiveChecker checker;
   private final FollowerTask<Void> write;
   private final FollowerTask<Confirmed> confirm;
-  private Confirmed confirmed = new Confirmed(0, 0);
+  private Confirmed confirmed = new Confirmed(0, 0, false);
 
   /**
    * The follower's environment.
    *
    * @param clock only measures intervals, and must not run backward
-   * @param background runs slow work on the store, up to three tasks at a time
+   * @param background runs slow work on the store, up to four tasks at a time
    * @param wake asks for a step soon. It is called from any thread, and also during a step
    * @param log takes lines for the operator
    */
@@ -71,7 +75,7 @@ public final class BackupFollower {
   }
 
   /** The last segment that the cluster knows of, and the oldest epoch that it still needs. */
-  private record Confirmed(long segment, int neededEpoch) {}
+  private record Confirmed(long segment, int neededEpoch, boolean damaged) {}
 
   public BackupFollower(Ports ports, Settings settings) {
     BackupArchive archive = new BackupArchive(ports.store());
@@ -81,6 +85,7 @@ public final class BackupFollower {
     this.shipper = new LogShipper(archive, writer, ports);
     this.baseJob = new BaseBackupJob(archive, ports);
     this.pruner = new ArchivePruner(archive, ports);
+    this.checker = new ArchiveChecker(archive, ports);
     this.write = new FollowerTask<>("write to " + ports.store(), MAX_BACKOFF, ports);
     this.confirm = new FollowerTask<>("confirm to the cluster", MAX_BACKOFF, ports);
   }
@@ -100,6 +105,11 @@ public final class BackupFollower {
         if (writer.segments() > before) {
           write.succeeded();
           return Duration.ZERO;
+        }
+      } catch (ArchiveWriter.DisappearedException e) {
+        write.failed(e);
+        if (shipper.hasCheckedCluster()) {
+          confirm(/* damaged= */ true);
         }
       } catch (IOException | UncheckedIOException e) {
         write.failed(e);
@@ -122,8 +132,13 @@ public final class BackupFollower {
       shipper.requireSameCluster(catalog(), pending.description().clusterId());
     }
     shipper.receive(catalog());
-    if (shipper.hasCheckedCluster()) {
-      confirm();
+    checker.step(catalog(), writer.segments());
+    if (writer.lacksBase()) {
+      checker.report(
+          catalog().newestBase().orElseThrow(), "the keys of its newest base are missing");
+    }
+    if (shipper.hasCheckedCluster() && (checker.hasResult() || catalog().bases().isEmpty())) {
+      confirm(checker.isDamaged());
     }
     // No secret is stored before the cluster knows the archive: an erasure would not wait for it.
     if (confirmed.segment() > 0) {
@@ -159,7 +174,9 @@ public final class BackupFollower {
     }
     ArchiveCatalog.Base newest = catalog().newestBase().orElseThrow();
     Instant due = newest.description().takenAt().plus(settings.baseInterval());
-    return newest.oldestEpoch() < confirmed.neededEpoch() || catalog().end().time().isAfter(due);
+    return checker.isDamaged(newest)
+        || newest.oldestEpoch() < confirmed.neededEpoch()
+        || catalog().end().time().isAfter(due);
   }
 
   private void commit(ArchiveCatalog.Base base) throws IOException {
@@ -193,19 +210,20 @@ public final class BackupFollower {
   }
 
   /** A confirmation is a log entry, which leads to the next segment. That is the heartbeat. */
-  private void confirm() {
+  private void confirm(boolean damaged) {
     confirmed = Objects.requireNonNullElse(confirm.poll(), confirmed);
     long segment = writer.segments();
-    if (confirm.isReady() && confirmed.segment() < segment) {
+    if (confirm.isReady() && (confirmed.segment() < segment || confirmed.damaged() != damaged)) {
       confirm.start(
           ports
               .cluster()
-              .confirm(confirmation(catalog()))
-              .thenApply(response -> new Confirmed(segment, response.getOldestNeededEpoch())));
+              .confirm(confirmation(catalog(), damaged))
+              .thenApply(
+                  response -> new Confirmed(segment, response.getOldestNeededEpoch(), damaged)));
     }
   }
 
-  private ConfirmOffsiteRequest confirmation(ArchiveCatalog catalog) {
+  private ConfirmOffsiteRequest confirmation(ArchiveCatalog catalog, boolean damaged) {
     ConfirmOffsiteRequest.Builder request =
         ConfirmOffsiteRequest.newBuilder()
             .setArchive(settings.name())
@@ -214,7 +232,12 @@ public final class BackupFollower {
             .addEpochs(catalog.oldestEpoch());
     int skipped = Math.max(catalog.oldestEpoch(), catalog.epoch() - MAX_REPORTED_EPOCHS + 1);
     IntStream.rangeClosed(skipped + 1, catalog.epoch()).forEach(request::addEpochs);
-    if (catalog.isRestorableToEnd()) {
+    if (damaged) {
+      // Levels never go down. An older cluster would refuse the field, and only sees its mark age.
+      request.setDamaged(
+          catalog.bases().stream()
+              .anyMatch(base -> base.description().featureLevel() >= DAMAGE_SINCE));
+    } else if (catalog.isRestorableToEnd()) {
       ArchivePosition end = catalog.end();
       request
           .setLogIndex(end.index())

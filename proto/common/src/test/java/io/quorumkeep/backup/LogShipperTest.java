@@ -59,7 +59,7 @@ class LogShipperTest {
     return new ArchiveCatalog.Base(description, DIGEST, 1);
   }
 
-  private static final class NewEpochInEachEntry implements FollowedCluster {
+  static final class NewEpochInEachEntry implements FollowedCluster {
     @Override
     public CompletableFuture<ReadLogResponse> readLog(ReadLogRequest request) {
       int epoch = request.getEpoch() + 1;

@@ -134,6 +134,10 @@ public final class OffsiteOperations {
       require(request.getLogIndex() >= 0, "log_index", "not be negative");
       require(request.getAuditSequence() >= 0, "audit_sequence", "not be negative");
       require(
+          !request.getDamaged() || request.getAuditSequence() == 0,
+          "audit_sequence",
+          "be 0 for a damaged archive");
+      require(
           request.getEpochsCount() <= MAX_EPOCHS
               && request.getEpochsList().stream().allMatch(epoch -> epoch > 0),
           "epochs",
@@ -149,7 +153,11 @@ public final class OffsiteOperations {
               "");
       return new ParsedRequest.ChangeOffsite(
           new OffsiteCommand.Confirm(
-              report, request.getClusterId(), head(request), settled.commitment()));
+              report,
+              request.getClusterId(),
+              head(request),
+              settled.commitment(),
+              request.getDamaged()));
     }
 
     private static Digest head(ConfirmOffsiteRequest request) {

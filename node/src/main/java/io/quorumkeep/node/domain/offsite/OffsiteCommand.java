@@ -25,8 +25,10 @@ public sealed interface OffsiteCommand {
    *
    * @param head the archive's chain head
    * @param ownHead that of the receiving node at the same record; null if the node was behind
+   * @param damaged whether the archive has lost something that it had confirmed
    */
-  record Confirm(OffsiteMark report, String clusterId, Digest head, @Nullable Digest ownHead)
+  record Confirm(
+      OffsiteMark report, String clusterId, Digest head, @Nullable Digest ownHead, boolean damaged)
       implements OffsiteCommand {}
 
   record Forget(String copy, String proposal) implements OffsiteCommand {}

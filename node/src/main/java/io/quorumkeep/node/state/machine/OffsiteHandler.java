@@ -147,7 +147,9 @@ record OffsiteHandler(
       // The receiving node has the record once it has applied this entry, and submits again.
       return Verdict.refused(ChangeChecks.EPOCH_STALE);
     }
+    boolean withdraws = confirm.damaged() && known.sequence() > 0;
     if (!isNew
+        && !withdraws
         && (report.sequence() < known.sequence()
             || (report.epochs().equals(known.epochs()) && !changesHands))) {
       return Verdict.unrecorded(() -> writes.offsite().confirm(report));
@@ -156,6 +158,9 @@ record OffsiteHandler(
         ApprovalStatus.Cleared.FREE,
         epochs(report),
         sequence -> {
+          if (withdraws) {
+            writes.offsite().put(state.offsite().without(known::equals));
+          }
           // An archive that registers again reports its epochs itself.
           writes
               .offsite()

@@ -1,0 +1,181 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorumkeep.backup;
+
+import java.io.IOException;
+import java.nio.file.NoSuchFileException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Checks in the background that the archive still has what a restore to its end needs: the newest
+ * base, the later key objects, and the segments since that base. A round has a bounded cost, and
+ * the next one continues where it ended.
+ */
+final class ArchiveChecker {
+  private static final Duration INTERVAL = Duration.ofMinutes(1);
+  private static final Duration MAX_BACKOFF = Duration.ofSeconds(10);
+  private static final int MAX_LISTINGS = 32;
+  private static final int MAX_READS = 100;
+  private static final int MAX_READ_BYTES = 16 << 20;
+
+  private final BackupArchive archive;
+  private final BackupFollower.Ports ports;
+  private final FollowerTask<Round> task;
+  private @Nullable Progress progress;
+  private ArchiveCatalog.@Nullable Base damaged;
+  private ArchiveCatalog.@Nullable Base lastChecked;
+  private Instant due = Instant.MIN;
+
+  /** Where the next round for a base begins, and how long its state was at the first. */
+  private record Progress(
+      ArchiveCatalog.Base base, long stateBytes, long listFrom, long readFrom) {}
+
+  /** Has neither progress nor damage if the base was replaced during the round. */
+  private record Round(
+      ArchiveCatalog.Base base, @Nullable Progress progress, @Nullable String damage) {}
+
+  ArchiveChecker(BackupArchive archive, BackupFollower.Ports ports) {
+    this.archive = archive;
+    this.ports = ports;
+    this.task = new FollowerTask<>("check " + archive.store(), MAX_BACKOFF, ports);
+  }
+
+  /** Whether this process has seen the archive intact or damaged. */
+  boolean hasResult() {
+    return progress != null || damaged != null;
+  }
+
+  /** True from a finding until another base has passed a round. */
+  boolean isDamaged() {
+    return damaged != null;
+  }
+
+  boolean isDamaged(ArchiveCatalog.Base base) {
+    return base.equals(damaged);
+  }
+
+  /** Notes that no restore from {@code base} reaches the end. */
+  void report(ArchiveCatalog.Base base, String damage) {
+    if (!isDamaged(base)) {
+      damaged = base;
+      ports.log().accept("warning: the archive is damaged, and needs a new base: " + damage);
+    }
+  }
+
+  /** Ends and starts rounds. {@code catalog} is that of segment {@code last}. */
+  void step(ArchiveCatalog catalog, long last) {
+    Round done = task.poll();
+    if (done != null) {
+      finish(done);
+    }
+    ArchiveCatalog.Base base = catalog.newestBase().orElse(null);
+    if (base != null
+        && !isDamaged(base)
+        && task.isReady()
+        && (!base.equals(lastChecked) || ports.clock().instant().isAfter(due))) {
+      Progress from = progress != null && progress.base().equals(base) ? progress : null;
+      task.start(task.inBackground(() -> round(catalog, base, last, from)));
+    }
+  }
+
+  private void finish(Round round) {
+    lastChecked = round.base();
+    due = ports.clock().instant().plus(INTERVAL);
+    if (round.damage() != null) {
+      report(round.base(), round.damage());
+    } else if (round.progress() != null) {
+      progress = round.progress();
+      if (damaged != null && damaged.index() < round.base().index()) {
+        damaged = null;
+        ports.log().accept("the archive can be restored to its end again");
+      }
+    }
+  }
+
+  private Round round(
+      ArchiveCatalog catalog, ArchiveCatalog.Base base, long last, @Nullable Progress from)
+      throws IOException {
+    try {
+      return new Round(base, check(catalog, base, last, from), null);
+    } catch (BackupException e) {
+      if (e.getCause() instanceof IOException cause && !(cause instanceof NoSuchFileException)) {
+        throw cause;
+      }
+      return new Round(base, null, isReplaced(base) ? null : e.getMessage());
+    }
+  }
+
+  /** What a newer base has made unnecessary may have been pruned. */
+  private boolean isReplaced(ArchiveCatalog.Base base) throws IOException {
+    return archive
+        .head()
+        .flatMap(head -> head.catalog().newestBase())
+        .filter(newest -> newest.index() > base.index())
+        .isPresent();
+  }
+
+  /** Confirmations may wait for the first round, so that one reads no segment. */
+  private Progress check(
+      ArchiveCatalog catalog, ArchiveCatalog.Base base, long last, @Nullable Progress from)
+      throws IOException {
+    long stateBytes = stateBytes(base);
+    if (from != null && from.stateBytes() != stateBytes) {
+      throw new BackupException("the state of the base " + base.name() + " was changed");
+    }
+    for (ArchiveCatalog.EpochKey key : catalog.keys()) {
+      if (key.epoch() > base.newestEpoch()) {
+        var unused = archive.sealedKey(key);
+      }
+    }
+    long first = base.firstSegment();
+    long listed = list(from == null ? first : from.listFrom(), last);
+    long read = from == null ? first : read(from.readFrom(), last);
+    return new Progress(
+        base, stateBytes, listed > last ? first : listed, read > last ? first : read);
+  }
+
+  private long stateBytes(ArchiveCatalog.Base base) throws IOException {
+    try {
+      return archive.base(base).folder().size(BackupFiles.STATE);
+    } catch (NoSuchFileException e) {
+      throw new BackupException("the state of the base " + base.name() + " is missing", e);
+    }
+  }
+
+  /** Checks that segments exist, and returns the first that it left out. */
+  private long list(long first, long last) throws IOException {
+    long next = first;
+    for (int listings = 0; listings < MAX_LISTINGS && next <= last; listings++) {
+      Set<Long> present = segmentsBeside(next);
+      do {
+        if (!present.contains(next)) {
+          throw new BackupException("segment " + next + " is missing");
+        }
+        next++;
+      } while (next <= last && next % BackupArchive.SEGMENTS_PER_FOLDER != 0);
+    }
+    return next;
+  }
+
+  private Set<Long> segmentsBeside(long segment) throws IOException {
+    try {
+      return BackupArchive.numbers(archive.folderOf(segment).files());
+    } catch (NoSuchFileException e) {
+      return Set.of();
+    }
+  }
+
+  /** Checks the digests of segments, and returns the first that it left out. */
+  private long read(long first, long last) throws IOException {
+    long next = first;
+    for (long bytes = 0;
+        next <= last && next < first + MAX_READS && bytes < MAX_READ_BYTES;
+        next++) {
+      LogChunk chunk = archive.segment(next).chunk();
+      bytes += chunk == null ? 0 : chunk.ciphertext().size();
+    }
+    return next;
+  }
+}

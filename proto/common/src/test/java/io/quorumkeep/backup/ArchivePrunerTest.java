@@ -1,0 +1,177 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorumkeep.backup;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.quorumkeep.common.Hashing;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class ArchivePrunerTest {
+  private static final String CLUSTER = "6f1f6a3e-9f5e-4f0e-8d6b-0a3c1c5a7e11";
+  private static final String DIGEST = "0".repeat(64);
+
+  private final Set<String> locked = new HashSet<>();
+  private final List<String> log = new ArrayList<>();
+  private final BackupArchive archive;
+  private final ArchivePruner pruner;
+
+  ArchivePrunerTest(@TempDir Path directory) {
+    ObjectStore store = new LockingStore(new DirectoryFolder(directory), locked);
+    archive = new BackupArchive(store);
+    pruner =
+        new ArchivePruner(
+            archive,
+            new BackupFollower.Ports(
+                store,
+                new LogShipperTest.NewEpochInEachEntry(),
+                () -> Instant.EPOCH,
+                Runnable::run,
+                () -> {},
+                log::add));
+  }
+
+  @Test
+  void givenLockedBaseOfTheNewEpoch_whenPruned_thenTheOldEpochIsReportedGone() throws IOException {
+    write(1, 1);
+    ArchiveCatalog.Base surplus = lock(write(2, 2));
+    write(3, 2);
+    ArchiveCatalog.Base newest = write(4, 2);
+
+    prune(newest);
+
+    assertThat(pruner.oldestEpoch()).isEqualTo(2);
+    assertThat(bases()).containsExactly(surplus.name(), newest.name());
+    assertThat(log).singleElement().asString().contains("is locked");
+  }
+
+  @Test
+  void givenLockedBaseOfTheOldEpoch_whenPruned_thenOnlyTheOthersGo() throws IOException {
+    ArchiveCatalog.Base old = lock(write(1, 1));
+    write(2, 1);
+    ArchiveCatalog.Base newest = write(3, 2);
+
+    prune(newest);
+
+    assertThat(pruner.oldestEpoch()).isZero();
+    assertThat(bases()).containsExactly(old.name(), newest.name());
+  }
+
+  @Test
+  void givenLockedBaseWithoutAManifest_whenPruned_thenNoEpochIsReportedGone() throws IOException {
+    ArchiveCatalog.Base unfinished = write(1, 2);
+    archive.folderOf(unfinished).destroy(BackupFiles.MANIFEST);
+    lock(unfinished);
+
+    prune(write(2, 2));
+
+    assertThat(pruner.oldestEpoch()).isZero();
+  }
+
+  private void prune(ArchiveCatalog.Base retained) {
+    pruner.step(List.of(retained));
+    pruner.step(List.of(retained));
+  }
+
+  private List<String> bases() throws IOException {
+    return archive.store().child(BackupArchive.BASES).children();
+  }
+
+  private ArchiveCatalog.Base lock(ArchiveCatalog.Base base) {
+    locked.add(archive.folderOf(base).toString());
+    return base;
+  }
+
+  private ArchiveCatalog.Base write(long index, int epoch) throws IOException {
+    BackupDescription description =
+        new BackupDescription(
+            CLUSTER, "example.org/test", Instant.EPOCH, 1, index, 1, DIGEST, 11, List.of(epoch));
+    ArchiveCatalog.Base base = new ArchiveCatalog.Base(description, DIGEST, 1);
+    byte[] digest = Hashing.sha256(new byte[1]);
+    ObjectStore folder = archive.createFolder(base);
+    folder.putIfAbsent(BackupFiles.KEYS, new byte[1]);
+    folder.putIfAbsent(
+        BackupFiles.MANIFEST, BackupFiles.manifestOf(description, digest, digest).getBytes(UTF_8));
+    return base;
+  }
+
+  /** A directory that refuses to delete the files of some folders, as Object Lock does. */
+  private record LockingStore(ObjectStore store, Set<String> locked) implements ObjectStore {
+    @Override
+    public void destroy(String file) throws IOException {
+      if (locked.contains(toString())) {
+        throw new IOException(file + " is locked");
+      }
+      store.destroy(file);
+    }
+
+    @Override
+    public ObjectStore child(String name) {
+      return new LockingStore(store.child(name), locked);
+    }
+
+    @Override
+    public ObjectStore createChild(String name) throws IOException {
+      return new LockingStore(store.createChild(name), locked);
+    }
+
+    @Override
+    public List<String> children() throws IOException {
+      return store.children();
+    }
+
+    @Override
+    public boolean putIfAbsent(String file, byte[] content) throws IOException {
+      return store.putIfAbsent(file, content);
+    }
+
+    @Override
+    public void create() throws IOException {
+      store.create();
+    }
+
+    @Override
+    public void write(String file, Content content) throws IOException {
+      store.write(file, content);
+    }
+
+    @Override
+    public InputStream read(String file) throws IOException {
+      return store.read(file);
+    }
+
+    @Override
+    public long size(String file) throws IOException {
+      return store.size(file);
+    }
+
+    @Override
+    public Set<String> files() throws IOException {
+      return store.files();
+    }
+
+    @Override
+    public List<Folder> folders() throws IOException {
+      return store.folders();
+    }
+
+    @Override
+    public void remove() throws IOException {
+      store.remove();
+    }
+
+    @Override
+    public String toString() {
+      return store.toString();
+    }
+  }
+}
