@@ -105,7 +105,7 @@ public final class EmbeddedNode implements AutoCloseable {
   /** Starts the node, and returns when it is ready. */
   public void start() throws InterruptedException {
     libraries.forEach(CompletableFuture::join);
-    Path data = NodeSettings.privateDirectory(config.dataDirectory());
+    Path data = NodeSettings.dataDirectory(config);
     ResourceStack resources = new ResourceStack();
     try {
       Node started =

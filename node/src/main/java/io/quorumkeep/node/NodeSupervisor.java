@@ -58,7 +58,7 @@ public final class NodeSupervisor {
   private NodeSupervisor(NodeConfig config, HaltPolicy exit) {
     this.config = config;
     this.exit = exit;
-    this.journal = new HealJournal(NodeSettings.privateDirectory(config.dataDirectory()));
+    this.journal = new HealJournal(NodeSettings.dataDirectory(config));
     this.quarantine = new Quarantine(config.dataDirectory());
     this.fencing = new FencingHaltPolicy(exit);
   }

@@ -75,17 +75,21 @@ public final class BackupArchiveReplay {
 
     ArchivePosition orThrow() {
       if (damage != null) {
-        throw new BackupException(
-            damage.getMessage()
-                + ". The log is intact up to "
-                + describe(verified)
-                + ". Use another copy of the archive, or give up the rest with 'restore --until"
-                + " record:"
-                + verified.auditSequence()
-                + "'",
-            damage);
+        throw explain(verified, damage);
       }
       return verified;
+    }
+
+    static BackupException explain(ArchivePosition verified, BackupException damage) {
+      return new BackupException(
+          damage.getMessage()
+              + ". The log is intact up to "
+              + describe(verified)
+              + ". Use another copy of the archive, or give up the rest with 'restore --until"
+              + " record:"
+              + verified.auditSequence()
+              + "'",
+          damage);
     }
   }
 
@@ -150,6 +154,28 @@ public final class BackupArchiveReplay {
       if (key.epoch() > base.newestEpoch()) {
         unseal.apply(archive.sealedKey(key)).close();
       }
+    }
+  }
+
+  /**
+   * Reads the base and the log up to a point, without decrypting them.
+   *
+   * @throws BackupException if anything is missing or corrupt
+   */
+  public void checkFiles(ArchiveCatalog.Base base, RestorePoint point) throws IOException {
+    progress.accept("checking the base " + base.name() + " and its log");
+    ArchivePosition verified = ArchivePosition.of(archive.base(base).verify(read -> {}));
+    ArchiveLogReader log = new ArchiveLogReader(archive, base, head, fetcher);
+    try {
+      while (!point.isReachedBy(verified)) {
+        LogChunk chunk = log.next();
+        if (chunk == null) {
+          break;
+        }
+        verified = chunk.header().end();
+      }
+    } catch (BackupException e) {
+      throw Outcome.explain(verified, e);
     }
   }
 

@@ -90,8 +90,13 @@ final class BackupArchiveRestore {
     try (SuccessorDataDirectory cluster = SuccessorDataDirectory.in(config, new SystemEntropy())) {
       cluster.checkSeal();
       String successor = config.cluster().fullName();
+      if (!noFence && !head.isClosingMarker()) {
+        replay.checkFiles(base, until);
+      }
       ArchiveSegment last = noFence ? head : close(archive, successor);
-      if (head.isClosingMarker() || (!noFence && !last.successor().equals(successor))) {
+      boolean repeats = cluster.wasInterrupted() && last.successor().equals(successor);
+      if ((head.isClosingMarker() && !repeats)
+          || (!noFence && !last.successor().equals(successor))) {
         options.say(
             "warning: an earlier restore, as "
                 + last.successor()

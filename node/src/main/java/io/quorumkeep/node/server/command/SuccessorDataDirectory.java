@@ -10,6 +10,7 @@ import io.quorumkeep.node.keys.seal.RootSeal;
 import io.quorumkeep.node.runtime.config.NodeConfig;
 import io.quorumkeep.node.server.setup.NodeSettings;
 import io.quorumkeep.node.server.setup.ReplicaSettings;
+import io.quorumkeep.node.server.setup.RestoreMarker;
 import io.quorumkeep.node.server.setup.RootOfTrust;
 import io.quorumkeep.node.state.machine.BatchOwner;
 import io.quorumkeep.node.state.machine.ClusterStateMachine;
@@ -35,28 +36,36 @@ import java.util.stream.Stream;
  * Unless {@link #begin} was reached, closing this empties the directory again.
  */
 final class SuccessorDataDirectory implements AutoCloseable {
+  private static final String EPOCH_FILE = "epoch";
   private static final ClusterStateMachine.Capacity SMALL =
       new ClusterStateMachine.Capacity(1_000, 1 << 20);
 
   private final NodeConfig config;
   private final EntropySource entropy;
   private final Path data;
+  private final RestoreMarker marker;
+  private final boolean wasInterrupted;
   private final KeyValueStore store;
   private boolean begun;
 
-  private SuccessorDataDirectory(NodeConfig config, EntropySource entropy, Path data) {
+  private SuccessorDataDirectory(
+      NodeConfig config, EntropySource entropy, Path data, boolean wasInterrupted)
+      throws IOException {
     this.config = config;
     this.entropy = entropy;
     this.data = data;
+    this.wasInterrupted = wasInterrupted;
+    this.marker = RestoreMarker.acquire(data);
+    discardContent();
     this.store = RocksKeyValueStore.open(data.resolve("store"), RocksTuning.DEFAULT);
   }
 
   /**
-   * Opens an empty directory.
+   * Opens an empty directory, or empties one that an interrupted restore has left.
    *
    * @throws StartRefusedException if it is not empty, or the configuration names other members
    */
-  static SuccessorDataDirectory in(NodeConfig config, EntropySource entropy) {
+  static SuccessorDataDirectory in(NodeConfig config, EntropySource entropy) throws IOException {
     if (config.members().size() != 1) {
       throw new StartRefusedException(
           "the new cluster starts with one member: leave only "
@@ -65,7 +74,10 @@ final class SuccessorDataDirectory implements AutoCloseable {
     }
     Path data = NodeSettings.privateDirectory(config.dataDirectory());
     List<Path> there = children(data);
-    if (!there.isEmpty()) {
+    // With an epoch file, an older build that ignores the marker may have served from here.
+    boolean wasInterrupted =
+        RestoreMarker.existsIn(data) && Files.notExists(data.resolve(EPOCH_FILE));
+    if (!there.isEmpty() && !wasInterrupted) {
       throw new StartRefusedException(
           "the data directory "
               + data
@@ -73,7 +85,7 @@ final class SuccessorDataDirectory implements AutoCloseable {
               + there.get(0).getFileName()
               + ". Set dataDirectory to an empty one");
     }
-    return new SuccessorDataDirectory(config, entropy, data);
+    return new SuccessorDataDirectory(config, entropy, data, wasInterrupted);
   }
 
   /** Whatever a new file system has by itself does not count. */
@@ -83,6 +95,11 @@ final class SuccessorDataDirectory implements AutoCloseable {
     } catch (IOException e) {
       throw new UncheckedIOException("cannot list " + directory, e);
     }
+  }
+
+  /** Whether this took the place of an interrupted restore. */
+  boolean wasInterrupted() {
+    return wasInterrupted;
   }
 
   Path data() {
@@ -119,7 +136,7 @@ final class SuccessorDataDirectory implements AutoCloseable {
       SuccessorClusterState.Begun made =
           new SuccessorClusterState(
                   store,
-                  EpochFile.open(data.resolve("epoch"), seal),
+                  EpochFile.open(data.resolve(EPOCH_FILE), seal),
                   entropy,
                   ReplicaSettings.rulesOfThisBuild())
               .begin(cause, lost, secrets);
@@ -128,6 +145,7 @@ final class SuccessorDataDirectory implements AutoCloseable {
       Fsync.replace(
           data.resolve(NodeSettings.RESTORED_MARKER),
           config.cluster().name().getBytes(StandardCharsets.UTF_8));
+      marker.remove();
       begun = true;
       return made;
     } catch (IOException e) {
@@ -136,11 +154,20 @@ final class SuccessorDataDirectory implements AutoCloseable {
   }
 
   @Override
-  public void close() {
-    store.close();
-    if (!begun) {
-      children(data).forEach(SuccessorDataDirectory::delete);
+  public void close() throws IOException {
+    try (marker) {
+      store.close();
+      if (!begun) {
+        discardContent();
+        marker.remove();
+      }
     }
+  }
+
+  private void discardContent() {
+    children(data).stream()
+        .filter(path -> !path.endsWith(RestoreMarker.NAME))
+        .forEach(SuccessorDataDirectory::delete);
   }
 
   static void delete(Path path) {

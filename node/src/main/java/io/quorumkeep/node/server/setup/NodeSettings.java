@@ -15,6 +15,7 @@ import io.quorumkeep.node.state.machine.ClusterStateMachine;
 import io.quorumkeep.node.transport.grpc.ApiLimits;
 import io.quorumkeep.raft.Peer;
 import io.quorumkeep.raft.PeerId;
+import io.quorumkeep.raft.StartRefusedException;
 import io.quorumkeep.raft.config.ElectionTimeouts;
 import io.quorumkeep.raft.config.LogLimits;
 import io.quorumkeep.raft.config.PeerTls;
@@ -178,6 +179,18 @@ public final class NodeSettings {
 
   public static Principal nodePrincipal(NodeConfig config) {
     return new Principal("spiffe://" + config.cluster().trustDomain() + "/node/" + config.node());
+  }
+
+  /** The data directory of a node that starts. */
+  public static Path dataDirectory(NodeConfig config) {
+    Path data = privateDirectory(config.dataDirectory());
+    if (RestoreMarker.existsIn(data)) {
+      throw new StartRefusedException(
+          "a restore into "
+              + data
+              + " is running or was interrupted. Wait for it, or run the same command again");
+    }
+    return data;
   }
 
   public static Path privateDirectory(Path directory) {

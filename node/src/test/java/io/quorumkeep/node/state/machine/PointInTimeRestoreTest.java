@@ -163,6 +163,23 @@ class PointInTimeRestoreTest {
   }
 
   @Test
+  void givenDamage_whenTheFilesAreChecked_thenItIsFoundWithoutAReplay() throws IOException {
+    ship(requests.suspend(KEY, 0));
+    ship(requests.create(OTHER));
+    ArchiveCatalog.Base base = bases.get(0);
+    replay().checkFiles(base, RestorePoint.END);
+
+    Files.delete(directory.resolve("log/0000000000000000/0000000000000003"));
+    assertThatThrownBy(() -> replay().checkFiles(base, RestorePoint.END))
+        .hasMessageContaining("--until record:" + rotated.auditSequence());
+    replay().checkFiles(base, record(rotated.auditSequence()));
+
+    Files.write(directory.resolve("bases").resolve(base.name()).resolve("state"), new byte[1]);
+    assertThatThrownBy(() -> replay().checkFiles(base, record(rotated.auditSequence())))
+        .hasMessageContaining("state was changed");
+  }
+
+  @Test
   void givenChunkUnderAnotherSecret_whenRestored_thenRefused() throws IOException {
     replaceSecret(1);
     ship(requests.create(OTHER));
@@ -219,13 +236,7 @@ class PointInTimeRestoreTest {
   }
 
   private LostAuditRecords restore(RestorePoint point, KeyValueStore store) throws IOException {
-    BackupArchiveReplay replay =
-        new BackupArchiveReplay(
-            archive,
-            archive.requireHead(),
-            bytes -> SecretBytes.takeOwnership(RECOVERY.open(bytes).orElseThrow()),
-            ReplicaSettings.rulesOfThisBuild(),
-            line -> {});
+    BackupArchiveReplay replay = replay();
     try (EpochSecrets opened = new EpochSecrets();
         PointInTimeRestore restore =
             new PointInTimeRestore(replay, InMemoryKeyValueStore::new, line -> {})) {
@@ -236,6 +247,15 @@ class PointInTimeRestoreTest {
       assertThat(restore.isIncomplete()).isEqualTo(lost.hasUnread());
       return lost;
     }
+  }
+
+  private BackupArchiveReplay replay() throws IOException {
+    return new BackupArchiveReplay(
+        archive,
+        archive.requireHead(),
+        bytes -> SecretBytes.takeOwnership(RECOVERY.open(bytes).orElseThrow()),
+        ReplicaSettings.rulesOfThisBuild(),
+        line -> {});
   }
 
   private void replaceSecret(int epoch) {
