@@ -10,6 +10,7 @@ import io.quorumkeep.client.cli.s3.S3Folder;
 import java.io.IOException;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Path;
+import java.util.regex.Pattern;
 
 /** Resolves the backup locations given on the command line. */
 final class BackupLocations {
@@ -19,6 +20,9 @@ final class BackupLocations {
   /** What it says of one that does not exist yet. */
   static final String NEW = "A new directory, or a new s3://BUCKET/PREFIX.";
 
+  /** Also matches a URL that has lost a slash. As a path, either would be on the local disk. */
+  private static final Pattern URL = Pattern.compile("\\s*[A-Za-z][A-Za-z0-9+.-]*:/");
+
   private BackupLocations() {}
 
   static ObjectStore at(String name) {
@@ -26,6 +30,12 @@ final class BackupLocations {
       throw new UsageException("a backup has several files; name a directory, and use 'tar'");
     }
     if (!name.startsWith(S3Folder.SCHEME)) {
+      if (URL.matcher(name).lookingAt()) {
+        throw new UsageException(
+            "a backup location is "
+                + FORM
+                + ", and other URLs are not supported. For a local directory with such a name, begin it with ./");
+      }
       return new DirectoryFolder(Path.of(name));
     }
     try {

@@ -127,8 +127,27 @@ record S3BackupVersions(S3Folder folder, Map<String, List<Entry>> entries) imple
   /** The versions first: without the mark, they would be seen again. */
   @Override
   public void destroy(String file) throws IOException {
-    for (Entry entry : entries.getOrDefault(file, List.of())) {
+    List<Entry> deleted = entries.getOrDefault(file, List.of());
+    for (Entry entry : deleted) {
       entry.object().delete();
+    }
+    if (!deleted.isEmpty()) {
+      requireGone(file, deleted);
+    }
+  }
+
+  /** A server that lists versions without their IDs accepts the delete, and only hides them. */
+  private void requireGone(String file, List<Entry> deleted) throws IOException {
+    for (ListObjectVersionsResponse page : folder.versions(folder.prefix() + file)) {
+      for (ObjectVersion left : page.versions()) {
+        S3Object object = folder.object(folder.nameOf(left.key()), left.versionId());
+        if (deleted.stream().map(Entry::object).anyMatch(object::equals)) {
+          throw new IOException(
+              "the bucket still has a version of "
+                  + object
+                  + " after deleting it; delete all of its versions with your provider's tools");
+        }
+      }
     }
   }
 }

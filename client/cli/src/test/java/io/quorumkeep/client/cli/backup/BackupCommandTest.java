@@ -3,6 +3,11 @@ package io.quorumkeep.client.cli.backup;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorumkeep.backup.ArchiveCatalog;
+import io.quorumkeep.backup.ArchivePosition;
+import io.quorumkeep.backup.ArchiveSegment;
+import io.quorumkeep.backup.BackupArchive;
+import io.quorumkeep.backup.DirectoryFolder;
 import io.quorumkeep.client.cli.CliRun;
 import io.quorumkeep.client.fake.FakeCluster;
 import java.io.IOException;
@@ -10,11 +15,14 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 @Timeout(60)
 class BackupCommandTest {
@@ -124,6 +132,64 @@ class BackupCommandTest {
 
     assertThat(place.resolve("old/keys")).doesNotExist();
     assertThat(place.resolve("new/keys")).exists();
+  }
+
+  @Test
+  void givenBackupsOfTheClusterBeforeARestore_whenExpired_thenNoneIsOverlooked()
+      throws IOException {
+    Path place = Files.createDirectory(home.resolve("backups"));
+    cli.run("backup", "create", "--to", "" + place.resolve("former"));
+    backups.hasErased(2);
+    backups.isRestoredAt(5);
+    givesBackupsOfEpoch(3);
+    cli.run("backup", "create", "--to", "" + place.resolve("new"));
+
+    assertThat(cli.run("backup", "expire", "" + place, "--yes")).isEqualTo(7);
+    assertThat(cli.err())
+        .contains("also keys that the restore lost")
+        .doesNotContain("holds anything");
+    assertThat(place.resolve("former/keys")).exists();
+
+    backups.isRestoredAt(6);
+    assertThat(cli.run("backup", "expire", "" + place, "--yes")).as(cli.err()).isZero();
+    assertThat(place.resolve("former/keys")).doesNotExist();
+    assertThat(place.resolve("new/keys")).exists();
+  }
+
+  @Test
+  void givenClosedArchiveOrSingleBackup_whenExpired_thenItIsNotCalledClean() throws IOException {
+    backups.hasErased(2);
+    Path single = home.resolve("single");
+    cli.run("backup", "create", "--to", "" + single);
+    Path archive = Files.createDirectories(home.resolve("backups/live"));
+    ArchivePosition end = new ArchivePosition(1, Instant.EPOCH, 1, "0".repeat(64));
+    ArchiveCatalog catalog =
+        new ArchiveCatalog(FakeBackups.CLUSTER_ID, 1, end, 1, 1, List.of(), List.of());
+    new BackupArchive(new DirectoryFolder(archive))
+        .put(new ArchiveSegment(1, "", catalog, "next", null));
+
+    assertThat(cli.run("backup", "expire", "" + single, "--yes")).isEqualTo(1);
+    assertThat(cli.err()).contains("is a single backup");
+    assertThat(cli.run("backup", "expire", "" + archive, "--yes")).isEqualTo(1);
+    assertThat(cli.err()).contains("is an archive");
+    assertThat(cli.run("backup", "expire", "" + archive.getParent(), "--yes")).isEqualTo(7);
+    assertThat(cli.err()).contains("closed archive").doesNotContain("holds anything");
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "gs://backups/daily",
+        "https://blob.example/backups",
+        "S3://backups/daily",
+        "s3:/backups",
+        "file:///backups"
+      })
+  void givenUrlOfAnotherScheme_whenBackedUpOrFollowedTo_thenRefused(String url) {
+    for (String command : List.of("create", "follow")) {
+      assertThat(cli.run("backup", command, "--to", url)).isEqualTo(1);
+      assertThat(cli.err()).contains("other URLs are not supported");
+    }
   }
 
   @Test

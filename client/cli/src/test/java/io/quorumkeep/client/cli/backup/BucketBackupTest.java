@@ -194,6 +194,10 @@ class BucketBackupTest {
             request -> request.getRequestMethod().equals("DELETE") ? Fate.FORBIDDEN : Fate.PASSES);
     assertThat(cli.run("backup", "expire", place, "--yes")).as(cli.err()).isEqualTo(7);
     assertThat(cli.err()).contains("left s3://versions/daily/monday (deleted");
+    s3.gate()
+        .obey(request -> request.getRequestMethod().equals("DELETE") ? Fate.IGNORED : Fate.PASSES);
+    assertThat(cli.run("backup", "expire", place, "--yes")).as(cli.err()).isEqualTo(7);
+    assertThat(cli.err()).contains("still has a version").doesNotContain("destroyed the keys");
     s3.gate().obey(request -> Fate.PASSES);
     assertThat(cli.run("backup", "expire", place, "--yes")).as(cli.err()).isZero();
 

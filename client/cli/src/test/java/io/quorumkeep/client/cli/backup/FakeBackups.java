@@ -16,6 +16,7 @@ import io.quorumkeep.v1.GetClusterStatusResponse;
 import io.quorumkeep.v1.ListErasuresResponse;
 import io.quorumkeep.v1.ReadBackupRequest;
 import io.quorumkeep.v1.ReadBackupResponse;
+import io.quorumkeep.v1.Restore;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
@@ -24,6 +25,7 @@ import java.security.GeneralSecurityException;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.UUID;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
@@ -42,6 +44,7 @@ final class FakeBackups {
 
   private final FakeCluster cluster;
   private final Path recovery;
+  private String clusterId = CLUSTER_ID;
   private final AtomicLong latest = new AtomicLong(-1);
   private final CountDownLatch repeated = new CountDownLatch(1);
 
@@ -72,6 +75,19 @@ final class FakeBackups {
     cluster.onAll(method, request -> Optional.of(handler.apply(request)));
   }
 
+  /** From now on it is a successor, whose first audit record has this sequence. */
+  void isRestoredAt(long sequence) {
+    clusterId = new UUID(1, 1).toString();
+    answer(
+        "GetClusterStatus",
+        request ->
+            GetClusterStatusResponse.newBuilder()
+                .setClusterId(clusterId)
+                .addRestores(
+                    Restore.newBuilder().setFormerClusterId(CLUSTER_ID).setAuditSequence(sequence))
+                .build());
+  }
+
   void hasErased(int epoch) {
     answer(
         "ListErasures",
@@ -93,7 +109,7 @@ final class FakeBackups {
   void gives(int epoch, Instant takenAt, int parts, int partBytes) {
     BackupDescription description =
         new BackupDescription(
-            CLUSTER_ID, "example.org/test", takenAt, 1, 7, 5, "0".repeat(64), 6, List.of(epoch));
+            clusterId, "example.org/test", takenAt, 1, 7, 5, "0".repeat(64), 6, List.of(epoch));
     byte[] keys =
         ByteBuffer.allocate(74)
             .putInt(0x514b424b)

@@ -31,6 +31,9 @@ public final class S3FaultProxy implements AutoCloseable {
     PASSES(200),
     /** As by servers that ignore If-None-Match. */
     UNCONDITIONAL(200),
+    /** As by servers that accept a delete, and keep the version. */
+    IGNORED(204),
+
     /** The server does what it is asked for, but the caller hears of a time-out. */
     ANSWER_IS_LOST(504),
     /** As by a lock, or by what a user may not do. */
