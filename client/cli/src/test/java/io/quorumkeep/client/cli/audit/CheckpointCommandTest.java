@@ -10,11 +10,14 @@ import io.quorumkeep.client.audit.AuditTrails;
 import io.quorumkeep.client.audit.ClaimedRecord;
 import io.quorumkeep.client.audit.SignedTrail;
 import io.quorumkeep.client.cli.CliRun;
+import io.quorumkeep.client.fake.FakeCluster;
+import io.quorumkeep.v1.ListCheckpointKeysResponse;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Function;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -52,6 +55,30 @@ class CheckpointCommandTest {
     assertThat(cli.out())
         .contains(trail.get(7).record().getRequestId(), AuditTrails.head(trail.get(7)));
     assertThat(cli.err()).contains("ok: record 8", "(Ed25519)", "(ML-DSA-65)");
+  }
+
+  @Test
+  void givenImportedCheckpointKey_whenListedAndTrusted_thenBothCommandsWarn(@TempDir Path pki)
+      throws IOException {
+    List<String> listed = cluster.keys().lines().toList();
+    try (FakeCluster nodes = FakeCluster.start(pki, 1)) {
+      nodes.onAll(
+          "ListCheckpointKeys",
+          request ->
+              Optional.of(
+                  ListCheckpointKeysResponse.newBuilder()
+                      .addAllKeys(listed)
+                      .addImportedKeys(listed.get(0))
+                      .build()));
+      CliRun admin = CliRun.of(nodes, home);
+      assertThat(admin.run("audit", "keys")).isZero();
+      assertThat(admin.err()).contains("a checkpoint key that a caller imported");
+      keys = file(admin.out());
+    }
+
+    assertThat(check(checkpoints)).isZero();
+
+    assertThat(cli.err()).contains(keys + " lists a checkpoint key that a caller imported");
   }
 
   @Test
