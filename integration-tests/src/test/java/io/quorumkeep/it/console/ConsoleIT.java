@@ -459,7 +459,8 @@ class ConsoleIT {
           "return [...document.querySelectorAll('td a')].map(a => a.text.slice(4)).join(' ')";
       Browser.soon().untilAsserted(() -> assertThat(browser.script(names)).isEqualTo(each.get(2)));
       String printed = fixture.run(browser.command("Keys in pay") + " --no-headers");
-      assertThat(printed.replaceAll("namespaces/pay/keys/(\\w+) .*?Z", "$1").strip())
+      assertThat(printed.contains("master")).isEqualTo(each.get(2).contains("root"));
+      assertThat(printed.replaceAll("namespaces/pay/keys/(\\w+) .*?Z( master| -)?", "$1").strip())
           .isEqualTo(each.get(2));
     }
   }
