@@ -89,7 +89,8 @@ final class BackupKeyShredder {
     if (archiveHead(place).isPresent()) {
       throw new UsageException(
           place
-              + " is an archive of 'backup follow'. Its follower destroys erased secrets; if it has none or is closed, delete the archive");
+              + " is an archive of 'backup follow'. Its follower destroys erased secrets; if it"
+              + " has none or is closed, delete the archive");
     }
     if (place.files().contains(BackupFiles.MANIFEST)) {
       throw new UsageException(place + " is a single backup; name the location that contains it");
@@ -120,7 +121,8 @@ final class BackupKeyShredder {
       if (backup.description().auditSequence() >= restore.getAuditSequence()) {
         backups.fail(
             backup.folder(),
-            "it may contain erased material, but also keys that the restore lost; delete it yourself once you do not need them");
+            "it may contain erased material, but also keys that the restore lost; delete it"
+                + " yourself once you do not need them");
       } else if (holdsErased(backup, erased)) {
         expired.add(backup.folder());
       }

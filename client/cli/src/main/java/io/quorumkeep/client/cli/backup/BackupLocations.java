@@ -34,7 +34,8 @@ final class BackupLocations {
         throw new UsageException(
             "a backup location is "
                 + FORM
-                + ", and other URLs are not supported. For a local directory with such a name, begin it with ./");
+                + ", and other URLs are not supported. For a local directory with such a name,"
+                + " begin it with ./");
       }
       return new DirectoryFolder(Path.of(name));
     }
