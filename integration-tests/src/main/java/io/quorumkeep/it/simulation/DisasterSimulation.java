@@ -142,7 +142,7 @@ final class DisasterSimulation {
     int operations = world.plan().operations();
     int erasure = random.below(operations);
     // An erasure does not wait for an archive that was forgotten, so a run has one or the other.
-    boolean forgets = random.chance(150);
+    boolean forgets = random.chance(300);
     int waiver = random.below(3 * operations);
     int leap = random.below(3 * operations);
     for (int i = 0; i < operations; i++) {

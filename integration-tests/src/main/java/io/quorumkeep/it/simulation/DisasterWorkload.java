@@ -47,12 +47,14 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 
 /** Adds, uses and restricts keys. It lifts no restriction, so each must hold from then on. */
 final class DisasterWorkload {
   private static final String NAMESPACE = "pay";
+  private static final int ATTEMPTS = 3;
 
   private final SimAdminClient client;
   private final SeededRandom random;
@@ -108,38 +110,57 @@ final class DisasterWorkload {
 
   /** The follower registers the archive again, and until then nothing new may be used. */
   void forgetArchive() {
-    send(ForgetBackupArchiveRequest.newBuilder().setArchive("main"));
+    sendApproved(
+        "forget",
+        GuardedAction.ofOffsite(GuardedOperation.FORGET_BACKUP_ARCHIVE, "archives/main"),
+        ForgetBackupArchiveRequest.newBuilder()
+            .setArchive("main")
+            .setProposal("proposals/forget")
+            .build());
   }
 
-  /** With the approval of an officer. Only what is recorded as waived may be lost afterward. */
+  /** Only what is recorded as waived may be lost afterward. */
   void waive() {
-    Principal officer = new Principal(RequestFactory.OFFICERS + "officer-0");
     Duration duration = Duration.ofMinutes(5);
-    GuardedAction action =
-        GuardedAction.ofOffsite(GuardedOperation.WAIVE_OFFSITE_POLICY, duration.toString());
+    sendApproved(
+        "waive",
+        GuardedAction.ofOffsite(GuardedOperation.WAIVE_OFFSITE_POLICY, duration.toString()),
+        WaiveOffsitePolicyRequest.newBuilder()
+            .setDuration(TimeMessages.of(duration))
+            .setProposal("proposals/waive")
+            .setReason("the bucket is down")
+            .build());
+  }
+
+  /** Proposes the action, has an officer approve it, and then sends the request. */
+  private void sendApproved(String id, GuardedAction action, Message request) {
+    Principal officer = new Principal(RequestFactory.OFFICERS + "officer-0");
     Message grant =
         CreateGrantRequest.newBuilder()
-            .setGrantId("officer")
+            .setGrantId("officer-" + id)
             .setPrincipal(officer.uri())
             .setResource("*")
             .addPermissions(Permission.PERMISSION_APPROVE_PROPOSAL)
             .setEffect(Effect.EFFECT_ALLOW)
             .build();
     Message proposal =
-        ApiRequests.message(new GovernanceCommand.CreateProposal("waive", action, "", null));
-    Message approval = ApiRequests.message(new GovernanceCommand.ApproveProposal("waive", ""));
-    Message waiver =
-        WaiveOffsitePolicyRequest.newBuilder()
-            .setDuration(TimeMessages.of(duration))
-            .setProposal("proposals/waive")
-            .setReason("the bucket is down")
-            .build();
+        ApiRequests.message(new GovernanceCommand.CreateProposal(id, action, "", null));
+    Message approval = ApiRequests.message(new GovernanceCommand.ApproveProposal(id, ""));
     var unused =
-        client
-            .call(grant, Message.class)
-            .thenCompose(granted -> client.call(proposal, Message.class))
-            .thenCompose(proposed -> client.call(officer, approval, Message.class))
-            .thenCompose(approved -> client.call(waiver, Message.class));
+        retry(Simulation.ADMIN, grant, ATTEMPTS)
+            .thenCompose(granted -> retry(Simulation.ADMIN, proposal, ATTEMPTS))
+            .thenCompose(proposed -> retry(officer, approval, ATTEMPTS))
+            .thenCompose(approved -> retry(Simulation.ADMIN, request, ATTEMPTS));
+  }
+
+  /** Completes normally in any case, because a call that failed may have taken effect. */
+  private CompletableFuture<Boolean> retry(Principal caller, Message request, int attempts) {
+    return attempts == 0
+        ? CompletableFuture.completedFuture(false)
+        : client
+            .call(caller, request, Message.class)
+            .thenApply(response -> true)
+            .exceptionallyCompose(failure -> retry(caller, request, attempts - 1));
   }
 
   void seal() {
