@@ -3,6 +3,7 @@ package io.quorumkeep.node.keys.kms;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.quorumkeep.common.EnvironmentProxy;
 import io.quorumkeep.http.HttpRefusal;
 import io.quorumkeep.http.JsonValue;
 import io.quorumkeep.node.crypto.SecretBytes;
@@ -21,8 +22,11 @@ import java.nio.file.Path;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Function;
 import javax.net.ssl.SSLException;
@@ -35,6 +39,7 @@ final class KmsConnection {
   private static final Logger LOG = LoggerFactory.getLogger(KmsConnection.class);
   private static final int MAX_RESPONSE_BYTES = 64 << 10;
   private static final int MAX_ERROR_CHARS = 400;
+  private static final List<Long> RETRY_PAUSES_MILLIS = List.of(50L, 250L);
 
   private final String server;
   private final Duration timeout;
@@ -77,7 +82,7 @@ final class KmsConnection {
 
   private <T> T call(KmsRequest request, Function<byte[], T> reader) {
     try (request) {
-      HttpResponse<byte[]> response = send(request);
+      HttpResponse<byte[]> response = sendWithRetries(request);
       try (SecretBytes body = SecretBytes.takeOwnership(response.body())) {
         if (response.statusCode() / 100 != 2) {
           String error = body.lend(bytes -> errorText(request, bytes));
@@ -96,6 +101,21 @@ final class KmsConnection {
   /** AWS throttles with the status 400. */
   private static boolean isTransient(int status, String error) {
     return status == 408 || status == 429 || status >= 500 || error.contains("ThrottlingException");
+  }
+
+  /** Every call is idempotent. The pauses are short, because the callers retry too. */
+  private HttpResponse<byte[]> sendWithRetries(KmsRequest request) {
+    HttpResponse<byte[]> response = send(request);
+    for (long pause : RETRY_PAUSES_MILLIS) {
+      int status = response.statusCode();
+      if (status / 100 == 2 || !isTransient(status, errorText(request, response.body()))) {
+        break;
+      }
+      Arrays.fill(response.body(), (byte) 0);
+      new CompletableFuture<>().completeOnTimeout(status, pause, TimeUnit.MILLISECONDS).join();
+      response = send(request);
+    }
+    return response;
   }
 
   private HttpResponse<byte[]> send(KmsRequest request) {
@@ -134,7 +154,9 @@ final class KmsConnection {
     }
     if (client == null || !certificates.equals(certificatesInUse)) {
       HttpClient.Builder builder =
-          HttpClient.newBuilder().sslContext(BoundedHttpClient.tls(server, ca, identity));
+          HttpClient.newBuilder()
+              .sslContext(BoundedHttpClient.tls(server, ca, identity))
+              .proxy(EnvironmentProxy.ofProcess());
       if ("http".equals(target.getScheme())) {
         // A proxy would see the credentials, or answer with those of its own machine.
         builder.proxy(HttpClient.Builder.NO_PROXY);

@@ -4,6 +4,7 @@ package io.quorumkeep.node.runtime.http;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.quorumkeep.common.BoundedBody;
+import io.quorumkeep.common.EnvironmentProxy;
 import io.quorumkeep.tls.ClientTls;
 import io.quorumkeep.tls.Pem;
 import io.quorumkeep.tls.TlsIdentity;
@@ -34,7 +35,12 @@ public final class BoundedHttpClient {
    * @param ca PEM: the CA of its certificate; null for those that Java trusts
    */
   public BoundedHttpClient(String server, @Nullable Path ca, Duration timeout, int maxBytes) {
-    this(HttpClient.newBuilder().sslContext(tls(server, ca, null)), timeout, maxBytes);
+    this(
+        HttpClient.newBuilder()
+            .sslContext(tls(server, ca, null))
+            .proxy(EnvironmentProxy.ofProcess()),
+        timeout,
+        maxBytes);
   }
 
   /** Makes a client with the TLS and proxy settings of {@code builder}. */

@@ -136,23 +136,34 @@ class KmsSealMonitorTest {
 
   @ParameterizedTest
   @EnumSource(names = {"THROTTLE", "THROTTLE_AS_AWS", "UNAVAILABLE"})
-  void givenOneTransientFailureAtAnyCall_whenChecked_thenTheRootKeyStays(FakeKms.Fault fault)
+  void givenTransientFailuresAtAnyCall_whenChecked_thenTheRootKeyStays(FakeKms.Fault fault)
       throws IOException {
     Started node = form(kms.seal("transit"));
     byte[] before = Files.readAllBytes(file);
 
     // A check encrypts and decrypts a probe, and then decrypts the root key.
     for (int call = 1; call <= 3; call++) {
-      int failing = call;
-      kms.requests.clear();
-      kms.onRequest = () -> kms.fault = kms.requests.size() == failing ? fault : FakeKms.Fault.NONE;
+      failRequests(call, call + 1, fault);
       node.monitor().check();
+      assertThat(node.monitor().problem()).as("the second retry succeeds").isEmpty();
 
+      failRequests(call, call + 2, fault);
+      node.monitor().check();
       assertThat(node.monitor().problem()).contains("returned status");
+
       assertThat(file).hasBinaryContent(before);
     }
 
     assertThat(audited).isEmpty();
+  }
+
+  private void failRequests(int first, int last, FakeKms.Fault fault) {
+    kms.requests.clear();
+    kms.onRequest =
+        () -> {
+          int number = kms.requests.size();
+          kms.fault = number >= first && number <= last ? fault : FakeKms.Fault.NONE;
+        };
   }
 
   @Test

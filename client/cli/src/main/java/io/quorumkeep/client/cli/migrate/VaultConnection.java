@@ -6,6 +6,7 @@ import io.quorumkeep.client.cli.io.ExitCode;
 import io.quorumkeep.client.cli.io.OutputTarget;
 import io.quorumkeep.client.cli.io.Terminal;
 import io.quorumkeep.common.BoundedBody;
+import io.quorumkeep.common.EnvironmentProxy;
 import io.quorumkeep.http.HttpRefusal;
 import io.quorumkeep.http.JsonOutput;
 import io.quorumkeep.http.JsonValue;
@@ -68,6 +69,7 @@ final class VaultConnection {
         HttpClient.newBuilder()
             .version(HttpClient.Version.HTTP_1_1)
             .connectTimeout(TIMEOUT)
+            .proxy(new EnvironmentProxy(environment))
             // A standby may redirect to the active node. Java never goes from HTTPS to HTTP.
             .followRedirects(HttpClient.Redirect.NORMAL);
     http = address.startsWith("https:") ? withTls(builder).build() : builder.build();

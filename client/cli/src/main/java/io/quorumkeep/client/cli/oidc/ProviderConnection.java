@@ -6,6 +6,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import com.nimbusds.oauth2.sdk.http.HTTPRequest;
 import com.nimbusds.oauth2.sdk.http.HTTPResponse;
 import io.quorumkeep.client.cli.args.UsageException;
+import io.quorumkeep.common.EnvironmentProxy;
 import io.quorumkeep.tls.ClientTls;
 import io.quorumkeep.tls.Pem;
 import java.io.IOException;
@@ -42,6 +43,11 @@ final class ProviderConnection {
     request.setFollowRedirects(false);
     request.setAccept("application/json");
     tls.ifPresent(request::setSSLSocketFactory);
+    try {
+      request.setProxy(EnvironmentProxy.ofProcess().select(request.getURI()).get(0));
+    } catch (IllegalArgumentException e) {
+      throw new UsageException(String.valueOf(e.getMessage()), e);
+    }
     try {
       return receive(request.toHttpURLConnection());
     } catch (IOException e) {

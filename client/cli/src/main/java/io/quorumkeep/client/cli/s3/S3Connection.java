@@ -37,6 +37,11 @@ final class S3Connection {
   /** The connection lasts as long as the process. */
   static S3Client open(Map<String, String> environment) {
     UrlConnectionHttpClient.Builder http = UrlConnectionHttpClient.builder();
+    String endpoint =
+        environment.getOrDefault(
+            "AWS_ENDPOINT_URL_S3", environment.getOrDefault("AWS_ENDPOINT_URL", ""));
+    // The library reads the proxy of one scheme, and by default that of HTTP.
+    http.proxyConfiguration(proxy -> proxy.scheme(endpoint.startsWith("http:") ? "http" : "https"));
     String authorities = environment.getOrDefault(AUTHORITIES, "");
     if (!authorities.isEmpty()) {
       http.tlsTrustManagersProvider(trusting(Path.of(authorities)));
