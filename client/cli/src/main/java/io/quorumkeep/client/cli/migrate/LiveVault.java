@@ -12,10 +12,12 @@ import io.quorumkeep.http.JsonValue;
 import io.quorumkeep.text.Base64Form;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HashSet;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -34,6 +36,7 @@ final class LiveVault implements KeySource {
   private final ImportKey importKey;
   private final MigrationOptions options;
   private final List<String> names;
+  private final Set<String> madeExportable = new HashSet<>();
   private @Nullable String wrappingKey;
   private boolean isClosed;
 
@@ -200,6 +203,9 @@ final class LiveVault implements KeySource {
               body.number("min_decryption_version", plan.oldestNeeded());
             }
           });
+      if (makesExportable) {
+        madeExportable.add(key.name());
+      }
     }
   }
 
@@ -231,10 +237,11 @@ final class LiveVault implements KeySource {
     }
     TransitKey now = read(name);
     TransitKey original = importKey.original(path, now);
-    if (now.minDecryption() < original.minDecryption()) {
+    // A standby may still show the minimum of before the copy, so the read cannot tell.
+    if (importKey.original(path, now.with(now.exportable(), 1)).minDecryption() > 1) {
       configure(name, body -> body.number("min_decryption_version", original.minDecryption()));
     }
-    if (original.exportable() == now.exportable()) {
+    if (original.exportable() == now.exportable() && !madeExportable.contains(name)) {
       importKey.forget(path);
     } else {
       // The minimum is Vault's own again, and its owner may lower it.

@@ -24,12 +24,14 @@ import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLParameters;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A mount "transit" with one key of type hmac, "index", behind mutual TLS. Its HMACs are the text
@@ -48,6 +50,10 @@ final class FakeVault implements AutoCloseable {
   final Map<String, Integer> failures = new ConcurrentHashMap<>();
 
   volatile String material = "original";
+
+  /** If set, reads of the key return this, as a standby that lags would. */
+  volatile @Nullable String staleKey;
+
   private final HttpsServer server;
 
   FakeVault(TestPki pki) throws GeneralSecurityException, IOException {
@@ -140,7 +146,7 @@ final class FakeVault implements AutoCloseable {
       names.add("index");
       return new Gson().toJson(Map.of("keys", names));
     } else if (request.equals("GET keys/index")) {
-      return key.toString();
+      return Objects.requireNonNullElse(staleKey, key.toString());
     } else if (request.equals("POST keys/index/config")) {
       JsonParser.parseString(body).getAsJsonObject().asMap().forEach(key::add);
     } else if (request.endsWith("/import")) {

@@ -93,6 +93,17 @@ class MigrateCommandTest {
   }
 
   @Test
+  void givenStandbyWithStaleReads_whenTheExportFails_thenVaultIsLeftAsItWas() {
+    vault.staleKey = vault.key.toString();
+    vault.failures.put("GET byok-export.*", 400);
+
+    assertThat(migrate(ALL)).isNotZero();
+
+    assertThat(vault.requests).contains("POST keys/index/config");
+    assertVaultRestored();
+  }
+
+  @Test
   void givenRetiredVersion_whenSkipped_thenTheKeyIsNeverCalledComplete() {
     assertThat(migrate("--skip-retired --make-exportable --yes")).isZero();
     assertThat(out()).contains("copy 2-3 - partial HMACs 2-3", "the cluster lacks version 1");
