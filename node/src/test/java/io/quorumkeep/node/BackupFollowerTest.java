@@ -17,10 +17,14 @@ import io.quorumkeep.node.crypto.EpochSecrets;
 import io.quorumkeep.node.crypto.KeyMaterialWrapper;
 import io.quorumkeep.node.crypto.SecretBytes;
 import io.quorumkeep.node.crypto.SystemEntropy;
+import io.quorumkeep.node.crypto.bc.RecoveryFixture;
 import io.quorumkeep.node.domain.KeyName;
 import io.quorumkeep.node.domain.Origin;
 import io.quorumkeep.node.domain.Principal;
+import io.quorumkeep.node.domain.batch.CommandBody;
 import io.quorumkeep.node.domain.offsite.OffsiteMark;
+import io.quorumkeep.node.domain.offsite.OffsiteState;
+import io.quorumkeep.node.domain.offsite.RecoveryKeys;
 import io.quorumkeep.node.keys.material.KeyMaterialService;
 import io.quorumkeep.node.keys.material.KeyUseResult;
 import io.quorumkeep.node.server.setup.ReplicaSettings;
@@ -28,11 +32,13 @@ import io.quorumkeep.node.state.store.InMemoryKeyValueStore;
 import io.quorumkeep.node.state.store.StateReader;
 import io.quorumkeep.v1.CreateGrantRequest;
 import io.quorumkeep.v1.CreateKeyRequest;
+import io.quorumkeep.v1.DrillOutcome;
 import io.quorumkeep.v1.Effect;
 import io.quorumkeep.v1.KeyAlgorithm;
 import io.quorumkeep.v1.KeyTraits;
 import io.quorumkeep.v1.Permission;
 import io.quorumkeep.v1.ReadLogRequest;
+import io.quorumkeep.v1.RecordDrillRequest;
 import io.quorumkeep.v1.RetrieveKeyRequest;
 import io.quorumkeep.v1.RetrieveKeyResponse;
 import io.quorumkeep.v1.RevokeGrantRequest;
@@ -254,6 +260,49 @@ class BackupFollowerTest {
   }
 
   @Test
+  void givenDamageThatOnlyADrillFinds_whenItIsRecorded_thenOnlyANewBaseCounts() throws IOException {
+    byte[] state = Files.readAllBytes(inNewestBase("state"));
+    state[state.length / 2] ^= 1;
+    Files.write(inNewestBase("state"), state);
+    follower.baseGate = new CompletableFuture<>();
+
+    node.ask(
+        SingleNode.ADMIN,
+        RecordDrillRequest.newBuilder()
+            .setExercise("backup drill")
+            .setOutcome(DrillOutcome.DRILL_OUTCOME_FAILED)
+            .setDamagedArchiveId(archive.id())
+            .build());
+    createKey();
+    writeSegments(follower, 5);
+
+    assertThat(mark().sequence()).isZero();
+    assertThat(offsite().problemOf(mark())).contains("drill");
+    follower.baseGate.complete(null);
+    follower.runUntil(() -> mark().sequence() == node.auditSequence());
+    assertRestoresEverything(archive.requireHead(), (restored, secrets) -> {});
+  }
+
+  @Test
+  void givenAddedRecoveryKey_whenFollowing_thenANewBaseOpensWithItAndNothingIsErased()
+      throws IOException {
+    RecoveryFixture added = RecoveryFixture.ec("secp384r1");
+
+    node.recipients(SingleNode.RECOVERY, added);
+    RecoveryKeys.OfMember report =
+        new RecoveryKeys.OfMember(SingleNode.NODE, node.sealer().names());
+    node.commands()
+        .submit(new CommandBody.ReportRecoveryKeys(report), Duration.ofSeconds(30))
+        .join();
+    follower.runUntil(() -> mark().archive().recoveryKeys().size() == 2);
+
+    assertThat(added.open(Files.readAllBytes(inNewestBase("keys")))).isPresent();
+    assertThat(offsite().recoveryKeys().needsNewEpoch()).isFalse();
+    assertThat(mark().archive().location()).endsWith(root.toString());
+    assertThat(offsite().dependsOnLocalDisk()).isTrue();
+  }
+
+  @Test
   void givenMissingSegment_whenAFollowerStarts_thenItConfirmsNothing() throws IOException {
     writeSegments(follower, 2);
     Files.delete(segment(2));
@@ -311,7 +360,11 @@ class BackupFollowerTest {
   }
 
   private OffsiteMark mark() {
-    return new StateReader(node.store()).offsite().mark("archives/main");
+    return offsite().mark("archives/main");
+  }
+
+  private OffsiteState offsite() {
+    return new StateReader(node.store()).offsite();
   }
 
   private Path inNewestBase(String file) throws IOException {

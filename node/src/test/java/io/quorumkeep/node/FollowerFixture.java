@@ -10,8 +10,10 @@ import io.quorumkeep.backup.BackupFollower;
 import io.quorumkeep.backup.Folder;
 import io.quorumkeep.backup.FollowedCluster;
 import io.quorumkeep.backup.ObjectStore;
+import io.quorumkeep.backup.RecoveryKeyName;
 import io.quorumkeep.common.Hashing;
 import io.quorumkeep.node.api.ApiGateway;
+import io.quorumkeep.node.crypto.bc.CmsEscrowSealer;
 import io.quorumkeep.node.domain.Origin;
 import io.quorumkeep.node.domain.Principal;
 import io.quorumkeep.v1.ConfirmOffsiteRequest;
@@ -23,16 +25,20 @@ import io.quorumkeep.v1.ReadBackupResponse;
 import io.quorumkeep.v1.ReadLogRequest;
 import io.quorumkeep.v1.ReadLogResponse;
 import java.io.IOException;
+import java.math.BigInteger;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.Collectors;
+import javax.security.auth.x500.X500Principal;
 
 /** A real backup follower of a {@link SingleNode}, which runs only while a test steps it. */
 final class FollowerFixture implements FollowedCluster {
@@ -115,6 +121,17 @@ final class FollowerFixture implements FollowedCluster {
     } catch (IOException e) {
       return CompletableFuture.failedFuture(e);
     }
+  }
+
+  @Override
+  public Set<String> recipientsOf(byte[] sealedKeys) {
+    return new CmsEscrowSealer(List.of())
+        .recipients(sealedKeys).stream()
+            .map(
+                each ->
+                    RecoveryKeyName.of(
+                        new X500Principal(each.issuer()), new BigInteger(each.serialNumber(), 16)))
+            .collect(Collectors.toSet());
   }
 
   @Override

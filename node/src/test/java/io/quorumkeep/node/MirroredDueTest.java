@@ -17,6 +17,7 @@ import io.quorumkeep.node.domain.key.KeyState;
 import io.quorumkeep.node.domain.key.KeyVersion;
 import io.quorumkeep.node.domain.key.StoredImage;
 import io.quorumkeep.node.domain.key.UsagePeriods;
+import io.quorumkeep.node.keys.material.KeyMaterialService;
 import io.quorumkeep.node.state.codec.StorageCodec;
 import io.quorumkeep.node.state.commit.RequestSubmitter;
 import io.quorumkeep.node.state.machine.StateDigest;
@@ -57,7 +58,7 @@ class MirroredDueTest {
 
       for (Replica replica : replicas.all()) {
         await().atMost(TIMEOUT).until(() -> stateOf(replica.store(), CARD) == KeyState.DEACTIVATED);
-        assertImageOpens(replica.store(), CARD);
+        assertImageOpens(replica.store(), replica.materials(), CARD);
       }
       await()
           .atMost(TIMEOUT)
@@ -85,7 +86,7 @@ class MirroredDueTest {
       assertThat(archived.rejection()).isNull();
 
       await().atMost(TIMEOUT).until(() -> stateOf(node.store(), CARD) == KeyState.DEACTIVATED);
-      assertImageOpens(node.store(), CARD);
+      assertImageOpens(node.store(), node.materials(), CARD);
     }
   }
 
@@ -119,7 +120,7 @@ class MirroredDueTest {
       node.advance(DAY.multipliedBy(2));
 
       await().atMost(TIMEOUT).until(() -> stateOf(node.store(), OTHER) == KeyState.DEACTIVATED);
-      assertImageOpens(node.store(), OTHER);
+      assertImageOpens(node.store(), node.materials(), OTHER);
       assertThat(stateOf(node.store(), CARD)).isEqualTo(KeyState.ACTIVE);
       assertThat(image(node.store(), CARD)).isNull();
     }
@@ -189,11 +190,17 @@ class MirroredDueTest {
    * The escrow copy is the one on record, and its recipient finds in it what the version committed
    * to.
    */
-  private static void assertImageOpens(KeyValueStore store, KeyName name) {
+  private static void assertImageOpens(
+      KeyValueStore store, KeyMaterialService materials, KeyName name) {
     StoredImage stored = Objects.requireNonNull(image(store, name));
     var archive = Objects.requireNonNull(version(store, name).archive());
     assertThat(archive.image()).isEqualTo(stored.image().digest());
-    byte[] payload = SingleNode.RECOVERY.open(stored.image().content()).orElseThrow();
+    byte[] copy =
+        materials.decrypt(
+            new KeyVersionName(name, stored.version()),
+            Objects.requireNonNull(archive.dek()),
+            stored.image());
+    byte[] payload = SingleNode.RECOVERY.open(copy).orElseThrow();
     assertThat(archive.commitment().bytes()).isEqualTo(sha256(payload));
   }
 

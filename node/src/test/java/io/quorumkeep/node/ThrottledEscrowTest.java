@@ -64,9 +64,11 @@ class ThrottledEscrowTest {
 
   @Test
   void givenVersion_whenAskedFor_thenItsImageIsMadeAndNothingIsSaid() {
-    KeyImage image = Objects.requireNonNull(of(create("card")));
+    KeyVersionName card = create("card");
+    KeyImage image = Objects.requireNonNull(of(card));
 
-    assertThat(SingleNode.RECOVERY.open(image.content())).isPresent();
+    byte[] copy = node.materials().decrypt(card, Objects.requireNonNull(image.dek()), image);
+    assertThat(SingleNode.RECOVERY.open(copy)).isPresent();
     assertThat(log.list).isEmpty();
   }
 

@@ -14,6 +14,9 @@ public interface EscrowSealer {
   /** Whether there is a recipient to seal to. */
   boolean isConfigured();
 
+  /** The recipients, by their {@link io.quorumkeep.backup.RecoveryKeyName}. */
+  List<String> names();
+
   /**
    * Makes an escrow copy that each of the recipients can open alone. The payload stays open and the
    * caller's.

@@ -100,8 +100,8 @@ final class ArchiveChecker {
     try {
       return new Round(base, check(catalog, base, last, from), null);
     } catch (BackupException e) {
-      if (e.getCause() instanceof IOException cause && !(cause instanceof NoSuchFileException)) {
-        throw cause;
+      if (e.isOfStore()) {
+        throw new IOException(e.getMessage(), e);
       }
       return new Round(base, null, isReplaced(base) ? null : e.getMessage());
     }

@@ -13,6 +13,7 @@ public final class ArchiveLogReader {
   private long index;
   private @Nullable String previous;
   private boolean gap;
+  private long lastSegment;
 
   /** Reads from {@code base} up to {@code head}. */
   public ArchiveLogReader(BackupArchive archive, ArchiveCatalog.Base base, ArchiveSegment head) {
@@ -26,6 +27,7 @@ public final class ArchiveLogReader {
     this.head = head;
     this.segments = new SegmentPrefetcher(archive, base.firstSegment(), head.number(), fetcher);
     this.index = base.index();
+    this.lastSegment = base.firstSegment();
   }
 
   /**
@@ -42,6 +44,7 @@ public final class ArchiveLogReader {
         throw broken(segment);
       }
       previous = segment.digest();
+      lastSegment = segment.number();
       gap = segment.catalog().startIndex() > index;
       if (!gap && segment.catalog().end().index() > index) {
         LogChunk chunk = segment.chunk();
@@ -56,6 +59,11 @@ public final class ArchiveLogReader {
       }
     }
     return null;
+  }
+
+  /** The number of the last segment that was read, or else of the first that will be. */
+  public long lastSegment() {
+    return lastSegment;
   }
 
   private BackupException broken(ArchiveSegment segment) {

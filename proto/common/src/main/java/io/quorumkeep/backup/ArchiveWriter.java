@@ -10,8 +10,6 @@ import org.jspecify.annotations.Nullable;
 
 /** Appends to the chain of a backup archive, which other writers may be appending to as well. */
 final class ArchiveWriter {
-  private static final String ID = "id";
-  private static final int MAX_ID_BYTES = 64;
 
   private final BackupArchive archive;
   private final String newId;
@@ -86,7 +84,7 @@ final class ArchiveWriter {
       return false;
     }
     // An empty mount point must not become the archive.
-    if (!archive.store().files().contains(ID)) {
+    if (!archive.store().files().contains(BackupArchive.ID)) {
       throw new DisappearedException("the newest base", archive.store());
     }
     ArchiveSegment latest = readHead();
@@ -115,15 +113,15 @@ final class ArchiveWriter {
     if (files.contains(BackupFiles.MANIFEST)) {
       throw new BackupException(store + " holds a single backup; choose a new location");
     }
-    if (!files.contains(ID)) {
-      store.putIfAbsent(ID, newId.getBytes(StandardCharsets.US_ASCII));
+    if (!files.contains(BackupArchive.ID)) {
+      store.putIfAbsent(BackupArchive.ID, newId.getBytes(StandardCharsets.US_ASCII));
     }
-    byte[] stored = store.get(ID, MAX_ID_BYTES);
-    if (store.putIfAbsent(ID, stored)) {
+    String stored = archive.id();
+    if (store.putIfAbsent(BackupArchive.ID, stored.getBytes(StandardCharsets.US_ASCII))) {
       throw new BackupException(
           store + " ignores conditional writes (If-None-Match); use a server that supports them");
     }
-    return new String(stored, StandardCharsets.US_ASCII);
+    return stored;
   }
 
   /** Tries to append a segment. If another writer was first, {@link #catalog} is that writer's. */

@@ -2,6 +2,7 @@
 package io.quorumkeep.backup;
 
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.NotDirectoryException;
 import java.util.Collection;
@@ -26,12 +27,14 @@ import java.util.stream.Collectors;
  * BackupException} if the archive is damaged, and {@link IOException} if the store fails.
  */
 public record BackupArchive(ObjectStore store) {
+  static final String ID = "id";
   static final String BASES = "bases";
   static final String EPOCHS = "epochs";
   static final String LOG = "log";
   static final int SEGMENTS_PER_FOLDER = 1_000;
 
   private static final int MAX_OBJECT_BYTES = 32 << 20;
+  private static final int MAX_ID_BYTES = 64;
   private static final int MAX_CLOSE_ATTEMPTS = 1_000;
   private static final Pattern NUMBER = Pattern.compile("[0-9]{16}");
 
@@ -51,6 +54,11 @@ public record BackupArchive(ObjectStore store) {
         throw e;
       }
     }
+  }
+
+  /** Tells this archive from others of the same name. */
+  public String id() throws IOException {
+    return new String(store.get(ID, MAX_ID_BYTES), StandardCharsets.US_ASCII);
   }
 
   /** The last segment, if there is any. */

@@ -3,6 +3,7 @@ package io.quorumkeep.backup;
 
 import com.google.protobuf.ByteString;
 import io.quorumkeep.v1.ConfirmOffsiteRequest;
+import io.quorumkeep.v1.ConfirmOffsiteResponse;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Duration;
@@ -25,8 +26,8 @@ public final class BackupFollower {
   /** Every segment lists all bases. */
   public static final int MAX_BASES = 32;
 
-  /** The feature level from which a cluster takes a report of damage. */
-  private static final int DAMAGE_SINCE = 16;
+  /** From this feature level on, a cluster takes reports of damage, location and recovery keys. */
+  private static final int DETAILS_SINCE = 16;
 
   private static final int MAX_REPORTED_EPOCHS = 64;
   private static final Duration TICK = Duration.ofMillis(100);
@@ -34,14 +35,17 @@ public final class BackupFollower {
 
   private final Ports ports;
   private final Settings settings;
+  private final ArchiveLocation location;
   private final ArchiveWriter writer;
   private final LogShipper shipper;
   private final BaseBackupJob baseJob;
   private final ArchivePruner pruner;
   private final ArchiveChecker checker;
+  private final ArchiveRecipients recipients;
   private final FollowerTask<Void> write;
   private final FollowerTask<Confirmed> confirm;
-  private Confirmed confirmed = new Confirmed(0, 0, false);
+  private Confirmed confirmed =
+      new Confirmed(0, false, ConfirmOffsiteResponse.getDefaultInstance());
 
   /**
    * The follower's environment.
@@ -74,18 +78,24 @@ public final class BackupFollower {
     }
   }
 
-  /** The last segment that the cluster knows of, and the oldest epoch that it still needs. */
-  private record Confirmed(long segment, int neededEpoch, boolean damaged) {}
+  /** The last segment that the cluster knows of, and what the cluster needs of the archive. */
+  private record Confirmed(long segment, boolean damaged, ConfirmOffsiteResponse needs) {
+    int neededEpoch() {
+      return needs.getOldestNeededEpoch();
+    }
+  }
 
   public BackupFollower(Ports ports, Settings settings) {
     BackupArchive archive = new BackupArchive(ports.store());
     this.ports = ports;
     this.settings = settings;
+    this.location = ArchiveLocation.of(ports.store());
     this.writer = new ArchiveWriter(archive, settings.newArchiveId());
     this.shipper = new LogShipper(archive, writer, ports);
     this.baseJob = new BaseBackupJob(archive, ports);
     this.pruner = new ArchivePruner(archive, ports);
     this.checker = new ArchiveChecker(archive, ports);
+    this.recipients = new ArchiveRecipients(archive, ports.cluster());
     this.write = new FollowerTask<>("write to " + ports.store(), MAX_BACKOFF, ports);
     this.confirm = new FollowerTask<>("confirm to the cluster", MAX_BACKOFF, ports);
   }
@@ -109,7 +119,7 @@ public final class BackupFollower {
       } catch (ArchiveWriter.DisappearedException e) {
         write.failed(e);
         if (shipper.hasCheckedCluster()) {
-          confirm(/* damaged= */ true);
+          confirm(confirmation(/* damaged= */ true));
         }
       } catch (IOException | UncheckedIOException e) {
         write.failed(e);
@@ -138,7 +148,7 @@ public final class BackupFollower {
           catalog().newestBase().orElseThrow(), "the keys of its newest base are missing");
     }
     if (shipper.hasCheckedCluster() && (checker.hasResult() || catalog().bases().isEmpty())) {
-      confirm(checker.isDamaged());
+      confirm(checker.isDamaged() ? confirmation(/* damaged= */ true) : confirmationOfEnd());
     }
     // No secret is stored before the cluster knows the archive: an erasure would not wait for it.
     if (confirmed.segment() > 0) {
@@ -168,7 +178,7 @@ public final class BackupFollower {
     }
   }
 
-  private boolean needsBase() {
+  private boolean needsBase() throws IOException {
     if (!catalog().isRestorableToEnd()) {
       return true;
     }
@@ -176,7 +186,10 @@ public final class BackupFollower {
     Instant due = newest.description().takenAt().plus(settings.baseInterval());
     return checker.isDamaged(newest)
         || newest.oldestEpoch() < confirmed.neededEpoch()
-        || catalog().end().time().isAfter(due);
+        || catalog().end().time().isAfter(due)
+        || newest.index() < confirmed.needs().getMinBaseIndex()
+        || (!checker.isDamaged()
+            && !recipients.of(catalog()).containsAll(confirmed.needs().getRecoveryKeysList()));
   }
 
   private void commit(ArchiveCatalog.Base base) throws IOException {
@@ -210,20 +223,24 @@ public final class BackupFollower {
   }
 
   /** A confirmation is a log entry, which leads to the next segment. That is the heartbeat. */
-  private void confirm(boolean damaged) {
+  private void confirm(Report report) {
     confirmed = Objects.requireNonNullElse(confirm.poll(), confirmed);
     long segment = writer.segments();
+    boolean damaged = report.damaged();
     if (confirm.isReady() && (confirmed.segment() < segment || confirmed.damaged() != damaged)) {
       confirm.start(
           ports
               .cluster()
-              .confirm(confirmation(catalog(), damaged))
-              .thenApply(
-                  response -> new Confirmed(segment, response.getOldestNeededEpoch(), damaged)));
+              .confirm(report.request().build())
+              .thenApply(response -> new Confirmed(segment, damaged, response)));
     }
   }
 
-  private ConfirmOffsiteRequest confirmation(ArchiveCatalog catalog, boolean damaged) {
+  private record Report(boolean damaged, ConfirmOffsiteRequest.Builder request) {}
+
+  /** Registers the archive, and confirms no record. */
+  private Report confirmation(boolean damaged) {
+    ArchiveCatalog catalog = catalog();
     ConfirmOffsiteRequest.Builder request =
         ConfirmOffsiteRequest.newBuilder()
             .setArchive(settings.name())
@@ -232,19 +249,30 @@ public final class BackupFollower {
             .addEpochs(catalog.oldestEpoch());
     int skipped = Math.max(catalog.oldestEpoch(), catalog.epoch() - MAX_REPORTED_EPOCHS + 1);
     IntStream.rangeClosed(skipped + 1, catalog.epoch()).forEach(request::addEpochs);
-    if (damaged) {
-      // Levels never go down. An older cluster would refuse the field, and only sees its mark age.
-      request.setDamaged(
-          catalog.bases().stream()
-              .anyMatch(base -> base.description().featureLevel() >= DAMAGE_SINCE));
-    } else if (catalog.isRestorableToEnd()) {
-      ArchivePosition end = catalog.end();
-      request
+    // An older cluster would refuse these fields. It only sees the mark of a damaged archive age.
+    if (shipper.featureLevel() >= DETAILS_SINCE) {
+      request.setDamaged(damaged).setLocation(location.name()).setLocalDisk(location.isLocalDisk());
+    }
+    return new Report(damaged, request);
+  }
+
+  private Report confirmationOfEnd() throws IOException {
+    Report report = confirmation(/* damaged= */ false);
+    if (catalog().isRestorableToEnd()) {
+      ArchivePosition end = catalog().end();
+      report
+          .request()
           .setLogIndex(end.index())
           .setAuditSequence(end.auditSequence())
           .setChainHead(ByteString.fromHex(end.auditHead()));
+      if (shipper.featureLevel() >= DETAILS_SINCE) {
+        report
+            .request()
+            .setBaseIndex(newestBaseIndex())
+            .addAllRecoveryKeys(recipients.of(catalog()));
+      }
     }
-    return request.build();
+    return report;
   }
 
   private ArchiveCatalog catalog() {

@@ -6,6 +6,7 @@ import io.quorumkeep.v1.ConfirmOffsiteResponse;
 import io.quorumkeep.v1.CreateBackupResponse;
 import io.quorumkeep.v1.ReadLogRequest;
 import io.quorumkeep.v1.ReadLogResponse;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 
 /** The cluster, as a backup follower sees it. No method blocks, and every future completes. */
@@ -18,4 +19,7 @@ public interface FollowedCluster {
   CompletableFuture<?> copyBackup(CreateBackupResponse backup, Folder target);
 
   CompletableFuture<ConfirmOffsiteResponse> confirm(ConfirmOffsiteRequest request);
+
+  /** The {@link RecoveryKeyName} of each key that opens sealed keys. This calls no node. */
+  Set<String> recipientsOf(byte[] sealedKeys);
 }

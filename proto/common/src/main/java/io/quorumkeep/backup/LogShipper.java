@@ -23,6 +23,7 @@ final class LogShipper {
   private Instant flushAt = Instant.MIN;
   private int purged;
   private boolean clusterChecked;
+  private int featureLevel;
 
   LogShipper(BackupArchive archive, ArchiveWriter writer, BackupFollower.Ports ports) {
     this.archive = archive;
@@ -34,6 +35,11 @@ final class LogShipper {
   /** Whether the cluster is known to be the archive's. */
   boolean hasCheckedCluster() {
     return clusterChecked;
+  }
+
+  /** The highest that a node has named; 0 if none has. */
+  int featureLevel() {
+    return featureLevel;
   }
 
   /** Whether the cluster no longer has the entries that follow the archive's end. */
@@ -77,6 +83,7 @@ final class LogShipper {
               + " the cluster was rolled back; restore the archive, or follow to a new location");
     }
     clusterChecked = true;
+    featureLevel = Math.max(featureLevel, response.getFeatureLevel());
     if (request.getAfterIndex() != catalog.end().index()) {
       return;
     }

@@ -13,6 +13,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -71,6 +72,11 @@ class LogShipperTest {
               .setChunk(new LogChunk(header, ByteString.copyFromUtf8("entry")).encode())
               .setSealedKeys(ByteString.copyFromUtf8("sealed"))
               .build());
+    }
+
+    @Override
+    public Set<String> recipientsOf(byte[] sealedKeys) {
+      throw new UnsupportedOperationException();
     }
 
     @Override

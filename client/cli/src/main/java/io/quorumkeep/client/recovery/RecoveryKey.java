@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorumkeep.client.recovery;
 
+import io.quorumkeep.backup.RecoveryKeyName;
 import io.quorumkeep.text.PemBlock;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -11,7 +12,10 @@ import java.security.spec.PKCS8EncodedKeySpec;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.Function;
+import javax.security.auth.x500.X500Principal;
 import org.bouncycastle.asn1.DERNull;
 import org.bouncycastle.asn1.pkcs.PKCSObjectIdentifiers;
 import org.bouncycastle.asn1.pkcs.PrivateKeyInfo;
@@ -23,6 +27,7 @@ import org.bouncycastle.cms.CMSAuthEnvelopedData;
 import org.bouncycastle.cms.CMSException;
 import org.bouncycastle.cms.KeyAgreeRecipientInformation;
 import org.bouncycastle.cms.KeyTransRecipientInformation;
+import org.bouncycastle.cms.PKIXRecipientId;
 import org.bouncycastle.cms.Recipient;
 import org.bouncycastle.cms.RecipientInformation;
 import org.bouncycastle.cms.jcajce.JceKeyAgreeAuthEnvelopedRecipient;
@@ -202,6 +207,26 @@ public final class RecoveryKey {
    */
   public OpenedBackupKeys openBackup(byte[] keys) {
     return OpenedBackupKeys.of(decrypt(keys, "backup"));
+  }
+
+  /**
+   * The {@link RecoveryKeyName} of each key that opens an escrow copy, or the keys of a backup.
+   *
+   * @throws RecoveryException if it is neither
+   */
+  public static Set<String> recipientsOf(byte[] sealed) {
+    Set<String> names = new TreeSet<>();
+    for (RecipientInformation recipient : parse(sealed).getRecipientInfos()) {
+      if (recipient.getRID() instanceof PKIXRecipientId id && id.getIssuer() != null) {
+        try {
+          X500Principal issuer = new X500Principal(id.getIssuer().getEncoded());
+          names.add(RecoveryKeyName.of(issuer, id.getSerialNumber()));
+        } catch (IOException e) {
+          throw new RecoveryException("the name of a recovery key is malformed", e);
+        }
+      }
+    }
+    return names;
   }
 
   private byte[] decrypt(byte[] sealed, String what) {

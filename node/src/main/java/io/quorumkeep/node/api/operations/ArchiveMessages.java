@@ -20,7 +20,7 @@ final class ArchiveMessages {
         .setImageDigest(bytes(stored.image().digest().bytes()))
         .setCommitment(bytes(stored.image().commitment().bytes()))
         .setArchiveTime(TimeMessages.of(stored.archivedAt()))
-        .setSizeBytes(stored.image().content().length)
+        .setSizeBytes(stored.image().size())
         .build();
   }
 

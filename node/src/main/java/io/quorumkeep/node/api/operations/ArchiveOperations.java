@@ -13,6 +13,8 @@ import io.quorumkeep.node.domain.key.KeyCommand;
 import io.quorumkeep.node.domain.key.StoredImage;
 import io.quorumkeep.node.keys.material.EscrowCopyFactory;
 import io.quorumkeep.node.keys.material.KeyMaterialService;
+import io.quorumkeep.node.state.commit.RequestFailedException;
+import io.quorumkeep.node.state.commit.RequestFailure;
 import io.quorumkeep.node.state.query.ArchiveQueries;
 import io.quorumkeep.node.state.query.StateQueries;
 import io.quorumkeep.v1.ArchiveImage;
@@ -74,7 +76,8 @@ public final class ArchiveOperations {
           KeyVersionName name = RequestFieldParser.version(request.getName());
           return (visibility, deps) ->
               ArchiveMessages.verified(
-                  RequestRejectedException.valueOf(deps.archive().verify(name)));
+                  RequestRejectedException.valueOf(
+                      deps.archive().verify(name, deps.images()::content)));
         });
     to.question(
         ListImagesRequest.getDefaultInstance(),
@@ -220,9 +223,13 @@ public final class ArchiveOperations {
           .read(
               () -> {
                 StoredImage image = image(request.getName(), deps);
+                byte[] content = deps.images().content(image);
+                if (content == null) {
+                  throw new RequestFailedException(RequestFailure.MATERIAL_UNREADABLE);
+                }
                 return GetImageResponse.newBuilder()
                     .setImage(ArchiveMessages.image(image))
-                    .setContent(UnsafeByteOperations.unsafeWrap(image.image().content()))
+                    .setContent(UnsafeByteOperations.unsafeWrap(content))
                     .build();
               });
     }

@@ -107,6 +107,12 @@ public final class EvidenceOperations {
     var unusedParticipants =
         RequestFieldParser.text("participants", request.getParticipants(), LINE);
     var unusedFindings = RequestFieldParser.text("findings", request.getFindings(), PARAGRAPH);
+    if (!RequestFieldParser.text("damaged_archive_id", request.getDamagedArchiveId(), LINE)
+            .isEmpty()
+        && request.getOutcome() != DrillOutcome.DRILL_OUTCOME_FAILED) {
+      throw RequestRejectedException.ofField(
+          ErrorCatalog.INVALID_ARGUMENT, "damaged_archive_id", "only a failed drill finds damage");
+    }
     return ParsedRequest.Testify.KEPT;
   }
 

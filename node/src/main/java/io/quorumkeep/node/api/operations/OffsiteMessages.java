@@ -9,6 +9,7 @@ import io.quorumkeep.v1.OffsiteCopy;
 import io.quorumkeep.v1.OffsiteStatus;
 import io.quorumkeep.v1.WaiveOffsitePolicyResponse;
 import java.time.Instant;
+import java.util.Objects;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.function.Consumer;
@@ -28,6 +29,9 @@ final class OffsiteMessages {
             .setUnconfirmedRecords(Math.max(0, auditSequence - confirmed))
             .setUnconfirmedChanges(state.hasUnconfirmedChanges())
             .setWaitingVersions(rule.waiting().size())
+            .addAllRecoveryKeys(state.recoveryKeys().ofAnyMember())
+            .addAllRemovedRecoveryKeys(state.recoveryKeys().removed())
+            .setDependsOnLocalDisk(state.dependsOnLocalDisk())
             .setWaivedVersions(rule.waiting().waived(state))
             .setUnconfirmedOlderVersions(
                 state.hasPolicy() && confirmed < state.backlog().released());
@@ -44,7 +48,11 @@ final class OffsiteMessages {
               .setName(name)
               .setInPolicy(state.policy().copies().contains(name))
               .setConfirmedSequence(mark.sequence())
-              .addAllEpochs(mark.epochs());
+              .addAllEpochs(mark.epochs())
+              .setLocation(mark.archive().location())
+              .setLocalDisk(mark.archive().localDisk())
+              .addAllRecoveryKeys(mark.archive().recoveryKeys())
+              .setProblem(Objects.requireNonNullElse(state.problemOf(mark), ""));
       set(mark.confirmedAt(), copy::setConfirmTime);
       out.addCopies(copy);
     }

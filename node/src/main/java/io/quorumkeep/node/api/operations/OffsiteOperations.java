@@ -2,16 +2,21 @@
 package io.quorumkeep.node.api.operations;
 
 import com.google.protobuf.Message;
+import io.quorumkeep.backup.ArchiveLocation;
+import io.quorumkeep.backup.RecoveryKeyName;
 import io.quorumkeep.node.domain.Digest;
 import io.quorumkeep.node.domain.RejectionReason;
 import io.quorumkeep.node.domain.audit.ChainHead;
 import io.quorumkeep.node.domain.batch.CommandOutcome;
 import io.quorumkeep.node.domain.batch.ParsedRequest;
 import io.quorumkeep.node.domain.batch.Settled;
+import io.quorumkeep.node.domain.offsite.ArchiveReport;
 import io.quorumkeep.node.domain.offsite.OffsiteCommand;
 import io.quorumkeep.node.domain.offsite.OffsiteMark;
 import io.quorumkeep.node.domain.offsite.OffsitePolicy;
 import io.quorumkeep.node.domain.offsite.OffsiteRule;
+import io.quorumkeep.node.domain.offsite.OffsiteState;
+import io.quorumkeep.node.domain.offsite.RecoveryKeys;
 import io.quorumkeep.node.state.query.StateQueries;
 import io.quorumkeep.v1.ConfirmOffsiteRequest;
 import io.quorumkeep.v1.ConfirmOffsiteResponse;
@@ -144,13 +149,14 @@ public final class OffsiteOperations {
           "be at most " + MAX_EPOCHS + " positive numbers");
       OffsiteMark report =
           new OffsiteMark(
-              copy,
-              request.getArchiveId(),
-              request.getAuditSequence(),
-              request.getLogIndex(),
-              null,
-              request.getEpochsList(),
-              "");
+                  copy,
+                  request.getArchiveId(),
+                  request.getAuditSequence(),
+                  request.getLogIndex(),
+                  null,
+                  request.getEpochsList(),
+                  "")
+              .with(archive(request));
       return new ParsedRequest.ChangeOffsite(
           new OffsiteCommand.Confirm(
               report,
@@ -158,6 +164,22 @@ public final class OffsiteOperations {
               head(request),
               settled.commitment(),
               request.getDamaged()));
+    }
+
+    private static ArchiveReport archive(ConfirmOffsiteRequest request) {
+      require(request.getBaseIndex() >= 0, "base_index", "not be negative");
+      require(
+          request.getRecoveryKeysCount() <= RecoveryKeys.MAX,
+          "recovery_keys",
+          "have at most " + RecoveryKeys.MAX + " items");
+      return new ArchiveReport(
+          RequestFieldParser.text("location", request.getLocation(), ArchiveLocation.MAX_LENGTH),
+          request.getLocalDisk(),
+          request.getBaseIndex(),
+          request.getRecoveryKeysList().stream()
+              .map(key -> RequestFieldParser.text("recovery_keys", key, RecoveryKeyName.MAX_LENGTH))
+              .toList(),
+          0);
     }
 
     private static Digest head(ConfirmOffsiteRequest request) {
@@ -177,10 +199,13 @@ public final class OffsiteOperations {
     @Override
     public CompletableFuture<ConfirmOffsiteResponse> answer(
         ConfirmOffsiteRequest request, CommandOutcome outcome, StateQueries queries) {
+      OffsiteState state = queries.offsite().state();
+      OffsiteMark mark = state.mark(copy(request.getArchive()));
       return CompletableFuture.completedFuture(
           ConfirmOffsiteResponse.newBuilder()
-              .setConfirmedSequence(
-                  queries.offsite().state().mark(copy(request.getArchive())).sequence())
+              .setConfirmedSequence(mark.sequence())
+              .addAllRecoveryKeys(state.recoveryKeys().ofAllMembers())
+              .setMinBaseIndex(mark.archive().minBaseIndex())
               .setOldestNeededEpoch(queries.erasure().needed().firstKey())
               .build());
     }

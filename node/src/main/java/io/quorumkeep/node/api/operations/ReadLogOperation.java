@@ -39,6 +39,7 @@ final class ReadLogOperation
                     .setClusterId(result.clusterId())
                     .setChunk(result.chunk())
                     .setSealedKeys(result.sealedKeys())
+                    .setFeatureLevel(feed.featureLevel())
                     .setMore(result.status() == BackupLogFeed.Status.MORE)
                     .setPurged(result.status() == BackupLogFeed.Status.PURGED)
                     .setDiverged(result.status() == BackupLogFeed.Status.DIVERGED)

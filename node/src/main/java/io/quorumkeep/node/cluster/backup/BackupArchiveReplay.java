@@ -15,12 +15,16 @@ import io.quorumkeep.node.crypto.EpochSecrets;
 import io.quorumkeep.node.crypto.SecretBytes;
 import io.quorumkeep.node.crypto.UnwrapException;
 import io.quorumkeep.node.domain.audit.ChainHead;
+import io.quorumkeep.node.domain.batch.CommandBody;
+import io.quorumkeep.node.domain.batch.ParsedRequest;
 import io.quorumkeep.node.state.codec.ClusterFacts;
+import io.quorumkeep.node.state.codec.LogCodec;
 import io.quorumkeep.node.state.machine.BatchOwner;
 import io.quorumkeep.node.state.machine.ClusterStateMachine;
 import io.quorumkeep.node.state.store.KeyValueStore;
 import io.quorumkeep.raft.LogPosition;
 import java.io.IOException;
+import java.nio.file.NoSuchFileException;
 import java.util.Collections;
 import java.util.HexFormat;
 import java.util.List;
@@ -70,8 +74,9 @@ public final class BackupArchiveReplay {
    *
    * @param verified the end of the last intact chunk, or the base
    * @param damage why the next chunk is unusable; null at the end of the log, or at a gap
+   * @param lastSegment no earlier segment has entries that were not replayed
    */
-  record Outcome(ArchivePosition verified, @Nullable BackupException damage) {
+  record Outcome(ArchivePosition verified, @Nullable BackupException damage, long lastSegment) {
 
     ArchivePosition orThrow() {
       if (damage != null) {
@@ -136,6 +141,15 @@ public final class BackupArchiveReplay {
             () ->
                 new BackupException(
                     "the earliest point that can be restored is " + describe(start)));
+  }
+
+  /** Empty if the archive has lost its ID, which a restore does not need. */
+  public String archiveId() throws IOException {
+    try {
+      return archive.id();
+    } catch (NoSuchFileException e) {
+      return "";
+    }
   }
 
   /** The last position in the archive. A new base can be ahead of the log. */
@@ -216,7 +230,7 @@ public final class BackupArchiveReplay {
         if (chunk == null) {
           break;
         }
-        for (LogChunk.Entry entry : open(chunk, state, secrets)) {
+        for (LogChunk.Entry entry : open(chunk, state.erasure().secrets().firstKey(), secrets)) {
           if (entry.index() > state.facts().appliedIndex() && entry.index() <= lastIndex) {
             state.apply(new LogPosition(entry.term(), entry.index()), entry.data());
             applied.accept(positionOf(state.facts()));
@@ -233,10 +247,41 @@ public final class BackupArchiveReplay {
         }
       }
     } catch (BackupException e) {
-      return new Outcome(verified, e);
+      return new Outcome(verified, e, log.lastSegment());
     }
     keepNeeded(state, secrets);
-    return new Outcome(verified, null);
+    return new Outcome(verified, null, log.lastSegment());
+  }
+
+  /**
+   * Passes on the commands of all intact segments past the point where a replay stopped. They
+   * cannot be applied, because their outcome depends on the entries that are missing.
+   *
+   * @param secrets as that replay left them
+   */
+  void readPast(Outcome stopped, EpochSecrets secrets, Consumer<CommandBody> commands)
+      throws IOException {
+    progress.accept("reading the segments after the damage, for the names of lost keys");
+    long unreadable = 0;
+    for (long number = stopped.lastSegment(); number <= head.number(); number++) {
+      try {
+        LogChunk chunk = archive.segment(number).chunk();
+        if (chunk != null && chunk.header().end().index() > stopped.verified().index()) {
+          open(chunk, chunk.header().epoch() - 1, secrets).stream()
+              .filter(entry -> entry.index() > stopped.verified().index())
+              .flatMap(entry -> LogCodec.decodeEntry(entry.data()).batches().stream())
+              .flatMap(batch -> batch.commands().stream())
+              .forEach(command -> commands.accept(command.body()));
+        }
+      } catch (BackupException e) {
+        unreadable++;
+      }
+    }
+    progress.accept("segments that cannot be read, and may hold further keys: " + unreadable);
+  }
+
+  ParsedRequest.Change read(CommandBody.Request request) {
+    return rules.requests().read(request, rules.featureLevel()).change();
   }
 
   private ClusterStateMachine load(
@@ -254,11 +299,11 @@ public final class BackupArchiveReplay {
         CAPACITY);
   }
 
-  private List<LogChunk.Entry> open(LogChunk chunk, ClusterStateMachine state, EpochSecrets secrets)
+  private List<LogChunk.Entry> open(LogChunk chunk, int oldestNeeded, EpochSecrets secrets)
       throws IOException {
     LogChunk.Header header = chunk.header();
     // There is room for only a few secrets, and the log may span many erasures.
-    int oldest = state.erasure().secrets().firstKey();
+    int oldest = Math.min(oldestNeeded, Collections.max(secrets.epochs()));
     secrets.epochs().stream().filter(epoch -> epoch < oldest).forEach(secrets::remove);
     for (ArchiveCatalog.EpochKey key : catalog().keys()) {
       if (key.epoch() > Collections.max(secrets.epochs()) && key.epoch() <= header.epoch()) {
@@ -273,7 +318,7 @@ public final class BackupArchiveReplay {
     if (!secrets.has(header.epoch())) {
       throw missingSecret(header.epoch());
     }
-    try (BackupLogKey key = new BackupLogKey(secrets, header.epoch(), state.facts().clusterId())) {
+    try (BackupLogKey key = new BackupLogKey(secrets, header.epoch(), catalog().clusterId())) {
       return LogChunk.decodeEntries(key.open(header.encode(), chunk.ciphertext().toByteArray()));
     } catch (UnwrapException e) {
       throw new BackupException(

@@ -110,6 +110,10 @@ public final class BackupLogFeed {
     }
   }
 
+  public int featureLevel() {
+    return state.features().level();
+  }
+
   /** Whether the caller has been polling this node since its last audited read. */
   public synchronized boolean hasSession(Principal caller) {
     Long last = lastPollNanos.get(caller);

@@ -5,6 +5,10 @@ import io.quorumkeep.backup.ArchiveCatalog;
 import io.quorumkeep.backup.ArchivePosition;
 import io.quorumkeep.backup.BackupException;
 import io.quorumkeep.node.crypto.EpochSecrets;
+import io.quorumkeep.node.domain.KeyVersionName;
+import io.quorumkeep.node.domain.batch.CommandBody;
+import io.quorumkeep.node.domain.batch.ParsedRequest;
+import io.quorumkeep.node.domain.key.KeyCommand;
 import io.quorumkeep.node.state.codec.JcaSha256;
 import io.quorumkeep.node.state.machine.LostAuditRecords;
 import io.quorumkeep.node.state.store.AuditRows;
@@ -12,10 +16,14 @@ import io.quorumkeep.node.state.store.KeyValueStore;
 import io.quorumkeep.node.state.store.RowReader;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Restores a backup archive to a point, and reads on to its end for what is lost.
@@ -28,6 +36,8 @@ public final class PointInTimeRestore implements AutoCloseable {
   private final Supplier<KeyValueStore> scratchStores;
   private final Consumer<String> say;
   private final List<LaterState> later = new ArrayList<>();
+  private final Set<KeyVersionName> requested = new LinkedHashSet<>();
+  private BackupArchiveReplay.@Nullable Outcome lastRead;
   private boolean isIncomplete;
 
   /** A state after the point, in a scratch store. */
@@ -89,6 +99,9 @@ public final class PointInTimeRestore implements AutoCloseable {
       throw gapAfter(ahead.orThrow());
     }
     noteEnd(reached.index() < newest.index() ? readPastGap(newest, reached) : reached);
+    if (isIncomplete) {
+      readPastDamage();
+    }
     say.accept("restoring to " + point);
     return replay
         .replay(base, Math.min(lastIndex[0], reached.index()), store, secrets, position -> {})
@@ -102,6 +115,7 @@ public final class PointInTimeRestore implements AutoCloseable {
     BackupArchiveReplay.Outcome outcome =
         replay.replay(base, Long.MAX_VALUE, state.store, state.secrets, applied);
     state.verifiedSequence = outcome.verified().auditSequence();
+    lastRead = outcome;
     if (outcome.damage() != null) {
       say.accept("warning: " + outcome.damage().getMessage());
     }
@@ -116,6 +130,28 @@ public final class PointInTimeRestore implements AutoCloseable {
     } catch (BackupException e) {
       say.accept("warning: " + e.getMessage());
       return gap;
+    }
+  }
+
+  /** Works on a copy of the secrets, because the later state must still open with its own. */
+  private void readPastDamage() throws IOException {
+    EpochSecrets known = latest().orElseThrow().secrets;
+    try (EpochSecrets secrets = new EpochSecrets()) {
+      known.epochs().forEach(epoch -> secrets.put(epoch, known, epoch));
+      replay.readPast(Objects.requireNonNull(lastRead), secrets, this::noteNewMaterial);
+    }
+  }
+
+  private void noteNewMaterial(CommandBody body) {
+    if (body instanceof CommandBody.Due due && due.due().material() != null) {
+      requested.add(new KeyVersionName(due.name(), due.due().newVersion()));
+    } else if (body instanceof CommandBody.Request request
+        && replay.read(request) instanceof ParsedRequest.ChangeKey change) {
+      if (change.command() instanceof KeyCommand.Create create) {
+        requested.add(new KeyVersionName(create.name(), 0));
+      } else if (change.command() instanceof KeyCommand.Rotate rotate && rotate.newVersion() > 0) {
+        requested.add(new KeyVersionName(rotate.name(), rotate.newVersion()));
+      }
     }
   }
 
@@ -156,6 +192,7 @@ public final class PointInTimeRestore implements AutoCloseable {
     if (replay.end().auditSequence() > restored.auditSequence()) {
       lost.reached(replay.end().auditSequence());
     }
+    requested.forEach(name -> lost.requested(name.key(), name.version()));
     long next = restored.auditSequence() + 1;
     for (LaterState state : later) {
       long first = Math.max(next, AuditRows.firstSequence(state.store));

@@ -100,7 +100,7 @@ public final class SuccessorClusterState {
           Table.ERASURE,
           RowKeys.single(),
           StorageCodec.ERASURE.encode(
-              ErasureEvolution.evolve(inherited, erasure, (name, version) -> null)));
+              ErasureEvolution.evolve(inherited, erasure, (name, version, escrow) -> null)));
       batch.put(
           Table.EVENTS,
           RowKeys.event(result.restore().sequence(), 0),

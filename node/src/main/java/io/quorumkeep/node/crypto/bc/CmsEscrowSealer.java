@@ -53,6 +53,11 @@ public final class CmsEscrowSealer implements EscrowSealer {
   }
 
   @Override
+  public List<String> names() {
+    return recipients.stream().map(RecoveryRecipient::name).toList();
+  }
+
+  @Override
   public byte[] seal(SecretBytes payload) {
     if (recipients.isEmpty()) {
       throw new IllegalStateException("no recovery recipient is configured");

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorumkeep.node.crypto.bc;
 
+import io.quorumkeep.backup.RecoveryKeyName;
 import java.security.GeneralSecurityException;
 import java.security.KeyPair;
 import java.security.KeyPairGenerator;
@@ -39,6 +40,10 @@ final class RecoveryRecipient {
 
   static RecoveryRecipient of(X509Certificate certificate) {
     return new RecoveryRecipient(certificate);
+  }
+
+  String name() {
+    return RecoveryKeyName.of(certificate.getIssuerX500Principal(), certificate.getSerialNumber());
   }
 
   String issuer() {

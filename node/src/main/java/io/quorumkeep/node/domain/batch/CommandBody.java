@@ -14,6 +14,7 @@ import io.quorumkeep.node.domain.key.WrappedMaterial;
 import io.quorumkeep.node.domain.member.Contact;
 import io.quorumkeep.node.domain.member.MemberState;
 import io.quorumkeep.node.domain.offsite.OffsiteMark;
+import io.quorumkeep.node.domain.offsite.RecoveryKeys;
 import io.quorumkeep.node.domain.policy.FieldsMet;
 import java.time.Duration;
 import java.util.Arrays;
@@ -299,6 +300,14 @@ public sealed interface CommandBody {
     }
   }
 
+  /** A member says which recovery keys it is configured with. Asked by nodes only. */
+  record ReportRecoveryKeys(RecoveryKeys.OfMember report) implements CommandBody {
+    @Override
+    public <R> R match(Cases<R> cases) {
+      return cases.reportRecoveryKeys(this);
+    }
+  }
+
   /** A step of an erasure. Asked by nodes only. */
   record Erase(ErasureCommand command) implements CommandBody {
     @Override
@@ -361,6 +370,8 @@ public sealed interface CommandBody {
     R recordFault(RecordFault fault);
 
     R recordRootKeyChange(RecordRootKeyChange change);
+
+    R reportRecoveryKeys(ReportRecoveryKeys report);
 
     R erase(Erase erase);
 

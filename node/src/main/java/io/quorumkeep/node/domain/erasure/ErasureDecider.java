@@ -158,14 +158,17 @@ public final class ErasureDecider {
       List<ErasureEvent.Moved> moved = new ArrayList<>(command.items().size());
       Set<Id> seen = new LinkedHashSet<>();
       for (RewrapItem item : command.items()) {
-        WrappedMaterial old = versions.materialOf(item.name(), item.version());
+        WrappedMaterial old = versions.materialOf(item.name(), item.version(), item.escrow());
         if (old != null
             && item.oldEpoch() < command.epoch()
             && item.replaces(old)
-            && seen.add(new Id(item.name(), item.version()))) {
+            && seen.add(new Id(item.name(), item.version(), item.escrow()))) {
           moved.add(
               new ErasureEvent.Moved(
-                  item.name(), item.version(), new WrappedMaterial(command.epoch(), item.blob())));
+                  item.name(),
+                  item.version(),
+                  new WrappedMaterial(command.epoch(), item.blob()),
+                  item.escrow()));
         }
       }
       return moved.isEmpty()
@@ -251,7 +254,7 @@ public final class ErasureDecider {
         complete.skipped());
   }
 
-  private record Id(KeyName name, int version) {}
+  private record Id(KeyName name, int version, boolean escrow) {}
 
   private static ErasureDecision accepted(ErasureEvent event) {
     return new ErasureDecision.Accepted(List.of(event));

@@ -70,7 +70,11 @@ public sealed interface ErasureEvent extends DomainEvent {
   }
 
   /** The material that a version has from now on. */
-  record Moved(KeyName name, int version, WrappedMaterial material) {}
+  record Moved(KeyName name, int version, WrappedMaterial material, boolean escrow) {
+    public Moved(KeyName name, int version, WrappedMaterial material) {
+      this(name, version, material, false);
+    }
+  }
 
   /**
    * No material is left in older epochs, and none can come.

@@ -79,7 +79,7 @@ public final class ErasureEvolution {
       ErasureRun now = in(ErasurePhase.REWRAPPING, event);
       SortedMap<Integer, Long> leaving = new TreeMap<>();
       for (ErasureEvent.Moved moved : event.materials()) {
-        WrappedMaterial old = versions.materialOf(moved.name(), moved.version());
+        WrappedMaterial old = versions.materialOf(moved.name(), moved.version(), moved.escrow());
         if (old == null
             || old.epoch() >= now.toEpoch()
             || moved.material().epoch() != now.toEpoch()) {

@@ -2,6 +2,7 @@
 package io.quorumkeep.node.domain.erasure;
 
 import io.quorumkeep.node.domain.key.Key;
+import io.quorumkeep.node.domain.key.KeyVersion;
 import io.quorumkeep.node.domain.key.WrappedMaterial;
 import java.time.Instant;
 import java.util.SortedMap;
@@ -15,8 +16,8 @@ import org.jspecify.annotations.Nullable;
  * @param epoch under which new material is wrapped, from 1
  * @param secrets the fingerprints of the secrets of all epochs that are not erased; empty before
  *     the cluster began
- * @param materials of versions that are not destroyed, counted as they come and go, so that an
- *     erasure knows its end without looking at every row
+ * @param materials of versions that are not destroyed, and DEKs of escrow copies, counted as they
+ *     come and go, so that an erasure knows its end without looking at every row
  * @param destroyed versions destroyed and not yet covered by a certificate, by the epoch that was
  *     current then: a copy of their material may be in that epoch or in one before
  * @param run the erasure in progress, or null
@@ -127,6 +128,12 @@ public record ErasureState(
     EpochCounts gone = before != null && after == null ? destroyed.plus(epoch, 1) : destroyed;
     return new ErasureState(
         epoch, secrets, next, gone, run, certificates, lastErasedAt, unfinished);
+  }
+
+  /** The state after a version changed. A deleted escrow copy waits for an erasure too. */
+  public ErasureState countingVersion(@Nullable KeyVersion before, KeyVersion after) {
+    return counting(before == null ? null : before.material(), after.material())
+        .counting(before == null ? null : before.wrapped(true), after.wrapped(true));
   }
 
   /** The state after a key changed; {@code before} is null if there was none. */

@@ -13,8 +13,10 @@ import java.util.Arrays;
  * @param oldEnd the last 16 bytes of that material, or all of it if it is shorter: they are as good
  *     as random, so they tell it from any other. Not copied: nobody changes it
  * @param blob the same material under the next epoch; not copied
+ * @param escrow whether this is the DEK of the version's escrow copy, and not its material
  */
-public record RewrapItem(KeyName name, int version, int oldEpoch, byte[] oldEnd, byte[] blob) {
+public record RewrapItem(
+    KeyName name, int version, int oldEpoch, byte[] oldEnd, byte[] blob, boolean escrow) {
   /** Bytes of the old material that are compared. */
   public static final int END_BYTES = 16;
 
@@ -26,6 +28,10 @@ public record RewrapItem(KeyName name, int version, int oldEpoch, byte[] oldEnd,
         || blob.length > WrappedMaterial.MAX_BLOB_BYTES) {
       throw new IllegalArgumentException("invalid key version material");
     }
+  }
+
+  public RewrapItem(KeyName name, int version, int oldEpoch, byte[] oldEnd, byte[] blob) {
+    this(name, version, oldEpoch, oldEnd, blob, false);
   }
 
   /** The end of {@code material} as {@link #oldEnd} has it. */
@@ -44,6 +50,7 @@ public record RewrapItem(KeyName name, int version, int oldEpoch, byte[] oldEnd,
         && name.equals(that.name)
         && version == that.version
         && oldEpoch == that.oldEpoch
+        && escrow == that.escrow
         && Arrays.equals(oldEnd, that.oldEnd)
         && Arrays.equals(blob, that.blob);
   }

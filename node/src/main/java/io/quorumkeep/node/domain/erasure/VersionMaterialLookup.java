@@ -8,6 +8,6 @@ import org.jspecify.annotations.Nullable;
 /** The material of versions, as it is now. */
 @FunctionalInterface
 public interface VersionMaterialLookup {
-  /** The material of a version, or null if there is no such version or it has none any more. */
-  @Nullable WrappedMaterial materialOf(KeyName name, int version);
+  /** The material of a version, or else the DEK of its escrow copy; null if there is none. */
+  @Nullable WrappedMaterial materialOf(KeyName name, int version, boolean escrow);
 }

@@ -77,7 +77,8 @@ final class EscrowDecider {
   }
 
   static KeyEvent archived(KeyName name, Instant now, int version, KeyImage image) {
-    return new KeyEvent.Archived(name, now, version, image.commitment(), image.digest());
+    return new KeyEvent.Archived(
+        name, now, version, image.commitment(), image.digest(), image.dek());
   }
 
   static KeyDecision recover(

@@ -306,8 +306,19 @@ public sealed interface KeyEvent extends DomainEvent {
    * @param commitment SHA-256 of what is in the escrow copy
    * @param image SHA-256 of the escrow copy
    */
-  record Archived(KeyName name, Instant occurredAt, int version, Digest commitment, Digest image)
+  record Archived(
+      KeyName name,
+      Instant occurredAt,
+      int version,
+      Digest commitment,
+      Digest image,
+      @Nullable WrappedMaterial dek)
       implements KeyEvent {
+    public Archived(
+        KeyName name, Instant occurredAt, int version, Digest commitment, Digest image) {
+      this(name, occurredAt, version, commitment, image, null);
+    }
+
     @Override
     public <R> R match(Cases<R> cases) {
       return cases.archived(this);

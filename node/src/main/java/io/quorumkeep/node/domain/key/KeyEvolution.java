@@ -380,7 +380,8 @@ public final class KeyEvolution {
     @Override
     public KeyVersion archived(KeyEvent.Archived event) {
       return existing(event)
-          .archived(new Archive(event.commitment(), event.image(), event.occurredAt()));
+          .archived(
+              new Archive(event.commitment(), event.image(), event.occurredAt(), event.dek()));
     }
 
     @Override

@@ -3,17 +3,27 @@ package io.quorumkeep.node.domain.key;
 
 import io.quorumkeep.node.domain.Digest;
 import java.util.Arrays;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 
 /**
  * An escrow copy of a version's material, sealed to recovery keys that the cluster does not hold.
  *
  * @param content CMS AuthEnvelopedData, opaque here. Not copied: nobody changes it
- * @param digest SHA-256 of {@code content}
+ * @param digest SHA-256 of the CMS object
  * @param commitment SHA-256 of what is in it
+ * @param dek encrypts {@code content}, so that an erasure reaches a deleted copy; null if nothing
+ *     does. This is its first wrapping, and {@link Archive#dek} the current one
  */
-public record KeyImage(byte[] content, Digest digest, Digest commitment) {
+public record KeyImage(
+    byte[] content, Digest digest, Digest commitment, @Nullable WrappedMaterial dek) {
+  /** From this feature level on, a stored copy is also encrypted under the epoch secret. */
+  public static final int ENCRYPTED_SINCE = 16;
+
   /** The longest escrow copy, in bytes: the largest material and nine recipients. */
   public static final int MAX_BYTES = 64 * 1024;
+
+  private static final int TAG_BYTES = 16;
 
   public KeyImage {
     if (content.length == 0 || content.length > MAX_BYTES) {
@@ -21,12 +31,22 @@ public record KeyImage(byte[] content, Digest digest, Digest commitment) {
     }
   }
 
+  public KeyImage(byte[] content, Digest digest, Digest commitment) {
+    this(content, digest, commitment, null);
+  }
+
+  /** The length of the CMS object. */
+  public int size() {
+    return content.length - (dek == null ? 0 : TAG_BYTES);
+  }
+
   @Override
   public boolean equals(Object other) {
     return other instanceof KeyImage that
         && Arrays.equals(content, that.content)
         && digest.equals(that.digest)
-        && commitment.equals(that.commitment);
+        && commitment.equals(that.commitment)
+        && Objects.equals(dek, that.dek);
   }
 
   @Override

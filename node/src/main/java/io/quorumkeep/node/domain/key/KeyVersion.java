@@ -3,6 +3,7 @@ package io.quorumkeep.node.domain.key;
 
 import java.time.Instant;
 import java.util.List;
+import java.util.Objects;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -220,5 +221,22 @@ public record KeyVersion(
         archive,
         imported,
         metadata);
+  }
+
+  /** What is wrapped under an epoch secret: the material, or else the DEK of the escrow copy. */
+  public @Nullable WrappedMaterial wrapped(boolean escrow) {
+    if (!escrow) {
+      return material;
+    }
+    return archive == null ? null : archive.dek();
+  }
+
+  /** With {@link #wrapped} under another epoch. */
+  public KeyVersion rewrapped(boolean escrow, WrappedMaterial next) {
+    if (!escrow) {
+      return withMaterial(next);
+    }
+    Archive copy = Objects.requireNonNull(archive);
+    return archived(new Archive(copy.commitment(), copy.image(), copy.archivedAt(), next));
   }
 }

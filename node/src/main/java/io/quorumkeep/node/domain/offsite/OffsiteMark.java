@@ -17,6 +17,7 @@ import org.jspecify.annotations.Nullable;
  * @param epochs whose secrets it holds
  * @param offer the fingerprint of the next epoch's secret, if a listener holds it; else empty
  * @param principal who reports for an archive; empty for a listener, and at lower feature levels
+ * @param archive {@link ArchiveReport#NONE} for a listener
  */
 public record OffsiteMark(
     String copy,
@@ -26,7 +27,8 @@ public record OffsiteMark(
     @Nullable Instant confirmedAt,
     List<Integer> epochs,
     String offer,
-    String principal) {
+    String principal,
+    ArchiveReport archive) {
   public OffsiteMark {
     epochs = epochs.stream().distinct().sorted().toList();
   }
@@ -40,7 +42,7 @@ public record OffsiteMark(
       @Nullable Instant confirmedAt,
       List<Integer> epochs,
       String offer) {
-    this(copy, archiveId, sequence, index, confirmedAt, epochs, offer, "");
+    this(copy, archiveId, sequence, index, confirmedAt, epochs, offer, "", ArchiveReport.NONE);
   }
 
   public static OffsiteMark none(String copy) {
@@ -58,11 +60,20 @@ public record OffsiteMark(
 
   OffsiteMark at(long nextSequence, long nextIndex, @Nullable Instant time) {
     return new OffsiteMark(
-        copy, archiveId, nextSequence, nextIndex, time, epochs, offer, principal);
+        copy, archiveId, nextSequence, nextIndex, time, epochs, offer, principal, archive);
+  }
+
+  OffsiteMark withdrawn() {
+    return at(0, 0, null);
+  }
+
+  public OffsiteMark with(ArchiveReport next) {
+    return new OffsiteMark(
+        copy, archiveId, sequence, index, confirmedAt, epochs, offer, principal, next);
   }
 
   public OffsiteMark reportedBy(Principal reporter) {
     return new OffsiteMark(
-        copy, archiveId, sequence, index, confirmedAt, epochs, offer, reporter.uri());
+        copy, archiveId, sequence, index, confirmedAt, epochs, offer, reporter.uri(), archive);
   }
 }

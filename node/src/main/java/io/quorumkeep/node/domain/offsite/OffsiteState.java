@@ -30,7 +30,8 @@ public record OffsiteState(
     @Nullable Instant waiverEnd,
     @Nullable Instant lastBackupAt,
     @Nullable Instant lastDrillAt,
-    List<OffsiteMark> forgotten) {
+    List<OffsiteMark> forgotten,
+    RecoveryKeys recoveryKeys) {
   public static final int SINCE = 11;
 
   /** From this feature level on, an archive has a principal, and forgetting it leaves a trace. */
@@ -40,7 +41,14 @@ public record OffsiteState(
 
   public static final OffsiteState NONE =
       new OffsiteState(
-          OffsitePolicy.NONE, List.of(), OffsiteBacklog.NONE, null, null, null, List.of());
+          OffsitePolicy.NONE,
+          List.of(),
+          OffsiteBacklog.NONE,
+          null,
+          null,
+          null,
+          List.of(),
+          RecoveryKeys.NONE);
 
   /** How long a change waits for its confirmation. */
   public static final Duration TIMEOUT = Duration.ofSeconds(5);
@@ -116,13 +124,24 @@ public record OffsiteState(
     return waiverEnd != null && now.isBefore(waiverEnd);
   }
 
+  /** Why a version may have been used that an archive has not confirmed; null if none can. */
+  public @Nullable String whyNotCoveredBy(String archiveId, Instant now) {
+    boolean isInPolicy =
+        !archiveId.isEmpty()
+            && policy.copies().stream().anyMatch(copy -> mark(copy).archiveId().equals(archiveId));
+    if (!isInPolicy || policy.required() < policy.copies().size()) {
+      return "no off-site policy required this archive";
+    }
+    return isWaived(now) ? "the off-site policy was waived until " + waiverEnd : null;
+  }
+
   /** After a log entry that the copies must confirm without delay. */
   public OffsiteState changed(long sequence, long index, Instant now) {
     Instant since = Objects.requireNonNullElse(backlog.since(), now);
     return with(marks, new OffsiteBacklog(sequence, index, since, backlog.released()));
   }
 
-  /** After a copy's report. Its mark never moves back, and never passes a secret that it lacks. */
+  /** After a copy's report. Its mark never passes a secret that it lacks. */
   public OffsiteState confirmed(OffsiteMark report, ErasureState erasure, Instant now) {
     OffsiteMark before = mark(report.copy());
     if (report.sequence() < before.sequence()) {
@@ -141,7 +160,7 @@ public record OffsiteState(
         hasSecrets && keepsUp
             ? report.at(report.sequence(), report.index(), now)
             : report.at(before.sequence(), before.index(), before.confirmedAt()));
-    OffsiteState next = with(all, backlog);
+    OffsiteState next = with(all, backlog).withdrawing(this::hasProblem);
     return next.confirmedSequence() > confirmedSequence()
         ? with(all, backlog.waitingSince(next.hasUnconfirmedChanges() ? now : null))
         : next;
@@ -158,7 +177,50 @@ public record OffsiteState(
         next.equals(OffsitePolicy.NONE) ? null : waiverEnd,
         lastBackupAt,
         lastDrillAt,
-        forgotten);
+        forgotten,
+        recoveryKeys);
+  }
+
+  /** Why an archive does not count, or null if it does. */
+  public @Nullable String problemOf(OffsiteMark mark) {
+    return mark.archiveId().isEmpty() ? null : mark.archive().problem(recoveryKeys);
+  }
+
+  private boolean hasProblem(OffsiteMark mark) {
+    return problemOf(mark) != null;
+  }
+
+  private OffsiteState withdrawing(Predicate<OffsiteMark> unusable) {
+    return with(
+        marks.stream().map(mark -> unusable.test(mark) ? mark.withdrawn() : mark).toList(),
+        backlog);
+  }
+
+  /** Withdraws the marks of archives that these keys do not open. */
+  public OffsiteState withRecoveryKeys(RecoveryKeys keys) {
+    OffsiteState next =
+        new OffsiteState(
+            policy, marks, backlog, waiverEnd, lastBackupAt, lastDrillAt, forgotten, keys);
+    return next.withdrawing(next::hasProblem);
+  }
+
+  /** After a drill, in log entry {@code index}, has found an archive damaged. */
+  public OffsiteState damaged(String archiveId, long index) {
+    return with(
+        marks.stream()
+            .map(
+                mark ->
+                    mark.archiveId().equals(archiveId)
+                        ? mark.withdrawn().with(mark.archive().withMinBaseIndex(index))
+                        : mark)
+            .toList(),
+        backlog);
+  }
+
+  /** Whether too few copies would have all confirmed changes without those on local disks. */
+  public boolean dependsOnLocalDisk() {
+    long needed = Math.min(confirmedSequence(), Math.max(1, backlog.sequence()));
+    return without(mark -> mark.archive().localDisk()).confirmedSequence() < needed;
   }
 
   public OffsiteState released(long sequence) {
@@ -180,19 +242,23 @@ public record OffsiteState(
   }
 
   private OffsiteState withForgotten(List<OffsiteMark> next) {
-    return new OffsiteState(policy, marks, backlog, waiverEnd, lastBackupAt, lastDrillAt, next);
+    return new OffsiteState(
+        policy, marks, backlog, waiverEnd, lastBackupAt, lastDrillAt, next, recoveryKeys);
   }
 
   public OffsiteState waivedUntil(Instant end) {
-    return new OffsiteState(policy, marks, backlog, end, lastBackupAt, lastDrillAt, forgotten);
+    return new OffsiteState(
+        policy, marks, backlog, end, lastBackupAt, lastDrillAt, forgotten, recoveryKeys);
   }
 
   public OffsiteState backedUp(Instant now) {
-    return new OffsiteState(policy, marks, backlog, waiverEnd, now, lastDrillAt, forgotten);
+    return new OffsiteState(
+        policy, marks, backlog, waiverEnd, now, lastDrillAt, forgotten, recoveryKeys);
   }
 
   public OffsiteState drilled(Instant now) {
-    return new OffsiteState(policy, marks, backlog, waiverEnd, lastBackupAt, now, forgotten);
+    return new OffsiteState(
+        policy, marks, backlog, waiverEnd, lastBackupAt, now, forgotten, recoveryKeys);
   }
 
   /** The state of a successor cluster. It keeps the policy, but no copy holds its log yet. */
@@ -204,11 +270,19 @@ public record OffsiteState(
         null,
         lastBackupAt,
         lastDrillAt,
-        forgotten);
+        forgotten,
+        RecoveryKeys.NONE);
   }
 
   private OffsiteState with(List<OffsiteMark> nextMarks, OffsiteBacklog nextBacklog) {
     return new OffsiteState(
-        policy, nextMarks, nextBacklog, waiverEnd, lastBackupAt, lastDrillAt, forgotten);
+        policy,
+        nextMarks,
+        nextBacklog,
+        waiverEnd,
+        lastBackupAt,
+        lastDrillAt,
+        forgotten,
+        recoveryKeys);
   }
 }

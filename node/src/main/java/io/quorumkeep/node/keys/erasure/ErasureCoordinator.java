@@ -329,14 +329,20 @@ public final class ErasureCoordinator {
   }
 
   private void beginIfDue(ErasureState state) {
-    if (identity.scheduled()
-        && scheduleTicks >= REST_TICKS
-        && ErasureDecider.isDue(state, deps.time().now())) {
-      scheduleTicks = 0;
-      propose(
-          new ErasureCommand.Start(
-              identity.members().get().stream().map(PeerId::value).toList(), "scheduled", true));
+    if (scheduleTicks < REST_TICKS) {
+      return;
     }
+    if (new StateReader(deps.store()).offsite().recoveryKeys().needsNewEpoch()) {
+      begin("a recovery key was removed", /* scheduled= */ false);
+    } else if (identity.scheduled() && ErasureDecider.isDue(state, deps.time().now())) {
+      begin("scheduled", /* scheduled= */ true);
+    }
+  }
+
+  private void begin(String reason, boolean scheduled) {
+    scheduleTicks = 0;
+    List<String> members = identity.members().get().stream().map(PeerId::value).toList();
+    propose(new ErasureCommand.Start(members, reason, scheduled));
   }
 
   private void distribute(ErasureState state, ErasureRun run) {

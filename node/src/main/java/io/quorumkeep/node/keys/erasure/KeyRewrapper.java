@@ -3,6 +3,7 @@ package io.quorumkeep.node.keys.erasure;
 
 import io.quorumkeep.node.crypto.CryptoException;
 import io.quorumkeep.node.crypto.UnwrapException;
+import io.quorumkeep.node.domain.KeyVersionName;
 import io.quorumkeep.node.domain.erasure.RewrapItem;
 import io.quorumkeep.node.domain.key.Key;
 import io.quorumkeep.node.domain.key.KeyVersion;
@@ -90,7 +91,8 @@ final class KeyRewrapper {
 
   /** A version whose material is to be moved. */
   @SuppressWarnings("ArrayRecordComponent") // never compared
-  private record Found(byte[] keyRow, KeyVersion version, WrappedMaterial material) {}
+  private record Found(
+      byte[] keyRow, KeyVersion version, WrappedMaterial material, boolean escrow) {}
 
   private final class Chunk {
     private final int epoch;
@@ -111,10 +113,15 @@ final class KeyRewrapper {
     void look(byte[] rowKey, byte[] row) {
       rows++;
       KeyVersion version = StorageCodec.VERSION.decode(row);
-      WrappedMaterial material = version.material();
+      look(rowKey, version, /* escrow= */ false);
+      look(rowKey, version, /* escrow= */ true);
+    }
+
+    private void look(byte[] rowKey, KeyVersion version, boolean escrow) {
+      WrappedMaterial material = version.wrapped(escrow);
       if (material != null && material.epoch() < epoch) {
         bytes += material.blob().length + rowKey.length + ITEM_BYTES;
-        found.add(new Found(RowKeys.keyRowOfVersion(rowKey), version, material));
+        found.add(new Found(RowKeys.keyRowOfVersion(rowKey), version, material, escrow));
       }
     }
 
@@ -145,7 +152,7 @@ final class KeyRewrapper {
       Key key = StorageCodec.KEY.decode(row);
       while (isNext(keyRow)) {
         // What a destroyed key has left is given up soon, and no copy of it must reach this epoch.
-        if (!key.isUnfinished()) {
+        if (!key.isUnfinished() || found.get(wrapped).escrow()) {
           wrap(key, found.get(wrapped));
         }
         wrapped++;
@@ -164,7 +171,13 @@ final class KeyRewrapper {
                 version.version().number(),
                 version.material().epoch(),
                 RewrapItem.endOf(version.material()),
-                materials.rewrap(key, version.version(), epoch)));
+                version.escrow()
+                    ? materials.rewrapEscrowDek(
+                        new KeyVersionName(key.name(), version.version().number()),
+                        version.material(),
+                        epoch)
+                    : materials.rewrap(key, version.version(), epoch),
+                version.escrow()));
       } catch (UnwrapException | CryptoException e) {
         unreadable++;
         LOG.error(

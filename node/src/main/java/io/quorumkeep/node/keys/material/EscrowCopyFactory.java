@@ -10,15 +10,18 @@ import io.quorumkeep.node.crypto.UnwrapException;
 import io.quorumkeep.node.domain.Digest;
 import io.quorumkeep.node.domain.KeyName;
 import io.quorumkeep.node.domain.KeyVersionName;
+import io.quorumkeep.node.domain.key.Archive;
 import io.quorumkeep.node.domain.key.Key;
 import io.quorumkeep.node.domain.key.KeyImage;
 import io.quorumkeep.node.domain.key.KeyState;
 import io.quorumkeep.node.domain.key.KeyVersion;
+import io.quorumkeep.node.domain.key.StoredImage;
 import io.quorumkeep.node.state.commit.RequestFailedException;
 import io.quorumkeep.node.state.commit.RequestFailure;
 import io.quorumkeep.node.state.store.StateReader;
 import java.util.ArrayList;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** Makes escrow copies of versions, from what this node holds of them. */
 public final class EscrowCopyFactory {
@@ -59,12 +62,40 @@ public final class EscrowCopyFactory {
     }
     try (SecretBytes payload = materials.imagePayload(key, version, entropy)) {
       byte[] content = sealer.seal(payload);
-      return new KeyImage(
-          content,
-          new Digest(Hashing.sha256(content)),
-          new Digest(EscrowPayload.commitment(payload)));
+      KeyImage plain =
+          new KeyImage(
+              content,
+              new Digest(Hashing.sha256(content)),
+              new Digest(EscrowPayload.commitment(payload)));
+      return state.features().rules() < KeyImage.ENCRYPTED_SINCE
+          ? plain
+          : materials.encrypt(name, plain);
     } catch (UnwrapException e) {
       throw new RequestFailedException(RequestFailure.MATERIAL_UNREADABLE);
+    }
+  }
+
+  /**
+   * The CMS object of a stored escrow copy; null if it is damaged on this node.
+   *
+   * @throws RequestFailedException if the node is sealed, or the copy was replaced or deleted
+   *     meanwhile
+   */
+  public byte @Nullable [] content(StoredImage stored) {
+    KeyImage image = stored.image();
+    if (image.dek() == null) {
+      return image.content();
+    }
+    KeyVersion version = state.version(stored.name(), stored.version());
+    Archive archive = version == null ? null : version.archive();
+    if (archive == null || archive.dek() == null || !archive.image().equals(image.digest())) {
+      throw new RequestFailedException(RequestFailure.OUTCOME_UNKNOWN);
+    }
+    try {
+      return materials.decrypt(
+          new KeyVersionName(stored.name(), stored.version()), archive.dek(), image);
+    } catch (UnwrapException damaged) {
+      return null;
     }
   }
 

@@ -3,6 +3,7 @@ package io.quorumkeep.node.keys.material;
 
 import io.quorumkeep.common.Hashing;
 import io.quorumkeep.common.Pkcs1;
+import io.quorumkeep.node.crypto.AesGcm;
 import io.quorumkeep.node.crypto.CryptoException;
 import io.quorumkeep.node.crypto.EntropySource;
 import io.quorumkeep.node.crypto.EpochSecrets;
@@ -23,6 +24,7 @@ import io.quorumkeep.node.domain.batch.Settled;
 import io.quorumkeep.node.domain.erasure.ErasureState;
 import io.quorumkeep.node.domain.key.Key;
 import io.quorumkeep.node.domain.key.KeyAlgorithm;
+import io.quorumkeep.node.domain.key.KeyImage;
 import io.quorumkeep.node.domain.key.KeyTrait;
 import io.quorumkeep.node.domain.key.KeyUsages;
 import io.quorumkeep.node.domain.key.KeyVersion;
@@ -387,6 +389,57 @@ public final class KeyMaterialService {
       return EscrowPayload.encode(
           context(key.name(), version.number(), key.algorithm(), key.usages()), entropy, material);
     }
+  }
+
+  /** Encrypts an escrow copy with a new DEK, which is wrapped under the current epoch. */
+  KeyImage encrypt(KeyVersionName name, KeyImage plain) {
+    int epoch = currentEpoch();
+    try (SecretBytes dek = wrapper.generate(AesGcm.KEY_BYTES)) {
+      byte[] content =
+          dek.lend(key -> AesGcm.seal(key, onlyNonce(), plain.digest().bytes(), plain.content()));
+      WrappedMaterial wrapped =
+          new WrappedMaterial(epoch, wrapper.wrap(escrowContext(name), epoch, dek));
+      return new KeyImage(content, plain.digest(), plain.commitment(), wrapped);
+    }
+  }
+
+  /**
+   * The CMS object in what {@link #encrypt} made.
+   *
+   * @throws UnwrapException if the copy or its DEK is damaged
+   * @throws RequestFailedException if this node lacks the epoch's secret
+   */
+  public byte[] decrypt(KeyVersionName name, WrappedMaterial dek, KeyImage stored) {
+    try (SecretBytes open = wrapper.unwrap(escrowContext(name), dek.epoch(), dek.blob())) {
+      return open.lend(
+          key -> AesGcm.open(key, onlyNonce(), stored.digest().bytes(), stored.content(), 0));
+    } catch (UnwrapException e) {
+      if (!isHeld(dek.epoch(), epochs.get())) {
+        throw new RequestFailedException(RequestFailure.SEALED);
+      }
+      throw e;
+    }
+  }
+
+  /**
+   * The DEK of an escrow copy under another epoch.
+   *
+   * @throws UnwrapException if it does not open here
+   */
+  public byte[] rewrapEscrowDek(KeyVersionName name, WrappedMaterial dek, int epoch) {
+    try (SecretBytes open = wrapper.unwrap(escrowContext(name), dek.epoch(), dek.blob())) {
+      return wrapper.wrap(escrowContext(name), epoch, open);
+    }
+  }
+
+  /** Such a DEK encrypts one message. */
+  private static byte[] onlyNonce() {
+    return new byte[AesGcm.NONCE_BYTES];
+  }
+
+  private WrappingContext escrowContext(KeyVersionName name) {
+    return new WrappingContext(
+        origin.get(), name.key().namespace(), name.key().key(), name.version(), "escrow copy", 0);
   }
 
   /**

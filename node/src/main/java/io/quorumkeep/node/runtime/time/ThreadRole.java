@@ -24,7 +24,7 @@ public enum ThreadRole {
   ROW_SCRUB,
   /** Gives out backups. */
   BACKUP,
-  /** Begins a new cluster, and announces the feature level of this build. */
+  /** Begins a new cluster, and announces the feature level and the recovery keys of this node. */
   FORMATION,
   /** Lets members come and go. */
   MEMBERS,

@@ -6,7 +6,6 @@ import io.quorumkeep.backup.ArchiveCatalog;
 import io.quorumkeep.backup.ArchivePosition;
 import io.quorumkeep.backup.ArchiveSegment;
 import io.quorumkeep.backup.BackupArchive;
-import io.quorumkeep.backup.UnlockedArchiveKeys;
 import io.quorumkeep.common.CompletionExceptions;
 import io.quorumkeep.common.DaemonThreads;
 import io.quorumkeep.node.audit.witness.HttpWitnessClient;
@@ -21,11 +20,14 @@ import io.quorumkeep.node.runtime.config.NodeConfig;
 import io.quorumkeep.node.runtime.time.SystemTime;
 import io.quorumkeep.node.server.setup.NodeSettings;
 import io.quorumkeep.node.server.setup.ReplicaSettings;
+import io.quorumkeep.node.state.store.RowReader;
+import io.quorumkeep.node.state.store.StateReader;
 import java.io.IOException;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.Executor;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.Option;
@@ -79,10 +81,11 @@ final class BackupArchiveRestore {
     return !until.equals(RestorePoint.END) || baseName != null || noFence;
   }
 
-  void run(NodeConfig config, BackupArchive archive, SecretBytes unlocked) throws IOException {
+  void run(NodeConfig config, BackupArchive archive, Function<byte[], SecretBytes> unseal)
+      throws IOException {
     // Closing cannot be undone, so first refuse what can be refused without a replay.
     ArchiveSegment head = archive.requireHead();
-    BackupArchiveReplay replay = replay(archive, head, unlocked);
+    BackupArchiveReplay replay = replay(archive, head, unseal);
     ArchiveCatalog.Base base = replay.baseFor(until, baseName);
     RestoreCommand.requireFit(base.description(), config);
     replay.checkKeys(base);
@@ -95,15 +98,16 @@ final class BackupArchiveRestore {
       }
       ArchiveSegment last = noFence ? head : close(archive, successor);
       boolean repeats = cluster.wasInterrupted() && last.successor().equals(successor);
-      if ((head.isClosingMarker() && !repeats)
-          || (!noFence && !last.successor().equals(successor))) {
+      boolean hadSuccessor =
+          (head.isClosingMarker() && !repeats) || (!noFence && !last.successor().equals(successor));
+      if (hadSuccessor) {
         options.say(
             "warning: an earlier restore, as "
                 + last.successor()
                 + ", closed this archive. If that cluster has served clients, stop it and restore"
                 + " its own archive instead. Restore only one node: the others join it.");
       }
-      restore(config, replay(archive, last, unlocked), cluster);
+      restore(config, replay(archive, last, unseal), cluster, hadSuccessor);
     }
   }
 
@@ -120,20 +124,17 @@ final class BackupArchiveRestore {
   }
 
   private BackupArchiveReplay replay(
-      BackupArchive archive, ArchiveSegment head, SecretBytes unlocked) {
+      BackupArchive archive, ArchiveSegment head, Function<byte[], SecretBytes> unseal) {
     return new BackupArchiveReplay(
-            archive,
-            head,
-            keys ->
-                SecretBytes.takeOwnership(
-                    unlocked.lend(all -> UnlockedArchiveKeys.find(all, keys))),
-            ReplicaSettings.rulesOfThisBuild(),
-            options::say)
+            archive, head, unseal, ReplicaSettings.rulesOfThisBuild(), options::say)
         .fetchingOn(FETCHER);
   }
 
   private void restore(
-      NodeConfig config, BackupArchiveReplay replay, SuccessorDataDirectory cluster)
+      NodeConfig config,
+      BackupArchiveReplay replay,
+      SuccessorDataDirectory cluster,
+      boolean hadSuccessor)
       throws IOException {
     ArchiveCatalog.Base base = replay.baseFor(until, baseName);
     replay.checkKeys(base);
@@ -167,9 +168,27 @@ final class BackupArchiveRestore {
               RestoreCommand.OPERATION,
               details,
               lost -> restore.addLostRecords(reached, lost),
-              restore.isIncomplete());
+              restore.isIncomplete(),
+              hadSuccessor
+                  ? "an earlier restore closed this archive"
+                  : mayLackVersions(
+                      replay,
+                      restore
+                          .latest()
+                          .map(PointInTimeRestore.LaterState::rows)
+                          .orElse(cluster.store())));
       options.begin(config, cluster, source, secrets);
     }
+  }
+
+  /** Judges by the state at the end of the archive. */
+  private @Nullable String mayLackVersions(BackupArchiveReplay replay, RowReader end)
+      throws IOException {
+    if (noFence) {
+      return "the old cluster was not fenced";
+    }
+    StateReader state = new StateReader(end);
+    return state.offsite().whyNotCoveredBy(replay.archiveId(), state.cluster().logTime());
   }
 
   private void notifyWitnesses(NodeConfig config, RestoredKeys keys) {

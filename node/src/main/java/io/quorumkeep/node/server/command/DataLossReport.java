@@ -14,7 +14,14 @@ record DataLossReport(LostAuditRecords lost, RestoreEntry.Result result, Consume
   void print() {
     Restore restore = result.restore();
     Long count = lost.count();
-    if (count == null) {
+    if (count == null && lost.replayed() > 0) {
+      say.accept(
+          "warning: "
+              + lost.replayed()
+              + " lost audit records were read, but no witness shows that they were the last. Later"
+              + " keys and revocations may be lost too. No key can be created until you run"
+              + " 'quorumkeep cluster accept-loss'.");
+    } else if (count == null) {
       say.accept(
           "warning: everything after "
               + restore.stateAt()
@@ -22,6 +29,10 @@ record DataLossReport(LostAuditRecords lost, RestoreEntry.Result result, Consume
               + " credentials, and suspended or compromised keys, may work again. Pass the old"
               + " audit trail with --trail, or use --hold. No key can be created until you run"
               + " 'quorumkeep cluster accept-loss'.");
+    } else if (count == 0 && restore.skippedVersions() == 0) {
+      say.accept(
+          "No key that was in use is lost, and no confirmed change. The audit records of the last"
+              + " seconds may be.");
     } else if (count == 0) {
       say.accept("No audit record is known after number " + (restore.sequence() - 1) + ".");
     } else {
@@ -63,10 +74,12 @@ record DataLossReport(LostAuditRecords lost, RestoreEntry.Result result, Consume
               + ": "
               + new KeyVersionName(due.key(), due.version()));
     }
-    say.accept(
-        "The next rotation of each key skips "
-            + restore.skippedVersions()
-            + " version numbers, which the old cluster may have used.");
+    if (restore.skippedVersions() > 0) {
+      say.accept(
+          "The next rotation of each key skips "
+              + restore.skippedVersions()
+              + " version numbers, which the old cluster may have used.");
+    }
     if (result.sealed()) {
       say.accept("The cluster is sealed by command, until 'quorumkeep cluster lift-seal'.");
     }

@@ -41,6 +41,8 @@ final class LostRecordSearch {
   private final LostAuditRecords lost;
   private final Consumer<String> say;
   private boolean isWitnessSilent;
+  private boolean isWitnessed;
+  private boolean isConfiguredTrailTaken;
   private String unrelatedCluster = "";
   private String lastCluster = "";
   private long records;
@@ -57,6 +59,21 @@ final class LostRecordSearch {
   /** Whether a witness may know of lost records, and did not say. */
   boolean isWitnessSilent() {
     return isWitnessSilent;
+  }
+
+  /** Whether a witness has said how far the former cluster got. */
+  boolean isWitnessed() {
+    return isWitnessed;
+  }
+
+  /** Whether the configured topic or file was seen to hold the former cluster's records. */
+  boolean isConfiguredTrailTaken() {
+    return isConfiguredTrailTaken;
+  }
+
+  /** Whether any record was read from a trail. */
+  boolean hasTrail() {
+    return records > 0;
   }
 
   /**
@@ -112,12 +129,7 @@ final class LostRecordSearch {
     } catch (SinkException e) {
       say.accept("warning: " + e.getMessage() + ": " + e.getCause());
     }
-    if (records > 0) {
-      say.accept(
-          "warning: the new cluster cannot publish to the old one's trail. Before you"
-              + " start it, set a new "
-              + (kafka == null ? "audit.file.path" : "audit.kafka.topic"));
-    }
+    isConfiguredTrailTaken = records > 0;
   }
 
   private void readFiles(List<Path> given) throws IOException {
@@ -176,6 +188,7 @@ final class LostRecordSearch {
         WitnessClient.Answer answer = witness.add(0, List.of(), SignedNote.parse(own)).join();
         if (answer instanceof WitnessClient.Answer.Holds holds) {
           lost.reached(tree.firstSequence() + holds.size() - 1);
+          isWitnessed = true;
           trouble = "";
         }
       }
@@ -203,5 +216,6 @@ final class LostRecordSearch {
     }
     say.accept("the witness " + witness.key().name() + " has seen audit record " + held.sequence());
     lost.witnessed(new ChainHead(held.sequence(), held.chainHead()));
+    isWitnessed = true;
   }
 }

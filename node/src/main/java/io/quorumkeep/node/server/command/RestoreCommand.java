@@ -18,16 +18,16 @@ import io.quorumkeep.node.crypto.SystemEntropy;
 import io.quorumkeep.node.domain.audit.AuditRecord.Detail;
 import io.quorumkeep.node.runtime.config.NodeConfig;
 import java.io.IOException;
-import java.nio.file.FileSystemException;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.ServiceLoader;
 import java.util.concurrent.Callable;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
 /** Makes the first member of a new cluster from a backup. */
@@ -44,8 +44,6 @@ import picocli.CommandLine.Spec;
 public final class RestoreCommand implements Callable<Integer> {
   static final String OPERATION = "RESTORE_BACKUP";
 
-  private static final int MAX_KEY_BYTES = 1 << 20;
-
   @Mixin private RestoreOptions options = new RestoreOptions();
   @Mixin private BackupArchiveRestore archiveRestore = new BackupArchiveRestore(options);
 
@@ -56,14 +54,7 @@ public final class RestoreCommand implements Callable<Integer> {
       description = "The backup or backup archive: a directory, or s3://BUCKET/PREFIX.")
   private String from = "backup";
 
-  @Option(
-      names = "--key",
-      converter = FileOption.class,
-      required = true,
-      paramLabel = "FILE",
-      description =
-          "The output of 'quorumkeep backup unlock' for this backup: a file, a pipe or -.")
-  private Path keyFile = Path.of("key");
+  @Mixin private BackupUnsealer unsealer = new BackupUnsealer();
 
   @Option(
       names = "--once",
@@ -78,7 +69,16 @@ public final class RestoreCommand implements Callable<Integer> {
 
   @Override
   public Integer call() {
+    if (!unsealer.isUnambiguous()) {
+      throw new ParameterException(
+          spec.commandLine(),
+          "specify one of --recovery-key (with its --passphrase-file), --share and --key");
+    }
     String name = configMap;
+    if (name != null && options.renamesCluster()) {
+      throw new ParameterException(
+          spec.commandLine(), "with --once, set cluster.name and not --cluster-name");
+    }
     return options.run(name == null ? this::restore : config -> restoreOnce(config, name));
   }
 
@@ -93,16 +93,17 @@ public final class RestoreCommand implements Callable<Integer> {
   private void restore(NodeConfig config) throws IOException {
     BackupArchive archive = new BackupArchive(location());
     if (archive.exists()) {
-      try (SecretBytes unlocked = SecretBytes.takeOwnership(key())) {
-        archiveRestore.run(config, archive, unlocked);
-      }
+      unsealer.run(/* isArchive= */ true, unseal -> archiveRestore.run(config, archive, unseal));
     } else if (archiveRestore.hasOptions()) {
       throw new BackupException(
           "--until, --base and --no-fence need an archive of 'backup follow', and "
               + from
               + " is not one");
     } else {
-      restoreBackup(config, new BackupFiles(archive.store()));
+      BackupFiles files = new BackupFiles(archive.store());
+      options.say("checking the backup in " + from);
+      requireFit(files.verify(read -> {}), config);
+      unsealer.run(/* isArchive= */ false, unseal -> restoreBackup(config, files, unseal));
     }
   }
 
@@ -116,12 +117,12 @@ public final class RestoreCommand implements Callable<Integer> {
         .orElseThrow(() -> new BackupException("--from must be a directory or s3://BUCKET/PREFIX"));
   }
 
-  private void restoreBackup(NodeConfig config, BackupFiles files) throws IOException {
-    options.say("checking the backup in " + from);
-    BackupDescription backup = files.verify(read -> {});
-    requireFit(backup, config);
+  private void restoreBackup(
+      NodeConfig config, BackupFiles files, Function<byte[], SecretBytes> unseal)
+      throws IOException {
+    BackupDescription backup = files.description();
     SystemEntropy entropy = new SystemEntropy();
-    try (SecretBytes opened = SecretBytes.takeOwnership(key());
+    try (SecretBytes opened = unseal.apply(files.sealedKeys());
         EpochSecrets secrets = new EpochSecrets();
         SuccessorDataDirectory cluster = SuccessorDataDirectory.in(config, entropy)) {
       cluster.checkSeal();
@@ -133,14 +134,6 @@ public final class RestoreCommand implements Callable<Integer> {
           new RestoreOptions.Source(
               OPERATION, new Detail("backup_time", backup.takenAt().toString())),
           secrets);
-    }
-  }
-
-  private byte[] key() throws IOException {
-    try {
-      return FileOption.read(keyFile, MAX_KEY_BYTES);
-    } catch (FileSystemException e) {
-      throw new BackupException("cannot read --key: " + FileOption.reason(e), e);
     }
   }
 
@@ -161,7 +154,7 @@ public final class RestoreCommand implements Callable<Integer> {
       throw new BackupException(
           "the new cluster needs a cluster.name other than "
               + config.cluster().name()
-              + ", so that old and new members reject each other");
+              + ", so that old and new members reject each other: use --cluster-name");
     }
   }
 }

@@ -22,7 +22,9 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -42,8 +44,8 @@ final class RestoreOptions {
       required = true,
       paramLabel = "FILE",
       description = {
-        "The configuration of the first member of the new cluster. It names only this member, an"
-            + " empty dataDirectory, and a cluster.name that the old cluster did not have."
+        "The configuration of the first member of the new cluster, with an empty dataDirectory."
+            + " Without --cluster-name, it names only this member, and a new cluster.name."
       })
   private Path config = Path.of("node.yaml");
 
@@ -72,9 +74,25 @@ final class RestoreOptions {
       description = "Refuse uses of keys until an administrator runs 'cluster accept-loss'.")
   private boolean hold;
 
+  @Option(
+      names = "--complete",
+      description =
+          "State that the trail ends where the old cluster did. For a backup archive: that nobody"
+              + " waived or weakened the off-site policy, or got a PENDING change, after its end.")
+  private boolean complete;
+
+  @Option(
+      names = "--cluster-name",
+      paramLabel = "NAME",
+      description =
+          "A name for the new cluster. Then --config is the old cluster's file, unchanged, and the"
+              + " command prints the environment variables that all nodes need.")
+  private @Nullable String clusterName;
+
   @Spec(Spec.Target.MIXEE)
   private CommandSpec spec = CommandSpec.create();
 
+  private List<String> otherMembers = List.of();
   private boolean rowsChanged;
   private boolean printsStartCommand = true;
 
@@ -90,14 +108,17 @@ final class RestoreOptions {
    * @param operation as the audit record names it
    * @param laterRecords adds the audit records that the source has after the state
    * @param isIncomplete whether it has more, which could not be read
+   * @param mayLackVersions why versions may have been used that it does not have; null if an
+   *     off-site policy ruled that out
    */
   record Source(
       String operation,
       List<Detail> details,
       Consumer<LostAuditRecords> laterRecords,
-      boolean isIncomplete) {
+      boolean isIncomplete,
+      @Nullable String mayLackVersions) {
     Source(String operation, Detail detail) {
-      this(operation, List.of(detail), lost -> {}, false);
+      this(operation, List.of(detail), lost -> {}, false, "this is no backup archive");
     }
   }
 
@@ -116,7 +137,7 @@ final class RestoreOptions {
       return WRONG;
     }
     try {
-      work.with(ConfigReader.read(config, System.getenv()));
+      work.with(readConfig());
       return 0;
     } catch (ConfigException | BackupException e) {
       say("error: " + e.getMessage());
@@ -127,6 +148,25 @@ final class RestoreOptions {
       }
     }
     return WRONG;
+  }
+
+  private NodeConfig readConfig() {
+    if (clusterName == null) {
+      return ConfigReader.read(config, System.getenv());
+    }
+    Map<String, String> environment = new HashMap<>(System.getenv());
+    environment.putAll(NextSteps.variables(clusterName));
+    NodeConfig renamed = ConfigReader.read(config, environment);
+    otherMembers =
+        renamed.members().stream()
+            .map(NodeConfig.Member::node)
+            .filter(name -> !name.equals(renamed.node()))
+            .toList();
+    return renamed.asSoleMember(renamed.dataDirectory());
+  }
+
+  boolean renamesCluster() {
+    return clusterName != null;
   }
 
   /**
@@ -142,6 +182,11 @@ final class RestoreOptions {
       throws IOException {
     LostRecordSearch search = new LostRecordSearch(node, cluster.store(), this::say);
     LostAuditRecords lost = search.run(source.laterRecords(), trails);
+    judgeEnd(source, search, lost);
+    NextSteps next = new NextSteps(config, node, clusterName, otherMembers, this::say);
+    if (search.isConfiguredTrailTaken()) {
+      next.warnOfTakenTrail();
+    }
     List<Detail> details =
         Stream.concat(
                 source.details().stream(),
@@ -176,11 +221,25 @@ final class RestoreOptions {
               + " For an archive, run 'backup follow' with the same --name and a new location.");
     }
     if (printsStartCommand) {
-      say("cluster " + begun.clusterId() + " is ready; start it with");
-      say("  quorumkeep server --config " + config);
-      say("When you add other nodes, list them under 'members' in that file too.");
+      next.print(begun.clusterId());
     } else {
       say("the new cluster's ID is " + begun.clusterId());
+    }
+  }
+
+  /** A copy of a trail may be stale, and an archive may have been left behind under a waiver. */
+  private void judgeEnd(Source source, LostRecordSearch search, LostAuditRecords lost) {
+    if (complete && source.mayLackVersions() == null) {
+      lost.lacksNoUsedVersion();
+    } else if (!complete || !search.hasTrail()) {
+      if (complete) {
+        say(
+            "warning: --complete has no effect: there is no trail, and "
+                + source.mayLackVersions());
+      }
+      if (!search.isWitnessed()) {
+        lost.mayContinue();
+      }
     }
   }
 

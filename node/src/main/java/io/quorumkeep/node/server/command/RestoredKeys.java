@@ -10,12 +10,16 @@ import io.quorumkeep.node.crypto.EpochSecrets;
 import io.quorumkeep.node.crypto.KeyMaterialWrapper;
 import io.quorumkeep.node.crypto.SecretBytes;
 import io.quorumkeep.node.crypto.SystemEntropy;
+import io.quorumkeep.node.crypto.UnwrapException;
 import io.quorumkeep.node.domain.KeyVersionName;
 import io.quorumkeep.node.domain.key.Key;
 import io.quorumkeep.node.domain.key.KeyVersion;
+import io.quorumkeep.node.domain.key.StoredImage;
+import io.quorumkeep.node.domain.key.WrappedMaterial;
 import io.quorumkeep.node.keys.material.KeyMaterialService;
 import io.quorumkeep.node.keys.material.KeyUseResult;
 import io.quorumkeep.node.state.codec.StorageCodec;
+import io.quorumkeep.node.state.store.EscrowReader;
 import io.quorumkeep.node.state.store.RowKeys;
 import io.quorumkeep.node.state.store.RowReader;
 import io.quorumkeep.node.state.store.StateReader;
@@ -59,6 +63,7 @@ final class RestoredKeys {
    */
   long openAll() {
     long[] opened = {0};
+    long[] escrowCopies = {0};
     rows.scan(
         Table.VERSIONS,
         new byte[0],
@@ -69,13 +74,31 @@ final class RestoredKeys {
             open(StorageCodec.KEY.decode(key), version);
             opened[0]++;
           }
+          WrappedMaterial dek = version.wrapped(/* escrow= */ true);
+          if (key != null && dek != null) {
+            openEscrowCopy(
+                new KeyVersionName(StorageCodec.KEY.decode(key).name(), version.number()), dek);
+            escrowCopies[0]++;
+          }
           return true;
         });
-    long expected = state.erasure().materials().total();
+    long expected = state.erasure().materials().total() - escrowCopies[0];
     if (opened[0] != expected) {
       throw new BackupException("found " + opened[0] + " of " + expected + " living versions");
     }
     return opened[0];
+  }
+
+  private void openEscrowCopy(KeyVersionName name, WrappedMaterial dek) {
+    StoredImage stored = new EscrowReader(rows).image(name.key(), name.version());
+    if (stored == null) {
+      throw new BackupException("the escrow copy of " + name + " is missing");
+    }
+    try {
+      var unused = materials.decrypt(name, dek, stored.image());
+    } catch (UnwrapException e) {
+      throw new BackupException("the escrow copy of " + name + " is corrupt", e);
+    }
   }
 
   private void open(Key key, KeyVersion version) {

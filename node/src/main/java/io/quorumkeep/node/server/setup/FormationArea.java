@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorumkeep.node.server.setup;
 
+import io.quorumkeep.node.cluster.backup.RecoveryKeyReporter;
 import io.quorumkeep.node.cluster.formation.ClusterBootstrap;
 import io.quorumkeep.node.cluster.formation.FeatureLevelAnnouncer;
 import io.quorumkeep.node.cluster.formation.SoleSeedMonitor;
@@ -13,10 +14,13 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 
-/** Forms a cluster or joins one, and announces the feature level of this build to it. */
+/**
+ * Forms a cluster or joins one, and announces this node's feature level and recovery keys to it.
+ */
 public record FormationArea(
     ClusterBootstrap bootstrap,
     FeatureLevelAnnouncer announcer,
+    RecoveryKeyReporter recoveryKeys,
     SoleSeedMonitor seeds,
     Scheduler thread,
     Supplier<RaftNode> raft)
@@ -26,6 +30,7 @@ public record FormationArea(
     return new FormationArea(
         factory.newBootstrap(),
         factory.newAnnouncer(members),
+        factory.newRecoveryKeyReporter(),
         factory.newSeedMonitor(members),
         factory.ports().threads().of(ThreadRole.FORMATION),
         raft);
@@ -52,12 +57,19 @@ public record FormationArea(
   @Override
   public void start(RaftNode started) {
     seeds.start();
-    bootstrap.start(started, thread, announcer::start);
+    bootstrap.start(
+        started,
+        thread,
+        () -> {
+          announcer.start();
+          recoveryKeys.start();
+        });
   }
 
   @Override
   public void stop() {
     announcer.stop();
+    recoveryKeys.stop();
     seeds.stop();
   }
 }

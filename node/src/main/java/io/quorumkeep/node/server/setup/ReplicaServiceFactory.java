@@ -8,6 +8,7 @@ import io.quorumkeep.node.cluster.backup.BackupLogFeed;
 import io.quorumkeep.node.cluster.backup.BackupSessions;
 import io.quorumkeep.node.cluster.backup.OffsiteReporter;
 import io.quorumkeep.node.cluster.backup.OffsiteWaiters;
+import io.quorumkeep.node.cluster.backup.RecoveryKeyReporter;
 import io.quorumkeep.node.cluster.formation.ClusterBootstrap;
 import io.quorumkeep.node.cluster.formation.FeatureLevelAnnouncer;
 import io.quorumkeep.node.cluster.formation.SoleSeedMonitor;
@@ -42,6 +43,7 @@ import io.quorumkeep.node.state.machine.ClusterStateMachine;
 import io.quorumkeep.node.state.query.AuditQueries;
 import io.quorumkeep.node.state.query.LeaseQueries;
 import io.quorumkeep.node.state.store.StateReader;
+import io.quorumkeep.node.state.store.Table;
 import io.quorumkeep.raft.RaftNode;
 import java.time.Duration;
 import java.util.List;
@@ -176,6 +178,8 @@ public record ReplicaServiceFactory(
             commands,
             () -> {
               purging.run();
+              // Escrow copies of earlier feature levels are not encrypted under the epoch secret.
+              ports.store().compact(Table.IMAGES);
               return raft.get().dropHistory(SNAPSHOT_TIMEOUT);
             },
             stateMachine::facts,
@@ -189,14 +193,17 @@ public record ReplicaServiceFactory(
   }
 
   public OffsiteReporter newOffsiteReporter() {
-    return new OffsiteReporter(
-        settings.node(),
-        new OffsiteReporter.Dependencies(
-            stateMachine,
-            ports.vault().secrets(),
-            commands,
-            thread(ThreadRole.MEMBERS),
-            ports.time()));
+    return new OffsiteReporter(settings.node(), reporting(ThreadRole.MEMBERS));
+  }
+
+  public RecoveryKeyReporter newRecoveryKeyReporter() {
+    return new RecoveryKeyReporter(
+        settings.node(), ports.sealer()::names, reporting(ThreadRole.FORMATION));
+  }
+
+  private OffsiteReporter.Dependencies reporting(ThreadRole role) {
+    return new OffsiteReporter.Dependencies(
+        stateMachine, ports.vault().secrets(), commands, thread(role), ports.time());
   }
 
   public FaultReportHandler newFaultReports(Supplier<RaftNode> raft) {

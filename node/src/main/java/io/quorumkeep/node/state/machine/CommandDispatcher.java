@@ -11,9 +11,11 @@ import io.quorumkeep.node.domain.batch.CommandBody;
 import io.quorumkeep.node.domain.batch.CommandOutcome;
 import io.quorumkeep.node.domain.credential.LoginLookup;
 import io.quorumkeep.node.domain.feature.Features;
+import io.quorumkeep.node.domain.member.Member;
 import io.quorumkeep.node.domain.member.MemberState;
 import io.quorumkeep.node.domain.member.Membership;
 import io.quorumkeep.node.domain.offsite.OffsiteRule;
+import io.quorumkeep.node.domain.offsite.RecoveryKeys;
 import io.quorumkeep.node.domain.policy.Grant;
 import io.quorumkeep.node.domain.policy.GrantEffect;
 import io.quorumkeep.node.domain.policy.PolicyEvent;
@@ -209,6 +211,7 @@ final class CommandDispatcher implements CommandBody.Cases<CommandOutcome> {
             details);
     if (settle.reached() == MemberState.REMOVED && outcome.rejection() == null) {
       writes.erasure().left(outcome.sequence(), settle.node(), command.origin().principal());
+      writes.offsite().configured(state.offsite().recoveryKeys().without(settle.node()));
     }
     return outcome;
   }
@@ -227,6 +230,28 @@ final class CommandDispatcher implements CommandBody.Cases<CommandOutcome> {
   @Override
   public CommandOutcome recordRootKeyChange(CommandBody.RecordRootKeyChange change) {
     return audit("REPLACE_ROOT_KEY", List.of(new Detail("reason", change.reason())));
+  }
+
+  /** Only a change is recorded. The first report says what was configured all along. */
+  @Override
+  public CommandOutcome reportRecoveryKeys(CommandBody.ReportRecoveryKeys sent) {
+    RecoveryKeys.OfMember report = sent.report();
+    RecoveryKeys before = state.offsite().recoveryKeys();
+    Member member = state.membership().members().get(report.node());
+    if (member != null && member.state() == MemberState.REMOVED) {
+      return CommandOutcome.done(0, null);
+    }
+    RecoveryKeys after = before.with(report);
+    writes.offsite().configured(after);
+    if (before.exposed().isEmpty() || before.ofAnyMember().equals(after.ofAnyMember())) {
+      return CommandOutcome.done(0, null);
+    }
+    return audit(
+        "CHANGE_RECOVERY_KEYS",
+        List.of(
+            new Detail("node", report.node()),
+            new Detail("recovery_keys", String.join("; ", after.ofAnyMember())),
+            new Detail("from", String.join("; ", before.ofAnyMember()))));
   }
 
   private CommandOutcome audit(String operation, List<Detail> details) {

@@ -67,7 +67,7 @@ final class EntryWriteSet {
     this.head = headBefore;
     this.tree = new MerkleTreeUpdate(state, sha256);
     this.events = new EventRows(tree);
-    this.offsite = new OffsiteRows(state, now);
+    this.offsite = new OffsiteRows(state, position.index(), now);
     this.keys = new KeyRows(state, events, offsite, now);
     this.grants = new GrantRows(state, events);
     this.governance = new GovernanceRows(state, events, now);

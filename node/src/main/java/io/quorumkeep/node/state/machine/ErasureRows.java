@@ -67,6 +67,8 @@ final class ErasureRows {
       state.put(ErasureEvolution.evolve(state.erasure(), event, seen));
       if (event instanceof ErasureEvent.Rewrapped rewrapped) {
         rewrapped.materials().forEach(moved -> move(moved, seen));
+      } else if (event instanceof ErasureEvent.Turned) {
+        state.put(state.offsite().withRecoveryKeys(state.offsite().recoveryKeys().inNewEpoch()));
       } else if (event instanceof ErasureEvent.Erased erased) {
         certificates.add(erased.certificate());
         state.put(
@@ -103,7 +105,8 @@ final class ErasureRows {
 
   private void move(ErasureEvent.Moved moved, ErasureStepVersions seen) {
     VersionId id = new VersionId(moved.name(), moved.version());
-    KeyVersion version = Objects.requireNonNull(seen.version(id)).withMaterial(moved.material());
+    KeyVersion version =
+        Objects.requireNonNull(seen.version(id)).rewrapped(moved.escrow(), moved.material());
     seen.put(id, version);
     keys.rewrapped(id, version);
   }
@@ -115,7 +118,7 @@ final class ErasureRows {
    */
   void bootstrap(long sequence, String fingerprint) {
     ErasureEvent founded = new ErasureEvent.Founded(now, fingerprint);
-    state.put(ErasureEvolution.evolve(state.erasure(), founded, (name, version) -> null));
+    state.put(ErasureEvolution.evolve(state.erasure(), founded, (name, version, escrow) -> null));
     events.add(sequence, 1, founded);
   }
 

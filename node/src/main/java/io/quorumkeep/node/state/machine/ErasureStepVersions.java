@@ -39,9 +39,9 @@ final class ErasureStepVersions implements VersionMaterialLookup {
 
   /** That of a destroyed key is as good as gone: it must not reach another epoch. */
   @Override
-  public @Nullable WrappedMaterial materialOf(KeyName name, int version) {
+  public @Nullable WrappedMaterial materialOf(KeyName name, int version, boolean escrow) {
     KeyVersion known = version(new VersionId(name, version));
-    return known == null || state.isUnfinished(name) ? null : known.material();
+    return known == null || (!escrow && state.isUnfinished(name)) ? null : known.wrapped(escrow);
   }
 
   @Nullable KeyVersion version(VersionId id) {

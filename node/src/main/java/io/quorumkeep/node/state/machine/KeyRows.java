@@ -115,8 +115,7 @@ final class KeyRows {
 
   private KeyVersion evolveVersion(VersionId id, @Nullable KeyVersion before, KeyEvent event) {
     KeyVersion version = KeyEvolution.evolveVersion(before, event);
-    state.put(
-        state.erasure().counting(before == null ? null : before.material(), version.material()));
+    state.put(state.erasure().countingVersion(before, version));
     versions.put(id, version);
     deadlines.changed(KeyDeadline.of(id.key(), before), KeyDeadline.of(id.key(), version));
     index.changed(id.key(), before, version, newKeys.contains(id.key()));
@@ -141,7 +140,8 @@ final class KeyRows {
   /** Whether the material that the events bring, if any, is wrapped under the current epoch. */
   boolean isOfThisEpoch(List<KeyEvent> happened) {
     for (KeyEvent event : happened) {
-      WrappedMaterial material = event.material();
+      WrappedMaterial material =
+          event instanceof KeyEvent.Archived copy ? copy.dek() : event.material();
       if (material != null && material.epoch() != state.erasure().epoch()) {
         return false;
       }

@@ -69,6 +69,8 @@ public final class LostAuditRecords {
   private ChainHead replayed;
   private long lastKnown = -1;
   private long versions;
+  private boolean mayContinue;
+  private boolean lacksNoUsedVersion;
 
   /** Knows nothing yet of what followed the state in these rows. */
   public LostAuditRecords(RowReader rows, ClusterStateMachine.Rules rules) {
@@ -85,6 +87,31 @@ public final class LostAuditRecords {
   public void reached(long sequence) {
     if (sequence >= restored.sequence()) {
       lastKnown = Math.max(lastKnown, sequence);
+    }
+  }
+
+  /** Nothing shows that the former cluster ended with the last known record. */
+  public void mayContinue() {
+    mayContinue = true;
+  }
+
+  /** The former cluster let nobody use a version that is neither restored nor in a known record. */
+  public void lacksNoUsedVersion() {
+    lacksNoUsedVersion = true;
+    reached(restored.sequence());
+  }
+
+  /**
+   * Notes a request for new material whose outcome is unknown, because the log before it is
+   * missing.
+   *
+   * @param version 0 for a new key
+   */
+  public void requested(KeyName key, int version) {
+    if (version > 0) {
+      highestVersions.merge(key, version, Math::max);
+    } else if (state.key(key) == null) {
+      keys.add(key);
     }
   }
 
@@ -276,7 +303,13 @@ public final class LostAuditRecords {
 
   /** How many records are known to be lost; null if nobody could tell. */
   public @Nullable Long count() {
-    return lastKnown < 0 ? null : lastKnown - restored.sequence();
+    // Unread records already say that the known ones are not all.
+    return lastKnown < 0 || (mayContinue && !hasUnread()) ? null : lastKnown - restored.sequence();
+  }
+
+  /** Whether no version number after the restored ones was ever in use. */
+  public boolean usedNoLaterVersion() {
+    return lacksNoUsedVersion && !hasUnread() && highestVersions.isEmpty() && forkRecords == 0;
   }
 
   /** How many of them were read and verified. */

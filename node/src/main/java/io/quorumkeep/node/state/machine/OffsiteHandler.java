@@ -121,9 +121,13 @@ record OffsiteHandler(
   }
 
   private Verdict confirm(OffsiteCommand.Confirm confirm) {
+    OffsiteMark sent = confirm.report();
+    OffsiteMark known = state.offsite().mark(sent.copy());
     OffsiteMark report =
-        guardsArchives() ? confirm.report().reportedBy(principal) : confirm.report();
-    OffsiteMark known = state.offsite().mark(report.copy());
+        guardsArchives()
+            ? sent.reportedBy(principal)
+                .with(sent.archive().withMinBaseIndex(known.archive().minBaseIndex()))
+            : sent;
     boolean isNew = known.archiveId().isEmpty();
     if (isNew && state.offsite().archives().size() >= OffsitePolicy.MAX_COPIES) {
       return refused("too many archives are registered; run 'quorumkeep offsite forget'");

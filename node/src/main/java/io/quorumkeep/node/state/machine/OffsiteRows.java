@@ -11,6 +11,7 @@ import io.quorumkeep.node.domain.key.KeyEvent;
 import io.quorumkeep.node.domain.offsite.OffsiteMark;
 import io.quorumkeep.node.domain.offsite.OffsiteRule;
 import io.quorumkeep.node.domain.offsite.OffsiteState;
+import io.quorumkeep.node.domain.offsite.RecoveryKeys;
 import io.quorumkeep.node.domain.offsite.WaitingVersion;
 import io.quorumkeep.node.state.codec.ClusterFacts;
 import io.quorumkeep.node.state.codec.StorageCodec;
@@ -27,13 +28,15 @@ final class OffsiteRows {
   private static final Detail PASSED = new Detail("outcome", "PASSED");
 
   private final WorkingState state;
+  private final long index;
   private final Instant now;
   private final OffsiteState before;
   private final List<WaitingVersion> added = new ArrayList<>();
   private final List<WaitingVersion> released = new ArrayList<>();
   private boolean changed;
 
-  OffsiteRows(WorkingState state, Instant now) {
+  OffsiteRows(WorkingState state, long index, Instant now) {
+    this.index = index;
     this.state = state;
     this.now = now;
     this.before = state.offsite();
@@ -70,11 +73,7 @@ final class OffsiteRows {
     }
     switch (request.subject().permission()) {
       case CREATE_BACKUP -> state.put(state.offsite().backedUp(now));
-      case RECORD_DRILL -> {
-        if (request.subject().details().contains(PASSED)) {
-          state.put(state.offsite().drilled(now));
-        }
-      }
+      case RECORD_DRILL -> drilled(request.subject().details());
       case LOG_IN ->
           changed |=
               request.change() instanceof ParsedRequest.ChangeToken token
@@ -82,6 +81,26 @@ final class OffsiteRows {
       case SEAL, LIFT_SEAL, UNSEAL, REVOKE_CREDENTIAL, ACCEPT_LOSS, SET_OFFSITE_POLICY -> changed();
       default -> {}
     }
+  }
+
+  private void drilled(List<Detail> details) {
+    for (Detail detail : details) {
+      if (detail.equals(PASSED)) {
+        state.put(state.offsite().drilled(now));
+      } else if (detail.name().equals("damaged_archive_id")) {
+        state.put(state.offsite().damaged(detail.value(), index));
+        changed();
+      }
+    }
+  }
+
+  /** A change wakes the followers, which may have to take a new base. */
+  void configured(RecoveryKeys next) {
+    RecoveryKeys known = state.offsite().recoveryKeys();
+    changed |=
+        !next.ofAnyMember().equals(known.ofAnyMember())
+            || !next.ofAllMembers().equals(known.ofAllMembers());
+    state.put(state.offsite().withRecoveryKeys(next));
   }
 
   /** Takes the next state, and releases the versions that it no longer holds back. */

@@ -270,6 +270,9 @@ public final class RestoreEntry {
    * other. It grows more slowly after a day, because destroying a key steps through the gap.
    */
   private int versionsToSkip(Duration age) {
+    if (lost.usedNoLaterVersion() && !cause.hold()) {
+      return 0;
+    }
     long byAge = Math.min(SECONDS_OF_DAY, age.toSeconds()) + Math.min(MAX_MINUTES, age.toMinutes());
     // The margin covers a few lost versions. Adding them could hit a later restore's number.
     int known = lost.mostVersions();

@@ -19,6 +19,7 @@ import io.quorumkeep.node.state.store.EscrowReader;
 import io.quorumkeep.node.state.store.KeyValueStore;
 import io.quorumkeep.node.state.store.StateReader;
 import java.util.List;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** Reads of the archive, of whoever was authorized before. */
@@ -53,14 +54,19 @@ public final class ArchiveQueries {
   public record Recipient(
       String issuer, String serialNumber, boolean inImage, boolean configured) {}
 
-  /** Checks an escrow copy as this node has it. */
-  public Answer<Verification> verify(KeyVersionName name) {
+  /**
+   * Checks an escrow copy as this node has it.
+   *
+   * @param opener returns its CMS object, or null if it is damaged
+   */
+  public Answer<Verification> verify(
+      KeyVersionName name, Function<StoredImage, byte @Nullable []> opener) {
     Answer<StoredImage> found = image(name);
     StoredImage image = found.value();
     Rejection rejection = found.rejection();
     return image == null || rejection != null
         ? Answer.refused(rejection == null ? NO_IMAGE : rejection)
-        : Answer.of(verified(image));
+        : Answer.of(verified(image, opener.apply(image)));
   }
 
   /**
@@ -96,8 +102,10 @@ public final class ArchiveQueries {
             : NO_IMAGE);
   }
 
-  private Verification verified(StoredImage stored) {
-    byte[] content = stored.image().content();
+  private Verification verified(StoredImage stored, byte @Nullable [] content) {
+    if (content == null) {
+      return new Verification(stored, false, List.of());
+    }
     KeyVersion version = state.version(stored.name(), stored.version());
     Archive archive = version == null ? null : version.archive();
     boolean onRecord =

@@ -44,6 +44,12 @@ public interface KeyValueStore extends RowReader, AutoCloseable {
    */
   void checkpoint(Path directory);
 
+  /**
+   * Rewrites the files of a table without its deleted rows, except those that an open view still
+   * sees. Slow; from any thread.
+   */
+  void compact(Table table);
+
   /** The rows of a checkpoint; to be closed. From any thread. */
   View view(Path checkpoint);
 

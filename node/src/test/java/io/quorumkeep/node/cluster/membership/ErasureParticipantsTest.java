@@ -57,7 +57,7 @@ class ErasureParticipantsTest {
     }
     ErasureEvent started = new ErasureEvent.Started(Instant.EPOCH, 2, "", "", takingPart);
     ErasureState state =
-        ErasureEvolution.evolve(ErasureState.start(), started, (key, version) -> null);
+        ErasureEvolution.evolve(ErasureState.start(), started, (key, version, escrow) -> null);
     LeaderView view =
         new LeaderView("leader", SLOTS, new TreeSet<>(List.of(present)), new TreeSet<>());
     return participants.next(state.run(), membership, view, nanos);

@@ -35,6 +35,11 @@ public final class TestSealer implements EscrowSealer {
   }
 
   @Override
+  public List<String> names() {
+    return sealer.names();
+  }
+
+  @Override
   public byte[] seal(SecretBytes payload) {
     beforeEach.run();
     return sealer.seal(payload);

@@ -352,7 +352,7 @@ class ErasureDeciderTest {
     }
   }
 
-  private @Nullable WrappedMaterial materialOf(KeyName name, int version) {
+  private @Nullable WrappedMaterial materialOf(KeyName name, int version, boolean escrow) {
     return materials.get(name + "/" + version);
   }
 

@@ -278,7 +278,7 @@ public final class EventReplay {
   private void evolveVersion(VersionId id, KeyEvent event) {
     KeyVersion before = version(id);
     KeyVersion after = KeyEvolution.evolveVersion(before, event);
-    erasure = erasure.counting(before == null ? null : before.material(), after.material());
+    erasure = erasure.countingVersion(before, after);
     versions.put(id, after);
   }
 
@@ -287,16 +287,17 @@ public final class EventReplay {
     if (event instanceof ErasureEvent.Rewrapped rewrapped) {
       for (ErasureEvent.Moved moved : rewrapped.materials()) {
         VersionId id = new VersionId(moved.name(), moved.version());
-        versions.put(id, Objects.requireNonNull(version(id)).withMaterial(moved.material()));
+        versions.put(
+            id, Objects.requireNonNull(version(id)).rewrapped(moved.escrow(), moved.material()));
       }
     } else if (event instanceof ErasureEvent.Erased erased) {
       certificates.add(erased.certificate());
     }
   }
 
-  private @Nullable WrappedMaterial materialOf(KeyName name, int version) {
+  private @Nullable WrappedMaterial materialOf(KeyName name, int version, boolean escrow) {
     KeyVersion found = version(new VersionId(name, version));
-    return found == null ? null : found.material();
+    return found == null ? null : found.wrapped(escrow);
   }
 
   private void evolve(GovernanceEvent event) {

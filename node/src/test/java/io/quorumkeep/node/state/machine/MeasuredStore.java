@@ -68,6 +68,11 @@ final class MeasuredStore implements KeyValueStore {
   }
 
   @Override
+  public void compact(Table table) {
+    store.compact(table);
+  }
+
+  @Override
   public void verify() {
     store.verify();
   }

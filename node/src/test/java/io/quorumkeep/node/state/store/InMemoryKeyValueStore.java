@@ -304,4 +304,8 @@ public final class InMemoryKeyValueStore implements KeyValueStore {
       ended = true;
     }
   }
+
+  /** A deleted row leaves nothing behind here. */
+  @Override
+  public void compact(Table table) {}
 }

@@ -50,20 +50,26 @@ public final class RecoveryKeyFlags {
 
   /** The key that the flags name. */
   public static RecoveryKey key(CommandContext invocation) {
-    List<Path> shares = invocation.texts("--share").stream().map(Path::of).toList();
-    Optional<Path> file = invocation.text("--recovery-key").map(Path::of);
+    return key(
+        invocation.inputs(),
+        invocation.text("--recovery-key").map(Path::of),
+        invocation.texts("--share").stream().map(Path::of).toList(),
+        invocation.text("--passphrase-file"));
+  }
+
+  static RecoveryKey key(
+      InputFiles inputs, Optional<Path> file, List<Path> shares, Optional<String> passphraseFile) {
     if (file.isPresent() != shares.isEmpty()) {
       throw new UsageException(
           "specify either --recovery-key FILE, or --share FILE for each share");
     }
-    InputFiles inputs = invocation.inputs();
+
     Function<Path, byte[]> reader =
         path -> inputs.read(path.toString(), MAX_KEY_BYTES, "a recovery key");
     if (file.isEmpty()) {
       return RecoveryKey.ofShares(shares, reader);
     }
-    Optional<char[]> passphrase =
-        invocation.text("--passphrase-file").map(name -> passphrase(inputs, name));
+    Optional<char[]> passphrase = passphraseFile.map(name -> passphrase(inputs, name));
     try {
       return RecoveryKey.read(file.get(), passphrase, reader);
     } finally {

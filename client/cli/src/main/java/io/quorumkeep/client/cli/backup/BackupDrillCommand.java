@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorumkeep.client.cli.backup;
 
+import io.quorumkeep.backup.BackupArchive;
 import io.quorumkeep.backup.BackupDrill;
 import io.quorumkeep.backup.BackupException;
 import io.quorumkeep.backup.ObjectStore;
@@ -15,6 +16,7 @@ import io.quorumkeep.client.recovery.RecoveryException;
 import io.quorumkeep.client.recovery.RecoveryKey;
 import io.quorumkeep.v1.DrillOutcome;
 import io.quorumkeep.v1.GetClusterStatusRequest;
+import io.quorumkeep.v1.GetClusterStatusResponse;
 import io.quorumkeep.v1.RecordDrillRequest;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -29,6 +31,9 @@ import java.util.ServiceLoader;
 
 /** Runs a {@link BackupDrill}, and records its outcome in the cluster. */
 final class BackupDrillCommand {
+  /** The feature level from which a failed drill withdraws the mark of an archive. */
+  private static final int DAMAGE_SINCE = 16;
+
   private static final int MAX_EXERCISE = 256;
   private static final int MAX_FINDINGS = 1_024;
 
@@ -68,19 +73,24 @@ final class BackupDrillCommand {
     }
     ObjectStore backup = BackupLocations.at(invocation.argument(0));
     RecoveryKey key = RecoveryKeyFlags.key(invocation);
-    String clusterId =
+    GetClusterStatusResponse cluster =
         records
-            ? invocation
-                .admin()
-                .getClusterStatus(GetClusterStatusRequest.getDefaultInstance())
-                .getClusterId()
-            : "";
+            ? invocation.admin().getClusterStatus(GetClusterStatusRequest.getDefaultInstance())
+            : GetClusterStatusResponse.getDefaultInstance();
+    String clusterId = cluster.getClusterId();
     BackupDrill.Result result;
     try {
       result = drill.run(backup, keys -> unseal(key, keys), parent, invocation::message);
     } catch (BackupException | RecoveryException | IOException | UncheckedIOException e) {
       invocation.message("error: the drill failed: " + e.getMessage());
-      record(DrillOutcome.DRILL_OUTCOME_FAILED, String.valueOf(e.getMessage()));
+      boolean withdraws =
+          cluster.getFeatureLevel() >= DAMAGE_SINCE
+              && e instanceof BackupException failure
+              && !failure.isOfStore();
+      record(
+          DrillOutcome.DRILL_OUTCOME_FAILED,
+          String.valueOf(e.getMessage()),
+          withdraws ? archiveId(backup) : "");
       return ExitCode.VERIFICATION_FAILED;
     }
     print(result);
@@ -98,8 +108,20 @@ final class BackupDrillCommand {
             + result.time()
             + "; opened all "
             + result.versions()
-            + " living versions");
+            + " living versions",
+        "");
     return ExitCode.OK;
+  }
+
+  /** Empty for a single backup. */
+  private String archiveId(ObjectStore backup) {
+    BackupArchive archive = new BackupArchive(backup);
+    try {
+      return archive.exists() ? archive.id() : "";
+    } catch (IOException e) {
+      invocation.message("warning: cannot tell the cluster which archive failed: " + e);
+      return "";
+    }
   }
 
   private static byte[] unseal(RecoveryKey key, byte[] keys) {
@@ -117,7 +139,7 @@ final class BackupDrillCommand {
     invocation.output().print(values);
   }
 
-  private void record(DrillOutcome outcome, String findings) {
+  private void record(DrillOutcome outcome, String findings, String damagedArchiveId) {
     if (!records) {
       return;
     }
@@ -126,6 +148,7 @@ final class BackupDrillCommand {
         RecordDrillRequest.newBuilder()
             .setExercise(line("backup drill of " + invocation.argument(0), MAX_EXERCISE))
             .setOutcome(outcome)
+            .setDamagedArchiveId(damagedArchiveId)
             .setStartTime(Times.timestamp(began))
             .setDuration(Times.duration(took))
             .setFindings(line(findings, MAX_FINDINGS))

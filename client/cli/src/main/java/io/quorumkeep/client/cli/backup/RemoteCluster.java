@@ -8,6 +8,7 @@ import io.quorumkeep.backup.FollowedCluster;
 import io.quorumkeep.client.ErrorCode;
 import io.quorumkeep.client.QuorumkeepException;
 import io.quorumkeep.client.admin.QuorumkeepAdmin;
+import io.quorumkeep.client.recovery.RecoveryKey;
 import io.quorumkeep.v1.BackupServiceGrpc;
 import io.quorumkeep.v1.ConfirmOffsiteRequest;
 import io.quorumkeep.v1.ConfirmOffsiteResponse;
@@ -94,6 +95,11 @@ final class RemoteCluster implements FollowedCluster {
           }
         },
         background);
+  }
+
+  @Override
+  public Set<String> recipientsOf(byte[] sealedKeys) {
+    return RecoveryKey.recipientsOf(sealedKeys);
   }
 
   private <Q extends Message, A extends Message> CompletableFuture<A> call(

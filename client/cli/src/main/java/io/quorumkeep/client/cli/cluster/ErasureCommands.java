@@ -1,17 +1,34 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorumkeep.client.cli.cluster;
 
+import io.quorumkeep.client.admin.QuorumkeepAdmin;
+import io.quorumkeep.client.cli.args.ResourceNameExpander;
 import io.quorumkeep.client.cli.command.CliCommand;
 import io.quorumkeep.client.cli.command.CommandContext;
 import io.quorumkeep.client.cli.io.ExitCode;
+import io.quorumkeep.v1.ArchiveImage;
 import io.quorumkeep.v1.Erasure;
+import io.quorumkeep.v1.ErasureCertificate;
 import io.quorumkeep.v1.ErasurePhase;
 import io.quorumkeep.v1.ErasureServiceGrpc;
+import io.quorumkeep.v1.GetClusterStatusRequest;
 import io.quorumkeep.v1.GetErasureRequest;
+import io.quorumkeep.v1.GetKeyRequest;
+import io.quorumkeep.v1.Key;
+import io.quorumkeep.v1.KeyEvent;
+import io.quorumkeep.v1.ListErasuresRequest;
+import io.quorumkeep.v1.ListErasuresResponse;
+import io.quorumkeep.v1.ListImagesRequest;
+import io.quorumkeep.v1.ListImagesResponse;
+import io.quorumkeep.v1.ListKeyEventsRequest;
+import io.quorumkeep.v1.ListKeyEventsResponse;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 
 /** Commands for erasure (crypto-shredding). */
 public final class ErasureCommands {
@@ -34,6 +51,12 @@ public final class ErasureCommands {
         CliCommand.of("status", "Shows the progress of the erasure.")
             .flag("--watch,-w", "", "Keep watching until no erasure is in progress.")
             .does(ErasureCommands::status),
+        CliCommand.of(
+                "check",
+                "Lists each place that may still hold the material of a key.",
+                "Exits with 7 if there is one.")
+            .about("KEY", ResourceNameExpander::key, "The key, such as pay/card.")
+            .does(ErasureCommands::check),
         CliCommand.calling(
             "list",
             ErasureServiceGrpc.getListErasuresMethod(),
@@ -70,6 +93,64 @@ public final class ErasureCommands {
       invocation.output().print(erasure);
     }
     return ExitCode.OK;
+  }
+
+  private static ExitCode check(CommandContext invocation) {
+    ErasureCheck check = read(invocation.admin(), invocation.subject());
+    List<String> places = check.places();
+    if (invocation.output().isJson()) {
+      invocation.output().print(Map.<String, Object>of("places", places));
+    } else if (places.isEmpty()) {
+      long number = check.certificate().orElseThrow().getNumber();
+      invocation.terminal().out().println("Erasure certificate " + number + " covers the key.");
+    } else {
+      places.forEach(place -> invocation.terminal().out().println("It may be in " + place));
+    }
+    invocation.message(ErasureCheck.UNCHECKED);
+    return places.isEmpty() ? ExitCode.OK : ExitCode.VERIFICATION_FAILED;
+  }
+
+  /** The history is read after the rest, so that it has every deletion that the rest reflects. */
+  private static ErasureCheck read(QuorumkeepAdmin admin, String name) {
+    List<ArchiveImage> copies =
+        allPages(
+            token ->
+                admin.listImages(
+                    ListImagesRequest.newBuilder().setParent(name).setPageToken(token).build()),
+            ListImagesResponse::getImagesList,
+            ListImagesResponse::getNextPageToken);
+    Key key = admin.getKey(GetKeyRequest.newBuilder().setName(name).build()).getKey();
+    List<ErasureCertificate> certificates =
+        allPages(
+            token ->
+                admin.listErasures(ListErasuresRequest.newBuilder().setPageToken(token).build()),
+            ListErasuresResponse::getCertificatesList,
+            ListErasuresResponse::getNextPageToken);
+    List<KeyEvent> history =
+        allPages(
+            token ->
+                admin.listKeyEvents(
+                    ListKeyEventsRequest.newBuilder().setName(name).setPageToken(token).build()),
+            ListKeyEventsResponse::getEventsList,
+            ListKeyEventsResponse::getNextPageToken);
+    return new ErasureCheck(
+        key,
+        history,
+        copies,
+        certificates,
+        admin.getClusterStatus(GetClusterStatusRequest.getDefaultInstance()).getRestoresList());
+  }
+
+  private static <P, T> List<T> allPages(
+      Function<String, P> fetch, Function<P, List<T>> items, Function<P, String> nextToken) {
+    List<T> all = new ArrayList<>();
+    String token = "";
+    do {
+      P page = fetch.apply(token);
+      all.addAll(items.apply(page));
+      token = nextToken.apply(page);
+    } while (!token.isEmpty());
+    return all;
   }
 
   private static Erasure look(CommandContext invocation) {

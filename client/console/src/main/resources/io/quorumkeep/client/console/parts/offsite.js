@@ -5,13 +5,18 @@ import { count, number } from '../model/text.js';
 import { card, facts, list } from './blocks.js';
 import { at, badge, notice } from './marks.js';
 
+const noneLost = (status) =>
+  status.dependsOnLocalDisk
+    ? badge('warn', 'Lost, unless the local disk of the archive is in another site')
+    : badge('good', 'None lost');
+
 function keys(status) {
   if (status.unconfirmedOlderVersions || (!status.requiredCopies && status.unconfirmedChanges)) {
     return badge('bad', `Lost if added after record ${number(status.confirmedSequence)}`);
   }
   return status.waivedVersions
     ? badge('bad', `${count(status.waivedVersions, 'waived version')} lost`)
-    : badge('good', 'None lost');
+    : noneLost(status);
 }
 
 const loss = (status) =>
@@ -20,7 +25,7 @@ const loss = (status) =>
         'Keys in use': keys(status),
         'Changes to keys, grants and seals': status.unconfirmedChanges
           ? badge('warn', 'Some lost')
-          : badge('good', 'None lost'),
+          : noneLost(status),
         'Audit records': `${number(status.unconfirmedRecords)} not confirmed`,
       }
     : { 'At risk': 'Everything since the last backup: there is no off-site mark' };
@@ -30,6 +35,8 @@ export const offsiteCard = (status) =>
     'If this site were lost now',
     status.waiverEndTime &&
       notice('bad', 'The off-site policy is waived until ', at(status.waiverEndTime)),
+    status.removedRecoveryKeys.length > 0 &&
+      notice('bad', 'A removed recovery key can open new keys until the next erasure.'),
     facts({
       ...loss(status),
       'Off-site policy': status.requiredCopies
@@ -43,7 +50,10 @@ export const offsiteCard = (status) =>
       list(status.copies, {
         Copy: (copy) => copy.name,
         'In policy': (copy) => (copy.inPolicy ? 'Yes' : 'No'),
-        Confirmed: (copy) => at(copy.confirmTime) ?? 'Never',
+        Location: (copy) => (copy.localDisk ? `${copy.location} (local disk)` : copy.location),
+        'Opens with': (copy) => copy.recoveryKeys.join('; '),
+        Confirmed: (copy) =>
+          copy.problem ? badge('bad', `No: ${copy.problem}`) : (at(copy.confirmTime) ?? 'Never'),
         '#Up to record': (copy) => number(copy.confirmedSequence),
       }),
   );

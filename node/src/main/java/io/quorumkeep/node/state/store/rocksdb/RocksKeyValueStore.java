@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 import org.rocksdb.Checkpoint;
+import org.rocksdb.CompactRangeOptions;
 import org.rocksdb.FlushOptions;
 import org.rocksdb.RocksDBException;
 import org.rocksdb.WriteBatch;
@@ -245,6 +246,23 @@ public final class RocksKeyValueStore implements KeyValueStore {
         throw failures.fail(RocksFailures.during("write the checkpoint " + target, e));
       } catch (StoreException e) {
         throw failures.fail(e);
+      } finally {
+        database.leave();
+      }
+    }
+  }
+
+  @Override
+  public void compact(Table table) {
+    synchronized (files) {
+      RocksDatabase database = enter();
+      try (CompactRangeOptions options =
+          new CompactRangeOptions()
+              .setBottommostLevelCompaction(CompactRangeOptions.BottommostLevelCompaction.kForce)) {
+        flush(database);
+        database.db().compactRange(database.family(table), null, null, options);
+      } catch (RocksDBException e) {
+        throw failures.fail(RocksFailures.during("compact " + table, e));
       } finally {
         database.leave();
       }

@@ -1,0 +1,96 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorumkeep.client.cli.cluster;
+
+import com.google.protobuf.Timestamp;
+import io.quorumkeep.v1.ArchiveImage;
+import io.quorumkeep.v1.ErasureCertificate;
+import io.quorumkeep.v1.Key;
+import io.quorumkeep.v1.KeyEvent;
+import io.quorumkeep.v1.KeyState;
+import io.quorumkeep.v1.Restore;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/** Computes where the material of a key may still be, from what the cluster has on record. */
+record ErasureCheck(
+    Key key,
+    List<KeyEvent> history,
+    List<ArchiveImage> escrowCopies,
+    List<ErasureCertificate> certificates,
+    List<Restore> restores) {
+  /** What the cluster has no record of. */
+  static final String UNCHECKED =
+      "Not checked: backups of 'backup create' (run 'backup expire'), copies of a node's epoch"
+          + " file, exported escrow copies, and material that clients have retrieved.";
+
+  private static final Set<String> DELETIONS = Set.of("DESTROYED", "IMAGE_DELETED");
+
+  /** Each place, and what removes the key from there. */
+  List<String> places() {
+    List<String> places = new ArrayList<>();
+    boolean destroyed = key.getState() == KeyState.KEY_STATE_DESTROYED;
+    if (!destroyed) {
+      places.add("all nodes and backups, because the key is not destroyed: run 'key destroy'");
+    }
+    for (ArchiveImage copy : escrowCopies) {
+      places.add("the escrow copy of " + copy.getName() + ": run 'archive delete'");
+    }
+    if (destroyed && covering().findAny().isEmpty()) {
+      places.add(
+          "old files of all nodes, and backup archives, because no erasure has covered its last"
+              + " deletion: run 'erasure finalize'");
+    } else if (destroyed && certificate().isEmpty()) {
+      covering()
+          .flatMap(each -> each.getSkippedListenersList().stream())
+          .distinct()
+          .forEach(
+              node ->
+                  places.add(
+                      "the skipped listener " + node + ": run 'erasure finalize' when it is back"));
+    }
+    certificates.stream()
+        .filter(each -> isAfterCreation(each.getCompleteTime()))
+        .flatMap(each -> each.getForgottenArchivesList().stream())
+        .distinct()
+        .forEach(name -> places.add("the forgotten " + name + ": make sure that it is deleted"));
+    restores.stream()
+        .filter(each -> !each.hasRestoreTime() || isAfterCreation(each.getRestoreTime()))
+        .forEach(
+            each ->
+                places.add(
+                    "the disks and backups of the former cluster "
+                        + each.getFormerClusterId()
+                        + ": make sure that they are deleted"));
+    return places;
+  }
+
+  /** The first certificate that covers every deletion, and that all members have attested. */
+  Optional<ErasureCertificate> certificate() {
+    return covering()
+        .filter(each -> each.getSkippedListenersCount() == 0)
+        .min(Comparator.comparingLong(ErasureCertificate::getNumber));
+  }
+
+  private Stream<ErasureCertificate> covering() {
+    Instant deleted =
+        history.stream()
+            .filter(event -> DELETIONS.contains(event.getType()))
+            .map(event -> instant(event.getTime()))
+            .max(Comparator.naturalOrder())
+            .orElse(Instant.MAX);
+    return certificates.stream().filter(each -> instant(each.getTurnTime()).isAfter(deleted));
+  }
+
+  private boolean isAfterCreation(Timestamp time) {
+    return !instant(time).isBefore(instant(key.getCreateTime()));
+  }
+
+  private static Instant instant(Timestamp time) {
+    return Instant.ofEpochSecond(time.getSeconds(), time.getNanos());
+  }
+}

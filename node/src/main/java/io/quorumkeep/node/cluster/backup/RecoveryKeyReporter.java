@@ -1,0 +1,49 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorumkeep.node.cluster.backup;
+
+import io.quorumkeep.node.domain.batch.CommandBody;
+import io.quorumkeep.node.domain.offsite.RecoveryKeys;
+import io.quorumkeep.node.runtime.time.PollingLoop;
+import java.time.Duration;
+import java.util.List;
+import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Tells the cluster this node's recovery keys, whenever the replicated state says otherwise. */
+public final class RecoveryKeyReporter {
+  private static final Logger LOG = LoggerFactory.getLogger(RecoveryKeyReporter.class);
+  private static final Duration INTERVAL = Duration.ofSeconds(1);
+  private static final Duration TIMEOUT = Duration.ofSeconds(10);
+
+  private final String node;
+  private final Supplier<List<String>> keys;
+  private final OffsiteReporter.Dependencies deps;
+  private final PollingLoop loop;
+
+  public RecoveryKeyReporter(
+      String node, Supplier<List<String>> keys, OffsiteReporter.Dependencies deps) {
+    this.node = node;
+    this.keys = keys;
+    this.deps = deps;
+    this.loop = new PollingLoop(deps.scheduler(), INTERVAL);
+  }
+
+  public void start() {
+    loop.start(this::report);
+  }
+
+  public void stop() {
+    loop.stop();
+  }
+
+  private void report() {
+    RecoveryKeys.OfMember own = new RecoveryKeys.OfMember(node, keys.get());
+    if (deps.state().features().level() >= RecoveryKeys.SINCE
+        && !deps.state().offsite().recoveryKeys().knows(own)) {
+      loop.await(
+          deps.commands().submit(new CommandBody.ReportRecoveryKeys(own), TIMEOUT),
+          failure -> LOG.debug("the recovery keys were not reported yet; retrying", failure));
+    }
+  }
+}

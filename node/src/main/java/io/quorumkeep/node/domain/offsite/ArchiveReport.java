@@ -1,0 +1,45 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorumkeep.node.domain.offsite;
+
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What a follower says about its archive, beside how far it reaches. Followers of dea80474 say
+ * nothing, nor does any below feature level 16.
+ *
+ * @param localDisk whether it is a directory on a disk of the follower's machine
+ * @param baseIndex of the newest base; 0 if the follower does not say
+ * @param recoveryKeys each of them opens all that a restore from that base needs
+ * @param minBaseIndex set by the log when a drill fails: no earlier base counts
+ */
+public record ArchiveReport(
+    String location,
+    boolean localDisk,
+    long baseIndex,
+    List<String> recoveryKeys,
+    long minBaseIndex) {
+  public static final ArchiveReport NONE = new ArchiveReport("", false, 0, List.of(), 0);
+
+  public ArchiveReport {
+    recoveryKeys = recoveryKeys.stream().distinct().sorted().toList();
+  }
+
+  public ArchiveReport withMinBaseIndex(long index) {
+    return new ArchiveReport(location, localDisk, baseIndex, recoveryKeys, index);
+  }
+
+  /** Why nobody may rely on a restore from this archive, or null if there is no known reason. */
+  public @Nullable String problem(RecoveryKeys configured) {
+    if (baseIndex == 0) {
+      return configured.removed().isEmpty() ? null : "it may open only with a removed recovery key";
+    }
+    if (baseIndex < minBaseIndex) {
+      return "a drill found it damaged";
+    }
+    return configured.members().isEmpty()
+            || configured.ofAnyMember().stream().anyMatch(recoveryKeys::contains)
+        ? null
+        : "no configured recovery key opens it";
+  }
+}

@@ -1,0 +1,41 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorumkeep.node.domain.offsite;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+class RecoveryKeysTest {
+  private final RecoveryKeys start = RecoveryKeys.NONE.with(of("n1", "old")).with(of("n2", "old"));
+
+  @Test
+  void givenRollingRestart_whenTheLastNodeLosesTheOldKey_thenOnlyThatNeedsANewEpoch() {
+    RecoveryKeys half = start.with(of("n1", "new"));
+    RecoveryKeys done = half.with(of("n2", "new"));
+
+    assertThat(half.needsNewEpoch()).isFalse();
+    assertThat(half.ofAllMembers()).isEmpty();
+    assertThat(done.removed()).containsExactly("old");
+    assertThat(done.needsNewEpoch()).isTrue();
+    assertThat(done.inNewEpoch().needsNewEpoch()).isFalse();
+  }
+
+  @Test
+  void givenTheOnlyNodeWithAKey_whenItLeaves_thenTheKeyIsRemoved() {
+    assertThat(start.with(of("n3", "other")).without("n3").removed()).containsExactly("other");
+  }
+
+  @Test
+  void givenNoKeyLeft_whenANewOneComes_thenTheEpochChanges() {
+    RecoveryKeys none = start.with(of("n1")).with(of("n2"));
+
+    assertThat(none.needsNewEpoch()).isFalse();
+    assertThat(new ArchiveReport("", false, 1, List.of("old"), 0).problem(none)).isNotNull();
+    assertThat(none.with(of("n1", "new")).needsNewEpoch()).isTrue();
+  }
+
+  private static RecoveryKeys.OfMember of(String node, String... keys) {
+    return new RecoveryKeys.OfMember(node, List.of(keys));
+  }
+}

@@ -1,0 +1,39 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorumkeep.backup;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Set;
+
+/**
+ * Where a backup archive is, as the cluster's status shows it.
+ *
+ * @param isLocalDisk true for a directory, unless it is known to be on a network file system
+ */
+public record ArchiveLocation(String name, boolean isLocalDisk) {
+  public static final int MAX_LENGTH = 512;
+
+  private static final Path HOST_NAME = Path.of("/proc/sys/kernel/hostname");
+  private static final Set<String> NETWORK_FILE_SYSTEMS =
+      Set.of("nfs", "nfs4", "cifs", "smb3", "smbfs", "ceph", "fuse.glusterfs", "fuse.sshfs");
+
+  public ArchiveLocation {
+    String line = name.replaceAll("[\\p{C}\\x{10000}-\\x{10FFFF}]", "?");
+    name = line.substring(0, Math.min(line.length(), MAX_LENGTH));
+  }
+
+  static ArchiveLocation of(ObjectStore store) {
+    if (!(store instanceof DirectoryFolder directory)) {
+      return new ArchiveLocation(store.toString(), false);
+    }
+    Path path = directory.path().toAbsolutePath().normalize();
+    try {
+      String host = Files.isReadable(HOST_NAME) ? Files.readAllLines(HOST_NAME).get(0) + ":" : "";
+      return new ArchiveLocation(
+          host + path, !NETWORK_FILE_SYSTEMS.contains(Files.getFileStore(path).type()));
+    } catch (IOException unknownFileSystem) {
+      return new ArchiveLocation(path.toString(), true);
+    }
+  }
+}
