@@ -138,6 +138,7 @@ restore:
   until: ""
   base: ""
   noFence: false
+  complete: false
 
 # The pod of "helm test". The sections apply, backup and backup.follow take the same values.
 # nodeSelector, tolerations and priorityClassName default to those of the nodes, and resources to

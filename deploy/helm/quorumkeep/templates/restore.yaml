@@ -41,6 +41,9 @@ spec:
         {{- if .hold }}
         - --hold
         {{- end }}
+        {{- if .complete }}
+        - --complete
+        {{- end }}
         {{- if .noFence }}
         - --no-fence
         {{- end }}

@@ -15,5 +15,9 @@ enum DisasterBug {
   /** The secret of a new epoch never reaches the archive. */
   EPOCH_SECRET_NOT_STORED,
   /** The bucket keeps a noncurrent version of the keys that an erasure destroys. */
-  DESTROYED_KEYS_KEPT
+  DESTROYED_KEYS_KEPT,
+  /** The follower does not say which base it has, so a failed drill has no lasting effect. */
+  BASE_NOT_REPORTED,
+  /** The follower says that the configured recovery keys open the archive, and does not look. */
+  RECOVERY_KEYS_ASSUMED
 }

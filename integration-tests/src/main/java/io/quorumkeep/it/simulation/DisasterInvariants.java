@@ -4,6 +4,7 @@ package io.quorumkeep.it.simulation;
 import com.google.protobuf.ByteString;
 import io.quorumkeep.backup.ArchiveSegment;
 import io.quorumkeep.backup.BackupArchive;
+import io.quorumkeep.backup.BackupException;
 import io.quorumkeep.node.api.operations.OperationRegistry;
 import io.quorumkeep.node.cluster.backup.BackupArchiveReplay;
 import io.quorumkeep.node.cluster.backup.SuccessorClusterState;
@@ -18,6 +19,7 @@ import io.quorumkeep.node.domain.KeyVersionName;
 import io.quorumkeep.node.domain.key.Key;
 import io.quorumkeep.node.domain.key.KeyVersion;
 import io.quorumkeep.node.domain.key.WrappedMaterial;
+import io.quorumkeep.node.domain.offsite.OffsiteState;
 import io.quorumkeep.node.keys.seal.EmptyEpochStore;
 import io.quorumkeep.node.keys.seal.EpochStore;
 import io.quorumkeep.node.server.setup.ReplicaSettings;
@@ -37,6 +39,7 @@ import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -50,6 +53,15 @@ final class DisasterInvariants {
   private final List<Use> uses = new ArrayList<>();
   private final Map<String, Predicate<StateReader>> restrictions = new LinkedHashMap<>();
 
+  private Damage damage = Damage.NONE;
+
+  /** Nobody can promise anything about damage until a check or a drill has found it. */
+  private enum Damage {
+    NONE,
+    UNNOTICED,
+    KNOWN
+  }
+
   private record Use(KeyVersionName version, String kind, Predicate<SecretBytes> matches) {}
 
   DisasterInvariants(SimEnvironment world, SeededRandom random, DisasterBug bug) {
@@ -60,6 +72,45 @@ final class DisasterInvariants {
 
   void count(String what) {
     world.journal().count(what);
+  }
+
+  void damaged() {
+    count("damaged archives");
+    damage = Damage.UNNOTICED;
+  }
+
+  void drillFailed() {
+    count("failed drills");
+    if (damage == Damage.UNNOTICED) {
+      damage = Damage.KNOWN;
+    }
+  }
+
+  /** Whether the archive can be restored, as it could before any damage. */
+  boolean isRepaired(BackupArchive archive) {
+    if (damage != Damage.NONE) {
+      try (EpochSecrets secrets = new EpochSecrets()) {
+        restore(archive, new InMemoryKeyValueStore(), secrets, recipients -> true);
+        damage = Damage.NONE;
+        count("repaired archives");
+      } catch (BackupException | IOException e) {
+        world.journal().note(() -> "the archive is still damaged: " + e.getMessage());
+      }
+    }
+    return damage == Damage.NONE;
+  }
+
+  /** As {@code cluster status} decides it. */
+  boolean saysNoneLost() {
+    OffsiteState offsite = world.truth().state().offsite();
+    return offsite.confirmedAt() != null
+        && offsite.confirmedSequence() >= offsite.backlog().released();
+  }
+
+  /** The log learns of a node's configuration a moment late, and status shows what it knows. */
+  private boolean isCurrent(String recoveryKey) {
+    return world.safe().configuredAnywhere().contains(recoveryKey)
+        || world.truth().state().offsite().recoveryKeys().ofAnyMember().contains(recoveryKey);
   }
 
   int uses() {
@@ -112,10 +163,15 @@ final class DisasterInvariants {
     if (uses.isEmpty() && restrictions.isEmpty()) {
       return;
     }
+    boolean noneLost = saysNoneLost();
+    if ((damage == Damage.UNNOTICED || !noneLost) && !isRepaired(archive)) {
+      return;
+    }
     count("restores");
     InMemoryKeyValueStore store = new InMemoryKeyValueStore();
     try (EpochSecrets secrets = new EpochSecrets()) {
-      restore(archive, store, secrets);
+      // Without that claim, the keys must still be there for whoever has kept the old recovery key.
+      restore(archive, store, secrets, key -> !noneLost || isCurrent(key));
       StateReader restored = new StateReader(store);
       KeyMaterialWrapper wrapper = new KeyMaterialWrapper(secrets, random::fill);
       for (Use use : uses) {
@@ -133,19 +189,15 @@ final class DisasterInvariants {
     }
   }
 
-  private void restore(BackupArchive archive, KeyValueStore store, EpochSecrets secrets)
+  private void restore(
+      BackupArchive archive, KeyValueStore store, EpochSecrets secrets, Predicate<String> isAtHand)
       throws IOException {
     ArchiveSegment head = archive.requireHead();
     if (bug == DisasterBug.LAST_SEGMENT_IGNORED) {
       head = archive.segment(head.number() - 1);
     }
     var unusedEnd =
-        new BackupArchiveReplay(
-                archive,
-                head,
-                keys -> SecretBytes.takeOwnership(world.safe().open(keys)),
-                rules,
-                line -> {})
+        new BackupArchiveReplay(archive, head, keys -> unseal(keys, isAtHand), rules, line -> {})
             .restore(store, secrets);
     EpochStore file =
         new EmptyEpochStore() {
@@ -167,8 +219,20 @@ final class DisasterInvariants {
             .begin(cause, new LostAuditRecords(store, ReplicaSettings.rulesOfThisBuild()), secrets);
   }
 
+  private SecretBytes unseal(byte[] keys, Predicate<String> isAtHand) {
+    if (world.safe().recipientsOf(keys).stream().noneMatch(isAtHand)) {
+      throw new BackupException("no current recovery key opens the archive");
+    }
+    return SecretBytes.takeOwnership(world.safe().open(keys));
+  }
+
   private void check(Use use, StateReader restored, KeyMaterialWrapper wrapper) {
     KeyVersionName name = use.version();
+    // A restore with --complete gives the next number to new material, also after a destruction.
+    if (restored.version(name.key(), name.version()) == null) {
+      world.journal().violated("R17", name + " was used, and its name is free after the restore");
+      return;
+    }
     if (material(world.truth().state(), name) == null) {
       return;
     }
@@ -225,5 +289,13 @@ final class DisasterInvariants {
             world.journal().violated("S9", path + " holds the secret of an erased epoch");
           }
         });
+  }
+
+  /** Whether a recovery key that no node has any more opens nothing. */
+  boolean isClosedToRemovedKeys(Map<String, byte[]> objects) {
+    Set<String> configured = world.safe().configuredAnywhere();
+    return objects.values().stream()
+        .filter(SimRecoveryKeyHolder::isSealed)
+        .allMatch(keys -> configured.containsAll(world.safe().recipientsOf(keys)));
   }
 }

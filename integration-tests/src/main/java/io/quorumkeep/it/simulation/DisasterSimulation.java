@@ -9,6 +9,7 @@ import io.quorumkeep.it.simulation.EventLoop.Scope;
 import io.quorumkeep.node.crypto.EpochSecrets;
 import io.quorumkeep.node.domain.RejectionReason;
 import io.quorumkeep.node.domain.offsite.OffsiteState;
+import io.quorumkeep.node.domain.offsite.RecoveryKeys;
 import io.quorumkeep.node.state.machine.EventReplay;
 import io.quorumkeep.node.state.store.StateReader;
 import io.quorumkeep.v1.SetOffsitePolicyRequest;
@@ -46,6 +47,7 @@ final class DisasterSimulation {
   private final Scope outside = new Scope();
   private long bucketDownUntil;
   private boolean faulty;
+  private boolean hadMishap;
 
   static Simulation.Result run(long seed, DisasterBug bug, @Nullable Consumer<String> trace) {
     DisasterSimulation simulation = new DisasterSimulation(seed, bug, trace);
@@ -76,6 +78,8 @@ final class DisasterSimulation {
             });
     world.truth().examine(() -> {});
     this.nodes = Simulation.newNodes(world, random, firstSecret);
+    nodes.forEach(
+        node -> world.safe().configure(node.id().value(), List.of(ArchiveMishaps.FIRST_KEY)));
   }
 
   private Simulation.Result run() {
@@ -83,10 +87,10 @@ final class DisasterSimulation {
     DisasterWorkload workload = new DisasterWorkload(admin, invariants);
     try {
       setUp(admin);
-      work(workload);
+      work(workload, new ArchiveMishaps(admin, objects, invariants));
       check(true);
       EventReplay.checkIndex(world.truth().store());
-      if (seed % SAMPLING == 1) {
+      if (seed % SAMPLING == 1 || (hadMishap && seed % 2 == 0)) {
         recover();
       }
     } catch (RuntimeException e) {
@@ -117,6 +121,11 @@ final class DisasterSimulation {
                         node.isUp()
                             && new StateReader(node.store()).features().level()
                                 >= OffsiteState.SINCE));
+    await(
+        "the recovery keys",
+        () ->
+            state.features().level() < RecoveryKeys.SINCE
+                || state.offsite().recoveryKeys().members().size() == nodes.size());
     startFollower();
     if (random.chance(250)) {
       startFollower();
@@ -136,7 +145,7 @@ final class DisasterSimulation {
         });
   }
 
-  private void work(DisasterWorkload workload) {
+  private void work(DisasterWorkload workload, ArchiveMishaps mishaps) {
     faulty = true;
     new FaultInjector(world, nodes, random.split()).start();
     int operations = world.plan().operations();
@@ -145,6 +154,10 @@ final class DisasterSimulation {
     boolean forgets = random.chance(300);
     int waiver = random.below(3 * operations);
     int leap = random.below(3 * operations);
+    // Both need what a cluster of a lower level does not have.
+    boolean hasLevel = world.truth().state().features().level() >= RecoveryKeys.SINCE;
+    int damage = hasLevel ? random.below(3 * operations) : -1;
+    int replacement = hasLevel && !forgets ? random.below(3 * operations) : -1;
     for (int i = 0; i < operations; i++) {
       workload.next();
       if (i == erasure && forgets) {
@@ -155,6 +168,13 @@ final class DisasterSimulation {
       if (i == waiver) {
         workload.waive();
       }
+      if (i == damage) {
+        mishaps.damage();
+      }
+      if (i == replacement) {
+        mishaps.replaceRecoveryKey();
+      }
+      hadMishap |= i == damage || i == replacement;
       if (i == leap) {
         world.calendar().leap(Duration.ofDays(31));
       }
@@ -170,17 +190,22 @@ final class DisasterSimulation {
     pass(random.between(0, 600));
   }
 
-  /** Without faults, the archive must catch up, and an erasure must complete. */
+  /** Without faults, the archive must catch up and be repaired, and an erasure must complete. */
   private void recover() {
     StateReader state = world.truth().state();
     faulty = false;
     world.journal().heal();
     nodes.forEach(node -> node.setClock(0));
+    // The last node gets its new recovery key within this time.
+    pass(1_500);
     await(
         "the archive to catch up",
         () ->
             state.seal().inForce()
-                || (!state.offsite().hasUnconfirmedChanges() && state.erasure().run() == null));
+                || (!state.offsite().hasUnconfirmedChanges()
+                    && state.erasure().run() == null
+                    && invariants.isClosedToRemovedKeys(objects)
+                    && invariants.isRepaired(archive())));
     check(true);
   }
 
@@ -229,8 +254,12 @@ final class DisasterSimulation {
   private void check(boolean withRestore) {
     invariants.checkErasure(objects, firstSecret);
     if (withRestore && world.journal().isClean()) {
-      invariants.checkRestore(new BackupArchive(new SimObjectStore(objects, "", this::change)));
+      invariants.checkRestore(archive());
     }
+  }
+
+  private BackupArchive archive() {
+    return new BackupArchive(new SimObjectStore(objects, "", this::change));
   }
 
   private void await(String what, BooleanSupplier done) {

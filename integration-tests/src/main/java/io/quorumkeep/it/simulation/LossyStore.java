@@ -91,6 +91,11 @@ final class LossyStore implements KeyValueStore {
   }
 
   @Override
+  public void compact(Table table) {
+    store.compact(table);
+  }
+
+  @Override
   public void verify() {
     store.verify();
   }

@@ -24,6 +24,8 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 
@@ -99,7 +101,18 @@ final class SimBackupFollower implements FollowedCluster {
       ChainHead head = world.truth().head(world.truth().lastSequence());
       sent.setAuditSequence(head.sequence()).setChainHead(ByteString.copyFrom(head.digest()));
     }
+    if (bug == DisasterBug.BASE_NOT_REPORTED) {
+      sent.clearBaseIndex();
+    }
+    if (bug == DisasterBug.RECOVERY_KEYS_ASSUMED) {
+      sent.clearRecoveryKeys().addAllRecoveryKeys(new TreeSet<>(world.safe().configuredAnywhere()));
+    }
     return client.call(sent.build(), ConfirmOffsiteResponse.class);
+  }
+
+  @Override
+  public Set<String> recipientsOf(byte[] sealedKeys) {
+    return Set.copyOf(world.safe().recipientsOf(sealedKeys));
   }
 
   @Override

@@ -120,7 +120,7 @@ final class SimProcess {
         keyring,
         null,
         label -> true,
-        world.safe(),
+        world.safe().sealerOf(node.id().value()),
         List.of(),
         PreviousClusterSources.NONE,
         new NodeThreads(),

@@ -14,24 +14,62 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
 
 /**
  * The holder of the recovery key, outside of the cluster. An escrow copy is only a number there,
  * and whoever has the number here has the payload; so nothing in the cluster can open one.
  */
-final class SimRecoveryKeyHolder implements EscrowSealer {
+final class SimRecoveryKeyHolder {
   private static final String IMAGE = "image ";
 
   private final List<byte[]> payloads = new ArrayList<>();
   private final Map<KeyVersionName, List<Integer>> numbers = new HashMap<>();
 
-  @Override
-  public boolean isConfigured() {
-    return true;
+  private final List<List<String>> recipients = new ArrayList<>();
+  private final Map<String, List<String>> configured = new TreeMap<>();
+
+  /** Takes effect at once, without the restart that a real node needs. */
+  void configure(String node, List<String> recoveryKeys) {
+    configured.put(node, recoveryKeys);
   }
 
-  @Override
-  public byte[] seal(SecretBytes payload) {
+  Set<String> configuredAnywhere() {
+    return configured.values().stream().flatMap(List::stream).collect(Collectors.toSet());
+  }
+
+  List<String> recipientsOf(byte[] sealed) {
+    return recipients.get(indexOf(sealed));
+  }
+
+  EscrowSealer sealerOf(String node) {
+    return new EscrowSealer() {
+      @Override
+      public boolean isConfigured() {
+        return true;
+      }
+
+      @Override
+      public List<String> names() {
+        return configured.getOrDefault(node, List.of());
+      }
+
+      @Override
+      public byte[] seal(SecretBytes payload) {
+        recipients.add(names());
+        return keep(payload);
+      }
+
+      @Override
+      public List<Recipient> recipients(byte[] image) {
+        return List.of();
+      }
+    };
+  }
+
+  private byte[] keep(SecretBytes payload) {
     payloads.add(payload.lend(byte[]::clone));
     nameIn(payload)
         .ifPresent(
@@ -44,8 +82,12 @@ final class SimRecoveryKeyHolder implements EscrowSealer {
   }
 
   byte[] open(byte[] sealed) {
+    return payloads.get(indexOf(sealed)).clone();
+  }
+
+  private static int indexOf(byte[] sealed) {
     String number = new String(sealed, StandardCharsets.US_ASCII).substring(IMAGE.length());
-    return payloads.get(Integer.parseInt(number) - 1).clone();
+    return Integer.parseInt(number) - 1;
   }
 
   /** Empty for the keys of a backup. */
@@ -57,11 +99,6 @@ final class SimRecoveryKeyHolder implements EscrowSealer {
     } catch (MalformedEscrowException e) {
       return Optional.empty();
     }
-  }
-
-  @Override
-  public List<Recipient> recipients(byte[] image) {
-    return List.of();
   }
 
   /** The payloads of all escrow copies that were ever made of a version, the oldest first. */

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorumkeep.it.scenario;
 
+import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -11,6 +12,7 @@ import io.quorumkeep.client.admin.QuorumkeepAdmin;
 import io.quorumkeep.client.recovery.OpenedImage;
 import io.quorumkeep.client.recovery.RecoveryKey;
 import io.quorumkeep.dev.cluster.ClusterOptions;
+import io.quorumkeep.dev.cluster.CommandRun;
 import io.quorumkeep.dev.cluster.CommonRequests;
 import io.quorumkeep.dev.cluster.LocalCluster;
 import io.quorumkeep.dev.cluster.NodeProcess;
@@ -19,6 +21,7 @@ import io.quorumkeep.node.domain.checkpoint.CheckpointKey;
 import io.quorumkeep.raft.testing.TestCluster;
 import io.quorumkeep.v1.ArchiveKeyVersionRequest;
 import io.quorumkeep.v1.Attestation;
+import io.quorumkeep.v1.DeleteImageRequest;
 import io.quorumkeep.v1.Erasure;
 import io.quorumkeep.v1.ErasureCertificate;
 import io.quorumkeep.v1.ErasurePhase;
@@ -34,8 +37,12 @@ import io.quorumkeep.v1.Permission;
 import io.quorumkeep.v1.ProposalState;
 import io.quorumkeep.v1.RecoverKeyVersionRequest;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.HexFormat;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
@@ -44,6 +51,7 @@ import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.IntConsumer;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -123,8 +131,8 @@ class ErasureIT {
       Set<String> alive = names(DESTROYED, KEYS);
       assertThat(certificate.getEpoch()).isEqualTo(1);
       assertThat(certificate.getDestroyedVersions()).isEqualTo(DESTROYED);
-      assertThat(certificate.getRewrapped())
-          .isEqualTo(KEYS - DESTROYED + CheckpointKey.values().length);
+      // Each destroyed key has left the DEK of its escrow copy.
+      assertThat(certificate.getRewrapped()).isEqualTo(KEYS + CheckpointKey.values().length);
       assertThat(certificate.getAttestationsList())
           .extracting(Attestation::getNode)
           .containsExactlyInAnyOrder("node-1", "node-2", "node-3");
@@ -154,15 +162,63 @@ class ErasureIT {
       try (RetrievedKey key = patient.retrieve(resource(KEYS - 1))) {
         assertThat(key.version()).isEqualTo(1);
       }
+      Map<Integer, byte[]> exported = new ConcurrentHashMap<>();
       // What no file and no secret of the cluster gives back, the archive does.
       forEach(
           DESTROYED,
           number -> {
-            recover(cluster, admin, approver, number);
+            exported.put(number, recover(cluster, admin, approver, number));
             assertThat(materialOf(patient, version(number))).isEqualTo(doomed.get(number));
           });
+      assertErasedOnlyAfterItsEscrowCopy(cluster, admin, approver);
       second.close();
+      cluster.stop();
+      // The recovery key alone opens no file, so deleting a copy and erasing its DEK is enough.
+      assertThat(filesWith(requireNonNull(exported.get(0)), directory)).isEmpty();
     }
+  }
+
+  private static void assertErasedOnlyAfterItsEscrowCopy(
+      LocalCluster cluster, QuorumkeepAdmin admin, QuorumkeepAdmin approver) throws IOException {
+    GuardedOperation destroy = GuardedOperation.GUARDED_OPERATION_DESTROY_KEY;
+    String again =
+        admin
+            .createProposal(CommonRequests.propose("again", destroy, resource(0)))
+            .getProposal()
+            .getName();
+    approver.approveProposal(CommonRequests.approve(again));
+    admin.destroyKey(CommonRequests.destroyKey(resource(0), again));
+    admin.deleteImage(
+        DeleteImageRequest.newBuilder()
+            .setName(version(0))
+            .setProposal(approved(admin, approver, destroy, version(0)))
+            .build());
+    CommandRun before = CommandRun.ofClient(cluster, "erasure", "check", resource(0));
+    assertThat(before.exitCode()).as(before.output()).isEqualTo(7);
+    assertThat(erasure(admin).getDestroyedVersions()).as("the version, and the copy").isEqualTo(2);
+
+    admin.finalizeDestruction(FinalizeDestructionRequest.getDefaultInstance());
+    await()
+        .atMost(ChaosInvariants.TIMEOUT)
+        .until(() -> erasure(admin).getPhase() == ErasurePhase.ERASURE_PHASE_IDLE);
+
+    CommandRun after = CommandRun.ofClient(cluster, "erasure", "check", resource(0));
+    assertThat(after.exitCode()).as(after.output()).isZero();
+    assertThat(after.output()).contains("Erasure certificate 2 covers the key");
+  }
+
+  /** Searches for the end of a CMS object. It is random, so compression leaves it as it is. */
+  private static List<Path> filesWith(byte[] escrowCopy, Path directory) throws IOException {
+    String end = new String(escrowCopy, escrowCopy.length - 48, 16, StandardCharsets.ISO_8859_1);
+    List<Path> found = new ArrayList<>();
+    try (Stream<Path> files = Files.walk(directory)) {
+      for (Path file : files.filter(Files::isRegularFile).toList()) {
+        if (Files.readString(file, StandardCharsets.ISO_8859_1).contains(end)) {
+          found.add(file);
+        }
+      }
+    }
+    return found;
   }
 
   private static long indexOf(Path snapshot) {
@@ -204,7 +260,8 @@ class ErasureIT {
     }
   }
 
-  private static void recover(
+  /** Returns the escrow copy. */
+  private static byte[] recover(
       LocalCluster cluster, QuorumkeepAdmin admin, QuorumkeepAdmin approver, int number) {
     String version = version(number);
     RecoveryKey recoveryKey = RecoveryKey.read(cluster.recoveryKey(), Optional.empty());
@@ -220,7 +277,8 @@ class ErasureIT {
             .setName(version)
             .setProposal(
                 approved(admin, approver, GuardedOperation.GUARDED_OPERATION_RECOVER_KEY, version));
-    try (OpenedImage image = recoveryKey.open(admin.getImage(export).getContent().toByteArray())) {
+    byte[] copy = admin.getImage(export).getContent().toByteArray();
+    try (OpenedImage image = recoveryKey.open(copy)) {
       Key back =
           image.mapPayload(
               payload ->
@@ -229,6 +287,7 @@ class ErasureIT {
                       .getKey());
       assertThat(back.getState()).isEqualTo(KeyState.KEY_STATE_DEACTIVATED);
     }
+    return copy;
   }
 
   private static Set<String> names(int from, int to) {

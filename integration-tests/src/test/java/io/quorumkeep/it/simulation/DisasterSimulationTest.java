@@ -30,7 +30,13 @@ class DisasterSimulationTest {
       checked.addAll(result.recorded().keySet());
     }
     assertThat(checked)
-        .contains("ciphertexts checked", "restrictions checked", "refused as not off-site");
+        .contains(
+            "ciphertexts checked",
+            "restrictions checked",
+            "repaired archives",
+            "failed drills",
+            "replaced recovery keys",
+            "refused as not off-site");
   }
 
   @ParameterizedTest
@@ -44,7 +50,8 @@ class DisasterSimulationTest {
             .findFirst();
 
     assertThat(first.orElse("not found"))
-        .containsAnyOf("is lost", "the restore fails", "an erased epoch");
+        .containsAnyOf(
+            "is lost", "the restore fails", "an erased epoch", "is free after the restore");
   }
 
   @Test

@@ -55,22 +55,12 @@ public final class ContinuousBackup implements AutoCloseable {
     return succeed(CommandRun.ofClient(cluster, room, "backup", "drill", location, recoveryKey()));
   }
 
-  /** Unlocks the archive, restores it into a node, and returns the output of the restore. */
+  /** Restores the archive into a node, and returns the output of the restore. */
   public String restore(NodeProcess successor, String... flags) throws IOException {
-    Path unlocked = successor.directory().resolve("unlocked");
-    succeed(
-        CommandRun.ofClient(
-            cluster, room, "backup", "unlock", location, recoveryKey(), "--out=" + unlocked));
     Stream<String> command =
-        Stream.of(
-            "restore", "--config=" + successor.config(), "--from=" + location, "--key=" + unlocked);
-    try {
-      return succeed(
-          CommandRun.ofServer(
-              room, Stream.concat(command, Stream.of(flags)).toArray(String[]::new)));
-    } finally {
-      Files.delete(unlocked);
-    }
+        Stream.of("restore", "--config=" + successor.config(), "--from=" + location, recoveryKey());
+    return succeed(
+        CommandRun.ofServer(room, Stream.concat(command, Stream.of(flags)).toArray(String[]::new)));
   }
 
   private String recoveryKey() {

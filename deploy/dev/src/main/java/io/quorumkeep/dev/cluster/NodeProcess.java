@@ -107,6 +107,11 @@ public final class NodeProcess {
     return USUAL_FLAGS.stream().filter(flag -> flag.startsWith("-XX:CompileCommand=")).toList();
   }
 
+  /** Sets an environment variable from the next start on. */
+  public void setVariable(String name, String value) {
+    environment.put(name, value);
+  }
+
   public String name() {
     return plan.name();
   }

@@ -89,11 +89,11 @@ public final class DisasterDemo {
     steps.step("restore the archive into a new cluster");
     NodeProcess restored = cluster.successor("restored");
     backup
-        .restore(restored)
+        .restore(restored, "--complete")
         .lines()
         .filter(line -> !line.startsWith("replayed "))
         .forEach(steps::show);
-    steps.show("only unconfirmed records are lost, such as those of the last key uses");
+
     restored.start();
     LocalCluster.awaitReady(restored);
     steps.step("check that no key was lost");

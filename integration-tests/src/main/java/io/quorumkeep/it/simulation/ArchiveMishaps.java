@@ -1,0 +1,99 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorumkeep.it.simulation;
+
+import com.google.protobuf.Message;
+import io.quorumkeep.backup.ArchiveCatalog;
+import io.quorumkeep.backup.ArchiveSegment;
+import io.quorumkeep.backup.BackupArchive;
+import io.quorumkeep.backup.BackupFiles;
+import io.quorumkeep.v1.DrillOutcome;
+import io.quorumkeep.v1.RecordDrillRequest;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.util.List;
+import java.util.NavigableMap;
+
+/** Damages a backup archive, and replaces its recovery key. */
+record ArchiveMishaps(
+    SimAdminClient admin, NavigableMap<String, byte[]> objects, DisasterInvariants invariants) {
+  static final String FIRST_KEY = "first";
+  private static final String SECOND_KEY = "second";
+  private static final long MILLISECOND = 1_000_000;
+
+  /** Like a rolling restart. Some nodes have both keys for a while. */
+  void replaceRecoveryKey() {
+    invariants.count("replaced recovery keys");
+    for (SimNode node : admin.nodes()) {
+      int removal = admin.random().between(1, 1_500);
+      if (admin.random().chance(500)) {
+        configure(node, admin.random().below(removal), List.of(FIRST_KEY, SECOND_KEY));
+      }
+      configure(node, removal, List.of(SECOND_KEY));
+    }
+  }
+
+  private void configure(SimNode node, int afterMillis, List<String> keys) {
+    SimEnvironment world = admin.world();
+    world
+        .loop()
+        .after(
+            afterMillis * MILLISECOND,
+            admin.life(),
+            () -> world.safe().configure(node.id().value(), keys));
+  }
+
+  /** Deletes or corrupts the state of the newest base, or a segment after it but the last. */
+  void damage() {
+    BackupArchive archive = new BackupArchive(new SimObjectStore(objects, "", (path, none) -> {}));
+    try {
+      ArchiveSegment head = archive.requireHead();
+      ArchiveCatalog.Base base = head.catalog().newestBase().orElseThrow();
+      List<String> needed =
+          objects.keySet().stream().filter(path -> isNeeded(path, base, head)).toList();
+      String path = admin.random().pick(needed);
+      boolean deletes = admin.random().chance(500);
+      byte[] content = objects.remove(path).clone();
+      if (!deletes) {
+        content[content.length / 2] ^= 1;
+        objects.put(path, content);
+      }
+      admin.world().journal().note(() -> (deletes ? "lost " : "corrupted ") + path);
+      invariants.damaged();
+      // Only a drill reads the content of a base.
+      if ((!deletes && path.endsWith(BackupFiles.STATE)) || admin.random().chance(500)) {
+        reportDrill(archive.id());
+      }
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  private static boolean isNeeded(String path, ArchiveCatalog.Base base, ArchiveSegment head) {
+    if (!path.startsWith("log/")) {
+      return path.endsWith(base.name() + "/" + BackupFiles.STATE);
+    }
+    long number = Long.parseLong(path.substring(path.lastIndexOf('/') + 1));
+    return number >= base.firstSegment() && number < head.number();
+  }
+
+  /** Retries until the drill is on record, or the run ends. */
+  private void reportDrill(String archiveId) {
+    RecordDrillRequest failed =
+        RecordDrillRequest.newBuilder()
+            .setExercise("backup drill")
+            .setOutcome(DrillOutcome.DRILL_OUTCOME_FAILED)
+            .setDamagedArchiveId(archiveId)
+            .build();
+    var unused =
+        admin
+            .call(failed, Message.class)
+            .whenComplete(
+                (response, failure) -> {
+                  if (failure == null) {
+                    invariants.drillFailed();
+                  } else {
+                    reportDrill(archiveId);
+                  }
+                });
+  }
+}

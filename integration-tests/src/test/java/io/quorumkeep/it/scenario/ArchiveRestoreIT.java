@@ -1,0 +1,182 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorumkeep.it.scenario;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.quorumkeep.backup.BackupArchive;
+import io.quorumkeep.backup.DirectoryFolder;
+import io.quorumkeep.client.QuorumkeepClient;
+import io.quorumkeep.dev.cluster.ClusterOptions;
+import io.quorumkeep.dev.cluster.CommandRun;
+import io.quorumkeep.dev.cluster.CommonRequests;
+import io.quorumkeep.dev.cluster.ContinuousBackup;
+import io.quorumkeep.dev.cluster.LocalCluster;
+import io.quorumkeep.dev.cluster.NodeProcess;
+import io.quorumkeep.it.chaos.ChaosInvariants;
+import io.quorumkeep.v1.GetClusterStatusRequest;
+import io.quorumkeep.v1.GetClusterStatusResponse;
+import io.quorumkeep.v1.ListErasuresRequest;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** One node under an off-site policy loses its recovery key, a segment, and then its disk. */
+class ArchiveRestoreIT {
+  private static final String KEYS = "namespaces/pay/keys/";
+  private static final byte[] PLAINTEXT = "4111".getBytes(StandardCharsets.UTF_8);
+  private static final CommandRun.Room ROOM =
+      new CommandRun.Room(List.of(), ChaosInvariants.TIMEOUT);
+
+  private final Path directory;
+  private final Path archive;
+  private final LocalCluster cluster;
+  private final NodeProcess node;
+  private final QuorumkeepClient client;
+
+  ArchiveRestoreIT(@TempDir Path directory) {
+    this.directory = directory;
+    this.archive = directory.resolve("archive");
+    this.cluster =
+        LocalCluster.create(
+            directory.resolve("site"), new ClusterOptions(1, null, List.of(), Map.of()));
+    this.node = cluster.nodes().get(0);
+    this.client = cluster.start().client(LocalCluster.ADMIN, ChaosInvariants.TIMEOUT);
+  }
+
+  @AfterEach
+  void stop() {
+    client.close();
+    cluster.close();
+  }
+
+  @Test
+  void givenReplacedRecoveryKey_whenTheSiteIsLost_thenThreeCommandsRestoreItWithoutScars()
+      throws IOException {
+    byte[] ciphertext;
+    long segment;
+    try (ContinuousBackup backup = new ContinuousBackup(cluster, archive.toString(), ROOM)) {
+      backup.require(client.admin());
+      replaceRecoveryKey();
+      client.admin().createKey(CommonRequests.createKey(KEYS + "before"));
+      segment = new BackupArchive(new DirectoryFolder(archive)).requireHead().number() + 1;
+      client.admin().rotateKey(CommonRequests.rotateKey(KEYS + "before"));
+      client.admin().createKey(CommonRequests.createKey(KEYS + "card"));
+      ciphertext = client.encrypt(KEYS + "card", PLAINTEXT, new byte[0]);
+    }
+    node.kill();
+    Path trail = Files.copy(node.data().resolve("audit.ndjson"), directory.resolve("trail.ndjson"));
+    node.loseDisk();
+
+    assertThat(
+            restore(node, "--recovery-key=" + cluster.recoveryKey(), "--cluster-name=stolen")
+                .output())
+        .contains("encrypted for other recovery keys");
+    assertHoleLosesNoName(segment);
+    assertThat(rehearse("stale", "--trail=" + trail).output()).contains("accept-loss", "skips");
+
+    CommandRun restore = restore(node, shares("--cluster-name=second", "--complete"));
+    assertThat(restore.exitCode()).as(restore.output()).isZero();
+    assertThat(restore.output())
+        .contains("No key that was in use is lost")
+        .doesNotContain("accept-loss");
+    Matcher variables = Pattern.compile("(QUORUMKEEP_\\w+)=(\\S+)").matcher(restore.output());
+    variables.results().forEach(each -> node.setVariable(each.group(1), each.group(2)));
+    node.start();
+    LocalCluster.awaitReady(node);
+    try (ContinuousBackup next =
+        new ContinuousBackup(cluster, directory.resolve("next").toString(), ROOM)) {
+      next.require(client.admin());
+
+      assertThat(client.decrypt(ciphertext, new byte[0])).isEqualTo(PLAINTEXT);
+      assertThat(
+              client
+                  .admin()
+                  .rotateKey(CommonRequests.rotateKey(KEYS + "card"))
+                  .getKey()
+                  .getCurrentVersion())
+          .isEqualTo(2);
+      client.admin().createKey(CommonRequests.createKey(KEYS + "after"));
+      assertThat(status().getRestores(0).getLossKnown()).isTrue();
+    }
+  }
+
+  private void replaceRecoveryKey() throws IOException {
+    await()
+        .atMost(ChaosInvariants.TIMEOUT)
+        .until(() -> status().getOffsite().getRecoveryKeysCount() == 1);
+    String old = status().getOffsite().getRecoveryKeys(0);
+    Path keys = directory.resolve("recovery");
+    CommandRun made =
+        CommandRun.ofClient(
+            cluster, "recovery-key", "init", "--shares=3", "--threshold=2", "--out=" + keys);
+    assertThat(made.exitCode()).as(made.output()).isZero();
+    node.stop();
+    Files.writeString(
+        node.config(),
+        Files.readString(node.config())
+            .replace("../pki/recovery.pem", keys.resolve("recovery.pem").toString()));
+    node.start();
+    LocalCluster.awaitReady(node);
+
+    await()
+        .atMost(ChaosInvariants.TIMEOUT)
+        .until(
+            () ->
+                client
+                        .admin()
+                        .listErasures(ListErasuresRequest.getDefaultInstance())
+                        .getCertificatesCount()
+                    == 1);
+    String current = status().getOffsite().getRecoveryKeys(0);
+    assertThat(CommandRun.ofClient(cluster, "cluster", "status").output())
+        .contains("archives/main opens with " + current, archive + ", on a local disk")
+        .doesNotContain(old, "none lost");
+  }
+
+  private void assertHoleLosesNoName(long segment) throws IOException {
+    Path file = archive.resolve(String.format(Locale.ROOT, "log/%016d/%016d", 0, segment));
+    Path aside = Files.move(file, directory.resolve("segment"));
+
+    Matcher advice = Pattern.compile("record:[0-9]+").matcher(rehearse("refused").output());
+    assertThat(advice.find()).isTrue();
+    assertThat(rehearse("holed", "--until=" + advice.group()).output())
+        .contains("lost key: " + KEYS + "card");
+
+    Files.move(aside, file);
+  }
+
+  private CommandRun rehearse(String name, String... flags) throws IOException {
+    List<String> all = new ArrayList<>(List.of(flags));
+    all.add("--no-fence");
+    return restore(cluster.successor(name), shares(all.toArray(String[]::new)));
+  }
+
+  private String[] shares(String... flags) {
+    List<String> all = new ArrayList<>(List.of(flags));
+    all.add("--share=" + directory.resolve("recovery/share-1-of-3.pem"));
+    all.add("--share=" + directory.resolve("recovery/share-3-of-3.pem"));
+    return all.toArray(String[]::new);
+  }
+
+  private CommandRun restore(NodeProcess into, String... flags) throws IOException {
+    List<String> words =
+        new ArrayList<>(List.of("restore", "--config=" + into.config(), "--from=" + archive));
+    words.addAll(List.of(flags));
+    return CommandRun.ofServer(ROOM, words.toArray(String[]::new));
+  }
+
+  private GetClusterStatusResponse status() {
+    return client.admin().getClusterStatus(GetClusterStatusRequest.getDefaultInstance());
+  }
+}
