@@ -48,6 +48,7 @@ seal:
   awsKms:
     - key: arn:aws:kms:eu-west-1:111122223333:key/1234abcd-12ab-34cd-56ef-1234567890ab
       endpoint: https://kms.example.org
+      credentials: web-identity
       stsEndpoint: https://sts.example.org
       metadataEndpoint: http://127.0.0.1:9
       ca: files/kms-ca.pem

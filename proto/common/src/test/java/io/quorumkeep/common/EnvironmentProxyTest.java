@@ -61,7 +61,7 @@ class EnvironmentProxyTest {
 
   @Test
   void givenProxy_whenJavasClientSends_thenItAsksForATunnel() throws Exception {
-    try (ServerSocket proxy = new ServerSocket(0, 1, InetAddress.getByName("127.0.0.1"))) {
+    try (ServerSocket proxy = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
       proxy.setSoTimeout(60_000);
       Map<String, String> environment =
           Map.of("HTTPS_PROXY", "http://127.0.0.1:" + proxy.getLocalPort());

@@ -1,33 +1,34 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorumkeep.node.keys.kms;
 
+import io.quorumkeep.common.AwsProfiles;
+import io.quorumkeep.common.AwsProfiles.Credentials;
 import io.quorumkeep.http.JsonValue;
 import io.quorumkeep.node.keys.seal.UnsealException;
 import io.quorumkeep.node.runtime.config.KmsSettings;
+import io.quorumkeep.node.runtime.config.KmsSettings.AwsCredentials;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Objects;
+import java.util.ServiceLoader;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Finds AWS credentials: access keys in the environment, web identity (IRSA), the container agent
- * (EKS Pod Identity), or IMDSv2. The first that is configured is used, and its failure is final.
+ * (EKS Pod Identity, ECS), a profile, or IMDSv2. Unless the settings name one, the first that is
+ * configured is used. Its failure is final.
  */
 final class AwsCredentialChain {
+  private static final String FULL_URI = "AWS_CONTAINER_CREDENTIALS_FULL_URI";
+  private static final String RELATIVE_URI = "AWS_CONTAINER_CREDENTIALS_RELATIVE_URI";
+  private static final String ECS_ENDPOINT = "AWS_CONTAINER_SERVICE_ENDPOINT";
+
   private final KmsSettings.Aws settings;
   private final CredentialSource source;
   private final KmsConnection sts;
   private final KmsConnection agent;
   private final KmsConnection metadata;
-
-  record Credentials(String accessKeyId, String secretAccessKey, @Nullable String sessionToken) {
-    @Override
-    public String toString() {
-      return "Credentials(redacted)";
-    }
-  }
 
   AwsCredentialChain(KmsSettings.Aws settings, Duration timeout, CredentialSource source) {
     this.settings = settings;
@@ -38,24 +39,52 @@ final class AwsCredentialChain {
   }
 
   Credentials resolve() {
+    return switch (settings.credentials() == null ? detect() : settings.credentials()) {
+      case ENVIRONMENT ->
+          new Credentials(
+              source.required("AWS_ACCESS_KEY_ID"),
+              source.required("AWS_SECRET_ACCESS_KEY"),
+              source.optional("AWS_SESSION_TOKEN"));
+      case WEB_IDENTITY -> fromWebIdentity();
+      case CONTAINER -> fromContainerAgent();
+      case PROFILE -> fromProfile();
+      case INSTANCE -> fromInstanceMetadata();
+    };
+  }
+
+  private AwsCredentials detect() {
     if (source.has("AWS_ACCESS_KEY_ID")) {
-      return new Credentials(
-          source.required("AWS_ACCESS_KEY_ID"),
-          source.required("AWS_SECRET_ACCESS_KEY"),
-          source.optional("AWS_SESSION_TOKEN"));
+      return AwsCredentials.ENVIRONMENT;
     }
     if (source.has("AWS_WEB_IDENTITY_TOKEN_FILE") || source.has("AWS_ROLE_ARN")) {
-      return fromWebIdentity();
+      return AwsCredentials.WEB_IDENTITY;
     }
-    if (source.has("AWS_CONTAINER_CREDENTIALS_FULL_URI")) {
-      return fromContainerAgent();
+    if (source.has(FULL_URI) || source.has(RELATIVE_URI)) {
+      return AwsCredentials.CONTAINER;
     }
-    source.rejectUnsupported("AWS_PROFILE", "AWS_CONTAINER_CREDENTIALS_RELATIVE_URI");
-    if (Boolean.parseBoolean(source.optional("AWS_EC2_METADATA_DISABLED"))) {
-      throw new UnsealException(
-          "the environment has no AWS credentials, and AWS_EC2_METADATA_DISABLED is set");
+    return source.has("AWS_PROFILE") ? AwsCredentials.PROFILE : AwsCredentials.INSTANCE;
+  }
+
+  private Credentials fromProfile() {
+    String profile = Objects.requireNonNullElse(source.optional("AWS_PROFILE"), "default");
+    AwsProfiles profiles =
+        ServiceLoader.load(AwsProfiles.class)
+            .findFirst()
+            .orElseThrow(
+                () -> new UnsealException("AWS profiles need the command line on the class path"));
+    try {
+      return profiles.resolve(profile);
+    } catch (IllegalStateException | IllegalArgumentException e) {
+      throw new UnsealException("cannot use the AWS profile " + profile + ": " + e.getMessage(), e);
     }
-    return fromInstanceMetadata();
+  }
+
+  private String containerAgent() {
+    if (source.has(FULL_URI) || !source.has(RELATIVE_URI)) {
+      return source.url(FULL_URI);
+    }
+    String host = source.has(ECS_ENDPOINT) ? source.url(ECS_ENDPOINT) : "http://169.254.170.2";
+    return host + "/" + source.required(RELATIVE_URI).replaceFirst("^/", "");
   }
 
   private Credentials fromWebIdentity() {
@@ -95,12 +124,14 @@ final class AwsCredentialChain {
             ? source.file("AWS_CONTAINER_AUTHORIZATION_TOKEN_FILE")
             : source.optional("AWS_CONTAINER_AUTHORIZATION_TOKEN");
     return agent.json(
-        KmsRequest.get(source.url("AWS_CONTAINER_CREDENTIALS_FULL_URI"))
-            .header("Authorization", token),
-        AwsCredentialChain::parse);
+        KmsRequest.get(containerAgent()).header("Authorization", token), AwsCredentialChain::parse);
   }
 
   private Credentials fromInstanceMetadata() {
+    if (Boolean.parseBoolean(source.optional("AWS_EC2_METADATA_DISABLED"))) {
+      throw new UnsealException(
+          "the environment has no AWS credentials, and AWS_EC2_METADATA_DISABLED is set");
+    }
     String base = settings.endpoints().metadata() + "/latest/";
     String token =
         metadata.text(

@@ -3,6 +3,7 @@ package io.quorumkeep.node.keys.kms;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.quorumkeep.common.AwsProfiles.Credentials;
 import io.quorumkeep.http.JsonOutput;
 import io.quorumkeep.node.crypto.SecretBytes;
 import io.quorumkeep.node.runtime.config.KmsSettings;
@@ -36,7 +37,7 @@ final class AwsKmsClient implements KmsClient {
 
   @Override
   public Session login() {
-    AwsCredentialChain.Credentials credentials = chain.resolve();
+    Credentials credentials = chain.resolve();
     return new Session() {
       @Override
       public WrappedKey wrap(SecretBytes dataKey) {
@@ -60,8 +61,7 @@ final class AwsKmsClient implements KmsClient {
     };
   }
 
-  private KmsRequest signed(
-      AwsCredentialChain.Credentials credentials, String action, Consumer<JsonOutput> fields) {
+  private KmsRequest signed(Credentials credentials, String action, Consumer<JsonOutput> fields) {
     byte[] body =
         JsonOutput.object(
             fields.andThen(

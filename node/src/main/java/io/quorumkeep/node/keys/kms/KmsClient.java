@@ -20,6 +20,11 @@ interface KmsClient {
 
     SecretBytes unwrap(WrappedKey wrapped);
 
+    /** Why the login will stop working, although it works now; empty if nothing says so. */
+    default String expiry() {
+      return "";
+    }
+
     @Override
     default void close() {}
   }

@@ -40,8 +40,16 @@ public final class KmsSeal implements Seal {
     UNDECRYPTABLE
   }
 
-  /** The result of {@link #check}, with a description for the operator. */
-  public record Status(State state, String description) {}
+  /**
+   * The result of {@link #check}, with a description for the operator.
+   *
+   * @param expiry why the login will stop working; empty if nothing says so
+   */
+  public record Status(State state, String description, String expiry) {
+    Status(State state, String description) {
+      this(state, description, "");
+    }
+  }
 
   private KmsSeal(String name, KmsClient client, EntropySource entropy, TimeSource time) {
     this.name = name;
@@ -71,7 +79,8 @@ public final class KmsSeal implements Seal {
   private static KmsClient client(
       KmsSettings.Key key, Duration timeout, CredentialSource source, TimeSource time) {
     if (key instanceof KmsSettings.Aws aws) {
-      return new AwsKmsClient(aws, timeout, source, time);
+      boolean fips = Boolean.parseBoolean(source.optional("AWS_USE_FIPS_ENDPOINT"));
+      return new AwsKmsClient(fips ? aws.withFips() : aws, timeout, source, time);
     }
     if (key instanceof KmsSettings.Gcp gcp) {
       return new GcpKmsClient(gcp, timeout, source);
@@ -121,9 +130,11 @@ public final class KmsSeal implements Seal {
         SecretBytes probe = newDataKey()) {
       String currentVersion = wrapVerified(session, probe).version();
       byte[] sealed = stored.envelopeOf(name);
-      return sealed == null
-          ? new Status(State.NO_ENVELOPE, "works, but does not protect the root key yet")
-          : checkEnvelope(session, sealed, currentVersion);
+      Status found =
+          sealed == null
+              ? new Status(State.NO_ENVELOPE, "works, but does not protect the root key yet")
+              : checkEnvelope(session, sealed, currentVersion);
+      return new Status(found.state(), found.description(), session.expiry());
     }
   }
 

@@ -42,6 +42,7 @@ public final class KmsSealMonitor {
   private final Path epochFile;
   private final Function<String, CompletableFuture<?>> audit;
   private volatile String problem = "";
+  private volatile String expiry = "";
 
   /** Why the root key was replaced, oldest first, until the audit trail says so. */
   private final Queue<String> unaudited = new ArrayDeque<>();
@@ -81,7 +82,7 @@ public final class KmsSealMonitor {
 
   /** What the last check found and could not repair; empty if nothing. Never waits. */
   public String problem() {
-    return problem;
+    return problem.isEmpty() ? expiry : problem;
   }
 
   private void run(Scheduler scheduler, Duration interval) {
@@ -101,6 +102,7 @@ public final class KmsSealMonitor {
   boolean check() {
     if (keyring.isSealed() || keyring.clusterId().isEmpty()) {
       problem = "";
+      expiry = "";
       return false;
     }
     try {
@@ -152,9 +154,13 @@ public final class KmsSealMonitor {
     StoredRootKey stored = StoredRootKey.read(epochFile);
     List<String> findings = new ArrayList<>();
     boolean failed = false;
+    List<String> expiring = new ArrayList<>();
     for (KmsSeal seal : seals) {
       try {
         KmsSeal.Status status = seal.check(stored);
+        if (!status.expiry().isEmpty()) {
+          expiring.add(seal.name() + " " + status.expiry());
+        }
         if (status.state() != KmsSeal.State.CURRENT) {
           findings.add(seal.name() + " " + status.description());
         }
@@ -163,6 +169,7 @@ public final class KmsSealMonitor {
         findings.add(seal.name() + ": " + e.getMessage());
       }
     }
+    warnOf(String.join("; ", expiring));
     if (root.isOutdated()) {
       findings.add("the root key is still wrapped for " + root.openers());
     }
@@ -170,5 +177,12 @@ public final class KmsSealMonitor {
       throw new UnsealException(String.join("; ", findings));
     }
     return findings;
+  }
+
+  private void warnOf(String expiring) {
+    if (expiry.isEmpty() && !expiring.isEmpty()) {
+      LOG.warn("{}", expiring);
+    }
+    expiry = expiring;
   }
 }

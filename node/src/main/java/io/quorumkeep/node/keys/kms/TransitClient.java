@@ -18,6 +18,7 @@ import org.slf4j.LoggerFactory;
 /** The transit API of Vault, OpenBao or another Quorumkeep cluster. */
 final class TransitClient implements KmsClient {
   private static final Logger LOG = LoggerFactory.getLogger(TransitClient.class);
+  private static final Duration EXPIRY_WARNING = Duration.ofDays(30);
   private static final Pattern CIPHERTEXT = Pattern.compile("vault:v([0-9]{1,10}):.+");
 
   private final KmsSettings.Transit settings;
@@ -62,9 +63,24 @@ final class TransitClient implements KmsClient {
         .header("X-Vault-Namespace", settings.namespace());
   }
 
+  /** Only a periodic token can be renewed forever. A TTL of 0 never ends. */
+  private static String expiryOf(JsonValue token) {
+    Duration left = Duration.ofSeconds(token.get("ttl").number(0));
+    boolean endless =
+        token.get("renewable").flag(false)
+            && token.get("period").number(0) > 0
+            && token.get("explicit_max_ttl").number(0) == 0;
+    return left.isZero() || endless || left.compareTo(EXPIRY_WARNING) > 0
+        ? ""
+        : "has a token that cannot be renewed forever, and expires in "
+            + left.toHours()
+            + " hours; use a periodic token or a login";
+  }
+
   private final class TokenSession implements Session {
     private final String token;
     private final String actionOnClose;
+    private boolean released;
 
     TokenSession(String token, String actionOnClose) {
       this.token = token;
@@ -93,6 +109,26 @@ final class TransitClient implements KmsClient {
           response -> KmsJson.secret(response.get("data").get("plaintext")));
     }
 
+    @Override
+    public String expiry() {
+      if (settings.login().tokenFile() == null) {
+        return "";
+      }
+      release();
+      KmsRequest lookup =
+          KmsRequest.get(settings.address() + "/v1/auth/token/lookup-self")
+              .header("X-Vault-Request", "true")
+              .header("X-Vault-Namespace", settings.namespace())
+              .header("X-Vault-Token", token);
+      try {
+        return server.json(lookup, response -> expiryOf(response.get("data")));
+      } catch (KmsUnavailableException e) {
+        throw e;
+      } catch (UnsealException e) {
+        return "cannot look up its token, which may expire unnoticed: " + e.getMessage();
+      }
+    }
+
     private KmsRequest keyRequest(String action, Consumer<JsonOutput> fields) {
       return withToken(settings.mount() + "/" + action + "/" + settings.key(), fields);
     }
@@ -101,11 +137,16 @@ final class TransitClient implements KmsClient {
       return request(path, fields).header("X-Vault-Token", token);
     }
 
-    /** Keeps the operator's token alive, and revokes one that this login created. */
     @Override
     public void close() {
+      release();
+    }
+
+    /** Keeps the operator's token alive, and revokes one that this login created. */
+    private void release() {
       try {
-        if (server.isResponding()) {
+        if (!released && server.isResponding()) {
+          released = true;
           var unused = server.text(withToken("auth/token/" + actionOnClose, json -> {}));
         }
       } catch (UnsealException e) {

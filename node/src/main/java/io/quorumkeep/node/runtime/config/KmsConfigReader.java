@@ -6,6 +6,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Objects;
 import java.util.function.Function;
 import java.util.stream.Stream;
@@ -100,7 +101,8 @@ final class KmsConfigReader {
     String key = section.text("key", TextPattern.AWS_KEY);
     String region = key.isEmpty() ? "" : key.split(":", -1)[3];
     String domain =
-        region + (key.startsWith("arn:aws-cn:") ? ".amazonaws.com.cn" : ".amazonaws.com");
+        key.isEmpty() ? "" : region + "." + AwsPartitions.DOMAINS.get(key.split(":", -1)[1]);
+    String credentials = section.optionalText("credentials", TextPattern.AWS_CREDENTIALS);
     return new KmsSettings.Aws(
         key,
         region,
@@ -109,7 +111,11 @@ final class KmsConfigReader {
             "https://kms.<region>.amazonaws.com",
             "https://kms." + domain,
             LINK_LOCAL_METADATA),
-        url(section, "stsEndpoint", "https://sts.<region>.amazonaws.com", "https://sts." + domain));
+        url(section, "stsEndpoint", "https://sts.<region>.amazonaws.com", "https://sts." + domain),
+        credentials == null
+            ? null
+            : KmsSettings.AwsCredentials.valueOf(
+                credentials.toUpperCase(Locale.ROOT).replace('-', '_')));
   }
 
   private static KmsSettings.Key gcp(ConfigSection section) {

@@ -52,9 +52,38 @@ public record KmsSettings(List<Key> keys, Duration timeout, Duration checkInterv
   /** Where a cloud's KMS and metadata service are. No URL ends with a slash. */
   public record Endpoints(String kms, String metadata, @Nullable Path ca) {}
 
-  /** A key in AWS KMS, by its ARN. */
-  public record Aws(String key, String region, Endpoints endpoints, String stsEndpoint)
+  /** Where the AWS seal gets its credentials. */
+  public enum AwsCredentials {
+    ENVIRONMENT,
+    WEB_IDENTITY,
+    CONTAINER,
+    PROFILE,
+    INSTANCE
+  }
+
+  /**
+   * A key in AWS KMS, by its ARN.
+   *
+   * @param credentials null for the first source that the environment configures
+   */
+  public record Aws(
+      String key,
+      String region,
+      Endpoints endpoints,
+      String stsEndpoint,
+      @Nullable AwsCredentials credentials)
       implements Key {
+    /** Replaces the default endpoints. In GovCloud, that of STS is a FIPS endpoint already. */
+    public Aws withFips() {
+      String kms = endpoints.kms().replace("//kms." + region + ".", "//kms-fips." + region + ".");
+      String sts =
+          key.startsWith("arn:aws-us-gov:")
+              ? stsEndpoint
+              : stsEndpoint.replace("//sts." + region + ".", "//sts-fips." + region + ".");
+      return new Aws(
+          key, region, new Endpoints(kms, endpoints.metadata(), endpoints.ca()), sts, credentials);
+    }
+
     @Override
     public String providerName() {
       return "AWS KMS " + key;

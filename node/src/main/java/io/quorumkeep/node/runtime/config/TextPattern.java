@@ -41,7 +41,12 @@ enum TextPattern {
   // An alias can be pointed at another key, which would not decrypt the root key.
   AWS_KEY(
       "the ARN of a key, not of an alias: arn:aws:kms:REGION:ACCOUNT:key/ID",
-      "arn:aws(-cn|-us-gov)?:kms:[a-z0-9-]{1,32}:[0-9]{12}:key/[\\w-]{1,64}"),
+      "arn:("
+          + String.join("|", AwsPartitions.DOMAINS.keySet())
+          + "):kms:[a-z0-9-]{1,32}:[0-9]{12}:key/[\\w-]{1,64}"),
+  AWS_CREDENTIALS(
+      "environment, web-identity, container, profile or instance",
+      "environment|web-identity|container|profile|instance"),
   GCP_KEY(
       "projects/PROJECT/locations/LOCATION/keyRings/RING/cryptoKeys/KEY, without a version",
       "projects/[a-z0-9.:-]{1,63}/locations/[a-z0-9-]{1,32}/keyRings/[\\w-]{1,63}"

@@ -31,7 +31,10 @@ record KmsCheck(KmsSettings settings, Path epochFile) implements Doctor.Check {
       KmsSeal.Status status = seal.check(StoredRootKey.read(epochFile));
       String text = seal.name() + " " + status.description();
       return switch (status.state()) {
-        case CURRENT -> Finding.good(SUBJECT, text);
+        case CURRENT ->
+            status.expiry().isEmpty()
+                ? Finding.good(SUBJECT, text)
+                : Finding.notice(SUBJECT, text + ", but " + status.expiry(), "");
         case NO_ENVELOPE ->
             Finding.notice(
                 SUBJECT, text, "start or restart the node, and keep any previous provider");

@@ -63,6 +63,7 @@ public final class FakeKms implements AutoCloseable, TimeSource {
   volatile Fault fault = Fault.NONE;
   volatile int version = 1;
   volatile int minVersion = 1;
+  volatile String tokenData = "'ttl': 0";
   volatile Runnable onRequest = () -> {};
 
   private final Map<ByteString, Entry> entries = new ConcurrentHashMap<>();
@@ -174,6 +175,10 @@ public final class FakeKms implements AutoCloseable, TimeSource {
     }
     if (route.startsWith("POST /keys/unseal/")) {
       return azure(route, http, JsonValue.parse(body));
+    }
+    if (route.equals("GET /v1/auth/token/lookup-self")) {
+      assertThat(header(http, "X-Vault-Token")).isEqualTo(TOKEN);
+      return "{'data': {" + tokenData + "}}";
     }
     if (route.startsWith("POST /v1/")) {
       return transit(route, http, JsonValue.parse(body));

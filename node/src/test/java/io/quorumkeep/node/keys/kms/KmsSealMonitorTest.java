@@ -21,6 +21,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -155,6 +156,28 @@ class KmsSealMonitorTest {
     }
 
     assertThat(audited).isEmpty();
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      quoteCharacter = '"',
+      value = {
+        "'ttl': 3600, 'renewable': true, 'period': 3600, 'explicit_max_ttl': 0 | false",
+        "'ttl': 2700000, 'renewable': false | false",
+        "'ttl': 2500000, 'renewable': false | true",
+        "'ttl': 3600, 'renewable': true | true",
+        "'ttl': 3600, 'renewable': true, 'period': 3600, 'explicit_max_ttl': 7200 | true"
+      })
+  void givenTokenFile_whenChecked_thenOneThatMustEndIsAWarning(String token, boolean warns) {
+    Started node = form(kms.seal("transit"));
+    kms.tokenData = token;
+    kms.version = 2;
+
+    node.monitor().check();
+
+    assertThat(node.monitor().problem().contains("cannot be renewed forever")).isEqualTo(warns);
+    assertThat(audited).as("the warning does not hold up a new root key").hasSize(1);
   }
 
   private void failRequests(int first, int last, FakeKms.Fault fault) {

@@ -5,7 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.quorumkeep.node.crypto.SecretBytes;
+import io.quorumkeep.node.crypto.SystemEntropy;
 import io.quorumkeep.node.keys.seal.UnsealException;
+import io.quorumkeep.node.runtime.config.KmsSettings;
+import io.quorumkeep.node.runtime.config.SealYaml;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -51,6 +54,9 @@ class KmsSealTest {
         + FakeKms.TOKEN,
     "awsKms, GET /v1/credentials, AWS_CONTAINER_CREDENTIALS_FULL_URI=$url/v1/credentials"
         + " AWS_CONTAINER_AUTHORIZATION_TOKEN_FILE=$jwt",
+    "awsKms, GET /v1/credentials, AWS_CONTAINER_SERVICE_ENDPOINT=$url"
+        + " AWS_CONTAINER_CREDENTIALS_RELATIVE_URI=/v1/credentials"
+        + " AWS_CONTAINER_AUTHORIZATION_TOKEN_FILE=$jwt",
     "azureKeyVault, GET /metadata, ''",
     "azureKeyVault, POST /tenant, AZURE_AUTHORITY_HOST=$url/ AZURE_TENANT_ID=tenant"
         + " AZURE_CLIENT_ID=app AZURE_FEDERATED_TOKEN_FILE=$jwt"
@@ -73,7 +79,7 @@ class KmsSealTest {
     "awsKms, AWS_ROLE_ARN=role AWS_WEB_IDENTITY_TOKEN_FILE=$jwt.gone, cannot read",
     "awsKms, AWS_CONTAINER_CREDENTIALS_FULL_URI=x$url, must be an https:// URL",
     "awsKms, AWS_EC2_METADATA_DISABLED=true, no AWS credentials",
-    "awsKms, AWS_PROFILE=work, not supported",
+    "awsKms, AWS_PROFILE=work, need the command line",
     "gcpKms, GOOGLE_APPLICATION_CREDENTIALS=$jwt, not supported",
     "azureKeyVault, AZURE_CLIENT_SECRET=s, not supported"
   })
@@ -146,6 +152,34 @@ class KmsSealTest {
   @CsvSource({"https://localhost:443, localhost", "http://localhost:443, localhost:443"})
   void givenEndpoint_whenSigned_thenOnlyTheDefaultPortIsOmitted(String endpoint, String host) {
     assertThat(AwsKmsClient.hostHeader(endpoint)).isEqualTo(host);
+  }
+
+  @Test
+  void givenKeysOfABucketInTheEnvironment_whenTheSealNamesItsSource_thenTheyAreNotUsed() {
+    String line = SealYaml.line("awsKms", kms.url()).replace("}]", ", credentials: instance}]");
+    Map<String, String> ofBucket =
+        Map.of("AWS_ACCESS_KEY_ID", "minio", "AWS_SECRET_ACCESS_KEY", "s");
+
+    seal(KmsSeal.allOf(SealYaml.read(directory, line), ofBucket, new SystemEntropy(), kms).get(0));
+
+    assertThat(kms.requests).startsWith("PUT /latest/api/token");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "aws, us-east-1, kms-fips.us-east-1.amazonaws.com, sts-fips.us-east-1.amazonaws.com",
+    "aws-us-gov, us-gov-west-1, kms-fips.us-gov-west-1.amazonaws.com,"
+        + " sts.us-gov-west-1.amazonaws.com",
+    "aws-iso, us-iso-east-1, kms-fips.us-iso-east-1.c2s.ic.gov, sts-fips.us-iso-east-1.c2s.ic.gov"
+  })
+  void givenPartition_whenFipsIsRequired_thenItsEndpointsAreChosen(
+      String partition, String region, String kmsHost, String stsHost) {
+    String line = "awsKms: [{key: 'arn:" + partition + ":kms:" + region + ":111122223333:key/k'}]";
+
+    var key = ((KmsSettings.Aws) SealYaml.read(directory, line).keys().get(0)).withFips();
+
+    assertThat(key.endpoints().kms()).isEqualTo("https://" + kmsHost);
+    assertThat(key.stsEndpoint()).isEqualTo("https://" + stsHost);
   }
 
   private KmsSeal open(String kind, String variables) {

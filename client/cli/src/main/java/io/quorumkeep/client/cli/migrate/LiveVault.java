@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.UUID;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -301,7 +302,12 @@ final class LiveVault implements KeySource {
     }
     isClosed = true;
     names.forEach(this::restore);
-    for (String name : list()) {
+    Set<String> found = new TreeSet<>(list());
+    if (wrappingKey != null) {
+      // A standby may not list it yet.
+      found.add(wrappingKey);
+    }
+    for (String name : found) {
       if (name.startsWith(ownPrefix())) {
         configure(name, body -> body.flag("deletion_allowed", true));
         vault.delete(path("keys/" + name));

@@ -17,6 +17,7 @@ import software.amazon.awssdk.http.urlconnection.UrlConnectionHttpClient;
 import software.amazon.awssdk.regions.Region;
 import software.amazon.awssdk.regions.providers.AwsProfileRegionProvider;
 import software.amazon.awssdk.regions.providers.AwsRegionProviderChain;
+import software.amazon.awssdk.regions.providers.DefaultAwsRegionProviderChain;
 import software.amazon.awssdk.regions.providers.SystemSettingsRegionProvider;
 import software.amazon.awssdk.services.s3.S3Client;
 import software.amazon.awssdk.services.s3.S3ClientBuilder;
@@ -46,12 +47,20 @@ final class S3Connection {
     if (!authorities.isEmpty()) {
       http.tlsTrustManagersProvider(trusting(Path.of(authorities)));
     }
-    S3ClientBuilder builder = builder().httpClientBuilder(http).region(region());
+    S3ClientBuilder builder =
+        builder()
+            .httpClientBuilder(http)
+            .region(
+                region(
+                    new AwsRegionProviderChain(
+                        new SystemSettingsRegionProvider(), new AwsProfileRegionProvider())));
     S3Client client = builder.build();
     // Other servers than those of AWS seldom have a name in the DNS for each bucket.
-    return client.serviceClientConfiguration().endpointOverride().isPresent()
-        ? builder.forcePathStyle(true).build()
-        : client;
+    if (client.serviceClientConfiguration().endpointOverride().isPresent()) {
+      return builder.forcePathStyle(true).build();
+    }
+    // Only the machine knows its partition, such as GovCloud, if no setting names a region.
+    return builder.region(region(new DefaultAwsRegionProviderChain())).build();
   }
 
   /** Not every server knows the newer checksums. A backup has digests of its own. */
@@ -64,11 +73,9 @@ final class S3Connection {
   }
 
   /** AWS says where a bucket is if it is not in this region. Other servers do not care. */
-  private static Region region() {
+  private static Region region(AwsRegionProviderChain sources) {
     try {
-      return new AwsRegionProviderChain(
-              new SystemSettingsRegionProvider(), new AwsProfileRegionProvider())
-          .getRegion();
+      return sources.getRegion();
     } catch (SdkClientException e) {
       return Region.US_EAST_1;
     }
