@@ -118,17 +118,17 @@ apply:
   # A Secret with tls.crt, tls.key and ca.crt. Defaults to FULLNAME-admin.
   identitySecret: ""
 
-# A Job that restores a backup or an archive, once: read docs/operations/kubernetes-restore.md first.
+# A Job that restores a backup or an archive, once: read docs/operations/restore.md first.
 # It runs on the first pod's host, so it takes the pod values under "test" except nodeSelector and
 # affinity. Its resources default to those of a node.
 restore:
-  # s3://BUCKET/PREFIX, or /backups/NAME with "claim".
+  # A URL as for backup.follow.target, or /backups/NAME with "claim".
   from: ""
   # A PVC to mount at /backups, such as FULLNAME-backup.
   claim: ""
   # A Secret whose key "key" has the output of "quorumkeep backup unlock".
   keySecret: ""
-  # Environment variables for S3, as in a pod spec.
+  # Environment variables for the store, as in a pod spec.
   env: []
   # As the flags of "quorumkeep restore".
   trails: []
@@ -155,7 +155,7 @@ test:
   extraVolumeMounts: []
 
 # Recovery key certificates for backups and key escrow, each under a name of your choice:
-# --set-file recoveryCertificates.main=recovery.pem. They are not secret. See docs/guides/archive.md.
+# --set-file recoveryCertificates.main=recovery.pem. They are not secret. See docs/guides/escrow.md.
 recoveryCertificates: {}
 
 # The backup CronJob. See docs/operations/kubernetes.md for its prerequisites.
@@ -168,9 +168,10 @@ backup:
   # The destination, as for "quorumkeep backup create --to". {time} expands to a timestamp.
   # Defaults to the PVC FULLNAME-backup.
   target: ""
-  # Continuous backup, as a Deployment: see docs/operations/continuous-backup.md.
+  # Continuous backup, as a Deployment: see docs/operations/backup.md.
   follow:
-    # s3://BUCKET/PREFIX. Empty disables it.
+    # s3://BUCKET/PREFIX, gs://BUCKET/PREFIX or https://ACCOUNT.blob.core.windows.net/CONTAINER/PREFIX.
+    # Empty disables it.
     target: ""
     # As for "quorumkeep backup follow".
     name: main

@@ -88,3 +88,12 @@ volumeMounts:
 {{ toYaml . }}
 {{- end }}
 {{- end -}}
+
+{{/* Azure gives a pod the identity of its service account only if the pod has this label. */}}
+{{- define "quorumkeep.withStoreIdentity" -}}
+{{- $pod := deepCopy .pod -}}
+{{- if hasKey ((.chart.Values.backup.serviceAccount).annotations | default dict) "azure.workload.identity/client-id" -}}
+{{- $_ := set $pod "podLabels" (merge ($pod.podLabels | default dict) (dict "azure.workload.identity/use" "true")) -}}
+{{- end -}}
+{{- toJson $pod -}}
+{{- end -}}

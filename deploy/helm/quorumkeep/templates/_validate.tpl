@@ -22,7 +22,7 @@
 {{- range list
   (list "restore." $restore $from "restore.from")
   (list "restore." (pick $restore "from") $restore.keySecret "restore.keySecret, with the output of quorumkeep backup unlock")
-  (list "restore." (pick $restore "from") (or (hasPrefix "s3://" $from) $restore.claim $restore.extraVolumeMounts $v.extraVolumeMounts) "restore.claim, the PVC to mount at /backups")
+  (list "restore." (pick $restore "from") (or (contains "://" $from) $restore.claim $restore.extraVolumeMounts $v.extraVolumeMounts) "restore.claim, the PVC to mount at /backups")
   (list "restore." (pick $restore "from") (ne (trimSuffix "/" $from) (trimSuffix "/" ($follow.target | default ""))) "a new backup.follow.target: the restored cluster cannot continue the old archive")
   (list "apply." $apply (or $apply.files $apply.configMap) "apply.files or apply.configMap")
   (list "apply." (pick $apply "files") (not $apply.configMap) "an empty apply.configMap")

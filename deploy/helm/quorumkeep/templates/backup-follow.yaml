@@ -1,7 +1,8 @@
 {{- if (.Values.backup.follow).target }}
 {{- $name := include "quorumkeep.name" . }}
 {{- with .Values.backup.follow }}
-{{- $job := dict "chart" $ "name" "backup-follow" "pod" . "secret" (print $name "-backup") "env" $.Values.backup.env }}
+{{- $pod := include "quorumkeep.withStoreIdentity" (dict "chart" $ "pod" .) | fromJson }}
+{{- $job := dict "chart" $ "name" "backup-follow" "pod" $pod "secret" (print $name "-backup") "env" $.Values.backup.env }}
 apiVersion: apps/v1
 kind: Deployment
 metadata:

@@ -2,7 +2,8 @@
 {{- $name := include "quorumkeep.name" . }}
 {{- with .Values.backup }}
 {{- $mounts := ternary list (list (dict "name" "backups" "mountPath" "/backups")) (ne .target "") }}
-{{- $job := dict "chart" $ "name" "backup" "pod" . "secret" (print $name "-backup") "env" .env "mounts" $mounts }}
+{{- $pod := include "quorumkeep.withStoreIdentity" (dict "chart" $ "pod" .) | fromJson }}
+{{- $job := dict "chart" $ "name" "backup" "pod" $pod "secret" (print $name "-backup") "env" .env "mounts" $mounts }}
 apiVersion: batch/v1
 kind: CronJob
 metadata:

@@ -173,6 +173,20 @@ class HelmChartTest {
     assertThat(pod.getContainers().get(0).getCommand()).endsWith("--to", "elsewhere/{time}");
   }
 
+  @ParameterizedTest
+  @ValueSource(strings = {"gs://backups/keys", "https://pay.blob.core.windows.net/backups/keys"})
+  void givenTargetInAnotherCloud_whenRendered_thenTheFollowerHasThePodIdentity(String target) {
+    String annotation = "backup.serviceAccount.annotations.azure\\.workload\\.identity/client-id";
+
+    HelmChart.Rendered chart =
+        HelmChart.render(
+            "single", NEWEST, Map.of("backup.follow.target", target, annotation, "app"));
+
+    var pod = chart.all(Deployment.class).get(0).getSpec().getTemplate();
+    assertThat(pod.getSpec().getContainers().get(0).getCommand()).endsWith("--to", target);
+    assertThat(pod.getMetadata().getLabels()).containsEntry("azure.workload.identity/use", "true");
+  }
+
   @Test
   void givenOnlyContinuousBackup_whenRendered_thenTheFollowerHasItsAccountAndCertificate() {
     HelmChart.Rendered chart =

@@ -51,18 +51,7 @@ public final class SeaweedS3Server implements AutoCloseable {
             "true");
     environment.forEach(user::set);
     job = user.start(command(ports));
-    client =
-        S3Client.builder()
-            .httpClientBuilder(UrlConnectionHttpClient.builder())
-            .endpointOverride(URI.create(endpoint))
-            .forcePathStyle(true)
-            .region(Region.US_EAST_1)
-            .requestChecksumCalculation(RequestChecksumCalculation.WHEN_REQUIRED)
-            .responseChecksumValidation(ResponseChecksumValidation.WHEN_REQUIRED)
-            .credentialsProvider(
-                StaticCredentialsProvider.create(
-                    AwsBasicCredentials.create(ACCESS_KEY, SECRET_KEY)))
-            .build();
+    client = connect(endpoint);
     Await.until(
         "the S3 server responds", Duration.ofMinutes(2), () -> succeeds(client::listBuckets));
     client.createBucket(create -> create.bucket(BUCKET));
@@ -74,6 +63,20 @@ public final class SeaweedS3Server implements AutoCloseable {
     // The gateway can respond before it has a volume to write to.
     Await.until(
         "the S3 server accepts writes", Duration.ofMinutes(2), () -> succeeds(this::writeProbe));
+  }
+
+  /** A client with the credentials of this server. */
+  public static S3Client connect(String endpoint) {
+    return S3Client.builder()
+        .httpClientBuilder(UrlConnectionHttpClient.builder())
+        .endpointOverride(URI.create(endpoint))
+        .forcePathStyle(true)
+        .region(Region.US_EAST_1)
+        .requestChecksumCalculation(RequestChecksumCalculation.WHEN_REQUIRED)
+        .responseChecksumValidation(ResponseChecksumValidation.WHEN_REQUIRED)
+        .credentialsProvider(
+            StaticCredentialsProvider.create(AwsBasicCredentials.create(ACCESS_KEY, SECRET_KEY)))
+        .build();
   }
 
   private void writeProbe() {

@@ -12,33 +12,35 @@ import io.quorumkeep.dev.cluster.LocalCluster;
 import io.quorumkeep.dev.cluster.NodeProcess;
 import io.quorumkeep.dev.cluster.ThirdPartyClients;
 import io.quorumkeep.dev.demo.DisasterDemo;
-import io.quorumkeep.it.chaos.SeaweedS3Server;
 import io.quorumkeep.it.scenario.LocalWitness;
-import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
-/** {@code demo disaster} with the archive in S3, and then a second restore that goes back. */
+/**
+ * {@code demo disaster} with the archive in each cloud, and then a second restore that goes back.
+ */
 @RealClients
-@Tag("long")
+@Tag("stores")
 class DisasterIT {
   private static final Duration TIMEOUT = Duration.ofMinutes(2);
 
   @TempDir Path directory;
 
-  @Test
-  void givenArchiveInS3_whenAllDisksAreLostUnderLoad_thenEveryCiphertextDecrypts()
-      throws IOException {
+  @ParameterizedTest
+  @EnumSource
+  void givenArchive_whenAllDisksAreLostUnderLoad_thenEveryCiphertextDecrypts(
+      EmulatedStore.Cloud cloud) throws Exception {
     try (LocalCluster cluster =
             LocalCluster.create(directory.resolve("site"), ClusterOptions.threeNodes()).openHttp();
         ThirdPartyClients user =
-            new ThirdPartyClients(directory.resolve("s3"), cluster, cluster.nodes().get(0));
-        SeaweedS3Server s3 = new SeaweedS3Server(user);
+            new ThirdPartyClients(directory.resolve("store"), cluster, cluster.nodes().get(0));
+        EmulatedStore store = EmulatedStore.start(cloud, user);
         LocalWitness witness = new LocalWitness(directory)) {
       for (NodeProcess node : cluster.nodes()) {
         witness.configure(node);
@@ -46,9 +48,11 @@ class DisasterIT {
       try (QuorumkeepClient admin = cluster.start().client(LocalCluster.ADMIN, TIMEOUT)) {
         witness.cosign(admin);
       }
-      CommandRun.Room room = new CommandRun.Room(List.of(), TIMEOUT, s3.environment());
+      StoreGateway gateway = store.gateway();
+      gateway.fault = request -> gateway.isAuthenticated(request) ? StoreGateway.PASS : 401;
+      CommandRun.Room room = new CommandRun.Room(List.of(), TIMEOUT, store.environment());
       try (ContinuousBackup backup =
-          new ContinuousBackup(cluster, "s3://" + SeaweedS3Server.BUCKET + "/disaster", room)) {
+          new ContinuousBackup(cluster, store.url() + "/disaster", room)) {
         long beforeLoad =
             new DisasterDemo(new PrintWriter(System.out, true, UTF_8), cluster, backup).run();
 

@@ -145,7 +145,7 @@ final class ArchivePruner {
         folder.remove();
       } else {
         for (long number : BackupArchive.numbers(folder.files()).headSet(first)) {
-          folder.destroy(BackupArchive.padded(number));
+          folder.delete(BackupArchive.padded(number));
         }
       }
     }

@@ -8,8 +8,8 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * A place with files: a directory, or the objects of an S3 bucket whose names begin alike. Its text
- * is the name by which people know it.
+ * A place with files: a directory, or the objects of a bucket whose names begin alike. Its text is
+ * the name by which people know it.
  */
 public interface Folder {
   /**
@@ -60,8 +60,17 @@ public interface Folder {
   /** Deletes what was begun of a file and never finished. */
   default void abandon(String file) throws IOException {}
 
-  /** Deletes a file, and whatever else the place has kept of it, such as earlier versions. */
+  /**
+   * Deletes a file, and whatever else the place has kept of it, such as earlier versions.
+   *
+   * @throws IOException also while the place can still restore the file
+   */
   void destroy(String file) throws IOException;
+
+  /** Like {@link #destroy}, but the place may keep the file as soft-deleted. */
+  default void delete(String file) throws IOException {
+    destroy(file);
+  }
 
   /** Deletes the files that are in this folder, and the folder. Nothing happens if it is gone. */
   void remove() throws IOException;

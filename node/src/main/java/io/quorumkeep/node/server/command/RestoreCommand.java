@@ -19,7 +19,6 @@ import io.quorumkeep.node.domain.audit.AuditRecord.Detail;
 import io.quorumkeep.node.runtime.config.NodeConfig;
 import java.io.IOException;
 import java.util.List;
-import java.util.ServiceLoader;
 import java.util.concurrent.Callable;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -36,10 +35,9 @@ import picocli.CommandLine.Spec;
     mixinStandardHelpOptions = true,
     description = {
       "Restores a backup into the empty data directory of the first member of a new cluster.",
-      "The new cluster has a new ID and never talks to members of the old one: see"
-          + " docs/operations/backup.md.",
+      "The new cluster has a new ID and never talks to members of the old one.",
       "Restoring a backup archive fences the old cluster for good: see"
-          + " docs/operations/point-in-time-restore.md."
+          + " docs/operations/restore.md."
     })
 public final class RestoreCommand implements Callable<Integer> {
   static final String OPERATION = "RESTORE_BACKUP";
@@ -51,7 +49,7 @@ public final class RestoreCommand implements Callable<Integer> {
       names = "--from",
       required = true,
       paramLabel = "DIR",
-      description = "The backup or backup archive: a directory, or s3://BUCKET/PREFIX.")
+      description = "The backup or backup archive: " + ObjectStoreProvider.FORMS + ".")
   private String from = "backup";
 
   @Mixin private BackupUnsealer unsealer = new BackupUnsealer();
@@ -111,10 +109,8 @@ public final class RestoreCommand implements Callable<Integer> {
     if (!from.contains("://")) {
       return new DirectoryFolder(new FileOption().convert(from));
     }
-    return ServiceLoader.load(ObjectStoreProvider.class).stream()
-        .flatMap(provider -> provider.get().open(from).stream())
-        .findFirst()
-        .orElseThrow(() -> new BackupException("--from must be a directory or s3://BUCKET/PREFIX"));
+    return ObjectStoreProvider.find(from)
+        .orElseThrow(() -> new BackupException("--from must be " + ObjectStoreProvider.FORMS));
   }
 
   private void restoreBackup(

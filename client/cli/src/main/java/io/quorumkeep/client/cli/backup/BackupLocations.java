@@ -4,9 +4,9 @@ package io.quorumkeep.client.cli.backup;
 import io.quorumkeep.backup.DirectoryFolder;
 import io.quorumkeep.backup.Folder;
 import io.quorumkeep.backup.ObjectStore;
+import io.quorumkeep.backup.ObjectStoreProvider;
 import io.quorumkeep.client.cli.args.UsageException;
 import io.quorumkeep.client.cli.io.InputFiles;
-import io.quorumkeep.client.cli.s3.S3Folder;
 import java.io.IOException;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Path;
@@ -15,10 +15,10 @@ import java.util.regex.Pattern;
 /** Resolves the backup locations given on the command line. */
 final class BackupLocations {
   /** What the help says of such a name. */
-  static final String FORM = "a directory, or s3://BUCKET/PREFIX";
+  static final String FORM = ObjectStoreProvider.FORMS;
 
   /** What it says of one that does not exist yet. */
-  static final String NEW = "A new directory, or a new s3://BUCKET/PREFIX.";
+  static final String NEW = "A new location: " + FORM + ".";
 
   /** Also matches a URL that has lost a slash. As a path, either would be on the local disk. */
   private static final Pattern URL = Pattern.compile("\\s*[A-Za-z][A-Za-z0-9+.-]*:/");
@@ -29,21 +29,22 @@ final class BackupLocations {
     if (name.equals(InputFiles.STANDARD)) {
       throw new UsageException("a backup has several files; name a directory, and use 'tar'");
     }
-    if (!name.startsWith(S3Folder.SCHEME)) {
-      if (URL.matcher(name).lookingAt()) {
-        throw new UsageException(
-            "a backup location is "
-                + FORM
-                + ", and other URLs are not supported. For a local directory with such a name,"
-                + " begin it with ./");
-      }
+    if (!URL.matcher(name).lookingAt()) {
       return new DirectoryFolder(Path.of(name));
     }
     try {
-      return S3Folder.at(name, System.getenv());
+      return ObjectStoreProvider.find(name).orElseThrow(BackupLocations::unsupported);
     } catch (IllegalArgumentException e) {
       throw new UsageException(String.valueOf(e.getMessage()), e);
     }
+  }
+
+  private static UsageException unsupported() {
+    return new UsageException(
+        "a backup location is "
+            + FORM
+            + ", and other URLs are not supported. For a local directory with such a name,"
+            + " begin it with ./");
   }
 
   /** Makes a folder and fills it. If that fails, nothing is left of it. */

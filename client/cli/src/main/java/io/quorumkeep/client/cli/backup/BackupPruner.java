@@ -82,7 +82,7 @@ final class BackupPruner {
   private static void delete(Folder folder) throws IOException {
     for (String file : List.of(BackupFiles.MANIFEST, BackupFiles.KEYS)) {
       if (folder.files().contains(file)) {
-        folder.destroy(file);
+        folder.delete(file);
       }
     }
     folder.remove();

@@ -16,7 +16,6 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Consumer;
 import software.amazon.awssdk.core.sync.RequestBody;
-import software.amazon.awssdk.services.s3.model.CommonPrefix;
 import software.amazon.awssdk.services.s3.model.DeleteMarkerEntry;
 import software.amazon.awssdk.services.s3.model.ListObjectVersionsResponse;
 import software.amazon.awssdk.services.s3.model.ObjectLockConfiguration;
@@ -74,11 +73,9 @@ public final class S3CheckpointStore implements CheckpointStore {
   @Override
   public List<CosignedCheckpoint> recall() throws IOException {
     List<CosignedCheckpoint> all = new ArrayList<>();
-    for (ListObjectVersionsResponse page : folder.versions(folder.prefix())) {
-      for (CommonPrefix cluster : page.commonPrefixes()) {
-        if (folder.nameOf(cluster.prefix()).matches("[0-9a-f]{64}/")) {
-          all.add(newest(cluster.prefix()));
-        }
+    for (String cluster : folder.retainedChildren()) {
+      if (cluster.matches("[0-9a-f]{64}")) {
+        all.add(newest(folder.prefix() + cluster + "/"));
       }
     }
     return all;
@@ -108,7 +105,8 @@ public final class S3CheckpointStore implements CheckpointStore {
                             + " ("
                             + marked.orElse(prefix)
                             + "); find out who did that, and give the witness a new prefix"));
-    S3Object object = folder.object(folder.nameOf(first.key()), first.versionId());
+    S3Object object =
+        new S3Object(folder.client(), folder.bucket(), first.key(), first.versionId());
     if (!Boolean.TRUE.equals(first.isLatest())) {
       log.accept("warning: someone has hidden or overwritten " + object + "; it still applies");
     }

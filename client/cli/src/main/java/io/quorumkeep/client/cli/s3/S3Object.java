@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorumkeep.client.cli.s3;
 
-import io.quorumkeep.backup.Folder;
+import io.quorumkeep.backup.BackupException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.NoSuchFileException;
@@ -25,6 +25,7 @@ import software.amazon.awssdk.utils.Md5Utils;
 record S3Object(S3Client client, String bucket, String key, @Nullable String version) {
   private static final int NOT_FOUND = 404;
   private static final int PRECONDITION_FAILED = 412;
+  private static final int NOT_IMPLEMENTED = 501;
 
   /** For one attempt with a small object, which new keys may be waiting for. */
   private static final Duration SMALL_TIMEOUT = Duration.ofSeconds(30);
@@ -50,18 +51,6 @@ record S3Object(S3Client client, String bucket, String key, @Nullable String ver
     return String.valueOf(e.getMessage()).replaceFirst("( \\([^()]*\\))+$", "");
   }
 
-  /** A small object is written in one request, and a large one in parts of equal size. */
-  void write(Folder.Content content) throws IOException {
-    S3Upload upload = new S3Upload(this);
-    try {
-      content.writeTo(upload);
-      upload.complete();
-    } catch (IOException | RuntimeException e) {
-      upload.abort(e);
-      throw e;
-    }
-  }
-
   /** False if the object exists. */
   boolean putIfAbsent(byte[] content) throws IOException {
     PutObjectRequest request =
@@ -81,6 +70,13 @@ record S3Object(S3Client client, String bucket, String key, @Nullable String ver
           } catch (S3Exception e) {
             if (e.statusCode() == PRECONDITION_FAILED) {
               return false;
+            }
+            if (e.statusCode() == NOT_IMPLEMENTED) {
+              throw new BackupException(
+                  this
+                      + " is on a server without conditional writes (If-None-Match);"
+                      + " use one that supports them",
+                  e);
             }
             throw e;
           }

@@ -5,7 +5,7 @@ import io.quorumkeep.backup.ObjectStore;
 import io.quorumkeep.backup.ObjectStoreProvider;
 import java.util.Optional;
 
-/** Lets {@code quorumkeep restore} read from S3. */
+/** Opens {@code s3://BUCKET/PREFIX}. */
 public final class S3StoreProvider implements ObjectStoreProvider {
 
   @Override

@@ -179,7 +179,8 @@ class BackupCommandTest {
   @ParameterizedTest
   @ValueSource(
       strings = {
-        "gs://backups/daily",
+        "b2://backups/daily",
+        "https://pay.blob.core.windows.net.invalid/backups",
         "https://blob.example/backups",
         "S3://backups/daily",
         "s3:/backups",
