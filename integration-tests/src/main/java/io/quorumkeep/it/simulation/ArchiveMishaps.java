@@ -12,8 +12,9 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.List;
 import java.util.NavigableMap;
+import java.util.Objects;
 
-/** Damages a backup archive, and replaces its recovery key. */
+/** Damages a backup archive, and replaces its recovery key and the seals of the nodes. */
 record ArchiveMishaps(
     SimAdminClient admin, NavigableMap<String, byte[]> objects, DisasterInvariants invariants) {
   static final String FIRST_KEY = "first";
@@ -29,6 +30,20 @@ record ArchiveMishaps(
         configure(node, admin.random().below(removal), List.of(FIRST_KEY, SECOND_KEY));
       }
       configure(node, removal, List.of(SECOND_KEY));
+    }
+  }
+
+  /** Each node restarts with another seal provider, for which it replaces its root key. */
+  void replaceSeal() {
+    invariants.count("replaced seals");
+    for (SimNode node : admin.nodes()) {
+      admin
+          .world()
+          .loop()
+          .after(
+              admin.random().between(1, 1_500) * MILLISECOND,
+              admin.life(),
+              node::restartWithNewSeal);
     }
   }
 
@@ -52,7 +67,7 @@ record ArchiveMishaps(
           objects.keySet().stream().filter(path -> isNeeded(path, base, head)).toList();
       String path = admin.random().pick(needed);
       boolean deletes = admin.random().chance(500);
-      byte[] content = objects.remove(path).clone();
+      byte[] content = Objects.requireNonNull(objects.remove(path)).clone();
       if (!deletes) {
         content[content.length / 2] ^= 1;
         objects.put(path, content);

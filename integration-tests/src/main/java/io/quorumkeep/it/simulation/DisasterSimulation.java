@@ -154,6 +154,9 @@ final class DisasterSimulation {
     boolean forgets = random.chance(300);
     int waiver = random.below(3 * operations);
     int leap = random.below(3 * operations);
+    int rootKeys = random.below(3 * operations);
+    int provider = random.below(4 * operations);
+    int seal = random.below(10 * operations);
     // Both need what a cluster of a lower level does not have.
     boolean hasLevel = world.truth().state().features().level() >= RecoveryKeys.SINCE;
     int damage = hasLevel ? random.below(3 * operations) : -1;
@@ -174,6 +177,15 @@ final class DisasterSimulation {
       if (i == replacement) {
         mishaps.replaceRecoveryKey();
       }
+      if (i == rootKeys) {
+        workload.rotateRootKeys();
+      }
+      if (i == provider) {
+        mishaps.replaceSeal();
+      }
+      if (i == seal) {
+        workload.seal();
+      }
       hadMishap |= i == damage || i == replacement;
       if (i == leap) {
         world.calendar().leap(Duration.ofDays(31));
@@ -184,7 +196,7 @@ final class DisasterSimulation {
       }
       pass(random.between(1, 100));
     }
-    if (random.chance(200)) {
+    if (seal >= operations && random.chance(100)) {
       workload.seal();
     }
     pass(random.between(0, 600));

@@ -35,6 +35,7 @@ import io.quorumkeep.v1.RevokeGrantResponse;
 import io.quorumkeep.v1.RevokeKeyRequest;
 import io.quorumkeep.v1.RevokeKeyResponse;
 import io.quorumkeep.v1.RotateKeyRequest;
+import io.quorumkeep.v1.RotateRootKeysRequest;
 import io.quorumkeep.v1.RotationPolicy;
 import io.quorumkeep.v1.ScheduleDestructionRequest;
 import io.quorumkeep.v1.ScheduleDestructionResponse;
@@ -54,7 +55,7 @@ import java.util.function.Predicate;
 /** Adds, uses and restricts keys. It lifts no restriction, so each must hold from then on. */
 final class DisasterWorkload {
   private static final String NAMESPACE = "pay";
-  private static final int ATTEMPTS = 3;
+  private static final int ATTEMPTS = 5;
 
   private final SimAdminClient client;
   private final SeededRandom random;
@@ -108,6 +109,11 @@ final class DisasterWorkload {
     send(FinalizeDestructionRequest.newBuilder());
   }
 
+  void rotateRootKeys() {
+    invariants.count("root key rotations");
+    send(RotateRootKeysRequest.newBuilder());
+  }
+
   /** The follower registers the archive again, and until then nothing new may be used. */
   void forgetArchive() {
     sendApproved(
@@ -154,12 +160,12 @@ final class DisasterWorkload {
   }
 
   /** Completes normally in any case, because a call that failed may have taken effect. */
-  private CompletableFuture<Boolean> retry(Principal caller, Message request, int attempts) {
+  private CompletableFuture<Void> retry(Principal caller, Message request, int attempts) {
     return attempts == 0
-        ? CompletableFuture.completedFuture(false)
+        ? CompletableFuture.completedFuture(null)
         : client
             .call(caller, request, Message.class)
-            .thenApply(response -> true)
+            .thenAccept(response -> {})
             .exceptionallyCompose(failure -> retry(caller, request, attempts - 1));
   }
 

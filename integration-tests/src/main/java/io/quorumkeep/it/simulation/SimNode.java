@@ -8,6 +8,7 @@ import io.quorumkeep.node.crypto.EpochSecrets;
 import io.quorumkeep.node.domain.key.Key;
 import io.quorumkeep.node.domain.key.KeyVersion;
 import io.quorumkeep.node.domain.key.WrappedMaterial;
+import io.quorumkeep.node.keys.seal.EpochFileException;
 import io.quorumkeep.node.state.codec.ClusterFacts;
 import io.quorumkeep.node.state.digest.RowDigest;
 import io.quorumkeep.node.state.store.InMemoryKeyValueStore;
@@ -271,6 +272,20 @@ final class SimNode {
   }
 
   /** The highest feature level of the build that is installed. */
+  /** The epoch file is not encrypted here, so this is a write that may fail, and a restart. */
+  void restartWithNewSeal() {
+    try (EpochSecrets secrets = epochStore.load()) {
+      if (isUp()) {
+        epochStore.rotateRootKey(secrets);
+      }
+    } catch (EpochFileException e) {
+      world.journal().note(() -> id + " keeps its old seal: " + e.getMessage());
+    }
+    if (isUp()) {
+      restart();
+    }
+  }
+
   int supportedLevel() {
     return supportedLevel;
   }

@@ -14,13 +14,24 @@ import io.quorumkeep.dev.cluster.ContinuousBackup;
 import io.quorumkeep.dev.cluster.LocalCluster;
 import io.quorumkeep.dev.cluster.NodeProcess;
 import io.quorumkeep.it.chaos.ChaosInvariants;
+import io.quorumkeep.tls.ClientTls;
+import io.quorumkeep.tls.Pem;
+import io.quorumkeep.v1.ClusterServiceGrpc;
+import io.quorumkeep.v1.CreateTokenRequest;
+import io.quorumkeep.v1.CredentialServiceGrpc;
 import io.quorumkeep.v1.GetClusterStatusRequest;
 import io.quorumkeep.v1.GetClusterStatusResponse;
 import io.quorumkeep.v1.ListErasuresRequest;
+import io.quorumkeep.v1.RotateRootKeysRequest;
 import java.io.IOException;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -49,7 +60,8 @@ class ArchiveRestoreIT {
     this.archive = directory.resolve("archive");
     this.cluster =
         LocalCluster.create(
-            directory.resolve("site"), new ClusterOptions(1, null, List.of(), Map.of()));
+                directory.resolve("site"), new ClusterOptions(1, null, List.of(), Map.of()))
+            .openHttp();
     this.node = cluster.nodes().get(0);
     this.client = cluster.start().client(LocalCluster.ADMIN, ChaosInvariants.TIMEOUT);
   }
@@ -62,12 +74,18 @@ class ArchiveRestoreIT {
 
   @Test
   void givenReplacedRecoveryKey_whenTheSiteIsLost_thenThreeCommandsRestoreItWithoutScars()
-      throws IOException {
+      throws Exception {
     byte[] ciphertext;
     long segment;
     try (ContinuousBackup backup = new ContinuousBackup(cluster, archive.toString(), ROOM)) {
       backup.require(client.admin());
       replaceRecoveryKey();
+      succeed("backup", "create", "--to=" + directory.resolve("backups/ancestor"));
+      client
+          .admin()
+          .call(
+              ClusterServiceGrpc.getRotateRootKeysMethod(),
+              RotateRootKeysRequest.getDefaultInstance());
       client.admin().createKey(CommonRequests.createKey(KEYS + "before"));
       segment = new BackupArchive(new DirectoryFolder(archive)).requireHead().number() + 1;
       client.admin().rotateKey(CommonRequests.rotateKey(KEYS + "before"));
@@ -77,6 +95,7 @@ class ArchiveRestoreIT {
     node.kill();
     Path trail = Files.copy(node.data().resolve("audit.ndjson"), directory.resolve("trail.ndjson"));
     node.loseDisk();
+    Files.writeString(directory.resolve("site/passphrase"), "the passphrase of the new site");
 
     assertThat(
             restore(node, "--recovery-key=" + cluster.recoveryKey(), "--cluster-name=stolen")
@@ -84,6 +103,8 @@ class ArchiveRestoreIT {
         .contains("encrypted for other recovery keys");
     assertHoleLosesNoName(segment);
     assertThat(rehearse("stale", "--trail=" + trail).output()).contains("accept-loss", "skips");
+
+    assertKilledRestoreStartsNoNode();
 
     CommandRun restore = restore(node, shares("--cluster-name=second", "--complete"));
     assertThat(restore.exitCode()).as(restore.output()).isZero();
@@ -108,6 +129,8 @@ class ArchiveRestoreIT {
           .isEqualTo(2);
       client.admin().createKey(CommonRequests.createKey(KEYS + "after"));
       assertThat(status().getRestores(0).getLossKnown()).isTrue();
+      assertThat(upsert()).isEqualTo(200);
+      assertExpireCoversTheAncestor();
     }
   }
 
@@ -117,10 +140,7 @@ class ArchiveRestoreIT {
         .until(() -> status().getOffsite().getRecoveryKeysCount() == 1);
     String old = status().getOffsite().getRecoveryKeys(0);
     Path keys = directory.resolve("recovery");
-    CommandRun made =
-        CommandRun.ofClient(
-            cluster, "recovery-key", "init", "--shares=3", "--threshold=2", "--out=" + keys);
-    assertThat(made.exitCode()).as(made.output()).isZero();
+    succeed("recovery-key", "init", "--shares=3", "--threshold=2", "--out=" + keys);
     node.stop();
     Files.writeString(
         node.config(),
@@ -129,15 +149,7 @@ class ArchiveRestoreIT {
     node.start();
     LocalCluster.awaitReady(node);
 
-    await()
-        .atMost(ChaosInvariants.TIMEOUT)
-        .until(
-            () ->
-                client
-                        .admin()
-                        .listErasures(ListErasuresRequest.getDefaultInstance())
-                        .getCertificatesCount()
-                    == 1);
+    awaitErasures(1);
     String current = status().getOffsite().getRecoveryKeys(0);
     assertThat(CommandRun.ofClient(cluster, "cluster", "status").output())
         .contains("archives/main opens with " + current, archive + ", on a local disk")
@@ -156,6 +168,72 @@ class ArchiveRestoreIT {
     Files.move(aside, file);
   }
 
+  private void awaitErasures(int count) {
+    await()
+        .atMost(ChaosInvariants.TIMEOUT)
+        .until(
+            () ->
+                client
+                        .admin()
+                        .listErasures(ListErasuresRequest.getDefaultInstance())
+                        .getCertificatesCount()
+                    == count);
+  }
+
+  private void assertKilledRestoreStartsNoNode() throws IOException {
+    String[] words = restoreCommand(node, shares("--cluster-name=second", "--complete"));
+    Process restore = CommandRun.startServer(ROOM, directory.resolve("killed.log"), words);
+    await()
+        .atMost(ChaosInvariants.TIMEOUT)
+        .pollInterval(Duration.ofMillis(5))
+        .until(() -> Files.exists(node.data().resolve("store")));
+    restore.destroyForcibly().onExit().join();
+
+    node.start();
+
+    assertThat(node.awaitExit(ChaosInvariants.TIMEOUT)).isNotZero();
+    assertThat(node.lastOutput()).contains("interrupted");
+  }
+
+  private int upsert() throws Exception {
+    Path ca = cluster.clientCa();
+    String token =
+        client
+            .admin()
+            .call(
+                CredentialServiceGrpc.getCreateTokenMethod(),
+                CreateTokenRequest.getDefaultInstance())
+            .getSecret()
+            .toStringUtf8();
+    HttpRequest request =
+        HttpRequest.newBuilder(URI.create(node.url() + "/v1/transit/encrypt/tenant9"))
+            .header("X-Vault-Token", token)
+            .timeout(ChaosInvariants.TIMEOUT)
+            .POST(HttpRequest.BodyPublishers.ofString("{\"plaintext\": \"AA==\"}"))
+            .build();
+    return HttpClient.newBuilder()
+        .sslContext(ClientTls.context(Pem.certificates("CA", ca), null))
+        .build()
+        .send(request, HttpResponse.BodyHandlers.discarding())
+        .statusCode();
+  }
+
+  /** A restored cluster begins with an erasure. */
+  private void assertExpireCoversTheAncestor() throws IOException {
+    awaitErasures(2);
+    succeed("backup", "create", "--to=" + directory.resolve("backups/successor"));
+
+    succeed("backup", "expire", directory.resolve("backups").toString(), "--yes");
+
+    assertThat(directory.resolve("backups/ancestor/keys")).doesNotExist();
+    assertThat(directory.resolve("backups/successor/keys")).exists();
+  }
+
+  private void succeed(String... words) throws IOException {
+    CommandRun run = CommandRun.ofClient(cluster, words);
+    assertThat(run.exitCode()).as(run.output()).isZero();
+  }
+
   private CommandRun rehearse(String name, String... flags) throws IOException {
     List<String> all = new ArrayList<>(List.of(flags));
     all.add("--no-fence");
@@ -170,10 +248,14 @@ class ArchiveRestoreIT {
   }
 
   private CommandRun restore(NodeProcess into, String... flags) throws IOException {
+    return CommandRun.ofServer(ROOM, restoreCommand(into, flags));
+  }
+
+  private String[] restoreCommand(NodeProcess into, String... flags) {
     List<String> words =
         new ArrayList<>(List.of("restore", "--config=" + into.config(), "--from=" + archive));
     words.addAll(List.of(flags));
-    return CommandRun.ofServer(ROOM, words.toArray(String[]::new));
+    return words.toArray(String[]::new);
   }
 
   private GetClusterStatusResponse status() {

@@ -76,6 +76,12 @@ public record CommandRun(int exitCode, String output) {
     return run(SERVER, quota, List.of(arguments));
   }
 
+  /** Starts a command of the server's side, and does not wait for it. */
+  public static Process startServer(Room quota, Path output, String... arguments)
+      throws IOException {
+    return start(SERVER, quota, List.of(arguments), output);
+  }
+
   /** Starts a client command that runs until it is stopped. */
   static Process startClient(LocalCluster cluster, Room quota, Path output, String... arguments)
       throws IOException {
