@@ -139,7 +139,7 @@ class ClusterBootstrapTest {
     assertThat(one.vault.secrets().epochs()).isEmpty();
     assertThat(one.formation.problem())
         .contains(file + " holds the audit chain of cluster " + LOST)
-        .contains("docs/operations/backup.md", "a new audit topic or file");
+        .contains("docs/operations/restore.md", "a new audit topic or file");
 
     Files.delete(file);
     for (int i = 0; i < STEPS_TO_ASK_AGAIN; i++) {

@@ -21,8 +21,9 @@ final class CommandSurface {
 
   static Set<String> lines() {
     CommandSurface surface = new CommandSurface();
-    surface.add(client().getCommandSpec());
-    surface.add(new CommandLine(new Main()).addSubcommand(new DevMain()).getCommandSpec());
+    surface.addCommand("quorumkeep", client().getCommandSpec());
+    surface.addCommand(
+        "quorumkeep", new CommandLine(new Main()).addSubcommand(new DevMain()).getCommandSpec());
     return surface.lines;
   }
 
@@ -38,8 +39,8 @@ final class CommandSurface {
     }
   }
 
-  private void add(CommandSpec command) {
-    String name = command.qualifiedName();
+  /** A command is listed under each of its aliases too. */
+  private void addCommand(String name, CommandSpec command) {
     lines.add(name);
     command
         .usageMessage()
@@ -61,7 +62,9 @@ final class CommandSurface {
               add(name + " [" + argument.index() + "]", argument);
               addIfRequired(name, argument.paramLabel(), argument);
             });
-    command.subcommands().values().forEach(each -> add(each.getCommandSpec()));
+    command
+        .subcommands()
+        .forEach((word, each) -> addCommand(name + " " + word, each.getCommandSpec()));
   }
 
   private void addIfRequired(String command, String name, ArgSpec argument) {

@@ -23,7 +23,7 @@ final class KeyFieldMeaning {
       case "deletable" -> "Whether the key and its versions may be destroyed.";
       case "exportable" -> "Whether its material may leave the cluster.";
       case "mirrored" ->
-          "Whether each version gets an [escrow copy](../guides/archive.md) before it is revoked or"
+          "Whether each version gets an [escrow copy](../guides/escrow.md) before it is revoked or"
               + " destroyed.";
       case "rotation_policy" -> "When the key is rotated automatically.";
       case "usage_budget" -> "How many operations and bytes a version may protect.";
@@ -33,7 +33,8 @@ final class KeyFieldMeaning {
       case "revocation_reason" -> "Why the key was revoked, if it was.";
       case "compromise_time" -> "When it was compromised, if it was.";
       case "waiting_version" ->
-          "The newest version, while it waits to be [off-site](../operations/offsite.md).";
+          "The newest version, while it waits to be"
+              + " [off-site](../operations/backup.md#off-site-policy).";
       case "traits" -> "Its [traits](../guides/crypto.md#key-traits). Set when the key is created.";
       case "version_limits" ->
           "[Which versions](../guides/crypto.md#version-limits) may protect and process.";

@@ -89,7 +89,7 @@ final class ArchiveWriter {
     }
     ArchiveSegment latest = readHead();
     if (latest == null || !latest.catalog().newestBase().equals(last.catalog().newestBase())) {
-      throw new IOException("another follower has just replaced the newest base");
+      throw new IOException("another archiver has just replaced the newest base");
     }
     return true;
   }

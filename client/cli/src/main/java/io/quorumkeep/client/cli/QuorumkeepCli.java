@@ -160,9 +160,10 @@ public final class QuorumkeepCli {
                       "Checks past access and simulates grant changes.",
                       AccessCommands::all),
                   CliCommand.group(
-                      "archive",
-                      "Lists, verifies, creates and exports escrow copies of key versions.",
-                      ArchiveCommands::all),
+                          "escrow",
+                          "Lists, verifies, creates and exports escrow copies of key versions.",
+                          ArchiveCommands::all)
+                      .formerly("archive"),
                   CliCommand.group(
                       "backup",
                       "Creates and verifies encrypted backups of a cluster.",

@@ -193,17 +193,17 @@ public enum ErrorCatalog {
       "Choose a stronger one, or run `quorumkeep namespace policy allow NAMESPACE KEY_TYPE`."),
   ARCHIVE_IMAGE_REQUIRED(
       Code.FAILED_PRECONDITION,
-      "A version of the mirrored key has no escrow copy in the archive yet. The node creates it"
+      "A version of the mirrored key has no escrow copy yet. The node creates it"
           + " and retries automatically, so callers should not see this error.",
       "Retry with the same request_id."),
   IMAGE_NOT_FOUND(
       Code.NOT_FOUND,
-      "The archive has no escrow copy of this version.",
+      "This version has no escrow copy.",
       "ListImages shows which versions have one. If the version is not destroyed, create an"
           + " escrow copy with ArchiveKeyVersion."),
   RECOVERY_MISMATCH(
       Code.FAILED_PRECONDITION,
-      "The payload is not what was archived for this version. It belongs to another version,"
+      "The payload is not what was escrowed for this version. It belongs to another version,"
           + " key or cluster, or to an escrow copy that was replaced later.",
       "Export the current escrow copy, decrypt it, and send its content unchanged."),
   ERASURE_RUNNING(
@@ -330,22 +330,22 @@ public enum ErrorCatalog {
       Code.FAILED_PRECONDITION,
       "The request needs an escrow copy or a backup, but this node has no recovery recipient to"
           + " encrypt it for. Nothing was changed.",
-      "Operators: set archive.recipients on every node (see [Archive and"
-          + " recovery](../guides/archive.md)), then send the request again. To destroy or"
+      "Operators: set archive.recipients on every node (see [Key escrow and"
+          + " recovery](../guides/escrow.md)), then send the request again. To destroy or"
           + " revoke the key without an escrow copy, switch mirroring off first."),
   LOSS_NOT_ACCEPTED(
       Code.FAILED_PRECONDITION,
       "The cluster was restored, and may lack revocations, keys or KMIP Names from after"
           + " the backup.",
       "Operators: reapply them, then run `quorumkeep cluster accept-loss` (see [Backup and"
-          + " restore](../operations/backup.md#accept-the-loss))."),
+          + " restore](../operations/restore.md#accept-the-loss))."),
   NOT_YET_OFF_SITE(
       Code.UNAVAILABLE,
       Duration.ofSeconds(1),
       "The off-site policy requires a confirmation that has not arrived. If the ErrorInfo"
           + " metadata says outcome=UNKNOWN, the key was created but cannot be used yet.",
       "Retry with the same request_id. Operators: see [Off-site"
-          + " policy](../operations/offsite.md#when-the-copies-are-down)."),
+          + " policy](../operations/backup.md#when-the-copies-are-down)."),
   OFF_SITE_COPY_REFUSED(
       Code.FAILED_PRECONDITION,
       "The backup archive or listener is unknown, or cannot count as an off-site copy. The"

@@ -64,7 +64,7 @@ final class BootstrapGuard {
     return "refusing to form a blank cluster: "
         + String.join("; ", facts)
         + ". To get its keys back, stop all nodes and restore it: see"
-        + " docs/operations/backup.md. To start over without its keys, "
+        + " docs/operations/restore.md. To start over without its keys, "
         + String.join(" and ", steps)
         + " on every node, and restart them: see docs/operations/operations.md#empty-disks";
   }

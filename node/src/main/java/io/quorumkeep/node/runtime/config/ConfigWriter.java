@@ -101,7 +101,7 @@ public final class ConfigWriter {
     # Who may do everything in a new cluster. Ignored once it exists.
     bootstrap:
       admin: "spiffe://%3$s/admin"
-    # Who can open images of mirrored keys; see docs/guides/archive.md.
+    # Who can open images of mirrored keys; see docs/guides/escrow.md.
     archive:
       recipients:
         - "pki/recovery.pem"

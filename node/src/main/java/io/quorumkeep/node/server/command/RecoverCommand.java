@@ -38,7 +38,7 @@ import picocli.CommandLine.Option;
           + " member of a new cluster from the data directory of a surviving member, which must"
           + " be stopped.",
       "That directory is not modified. If you can restart a majority of the members, do that"
-          + " instead: see docs/operations/backup.md."
+          + " instead: see docs/operations/restore.md."
     })
 public final class RecoverCommand implements Callable<Integer> {
   private static final String OPERATION = "RECOVER_CLUSTER";

@@ -26,7 +26,7 @@ import java.util.function.Consumer;
 final class UnattendedRestore {
   private static final String START_OVER =
       " To restore, stop all nodes, delete their volumes, and set a new cluster.name: see"
-          + " docs/operations/kubernetes-restore.md";
+          + " docs/operations/restore.md";
 
   private final NodeConfig config;
   private final CompletedRestores completed;

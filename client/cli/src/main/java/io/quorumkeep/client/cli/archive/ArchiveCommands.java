@@ -63,7 +63,7 @@ public final class ArchiveCommands {
                     "Decrypts an escrow copy offline to test it and show what it contains."
                         + " Prints",
                     "no material: 'quorumkeep key recover' restores it to its cluster.")
-                .argument("IMAGE", "A file from 'archive get'.")
+                .argument("IMAGE", "A file from 'escrow get'.")
                 .does(ArchiveCommands::open)));
   }
 
@@ -96,7 +96,7 @@ public final class ArchiveCommands {
             .verifyImage(VerifyImageRequest.newBuilder().setName(invocation.subject()).build());
     invocation.output().print(answer);
     if (!answer.getIntact()) {
-      invocation.message("the escrow copy is not what was archived");
+      invocation.message("the escrow copy is not what was escrowed");
       return ExitCode.VERIFICATION_FAILED;
     }
     return ExitCode.OK;

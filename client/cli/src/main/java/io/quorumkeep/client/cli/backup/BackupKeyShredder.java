@@ -89,7 +89,7 @@ final class BackupKeyShredder {
     if (archiveHead(place).isPresent()) {
       throw new UsageException(
           place
-              + " is an archive of 'backup follow'. Its follower destroys erased secrets; if it"
+              + " is an archive of 'backup follow'. Its archiver destroys erased secrets; if it"
               + " has none or is closed, delete the archive");
     }
     if (place.files().contains(BackupFiles.MANIFEST)) {

@@ -32,7 +32,7 @@ final class FollowCommand {
     return CliCommand.of(
             "follow",
             "Backs up continuously until Ctrl-C: writes a base backup, and then the log.",
-            "Resumes an existing archive: docs/operations/continuous-backup.md.")
+            "Resumes an existing archive: docs/operations/backup.md.")
         .flag("--to", "PLACE", "The backup archive: " + BackupLocations.FORM + ".")
         .last(Flag::required)
         .flag("--name", "NAME", "What the cluster calls this archive. Default: main.")

@@ -38,7 +38,7 @@ record ErasureCheck(
       places.add("all nodes and backups, because the key is not destroyed: run 'key destroy'");
     }
     for (ArchiveImage copy : escrowCopies) {
-      places.add("the escrow copy of " + copy.getName() + ": run 'archive delete'");
+      places.add("the escrow copy of " + copy.getName() + ": run 'escrow delete'");
     }
     if (destroyed && covering().findAny().isEmpty()) {
       places.add(

@@ -29,6 +29,7 @@ import picocli.CommandLine.Model.PositionalParamSpec;
  */
 public final class CliCommand {
   private final String name;
+  private List<String> aliases = List.of();
   private final List<String> description;
   private final List<Flag> flags = new ArrayList<>();
   private final List<PositionalParamSpec> arguments = new ArrayList<>();
@@ -51,6 +52,12 @@ public final class CliCommand {
     CliCommand group = new CliCommand(name, description);
     group.subcommands = subcommands;
     return group;
+  }
+
+  /** Keeps a released name of this command working. */
+  public CliCommand formerly(String released) {
+    aliases = List.of(released);
+    return this;
   }
 
   /** A command with code of its own, which {@link #does} names. */
@@ -230,7 +237,8 @@ public final class CliCommand {
         .abbreviateSynopsis(true)
         .sortOptions(false)
         .footer(flags.stream().flatMap(Flag::notes).distinct().toArray(String[]::new));
-    if (wanted.test(name)) {
+    spec.aliases(aliases.toArray(String[]::new));
+    if (wanted.test(name) || aliases.stream().anyMatch(wanted)) {
       flags.forEach(flag -> spec.addOption(flag.spec()));
       arguments.forEach(spec::addPositional);
       subcommands.get().forEach(each -> spec.addSubcommand(each.name(), each.spec(wanted)));

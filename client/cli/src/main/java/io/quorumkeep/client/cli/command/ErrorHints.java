@@ -132,18 +132,18 @@ enum ErrorHints {
       "ALGORITHM_FORBIDDEN",
       "STRENGTH_TOO_LOW"),
   IMAGE(
-      "'quorumkeep archive list NAMESPACE' shows the escrow copies, and 'quorumkeep archive"
+      "'quorumkeep escrow list NAMESPACE' shows the escrow copies, and 'quorumkeep escrow"
           + " create' creates one",
       "IMAGE_NOT_FOUND"),
   CURRENT_IMAGE(
-      "fetch the current escrow copy with 'quorumkeep archive get', and recover from that",
+      "fetch the current escrow copy with 'quorumkeep escrow get', and recover from that",
       "RECOVERY_MISMATCH"),
   RECIPIENTS(
-      "set archive.recipients on every node; see docs/guides/archive.md", "ARCHIVE_NOT_CONFIGURED"),
+      "set archive.recipients on every node; see docs/guides/escrow.md", "ARCHIVE_NOT_CONFIGURED"),
   LONGER("retry with a longer --timeout; each attempt makes progress", "IMAGES_INCOMPLETE"),
   ERASURE("'quorumkeep erasure status --watch' shows when it is complete", "ERASURE_RUNNING"),
   OFFSITE(
-      "'quorumkeep cluster status' shows the off-site copies; see docs/operations/offsite.md",
+      "'quorumkeep cluster status' shows the off-site copies; see docs/operations/backup.md",
       "NOT_YET_OFF_SITE",
       "OFF_SITE_COPY_REFUSED"),
   BACKUP("start a new backup", "BACKUP_NOT_FOUND"),

@@ -22,8 +22,8 @@ import java.util.Optional;
 /** Destroys a key or a version: in some time, so that it can be taken back, or at once. */
 final class KeyDestroyCommand {
   private static final String MIRRORED =
-      "It is mirrored: nothing is destroyed until each version has an escrow copy in the"
-          + " archive, and missing copies are created first. To destroy it permanently, first"
+      "It is mirrored: nothing is destroyed until each version has an escrow copy, and"
+          + " missing copies are created first. To destroy it permanently, first"
           + " turn mirroring off: key update --mirrored false";
 
   private KeyDestroyCommand() {}

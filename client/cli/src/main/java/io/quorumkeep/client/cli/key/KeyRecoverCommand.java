@@ -22,7 +22,7 @@ import io.quorumkeep.v1.VerifyImageRequest;
 
 /**
  * Brings a destroyed version back: opens its escrow copy here, and gives the cluster what it holds.
- * The cluster takes it only if it is what was archived of this very version.
+ * The cluster takes it only if it is what was escrowed of this very version.
  */
 final class KeyRecoverCommand {
   private KeyRecoverCommand() {}
@@ -35,7 +35,7 @@ final class KeyRecoverCommand {
                 "It is recovered as deactivated, or as compromised if it ever was.")
             .filling(RecoverKeyVersionRequest.getDefaultInstance())
             .about("VERSION", ResourceNameExpander::version, CommonHelp.VERSION)
-            .flag("--image", "FILE", "Its escrow copy, from 'quorumkeep archive get'.")
+            .flag("--image", "FILE", "Its escrow copy, from 'quorumkeep escrow get'.")
             .last(Flag::required);
     return RecoveryKeyFlags.addTo(command)
         .guardedAs("recover-key")
@@ -82,7 +82,7 @@ final class KeyRecoverCommand {
     ArchiveCommands.print(invocation, opened);
     if (!ValueFormatter.hex(archived).equals(opened.commitment())) {
       invocation.message(
-          "the cluster would refuse: the escrow copy does not match what was last archived");
+          "the cluster would refuse: the escrow copy does not match what was last escrowed");
       return ExitCode.CONFLICT;
     }
     if (state != KeyState.KEY_STATE_DESTROYED) {
@@ -92,7 +92,7 @@ final class KeyRecoverCommand {
       return ExitCode.CONFLICT;
     }
     invocation.message(
-        "the escrow copy decrypts and matches what was archived; nothing was changed");
+        "the escrow copy decrypts and matches what was escrowed; nothing was changed");
     return ExitCode.OK;
   }
 

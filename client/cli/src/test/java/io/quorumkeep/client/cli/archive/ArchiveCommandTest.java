@@ -160,7 +160,7 @@ class ArchiveCommandTest {
         ArchiveKeyVersionResponse.newBuilder().setImage(record(new byte[] {1})).build());
     answer("DeleteImage", DeleteImageResponse.newBuilder().setKey(FakeResponses.key(KEY)).build());
 
-    assertThat(cli.run("archive", "list", "pay/card")).isZero();
+    assertThat(cli.run("escrow", "list", "pay/card")).isZero();
     assertThat(cli.out()).contains(VERSION);
     assertThat(cli.run("archive", "list", "pay", "-o", "json")).isZero();
     assertThat(cli.out()).contains("\"commitment\":\"Ag==\"");
