@@ -33,6 +33,7 @@ final class ErasureModel {
   private final NavigableMap<Integer, Integer> destroyed = new TreeMap<>();
 
   private int epoch = 1;
+  private int escrowDeletedIn;
   private @Nullable Run run;
   private @Nullable Long lastErasedMs;
 
@@ -80,7 +81,7 @@ final class ErasureModel {
       if (run != null) {
         return "ERASURE_RUNNING";
       }
-      return details.flag("scheduled", false) && !isDue(record.timeMs()) ? REFUSED : "";
+      return details.flag("scheduled", false) && !isDue(record) ? REFUSED : "";
     }
     Run now = run;
     if (now == null || details.number("epoch", 0) != now.toEpoch) {
@@ -89,8 +90,10 @@ final class ErasureModel {
     return mayTake(now, record, details) ? "" : REFUSED;
   }
 
-  private boolean isDue(long timeMs) {
-    return !destroyed.isEmpty() && (lastErasedMs == null || timeMs >= lastErasedMs + DAY_MS);
+  /** No record says whether a deleted escrow copy had a DEK, so the decision on it is believed. */
+  private boolean isDue(AuditRecord record) {
+    boolean hasWork = !destroyed.isEmpty() || (escrowDeletedIn > 0 && record.reason().isEmpty());
+    return hasWork && (lastErasedMs == null || record.timeMs() >= lastErasedMs + DAY_MS);
   }
 
   private static boolean mayTake(Run run, AuditRecord record, AuditRecordDetails details) {
@@ -151,6 +154,7 @@ final class ErasureModel {
     now.attested.add(member);
     if (now.attested.containsAll(now.members)) {
       destroyed.headMap(now.toEpoch).clear();
+      escrowDeletedIn = escrowDeletedIn < now.toEpoch ? 0 : escrowDeletedIn;
       lastErasedMs = timeMs;
       run = null;
     }
@@ -161,5 +165,9 @@ final class ErasureModel {
     if (versions > 0) {
       destroyed.merge(epoch, versions, Integer::sum);
     }
+  }
+
+  void deletedEscrowCopy() {
+    escrowDeletedIn = epoch;
   }
 }

@@ -181,6 +181,9 @@ final class InvariantChecker {
     if (!record.detail("allowed_by").isEmpty() && !wasAllowed(call, record.source())) {
       journal.violated("A1", "a use failed that no record allowed: " + record);
     }
+    if (record.reason().equals(RejectionReason.SEALED.name())) {
+      records.computeIfAbsent(record.requestId(), id -> new ArrayList<>(2)).add(record);
+    }
   }
 
   /** This record follows the one that allowed the use, and counts nothing. */

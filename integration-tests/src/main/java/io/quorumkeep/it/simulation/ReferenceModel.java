@@ -328,6 +328,9 @@ final class ReferenceModel {
         KeyModel before = require(keyAt(record.sequence(), record.resource()));
         KeyModel after = changed(record, details, before);
         erasure.destroyed(after.destroyedVersions() - before.destroyedVersions());
+        if (record.operation().equals("DESTROY_KEY") && isAboutImage(record)) {
+          erasure.deletedEscrowCopy();
+        }
         putKey(record, after);
       }
     }

@@ -7,6 +7,7 @@ import io.quorumkeep.node.domain.Permission;
 import io.quorumkeep.node.domain.Principal;
 import io.quorumkeep.node.domain.audit.AuditRecord.Detail;
 import io.quorumkeep.node.domain.batch.ParsedRequest;
+import io.quorumkeep.node.domain.checks.UseChecks;
 import io.quorumkeep.node.domain.governance.Approval;
 import io.quorumkeep.node.domain.governance.ApprovalRules;
 import io.quorumkeep.node.domain.governance.ApprovalStatus;
@@ -80,6 +81,10 @@ final class ApprovalChecker {
             read.proposal(),
             principal);
     KeyVersion version = state.version(new VersionId(key, subject.version()));
+    // No node can open it now, so the proposal must not be used up.
+    if (state.seal().inForce() && version != null && version.wrapped(/* escrow= */ true) != null) {
+      return new ApprovalStatus.Refused(UseChecks.SEALED);
+    }
     boolean exported = version != null && version.archive() != null;
     return exported || approvalStatus instanceof ApprovalStatus.Refused
         ? approvalStatus

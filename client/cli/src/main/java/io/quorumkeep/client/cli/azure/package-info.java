@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-/** Stores backups in Azure Blob Storage. */
+/** Stores backups and archives in a container of Azure Blob Storage. */
 @NullMarked
 package io.quorumkeep.client.cli.azure;
 

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-/** Stores backups in Google Cloud Storage. */
+/** Stores backups and archives in a bucket of Google Cloud Storage. */
 @NullMarked
 package io.quorumkeep.client.cli.gcs;
 
