@@ -13,6 +13,7 @@ import io.quorumkeep.client.envelope.Envelope;
 import io.quorumkeep.dev.cluster.ClusterOptions;
 import io.quorumkeep.dev.cluster.CommonRequests;
 import io.quorumkeep.dev.cluster.LocalCluster;
+import io.quorumkeep.v1.GetKeyRequest;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -24,6 +25,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
@@ -62,6 +64,11 @@ public final class EnvelopeBench implements Callable<Integer> {
   @Option(names = "--rounds", defaultValue = "5", description = "Default: ${DEFAULT-VALUE}.")
   private int rounds = 5;
 
+  @Option(
+      names = "--old-rows",
+      description = "Instead, count the calls for random reads of what ten pods wrote in a week.")
+  private boolean oldRows;
+
   @Spec private CommandSpec spec = CommandSpec.create();
 
   private record Contender(UnaryOperator<byte[]> encrypt, UnaryOperator<byte[]> decrypt) {}
@@ -83,6 +90,10 @@ public final class EnvelopeBench implements Callable<Integer> {
     try (LocalCluster cluster = LocalCluster.create(directory, oneNode).start();
         QuorumkeepClient client = cluster.client(LocalCluster.ADMIN)) {
       client.admin().createKey(CommonRequests.createKey(KEY));
+      if (oldRows) {
+        readOldRows(client);
+        return 0;
+      }
       Envelope envelope = client.envelope(KEY);
       Contender own =
           new Contender(in -> envelope.encrypt(in, NO_DATA), in -> envelope.decrypt(in, NO_DATA));
@@ -96,6 +107,33 @@ public final class EnvelopeBench implements Callable<Integer> {
       BenchMain.remove(directory);
     }
     return 0;
+  }
+
+  private void readOldRows(QuorumkeepClient client) {
+    print("ten pods write one row a minute for a simulated week, with real leases");
+    List<CompletableFuture<List<byte[]>>> pods =
+        IntStream.range(0, 10)
+            .mapToObj(
+                pod ->
+                    CompletableFuture.supplyAsync(
+                        () -> EnvelopeWeek.rows(client.admin(), KEY),
+                        task -> new Thread(task).start()))
+            .toList();
+    List<byte[]> rows = pods.stream().flatMap(pod -> pod.join().stream()).toList();
+    long before = uses(client);
+    Envelope reader = client.envelope(KEY);
+    RANDOM.ints(10_000, 0, rows.size()).forEach(row -> reader.decrypt(rows.get(row), NO_DATA));
+    print(
+        "%,d rows, %,d leases; 10,000 random reads made %,d calls",
+        rows.size(), before, uses(client) - before);
+  }
+
+  private static long uses(QuorumkeepClient client) {
+    return client
+        .admin()
+        .getKey(GetKeyRequest.newBuilder().setName(KEY).build())
+        .getVersion()
+        .getUseCount();
   }
 
   private static Contender sdk(int frameBytes) {

@@ -322,7 +322,10 @@ public final class QuorumkeepClient implements AutoCloseable {
     blocking().verifyDigest(signature, digest, scheme).join();
   }
 
-  /** Generates a message authentication code with the current version of a key. */
+  /**
+   * Generates a message authentication code with the current version of a key, or with the version
+   * that {@code key} names. An older one works only if the key lets older versions protect.
+   */
   public MacTag generateMac(String key, byte[] data) {
     return blocking().generateMac(key, data).join();
   }

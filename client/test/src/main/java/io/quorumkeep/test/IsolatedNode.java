@@ -24,7 +24,13 @@ final class IsolatedNode implements AutoCloseable {
   }
 
   void start() {
-    call(loader, () -> type.getMethod("start").invoke(node));
+    // Ratis installs a handler for the whole JVM, which would report the application's exceptions.
+    Thread.UncaughtExceptionHandler own = Thread.getDefaultUncaughtExceptionHandler();
+    try {
+      call(loader, () -> type.getMethod("start").invoke(node));
+    } finally {
+      Thread.setDefaultUncaughtExceptionHandler(own);
+    }
   }
 
   String address() {

@@ -11,10 +11,18 @@ final class CachedKey {
   /** How long a key outlives its last confirmation once a node has failed to confirm it. */
   private static final long GRACE_NANOS = Duration.ofMillis(750).toNanos();
 
+  /** A lease is renewed in its last tenth. */
+  private static final int RENEWAL_PART = 10;
+
   private final Slot slot;
   private final Leased leased;
   private final Use use;
-  private final long expiresNanos;
+  private final long retiresNanos;
+  private long expiresNanos;
+  private long renewalNanos;
+  private long auditSequence;
+  private boolean isInUse;
+  private boolean isRenewing;
   private long confirmedNanos;
   private long unconfirmedNanos;
   private long messages;
@@ -41,9 +49,10 @@ final class CachedKey {
     this.slot = slot;
     this.leased = leased;
     this.use = new Use(version, slot.context(), slot.encrypts());
-    this.expiresNanos = sentNanos + leased.lease().toNanos();
+    this.retiresNanos = sentNanos + slot.maxLife().toNanos();
     this.confirmedNanos = sentNanos;
     this.unconfirmedNanos = sentNanos;
+    lease(leased, sentNanos);
   }
 
   Slot slot() {
@@ -55,7 +64,7 @@ final class CachedKey {
   }
 
   long auditSequence() {
-    return leased.auditSequence();
+    return auditSequence;
   }
 
   long confirmedNanos() {
@@ -73,6 +82,7 @@ final class CachedKey {
 
   Copy take(int length) {
     messages++;
+    isInUse = true;
     bytes += length;
     return new Copy(leased.material().clone(), leased.encrypted());
   }
@@ -84,6 +94,29 @@ final class CachedKey {
 
   void unconfirmed(long sentNanos) {
     unconfirmedNanos = sentNanos - unconfirmedNanos > 0 ? sentNanos : unconfirmedNanos;
+  }
+
+  /** Whether to ask for the next lease now. It says so once, late in a lease that was used. */
+  boolean beginRenewal(long now) {
+    boolean isDue =
+        slot.encrypts()
+            && isInUse
+            && !isRenewing
+            && now - renewalNanos >= 0
+            && retiresNanos - expiresNanos > 0;
+    isRenewing |= isDue;
+    return isDue;
+  }
+
+  /** Continues under this lease, which the cluster has granted for the same use. */
+  void lease(Leased granted, long sentNanos) {
+    long length = Math.min(granted.lease().toNanos(), retiresNanos - sentNanos);
+    auditSequence = granted.auditSequence();
+    expiresNanos = sentNanos + length;
+    renewalNanos = expiresNanos - length / RENEWAL_PART;
+    isInUse = false;
+    isRenewing = false;
+    confirmed(sentNanos);
   }
 
   void wipe() {

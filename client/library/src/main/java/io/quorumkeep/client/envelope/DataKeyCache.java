@@ -6,6 +6,7 @@ import io.quorumkeep.client.Failure;
 import io.quorumkeep.client.QuorumkeepException;
 import io.quorumkeep.client.envelope.DataKeySource.Leased;
 import java.nio.ByteBuffer;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -13,7 +14,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /** The data keys of one client, shared by all its envelopes. Not for applications. */
@@ -22,13 +25,14 @@ public final class DataKeyCache implements AutoCloseable {
   private final int batchSize;
   private final KeyTable table;
   private final LeaseWatch watch;
+  private final OutageDetector outage;
 
   // Guarded by the table.
   private final Map<Slot, Load> loading = new HashMap<>();
   private boolean closed;
 
   /** One call for a key, which all threads that need the key wait for. */
-  private record Load(Slot slot, long sentNanos, CompletableFuture<Void> done) {}
+  private record Load(Slot slot, long sentNanos, Duration deadline, CompletableFuture<Void> done) {}
 
   /** Creates an empty cache. It makes no call and has no timer while it is empty. */
   public DataKeyCache(DataKeySource source, int maxEntries) {
@@ -36,6 +40,7 @@ public final class DataKeyCache implements AutoCloseable {
     this.batchSize = Math.min(maxEntries, DataKeySource.MAX_BATCH);
     this.table = new KeyTable(maxEntries);
     this.watch = new LeaseWatch(table, source);
+    this.outage = new OutageDetector(source);
   }
 
   /** An envelope for the key of this full name, which loads data keys from {@code source}. */
@@ -85,31 +90,60 @@ public final class DataKeyCache implements AutoCloseable {
   }
 
   /**
-   * Loads the missing keys in one call, and waits for them.
+   * Loads the missing keys in one call, and waits for them. A key may still be missing afterward.
    *
    * @param slots one that encrypts, or several of one envelope that decrypt
    */
   void preload(List<Slot> slots, DataKeySource source) {
-    List<Load> awaited = new ArrayList<>();
+    List<Load> joined = new ArrayList<>();
     List<Load> started = new ArrayList<>();
+    QuorumkeepException refusal = outage.refusal();
+    long now = clock.nanoTime();
     synchronized (table) {
       requireOpen();
-      long now = clock.nanoTime();
+      if (refusal != null
+          && !loading.isEmpty()
+          && slots.stream().anyMatch(slot -> table.get(slot, now) == null)) {
+        throw refusal;
+      }
       for (Slot slot : slots) {
         if (table.get(slot, now) == null) {
-          Load load = new Load(slot, now, new CompletableFuture<>());
+          Load load = new Load(slot, now, source.deadline(), new CompletableFuture<>());
           Load running = loading.putIfAbsent(slot, load);
-          awaited.add(running == null ? load : running);
-          if (running == null) {
-            started.add(load);
-          }
+          (running == null ? started : joined).add(running == null ? load : running);
         }
       }
     }
     if (!started.isEmpty()) {
       send(started, source);
+      if (refusal != null) {
+        // The call goes on without this caller. If it gets a decision, the outage has ended.
+        throw refusal;
+      }
     }
-    awaited.forEach(load -> await(load.done()));
+    started.forEach(load -> await(load.done()));
+    joined.forEach(load -> join(load, source.deadline(), now));
+  }
+
+  /** Another caller's deadline neither shortens this one's nor extends it. */
+  private void join(Load load, Duration deadline, long startNanos) {
+    long left = deadline.toNanos() - (clock.nanoTime() - startNanos);
+    int longer = deadline.compareTo(load.deadline());
+    try {
+      if (longer >= 0) {
+        await(load.done());
+      } else if (!await(
+          load.done()
+              .thenApply(done -> true)
+              .completeOnTimeout(false, left, TimeUnit.NANOSECONDS))) {
+        String why = "no data key arrived within " + deadline.toMillis() + " ms";
+        throw QuorumkeepException.of(Failure.of(ErrorCode.DEADLINE_EXCEEDED, why, ""), null);
+      }
+    } catch (QuorumkeepException e) {
+      if (longer <= 0 || e.code() != ErrorCode.DEADLINE_EXCEEDED) {
+        throw e;
+      }
+    }
   }
 
   private void send(List<Load> loads, DataKeySource source) {
@@ -155,6 +189,8 @@ public final class DataKeyCache implements AutoCloseable {
   }
 
   private void finish(Load load, @Nullable Throwable failure) {
+    outage.observe(
+        failure instanceof CompletionException ? failure.getCause() : failure, load.deadline());
     if (failure == null) {
       load.done().complete(null);
       return;

@@ -52,7 +52,9 @@ public final class Envelope {
   static Envelope of(DataKeyCache cache, DataKeySource source, String key) {
     ByteBuffer none = ByteBuffer.allocate(0);
     return new Envelope(
-        cache, source, new Slot(key, none, DEFAULT_MAX_AGE, MAX_MESSAGES, DEFAULT_MAX_BYTES, null));
+        cache,
+        source,
+        new Slot(key, none, DEFAULT_MAX_AGE, LONGEST_AGE, MAX_MESSAGES, DEFAULT_MAX_BYTES, null));
   }
 
   /**
@@ -61,32 +63,40 @@ public final class Envelope {
    */
   public Envelope withKeyContext(byte[] context) {
     require(context.length <= MAX_CONTEXT_BYTES, "a key context must be at most 2,048 bytes");
-    return with(
-        ByteBuffer.wrap(context.clone()), slot.maxAge(), slot.maxMessages(), slot.maxBytes());
+    return with(ByteBuffer.wrap(context.clone()), slot.maxMessages(), slot.maxBytes());
   }
 
-  /** The lease to ask for, 1 second to 24 hours; by default 1 hour. The cluster may grant less. */
+  /**
+   * How long a data key is used, 1 second to 24 hours, and the lease to ask for. By default a data
+   * key encrypts for 24 hours, under leases of 1 hour. The cluster may grant shorter leases.
+   */
   public Envelope withMaxAge(Duration age) {
     require(
         age.compareTo(SHORTEST_AGE) >= 0 && age.compareTo(LONGEST_AGE) <= 0,
         "the maximum age of a data key must be 1 second to 24 hours");
-    return with(slot.context(), age, slot.maxMessages(), slot.maxBytes());
+    return new Envelope(
+        cache,
+        source,
+        new Slot(slot.key(), slot.context(), age, age, slot.maxMessages(), slot.maxBytes(), null));
   }
 
   /** How many messages one data key encrypts, up to the default of 2^32. */
   public Envelope withMaxMessages(long messages) {
     require(messages > 0 && messages <= MAX_MESSAGES, "a data key must encrypt 1 to 2^32 messages");
-    return with(slot.context(), slot.maxAge(), messages, slot.maxBytes());
+    return with(slot.context(), messages, slot.maxBytes());
   }
 
   /** How many bytes one data key encrypts; by default 2^50. A longer message is refused. */
   public Envelope withMaxBytes(long bytes) {
     require(bytes > 0, "a data key must encrypt at least one byte");
-    return with(slot.context(), slot.maxAge(), slot.maxMessages(), bytes);
+    return with(slot.context(), slot.maxMessages(), bytes);
   }
 
-  private Envelope with(ByteBuffer context, Duration age, long messages, long bytes) {
-    return new Envelope(cache, source, new Slot(slot.key(), context, age, messages, bytes, null));
+  private Envelope with(ByteBuffer context, long messages, long bytes) {
+    return new Envelope(
+        cache,
+        source,
+        new Slot(slot.key(), context, slot.maxAge(), slot.maxLife(), messages, bytes, null));
   }
 
   /**

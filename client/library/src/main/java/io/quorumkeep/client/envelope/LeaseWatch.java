@@ -4,6 +4,7 @@ package io.quorumkeep.client.envelope;
 import io.quorumkeep.client.envelope.DataKeySource.Check;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -28,11 +29,20 @@ final class LeaseWatch {
   private static final int EXTRA_POLLS = 2;
   private static final Duration EXTRA_DEADLINE = Duration.ofSeconds(2);
 
+  /**
+   * By then no node responds. Each check that times out resets a stream, and a node closes a
+   * connection with too many resets, so only every third poll is sent.
+   */
+  private static final long SILENT_NANOS = Duration.ofMillis(1_500).toNanos();
+
+  private static final int POLLS_PER_SILENT_POLL = 3;
+
   private final KeyTable table;
   private final DataKeySource source;
 
   // Guarded by the table.
   private boolean isRunning;
+  private int silentPolls;
   private String restoredClusterId = "";
 
   LeaseWatch(KeyTable table, DataKeySource source) {
@@ -56,30 +66,61 @@ final class LeaseWatch {
 
   private void poll() {
     long now = source.nanoTime();
-    List<CachedKey> keys;
+    Map<Long, List<CachedKey>> byLease;
     boolean isOverdue;
+    boolean isSilent;
+    List<CachedKey> due;
     synchronized (table) {
       table.dropIf(key -> key.hasEnded(now));
-      keys = table.all();
+      List<CachedKey> keys = table.all();
       if (keys.isEmpty()) {
         isRunning = false;
         return;
       }
       isOverdue = keys.stream().anyMatch(key -> now - key.confirmedNanos() >= OVERDUE_NANOS);
+      isSilent = keys.stream().allMatch(key -> now - key.confirmedNanos() >= SILENT_NANOS);
+      silentPolls = isSilent ? silentPolls + 1 : 0;
       scheduleNext();
+      if (silentPolls % POLLS_PER_SILENT_POLL != 0) {
+        return;
+      }
+      due = keys.stream().filter(key -> key.beginRenewal(now)).toList();
+      byLease = byNewestLease(keys);
     }
-    Map<Long, List<CachedKey>> byLease = byNewestLease(keys);
+    due.forEach(key -> renew(key, now));
     List<Long> leases = List.copyOf(byLease.keySet());
     for (int from = 0; from < leases.size(); from += DataKeySource.MAX_BATCH) {
       List<Long> batch =
           leases.subList(from, Math.min(leases.size(), from + DataKeySource.MAX_BATCH));
-      for (int i = 0; i <= (isOverdue ? EXTRA_POLLS : 0); i++) {
+      for (int i = 0; i <= (isOverdue && !isSilent ? EXTRA_POLLS : 0); i++) {
         var unused =
             source
-                .check(batch, i == 0 ? DEADLINE : EXTRA_DEADLINE)
+                .check(batch, i == 0 && !isSilent ? DEADLINE : EXTRA_DEADLINE)
                 .thenAccept(check -> apply(check, batch, byLease, now));
       }
     }
+  }
+
+  /**
+   * Every data key costs each reader a call, so a writer keeps its key from lease to lease. It asks
+   * for a new data key, which is authorized and audited as ever, and takes only the lease. If that
+   * fails, the key ends with its lease, and the next caller learns the reason.
+   */
+  private void renew(CachedKey key, long sentNanos) {
+    Slot slot = key.slot();
+    var unused =
+        source
+            .generate(slot.key(), slot.context().array(), slot.maxAge())
+            .thenAccept(
+                granted -> {
+                  Arrays.fill(granted.material(), (byte) 0);
+                  synchronized (table) {
+                    if (!key.hasEnded(source.nanoTime())
+                        && granted.keyVersion().equals(key.use().version().name())) {
+                      key.lease(granted, sentNanos);
+                    }
+                  }
+                });
   }
 
   /** One lease stands for all keys with the same use. The newest come first. */
@@ -114,7 +155,8 @@ final class LeaseWatch {
             key.unconfirmed(sentNanos);
           } else if (check.valid().contains(lease)) {
             key.confirmed(sentNanos);
-          } else {
+          } else if (key.auditSequence() <= lease) {
+            // One that was renewed meanwhile waits for the next poll.
             table.drop(key);
           }
         }

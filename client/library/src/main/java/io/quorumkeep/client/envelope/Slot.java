@@ -10,12 +10,15 @@ import org.jspecify.annotations.Nullable;
  * that needs another permission.
  *
  * @param context wraps a whole array that nobody changes, as does {@code encryptedKey}
+ * @param maxAge the lease to ask for
+ * @param maxLife how long a data key may encrypt, over all its leases
  * @param encryptedKey null for the data key that encrypts
  */
 record Slot(
     String key,
     ByteBuffer context,
     Duration maxAge,
+    Duration maxLife,
     long maxMessages,
     long maxBytes,
     @Nullable ByteBuffer encryptedKey) {
@@ -27,6 +30,6 @@ record Slot(
   /** The place of a data key that decrypts. Only its age is limited. */
   Slot decrypting(byte[] encrypted) {
     return new Slot(
-        key, context, maxAge, Long.MAX_VALUE, Long.MAX_VALUE, ByteBuffer.wrap(encrypted));
+        key, context, maxAge, maxAge, Long.MAX_VALUE, Long.MAX_VALUE, ByteBuffer.wrap(encrypted));
   }
 }

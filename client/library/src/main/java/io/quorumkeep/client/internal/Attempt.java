@@ -9,6 +9,11 @@ interface Attempt {
   /** Stops waiting for the outcome. The request may take effect all the same. */
   void cancel();
 
+  /** Whether {@link #cancel} resets a stream, although the call would end by itself. */
+  default boolean resetsStream() {
+    return false;
+  }
+
   /** The node that may have received the request; empty if there is none. */
   String node();
 

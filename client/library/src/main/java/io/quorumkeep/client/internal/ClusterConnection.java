@@ -37,6 +37,7 @@ public final class ClusterConnection implements AutoCloseable {
   private static final Metadata.Key<String> TRACEPARENT = InterceptedCall.key(TraceHeaders.PARENT);
 
   private final Transport transport;
+  private final ResetBudget resets = new ResetBudget();
   private final @Nullable Coalescing coalescing;
   private final int maxAttempts;
   private final Executor callbacks;
@@ -186,5 +187,9 @@ public final class ClusterConnection implements AutoCloseable {
   public void close() {
     timer.shutdown();
     transport.close();
+  }
+
+  boolean mayReset() {
+    return resets.take();
   }
 }

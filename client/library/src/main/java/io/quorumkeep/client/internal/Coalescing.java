@@ -127,7 +127,8 @@ final class Coalescing {
     if (!key.isEmpty()) {
       return !keyPairs.contains(key);
     }
-    return (request instanceof DecryptRequest decrypt && decrypt.getName().isEmpty())
+    return (request instanceof DecryptRequest decrypt
+            && (decrypt.getName().isEmpty() || decrypt.hasLease()))
         || request instanceof ReEncryptRequest
         || request instanceof WrapKeyRequest
         || request instanceof UnwrapKeyRequest

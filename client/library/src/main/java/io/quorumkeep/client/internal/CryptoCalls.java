@@ -39,12 +39,16 @@ import io.quorumkeep.v1.VerifyRequest;
 import io.quorumkeep.v1.WrapKeyRequest;
 import java.time.Instant;
 import java.util.concurrent.CompletableFuture;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /**
  * Translates each cryptographic operation between plain Java types and protobuf messages. The
  * {@link CryptoSender} decides whether it blocks, runs in the background or joins a batch.
  */
 final class CryptoCalls implements AsyncCrypto {
+  private static final Pattern VERSION = Pattern.compile("(.+)/versions/([1-9][0-9]{0,8})");
+
   private final CryptoSender sender;
 
   CryptoCalls(CryptoSender sender) {
@@ -198,9 +202,15 @@ final class CryptoCalls implements AsyncCrypto {
 
   @Override
   public CompletableFuture<MacTag> generateMac(String key, byte[] data) {
+    GenerateMacRequest.Builder request =
+        GenerateMacRequest.newBuilder().setName(expand(key)).setData(lend(data));
+    Matcher version = VERSION.matcher(request.getName());
+    if (version.matches()) {
+      request.setName(version.group(1)).setKeyVersion(Integer.parseInt(version.group(2)));
+    }
     return sender.send(
         CryptoServiceGrpc.getGenerateMacMethod(),
-        GenerateMacRequest.newBuilder().setName(expand(key)).setData(lend(data)).build(),
+        request.build(),
         response -> new MacTag(response.getName(), response.getMac().toByteArray()));
   }
 

@@ -85,7 +85,7 @@ public final class EnvelopeCalls implements DataKeySource {
   }
 
   private CompletableFuture<Leased> decrypt(DecryptRequest request) {
-    return UnaryCalls.start(connection, context, CryptoServiceGrpc.getDecryptMethod(), request)
+    return UnaryCalls.compute(connection, context, CryptoServiceGrpc.getDecryptMethod(), request)
         .thenApply(response -> leased(request, response));
   }
 

@@ -161,10 +161,12 @@ final class ExceptionTranslator {
 
   /**
    * A node that is stopped resets its streams, which looks as if we had cancelled them. When we
-   * really did, nobody asks for the reason.
+   * really did, nobody asks for the reason. A node also closes the whole connection when other
+   * calls on it were reset too often.
    */
   private static boolean lostCall(Status status) {
-    return status.getCode() == Status.Code.CANCELLED;
+    return status.getCode() == Status.Code.CANCELLED
+        || String.valueOf(status.getDescription()).contains("too_many_rststreams");
   }
 
   private static @Nullable ErrorInfo errorInfo(com.google.rpc.Status details) {

@@ -163,7 +163,9 @@ final class RetryingCall<A> implements Attempt.Observer<A> {
 
   private void cancelIfGivenUp() {
     Attempt attempt = running;
-    if (result.isCancelled() && attempt != null) {
+    if (result.isCancelled()
+        && attempt != null
+        && (!attempt.resetsStream() || connection.mayReset())) {
       attempt.cancel();
     }
   }

@@ -42,6 +42,11 @@ record UnarySender<Q, A>(Channel channel, MethodDescriptor<Q, A> method, Q reque
     }
 
     @Override
+    public boolean resetsStream() {
+      return true;
+    }
+
+    @Override
     public String node() {
       return NodeConnectivity.nodeOf(call.getAttributes());
     }

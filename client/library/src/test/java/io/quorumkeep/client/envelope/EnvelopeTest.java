@@ -15,14 +15,21 @@ import io.quorumkeep.client.EncryptedData;
 import io.quorumkeep.client.ErrorCode;
 import io.quorumkeep.client.Failure;
 import io.quorumkeep.client.QuorumkeepException;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HashSet;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.Test;
@@ -49,6 +56,34 @@ class EnvelopeTest {
     assertThat(Envelope.keyVersion(KNOWN)).isEqualTo(KEY + "/versions/1");
     assertThat(Envelope.isEnvelope(KNOWN)).isTrue();
     assertThat(Envelope.isEnvelope(CARD)).isFalse();
+  }
+
+  @Test
+  void givenPublishedVectors_whenRead_thenOnlyTheValidOnesOpen() throws IOException {
+    String text =
+        Files.readString(
+            Path.of(
+                System.getProperty("basedir", "."), "../../docs/reference/envelope-vectors.json"));
+    List<String> vectors = text.lines().filter(line -> line.contains("\"dataKey\"")).toList();
+    assertThat(vectors).hasSize(7);
+
+    for (String vector : vectors) {
+      Supplier<byte[]> open =
+          () ->
+              EnvelopeFormat.decrypt(
+                  field(vector, "dataKey"),
+                  field(vector, "envelope"),
+                  field(vector, "associatedData"));
+      if (vector.contains("\"valid\": true")) {
+        assertThat(open.get()).isEqualTo(field(vector, "plaintext"));
+      } else {
+        assertRefused(open::get);
+      }
+    }
+  }
+
+  private static byte[] field(String vector, String name) {
+    return HexFormat.of().parseHex(vector.replaceFirst(".*\"" + name + "\": \"(\\w*)\".*", "$1"));
   }
 
   @Test
@@ -254,6 +289,93 @@ class EnvelopeTest {
     assertThat(cluster.liveMaterials()).isZero();
     assertThatThrownBy(() -> late.get(30, TimeUnit.SECONDS))
         .hasCauseInstanceOf(QuorumkeepException.Cancelled.class);
+  }
+
+  @Test
+  void givenBusyWriter_whenItsLeasesEnd_thenItKeepsItsDataKeyUntilItsMaxAge() {
+    Envelope writer = cards.withMaxAge(Duration.ofSeconds(45));
+    Set<ByteBuffer> dataKeys = new HashSet<>();
+
+    for (int second = 0; second < 60; second++) {
+      dataKeys.add(ByteBuffer.wrap(EnvelopeFormat.encryptedKey(writer.encrypt(CARD, ROW))));
+      cluster.pass(1_000);
+    }
+
+    assertThat(dataKeys).hasSize(2);
+    assertThat(cluster.calls).as("each lease of 10 s is a call").isGreaterThanOrEqualTo(6);
+    assertThat(cluster.liveMaterials()).isEqualTo(1);
+  }
+
+  @Test
+  void givenRefusalOrRotation_whenTheLeaseIsRenewed_thenTheKeyEndsWithItsLease() {
+    for (Runnable change :
+        List.<Runnable>of(() -> cluster.version = 2, () -> refuse(ErrorCode.PERMISSION_DENIED))) {
+      cards.encrypt(CARD, ROW);
+      change.run();
+
+      cluster.pass(10_000);
+
+      assertThat(cluster.liveMaterials()).isZero();
+    }
+  }
+
+  @Test
+  void givenIdleWriter_whenALeaseWasNotUsed_thenItIsNotRenewed() {
+    cards.encrypt(CARD, ROW);
+
+    cluster.pass(20_000);
+
+    assertThat(cluster.calls).isEqualTo(2);
+    assertThat(cluster.liveMaterials()).isZero();
+  }
+
+  @Test
+  void givenSilentNode_whenKeysAreHeld_thenTheChecksStayFew() {
+    cards.encrypt(CARD, ROW);
+    cluster.nodes = List.of(NO_RESPONSE);
+    cluster.pass(2_000);
+    int before = cluster.checks;
+
+    cluster.pass(6_000);
+
+    assertThat(cluster.checks - before).isEqualTo(10);
+  }
+
+  @Test
+  void givenKnownOutage_whenAKeyIsMissing_thenCallsFailAtOnceUntilAProbeSucceeds() {
+    cluster.nodes = List.of(NO_RESPONSE);
+    refuse(ErrorCode.UNAVAILABLE);
+    assertThatThrownBy(() -> cards.encrypt(CARD, ROW)).hasMessageNotContaining("did not wait");
+    cluster.refusal = null;
+    cluster.network = new CompletableFuture<>();
+
+    for (int i = 0; i < 3; i++) {
+      assertThatThrownBy(() -> cards.decrypt(KNOWN, ROW)).hasMessageContaining("did not wait");
+    }
+
+    assertThat(cluster.calls).as("one call goes on in the background").isEqualTo(2);
+    cluster.network = CompletableFuture.completedFuture(null);
+    cluster.nodes = List.of(CONFIRMED);
+    cluster.pass(500);
+    assertThat(cards.encrypt(CARD, ROW)).isNotEmpty();
+  }
+
+  @Test
+  void givenCallOfAnotherThread_whenJoined_thenEachKeepsItsOwnDeadline() throws Exception {
+    CompletableFuture<Void> slow = new CompletableFuture<>();
+    cluster.network = slow;
+    startAndAwaitBlocked(new FutureTask<>(() -> cards.decrypt(KNOWN, ROW)));
+    cluster.deadline = Duration.ofMillis(10);
+    assertThatThrownBy(() -> cards.decrypt(KNOWN, ROW)).hasMessageContaining("within 10 ms");
+    cluster.deadline = Duration.ofSeconds(60);
+    FutureTask<byte[]> patient = new FutureTask<>(() -> cards.decrypt(KNOWN, ROW));
+    startAndAwaitBlocked(patient);
+
+    cluster.network = CompletableFuture.completedFuture(null);
+    slow.completeExceptionally(
+        QuorumkeepException.of(Failure.of(ErrorCode.DEADLINE_EXCEEDED, "30 s", ""), null));
+
+    assertThat(patient.get(30, TimeUnit.SECONDS)).isEqualTo(CARD);
   }
 
   private void refuse(ErrorCode code) {

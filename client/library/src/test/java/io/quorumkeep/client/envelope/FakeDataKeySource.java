@@ -11,6 +11,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.LongPredicate;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -26,6 +27,7 @@ final class FakeDataKeySource implements DataKeySource {
   volatile int version = 1;
   volatile String restoredClusterId = "";
   volatile int calls;
+  volatile Duration deadline = Duration.ofSeconds(30);
   volatile int checks;
   volatile LongPredicate valid = sequence -> true;
   volatile @Nullable QuorumkeepException refusal;
@@ -38,19 +40,21 @@ final class FakeDataKeySource implements DataKeySource {
 
   // Close to the overflow, as System.nanoTime() may be.
   private volatile long now = Long.MAX_VALUE - Duration.ofSeconds(1).toNanos();
-  private volatile @Nullable Runnable task;
-  private volatile long due;
+  private final List<Timer> timers = new CopyOnWriteArrayList<>();
   private int generated;
   private long sequence;
+
+  private record Timer(long due, Runnable task) {}
 
   /** Moves the clock, and runs the timer when it is due. */
   void pass(long millis) {
     for (long i = 0; i < millis; i++) {
       jump(1);
-      Runnable next = task;
-      if (next != null && now - due >= 0) {
-        task = null;
-        next.run();
+      for (Timer timer : List.copyOf(timers)) {
+        if (now - timer.due() >= 0) {
+          timers.remove(timer);
+          timer.task().run();
+        }
       }
     }
   }
@@ -104,7 +108,7 @@ final class FakeDataKeySource implements DataKeySource {
 
   @Override
   public Duration deadline() {
-    return Duration.ofSeconds(30);
+    return deadline;
   }
 
   @Override
@@ -114,8 +118,7 @@ final class FakeDataKeySource implements DataKeySource {
 
   @Override
   public boolean schedule(Runnable next, Duration delay) {
-    due = now + delay.toNanos();
-    task = next;
+    timers.add(new Timer(now + delay.toNanos(), next));
     return true;
   }
 }
