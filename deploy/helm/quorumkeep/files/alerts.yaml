@@ -255,6 +255,15 @@ groups:
           description: "Rotations in {{ $labels.job }} do not take effect, and new keys are refused."
           runbook_url: docs/operations/runbooks.md#quorumkeepversionswaiting
 
+      - alert: QuorumkeepVersionsExpiring
+        expr: max by (job) (quorumkeep_expiring_versions) > 0
+        for: 1h
+        labels: {severity: warning}
+        annotations:
+          summary: Key versions that are in use expire within 180 days.
+          description: "Applications of {{ $labels.job }} will fail to encrypt, or to read their data."
+          runbook_url: docs/operations/runbooks.md#quorumkeepversionsexpiring
+
       - alert: QuorumkeepOffsiteWaived
         expr: max by (job) (quorumkeep_offsite_waived) == 1
         for: 1m

@@ -38,6 +38,13 @@ tests:
     promql_expr_test:
       - {expr: 'count(ALERTS{alertname="QuorumkeepVersionsWaiting", alertstate="firing"})', eval_time: 4h, exp_samples: []}
       - {expr: 'count(ALERTS{alertname="QuorumkeepVersionsWaiting", alertstate="firing"})', eval_time: 10h, exp_samples: [{labels: '{}', value: 1}]}
+  - name: QuorumkeepVersionsExpiring
+    interval: 1h
+    input_series:
+      - {series: 'quorumkeep_expiring_versions{job="pay/quorumkeep", instance="0"}', values: '0x5 1x5'}
+    promql_expr_test:
+      - {expr: 'count(ALERTS{alertname="QuorumkeepVersionsExpiring", alertstate="firing"})', eval_time: 4h, exp_samples: []}
+      - {expr: 'count(ALERTS{alertname="QuorumkeepVersionsExpiring", alertstate="firing"})', eval_time: 10h, exp_samples: [{labels: '{}', value: 1}]}
   - name: QuorumkeepOffsiteWaived
     interval: 1h
     input_series:

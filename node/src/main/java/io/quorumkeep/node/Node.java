@@ -50,6 +50,7 @@ import io.quorumkeep.node.server.setup.RootOfTrust;
 import io.quorumkeep.node.state.commit.AuditBacklogLimit;
 import io.quorumkeep.node.state.commit.BootstrapAdmission;
 import io.quorumkeep.node.state.machine.AuditRetention;
+import io.quorumkeep.node.state.query.ExpiringVersions;
 import io.quorumkeep.node.state.query.history.ScanLimits;
 import io.quorumkeep.node.state.store.StateReader;
 import io.quorumkeep.node.state.store.rocksdb.RocksKeyValueStore;
@@ -341,6 +342,8 @@ public final class Node implements AutoCloseable {
     metrics.watchSoleSeed(replica.readiness().seeds()::warning);
     metrics.watchErasure(replica.stateMachine()::erasure);
     metrics.watchOffsite(replica.stateMachine()::offsiteRule, context.time()::now);
+    ExpiringVersions expiring = new ExpiringVersions(new StateReader(replica.store()));
+    metrics.watchExpiry(() -> expiring.count(context.time().now()));
     metrics.watchCheckpoints(
         new StateReader(replica.store())::checkpoint, replica.readiness().witnesses());
     metrics.watchRowScrub(replica.rowScrubber()::age);

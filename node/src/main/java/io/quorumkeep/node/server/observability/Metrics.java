@@ -205,6 +205,14 @@ public final class Metrics implements AutoCloseable {
         () -> asNumber(witnesses.check() == RequestFailure.CLUSTER_SET_BACK));
   }
 
+  /** To be called once. */
+  public void watchExpiry(DoubleSupplier versions) {
+    gauge(
+        "quorumkeep.expiring.versions",
+        "Key versions in use whose cryptoperiod ends within 180 days",
+        versions);
+  }
+
   /** Shows what would be lost with the site. To be called once. */
   public void watchOffsite(Supplier<OffsiteRule> rule, Supplier<Instant> clock) {
     Supplier<OffsiteState> state = () -> rule.get().state();
