@@ -2,6 +2,8 @@
 package org.example.cards;
 
 import io.quorumkeep.client.QuorumkeepException;
+import io.quorumkeep.spring.jpa.EncryptedColumns;
+import java.util.Optional;
 import org.springframework.http.HttpStatus;
 import org.springframework.http.ResponseEntity;
 import org.springframework.web.bind.annotation.ExceptionHandler;
@@ -16,16 +18,16 @@ import org.springframework.web.bind.annotation.RestController;
 @RestController
 class CardController {
   private final CardRepository cards;
-  private final CardReEncryption reEncryption;
+  private final EncryptedColumns columns;
 
-  CardController(CardRepository cards, CardReEncryption reEncryption) {
+  CardController(CardRepository cards, EncryptedColumns columns) {
     this.cards = cards;
-    this.reEncryption = reEncryption;
+    this.columns = columns;
   }
 
   @PostMapping("/cards")
-  String add(@RequestParam String number) {
-    return "/cards/" + cards.save(new Card(number)).id() + "\n";
+  String add(@RequestParam String number, @RequestParam Optional<String> email) {
+    return "/cards/" + cards.save(new Card(number, email.orElse(null))).id() + "\n";
   }
 
   @GetMapping(path = "/cards/{id}", produces = "text/plain")
@@ -33,9 +35,14 @@ class CardController {
     return ResponseEntity.of(cards.findById(id).map(card -> card.number() + "\n"));
   }
 
+  @GetMapping(path = "/cards", produces = "text/plain")
+  ResponseEntity<String> find(@RequestParam String email) {
+    return ResponseEntity.of(cards.findByEmail(email).map(card -> "/cards/" + card.id() + "\n"));
+  }
+
   @PostMapping("/re-encryption")
   String reEncrypt() {
-    return "rows re-encrypted: " + reEncryption.run() + "\n";
+    return "values re-encrypted: " + columns.reEncrypt(Card.class).rewritten() + "\n";
   }
 
   /** Spring finds this handler also if Hibernate has wrapped the exception. */

@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.example.cards;
 
-import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.quorumkeep.client.QuorumkeepException;
+import io.quorumkeep.spring.jpa.EncryptedColumns;
 import io.quorumkeep.test.QuorumkeepTest;
 import io.quorumkeep.test.TestNode;
 import java.util.stream.IntStream;
@@ -22,7 +22,7 @@ class CardsTest {
   private static final String NUMBER = "4111111111111111";
 
   @Autowired CardRepository cards;
-  @Autowired CardReEncryption reEncryption;
+  @Autowired EncryptedColumns columns;
   @Autowired JdbcClient database;
 
   @BeforeEach
@@ -32,9 +32,9 @@ class CardsTest {
 
   @Test
   void givenACard_whenSaved_thenTheColumnHasOnlyCiphertext() {
-    long id = cards.save(new Card(NUMBER)).id();
+    long id = cards.save(new Card(NUMBER, null)).id();
 
-    assertThat(new String(column(), ISO_8859_1)).doesNotContain(NUMBER);
+    assertThat(column()).doesNotContain(NUMBER);
     assertThat(cards.findById(id)).map(Card::number).contains(NUMBER);
   }
 
@@ -42,7 +42,7 @@ class CardsTest {
   void givenTenThousandCards_whenSavedAndRead_thenTheClusterGetsAFewCalls(TestNode node) {
     int before = node.auditRecords().size();
 
-    cards.saveAll(IntStream.range(0, 10_000).mapToObj(i -> new Card(NUMBER)).toList());
+    cards.saveAll(IntStream.range(0, 10_000).mapToObj(i -> new Card(NUMBER, null)).toList());
 
     assertThat(cards.findAll()).hasSize(10_000).allMatch(card -> card.number().equals(NUMBER));
     assertThat(node.auditRecords()).hasSizeBetween(1, before + 3);
@@ -51,12 +51,12 @@ class CardsTest {
   @Test
   void givenALeakedVersion_whenRowsAreReEncryptedAndItIsRevoked_thenOnlyOldCopiesAreLost(
       TestNode node) {
-    long id = cards.save(new Card(NUMBER)).id();
-    byte[] stolen = column();
+    long id = cards.save(new Card(NUMBER, null)).id();
+    String stolen = column();
 
     node.rotateKey("pay/cards");
-    assertThat(reEncryption.run()).isEqualTo(1);
-    assertThat(reEncryption.run()).isZero();
+    assertThat(columns.reEncrypt(Card.class).rewritten()).isEqualTo(1);
+    assertThat(columns.reEncrypt(Card.class).rewritten()).isZero();
     node.revokeKey("pay/cards/1");
 
     assertThat(cards.findById(id)).map(Card::number).contains(NUMBER);
@@ -69,7 +69,7 @@ class CardsTest {
                     .hasStackTraceContaining(QuorumkeepException.class.getName()));
   }
 
-  private byte[] column() {
-    return database.sql("select number from card").query((row, index) -> row.getBytes(1)).single();
+  private String column() {
+    return database.sql("select number from card").query(String.class).single();
   }
 }

@@ -4,6 +4,7 @@ package io.quorumkeep.spring;
 import io.micrometer.observation.ObservationRegistry;
 import io.quorumkeep.client.QuorumkeepClient;
 import io.quorumkeep.client.telemetry.MicrometerInterceptor;
+import io.quorumkeep.spring.jpa.JpaConfiguration;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
@@ -15,7 +16,7 @@ import org.springframework.context.annotation.Import;
 /** Provides the {@link QuorumkeepClient}, its metrics and its health indicator. */
 @AutoConfiguration
 @EnableConfigurationProperties(QuorumkeepProperties.class)
-@Import({Boot3HealthConfiguration.class, Boot4HealthConfiguration.class})
+@Import({Boot3HealthConfiguration.class, Boot4HealthConfiguration.class, JpaConfiguration.class})
 public final class QuorumkeepAutoConfiguration {
   QuorumkeepAutoConfiguration() {}
 

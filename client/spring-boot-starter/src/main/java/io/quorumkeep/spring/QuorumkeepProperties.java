@@ -5,6 +5,7 @@ import java.time.Duration;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.context.properties.ConfigurationProperties;
+import org.springframework.boot.context.properties.bind.ConstructorBinding;
 import org.springframework.boot.context.properties.bind.DefaultValue;
 
 /**
@@ -37,11 +38,31 @@ public record QuorumkeepProperties(
     @DefaultValue Jpa jpa) {
 
   /**
-   * The settings of the ready-made attribute converters.
+   * The settings of encrypted attributes.
    *
    * @param key Name of the key that protects encrypted columns, such as pay/card.
    * @param keyContext Associated data of the data keys, for grants that require it, such as
    *     tenant=acme. Existing rows cannot be decrypted if it changes.
+   * @param writePlaintext Columns, as table.column, in the first step of a migration: plaintext and
+   *     ciphertext are read, and plaintext is written.
+   * @param readPlaintext Columns, as table.column, in the second step of a migration: plaintext and
+   *     ciphertext are read, and ciphertext is written.
    */
-  public record Jpa(@DefaultValue("") String key, @DefaultValue("") String keyContext) {}
+  public record Jpa(
+      @DefaultValue("") String key,
+      @DefaultValue("") String keyContext,
+      @DefaultValue List<String> writePlaintext,
+      @DefaultValue List<String> readPlaintext) {
+    /** Binds the properties. */
+    @ConstructorBinding
+    public Jpa {
+      writePlaintext = List.copyOf(writePlaintext);
+      readPlaintext = List.copyOf(readPlaintext);
+    }
+
+    /** Without a migration. */
+    public Jpa(String key, String keyContext) {
+      this(key, keyContext, List.of(), List.of());
+    }
+  }
 }

@@ -315,6 +315,10 @@ class AwsKmsIT {
     assertThat(uses())
         .containsExactly(
             "GENERATE_DATA_KEY", "DECRYPT", "GENERATE_DATA_KEY", "DECRYPT PERMISSION_DENIED");
+    assertThat(
+            user.python(
+                new DocCodeBlocks("guides/other-languages.md").code("python", "Encrypt locally")))
+        .isEqualTo("b'4111'");
   }
 
   @Test

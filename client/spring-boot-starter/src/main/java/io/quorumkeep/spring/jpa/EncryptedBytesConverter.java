@@ -13,6 +13,9 @@ public class EncryptedBytesConverter extends EncryptingConverter<byte[]> {
     this(configured(client, properties), "");
   }
 
+  /** For AOT processing: see {@link EncryptingConverter#EncryptingConverter()}. */
+  protected EncryptedBytesConverter() {}
+
   /** For a subclass with its own key or associated data. */
   protected EncryptedBytesConverter(Envelope envelope, String associatedData) {
     super(envelope, associatedData);

@@ -10,7 +10,10 @@ import io.quorumkeep.spring.QuorumkeepProperties;
 import io.quorumkeep.spring.QuorumkeepSettingsException;
 import jakarta.persistence.AttributeConverter;
 import java.util.Arrays;
+import java.util.HexFormat;
+import org.hibernate.annotations.Mutability;
 import org.jspecify.annotations.Nullable;
+import org.springframework.core.ResolvableType;
 
 /**
  * Stores an attribute in a binary column, encrypted with an {@link Envelope}. Null stays null.
@@ -18,8 +21,11 @@ import org.jspecify.annotations.Nullable;
  *
  * @param <T> the type of the attribute
  */
+@Mutability(LocalCopies.class)
 public abstract class EncryptingConverter<T> implements AttributeConverter<T, byte[]> {
-  private final Envelope envelope;
+  private final Class<?> type =
+      ResolvableType.forClass(EncryptingConverter.class, getClass()).getGeneric(0).toClass();
+  private final @Nullable Envelope envelope;
   private final byte[] associatedData;
 
   /**
@@ -33,9 +39,21 @@ public abstract class EncryptingConverter<T> implements AttributeConverter<T, by
     this.associatedData = associatedData.getBytes(UTF_8);
   }
 
+  /**
+   * For Spring's AOT processing, which builds Hibernate's model without beans. Such a converter
+   * cannot convert. A subclass that has this constructor marks its other one {@code @Autowired}.
+   */
+  protected EncryptingConverter() {
+    this.envelope = null;
+    this.associatedData = new byte[0];
+  }
+
   /** The envelope that {@code quorumkeep.jpa.*} describes. */
   static Envelope configured(QuorumkeepClient client, QuorumkeepProperties properties) {
-    String key = properties.jpa().key();
+    return configured(client, properties, properties.jpa().key());
+  }
+
+  static Envelope configured(QuorumkeepClient client, QuorumkeepProperties properties, String key) {
     if (!KeyNames.expand(key).matches("namespaces/[^/]+/keys/[^/]+")) {
       throw new QuorumkeepSettingsException(
           "For encrypted attributes, quorumkeep.jpa.key must name a key like pay/card, not \""
@@ -58,7 +76,7 @@ public abstract class EncryptingConverter<T> implements AttributeConverter<T, by
     }
     byte[] plaintext = toBytes(value);
     try {
-      return envelope.encrypt(plaintext, associatedData);
+      return envelope().encrypt(plaintext, associatedData);
     } finally {
       Arrays.fill(plaintext, (byte) 0);
     }
@@ -69,11 +87,56 @@ public abstract class EncryptingConverter<T> implements AttributeConverter<T, by
     if (column == null) {
       return null;
     }
-    byte[] plaintext = envelope.decrypt(column, associatedData);
+    byte[] plaintext = envelope().decrypt(envelopeIn(column), associatedData);
     try {
       return fromBytes(plaintext);
     } finally {
       Arrays.fill(plaintext, (byte) 0);
     }
+  }
+
+  /** In a text column, PostgreSQL stores the bytes as \x and hexadecimal digits. */
+  static byte[] envelopeIn(byte[] column) {
+    if (column.length > 2 && column[0] == '\\' && column[1] == 'x') {
+      String digits = new String(column, 2, column.length - 2, UTF_8);
+      if (digits.length() % 2 == 0 && digits.chars().allMatch(HexFormat::isHexDigit)) {
+        return HexFormat.of().parseHex(digits);
+      }
+    }
+    return column;
+  }
+
+  final Envelope envelope() {
+    if (envelope == null) {
+      throw new QuorumkeepSettingsException(
+          getClass().getName() + " was not created by Spring, so it has no key");
+    }
+    return envelope;
+  }
+
+  final byte[] associatedData() {
+    return associatedData;
+  }
+
+  final boolean takes(Object value) {
+    return type.isInstance(value);
+  }
+
+  @SuppressWarnings("unchecked") // the caller has asked takes()
+  final byte[] encode(Object value) {
+    return toBytes((T) value);
+  }
+
+  final Object copy(Object value) {
+    byte[] bytes = encode(value);
+    try {
+      return fromBytes(bytes);
+    } finally {
+      Arrays.fill(bytes, (byte) 0);
+    }
+  }
+
+  final boolean encodesAlike(Object one, Object other) {
+    return takes(other) && Arrays.equals(encode(one), encode(other));
   }
 }

@@ -9,7 +9,9 @@ import static org.awaitility.Awaitility.await;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.quorumkeep.client.QuorumkeepClient;
 import io.quorumkeep.client.envelope.Envelope;
+import io.quorumkeep.spring.jpa.Encrypted;
 import io.quorumkeep.spring.jpa.EncryptedBytesConverter;
+import io.quorumkeep.spring.jpa.EncryptedColumns;
 import io.quorumkeep.spring.jpa.EncryptedStringConverter;
 import io.quorumkeep.test.TestIdentity;
 import io.quorumkeep.test.TestNode;
@@ -68,6 +70,9 @@ class ApplicationTest {
     @Convert(converter = EncryptedBytesConverter.class)
     @Column(length = 1024)
     byte @Nullable [] pin;
+
+    @Encrypted(searchable = true)
+    @Nullable String holder;
 
     @Convert(converter = NoteConverter.class)
     @Column(length = 1024)
@@ -210,6 +215,29 @@ class ApplicationTest {
                 assertThatThrownBy(() -> find(2))
                     .hasStackTraceContaining("QuorumkeepException$FailedPrecondition"));
     assertThat(find(3).number).isEqualTo(NUMBER);
+  }
+
+  @Test
+  void givenSearchableAttribute_whenQueried_thenItIsFoundAndOthersAreRefused() {
+    Card card = card(5, NUMBER, null);
+    card.holder = "Ann";
+    save(List.of(card));
+    Function<String, List<Long>> by =
+        attribute ->
+            inTransaction(
+                entities ->
+                    entities
+                        .createQuery(
+                            "select c.id from Card c where c." + attribute + " = :value",
+                            Long.class)
+                        .setParameter("value", "Ann")
+                        .getResultList());
+
+    assertThat(by.apply("holder")).containsExactly(5L);
+    assertThatThrownBy(() -> by.apply("number"))
+        .hasStackTraceContaining("Card.number cannot be compared");
+    assertThat(context.getBean(EncryptedColumns.class).countByVersion(Card.class).failed())
+        .isZero();
   }
 
   @Test

@@ -1,0 +1,19 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorumkeep.spring.jpa;
+
+import jakarta.persistence.Column;
+import jakarta.persistence.Entity;
+import jakarta.persistence.Id;
+import jakarta.persistence.Table;
+
+/** Lets Hibernate create and validate the table that {@link ColumnKey} uses. */
+@Entity(name = "QuorumkeepColumnKey")
+@Table(name = "quorumkeep_column_key")
+class ColumnKeyRow {
+  @Id
+  @Column(name = "binding")
+  String binding = "";
+
+  @Column(name = "envelope", nullable = false, length = 1024)
+  String envelope = "";
+}
