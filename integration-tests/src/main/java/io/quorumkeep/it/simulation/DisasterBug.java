@@ -18,6 +18,8 @@ enum DisasterBug {
   DESTROYED_KEYS_KEPT,
   /** The follower does not say which base it has, so a failed drill has no lasting effect. */
   BASE_NOT_REPORTED,
-  /** The follower says that the configured recovery keys open the archive, and does not look. */
+  /**
+   * The follower says that the configured recovery keys open the archive, and takes no new base.
+   */
   RECOVERY_KEYS_ASSUMED
 }

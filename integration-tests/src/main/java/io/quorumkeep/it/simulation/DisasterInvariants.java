@@ -160,10 +160,10 @@ final class DisasterInvariants {
 
   /** Restores as if all nodes were lost now. The run continues unchanged. */
   void checkRestore(BackupArchive archive) {
-    if (uses.isEmpty() && restrictions.isEmpty()) {
+    boolean noneLost = saysNoneLost();
+    if (!noneLost && uses.isEmpty() && restrictions.isEmpty()) {
       return;
     }
-    boolean noneLost = saysNoneLost();
     if ((damage == Damage.UNNOTICED || !noneLost) && !isRepaired(archive)) {
       return;
     }

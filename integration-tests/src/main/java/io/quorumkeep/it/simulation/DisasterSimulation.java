@@ -195,6 +195,8 @@ final class DisasterSimulation {
         bucketDownUntil = world.loop().nowNanos() + random.between(50, 1_500) * MILLISECOND;
       }
       pass(random.between(1, 100));
+      // The status can become wrong without any change to the archive.
+      check(hadMishap && i % 4 == 0);
     }
     if (seal >= operations && random.chance(100)) {
       workload.seal();

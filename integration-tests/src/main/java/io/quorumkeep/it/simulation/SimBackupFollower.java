@@ -106,6 +106,9 @@ final class SimBackupFollower implements FollowedCluster {
     }
     if (bug == DisasterBug.RECOVERY_KEYS_ASSUMED) {
       sent.clearRecoveryKeys().addAllRecoveryKeys(new TreeSet<>(world.safe().configuredAnywhere()));
+      return client
+          .call(sent.build(), ConfirmOffsiteResponse.class)
+          .thenApply(response -> response.toBuilder().clearRecoveryKeys().build());
     }
     return client.call(sent.build(), ConfirmOffsiteResponse.class);
   }

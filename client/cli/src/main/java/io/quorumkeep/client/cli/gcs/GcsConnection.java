@@ -24,6 +24,7 @@ import java.net.Proxy;
 import java.net.URI;
 import java.net.URL;
 import java.nio.file.NoSuchFileException;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 
@@ -146,7 +147,11 @@ final class GcsConnection {
     return response.getStatusCode() == HttpURLConnection.HTTP_NOT_FOUND
         ? new NoSuchFileException(subject, null, reason)
         : new IOException(
-            "Google Cloud Storage refused a request for %s with status %s: %s"
-                .formatted(subject, response.getStatusCode(), reason));
+            String.format(
+                Locale.ROOT,
+                "Google Cloud Storage refused a request for %s with status %s: %s",
+                subject,
+                response.getStatusCode(),
+                reason));
   }
 }

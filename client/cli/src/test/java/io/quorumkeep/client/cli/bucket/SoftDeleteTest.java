@@ -14,6 +14,7 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
@@ -116,8 +117,13 @@ class SoftDeleteTest {
     return versions.stream()
         .map(
             id ->
-                "{'name': 'keys', 'generation': '%s', 'size': '1', 'timeCreated': %s, '%s': %s}"
-                    .formatted(id, time, deletion, time))
+                String.format(
+                    Locale.ROOT,
+                    "{'name': 'keys', 'generation': '%s', 'size': '1', 'timeCreated': %s, '%s': %s}",
+                    id,
+                    time,
+                    deletion,
+                    time))
         .collect(Collectors.joining(",", "{'items': [", "]}"));
   }
 
@@ -149,7 +155,7 @@ class SoftDeleteTest {
         <Last-Modified>Tue, 01 Jan 2030 00:00:00 GMT</Last-Modified></Properties></Blob>
         """;
     return versions.stream()
-        .map(id -> blob.formatted(deleted, id, id.equals(current)))
+        .map(id -> String.format(Locale.ROOT, blob, deleted, id, id.equals(current)))
         .collect(Collectors.joining());
   }
 
