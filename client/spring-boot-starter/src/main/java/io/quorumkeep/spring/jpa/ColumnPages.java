@@ -8,6 +8,7 @@ import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Locale;
 import java.util.Objects;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -67,8 +68,15 @@ final class ColumnPages {
       throws SQLException {
     String keys = String.join(", ", column.keys());
     String sql =
-        "select %s, %s from %s where %s is not null and (%s) order by %s"
-            .formatted(column.column(), keys, column.table(), column.column(), condition, keys);
+        String.format(
+            Locale.ROOT,
+            "select %s, %s from %s where %s is not null and (%s) order by %s",
+            column.column(),
+            keys,
+            column.table(),
+            column.column(),
+            condition,
+            keys);
     try (PreparedStatement select = connection.prepareStatement(sql)) {
       select.setMaxRows(maxRows);
       for (int i = 0; i < parameters.size(); i++) {

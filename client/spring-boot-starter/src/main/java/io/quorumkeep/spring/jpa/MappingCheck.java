@@ -133,9 +133,12 @@ final class MappingCheck {
       }
     } else if (value instanceof Collection collection) {
       collection(collection, new Place(place.entity(), place.path(), null, collection));
-    } else if (value instanceof BasicValue basic && basic.getColumn() instanceof Column column) {
+    } else if (value instanceof BasicValue basic) {
       StoredValues values = EncryptedColumn.valuesOf(basic.resolve().getJdbcMapping());
-      if (values != null) {
+      if (values instanceof ConvertedValues converted) {
+        LocalCopies.register(converted.converter());
+      }
+      if (values != null && basic.getColumn() instanceof Column column) {
         column(basic, column, values, place);
       }
     }
@@ -178,8 +181,7 @@ final class MappingCheck {
           "is in an @OrderBy, which would sort ciphertexts",
           "Use @OrderColumn, or sort in Java");
     }
-    if (values instanceof ConvertedValues converted) {
-      LocalCopies.register(converted.converter());
+    if (values instanceof ConvertedValues) {
       warnWithoutEquals(mapping.getMappedJavaType().getJavaTypeClass(), place);
     } else {
       requireSupported(mapping, (AttributeCipher) values, place);

@@ -13,6 +13,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.function.Consumer;
 import org.apache.commons.logging.LogFactory;
@@ -161,9 +162,13 @@ final class ReEncryption {
   private static long commit(EncryptedColumn column, List<Change> changes, Connection connection)
       throws SQLException {
     String sql =
-        "update %s set %s = ? where %s = ? and %s"
-            .formatted(
-                column.table(), column.column(), column.column(), ColumnPages.sameKey(column));
+        String.format(
+            Locale.ROOT,
+            "update %s set %s = ? where %s = ? and %s",
+            column.table(),
+            column.column(),
+            column.column(),
+            ColumnPages.sameKey(column));
     connection.setAutoCommit(false);
     try (PreparedStatement update = connection.prepareStatement(sql)) {
       for (Change change : changes) {
