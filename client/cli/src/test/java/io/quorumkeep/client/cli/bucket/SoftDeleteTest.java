@@ -148,14 +148,19 @@ class SoftDeleteTest {
   }
 
   private String blobs(Set<String> versions, boolean deleted) {
-    String blob =
-        """
+    return versions.stream()
+        .map(
+            id ->
+                String.format(
+                    Locale.ROOT,
+                    """
         <Blob><Name>keys</Name><Deleted>%s</Deleted><VersionId>%s</VersionId>
         <IsCurrentVersion>%s</IsCurrentVersion><Properties><Content-Length>1</Content-Length>
         <Last-Modified>Tue, 01 Jan 2030 00:00:00 GMT</Last-Modified></Properties></Blob>
-        """;
-    return versions.stream()
-        .map(id -> String.format(Locale.ROOT, blob, deleted, id, id.equals(current)))
+        """,
+                    deleted,
+                    id,
+                    id.equals(current)))
         .collect(Collectors.joining());
   }
 
