@@ -64,6 +64,16 @@ final class ColumnPages {
     return String.join(" or ", alternatives);
   }
 
+  /** With JDBC's own limit, PostgreSQL sorts the rest of the table for each page. */
+  private String limit(int rows) throws SQLException {
+    if (rows == 0) {
+      return "";
+    }
+    return connection.getMetaData().getDatabaseProductName().matches("MySQL|MariaDB")
+        ? " limit " + rows
+        : " offset 0 rows fetch first " + rows + " rows only";
+  }
+
   private List<Row> select(String condition, List<Object> parameters, int maxRows)
       throws SQLException {
     String keys = String.join(", ", column.keys());
@@ -77,8 +87,7 @@ final class ColumnPages {
             column.column(),
             condition,
             keys);
-    try (PreparedStatement select = connection.prepareStatement(sql)) {
-      select.setMaxRows(maxRows);
+    try (PreparedStatement select = connection.prepareStatement(sql + limit(maxRows))) {
       for (int i = 0; i < parameters.size(); i++) {
         select.setObject(i + 1, parameters.get(i));
       }
