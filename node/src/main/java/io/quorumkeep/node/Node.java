@@ -342,7 +342,8 @@ public final class Node implements AutoCloseable {
     metrics.watchSoleSeed(replica.readiness().seeds()::warning);
     metrics.watchErasure(replica.stateMachine()::erasure);
     metrics.watchOffsite(replica.stateMachine()::offsiteRule, context.time()::now);
-    ExpiringVersions expiring = new ExpiringVersions(new StateReader(replica.store()));
+    ExpiringVersions expiring =
+        new ExpiringVersions(new StateReader(replica.store()), replica.stateMachine()::usage);
     metrics.watchExpiry(() -> expiring.count(context.time().now()));
     metrics.watchCheckpoints(
         new StateReader(replica.store())::checkpoint, replica.readiness().witnesses());

@@ -5,10 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.Message;
 import io.quorumkeep.node.domain.Origin;
+import io.quorumkeep.node.domain.key.Usage;
 import io.quorumkeep.node.state.query.ExpiringVersions;
 import io.quorumkeep.node.state.store.StateReader;
 import io.quorumkeep.v1.CreateKeyRequest;
-import io.quorumkeep.v1.EncryptRequest;
 import io.quorumkeep.v1.KeyAlgorithm;
 import io.quorumkeep.v1.RotateKeyRequest;
 import java.time.Duration;
@@ -23,7 +23,10 @@ class ExpiringVersionsTest {
   @Test
   void givenDefaultPeriods_whenTheirEndComesCloser_thenOnlyAVersionInUseCounts() {
     try (SingleNode node = SingleNode.standingAt(START)) {
-      ExpiringVersions expiring = new ExpiringVersions(new StateReader(node.store()));
+      ExpiringVersions expiring =
+          new ExpiringVersions(
+              new StateReader(node.store()),
+              (key, version) -> Usage.NONE.plusOne(day(500), 1, 1, 0));
       call(
           node,
           CreateKeyRequest.newBuilder()
@@ -31,7 +34,6 @@ class ExpiringVersionsTest {
               .setKeyId("card")
               .setAlgorithm(KeyAlgorithm.KEY_ALGORITHM_AES_256));
       node.advance(Duration.ofDays(500));
-      call(node, EncryptRequest.newBuilder().setName(KEY));
 
       assertThat(expiring.count(day(549))).as("181 days before the end").isZero();
       assertThat(expiring.count(day(551))).isOne();

@@ -5,6 +5,7 @@ import io.quorumkeep.client.ErrorCode;
 import io.quorumkeep.client.Failure;
 import io.quorumkeep.client.QuorumkeepException;
 import io.quorumkeep.client.envelope.DataKeySource.Leased;
+import io.quorumkeep.common.CompletionExceptions;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -14,7 +15,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
@@ -189,8 +189,7 @@ public final class DataKeyCache implements AutoCloseable {
   }
 
   private void finish(Load load, @Nullable Throwable failure) {
-    outage.observe(
-        failure instanceof CompletionException ? failure.getCause() : failure, load.deadline());
+    outage.observe(failure == null ? null : CompletionExceptions.unwrap(failure), load.deadline());
     if (failure == null) {
       load.done().complete(null);
       return;

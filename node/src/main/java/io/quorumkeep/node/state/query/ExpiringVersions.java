@@ -32,13 +32,15 @@ public final class ExpiringVersions {
   private static final int MAX_LOGGED = 20;
 
   private final StateReader state;
+  private final StateQueries.UseCounter uses;
   private @Nullable KeyDeadline cursor;
   private Instant nextLog = Instant.MIN;
   private int counting;
   private int counted;
 
-  public ExpiringVersions(StateReader state) {
+  public ExpiringVersions(StateReader state, StateQueries.UseCounter uses) {
     this.state = state;
+    this.uses = uses;
   }
 
   public synchronized int count(Instant now) {
@@ -71,7 +73,7 @@ public final class ExpiringVersions {
     if (key == null
         || key.state() != KeyState.ACTIVE
         || period == null
-        || state.usage(key.name(), deadline.version()).lastUsedAt().isBefore(now.minus(IN_USE))) {
+        || uses.usage(key.name(), deadline.version()).lastUsedAt().isBefore(now.minus(IN_USE))) {
       return null;
     }
     Instant rotation = key.schedule().rotation();

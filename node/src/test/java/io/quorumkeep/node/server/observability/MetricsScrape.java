@@ -63,6 +63,7 @@ record MetricsScrape(Map<String, Family> families) {
     metrics.watchOffsite(
         () -> new OffsiteRule(OffsiteState.NONE, WaitingVersions.of(List.of()), Instant.EPOCH),
         () -> Instant.EPOCH);
+    metrics.watchExpiry(() -> 0);
     metrics.watchKmsSeal(() -> true);
     metrics.watchElection(() -> "");
     metrics.watchSoleSeed(() -> "");

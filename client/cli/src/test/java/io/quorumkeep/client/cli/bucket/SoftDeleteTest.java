@@ -119,7 +119,8 @@ class SoftDeleteTest {
             id ->
                 String.format(
                     Locale.ROOT,
-                    "{'name': 'keys', 'generation': '%s', 'size': '1', 'timeCreated': %s, '%s': %s}",
+                    "{'name': 'keys', 'generation': '%s', 'size': '1',"
+                        + " 'timeCreated': %s, '%s': %s}",
                     id,
                     time,
                     deletion,
