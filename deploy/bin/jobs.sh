@@ -107,5 +107,9 @@ report_jobs() {
   done
   say "== all jobs:"
   for job in "${planned[@]}"; do say "$(describe_job "$job")"; done
+  # A CI system may keep only the end of the output.
+  for job in "${failed[@]//\"/}"; do
+    grep -s -A 3 -E '^ +=> |^\[ERROR\] ' "$(folder_of "$job")/log" | head -n 12 | cut -c 1-300 >&2 || true
+  done
   [ ${#failed[@]} = 0 ] || die "these jobs failed: ${failed[*]}. To run one again: deploy/bin/verify job NAME"
 }
