@@ -64,6 +64,8 @@ public final class DataKeyCache implements AutoCloseable {
 
   int size(String key) {
     synchronized (table) {
+      long now = clock.nanoTime();
+      table.dropIf(each -> each.hasEnded(now));
       return (int) table.all().stream().filter(each -> each.slot().key().equals(key)).count();
     }
   }
