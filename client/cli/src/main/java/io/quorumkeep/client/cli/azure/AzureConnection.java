@@ -20,6 +20,7 @@ import java.nio.file.NoSuchFileException;
 import java.time.Duration;
 import java.util.Map;
 import java.util.function.Supplier;
+import java.util.logging.Logger;
 
 /** Finds the credentials for a storage account: a connection string, or an Entra ID identity. */
 final class AzureConnection {
@@ -33,6 +34,15 @@ final class AzureConnection {
           /* retryDelay= */ Duration.ofMillis(500),
           /* maxRetryDelay= */ Duration.ofSeconds(4),
           /* secondaryHost= */ null);
+
+  /** Held here, because JUL would otherwise forget the logger and its filter. */
+  private static final Logger HTTP_LOG =
+      Logger.getLogger("com.azure.core.http.jdk.httpclient.JdkHttpClient");
+
+  static {
+    // The library warns of its own Content-Length header in every request. Java sends the same one.
+    HTTP_LOG.setFilter(line -> !String.valueOf(line.getMessage()).contains("header is restricted"));
+  }
 
   private AzureConnection() {}
 
