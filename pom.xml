@@ -5,6 +5,12 @@
   <artifactId>quorumkeep-parent</artifactId>
   <version>0.1.0-SNAPSHOT</version>
   <packaging>pom</packaging>
+  <licenses>
+    <license>
+      <name>Apache-2.0</name>
+      <url>https://www.apache.org/licenses/LICENSE-2.0.txt</url>
+    </license>
+  </licenses>
   <modules>
     <module>proto/api</module>
     <module>proto/internal</module>
@@ -39,7 +45,7 @@
     <project.build.outputTimestamp>2026-01-01T00:00:00Z</project.build.outputTimestamp>
     <version.grpc>1.86.0</version.grpc>
     <version.protobuf>4.36.2</version.protobuf>
-    <version.junit>5.14.4</version.junit>
+    <version.junit>5.14.5</version.junit>
     <version.assertj>3.27.7</version.assertj>
     <version.archunit>1.5.1</version.archunit>
     <version.jspecify>1.0.1</version.jspecify>
@@ -59,7 +65,7 @@
     <version.picocli>4.7.7</version.picocli>
     <version.ratis>3.3.0</version.ratis>
     <version.rocksdb>11.8.1</version.rocksdb>
-    <version.slf4j>2.0.18</version.slf4j>
+    <version.slf4j>2.0.20</version.slf4j>
     <version.selenium>4.35.0</version.selenium>
     <version.tink>1.24.0</version.tink>
     <fail.warn>true</fail.warn>
@@ -332,7 +338,7 @@
       <dependency>
         <groupId>com.nimbusds</groupId>
         <artifactId>nimbus-jose-jwt</artifactId>
-        <version>10.9.1</version>
+        <version>10.11.1</version>
       </dependency>
       <dependency>
         <groupId>org.rocksdb</groupId>
@@ -447,7 +453,7 @@
       <dependency>
         <groupId>org.webjars.npm</groupId>
         <artifactId>preact</artifactId>
-        <version>10.27.2</version>
+        <version>10.28.0</version>
       </dependency>
     </dependencies>
   </dependencyManagement>
@@ -507,14 +513,23 @@
           <version>0.8.15</version>
         </plugin>
         <plugin>
-          <groupId>org.xolstice.maven.plugins</groupId>
+          <groupId>io.github.ascopes</groupId>
           <artifactId>protobuf-maven-plugin</artifactId>
-          <version>0.6.1</version>
+          <!-- Later versions need Maven 3.9, and Debian 12 has 3.8. -->
+          <version>3.10.3</version>
           <configuration>
-            <protocArtifact>com.google.protobuf:protoc:${version.protobuf}:exe:${os.detected.classifier}</protocArtifact>
-            <pluginId>grpc-java</pluginId>
-            <pluginArtifact>io.grpc:protoc-gen-grpc-java:${version.grpc}:exe:${os.detected.classifier}</pluginArtifact>
-            <pluginParameter>@generated=omit</pluginParameter>
+            <protocVersion>${version.protobuf}</protocVersion>
+            <binaryMavenPlugins>
+              <binaryMavenPlugin>
+                <groupId>io.grpc</groupId>
+                <artifactId>protoc-gen-grpc-java</artifactId>
+                <version>${version.grpc}</version>
+                <options>@generated=omit</options>
+              </binaryMavenPlugin>
+            </binaryMavenPlugins>
+            <embedSourcesInClassOutputs>true</embedSourcesInClassOutputs>
+            <!-- Only the API imports from a jar. Searching all jars of the others would take seconds. -->
+            <ignoreProjectDependencies>true</ignoreProjectDependencies>
           </configuration>
         </plugin>
       </plugins>
@@ -724,13 +739,6 @@
         </dependencies>
       </plugin>
     </plugins>
-    <extensions>
-      <extension>
-        <groupId>kr.motd.maven</groupId>
-        <artifactId>os-maven-plugin</artifactId>
-        <version>1.7.1</version>
-      </extension>
-    </extensions>
   </build>
   <profiles>
     <profile>

@@ -157,8 +157,7 @@
                   <fileset dir="${project.basedir}/../library/src/main/java"/>
                   <fileset dir="${project.basedir}/../adapters/src/main/java"/>
                   <fileset dir="${project.basedir}/../../proto/common/src/main/java"/>
-                  <fileset dir="${project.basedir}/../../proto/api/target/generated-sources/protobuf/java"/>
-                  <fileset dir="${project.basedir}/../../proto/api/target/generated-sources/protobuf/grpc-java"/>
+                  <fileset dir="${project.basedir}/../../proto/api/target/generated-sources/protobuf"/>
                 </zip>
                 <attachartifact classifier="sources" file="${sources}" type="jar"/>
               </target>

@@ -40,13 +40,15 @@
         </configuration>
       </plugin>
       <plugin>
-        <groupId>org.xolstice.maven.plugins</groupId>
+        <groupId>io.github.ascopes</groupId>
         <artifactId>protobuf-maven-plugin</artifactId>
+        <configuration>
+          <ignoreProjectDependencies>false</ignoreProjectDependencies>
+        </configuration>
         <executions>
           <execution>
             <goals>
-              <goal>compile</goal>
-              <goal>compile-custom</goal>
+              <goal>generate</goal>
             </goals>
           </execution>
         </executions>
@@ -76,10 +78,9 @@
                     <replacestring from="option java_package" to="option go_package = &quot;quorumkeep/v1;quorumkeepv1&quot;; option java_package"/>
                   </filterchain>
                 </copy>
-                <copy todir="${schema}">
-                  <fileset dir="${project.build.directory}/protoc-dependencies" includes="*/google/api/annotations.proto */google/api/http.proto */google/rpc/status.proto */google/rpc/error_details.proto"/>
-                  <cutdirsmapper dirs="1"/>
-                </copy>
+                <unzip dest="${schema}" src="${com.google.api.grpc:proto-google-common-protos:jar}">
+                  <patternset includes="google/api/annotations.proto google/api/http.proto google/rpc/status.proto google/rpc/error_details.proto"/>
+                </unzip>
                 <copy file="${project.basedir}/../../LICENSE" todir="${schema}"/>
                 <touch millis="1767225600000">
                   <fileset dir="${schema}"/>
