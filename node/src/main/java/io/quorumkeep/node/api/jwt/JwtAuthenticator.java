@@ -25,6 +25,7 @@ import java.text.ParseException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
@@ -72,7 +73,7 @@ public final class JwtAuthenticator implements AutoCloseable {
     }
   }
 
-  private final Map<String, Issuer> byClaim = new HashMap<>();
+  private final List<Issuer> issuers = new ArrayList<>();
   private final List<ThreadScheduler> threads = new ArrayList<>();
   private final JwtSignatureVerifier signatures;
   private final TimeSource time;
@@ -102,6 +103,7 @@ public final class JwtAuthenticator implements AutoCloseable {
       List<String> parts =
           new ArrayList<>(List.of(settings.issuer(), settings.audience(), rule.principal()));
       rule.claims().forEach((claim, pattern) -> parts.addAll(List.of(claim, pattern)));
+      parts.addAll(rule.lowercase());
       if (!settings.groups().claim().isEmpty()) {
         parts.add(settings.groups().claim());
         parts.addAll(settings.groups().filter());
@@ -109,7 +111,7 @@ public final class JwtAuthenticator implements AutoCloseable {
       fingerprints.put(
           rule, Fingerprint.of(String.join("\0", parts).getBytes(StandardCharsets.UTF_8)));
     }
-    byClaim.put(settings.issuer(), new Issuer(settings, keys, fingerprints));
+    issuers.add(new Issuer(settings, keys, fingerprints));
     keys.start();
   }
 
@@ -120,7 +122,7 @@ public final class JwtAuthenticator implements AutoCloseable {
 
   /** How long ago the keys of each issuer were read, by its name. */
   public Map<String, Supplier<Duration>> agesOfKeys() {
-    return byClaim.values().stream()
+    return issuers.stream()
         .collect(Collectors.toMap(each -> each.settings().name(), each -> each.keys()::age));
   }
 
@@ -143,11 +145,18 @@ public final class JwtAuthenticator implements AutoCloseable {
       // Without the cause, whose message may quote the token. Some wrong JSON gives unchecked ones.
       return CompletableFuture.failedFuture(new AuthenticationException(NOT_SIGNED));
     }
-    Issuer issuer = byClaim.get(Objects.requireNonNullElse(claims.getIssuer(), ""));
-    if (issuer == null) {
+    String iss = Objects.requireNonNullElse(claims.getIssuer(), "");
+    List<Issuer> named =
+        issuers.stream().filter(each -> each.settings().issuer().equals(iss)).toList();
+    if (named.isEmpty()) {
       return CompletableFuture.failedFuture(
           AuthenticationException.unproved(NOT_SIGNED, "no configured issuer has the JWT's iss"));
     }
+    List<Issuer> addressed =
+        named.stream()
+            .filter(each -> claims.getAudience().contains(each.settings().audience()))
+            .toList();
+    Issuer issuer = (addressed.isEmpty() ? named : addressed).get(0);
     JWSHeader header = token.getHeader();
     if (!JwtSigningKeys.ALGORITHMS.contains(header.getAlgorithm())
         || header.getCriticalParams() != null) {
@@ -167,6 +176,7 @@ public final class JwtAuthenticator implements AutoCloseable {
                             throw issuer.notSigned("wrong signature");
                           }
                           checkType(issuer, header.getType());
+                          checkAudience(issuer, named, addressed);
                           return identity(issuer, claims, key);
                         }));
   }
@@ -178,7 +188,7 @@ public final class JwtAuthenticator implements AutoCloseable {
   public CompletableFuture<CallerIdentity> confirm(LoginToken token) {
     Login login = token.login();
     Issuer issuer =
-        byClaim.values().stream()
+        issuers.stream()
             .filter(each -> each.name().equals(login.credential()))
             .findFirst()
             .orElse(null);
@@ -223,12 +233,22 @@ public final class JwtAuthenticator implements AutoCloseable {
     }
   }
 
+  /** The order of the entries must not decide whether the caller counts as a person. */
+  private static void checkAudience(Issuer issuer, List<Issuer> named, List<Issuer> addressed) {
+    if (addressed.size() != 1) {
+      throw issuer.refused(
+          "the JWT must be issued for the audience "
+              + named.stream()
+                  .map(each -> each.settings().audience())
+                  .collect(Collectors.joining(" or "))
+              + (addressed.isEmpty() ? "" : ", and for only one of them"));
+    }
+  }
+
   private CallerIdentity identity(Issuer issuer, JWTClaimsSet claims, JwtSigningKeys.Entry key) {
     IssuerSettings settings = issuer.settings();
     Instant now = time.now();
-    if (claims.getAudience().stream().noneMatch(settings.audience()::equals)) {
-      throw issuer.refused("the JWT must be issued for the audience " + settings.audience());
-    }
+
     if (claims.getExpirationTime() == null) {
       throw issuer.refused("the JWT must have an expiration time (exp)");
     }
@@ -253,7 +273,16 @@ public final class JwtAuthenticator implements AutoCloseable {
                 .with(account(issuer, claims)));
       }
     }
-    throw issuer.refused("no rule of the issuer " + settings.name() + " matches the JWT's claims");
+    List<String> closest =
+        settings.rules().stream()
+            .map(rule -> rule.mismatches(claims.getClaims()))
+            .min(Comparator.comparingInt(List::size))
+            .orElseThrow();
+    throw issuer.refused(
+        "no rule of the issuer "
+            + settings.name()
+            + " matches the JWT's claims: "
+            + String.join(", ", closest));
   }
 
   private static Account account(Issuer issuer, JWTClaimsSet claims) {

@@ -107,7 +107,7 @@ final class ConfigSection implements AutoCloseable {
 
   private Path existing(String key, Path file) {
     if (!Files.isRegularFile(file)) {
-      problem(key, "there is no file " + file);
+      problem(key, ConfigException.MISSING_FILE + file);
     }
     return file;
   }

@@ -49,9 +49,12 @@ public record IssuerSettings(
     List<IssuerSettings> all = root.optionalSections("issuers", each -> one(each, trustDomain));
     if (all.size() > MAX_ISSUERS
         || isRepeated(all, IssuerSettings::name)
-        || isRepeated(all, IssuerSettings::issuer)) {
+        || isRepeated(all, each -> each.issuer() + "\0" + each.audience())) {
       root.problem(
-          "issuers", "expected at most " + MAX_ISSUERS + ", each with its own name and issuer");
+          "issuers",
+          "expected at most "
+              + MAX_ISSUERS
+              + ", each with its own name, and its own issuer or audience");
     }
     return all;
   }
@@ -100,7 +103,10 @@ public record IssuerSettings(
 
   private static JwtClaimRule rule(ConfigSection section, String trustDomain) {
     JwtClaimRule rule =
-        new JwtClaimRule(section.texts("claims"), section.text("principal", TextPattern.CLAIM));
+        new JwtClaimRule(
+            section.texts("claims"),
+            section.text("principal", TextPattern.CLAIM),
+            section.textList("lowercase"));
     rule.check(section, trustDomain);
     return rule;
   }

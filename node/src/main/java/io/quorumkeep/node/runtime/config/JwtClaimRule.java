@@ -2,10 +2,12 @@
 package io.quorumkeep.node.runtime.config;
 
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -26,8 +28,10 @@ import java.util.regex.Pattern;
  * caller.
  *
  * @param claims the pattern of each claim that a JWT must have
+ * @param lowercase the claims whose ASCII letters are lowercased first. Other letters stay, or the
+ *     Kelvin sign could stand in for a k
  */
-public record JwtClaimRule(Map<String, String> claims, String principal) {
+public record JwtClaimRule(Map<String, String> claims, String principal, List<String> lowercase) {
   private static final Pattern PLACE =
       Pattern.compile("\\{([a-zA-Z][a-zA-Z0-9]*)(\\.\\.\\.|:any)?}");
   private static final String WORD = "[a-zA-Z0-9._-]";
@@ -36,25 +40,25 @@ public record JwtClaimRule(Map<String, String> claims, String principal) {
   /** Lone surrogates have no UTF-8 form. */
   private static final String ANY = "(\\P{Cs}+)";
 
+  private static final Pattern CAPITALS = Pattern.compile("[A-Z]+");
   private static final Pattern ESCAPED = Pattern.compile("[^a-zA-Z0-9.-]+");
   private static final HexFormat ESCAPES = HexFormat.of().withPrefix("_").withUpperCase();
 
   public JwtClaimRule {
     claims = Collections.unmodifiableMap(new TreeMap<>(claims));
+    lowercase = List.copyOf(lowercase);
+  }
+
+  /** A rule that compares claims as they are. */
+  public JwtClaimRule(Map<String, String> claims, String principal) {
+    this(claims, principal, List.of());
   }
 
   /** The principal of a JWT with these claims; empty if one of them does not fit. */
   public Optional<String> principalOf(Map<String, Object> given) {
     Map<String, String> taken = new HashMap<>();
-    for (Map.Entry<String, String> claim : claims.entrySet()) {
-      List<Map<String, String>> readings =
-          JwtClaims.values(given, claim.getKey()).stream()
-              .filter(
-                  value ->
-                      value instanceof String || value instanceof Boolean || value instanceof Long)
-              .flatMap(value -> take(claim.getValue(), String.valueOf(value)).stream())
-              .distinct()
-              .toList();
+    for (String claim : claims.keySet()) {
+      List<Map<String, String>> readings = readings(given, claim);
       // The order of a list must not decide who the caller is.
       if (readings.size() != 1) {
         return Optional.empty();
@@ -62,6 +66,37 @@ public record JwtClaimRule(Map<String, String> claims, String principal) {
       taken.putAll(readings.get(0));
     }
     return Optional.of(PLACE.matcher(principal).replaceAll(place -> taken.get(place.group())));
+  }
+
+  /** Names each claim that does not fit. It shows neither the values nor the patterns. */
+  public List<String> mismatches(Map<String, Object> given) {
+    List<String> found = new ArrayList<>();
+    for (String claim : claims.keySet()) {
+      int readings = readings(given, claim).size();
+      if (JwtClaims.values(given, claim).isEmpty()) {
+        found.add(claim + " is missing");
+      } else if (readings != 1) {
+        found.add(claim + (readings == 0 ? " does not match" : " matches more than once"));
+      }
+    }
+    return found;
+  }
+
+  private List<Map<String, String>> readings(Map<String, Object> given, String claim) {
+    String pattern = Objects.requireNonNull(claims.get(claim));
+    return JwtClaims.values(given, claim).stream()
+        .filter(
+            value -> value instanceof String || value instanceof Boolean || value instanceof Long)
+        .map(
+            value ->
+                lowercase.contains(claim)
+                    ? CAPITALS
+                        .matcher(String.valueOf(value))
+                        .replaceAll(run -> run.group().toLowerCase(Locale.ROOT))
+                    : String.valueOf(value))
+        .flatMap(value -> take(pattern, value).stream())
+        .distinct()
+        .toList();
   }
 
   /** What a value gives for the placeholders of the principal; empty if it does not fit. */
@@ -106,6 +141,13 @@ public record JwtClaimRule(Map<String, String> claims, String principal) {
   void check(ConfigSection section, String trustDomain) {
     if (claims.isEmpty()) {
       section.problem("claims", "expected at least one, or every JWT from the issuer would match");
+    }
+    for (String claim : lowercase) {
+      String pattern = claims.get(claim);
+      if (pattern == null || CAPITALS.matcher(PLACE.matcher(pattern).replaceAll("")).find()) {
+        section.problem(
+            "lowercase", "expected claims of this rule whose patterns have no capitals");
+      }
     }
     Set<String> places = new TreeSet<>();
     claims.forEach((name, pattern) -> checkClaim(section, "claims." + name, pattern, places));

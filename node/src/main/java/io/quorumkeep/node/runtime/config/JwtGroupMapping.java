@@ -47,7 +47,11 @@ public record JwtGroupMapping(String claim, List<String> filter) {
     if (!values.stream().allMatch(String.class::isInstance)) {
       throw new IllegalArgumentException("the claim " + claim + " must hold only strings");
     }
-    return values.stream().map(String.class::cast).filter(this::counts).toList();
+    // Some providers send an empty string for a user without groups.
+    return values.stream()
+        .map(String.class::cast)
+        .filter(group -> !group.isEmpty() && counts(group))
+        .toList();
   }
 
   private boolean counts(String group) {

@@ -100,6 +100,32 @@ class JwtAuthenticatorTest {
   }
 
   @Test
+  void givenOneRealmForPeopleAndMachines_whenTokensCome_thenTheAudienceChoosesTheEntry()
+      throws JOSEException {
+    jwtAuthenticator.add(
+        new IssuerSettings(
+            "corp",
+            server.url(),
+            "cli",
+            discovery(),
+            RULES,
+            true,
+            IssuerSettings.LONGEST,
+            JwtGroupMapping.NONE),
+        thread);
+    start(discovery());
+
+    assertThat(identify(token(key)).join().login())
+        .extracting(Login::credential, Login::ofPeople)
+        .containsExactly("issuers/ci", false);
+    assertThat(identify(token(key, "aud", "cli")).join().login())
+        .extracting(Login::credential, Login::ofPeople)
+        .containsExactly("issuers/corp", true);
+    assertRefused(token(key, "aud", List.of("cli", "quorumkeep")), "only one of them");
+    assertRefused(token(key, "sub", "person:payments"), "claims: sub does not match");
+  }
+
+  @Test
   void givenSignedToken_whenAClaimIsWrong_thenItsHolderIsToldWhich() throws JOSEException {
     start(discovery());
 

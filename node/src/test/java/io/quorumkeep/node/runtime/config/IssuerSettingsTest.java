@@ -9,6 +9,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -125,7 +126,7 @@ class IssuerSettingsTest {
     String rest = "issuer: 'https://a', audience: q, " + RULES;
 
     assertThat(problems("[{name: a, " + rest + "}, {name: b, " + rest + "}]").toString())
-        .contains("each with its own name and issuer");
+        .contains("each with its own name, and its own issuer or audience");
     assertThat(problems("[{name: a, " + rest.replace("example", "other") + "}]").toString())
         .contains("an ID in the trust domain");
   }
@@ -149,6 +150,93 @@ class IssuerSettingsTest {
 
     assertThatThrownBy(() -> mapping.groupsOf(Map.of("_claim_names", Map.of("groups", "a"))))
         .hasMessageContaining("a link instead of the claim");
+  }
+
+  /** The claims have the shape that each provider documents for its ID tokens. */
+  @Test
+  void givenRecipesOfTheLoginPage_whenTheirProvidersTokensCome_thenEachNamesItsPerson()
+      throws IOException {
+    Map<String, IssuerSettings> recipes = loginRecipes();
+    String oid = "6f1f6a3e-9f5e-4f0e-8d6b-0a3c1c5a7e11";
+    Map<String, Map<String, Object>> tokens =
+        Map.of(
+            "keycloak",
+                Map.of(
+                    "sub",
+                    oid,
+                    "email",
+                    "Kim@Example.org",
+                    "email_verified",
+                    true,
+                    "groups",
+                    List.of("auditors")),
+            "entra",
+                Map.of(
+                    "sub",
+                    "AAAAxyz",
+                    "oid",
+                    oid,
+                    "preferred_username",
+                    "Kim@example.org",
+                    "roles",
+                    List.of("auditors")),
+            "okta",
+                Map.of(
+                    "sub",
+                    "00u1abc",
+                    "preferred_username",
+                    "KIM@example.org",
+                    "groups",
+                    List.of("Everyone", "kms-auditors")),
+            "google",
+                Map.of(
+                    "sub",
+                    "1098",
+                    "hd",
+                    "example.org",
+                    "email",
+                    "kim@example.org",
+                    "email_verified",
+                    true));
+
+    tokens.forEach(
+        (provider, claims) ->
+            assertThat(recipes.get(provider).rules().get(0).principalOf(claims))
+                .contains(
+                    "spiffe://example.org/people/" + (provider.equals("entra") ? oid : "kim")));
+    assertThat(recipes.get("entra").groups().groupsOf(tokens.get("entra")))
+        .containsExactly("auditors");
+    assertThat(recipes.get("okta").groups().groupsOf(tokens.get("okta")))
+        .containsExactly("kms-auditors");
+    assertThat(recipes.get("keycloak").groups().groupsOf(Map.of("groups", ""))).isEmpty();
+    assertThat(recipes.get("keycloak-services").people()).isFalse();
+  }
+
+  @Test
+  void givenEmailRule_whenTheAddressIsUnusual_thenItIsNobodyElseOrTheClaimIsNamed()
+      throws IOException {
+    JwtClaimRule rule = loginRecipes().get("keycloak").rules().get(0);
+
+    assertThat(rule.principalOf(Map.of("email", "o'neil@example.org", "email_verified", true)))
+        .contains("spiffe://example.org/people/o_27neil");
+    assertThat(rule.principalOf(Map.of("email", "\u212Aim@example.org", "email_verified", true)))
+        .contains("spiffe://example.org/people/_E2_84_AAim");
+    assertThat(rule.mismatches(Map.of("email", "kim@other.org")))
+        .containsExactly("email does not match", "email_verified is missing");
+  }
+
+  private Map<String, IssuerSettings> loginRecipes() throws IOException {
+    String page = Files.readString(Path.of("../docs/guides/login.md"));
+    String recipes = page.substring(page.indexOf("## Recipes")).split("```(yaml)?", -1)[1];
+    ConfigParseContext source = new ConfigParseContext(directory, Map.of());
+    List<IssuerSettings> all;
+    try (ConfigSection root =
+        new ConfigSection(
+            source, "", (MappingNode) source.parseFile(recipes), ConfigSection.Origin.FILE)) {
+      all = IssuerSettings.read(root, "example.org");
+    }
+    assertThat(source.problems()).isEmpty();
+    return all.stream().collect(Collectors.toMap(IssuerSettings::name, each -> each));
   }
 
   private List<String> problems(String issuers) {

@@ -82,8 +82,12 @@ public final class LoginCommands {
     }
     if (!invocation.has("--device")) {
       session.logInWithBrowser(
-          invocation.text("--port").map(ListenAddress::userPort).orElse(0),
-          !invocation.has("--no-consent"),
+          invocation
+              .text("--port")
+              .or(() -> invocation.setting("OIDC_PORT"))
+              .map(ListenAddress::userPort)
+              .orElse(0),
+          !invocation.has("--no-consent") && asksForConsent(invocation),
           uri -> open(invocation, uri));
     } else if (Stream.of("--no-browser", "--port", "--no-consent").anyMatch(invocation::has)) {
       throw new UsageException("--no-browser, --port and --no-consent do not apply to --device");
@@ -93,6 +97,14 @@ public final class LoginCommands {
     invocation.message("stored your tokens; checking them with the cluster …");
     invocation.message("logged in as " + invocation.principal());
     return ExitCode.OK;
+  }
+
+  private static boolean asksForConsent(CommandContext invocation) {
+    String given = invocation.setting("OIDC_CONSENT").orElse("true");
+    if (!given.matches("true|false")) {
+      throw new UsageException("QUORUMKEEP_OIDC_CONSENT must be true or false");
+    }
+    return given.equals("true");
   }
 
   private static void open(CommandContext invocation, URI uri) {

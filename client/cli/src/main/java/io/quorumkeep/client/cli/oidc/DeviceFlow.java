@@ -7,7 +7,12 @@ import com.nimbusds.oauth2.sdk.device.DeviceAuthorizationRequest;
 import com.nimbusds.oauth2.sdk.device.DeviceAuthorizationSuccessResponse;
 import com.nimbusds.oauth2.sdk.device.DeviceCodeGrant;
 import com.nimbusds.oauth2.sdk.http.HTTPResponse;
+import com.nimbusds.oauth2.sdk.pkce.CodeChallenge;
+import com.nimbusds.oauth2.sdk.pkce.CodeChallengeMethod;
+import com.nimbusds.oauth2.sdk.pkce.CodeVerifier;
 import java.net.URI;
+import java.util.List;
+import java.util.Map;
 import java.util.function.Consumer;
 
 /** The device authorization flow (RFC 8628), for a machine without a browser. */
@@ -22,6 +27,7 @@ final class DeviceFlow {
 
   private final OidcProvider provider;
   private final Sleeper sleeper;
+  private final CodeVerifier verifier = new CodeVerifier();
 
   DeviceFlow(OidcProvider provider, Sleeper sleeper) {
     this.provider = provider;
@@ -37,7 +43,10 @@ final class DeviceFlow {
     for (long waited = interval; waited <= lifetime; waited += interval) {
       sleeper.sleep(interval);
       try {
-        HTTPResponse response = provider.requestTokens(new DeviceCodeGrant(device.getDeviceCode()));
+        HTTPResponse response =
+            provider.requestTokens(
+                new DeviceCodeGrant(device.getDeviceCode()),
+                pkce("code_verifier", verifier.getValue()));
         String error = ErrorObject.parse(response).getCode();
         if ("slow_down".equals(error)) {
           interval += SLOW_DOWN_SECONDS;
@@ -59,17 +68,32 @@ final class DeviceFlow {
     URI endpoint =
         OidcProvider.requireHttps(
             provider.metadata().getDeviceAuthorizationEndpointURI(), "device authorization");
-    HTTPResponse response =
-        provider.send(
-            new DeviceAuthorizationRequest(endpoint, provider.clientId(), provider.scope())
-                .toHTTPRequest());
+    var request =
+        new DeviceAuthorizationRequest.Builder(provider.clientId())
+            .endpointURI(endpoint)
+            .scope(provider.scope());
+    pkce("code_challenge", CodeChallenge.compute(CodeChallengeMethod.S256, verifier).getValue())
+        .forEach(request::customParameter);
+    pkce("code_challenge_method", "S256").forEach(request::customParameter);
+    HTTPResponse response = provider.send(request.build().toHTTPRequest());
     if (!response.indicatesSuccess()) {
       throw OidcProvider.refusal(ErrorObject.parse(response));
     }
     try {
-      return DeviceAuthorizationSuccessResponse.parse(response);
+      var body = response.getBodyAsJSONObject();
+      // Google has kept this name from a draft of the RFC.
+      body.putIfAbsent("verification_uri", body.get("verification_url"));
+      return DeviceAuthorizationSuccessResponse.parse(body);
     } catch (ParseException e) {
       throw new LoginException("the provider's device authorization response is malformed");
     }
+  }
+
+  /** RFC 8628 has no PKCE, but Keycloak can demand it. Others must ignore unknown parameters. */
+  private Map<String, String> pkce(String name, String value) {
+    List<CodeChallengeMethod> methods = provider.metadata().getCodeChallengeMethods();
+    return methods != null && methods.contains(CodeChallengeMethod.S256)
+        ? Map.of(name, value)
+        : Map.of();
   }
 }

@@ -33,6 +33,7 @@ import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -83,7 +84,7 @@ final class OidcProvider {
   /** By default only what the provider lists, because many reject a scope that they do not know. */
   Scope scope() {
     if (settings.scopes().isPresent()) {
-      Scope given = Scope.parse(settings.scopes().get());
+      Scope given = Scope.parse(settings.scopes().get().replace(',', ' '));
       if (!given.contains("openid")) {
         throw new UsageException("QUORUMKEEP_OIDC_SCOPES must include openid");
       }
@@ -127,8 +128,14 @@ final class OidcProvider {
   }
 
   HTTPResponse requestTokens(AuthorizationGrant grant) {
+    return requestTokens(grant, Map.of());
+  }
+
+  HTTPResponse requestTokens(AuthorizationGrant grant, Map<String, String> further) {
     URI endpoint = requireHttps(metadata.getTokenEndpointURI(), "token");
-    return send(new TokenRequest.Builder(endpoint, clientId(), grant).build().toHTTPRequest());
+    TokenRequest.Builder request = new TokenRequest.Builder(endpoint, clientId(), grant);
+    further.forEach(request::customParameter);
+    return send(request.build().toHTTPRequest());
   }
 
   /**
@@ -187,6 +194,14 @@ final class OidcProvider {
             + (error.getCode() == null
                 ? "HTTP status " + error.getHTTPStatusCode()
                 : error.getCode())
-            + (error.getDescription() == null ? "" : " (" + error.getDescription() + ")"));
+            + (error.getDescription() == null ? "" : " (" + error.getDescription() + ")")
+            + (isAboutScopes(error)
+                ? "; choose other scopes with QUORUMKEEP_OIDC_SCOPES, such as openid,email"
+                : ""));
+  }
+
+  /** Keycloak says not_allowed to a user who lacks the role offline_access. */
+  private static boolean isAboutScopes(ErrorObject error) {
+    return "invalid_scope".equals(error.getCode()) || "not_allowed".equals(error.getCode());
   }
 }

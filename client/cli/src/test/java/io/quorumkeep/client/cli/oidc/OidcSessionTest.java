@@ -5,6 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.nimbusds.oauth2.sdk.http.HTTPRequest;
+import com.nimbusds.oauth2.sdk.pkce.CodeChallenge;
+import com.nimbusds.oauth2.sdk.pkce.CodeChallengeMethod;
+import com.nimbusds.oauth2.sdk.pkce.CodeVerifier;
 import com.nimbusds.oauth2.sdk.util.URLUtils;
 import io.quorumkeep.client.cli.CliRun;
 import io.quorumkeep.client.settings.ClientSettings;
@@ -195,6 +198,36 @@ class OidcSessionTest {
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
+  }
+
+  /** Keycloak can demand PKCE, and Google calls the address verification_url. */
+  @Test
+  void givenProviderWithPkce_whenLoggingInWithADeviceCode_thenChallengeAndVerifierAreSent()
+      throws InterruptedException {
+    provider.metadata.put("code_challenge_methods_supported", List.of("S256"));
+    provider.respond(
+        200,
+        Map.of(
+            "device_code",
+            "d",
+            "user_code",
+            "U",
+            "verification_url",
+            provider.issuer,
+            "expires_in",
+            50));
+    String token = provider.issue(Map.of(), Map.of());
+
+    assertThat(new DeviceFlow(discover(), seconds -> {}).run(messages::add).idToken())
+        .isEqualTo(token);
+    String verifier =
+        URLUtils.parseParameters(provider.requests.get(1)).get("code_verifier").get(0);
+    assertThat(provider.requests.get(0))
+        .contains(
+            "code_challenge_method=S256",
+            "code_challenge="
+                + CodeChallenge.compute(CodeChallengeMethod.S256, new CodeVerifier(verifier)));
+    assertThat(messages).singleElement().asString().contains(provider.issuer);
   }
 
   @Test
