@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorumkeep.node;
 
+import io.quorumkeep.node.server.command.CeremonyCommand;
 import io.quorumkeep.node.server.command.DebugCommand;
 import io.quorumkeep.node.server.command.DoctorCommand;
 import io.quorumkeep.node.server.command.InitConfigCommand;
@@ -24,6 +25,7 @@ import picocli.CommandLine.Spec;
     subcommands = {
       ServerCommand.class,
       InitConfigCommand.class,
+      CeremonyCommand.class,
       UnsealKeyCommand.class,
       DoctorCommand.class,
       DebugCommand.class,
@@ -50,7 +52,7 @@ public final class Main implements Runnable {
   public void run() {
     throw new ParameterException(
         spec.commandLine(),
-        "specify a command: server, init, unseal-key, doctor, debug, restore or recover");
+        "specify a command: server, init, ceremony, unseal-key, doctor, debug, restore or recover");
   }
 
   /** The version of this build. */

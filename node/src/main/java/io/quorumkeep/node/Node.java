@@ -43,6 +43,7 @@ import io.quorumkeep.node.server.setup.FencingHaltPolicy;
 import io.quorumkeep.node.server.setup.HttpApiFactory;
 import io.quorumkeep.node.server.setup.KmipServerFactory;
 import io.quorumkeep.node.server.setup.NodeSettings;
+import io.quorumkeep.node.server.setup.NodeSetupReader;
 import io.quorumkeep.node.server.setup.ReplicaPorts;
 import io.quorumkeep.node.server.setup.ReplicaSettings;
 import io.quorumkeep.node.server.setup.ResourceStack;
@@ -182,7 +183,12 @@ public final class Node implements AutoCloseable {
     ready.add(HealthCheck.warning("restore", () -> replica.stateMachine().ancestors().warning()));
     ready.add(HealthCheck.required("replica", () -> whyFenced().orElseGet(rejoin::problem)));
     ready.add(HealthCheck.required("open", startupGate::problem));
-    replica.reportHealth(ready, metrics::certificateExpiries);
+    replica.reportHealth(
+        ready,
+        metrics::certificateExpiries,
+        new NodeSetupReader(config, () -> List.of(api.identity(), replica.raft().identity())));
+    metrics.watchProduction(
+        () -> replica.clusterView().checkProduction(replica.stateMachine()::usage));
     startupGate.start();
     rejoin.start(config.node(), replica.faults(), replica.materials()::isSealed, openingThread);
   }

@@ -19,6 +19,7 @@ import io.quorumkeep.node.cluster.health.LeaderMonitor;
 import io.quorumkeep.node.cluster.health.MemberProbe;
 import io.quorumkeep.node.cluster.membership.MembershipServices;
 import io.quorumkeep.node.crypto.EntropySource;
+import io.quorumkeep.node.domain.production.NodeSetup;
 import io.quorumkeep.node.keys.material.CredentialSecretDeriver;
 import io.quorumkeep.node.keys.material.EscrowCopyFactory;
 import io.quorumkeep.node.keys.material.KeyMaterialService;
@@ -119,6 +120,8 @@ public final class Replica implements AutoCloseable {
   private final List<ReplicaArea> areas;
 
   private volatile Supplier<@Nullable HealthSnapshot> health = () -> null;
+
+  private volatile Supplier<@Nullable NodeSetup> setup = () -> null;
 
   private Replica(ReplicaPorts ports, ReplicaSettings settings, ReplicaListeners listeners) {
     this.ports = ports;
@@ -305,7 +308,11 @@ public final class Replica implements AutoCloseable {
         this::isSealedByCommand);
   }
 
-  void reportHealth(List<HealthCheck> checks, Supplier<SortedMap<String, Instant>> certificates) {
+  void reportHealth(
+      List<HealthCheck> checks,
+      Supplier<SortedMap<String, Instant>> certificates,
+      Supplier<@Nullable NodeSetup> configured) {
+    setup = configured;
     health =
         () ->
             new HealthSnapshot(
@@ -323,7 +330,8 @@ public final class Replica implements AutoCloseable {
             formation.seeds()::warning,
             elections::isStalled,
             () -> faults.faults(clocks.lastHeard()),
-            () -> health.get());
+            () -> health.get(),
+            () -> setup.get());
     return new ClusterView(raft.log(), store, StateDigest::ofReplica, news);
   }
 

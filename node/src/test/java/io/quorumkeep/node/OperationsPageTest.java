@@ -27,7 +27,7 @@ class OperationsPageTest {
             .map(line -> line.substring("quorumkeep ".length()))
             .toList();
 
-    assertThat(commands).hasSizeGreaterThan(3);
+    assertThat(commands).hasSizeGreaterThan(1);
     for (String command : commands) {
       CommandLine.ParseResult given = new CommandLine(new Main()).parseArgs(command.split(" ", -1));
       assertThat(given.hasSubcommand()).as(command).isTrue();

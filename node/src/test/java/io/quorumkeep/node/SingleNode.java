@@ -29,6 +29,8 @@ import io.quorumkeep.node.domain.RequestId;
 import io.quorumkeep.node.domain.Restore;
 import io.quorumkeep.node.domain.batch.CommandBody;
 import io.quorumkeep.node.domain.erasure.ErasureState;
+import io.quorumkeep.node.domain.policy.KnownCallers;
+import io.quorumkeep.node.domain.production.NodeSetup;
 import io.quorumkeep.node.keys.material.KeyMaterialService;
 import io.quorumkeep.node.keys.material.KeyRetriever;
 import io.quorumkeep.node.keys.seal.EmptyEpochStore;
@@ -320,7 +322,18 @@ public final class SingleNode implements AutoCloseable {
 
   /** Reports its witnesses in the cluster status, and a certificate that expires then. */
   public void reportHealth(Instant certificateExpiry) {
-    replica.reportHealth(List.of(), () -> new TreeMap<>(Map.of("client", certificateExpiry)));
+    NodeSetup setup =
+        new NodeSetup(
+            "quorumkeep.test/test",
+            new KnownCallers("quorumkeep.test", List.of("corp")),
+            List.of("a passphrase file"),
+            true,
+            false,
+            1,
+            false,
+            false);
+    replica.reportHealth(
+        List.of(), () -> new TreeMap<>(Map.of("client", certificateExpiry)), () -> setup);
   }
 
   public boolean isReady() {

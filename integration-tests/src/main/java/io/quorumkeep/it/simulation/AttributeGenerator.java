@@ -57,7 +57,7 @@ final class AttributeGenerator {
   }
 
   /** A moment ahead, or just gone. */
-  private Instant soon() {
+  Instant soon() {
     return calendar.now().truncatedTo(ChronoUnit.MILLIS).plusSeconds(random.between(-60, 400_000));
   }
 

@@ -256,8 +256,8 @@ final class AuthorizationModel {
   }
 
   /** Why a new key cannot be of its algorithm; or "". */
-  String refusalOfAlgorithm(AuditRecord record) {
-    return policyOf(record.resource()).refusal(new AuditRecordDetails(record).text("algorithm"));
+  String refusalOfAlgorithm(AuditRecord record, String algorithm) {
+    return policyOf(record.resource()).refusal(algorithm);
   }
 
   private PolicyModel policyOf(String resource) {
@@ -398,6 +398,7 @@ final class AuthorizationModel {
     if (ReferenceModel.isNeededImage(record)) {
       return details.text("made_for");
     }
+
     if (!details.text("change").equals("withdraw")) {
       return record.operation();
     }

@@ -144,6 +144,31 @@ record KeyModel(
     return changed(version, each -> each.warnedAt(timeMs));
   }
 
+  KeyModel extended(int version, @Nullable Long endMs, long timeMs) {
+    return changed(version, each -> each.ending(endMs).warnedAt(timeMs));
+  }
+
+  /** Why a version cannot be extended to an end, which is null for never; or "". */
+  String extension(int version, @Nullable Long endMs, long timeMs) {
+    if (version > current()) {
+      return "KEY_VERSION_NOT_FOUND";
+    }
+    List<String> forbidden = List.of("PRE_ACTIVE", "COMPROMISED", "DESTROYED");
+    if (forbidden.contains(state)
+        || forbidden.contains(version(version).state())
+        || version(version).activatedMs() == null
+        || terms.kind().has("import_only")) {
+      return "KEY_STATE_FORBIDS";
+    }
+    if (isDestructionPlanned(0) || isDestructionPlanned(version)) {
+      return "DESTRUCTION_SCHEDULED";
+    }
+    Long before = version(version).endMs();
+    return before != null && (endMs == null || endMs > Math.max(before, timeMs))
+        ? ""
+        : "INVALID_ARGUMENT";
+  }
+
   KeyModel destroyed(int version) {
     if (version > 0) {
       return changed(version, VersionModel::destroyed);

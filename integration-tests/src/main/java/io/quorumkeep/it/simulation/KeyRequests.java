@@ -14,10 +14,12 @@ import io.quorumkeep.v1.FinalizeDestructionRequest;
 import io.quorumkeep.v1.GetKeyRequest;
 import io.quorumkeep.v1.UpdateKeyRequest;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 
 /** Generates retrievals of keys, and the changes in their life that need no approval. */
 final class KeyRequests {
+  private static final int EXTENSIONS_SINCE = 16;
   private static final WrappedMaterial NO_MATERIAL = new WrappedMaterial(1, new byte[1]);
 
   private final RequestFactory calls;
@@ -73,6 +75,16 @@ final class KeyRequests {
     return request.build();
   }
 
+  /** A version that has ended needs an extension instead. */
+  private Message reactivation(KeyName key, int version) {
+    if (!plan.broad() || calls.level() < EXTENSIONS_SINCE || random.chance(500)) {
+      return ApiRequests.message(new KeyCommand.Reactivate(key, version, ""));
+    }
+    Instant end =
+        random.chance(300) ? Instant.MAX : generator.soon().plus(Duration.ofDays(random.below(60)));
+    return ApiRequests.message(new KeyCommand.Extend(key, Math.max(version, 1), end, ""));
+  }
+
   /** The node makes the material. */
   private static Message rotation(KeyName key) {
     return ApiRequests.message(new KeyCommand.Rotate(key, 1, NO_MATERIAL));
@@ -117,7 +129,7 @@ final class KeyRequests {
       case ACTIVATE -> ApiRequests.message(new KeyCommand.Activate(key));
       case ROTATE -> rotation(key);
       case SUSPEND -> ApiRequests.message(new KeyCommand.Suspend(key, version, ""));
-      case REACTIVATE -> ApiRequests.message(new KeyCommand.Reactivate(key, version, ""));
+      case REACTIVATE -> reactivation(key, version);
       case REVOKE ->
           ApiRequests.message(
               new KeyCommand.Revoke(

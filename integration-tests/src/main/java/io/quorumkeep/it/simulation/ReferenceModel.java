@@ -110,10 +110,37 @@ final class ReferenceModel {
       case "GET_KEY", "LIST_KEYS", "ROTATE_ROOT_KEYS", "SEAL", "LIFT_SEAL" -> "";
       case "FINALIZE_DESTRUCTION" -> erasure.evaluate(record);
 
-      case "CREATE_KEY" -> firstOf(authority.refusalOfAlgorithm(record), changeOf(record));
+      case "CREATE_KEY" ->
+          firstOf(
+              authority.refusalOfAlgorithm(
+                  record, new AuditRecordDetails(record).text("algorithm")),
+              changeOf(record));
+      case "UPDATE_KEY" ->
+          isExtension(record)
+              ? extension(record, keyAt(record.sequence(), record.resource()))
+              : changeOf(record);
       case "DESTROY_KEY", "RECOVER_KEY" -> firstOf(authority.clearance(record), changeOf(record));
       default -> changeOf(record);
     };
+  }
+
+  private static boolean isExtension(AuditRecord record) {
+    return new AuditRecordDetails(record).text("method").equals("ExtendKeyVersion");
+  }
+
+  private String extension(AuditRecord record, @Nullable KeyModel key) {
+    return key == null
+        ? "KEY_NOT_FOUND"
+        : firstOf(
+            authority.refusalOfAlgorithm(record, key.terms().kind().algorithm()),
+            key.extension(
+                record.version(), newEnd(new AuditRecordDetails(record)), record.timeMs()));
+  }
+
+  private static @Nullable Long newEnd(AuditRecordDetails details) {
+    return details.has("deactivation_time")
+        ? Long.valueOf(Instant.parse(details.text("deactivation_time")).toEpochMilli())
+        : null;
   }
 
   private static String firstOf(String one, String other) {
@@ -353,6 +380,9 @@ final class ReferenceModel {
       case "REACTIVATE_KEY" -> key.with(version, "ACTIVE");
       case "REVOKE_KEY" -> key.with(version, due ? "DEACTIVATED" : revokedState(details));
       case "UPDATE_KEY" -> {
+        if (isExtension(record)) {
+          yield key.extended(version, newEnd(details), timeMs);
+        }
         KeyModel after = key.updated(key.terms().edited(details), timeMs);
         yield details.has("scheduled_activation_time")
             ? after.activationMoved(details.text("scheduled_activation_time"), timeMs)

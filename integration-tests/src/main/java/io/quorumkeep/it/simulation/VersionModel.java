@@ -53,6 +53,20 @@ record VersionModel(
         compromised);
   }
 
+  VersionModel ending(@Nullable Long end) {
+    return new VersionModel(
+        state,
+        activatedMs,
+        stopMs,
+        end,
+        destructionMs,
+        warned,
+        used,
+        usedBytes,
+        archived,
+        compromised);
+  }
+
   VersionModel in(String next) {
     return with(next, destructionMs, warned, archived);
   }

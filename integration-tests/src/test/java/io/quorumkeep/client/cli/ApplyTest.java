@@ -31,6 +31,7 @@ import org.junit.jupiter.api.io.TempDir;
 class ApplyTest {
   private static final String PAY =
       """
+      managedBy: apply
       namespaces:
         pay:
           policy: {minimumStrength: 256, approvals: {destroy-key: 2.0}}
@@ -82,7 +83,7 @@ class ApplyTest {
     assertThat(run(0, "apply -f ~/m.yaml --prune")).isEqualTo("0 changed, 9 unchanged\n");
     run(0, "diff -f ~/m.yaml");
     run(0, "export --out ~/all.yaml");
-    run(0, "apply -f ~/all.yaml --prune");
+    run(0, "apply -f ~/all.yaml");
     run(0, "export -o json --out ~/all.json");
     run(0, "apply -f ~/all.json");
 
@@ -100,7 +101,7 @@ class ApplyTest {
     apply(PAY);
     String edited =
         PAY.replace("rotateEvery: 12 weeks", "protectFor: 1d")
-            .replace("withoutEnd: true", "maxBytes: 1e+06")
+            .replace("withoutEnd: true", "withoutEnd: false, maxBytes: 1e+06")
             .replace("eu: card", "eu: open")
             .replace(", get-key", "")
             .replace("ID/app", "ID/next");
@@ -231,12 +232,14 @@ class ApplyTest {
     Files.createDirectory(home.resolve("none"));
     assertThat(run(1, "apply --prune -f ~/none")).contains("has no .yaml");
     assertThat(run(1, "apply --prune -f ~/")).contains("pass -R");
-    write("");
+    write("managedBy: apply");
     assertThat(run(1, "apply --prune -f ~/m.yaml")).contains("declare no resources");
     write("managedBy: hr\ngrants: {hr: {principal: ID/hr, resource: hr/*, role: key-user}}");
     assertThat(run(0, "apply --prune -f ~/m.yaml")).doesNotContain("pruned");
     write("namespaces: {pay: {keys: {open: {}}}}");
     assertThat(run(0, "apply -f ~/m.yaml")).startsWith("0 changed");
+    assertThat(run(1, "apply --prune -f ~/m.yaml")).contains("--prune needs managedBy");
+    write("managedBy: apply\nnamespaces: {pay: {keys: {open: {}}}}");
     assertThat(run(1, "apply --prune -f ~/m.yaml")).contains("4 of the 4");
 
     run(0, "apply --prune --max-prune 4 -f ~/m.yaml");
@@ -244,6 +247,121 @@ class ApplyTest {
     assertThat(run(0, "export"))
         .contains("manual:", "hr:", "card:", "minimumStrength: 256")
         .doesNotContain("app:", "night:", "reader:", "aliases:");
+    write("managedBy: hr");
+    assertThat(run(0, "apply --prune --max-prune 1 -f ~/m.yaml")).contains("grant hr pruned");
+    assertThat(apply(PAY)).as("a prune overrides nobody").contains("grant app created");
+  }
+
+  @Test
+  void givenKeyAndPolicyOfAnotherTeam_whenChanged_thenTheyMustBeAdopted() throws IOException {
+    apply(PAY);
+    run(0, "namespace policy set pay --max-lease 1m");
+    write(
+        "managedBy: hr\nnamespaces: {pay: {policy: {minimumStrength: 256, approvals: {destroy-key:"
+            + " 3}}, keys: {card: {exportable: true}}}}");
+
+    assertThat(run(1, "apply -f ~/m.yaml"))
+        .contains("policy pay: it is managed by apply", "key pay/card: it is managed by apply");
+    assertThat(run(8, "diff -f ~/m.yaml --adopt"))
+        .contains("+   managedBy: hr", "wider: its material can leave the cluster");
+    run(0, "key update pay/card --owner anyone");
+    write("managedBy: hr\nnamespaces: {pay: {keys: {card: {exportable: true}}}}");
+    run(0, "apply -f ~/m.yaml --adopt");
+    write(PAY);
+    assertThat(run(1, "apply -f ~/m.yaml")).contains("key pay/card: it is managed by hr");
+  }
+
+  @Test
+  void givenKeyThatWasMadeByHand_whenItWouldLoseAProtection_thenThatMustBeExplicit()
+      throws IOException {
+    run(0, "key create m/old --without-end --exportable false");
+
+    write("namespaces: {m: {keys: {old: {owner: Ops, exportable: false}}}}");
+    assertThat(run(1, "apply -f ~/m.yaml")).contains("the default would change withoutEnd");
+    write("namespaces: {m: {keys: {old: {withoutEnd: true, exportable: true}}}}");
+    assertThat(run(1, "apply -f ~/m.yaml")).contains("has no manager, and would lose a protection");
+    run(0, "apply -f ~/m.yaml --adopt");
+  }
+
+  @Test
+  void givenGrantThatAPersonRevokedOrNarrowed_whenAppliedAgain_thenItStopsAndSaysWho()
+      throws IOException {
+    apply(PAY);
+
+    assertThat(run(0, "grant revoke app --yes --reason incident-7"))
+        .contains("apply manages this grant");
+    for (String command : List.of("diff", "apply")) {
+      assertThat(run(1, command + " -f ~/m.yaml"))
+          .contains(
+              "grant app was revoked by spiffe://quorumkeep.test/admin at 2030-01-01T00:00:00Z"
+                  + " (incident-7)");
+    }
+    runAs("app", 4, "key retrieve pay/open --out ~/a");
+    run(0, "apply -f ~/m.yaml --revive app");
+    run(0, "grant create app --replace --principal ID/app --resource pay/card --role reader");
+    assertThat(run(1, "apply -f ~/m.yaml --adopt")).contains("grant app was replaced by");
+    run(0, "apply -f ~/m.yaml --revive app");
+    assertThat(apply(PAY.replace("ID/app", "ID/next"))).contains("grant app updated");
+  }
+
+  @Test
+  void givenGrantsThatMatchNothing_whenDiffed_thenEachIsWarnedOf() throws IOException {
+    node.reportHealth(Instant.MAX);
+    run(0, "grant create by-hand --principal ID/a --resource t/* --role key-user");
+    write(
+        """
+        x-user: &user {resource: t/card, role: key-user}
+        namespaces: {t: {keys: {card: {}}}}
+        grants:
+          good: {<<: *user, principal: group:corp/pay}
+          key: {<<: *user, principal: ID/a, resource: t/crad}
+          issuer: {<<: *user, principal: group:crop/pay}
+          domain: {<<: *user, principal: spiffe://quorumkeep.local/a}
+          space: {<<: *user, principal: group:corp/pay\u00a0}
+          scope: {principal: ID/a, resource: t/*, role: auditor}
+          old: {<<: *user, principal: ID/a, until: 2026-01-01T00:00:00Z}
+        """);
+
+    assertThat(run(8, "diff -f ~/m.yaml"))
+        .contains(
+            "grant key: there is no key namespaces/t/keys/crad",
+            "grant issuer: no issuer named crop",
+            "grant domain: its principal is not in the trust domain quorumkeep.test",
+            "grant space: its group name contains U+00A0",
+            "grant scope: only a grant on * has an effect for read-audit",
+            "grant old has expired",
+            "wider: group:corp/pay is allowed agree-key,",
+            "have no other manager: by-hand")
+        .doesNotContain("grant good:");
+  }
+
+  @Test
+  void givenManifestWithoutExtension_whenItsFolderIsApplied_thenItIsRefused() throws IOException {
+    write(PAY);
+    Files.copy(home.resolve("m.yaml"), home.resolve("README.md"));
+    run(0, "apply -f ~/");
+    Files.copy(home.resolve("m.yaml"), home.resolve("billing"));
+
+    assertThat(run(1, "apply -f ~/")).contains("billing looks like a manifest");
+  }
+
+  @Test
+  void givenBuiltInRoles_whenTheyApplyManifests_thenTheyCanFinish() throws IOException {
+    run(0, "grant create ci --principal ID/ci --resource * --role pipeline");
+    run(0, "grant create keeper --principal ID/keeper --resource hr/* --role key-administrator");
+    run(0, "grant create second --principal ID/second --resource * --role approver");
+    write(PAY);
+    runAs("ci", 8, "diff -f ~/m.yaml");
+    runAs("ci", 0, "apply -f ~/m.yaml --prune");
+
+    write("managedBy: hr\nnamespaces: {hr: {policy: {minimumStrength: 112}, keys: {salary: {}}}}");
+    String proposal =
+        runAs("keeper", 9, "apply -f ~/m.yaml --prune")
+            .replaceFirst("(?s).*(proposals/[\\w-]+).*", "$1");
+    runAs("second", 0, "proposal approve --yes " + proposal);
+    runAs("keeper", 0, "apply -f ~/m.yaml --prune");
+    assertThat(runAs("keeper", 0, "export --namespace hr"))
+        .contains("salary:", "minimumStrength: 112");
   }
 
   @Test

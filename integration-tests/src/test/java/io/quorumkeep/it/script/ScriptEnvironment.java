@@ -41,6 +41,7 @@ final class ScriptEnvironment implements AutoCloseable {
 
   ScriptEnvironment(Path home) {
     this.home = home;
+    node.reportHealth(Instant.parse("2040-01-01T00:00:00Z"));
   }
 
   Answer run(String line) {

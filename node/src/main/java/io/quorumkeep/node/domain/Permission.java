@@ -123,7 +123,9 @@ public enum Permission {
   /** To declare a namespace, and to delete that declaration. */
   CHANGE_NAMESPACES(145, 14),
   SET_ATTRIBUTES(150, 15),
-  REGISTER_MATERIAL(151, 15);
+  REGISTER_MATERIAL(151, 15),
+  /** To accept a gap of the production check. */
+  ACCEPT_GAP(160, 16);
 
   /** What the first administrator of a cluster may do, until the feature level rises. */
   public static final List<Permission> OF_THE_FIRST_LEVEL = upTo(1);

@@ -35,6 +35,7 @@ import io.quorumkeep.v1.CreateKeyRequest;
 import io.quorumkeep.v1.CreateProposalRequest;
 import io.quorumkeep.v1.DeleteImageRequest;
 import io.quorumkeep.v1.DestroyKeyRequest;
+import io.quorumkeep.v1.ExtendKeyVersionRequest;
 import io.quorumkeep.v1.Key;
 import io.quorumkeep.v1.ReactivateKeyRequest;
 import io.quorumkeep.v1.RecoverKeyVersionRequest;
@@ -183,6 +184,16 @@ public final class ApiRequests {
       return SetAttributesRequest.newBuilder()
           .setName(name(command))
           .addAllAttributes(AttributeOperations.messages(command.attributes()))
+          .build();
+    }
+
+    @Override
+    public Message extend(KeyCommand.Extend command) {
+      var request =
+          ExtendKeyVersionRequest.newBuilder().setName(name(command)).setReason(command.reason());
+      return (command.deactivation().equals(Instant.MAX)
+              ? request.setWithoutEnd(true)
+              : request.setDeactivationTime(TimeMessages.of(command.deactivation())))
           .build();
     }
 

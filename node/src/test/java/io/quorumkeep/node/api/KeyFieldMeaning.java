@@ -20,6 +20,7 @@ final class KeyFieldMeaning {
       case "usages" -> "What the key is for. Set when the key is created.";
       case "owner" -> "Who is responsible for the key.";
       case "description" -> "A free-form description.";
+      case "managed_by" -> "The manager of the manifest that declares the key.";
       case "deletable" -> "Whether the key and its versions may be destroyed.";
       case "exportable" -> "Whether its material may leave the cluster.";
       case "mirrored" ->

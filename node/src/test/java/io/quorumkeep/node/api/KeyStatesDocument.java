@@ -223,6 +223,7 @@ final class KeyStatesDocument {
     ofCreation.put("labels", size(plain.labels().size()) + "; at most 32");
     ofCreation.put("owner", text(plain.owner(), KeyAttributes.MAX_OWNER_LENGTH));
     ofCreation.put("description", text(plain.description(), KeyAttributes.MAX_DESCRIPTION_LENGTH));
+    ofCreation.put("managed_by", "none");
     ofCreation.put("deletable", Boolean.toString(plain.deletable()));
     ofCreation.put("exportable", Boolean.toString(plain.exportable()));
     ofCreation.put("mirrored", Boolean.toString(plain.mirrored()));

@@ -283,7 +283,8 @@ class NamesTest {
             "130 CHANGE_ROLES",
             "145 CHANGE_NAMESPACES",
             "150 SET_ATTRIBUTES",
-            "151 REGISTER_MATERIAL");
+            "151 REGISTER_MATERIAL",
+            "160 ACCEPT_GAP");
     for (Permission permission : Permission.values()) {
       assertThat(Permission.ofNumber(permission.number())).isEqualTo(permission);
     }

@@ -254,7 +254,7 @@ public final class QuorumkeepCli {
     }
   }
 
-  private static CommandLine line(Predicate<String> wanted) {
+  static CommandLine line(Predicate<String> wanted) {
     CommandSpec spec = ROOT.spec(wanted);
     for (Flag flag : COMMON) {
       spec.addOption(OptionSpec.builder(flag.spec()).scopeType(ScopeType.INHERIT).build());

@@ -52,6 +52,8 @@ import io.quorumkeep.v1.EndCustodyRequest;
 import io.quorumkeep.v1.EndCustodyResponse;
 import io.quorumkeep.v1.ErasureServiceGrpc;
 import io.quorumkeep.v1.EvidenceServiceGrpc;
+import io.quorumkeep.v1.ExtendKeyVersionRequest;
+import io.quorumkeep.v1.ExtendKeyVersionResponse;
 import io.quorumkeep.v1.FinalizeDestructionRequest;
 import io.quorumkeep.v1.FinalizeDestructionResponse;
 import io.quorumkeep.v1.GenerateRandomBytesRequest;
@@ -174,7 +176,12 @@ import java.util.concurrent.CompletableFuture;
  * that field empty, it is filled in. All methods throw {@link QuorumkeepException}.
  */
 public final class QuorumkeepAdmin
-    implements AccessAdmin, AttributeAdmin, CredentialAdmin, NamespaceAdmin, OffsiteAdmin {
+    implements AccessAdmin,
+        AttributeAdmin,
+        CredentialAdmin,
+        NamespaceAdmin,
+        OffsiteAdmin,
+        ProductionAdmin {
   private final ClusterConnection connection;
   private final CallContext context;
 
@@ -273,6 +280,10 @@ public final class QuorumkeepAdmin
 
   public ScheduleDestructionResponse scheduleDestruction(ScheduleDestructionRequest request) {
     return call(KeyServiceGrpc.getScheduleDestructionMethod(), request);
+  }
+
+  public ExtendKeyVersionResponse extendKeyVersion(ExtendKeyVersionRequest request) {
+    return call(KeyServiceGrpc.getExtendKeyVersionMethod(), request);
   }
 
   public CancelDestructionResponse cancelDestruction(CancelDestructionRequest request) {

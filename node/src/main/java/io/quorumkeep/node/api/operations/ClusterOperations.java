@@ -11,6 +11,7 @@ import io.quorumkeep.node.domain.batch.ParsedRequest;
 import io.quorumkeep.node.domain.batch.Settled;
 import io.quorumkeep.node.domain.member.SitePlacement;
 import io.quorumkeep.node.domain.offsite.OffsiteState;
+import io.quorumkeep.node.domain.production.NodeSetup;
 import io.quorumkeep.node.state.query.ClusterSummary;
 import io.quorumkeep.node.state.query.ClusterView;
 import io.quorumkeep.node.state.query.HealthSnapshot;
@@ -113,6 +114,13 @@ public final class ClusterOperations {
     HealthSnapshot health = deps.cluster().news().health().get();
     if (health != null) {
       response.setNodeHealth(message(health));
+    }
+    NodeSetup setup = deps.cluster().news().setup().get();
+    if (setup != null) {
+      response
+          .setClusterName(setup.clusterName())
+          .getNodeHealthBuilder()
+          .addAllRootKeyProviders(setup.rootKeyProviders());
     }
     if (withDigest) {
       ClusterView.Digest digest = deps.cluster().digest();

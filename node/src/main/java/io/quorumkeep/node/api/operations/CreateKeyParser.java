@@ -154,7 +154,8 @@ public final class CreateKeyParser {
         KeyUsageMessages.budget(request.getUsageBudget()),
         KeyUsageMessages.limits(request.getVersionLimits()),
         request.getCompactCiphertexts(),
-        importTarget(request));
+        importTarget(request),
+        RequestFieldParser.managedBy(request.getManagedBy()));
   }
 
   private static String importTarget(CreateKeyRequest request) {

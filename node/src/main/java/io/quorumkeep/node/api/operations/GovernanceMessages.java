@@ -34,6 +34,9 @@ public final class GovernanceMessages {
     if (policy.maxKeys() != 0) {
       out.setMaxKeys(policy.maxKeys());
     }
+    if (!policy.managedBy().isEmpty()) {
+      out.setManagedBy(policy.managedBy());
+    }
     policy.algorithms().forEach(algorithm -> out.addAlgorithmsValue(algorithm.number()));
     for (GuardedOperation operation : GuardedOperation.values()) {
       if (operation.isInNamespace()) {
@@ -74,7 +77,8 @@ public final class GovernanceMessages {
           approvals(field + ".required_approvals", policy.getRequiredApprovalsList()),
           lifetime,
           maxLease,
-          policy.getMaxKeys());
+          policy.getMaxKeys(),
+          RequestFieldParser.managedBy(policy.getManagedBy()));
     } catch (IllegalArgumentException e) {
       throw RequestRejectedException.ofField(ErrorCatalog.INVALID_ARGUMENT, field, e);
     }

@@ -2,13 +2,18 @@
 package io.quorumkeep.node.api.operations;
 
 import io.quorumkeep.node.domain.Permission;
+import io.quorumkeep.node.domain.batch.CommandOutcome;
 import io.quorumkeep.node.domain.batch.ParsedRequest;
+import io.quorumkeep.node.domain.batch.Settled;
 import io.quorumkeep.node.domain.governance.Visibility;
 import io.quorumkeep.node.domain.policy.DailyUses;
 import io.quorumkeep.node.domain.policy.Grant;
 import io.quorumkeep.node.domain.policy.GrantEffect;
 import io.quorumkeep.node.domain.policy.KeyUseContext;
+import io.quorumkeep.node.domain.policy.KnownCallers;
 import io.quorumkeep.node.domain.policy.PolicyCommand;
+import io.quorumkeep.node.domain.policy.PrincipalPattern;
+import io.quorumkeep.node.state.query.ClusterView;
 import io.quorumkeep.v1.CreateGrantRequest;
 import io.quorumkeep.v1.CreateGrantResponse;
 import io.quorumkeep.v1.GetCallerRequest;
@@ -19,6 +24,7 @@ import io.quorumkeep.v1.RevokeGrantRequest;
 import io.quorumkeep.v1.RevokeGrantResponse;
 import java.util.Set;
 import java.util.SortedMap;
+import java.util.concurrent.CompletableFuture;
 
 /** The operations of {@code GrantService}. */
 public final class GrantOperations {
@@ -30,12 +36,12 @@ public final class GrantOperations {
 
   private GrantOperations() {}
 
-  public static OperationGroup<OperationGroup.NoDependencies> group() {
-    OperationGroup<OperationGroup.NoDependencies> to = new OperationGroup<>();
-    to.change(
+  public static OperationGroup<ClusterView> group() {
+    OperationGroup<ClusterView> to = new OperationGroup<>();
+    to.add(
         CreateGrantRequest.getDefaultInstance(),
         CreateGrantResponse.getDefaultInstance(),
-        request -> new ParsedRequest.ChangeGrants(GrantMessages.createOrReplace(request)));
+        new Create());
     to.change(
         RevokeGrantRequest.getDefaultInstance(),
         RevokeGrantResponse.getDefaultInstance(),
@@ -43,7 +49,9 @@ public final class GrantOperations {
             new ParsedRequest.ChangeGrants(
                 new PolicyCommand.Revoke(
                     RequestFieldParser.grantName(request.getName()),
-                    RequestFieldParser.optionalProposal(request.getProposal()))));
+                    RequestFieldParser.optionalProposal(request.getProposal()),
+                    RequestFieldParser.reason(request.getReason()),
+                    RequestFieldParser.managedBy(request.getManagedBy()))));
     to.question(
         ListGrantsRequest.getDefaultInstance(),
         ListGrantsResponse.getDefaultInstance(),
@@ -89,5 +97,28 @@ public final class GrantOperations {
           }
         });
     return out.build();
+  }
+
+  /** Warns of a principal that nobody has: a deny with a typo would look as if it had worked. */
+  private static final class Create
+      implements Operation<CreateGrantRequest, CreateGrantResponse, ClusterView> {
+    @Override
+    public ParsedRequest.Change read(CreateGrantRequest request, Settled settled) {
+      return new ParsedRequest.ChangeGrants(GrantMessages.createOrReplace(request));
+    }
+
+    @Override
+    public CompletableFuture<CreateGrantResponse> answer(
+        CreateGrantRequest request, CommandOutcome outcome, ClusterView cluster) {
+      CreateGrantResponse.Builder response =
+          OperationRegistry.showing(CreateGrantResponse.getDefaultInstance(), outcome).toBuilder();
+      KnownCallers callers = cluster.callers();
+      if (callers != null) {
+        callers
+            .whyNobodyMatches(new PrincipalPattern(request.getPrincipal()))
+            .ifPresent(why -> response.addWarnings("this grant may match nobody: " + why));
+      }
+      return CompletableFuture.completedFuture(response.build());
+    }
   }
 }

@@ -74,6 +74,9 @@ public final class KeyMessages {
     if (!attributes.importTarget().isEmpty()) {
       out.setImportTarget(attributes.importTarget());
     }
+    if (!attributes.managedBy().isEmpty()) {
+      out.setManagedBy(attributes.managedBy());
+    }
     KeyTraits traits = KeyUsageMessages.traits(key.usages());
     if (!traits.equals(KeyTraits.getDefaultInstance())) {
       out.setTraits(traits);

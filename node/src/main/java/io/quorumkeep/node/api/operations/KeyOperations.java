@@ -25,6 +25,8 @@ import io.quorumkeep.v1.CreateKeyRequest;
 import io.quorumkeep.v1.CreateKeyResponse;
 import io.quorumkeep.v1.DestroyKeyRequest;
 import io.quorumkeep.v1.DestroyKeyResponse;
+import io.quorumkeep.v1.ExtendKeyVersionRequest;
+import io.quorumkeep.v1.ExtendKeyVersionResponse;
 import io.quorumkeep.v1.GenerateRandomBytesRequest;
 import io.quorumkeep.v1.GenerateRandomBytesResponse;
 import io.quorumkeep.v1.GetKeyRequest;
@@ -98,6 +100,10 @@ public final class KeyOperations {
         UpdateKeyRequest.getDefaultInstance(),
         UpdateKeyResponse.getDefaultInstance(),
         new Update());
+    to.add(
+        ExtendKeyVersionRequest.getDefaultInstance(),
+        ExtendKeyVersionResponse.getDefaultInstance(),
+        new ExtendKeyVersionOperation());
     to.add(
         ScheduleDestructionRequest.getDefaultInstance(),
         ScheduleDestructionResponse.getDefaultInstance(),

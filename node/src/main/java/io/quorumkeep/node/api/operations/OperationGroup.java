@@ -21,11 +21,6 @@ import java.util.function.Function;
 public final class OperationGroup<D> {
   private final List<Declaration<?, ?, D>> declarations = new ArrayList<>();
 
-  /** For operations that need only the request and its outcome. */
-  public enum NoDependencies {
-    INSTANCE
-  }
-
   record Declaration<Q extends Message, A extends Message, D>(
       Q request, A answer, Operation<Q, A, D> operation) {}
 

@@ -87,6 +87,7 @@ public final class OperationRegistry implements RequestReader {
             HistoryOperations.group(),
             PlanOperations.group(),
             ClusterOperations.group(),
+            ProductionOperations.group(),
             SealOperations.group(),
             AuditOperations.group(),
             MemberOperations.group(),

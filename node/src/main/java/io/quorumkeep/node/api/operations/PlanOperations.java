@@ -5,6 +5,9 @@ import com.google.protobuf.Message;
 import io.quorumkeep.node.domain.Rejection;
 import io.quorumkeep.node.domain.batch.ParsedRequest;
 import io.quorumkeep.node.domain.batch.Settled;
+import io.quorumkeep.node.domain.history.GrantOverrides;
+import io.quorumkeep.node.domain.policy.KnownCallers;
+import io.quorumkeep.node.state.query.ClusterView;
 import io.quorumkeep.node.state.query.history.ChangeSimulator;
 import io.quorumkeep.node.state.query.history.GrantDryRun;
 import io.quorumkeep.node.state.query.history.HistoryQueries;
@@ -19,7 +22,10 @@ import io.quorumkeep.v1.ValidateChangesRequest;
 import io.quorumkeep.v1.ValidateChangesResponse;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 
 /** The operations of {@code PlanService}. */
 public final class PlanOperations {
@@ -27,16 +33,21 @@ public final class PlanOperations {
 
   private PlanOperations() {}
 
-  public static OperationGroup<HistoryQueries> group() {
-    OperationGroup<HistoryQueries> to = new OperationGroup<>();
+  /** What these operations use on the node that takes the request. */
+  public record Dependencies(HistoryQueries history, ClusterView cluster) {}
+
+  public static OperationGroup<Dependencies> group() {
+    OperationGroup<Dependencies> to = new OperationGroup<>();
     to.longQuestion(
         ValidateChangesRequest.getDefaultInstance(),
         ValidateChangesResponse.getDefaultInstance(),
         request -> {
           check(request.getChangesList());
-          return (visibility, history) ->
-              history
-                  .simulate(visibility, simulator -> validate(request, simulator))
+          return (visibility, deps) ->
+              deps.history()
+                  .simulate(
+                      visibility,
+                      simulator -> validate(request, simulator, deps.cluster().callers()))
                   .thenApply(RequestRejectedException::valueOf);
         });
     to.longQuestion(
@@ -53,8 +64,8 @@ public final class PlanOperations {
           PageRequest page = PageRequest.of(request, 0, request.getPageToken());
           Range range = HistoryOperations.range(page, new Range(0, 0));
           List<Long> counts = page.carried();
-          return (visibility, history) ->
-              history
+          return (visibility, deps) ->
+              deps.history()
                   .refusedUses(visibility, changes, period, range, counts)
                   .thenApply(found -> response(page, HistoryOperations.value("page_token", found)));
         });
@@ -79,8 +90,11 @@ public final class PlanOperations {
   }
 
   private static ValidateChangesResponse validate(
-      ValidateChangesRequest request, ChangeSimulator simulator) {
-    ValidateChangesResponse.Builder response = ValidateChangesResponse.newBuilder();
+      ValidateChangesRequest request, ChangeSimulator simulator, @Nullable KnownCallers callers) {
+    ValidateChangesResponse.Builder response =
+        ValidateChangesResponse.newBuilder()
+            .setFeatureLevel(simulator.featureLevel())
+            .setReadTime(TimeMessages.of(simulator.now()));
     for (PlannedChange change : request.getChangesList()) {
       ChangeValidation.Builder result = response.addResultsBuilder();
       try {
@@ -104,7 +118,39 @@ public final class PlanOperations {
             .setField(Objects.requireNonNullElse(e.field(), ""));
       }
     }
+    if (!request.getFieldsOnly()) {
+      annotateGrants(request, response, simulator, callers);
+    }
     return response.build();
+  }
+
+  /** Runs after all changes, because a plan creates its grants before their keys. */
+  private static void annotateGrants(
+      ValidateChangesRequest request,
+      ValidateChangesResponse.Builder response,
+      ChangeSimulator simulator,
+      @Nullable KnownCallers callers) {
+    Map<String, ChangeValidation.Builder> valid = new TreeMap<>();
+    for (int i = 0; i < request.getChangesCount(); i++) {
+      if (request.getChanges(i).hasCreateGrant() && response.getResults(i).getReason().isEmpty()) {
+        valid.put(
+            request.getChanges(i).getCreateGrant().getGrantId(), response.getResultsBuilder(i));
+      }
+    }
+    Map<String, GrantOverrides.ManualChange> overrides = simulator.overrides(valid.keySet());
+    valid.forEach(
+        (id, result) -> {
+          result.addAllWarnings(simulator.whyUnmatched(id, callers));
+          GrantOverrides.ManualChange manual = overrides.get(id);
+          if (manual != null) {
+            result
+                .getOverrideBuilder()
+                .setPrincipal(manual.principal())
+                .setTime(TimeMessages.of(manual.time()))
+                .setReason(manual.reason())
+                .setReplaced(manual.replaced());
+          }
+        });
   }
 
   /** Reads a change with the operation that would execute it. */

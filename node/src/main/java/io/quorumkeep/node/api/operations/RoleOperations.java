@@ -5,6 +5,7 @@ import io.quorumkeep.node.domain.batch.ParsedRequest;
 import io.quorumkeep.node.domain.policy.Role;
 import io.quorumkeep.node.domain.policy.RoleCommand;
 import io.quorumkeep.node.domain.policy.RoleRules;
+import io.quorumkeep.node.state.query.ClusterView;
 import io.quorumkeep.v1.CreateRoleRequest;
 import io.quorumkeep.v1.CreateRoleResponse;
 import io.quorumkeep.v1.DeleteRoleRequest;
@@ -22,7 +23,7 @@ final class RoleOperations {
 
   private RoleOperations() {}
 
-  static void declare(OperationGroup<OperationGroup.NoDependencies> to) {
+  static void declare(OperationGroup<ClusterView> to) {
     to.change(
         CreateRoleRequest.getDefaultInstance(),
         CreateRoleResponse.getDefaultInstance(),
@@ -54,7 +55,7 @@ final class RoleOperations {
             .setBuiltIn(role.isBuiltIn())
             .setDescription(role.description());
     role.permissions().forEach(permission -> out.addPermissionsValue(permission.number()));
-    if (!role.managedBy().isEmpty()) {
+    if (!role.isBuiltIn() && !role.managedBy().isEmpty()) {
       out.setManagedBy(role.managedBy());
     }
     return out.build();
@@ -82,8 +83,7 @@ final class RoleOperations {
     return RequestFieldParser.text("description", text, MAX_DESCRIPTION);
   }
 
-  private static OperationGroup.Reply<GetRoleResponse, OperationGroup.NoDependencies> get(
-      GetRoleRequest request) {
+  private static OperationGroup.Reply<GetRoleResponse, ClusterView> get(GetRoleRequest request) {
     String id = RequestFieldParser.roleName("name", request.getName());
     return (visibility, unused) -> {
       Role role = visibility.roles().find(id);
@@ -94,7 +94,7 @@ final class RoleOperations {
     };
   }
 
-  private static OperationGroup.Reply<ListRolesResponse, OperationGroup.NoDependencies> list(
+  private static OperationGroup.Reply<ListRolesResponse, ClusterView> list(
       ListRolesRequest request) {
     PageRequest page = PageRequest.of(request, request.getPageSize(), request.getPageToken());
     String after = page.afterId();

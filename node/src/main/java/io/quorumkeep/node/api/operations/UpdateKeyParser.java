@@ -30,6 +30,8 @@ public final class UpdateKeyParser {
   private static final String ACTIVATION = "scheduled_activation_time";
   private static final String LIMITS = "version_limits";
   private static final String COMPACT = "compact_ciphertexts";
+  private static final String MANAGER = "managed_by";
+  private static final int MANAGER_SINCE = 16;
   private static final List<String> EDITABLE =
       List.of(
           LABELS,
@@ -44,7 +46,8 @@ public final class UpdateKeyParser {
           BUDGET,
           ACTIVATION,
           LIMITS,
-          COMPACT);
+          COMPACT,
+          MANAGER);
   private static final String NO_ETAG = "the etag must be exactly as it was returned with the key";
 
   private UpdateKeyParser() {}
@@ -70,6 +73,9 @@ public final class UpdateKeyParser {
       if (level < KeyTrait.SINCE && (path.equals(LIMITS) || path.equals(COMPACT))) {
         throw FeatureGate.refused(path, KeyTrait.SINCE, level);
       }
+      if (level < MANAGER_SINCE && path.equals(MANAGER)) {
+        throw FeatureGate.refused(path, MANAGER_SINCE, level);
+      }
     }
     return request;
   }
@@ -79,7 +85,9 @@ public final class UpdateKeyParser {
         attributes(key, paths)
             .with(
                 paths.contains(LIMITS) ? KeyUsageMessages.limits(key.getVersionLimits()) : null,
-                paths.contains(COMPACT) ? (Boolean) key.getCompactCiphertexts() : null);
+                paths.contains(COMPACT) ? (Boolean) key.getCompactCiphertexts() : null)
+            .withManager(
+                paths.contains(MANAGER) ? RequestFieldParser.managedBy(key.getManagedBy()) : null);
     return paths.contains(ACTIVATION) ? edit.withActivation(activation(key)) : edit;
   }
 

@@ -43,8 +43,8 @@ public final class CertificateDirectory {
   public void createCas(String trustDomain) {
     NodeIdentity.requireTrustDomain(trustDomain);
     prepare(clusterCa(), clientCa());
-    PemFiles.write(clusterCa(), pki.authority(trustDomain, "Quorumkeep cluster CA"));
-    PemFiles.write(clientCa(), pki.authority(trustDomain, "Quorumkeep client CA"));
+    PemFiles.write(clusterCa(), pki.authority(trustDomain, DevelopmentPki.CLUSTER_CA));
+    PemFiles.write(clientCa(), pki.authority(trustDomain, DevelopmentPki.CLIENT_CA));
   }
 
   /** Whether the CAs are here, with their keys. */

@@ -3,6 +3,7 @@ package io.quorumkeep.node.crypto.bc;
 
 import java.io.IOException;
 import java.math.BigInteger;
+import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.KeyPair;
 import java.security.KeyPairGenerator;
@@ -13,8 +14,11 @@ import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Date;
 import java.util.List;
+import java.util.Set;
+import org.bouncycastle.asn1.pkcs.PKCSObjectIdentifiers;
 import org.bouncycastle.asn1.x500.X500Name;
 import org.bouncycastle.asn1.x500.X500NameBuilder;
 import org.bouncycastle.asn1.x500.style.BCStyle;
@@ -22,6 +26,7 @@ import org.bouncycastle.asn1.x500.style.IETFUtils;
 import org.bouncycastle.asn1.x509.BasicConstraints;
 import org.bouncycastle.asn1.x509.ExtendedKeyUsage;
 import org.bouncycastle.asn1.x509.Extension;
+import org.bouncycastle.asn1.x509.Extensions;
 import org.bouncycastle.asn1.x509.GeneralName;
 import org.bouncycastle.asn1.x509.GeneralNames;
 import org.bouncycastle.asn1.x509.KeyPurposeId;
@@ -32,17 +37,21 @@ import org.bouncycastle.cert.jcajce.JcaX509ExtensionUtils;
 import org.bouncycastle.cert.jcajce.JcaX509v3CertificateBuilder;
 import org.bouncycastle.operator.OperatorCreationException;
 import org.bouncycastle.operator.jcajce.JcaContentSignerBuilder;
+import org.bouncycastle.pkcs.jcajce.JcaPKCS10CertificationRequestBuilder;
 import org.bouncycastle.util.IPAddress;
 
 /**
- * Makes the certificates of a cluster for trying it out: EC P-256, signed with ECDSA and SHA-256.
+ * Makes the certificates of {@code quorumkeep init}: EC P-256, signed with ECDSA and SHA-256.
  *
  * <p>There are two CAs. The cluster CA certifies the peer plane alone. The client CA certifies
  * clients, and the servers they talk to; the extended key usage keeps the two apart, so a client
- * cannot pose as a server. Production brings certificates of its own; nothing in the server depends
- * on this class.
+ * cannot pose as a server. A node accepts certificates from any other CA too.
  */
 public final class DevelopmentPki {
+  static final String CLUSTER_CA = "Quorumkeep cluster CA";
+  static final String CLIENT_CA = "Quorumkeep client CA";
+  private static final String RECOVERY = "Quorumkeep recovery";
+
   private static final Duration CLOCK_SKEW = Duration.ofMinutes(5);
   private static final int SERIAL_BITS = 159;
 
@@ -87,7 +96,7 @@ public final class DevelopmentPki {
   /** A recovery recipient of the archive: it certifies nothing and agrees on keys only. */
   public CertifiedKey recovery(String trustDomain) {
     KeyPair keys = newKeys();
-    X500Name name = name(trustDomain, "Quorumkeep recovery");
+    X500Name name = name(trustDomain, RECOVERY);
     try {
       JcaX509v3CertificateBuilder builder = builder(name, name, keys, caValidity);
       builder.addExtension(Extension.basicConstraints, true, new BasicConstraints(false));
@@ -104,51 +113,88 @@ public final class DevelopmentPki {
 
   /** A node's certificate for the peer plane, where it is both client and server. */
   public CertifiedKey peer(CertifiedKey clusterCa, NodeIdentity node) {
-    List<GeneralName> names = hostNames(node);
-    names.add(0, uri(node.spiffeId()));
-    return leaf(
-        clusterCa,
-        name(node.trustDomain(), node.name()),
-        names,
-        KeyPurposeId.id_kp_serverAuth,
-        KeyPurposeId.id_kp_clientAuth);
+    return leaf(clusterCa, Profile.ofPeer(node));
   }
 
   /** A node's certificate for the client plane, where it is a server only. */
   public CertifiedKey server(CertifiedKey clientCa, NodeIdentity node) {
-    return leaf(
-        clientCa,
-        name(node.trustDomain(), node.name()),
-        hostNames(node),
-        KeyPurposeId.id_kp_serverAuth);
+    return leaf(clientCa, Profile.ofServer(node));
   }
 
   /** A client's certificate: one URI and nothing else. */
   public CertifiedKey client(CertifiedKey clientCa, ClientIdentity client) {
-    String path = client.path();
-    String last = path.substring(path.lastIndexOf('/') + 1);
-    return leaf(
-        clientCa,
-        name(client.trustDomain(), last.substring(0, Math.min(64, last.length()))),
-        List.of(uri(client.spiffeId())),
-        KeyPurposeId.id_kp_clientAuth);
+    return leaf(clientCa, Profile.ofClient(client));
   }
 
-  private CertifiedKey leaf(
-      CertifiedKey authority, X500Name subject, List<GeneralName> names, KeyPurposeId... purposes) {
+  /** What a certificate, or the request for one, says of its holder. */
+  record Profile(X500Name subject, List<GeneralName> names, List<KeyPurposeId> purposes) {
+    static Profile ofPeer(NodeIdentity node) {
+      List<GeneralName> names = hostNames(node);
+      names.add(0, uri(node.spiffeId()));
+      return new Profile(
+          name(node.trustDomain(), node.name()),
+          names,
+          List.of(KeyPurposeId.id_kp_serverAuth, KeyPurposeId.id_kp_clientAuth));
+    }
+
+    static Profile ofServer(NodeIdentity node) {
+      return new Profile(
+          name(node.trustDomain(), node.name()),
+          hostNames(node),
+          List.of(KeyPurposeId.id_kp_serverAuth));
+    }
+
+    static Profile ofClient(ClientIdentity client) {
+      String last = client.path().substring(client.path().lastIndexOf('/') + 1);
+      return new Profile(
+          name(client.trustDomain(), last.substring(0, Math.min(64, last.length()))),
+          List.of(uri(client.spiffeId())),
+          List.of(KeyPurposeId.id_kp_clientAuth));
+    }
+
+    List<Extension> extensions() throws IOException {
+      return List.of(
+          Extension.create(Extension.basicConstraints, true, new BasicConstraints(false)),
+          Extension.create(Extension.keyUsage, true, new KeyUsage(KeyUsage.digitalSignature)),
+          Extension.create(
+              Extension.extendedKeyUsage,
+              false,
+              new ExtendedKeyUsage(purposes.toArray(KeyPurposeId[]::new))),
+          Extension.create(
+              Extension.subjectAlternativeName,
+              false,
+              new GeneralNames(names.toArray(GeneralName[]::new))));
+    }
+  }
+
+  /** Writes a new key and a PKCS#10 request for it, as {@code stem.key} and {@code stem.csr}. */
+  void request(Path stem, Profile profile) {
+    KeyPair keys = newKeys();
+    try {
+      byte[] request =
+          new JcaPKCS10CertificationRequestBuilder(profile.subject(), keys.getPublic())
+              .addAttribute(
+                  PKCSObjectIdentifiers.pkcs_9_at_extensionRequest,
+                  new Extensions(profile.extensions().toArray(Extension[]::new)))
+              .build(new JcaContentSignerBuilder("SHA256withECDSA").build(keys.getPrivate()))
+              .getEncoded();
+      PemFiles.writeRequest(stem, keys.getPrivate(), request);
+    } catch (IOException | OperatorCreationException e) {
+      throw new PkiException("cannot create a certificate request for " + profile.subject(), e);
+    }
+  }
+
+  CertifiedKey leaf(CertifiedKey authority, Profile profile) {
+    X500Name subject = profile.subject();
     KeyPair keys = newKeys();
     X509Certificate issuer = authority.certificate();
     try {
       X500Name issuerName = new JcaX509CertificateHolder(issuer).getSubject();
       JcaX509v3CertificateBuilder builder = builder(issuerName, subject, keys, leafValidity);
       JcaX509ExtensionUtils identifiers = new JcaX509ExtensionUtils();
-      builder.addExtension(Extension.basicConstraints, true, new BasicConstraints(false));
-      builder.addExtension(Extension.keyUsage, true, new KeyUsage(KeyUsage.digitalSignature));
-      builder.addExtension(Extension.extendedKeyUsage, false, new ExtendedKeyUsage(purposes));
-      builder.addExtension(
-          Extension.subjectAlternativeName,
-          false,
-          new GeneralNames(names.toArray(GeneralName[]::new)));
+      for (Extension extension : profile.extensions()) {
+        builder.addExtension(extension);
+      }
       builder.addExtension(
           Extension.subjectKeyIdentifier,
           false,
@@ -215,6 +261,15 @@ public final class DevelopmentPki {
 
   private static GeneralName uri(String uri) {
     return new GeneralName(GeneralName.uniformResourceIdentifier, uri);
+  }
+
+  /** Whether a CA or a recovery certificate is one of a development cluster, by its subject. */
+  public static boolean isForDevelopment(X509Certificate certificate) {
+    X500Name subject = X500Name.getInstance(certificate.getSubjectX500Principal().getEncoded());
+    return subject.getRDNs(BCStyle.O).length == 1
+        && Arrays.stream(subject.getRDNs(BCStyle.CN))
+            .map(name -> IETFUtils.valueToString(name.getFirst().getValue()))
+            .anyMatch(Set.of(CLUSTER_CA, CLIENT_CA, RECOVERY)::contains);
   }
 
   /** The trust domain that a CA was made for: the organisation in its subject. */

@@ -12,6 +12,7 @@ import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.security.GeneralSecurityException;
+import java.security.PrivateKey;
 import java.util.Arrays;
 import org.bouncycastle.util.io.pem.PemObject;
 import org.bouncycastle.util.io.pem.PemWriter;
@@ -33,6 +34,18 @@ final class PemFiles {
     } catch (IOException | GeneralSecurityException e) {
       throw new PkiException("cannot write " + certificateFile(stem) + " and its key", e);
     }
+  }
+
+  /** Writes {@code stem.key} and {@code stem.csr}. */
+  static void writeRequest(Path stem, PrivateKey key, byte[] request) throws IOException {
+    byte[] encoded = key.getEncoded();
+    write(keyFile(stem), "PRIVATE KEY", encoded, "rw-------");
+    Arrays.fill(encoded, (byte) 0);
+    write(
+        stem.resolveSibling(stem.getFileName() + ".csr"),
+        "CERTIFICATE REQUEST",
+        request,
+        "rw-r--r--");
   }
 
   /** Reads what {@link #write} wrote, or what somebody put in its place. */

@@ -14,6 +14,7 @@ import io.quorumkeep.node.domain.key.AliasChange;
 import io.quorumkeep.node.domain.key.AliasChanged;
 import io.quorumkeep.node.domain.key.AttributeRules;
 import io.quorumkeep.node.domain.key.Key;
+import io.quorumkeep.node.domain.key.KeyAlgorithm;
 import io.quorumkeep.node.domain.key.KeyCommand;
 import io.quorumkeep.node.domain.key.KeyDecider;
 import io.quorumkeep.node.domain.key.KeyDecision;
@@ -169,7 +170,7 @@ public record ChangeChecks(State state, OffsiteRule offsite, Instant now) {
 
   private @Nullable Rejection refusal(
       KeyCommand asked, @Nullable Key key, boolean refusedIfPendingDeletion) {
-    Rejection weak = asked instanceof KeyCommand.Create create ? refusalByPolicy(create) : null;
+    Rejection weak = refusalByPolicy(asked, key);
     if (weak != null) {
       return weak;
     }
@@ -195,9 +196,18 @@ public record ChangeChecks(State state, OffsiteRule offsite, Instant now) {
     return policy == null ? null : policy.quotaRefusal(() -> state.keyCount(name.namespace()));
   }
 
-  private @Nullable Rejection refusalByPolicy(KeyCommand.Create create) {
-    NamespacePolicy policy = state.policyForNew(create.name());
-    return policy == null ? null : policy.refusal(create.name().namespace(), create.algorithm());
+  /** The policy judges a new key, and a version that is to be used for longer. */
+  private @Nullable Rejection refusalByPolicy(KeyCommand asked, @Nullable Key key) {
+    KeyAlgorithm algorithm;
+    if (asked instanceof KeyCommand.Create create) {
+      algorithm = create.algorithm();
+    } else if (asked instanceof KeyCommand.Extend && key != null) {
+      algorithm = key.algorithm();
+    } else {
+      return null;
+    }
+    NamespacePolicy policy = state.policyForNew(asked.name());
+    return policy == null ? null : policy.refusal(asked.name().namespace(), algorithm);
   }
 
   /** Why an alias cannot be changed like this; null if it can. */

@@ -26,6 +26,7 @@ import org.jspecify.annotations.Nullable;
  * @param proposalLifetime the longest that a proposal lives, 5 minutes to 30 days
  * @param maxLease the longest lease on a data key; null for {@link #DEFAULT_MAX_LEASE}
  * @param maxKeys how many keys that are not destroyed the namespace may have; 0 for no limit
+ * @param managedBy the tool that manages it, or empty
  */
 public record NamespacePolicy(
     List<KeyAlgorithm> algorithms,
@@ -33,7 +34,8 @@ public record NamespacePolicy(
     SortedMap<GuardedOperation, Integer> approvals,
     Duration proposalLifetime,
     @Nullable Duration maxLease,
-    int maxKeys)
+    int maxKeys,
+    String managedBy)
     implements Resource {
   /**
    * The highest quota. Each node counts the keys of a namespace that has one, once after its start.
@@ -84,13 +86,24 @@ public record NamespacePolicy(
     }
   }
 
+  /** A policy without a manager. */
+  public NamespacePolicy(
+      List<KeyAlgorithm> algorithms,
+      int minimumStrengthBits,
+      SortedMap<GuardedOperation, Integer> approvals,
+      Duration proposalLifetime,
+      @Nullable Duration maxLease,
+      int maxKeys) {
+    this(algorithms, minimumStrengthBits, approvals, proposalLifetime, maxLease, maxKeys, "");
+  }
+
   /** A policy with the default for leases, and without a quota. */
   public NamespacePolicy(
       List<KeyAlgorithm> algorithms,
       int minimumStrengthBits,
       SortedMap<GuardedOperation, Integer> approvals,
       Duration proposalLifetime) {
-    this(algorithms, minimumStrengthBits, approvals, proposalLifetime, null, 0);
+    this(algorithms, minimumStrengthBits, approvals, proposalLifetime, null, 0, "");
   }
 
   private static void check(GuardedOperation operation, int count) {

@@ -4,6 +4,7 @@ package io.quorumkeep.node.domain.governance;
 import io.quorumkeep.node.domain.KeyName;
 import io.quorumkeep.node.domain.Permission;
 import io.quorumkeep.node.domain.Principal;
+import io.quorumkeep.node.domain.feature.Features;
 import io.quorumkeep.node.domain.policy.Grant;
 import io.quorumkeep.node.domain.policy.GrantEffect;
 import io.quorumkeep.node.domain.policy.GrantSet;
@@ -19,8 +20,16 @@ import io.quorumkeep.node.domain.policy.RoleSet;
  *
  * @param grants as they were when the caller asked
  */
-public record Visibility(GrantSet grants, Principal principal) {
+public record Visibility(GrantSet grants, Principal principal, int featureLevel) {
+  /** From this feature level on, list-proposals on a namespace shows the proposals about it. */
+  private static final int SCOPED_PROPOSALS_SINCE = 16;
+
   private static final String EVERYTHING = ResourcePattern.EVERYTHING.text();
+
+  /** By the rules of the first feature level. */
+  public Visibility(GrantSet grants, Principal principal) {
+    this(grants, principal, Features.FIRST);
+  }
 
   /** Whether the caller may read, even if only the parts that cannot be hidden. */
   public boolean mayRead(Permission permission, String resource) {
@@ -31,6 +40,11 @@ public record Visibility(GrantSet grants, Principal principal) {
     if (permission == Permission.LIST_KEYS && resource.equals(EVERYTHING)) {
       // That is the list of namespaces, which shows only those whose keys it may list.
       return !grants.allowedPatterns(principal, permission).isEmpty();
+    }
+    if (permission == Permission.LIST_PROPOSALS
+        && featureLevel >= SCOPED_PROPOSALS_SINCE
+        && !grants.allowedPatterns(principal, permission).isEmpty()) {
+      return true;
     }
     return (permission == Permission.LIST_GRANTS || permission == Permission.LIST_PROPOSALS)
         ? grants.allowWithoutDenies(principal, permission, resource)
@@ -58,14 +72,17 @@ public record Visibility(GrantSet grants, Principal principal) {
   }
 
   public boolean sees(Proposal proposal) {
-    return proposal.action().endsDeny(grants)
-        || grants.allow(principal, Permission.LIST_PROPOSALS, EVERYTHING);
+    String scope = featureLevel < SCOPED_PROPOSALS_SINCE ? EVERYTHING : proposal.action().scope();
+    return (proposal.action().endsDeny(grants)
+            && grants.allowWithoutDenies(principal, Permission.LIST_PROPOSALS, EVERYTHING))
+        || grants.allow(principal, Permission.LIST_PROPOSALS, EVERYTHING)
+        || grants.allow(principal, Permission.LIST_PROPOSALS, scope);
   }
 
   /** A deny that hides the grants hides the custom roles too. */
   public RoleSet roles() {
     return grants.allow(principal, Permission.LIST_GRANTS, EVERYTHING)
         ? grants.roles()
-        : RoleSet.BUILT_IN;
+        : grants.roles().builtIn();
   }
 }

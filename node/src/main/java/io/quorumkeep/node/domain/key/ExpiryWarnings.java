@@ -31,6 +31,11 @@ public final class ExpiryWarnings {
     return version.warnings() < all.size() ? all.get(version.warnings()).at() : null;
   }
 
+  /** How many warnings for a version are due at a time. */
+  static int dueAt(KeyVersion version, Instant now) {
+    return (int) of(version).stream().filter(warning -> !now.isBefore(warning.at())).count();
+  }
+
   /** All warnings for a version in the order of their times; the order is forever. */
   static List<Warning> of(KeyVersion version) {
     Cryptoperiod period = version.cryptoperiod();

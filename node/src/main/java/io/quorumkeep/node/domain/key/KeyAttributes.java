@@ -18,6 +18,7 @@ import java.util.List;
  * @param compactCiphertexts whether ciphertexts have no header if the caller allows that
  * @param importTarget the only key, or all keys of the only namespace, that this one imports
  *     material for; empty for any. No edit changes it
+ * @param managedBy the tool that manages it, or empty
  */
 public record KeyAttributes(
     UsagePeriods usagePeriods,
@@ -31,7 +32,8 @@ public record KeyAttributes(
     UsageBudget budget,
     VersionLimits versionLimits,
     boolean compactCiphertexts,
-    String importTarget) {
+    String importTarget,
+    String managedBy) {
   /** Characters of an owner. */
   public static final int MAX_OWNER_LENGTH = 256;
 
@@ -73,6 +75,7 @@ public record KeyAttributes(
         budget,
         VersionLimits.DEFAULT,
         false,
+        "",
         "");
   }
 

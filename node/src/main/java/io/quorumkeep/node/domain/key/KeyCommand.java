@@ -344,6 +344,23 @@ public sealed interface KeyCommand {
     }
   }
 
+  /**
+   * Moves the end of a version's recipient-usage period to a later time.
+   *
+   * @param deactivation {@link Instant#MAX} for never
+   */
+  record Extend(KeyName name, int version, Instant deactivation, String reason)
+      implements KeyCommand {
+    public Extend {
+      checkReason(reason);
+    }
+
+    @Override
+    public <R> R match(Cases<R> cases) {
+      return cases.extend(this);
+    }
+  }
+
   /** Characters of a reason. */
   int MAX_REASON_LENGTH = 256;
 
@@ -383,5 +400,7 @@ public sealed interface KeyCommand {
     R deleteImage(DeleteImage command);
 
     R setAttributes(SetAttributes command);
+
+    R extend(Extend command);
   }
 }

@@ -304,6 +304,37 @@ public final class KeyDecider {
       return AttributeRules.set(key, version, command, now);
     }
 
+    @Override
+    public KeyDecision extend(KeyCommand.Extend command) {
+      if (key == null || version == null) {
+        return key == null ? keyNotFound() : versionNotFound();
+      }
+      Cryptoperiod period = version.cryptoperiod();
+      for (KeyState state : List.of(key.state(), version.state())) {
+        if (state == PRE_ACTIVE || state == COMPROMISED || state == DESTROYED) {
+          return rejected(
+              RejectionReason.KEY_STATE_FORBIDS,
+              "a version that is " + state + " cannot be extended");
+        }
+      }
+      if (period == null || key.usages().has(KeyTrait.IMPORT_ONLY)) {
+        return rejected(RejectionReason.KEY_STATE_FORBIDS, "this version protects no stored data");
+      }
+      if (key.schedule().destruction() != null || version.destruction() != null) {
+        return destructionPlanned();
+      }
+      Instant end = period.deactivation();
+      if (end.equals(Instant.MAX)) {
+        return rejected(RejectionReason.INVALID_ARGUMENT, "the recipient-usage period has no end");
+      }
+      Instant earliest = end.isAfter(now) ? end : now;
+      return command.deactivation().isAfter(earliest)
+          ? accepted(
+              new KeyEvent.Extended(
+                  key.name(), now, version.number(), command.deactivation(), command.reason()))
+          : rejected(RejectionReason.INVALID_ARGUMENT, "the new end must be after " + earliest);
+    }
+
     private KeyDecision transition(KeyCommand command, KeyState next, KeyEvent event) {
       if (key == null) {
         return keyNotFound();

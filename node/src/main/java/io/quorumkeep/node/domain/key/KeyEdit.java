@@ -23,7 +23,8 @@ public record KeyEdit(
     @Nullable UsageBudget budget,
     @Nullable VersionLimits versionLimits,
     @Nullable Boolean compactCiphertexts,
-    @Nullable Activation activation) {
+    @Nullable Activation activation,
+    @Nullable String managedBy) {
   /** Changes nothing. */
   public static final KeyEdit NOTHING =
       new KeyEdit(null, null, null, null, null, null, null, null, null);
@@ -62,6 +63,7 @@ public record KeyEdit(
         budget,
         null,
         null,
+        null,
         null);
   }
 
@@ -79,7 +81,8 @@ public record KeyEdit(
         budget,
         limits,
         compact,
-        activation);
+        activation,
+        managedBy);
   }
 
   /** This, and the planned activation is moved, or taken back with null. */
@@ -96,7 +99,26 @@ public record KeyEdit(
         budget,
         versionLimits,
         compactCiphertexts,
-        new Activation(at));
+        new Activation(at),
+        managedBy);
+  }
+
+  /** This, and another manager. */
+  public KeyEdit withManager(@Nullable String manager) {
+    return new KeyEdit(
+        usagePeriods,
+        labels,
+        owner,
+        description,
+        deletable,
+        exportable,
+        mirrored,
+        rotation,
+        budget,
+        versionLimits,
+        compactCiphertexts,
+        activation,
+        manager);
   }
 
   KeyAttributes appliedTo(KeyAttributes before) {
@@ -112,7 +134,8 @@ public record KeyEdit(
         orElse(budget, before.budget()),
         orElse(versionLimits, before.versionLimits()),
         orElse(compactCiphertexts, before.compactCiphertexts()),
-        before.importTarget());
+        before.importTarget(),
+        orElse(managedBy, before.managedBy()));
   }
 
   private static <T> T orElse(@Nullable T edited, T before) {

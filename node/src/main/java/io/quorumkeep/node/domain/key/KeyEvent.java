@@ -377,6 +377,16 @@ public sealed interface KeyEvent extends DomainEvent {
     }
   }
 
+  /** The recipient-usage period of the version now ends later; {@link Instant#MAX} is never. */
+  record Extended(
+      KeyName name, Instant occurredAt, int version, Instant deactivation, String reason)
+      implements KeyEvent {
+    @Override
+    public <R> R match(Cases<R> cases) {
+      return cases.extended(this);
+    }
+  }
+
   /** One method for each event, so that a new event does not compile until every reader has it. */
   interface Cases<R> {
     R created(Created event);
@@ -412,5 +422,7 @@ public sealed interface KeyEvent extends DomainEvent {
     R imageDeleted(ImageDeleted event);
 
     R attributesSet(AttributesSet event);
+
+    R extended(Extended event);
   }
 }

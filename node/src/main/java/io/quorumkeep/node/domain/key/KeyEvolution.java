@@ -215,6 +215,11 @@ public final class KeyEvolution {
       return existing(event).withVersionChanged();
     }
 
+    @Override
+    public Key extended(KeyEvent.Extended event) {
+      return withVersionOf(event);
+    }
+
     private boolean isArchived() {
       return versionBefore != null && versionBefore.archive() != null;
     }
@@ -401,6 +406,19 @@ public final class KeyEvolution {
         throw impossible(event, null);
       }
       return before;
+    }
+
+    @Override
+    public KeyVersion extended(KeyEvent.Extended event) {
+      KeyVersion version = existing(event);
+      Cryptoperiod period = version.cryptoperiod();
+      if (period == null || !event.deactivation().isAfter(period.deactivation())) {
+        throw impossible(event, version.state());
+      }
+      KeyVersion extended =
+          version.withCryptoperiod(
+              new Cryptoperiod(period.activation(), period.protectStop(), event.deactivation()));
+      return extended.withWarnings(ExpiryWarnings.dueAt(extended, event.occurredAt()));
     }
 
     private KeyVersion destroyedWithImage(KeyEvent event) {

@@ -131,9 +131,13 @@ public record KeyVersion(
   }
 
   KeyVersion activated(Cryptoperiod period) {
+    return withCryptoperiod(period).withState(KeyState.ACTIVE, revocation);
+  }
+
+  KeyVersion withCryptoperiod(Cryptoperiod period) {
     return new KeyVersion(
         number,
-        KeyState.ACTIVE,
+        state,
         createdAt,
         period,
         revocation,

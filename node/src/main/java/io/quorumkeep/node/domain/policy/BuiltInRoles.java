@@ -3,12 +3,20 @@ package io.quorumkeep.node.domain.policy;
 
 import io.quorumkeep.node.domain.Permission;
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
- * The roles of feature level 13. Their names and permissions are rules of the log, so a change to
- * either needs a new level: two builds would otherwise create different grants.
+ * The built-in roles. Their names and permissions are rules of the log, so a change to either needs
+ * a new feature level: two builds would otherwise create different grants.
  */
-final class BuiltInRoles {
+public final class BuiltInRoles {
+  /** Raising the feature level to this one stores {@link #OF_LEVEL_16}. */
+  public static final int STORED_SINCE = 16;
+
+  /** Marks a built-in role that is stored. No request can name such a manager. */
+  static final String MANAGER = "(built in)";
+
+  /** The roles of feature level 13. They need no row, and a stored role takes their place. */
   static final List<Role> ALL =
       List.of(
           role(
@@ -107,7 +115,76 @@ final class BuiltInRoles {
               Permission.RECORD_ROOT_KEY,
               Permission.FINALIZE_DESTRUCTION));
 
+  static final List<Role> OF_LEVEL_16 =
+      List.of(
+          stored(
+              "operator",
+              "Manages members, upgrades, backups and seals. Cannot use keys.",
+              permissionsOf("operator"),
+              Permission.SET_OFFSITE_POLICY,
+              Permission.WAIVE_OFFSITE_POLICY,
+              Permission.FORGET_BACKUP_ARCHIVE,
+              Permission.LIST_PROPOSALS,
+              Permission.READ_AUDIT),
+          stored(
+              "service",
+              "Uses keys, and retrieves them to use them locally.",
+              permissionsOf("key-user"),
+              Permission.RETRIEVE_KEY,
+              Permission.RETRIEVE_KEY_VERSION),
+          stored(
+              "backup",
+              "Takes backups, follows the log and records drills. Cannot open a backup.",
+              List.of(),
+              Permission.CREATE_BACKUP,
+              Permission.READ_LOG,
+              Permission.CONFIRM_OFFSITE,
+              Permission.RECORD_DRILL,
+              Permission.READ_CLUSTER),
+          stored(
+              "pipeline",
+              "Applies manifests. On *, it can grant anything, also to itself.",
+              List.of(),
+              Permission.CREATE_KEY,
+              Permission.GET_KEY,
+              Permission.LIST_KEYS,
+              Permission.UPDATE_KEY,
+              Permission.GET_NAMESPACE_POLICY,
+              Permission.SET_NAMESPACE_POLICY,
+              Permission.READ_ALIASES,
+              Permission.CHANGE_ALIASES,
+              Permission.LIST_GRANTS,
+              Permission.CREATE_GRANT,
+              Permission.REVOKE_GRANT,
+              Permission.CHANGE_ROLES,
+              Permission.READ_HISTORY,
+              Permission.LIST_PROPOSALS,
+              Permission.CREATE_PROPOSAL));
+
   private BuiltInRoles() {}
+
+  /** What raising the feature level stores. A custom role keeps its name. */
+  public static List<Role> toStore(RoleSet roles, int from, int to) {
+    return from >= STORED_SINCE || to < STORED_SINCE
+        ? List.of()
+        : OF_LEVEL_16.stream()
+            .filter(role -> has(role.id()) || roles.find(role.id()) == null)
+            .toList();
+  }
+
+  private static List<Permission> permissionsOf(String id) {
+    return ALL.stream()
+        .filter(role -> role.id().equals(id))
+        .findFirst()
+        .orElseThrow()
+        .permissions();
+  }
+
+  private static Role stored(
+      String id, String description, List<Permission> base, Permission... more) {
+    return new Role(
+        id, Stream.concat(base.stream(), Stream.of(more)).toList(), description, MANAGER);
+  }
 
   static boolean has(String id) {
     return ALL.stream().anyMatch(role -> role.id().equals(id));

@@ -34,6 +34,9 @@ public record Grant(
     String role,
     String managedBy)
     implements Resource {
+  /** The ID of the grant that a new cluster starts with. */
+  public static final String BOOTSTRAP_ADMIN = "bootstrap-admin";
+
   public Grant {
     ResourceId.check(id, "a grant");
     if (permissions.isEmpty()) {

@@ -80,13 +80,20 @@ public sealed interface PolicyCommand {
    * Takes a grant back.
    *
    * @param proposal the id of an approved proposal of just this, where it is needed; else empty
+   * @param managedBy the manager that prunes the grant; empty if a person revokes it
    */
-  record Revoke(String grantId, String proposal) implements PolicyCommand {
+  record Revoke(String grantId, String proposal, String reason, String managedBy)
+      implements PolicyCommand {
     public Revoke {
       ResourceId.check(grantId, "a grant");
       if (!proposal.isEmpty()) {
         ResourceId.check(proposal, "a proposal");
       }
+    }
+
+    /** Revokes a grant without a reason. */
+    public Revoke(String grantId, String proposal) {
+      this(grantId, proposal, "", "");
     }
 
     /** Takes a grant back without a proposal. */

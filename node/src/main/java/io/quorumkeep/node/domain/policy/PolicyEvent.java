@@ -13,7 +13,23 @@ public sealed interface PolicyEvent extends DomainEvent {
     }
   }
 
-  record GrantRevoked(String grantId, Instant occurredAt) implements PolicyEvent {}
+  /**
+   * A grant has ended.
+   *
+   * @param overriddenBy who revoked it, if it had a manager and that was not the manager; else
+   *     empty
+   * @param reason why they did; may be empty
+   */
+  record GrantRevoked(String grantId, Instant occurredAt, String overriddenBy, String reason)
+      implements PolicyEvent {
+    /** From this feature level on, a revocation says whether it overrides a manager. */
+    public static final int OVERRIDES_SINCE = 16;
+
+    /** A revocation that overrides no manager. */
+    public GrantRevoked(String grantId, Instant occurredAt) {
+      this(grantId, occurredAt, "", "");
+    }
+  }
 
   record GrantReplaced(Grant grant) implements PolicyEvent {
     @Override

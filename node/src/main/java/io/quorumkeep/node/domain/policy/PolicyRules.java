@@ -69,7 +69,17 @@ public final class PolicyRules {
     if (command instanceof PolicyCommand.Replace replace) {
       return define(grants, replace.creation(), now, sequence, principal);
     }
-    return accepted(grants, new PolicyEvent.GrantRevoked(grant.id(), now), grant);
+    PolicyCommand.Revoke revoke = (PolicyCommand.Revoke) command;
+    boolean overrides =
+        quota.featureLevel() >= PolicyEvent.GrantRevoked.OVERRIDES_SINCE
+            && !grant.managedBy().isEmpty()
+            && !grant.managedBy().equals(revoke.managedBy());
+    return accepted(
+        grants,
+        overrides
+            ? new PolicyEvent.GrantRevoked(grant.id(), now, principal.uri(), revoke.reason())
+            : new PolicyEvent.GrantRevoked(grant.id(), now),
+        grant);
   }
 
   /** Whether the command narrows an approver's grant, or one that the caller cannot end alone. */

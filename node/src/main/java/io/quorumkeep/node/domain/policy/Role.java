@@ -28,6 +28,6 @@ public record Role(String id, List<Permission> permissions, String description, 
   }
 
   public boolean isBuiltIn() {
-    return BuiltInRoles.has(id);
+    return BuiltInRoles.has(id) || managedBy.equals(BuiltInRoles.MANAGER);
   }
 }

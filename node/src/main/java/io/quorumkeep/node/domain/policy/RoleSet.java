@@ -38,8 +38,19 @@ public final class RoleSet {
   }
 
   /** In the order of their ids. */
+  public List<Role> all() {
+    return List.copyOf(byId.values());
+  }
+
+  /** In the order of their ids. */
   public List<Role> custom() {
     return byId.values().stream().filter(role -> !role.isBuiltIn()).toList();
+  }
+
+  public RoleSet builtIn() {
+    NavigableMap<String, Role> next = new TreeMap<>(byId);
+    next.values().removeIf(role -> !role.isBuiltIn());
+    return new RoleSet(next);
   }
 
   RoleSet with(Role role) {

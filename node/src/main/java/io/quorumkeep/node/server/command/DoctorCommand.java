@@ -20,8 +20,9 @@ import picocli.CommandLine.Spec;
     mixinStandardHelpOptions = true,
     description = {
       "Diagnoses the local node, running or not, and suggests fixes: certificates, disk,"
-          + " memory, ports, DNS, other members and their clocks.",
-      "Run it as the node's user, with the same environment."
+          + " memory, ports, DNS, Kafka, witnesses, other members and their clocks.",
+      "Run it as the node's user, with the same environment. To learn whether the cluster is fit"
+          + " for real keys, run 'quorumkeep cluster check'."
     },
     exitCodeListHeading = "Exit codes:%n",
     exitCodeList = {"0:nothing needs repair", "1:something needs repair"})

@@ -6,6 +6,7 @@ import io.quorumkeep.node.crypto.SystemEntropy;
 import io.quorumkeep.node.crypto.bc.CertificateDirectory;
 import io.quorumkeep.node.crypto.bc.DevelopmentPki;
 import io.quorumkeep.node.crypto.bc.PkiException;
+import io.quorumkeep.node.keys.seal.UnsealException;
 import io.quorumkeep.node.runtime.config.ConfigException;
 import io.quorumkeep.node.runtime.config.ConfigWriter;
 import io.quorumkeep.node.runtime.config.HostAndPort;
@@ -22,17 +23,20 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.ParseResult;
 import picocli.CommandLine.Spec;
 
-/** Lays out a cluster for trying it out: certificates, passphrase, one configuration a node. */
+/** Writes the certificates and configurations of a cluster, for development or for real hosts. */
 @Command(
     name = "init",
     mixinStandardHelpOptions = true,
     description = {
-      "Generates certificates and configuration files for a local development cluster.",
-      "Existing files are never overwritten. Client certificates can be added later with --client."
+      "Generates certificates and configuration files: for a local development cluster, or with"
+          + " --host for production.",
+      "Only --renew overwrites files. Client certificates can be added later with --client."
     })
 public final class InitConfigCommand implements Callable<Integer> {
   private static final int WRONG = 1;
@@ -97,10 +101,29 @@ public final class InitConfigCommand implements Callable<Integer> {
               + " spiffe://TRUST-DOMAIN/NAME.")
   private List<String> clients = new ArrayList<>();
 
+  @Mixin private HostOptions hosts = new HostOptions();
+
   @Spec private CommandSpec spec = CommandSpec.create();
 
   @Override
   public Integer call() {
+    ParseResult given = spec.commandLine().getParseResult();
+    if (!hosts.applyTo(directory, given)) {
+      return forDevelopment();
+    }
+    try {
+      List<String> report = new ArrayList<>();
+      hosts.run(directory, given, clients, report::add);
+      report.forEach(this::say);
+      return 0;
+    } catch (IOException e) {
+      return refused(FileOption.reason(e));
+    } catch (PkiException | UnsealException | IllegalArgumentException e) {
+      return refused(String.valueOf(e.getMessage()));
+    }
+  }
+
+  private int forDevelopment() {
     CertificateDirectory pki =
         new CertificateDirectory(
             directory.resolve("pki"),

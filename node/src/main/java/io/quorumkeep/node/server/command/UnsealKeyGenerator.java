@@ -104,7 +104,8 @@ record UnsealKeyGenerator(int threshold, int shares, @Nullable ShamirSeal old) {
     out.flush();
   }
 
-  private void write(Path file, Consumer<byte[]> receiver) throws IOException {
+  /** Makes it, and lends the text of each share to a receiver. */
+  void write(Path file, Consumer<byte[]> receiver) throws IOException {
     reserve(file);
     try {
       UnsealKey key =
@@ -125,7 +126,8 @@ record UnsealKeyGenerator(int threshold, int shares, @Nullable ShamirSeal old) {
     return Files.writeString(file, "", StandardOpenOption.CREATE_NEW);
   }
 
-  private static void save(Path file, X509Certificate owner, byte[] text) {
+  /** Writes a share that only its owner can decrypt. */
+  static void save(Path file, X509Certificate owner, byte[] text) {
     byte[] sealed;
     try (SecretBytes share = SecretBytes.takeOwnership(text.clone())) {
       sealed = new CmsEscrowSealer(List.of(owner)).seal(share);

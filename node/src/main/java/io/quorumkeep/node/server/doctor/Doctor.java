@@ -31,6 +31,7 @@ public final class Doctor {
             new PortCheck(config, node.isRunning()),
             new KmsCheck(config.seal().kms(), config.dataDirectory().resolve("epoch")),
             new JwtIssuerCheck(config.issuers()),
+            new AuditTargetCheck(config),
             new PeerConnectivityCheck(config, node.isRunning()));
     List<Finding> findings = new ArrayList<>();
     for (Check check : all) {

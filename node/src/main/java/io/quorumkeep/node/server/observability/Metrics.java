@@ -13,6 +13,8 @@ import io.quorumkeep.node.domain.erasure.ErasureRun;
 import io.quorumkeep.node.domain.erasure.ErasureState;
 import io.quorumkeep.node.domain.offsite.OffsiteRule;
 import io.quorumkeep.node.domain.offsite.OffsiteState;
+import io.quorumkeep.node.domain.production.Finding;
+import io.quorumkeep.node.domain.production.Safeguard;
 import io.quorumkeep.node.state.codec.ClusterFacts;
 import io.quorumkeep.node.state.commit.RequestFailure;
 import io.quorumkeep.node.state.store.KeyValueStore;
@@ -211,6 +213,20 @@ public final class Metrics implements AutoCloseable {
         "quorumkeep.expiring.versions",
         "Key versions in use whose cryptoperiod ends within 180 days",
         versions);
+  }
+
+  /**
+   * Shows the gaps of the production check, which runs at most once a minute. To be called once.
+   */
+  public void watchProduction(Supplier<List<Finding>> check) {
+    ProductionGaps gaps = new ProductionGaps(check);
+    for (Safeguard safeguard : Safeguard.values()) {
+      Gauge.builder("quorumkeep.production.gaps", () -> gaps.count(safeguard))
+          .description("Gaps of the production check that nobody has accepted")
+          .tag("safeguard", safeguard.id())
+          .strongReference(true)
+          .register(registry);
+    }
   }
 
   /** Shows what would be lost with the site. To be called once. */

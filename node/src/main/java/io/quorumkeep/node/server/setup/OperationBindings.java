@@ -18,9 +18,9 @@ import io.quorumkeep.node.api.operations.KeyOperations;
 import io.quorumkeep.node.api.operations.MemberOperations;
 import io.quorumkeep.node.api.operations.NamespaceOperations;
 import io.quorumkeep.node.api.operations.OffsiteOperations;
-import io.quorumkeep.node.api.operations.OperationGroup;
 import io.quorumkeep.node.api.operations.OperationRouter;
 import io.quorumkeep.node.api.operations.PlanOperations;
+import io.quorumkeep.node.api.operations.ProductionOperations;
 import io.quorumkeep.node.api.operations.SealOperations;
 import io.quorumkeep.node.api.operations.TokenOperations;
 import io.quorumkeep.node.audit.checkpoint.AuditCheckpointer;
@@ -73,7 +73,7 @@ public record OperationBindings(
         .bind(AttributeOperations.group(), queries)
         .bind(AliasOperations.group(), queries)
         .bind(NamespaceOperations.group(), queries)
-        .bind(GrantOperations.group(), OperationGroup.NoDependencies.INSTANCE)
+        .bind(GrantOperations.group(), cluster)
         .bind(CredentialOperations.group(), new CredentialOperations.Dependencies(secrets, queries))
         .bind(TokenOperations.group(), new TokenOperations.Dependencies(materials, queries))
         .bind(GovernanceOperations.group(), queries)
@@ -83,13 +83,17 @@ public record OperationBindings(
             new ArchiveOperations.Dependencies(materials, images, queries, archive))
         .bind(ErasureOperations.group(), new ErasureOperations.Dependencies(queries, cluster))
         .bind(HistoryOperations.group(), history)
-        .bind(PlanOperations.group(), history)
+        .bind(PlanOperations.group(), new PlanOperations.Dependencies(history, cluster))
         .bind(
             ClusterOperations.group(),
             new ClusterOperations.Dependencies(queries, cluster, roster.changes()))
         .bind(
             SealOperations.group(),
             new SealOperations.Dependencies(sealing.shares(), sealing.seals()))
+        .bind(
+            ProductionOperations.group(),
+            new ProductionOperations.Dependencies(
+                queries, cluster, () -> cluster.checkProduction(stateMachine::usage), scans))
         .bind(AuditOperations.group(), audit)
         .bind(
             MemberOperations.group(), new MemberOperations.Dependencies(cluster, roster.changes()))

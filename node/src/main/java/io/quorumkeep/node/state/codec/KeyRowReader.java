@@ -88,7 +88,8 @@ final class KeyRowReader {
         in.leave(in.enter(9), new UsageBudget(in.int64(1), in.int64(2))),
         in.leave(in.enter(10), new VersionLimits(in.bool(1), in.int32(2), in.int32(3))),
         in.bool(11),
-        in.string(12));
+        in.string(12),
+        in.string(13));
   }
 
   private static List<Label> labels(OrderedReader in, int field) {

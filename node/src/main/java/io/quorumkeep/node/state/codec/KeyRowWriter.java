@@ -143,6 +143,7 @@ final class KeyRowWriter {
     out.endUnlessEmpty(limits);
     out.bool(11, attributes.compactCiphertexts());
     out.string(12, attributes.importTarget());
+    out.string(13, attributes.managedBy());
     out.endUnlessEmpty(start);
   }
 

@@ -198,6 +198,9 @@ final class AuditDetails {
     if (policy.maxKeys() != 0) {
       details.add(new Detail("max_keys", Integer.toString(policy.maxKeys())));
     }
+    if (!policy.managedBy().isEmpty()) {
+      details.add(new Detail("managed_by", policy.managedBy()));
+    }
     return details;
   }
 

@@ -316,7 +316,8 @@ record ChangeDispatcher(
 
   @Override
   public Verdict read(ParsedRequest.Read read) {
-    if (!new Visibility(grants, principal).mayRead(subject.permission(), subject.scope())) {
+    if (!new Visibility(grants, principal, state.featureLevel())
+        .mayRead(subject.permission(), subject.scope())) {
       return notPermitted();
     }
     ApprovalStatus approvalStatus =

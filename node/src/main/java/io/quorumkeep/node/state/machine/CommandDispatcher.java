@@ -29,7 +29,7 @@ import java.util.List;
  * KeyUseHandler} or {@link RequestHandler}; the rest is what nodes ask for by themselves.
  */
 final class CommandDispatcher implements CommandBody.Cases<CommandOutcome> {
-  private static final String FIRST_GRANT = "bootstrap-admin";
+
   private static final Rejection ANOTHER_LEADER =
       new Rejection(
           RejectionReason.ERASURE_STEP_REFUSED, "another leader is bootstrapping the cluster");
@@ -159,7 +159,7 @@ final class CommandDispatcher implements CommandBody.Cases<CommandOutcome> {
     long sequence = records.write(command, "BOOTSTRAP", everything, 0, null, details);
     Grant grant =
         new Grant(
-            FIRST_GRANT,
+            Grant.BOOTSTRAP_ADMIN,
             new PrincipalPattern(bootstrap.admin().uri()),
             ResourcePattern.EVERYTHING,
             Permission.OF_THE_FIRST_LEVEL,

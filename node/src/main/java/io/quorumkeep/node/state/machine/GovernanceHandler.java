@@ -13,6 +13,7 @@ import io.quorumkeep.node.domain.governance.GovernanceRules.Situation;
 import io.quorumkeep.node.domain.governance.GuardedAction;
 import io.quorumkeep.node.domain.governance.NamespacePolicy;
 import io.quorumkeep.node.domain.governance.Proposal;
+import io.quorumkeep.node.domain.policy.BuiltInRoles;
 import io.quorumkeep.node.domain.policy.GrantSet;
 import io.quorumkeep.node.domain.policy.ResourcePattern;
 import java.util.List;
@@ -113,7 +114,30 @@ record GovernanceHandler(
   /** Denies do not count for who proposes to take one back, or approves of that. */
   private boolean may(Permission permission, GuardedAction action, boolean despiteDenies) {
     return approvals.may(
-        principal, account, permission, action.scope(), despiteDenies && action.endsDeny(grants()));
+            principal,
+            account,
+            permission,
+            action.scope(),
+            despiteDenies && action.endsDeny(grants()))
+        || (permission == Permission.CREATE_PROPOSAL && mayProposeOffsite(action));
+  }
+
+  /**
+   * Whoever may change the off-site policy may propose that. The role operator cannot have
+   * create-proposal, because its grants could then have no conditions.
+   */
+  private boolean mayProposeOffsite(GuardedAction action) {
+    Permission own =
+        switch (action.operation()) {
+          case SET_OFFSITE_POLICY -> Permission.SET_OFFSITE_POLICY;
+          case WAIVE_OFFSITE_POLICY -> Permission.WAIVE_OFFSITE_POLICY;
+          case FORGET_BACKUP_ARCHIVE -> Permission.FORGET_BACKUP_ARCHIVE;
+          default -> null;
+        };
+    return own != null
+        && state.featureLevel() >= BuiltInRoles.STORED_SINCE
+        && grants().allow(principal, own, action.scope())
+        && grants().denial(principal, Permission.CREATE_PROPOSAL, action.scope()).deny().isEmpty();
   }
 
   private Verdict decide(

@@ -117,7 +117,8 @@ final class LostAccessChangeReplayer {
             approvals,
             Duration.parse(change.detail("proposal_lifetime")),
             change.duration("max_lease"),
-            Math.toIntExact(change.number("max_keys")));
+            Math.toIntExact(change.number("max_keys")),
+            change.detail("managed_by"));
     if (before.isLoweredBy(after)) {
       return after.isLoweredBy(before) ? LostChangeOutcome.FAILED : LostChangeOutcome.LOST;
     }

@@ -72,7 +72,7 @@ final class LostGrantChangeReplayer {
     return grant.effect() == GrantEffect.DENY && repeated == null
         ? LostChangeOutcome.LOST
         : apply(
-            new PolicyCommand.Revoke(grant.id()),
+            revocation(grant, change),
             unused -> recorder.repeat(Permission.REVOKE_GRANT.name(), change));
   }
 
@@ -151,8 +151,7 @@ final class LostGrantChangeReplayer {
     }
     if (kept.isEmpty() || old.conditions().haveExpiredAt(writes.now())) {
       return apply(
-          new PolicyCommand.Revoke(old.id()),
-          grant -> record(Permission.REVOKE_GRANT, grant, change));
+          revocation(old, change), grant -> record(Permission.REVOKE_GRANT, grant, change));
     }
     PolicyCommand.Create narrower =
         new PolicyCommand.Create(
@@ -163,10 +162,16 @@ final class LostGrantChangeReplayer {
             old.effect(),
             old.conditions(),
             "",
-            old.managedBy());
+            change.detail("replace").isEmpty() ? old.managedBy() : change.detail("managed_by"));
     return apply(
         new PolicyCommand.Replace(narrower, ""),
         grant -> record(Permission.CREATE_GRANT, grant, change));
+  }
+
+  /** A person's revocation still overrides the grant's manager. */
+  private static PolicyCommand revocation(Grant grant, LostChange change) {
+    String why = "a restore repeated a change by " + change.record().principal();
+    return new PolicyCommand.Revoke(grant.id(), "", why, change.detail("managed_by"));
   }
 
   private long record(Permission operation, Grant grant, LostChange change) {

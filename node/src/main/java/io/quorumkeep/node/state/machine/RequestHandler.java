@@ -105,7 +105,9 @@ final class RequestHandler {
         asked,
         verdict,
         remembered ? key : null,
-        isRead && rejection == null ? new Visibility(grants, principal) : null);
+        isRead && rejection == null
+            ? new Visibility(grants, principal, state.featureLevel())
+            : null);
   }
 
   /** Records the verdict, applies its effect, and stores the result under {@code key}, if any. */

@@ -1,6 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorumkeep.node.state.query;
 
+import io.quorumkeep.node.domain.policy.KnownCallers;
+import io.quorumkeep.node.domain.production.Finding;
+import io.quorumkeep.node.domain.production.NodeSetup;
+import io.quorumkeep.node.domain.production.ProductionCheck;
 import io.quorumkeep.node.state.store.KeyValueStore;
 import io.quorumkeep.node.state.store.RowReader;
 import io.quorumkeep.node.state.store.StateReader;
@@ -39,6 +43,28 @@ public final class ClusterView {
 
   public News news() {
     return news;
+  }
+
+  /** Who can authenticate to this node; null for a replica without servers. */
+  public @Nullable KnownCallers callers() {
+    NodeSetup setup = news.setup().get();
+    return setup == null ? null : setup.callers();
+  }
+
+  /**
+   * Runs the production check, which may read thousands of rows. Empty for a replica without
+   * servers.
+   */
+  public List<Finding> checkProduction(StateQueries.UseCounter uses) {
+    NodeSetup setup = news.setup().get();
+    HealthSnapshot health = news.health().get();
+    if (setup == null || health == null) {
+      return List.of();
+    }
+    try (KeyValueStore.View view = store.view()) {
+      return ProductionCheck.run(
+          new StoredProductionFacts(new StateReader(view), uses, status().voters(), setup, health));
+    }
   }
 
   /** How it is now; cheap. */
@@ -84,6 +110,7 @@ public final class ClusterView {
    * @param stalled whether a connected majority has elected nobody for a minute
    * @param faults why other members are fenced, by their names
    * @param health null for a replica without servers
+   * @param setup null for a replica without servers
    */
   public record News(
       Supplier<Map<String, Instant>> lastHeard,
@@ -91,7 +118,8 @@ public final class ClusterView {
       Supplier<String> warning,
       BooleanSupplier stalled,
       Supplier<Map<String, String>> faults,
-      Supplier<@Nullable HealthSnapshot> health) {}
+      Supplier<@Nullable HealthSnapshot> health,
+      Supplier<@Nullable NodeSetup> setup) {}
 
   /**
    * The cluster as this node sees it.

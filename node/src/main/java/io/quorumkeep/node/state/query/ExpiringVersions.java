@@ -1,16 +1,20 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorumkeep.node.state.query;
 
+import io.quorumkeep.node.domain.KeyVersionName;
 import io.quorumkeep.node.domain.key.Cryptoperiod;
 import io.quorumkeep.node.domain.key.Key;
 import io.quorumkeep.node.domain.key.KeyDeadline;
 import io.quorumkeep.node.domain.key.KeyState;
 import io.quorumkeep.node.domain.key.KeyVersion;
 import io.quorumkeep.node.domain.key.ScheduledActionKind;
+import io.quorumkeep.node.domain.production.ProductionFacts;
 import io.quorumkeep.node.state.store.StateReader;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -30,6 +34,7 @@ public final class ExpiringVersions {
   private static final Duration LOG_INTERVAL = Duration.ofDays(1);
   private static final int PAGE = 500;
   private static final int MAX_LOGGED = 20;
+  private static final int MAX_READ_AT_ONCE = 10_000;
 
   private final StateReader state;
   private final StateQueries.UseCounter uses;
@@ -60,6 +65,19 @@ public final class ExpiringVersions {
       counting = 0;
     }
     return counted;
+  }
+
+  /** Lists them in one call, which reads a bounded number of deadlines. */
+  ProductionFacts.Expiring find(Instant now) {
+    List<KeyDeadline> due = state.dueAt(now.plus(NOTICE), null, MAX_READ_AT_ONCE);
+    SortedMap<String, String> endings = new TreeMap<>();
+    for (KeyDeadline deadline : due) {
+      String ending = ending(deadline, now);
+      if (ending != null) {
+        endings.put(new KeyVersionName(deadline.key(), deadline.version()).toString(), ending);
+      }
+    }
+    return new ProductionFacts.Expiring(endings, due.size() < MAX_READ_AT_ONCE);
   }
 
   private @Nullable String ending(KeyDeadline deadline, Instant now) {

@@ -26,12 +26,31 @@ class RoleRulesTest {
 
   /** If this fails, give the change to a new feature level: replicas would otherwise diverge. */
   @Test
-  void givenBuiltInRoles_whenListed_thenTheyAreThoseOfLevel13AndOfTheGuide() throws IOException {
-    String table = BuiltInRoles.ALL.stream().map(RoleRulesTest::row).collect(Collectors.joining());
+  void givenBuiltInRoles_whenListed_thenTheyAreThoseOfTheirLevelsAndOfTheGuide()
+      throws IOException {
+    String guide = Files.readString(Path.of("../docs/guides/roles.md"));
 
-    assertThat(Files.readString(Path.of("../docs/guides/roles.md"))).contains(table);
-    assertThat(HexFormat.of().formatHex(Hashing.sha256(table.getBytes(StandardCharsets.UTF_8))))
+    assertThat(RoleSet.of(BuiltInRoles.OF_LEVEL_16).all())
+        .allSatisfy(role -> assertThat(guide).contains(row(role)));
+    assertThat(digest(BuiltInRoles.ALL))
         .isEqualTo("8b34d36e1b4bfa38d5b2a40a2a5366a6a4bd1e63bca09ba02fb303bc1af8887e");
+    assertThat(digest(BuiltInRoles.OF_LEVEL_16))
+        .isEqualTo("9f45d8ce8546a6a88eb6cad5e471bd28f9162ae8be6fe59c0cc3e1385d56dbd7");
+  }
+
+  @Test
+  void givenCustomRoleWithANewBuiltInName_whenTheLevelRises_thenItStaysAsItIs() {
+    RoleSet roles = RoleSet.of(List.of(new Role("service", READ, "", "")));
+
+    assertThat(BuiltInRoles.toStore(roles, 15, 16))
+        .extracting(Role::id)
+        .containsExactly("operator", "backup", "pipeline");
+    assertThat(BuiltInRoles.toStore(roles, 16, 17)).isEmpty();
+  }
+
+  private static String digest(List<Role> roles) {
+    String table = roles.stream().map(RoleRulesTest::row).collect(Collectors.joining());
+    return HexFormat.of().formatHex(Hashing.sha256(table.getBytes(StandardCharsets.UTF_8)));
   }
 
   @Test

@@ -64,6 +64,7 @@ record MetricsScrape(Map<String, Family> families) {
         () -> new OffsiteRule(OffsiteState.NONE, WaitingVersions.of(List.of()), Instant.EPOCH),
         () -> Instant.EPOCH);
     metrics.watchExpiry(() -> 0);
+    metrics.watchProduction(List::of);
     metrics.watchKmsSeal(() -> true);
     metrics.watchElection(() -> "");
     metrics.watchSoleSeed(() -> "");

@@ -203,7 +203,7 @@ public final class EventReplay {
         .equals(new StateReader(from).credentials("", Integer.MAX_VALUE))) {
       throw new CorruptLogException("the events do not give the credentials that the store holds");
     }
-    if (!replay.grants.roles().custom().equals(new StateReader(from).grantSet().roles().custom())) {
+    if (!replay.grants.roles().all().equals(new StateReader(from).grantSet().roles().all())) {
       throw new CorruptLogException("the events do not give the roles that the store holds");
     }
     replay.namespaces.forEach(

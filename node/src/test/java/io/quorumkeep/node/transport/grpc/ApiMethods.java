@@ -16,6 +16,7 @@ import io.grpc.stub.ClientCalls;
 import io.grpc.stub.StreamObserver;
 import io.quorumkeep.node.SingleNode;
 import io.quorumkeep.v1.AcceptCustodyRequest;
+import io.quorumkeep.v1.AcceptGapRequest;
 import io.quorumkeep.v1.AcceptLossRequest;
 import io.quorumkeep.v1.ActivateKeyRequest;
 import io.quorumkeep.v1.AddMemberRequest;
@@ -25,6 +26,7 @@ import io.quorumkeep.v1.BatchCreateKeysRequest;
 import io.quorumkeep.v1.BatchRetrieveKeysRequest;
 import io.quorumkeep.v1.CancelDestructionRequest;
 import io.quorumkeep.v1.CheckAccessRequest;
+import io.quorumkeep.v1.CheckClusterRequest;
 import io.quorumkeep.v1.CheckLeasesRequest;
 import io.quorumkeep.v1.ComputeItem;
 import io.quorumkeep.v1.ComputeRequest;
@@ -45,6 +47,7 @@ import io.quorumkeep.v1.DryRunChangesRequest;
 import io.quorumkeep.v1.DryRunGrantRequest;
 import io.quorumkeep.v1.Effect;
 import io.quorumkeep.v1.EndCustodyRequest;
+import io.quorumkeep.v1.ExtendKeyVersionRequest;
 import io.quorumkeep.v1.FinalizeDestructionRequest;
 import io.quorumkeep.v1.FindVersionsRequest;
 import io.quorumkeep.v1.ForgetBackupArchiveRequest;
@@ -200,6 +203,14 @@ public final class ApiMethods {
     requests.put("TransferLeadership", TransferLeadershipRequest.getDefaultInstance());
     requests.put("LiftSeal", LiftSealRequest.getDefaultInstance());
     requests.put("AcceptLoss", AcceptLossRequest.getDefaultInstance());
+    requests.put("CheckCluster", CheckClusterRequest.getDefaultInstance());
+    requests.put(
+        "AcceptGap",
+        AcceptGapRequest.newBuilder()
+            .setGap("zones")
+            .setReason("one room")
+            .setDuration(com.google.protobuf.Duration.getDefaultInstance())
+            .build());
     requests.put("RaiseFeatureLevel", RaiseFeatureLevelRequest.newBuilder().setLevel(1).build());
     requests.put("GetKey", GetKeyRequest.newBuilder().setName(name).build());
     requests.put("ListKeys", ListKeysRequest.newBuilder().setParent("namespaces/any").build());
@@ -564,6 +575,12 @@ public final class ApiMethods {
     requests.put(
         "FindVersions",
         FindVersionsRequest.newBuilder().setParent("namespaces/any").addAttributes(name).build());
+    requests.put(
+        "ExtendKeyVersion",
+        ExtendKeyVersionRequest.newBuilder()
+            .setName("namespaces/any/keys/thing/versions/1")
+            .setWithoutEnd(true)
+            .build());
     requests.put(
         "SetAttributes",
         SetAttributesRequest.newBuilder()

@@ -2,6 +2,7 @@
 package io.quorumkeep.client.cli.access;
 
 import io.quorumkeep.client.admin.Pages;
+import io.quorumkeep.client.cli.args.CommonHelp;
 import io.quorumkeep.client.cli.args.Flag;
 import io.quorumkeep.client.cli.args.ResourceNameExpander;
 import io.quorumkeep.client.cli.args.UsageException;
@@ -15,6 +16,8 @@ import io.quorumkeep.v1.Grant;
 import io.quorumkeep.v1.GrantServiceGrpc;
 import io.quorumkeep.v1.ListGrantsRequest;
 import io.quorumkeep.v1.ListGrantsResponse;
+import io.quorumkeep.v1.RevokeGrantRequest;
+import io.quorumkeep.v1.RevokeGrantResponse;
 import java.time.Instant;
 import java.util.List;
 
@@ -44,8 +47,24 @@ public final class GrantCommands {
             .does(GrantCommands::list),
         CliCommand.calling("revoke", GrantServiceGrpc.getRevokeGrantMethod(), "Revokes a grant.")
             .about("GRANT", ResourceNameExpander::grant, "payments-read, or grants/payments-read.")
+            .field("--reason", CommonHelp.WHY)
             .guardedAs("revoke-grant")
-            .asking("Revoking %s takes effect immediately."));
+            .asking("Revoking %s takes effect immediately.")
+            .does(GrantCommands::revoke),
+        DenyCommand.command());
+  }
+
+  private static ExitCode revoke(CommandContext invocation) {
+    RevokeGrantResponse revoked =
+        invocation.admin().revokeGrant(invocation.fill(RevokeGrantRequest.newBuilder()).build());
+    invocation.print(revoked);
+    if (revoked.getGrant().hasManagedBy()) {
+      invocation.message(
+          "warning: "
+              + revoked.getGrant().getManagedBy()
+              + " manages this grant; remove it from that manifest too");
+    }
+    return ExitCode.OK;
   }
 
   private static ExitCode create(CommandContext invocation) {

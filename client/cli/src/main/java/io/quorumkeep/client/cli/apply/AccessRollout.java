@@ -165,6 +165,20 @@ final class AccessRollout {
     }
   }
 
+  /** What the changes allow anew or no longer deny, in words, by the grant or role that does it. */
+  Map<ResourceRef, List<String>> widenings() {
+    Map<ResourceRef, List<String>> found = new TreeMap<>();
+    transitions.forEach(
+        (grant, transition) -> {
+          ResourceRef cause =
+              changes.containsKey(grant) ? grant : updatedRole(grant, before).orElseThrow();
+          List<String> lines = found.computeIfAbsent(cause, ref -> new ArrayList<>());
+          transition.addedAllow().describe("is allowed").ifPresent(lines::add);
+          transition.removedDeny().describe("is no longer denied").ifPresent(lines::add);
+        });
+    return found;
+  }
+
   /** The given resources, and those that are not safe to change while these are postponed. */
   Set<ResourceRef> withDependents(Set<ResourceRef> postponed) {
     Set<ResourceRef> all = new HashSet<>(postponed);

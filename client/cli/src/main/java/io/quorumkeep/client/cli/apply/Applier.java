@@ -9,6 +9,7 @@ import io.quorumkeep.client.cli.manifest.ResourceRef;
 import io.quorumkeep.v1.ChangeValidation;
 import io.quorumkeep.v1.Proposal;
 import io.quorumkeep.v1.ProposalState;
+import io.quorumkeep.v1.RevokeGrantRequest;
 import java.io.PrintStream;
 import java.util.Collection;
 import java.util.HashMap;
@@ -109,8 +110,7 @@ final class Applier {
       Step step = steps.get(done);
       String proposal = approved.getOrDefault(step.change(), "");
       try {
-        Message response =
-            step.with("reason", reason).with("proposal", proposal).send(invocation.admin());
+        Message response = withReason(step).with("proposal", proposal).send(invocation.admin());
         print(step.ref(), step.change().action() + "d", proposal);
         invocation.reportOffsite(response);
       } catch (QuorumkeepException e) {
@@ -131,6 +131,13 @@ final class Applier {
       }
     }
     return true;
+  }
+
+  /** A revocation has a reason only at the feature level at which a prune names its manager. */
+  private Step withReason(Step step) {
+    return step.request() instanceof RevokeGrantRequest revoke && revoke.getManagedBy().isEmpty()
+        ? step
+        : step.with("reason", reason);
   }
 
   private void print(ResourceRef ref, String result, String proposal) {

@@ -2,6 +2,7 @@
 package io.quorumkeep.client.cli.apply;
 
 import io.quorumkeep.client.QuorumkeepException;
+import io.quorumkeep.client.admin.Times;
 import io.quorumkeep.client.cli.args.DurationFormat;
 import io.quorumkeep.client.cli.args.Flag;
 import io.quorumkeep.client.cli.args.UsageException;
@@ -12,7 +13,9 @@ import io.quorumkeep.client.cli.manifest.Manifest;
 import io.quorumkeep.client.cli.manifest.ManifestFiles;
 import io.quorumkeep.client.cli.manifest.ManifestReader;
 import io.quorumkeep.client.cli.manifest.Problems;
+import io.quorumkeep.client.cli.manifest.ResourceRef;
 import io.quorumkeep.v1.ChangeValidation;
+import io.quorumkeep.v1.GrantOverride;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -71,9 +74,14 @@ public final class ApplyCommands {
             "--prune",
             "",
             "Remove the grants, roles and aliases with the same managedBy that the files no longer"
-                + " declare. Never removes keys or policies.")
+                + " declare. The files must set managedBy. Never removes keys or policies.")
         .flag("--max-prune", "N", "Fail if more would be pruned. Default: half of those managed.")
-        .flag("--adopt", "", "Take over declared grants, roles and aliases that others created.");
+        .flag("--adopt", "", "Take over the declared resources that others created.")
+        .flag(
+            "--revive",
+            "GRANT",
+            "Restore this grant, although somebody has revoked or replaced it.")
+        .last(Flag::repeated);
   }
 
   private static ExitCode runApply(CommandContext invocation) throws IOException {
@@ -89,6 +97,7 @@ public final class ApplyCommands {
         invocation,
         (plan, results) -> {
           DiffPrinter.print(invocation, plan, results);
+          DiffPrinter.printUndeclaredGrants(invocation, plan);
           new RefusalForecast(invocation).print(plan.accessSteps(), period);
           return plan.changes().isEmpty() ? ExitCode.OK : ExitCode.DIFFERENT;
         });
@@ -122,7 +131,37 @@ public final class ApplyCommands {
                 "cannot " + step.change().action() + " " + step.ref() + ": " + result.getDetail());
           }
         });
+    results.forEach((step, result) -> checkGrant(invocation, plan, step, result, problems));
     return problems.isEmpty() ? action.apply(plan, results) : fail(invocation, problems);
+  }
+
+  /** Git must not undo what a person did in an incident. */
+  private static void checkGrant(
+      CommandContext invocation, Plan plan, Step step, ChangeValidation result, Problems problems) {
+    ResourceRef ref = step.ref();
+    if (!plan.manifest().declarations().containsKey(ref)) {
+      return;
+    }
+    result
+        .getWarningsList()
+        .forEach(
+            why -> invocation.message("warning: " + plan.locate(ref) + ": " + ref + ": " + why));
+    if (result.hasOverride()
+        && invocation.texts("--revive").stream().map(ResourceRef::grant).noneMatch(ref::equals)) {
+      GrantOverride override = result.getOverride();
+      problems.add(
+          plan.locate(ref),
+          ref
+              + " was "
+              + (override.getReplaced() ? "replaced" : "revoked")
+              + " by "
+              + override.getPrincipal()
+              + " at "
+              + Times.instant(override.getTime())
+              + (override.getReason().isEmpty() ? "" : " (" + override.getReason() + ")")
+              + "; make the file match that, or pass --revive "
+              + ref.id());
+    }
   }
 
   private static Manifest read(CommandContext invocation, Problems problems) throws IOException {
@@ -139,8 +178,19 @@ public final class ApplyCommands {
     for (String file : found.files()) {
       reader.read(file, invocation.inputs().read(file, ManifestReader.MAX_BYTES, "a manifest"));
     }
-    if (problems.isEmpty() && reader.manifest().declarations().isEmpty()) {
-      throw new UsageException("the files declare no resources; nothing was changed");
+    boolean prunes = invocation.has("--prune");
+    if (problems.isEmpty() && prunes && !reader.manifest().namesManager()) {
+      throw new UsageException(
+          "--prune needs managedBy in each file, or it could remove what other repositories"
+              + " declare; give these"
+              + " files a name of their own, and apply them once with --adopt");
+    }
+    if (problems.isEmpty()
+        && reader.manifest().declarations().isEmpty()
+        && !invocation.has("--max-prune")) {
+      throw new UsageException(
+          "the files declare no resources; nothing was changed"
+              + (prunes ? ". To prune everything, pass --max-prune" : ""));
     }
     return reader.manifest();
   }

@@ -38,12 +38,15 @@ final class Exporter {
       return invocation.write(ManifestSchema.json());
     }
     LiveState live = new LiveState(invocation.admin());
-    live.readAccess();
     if (namespaces.isEmpty()) {
+      live.readAccess();
       live.namespaces().stream()
           .filter(name -> !name.equals(SYSTEM_NAMESPACE))
           .forEach(live::readNamespace);
     } else {
+      if (!live.readAccessIfAllowed()) {
+        invocation.message("warning: grants and roles are left out, because you lack list-grants");
+      }
       namespaces.forEach(live::readNamespace);
     }
     SortedMap<ResourceRef, Message> specs = new TreeMap<>(live.specs());

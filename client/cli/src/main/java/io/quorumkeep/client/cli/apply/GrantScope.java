@@ -1,12 +1,17 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorumkeep.client.cli.apply;
 
+import io.quorumkeep.client.cli.args.MessageFieldParser;
+import io.quorumkeep.client.cli.args.ResourceNameExpander;
 import io.quorumkeep.v1.CreateGrantRequest;
 import io.quorumkeep.v1.Effect;
 import io.quorumkeep.v1.Permission;
 import java.util.Collections;
 import java.util.HashSet;
+import java.util.Locale;
+import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** The requests that a grant may match, whatever its conditions. */
@@ -38,6 +43,23 @@ record GrantScope(String principal, String resource, Set<Permission> permissions
     return !Collections.disjoint(permissions, other.permissions)
         && patternsOverlap(resource, other.resource)
         && (isGroup() || other.isGroup() || patternsOverlap(principal, other.principal));
+  }
+
+  /** Empty if it has no permission. */
+  Optional<String> describe(String verb) {
+    String names =
+        permissions.stream()
+            .map(
+                each ->
+                    MessageFieldParser.shortName(each.getValueDescriptor())
+                        .toLowerCase(Locale.ROOT)
+                        .replace('_', '-'))
+            .sorted()
+            .collect(Collectors.joining(", "));
+    return names.isEmpty()
+        ? Optional.empty()
+        : Optional.of(
+            principal + " " + verb + " " + names + " on " + ResourceNameExpander.brief(resource));
   }
 
   private boolean isGroup() {

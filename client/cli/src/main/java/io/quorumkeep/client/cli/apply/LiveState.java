@@ -45,6 +45,7 @@ final class LiveState {
   private final SortedMap<ResourceRef, Message> specs = new TreeMap<>();
   private final Map<ResourceRef, Key> keys = new HashMap<>();
   private final Set<ResourceRef> builtInRoles = new HashSet<>();
+  private final Set<ResourceRef> defaultPolicies = new HashSet<>();
   private final Set<String> namespacesWithAliasesRead = new HashSet<>();
   private boolean accessRead;
 
@@ -67,7 +68,13 @@ final class LiveState {
   /** Reads one resource, or the list that it is in. Returns null if it does not exist. */
   @Nullable Message read(ResourceRef ref) {
     switch (ref.kind()) {
-      case POLICY -> add(ref, policy(ref));
+      case POLICY -> {
+        GetNamespacePolicyResponse policy = policy(ref);
+        add(ref, policy);
+        if (!policy.getSet()) {
+          defaultPolicies.add(ref);
+        }
+      }
       case KEY -> findKey(ref).ifPresent(key -> add(ref, key));
       case ALIAS -> readAliases(ref.namespace());
       case ROLE, GRANT -> readAccess();
@@ -122,12 +129,26 @@ final class LiveState {
                 add(new ResourceRef(ResourceKind.ALIAS, namespace, alias.getAliasId()), alias));
   }
 
+  /** Whether this is the policy of a namespace that was never given one. */
+  boolean isDefaultPolicy(ResourceRef ref) {
+    return defaultPolicies.contains(ref);
+  }
+
+  /** Returns false if the caller may not list grants, as the administrator of a namespace. */
+  boolean readAccessIfAllowed() {
+    try {
+      readAccess();
+      return true;
+    } catch (QuorumkeepException.PermissionDenied e) {
+      return false;
+    }
+  }
+
   /** Reads all roles and grants. */
   void readAccess() {
     if (accessRead) {
       return;
     }
-    accessRead = true;
     var roles = ListRolesRequest.newBuilder().setPageSize(PAGE_SIZE);
     Pages.of(
             token -> admin.listRoles(roles.setPageToken(token).build()),
@@ -140,6 +161,7 @@ final class LiveState {
             ListGrantsResponse::getNextPageToken)
         .flatMap(page -> page.getGrantsList().stream())
         .forEach(grant -> add(ResourceRef.grant(grant.getName()), grant));
+    accessRead = true;
   }
 
   private GetNamespacePolicyResponse policy(ResourceRef ref) {

@@ -7,14 +7,19 @@ import io.quorumkeep.client.cli.manifest.Location;
 import io.quorumkeep.client.cli.manifest.Manifest;
 import io.quorumkeep.client.cli.manifest.ResourceRef;
 import io.quorumkeep.v1.ChangeValidation;
+import io.quorumkeep.v1.RevokeGrantRequest;
 import io.quorumkeep.v1.UpdateKeyRequest;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** The changes that would make a cluster match a manifest. */
-record Plan(Manifest manifest, LiveState live, List<ResourceChange> changes) {
+/**
+ * The changes that would make a cluster match a manifest.
+ *
+ * @param signsPrunes whether the cluster tells a prune from a revocation by a person
+ */
+record Plan(Manifest manifest, LiveState live, List<ResourceChange> changes, boolean signsPrunes) {
   /** The location of problems with resources that are in no file. */
   static final Location CLUSTER = new Location("(cluster)", 0);
 
@@ -29,7 +34,14 @@ record Plan(Manifest manifest, LiveState live, List<ResourceChange> changes) {
   }
 
   List<Step> accessSteps() {
-    return new AccessRollout(live.specs(), changes).steps(manifest.manager());
+    return new AccessRollout(live.specs(), changes)
+        .steps(manifest.manager()).stream()
+            .map(
+                step ->
+                    signsPrunes && step.request() instanceof RevokeGrantRequest
+                        ? step.with("managed_by", manifest.manager())
+                        : step)
+            .toList();
   }
 
   Map<Step, ChangeValidation> validate(QuorumkeepAdmin admin) {
@@ -40,7 +52,10 @@ record Plan(Manifest manifest, LiveState live, List<ResourceChange> changes) {
   Plan without(Set<ResourceRef> postponed) {
     Set<ResourceRef> all = new AccessRollout(live.specs(), changes).withDependents(postponed);
     return new Plan(
-        manifest, live, changes.stream().filter(change -> !all.contains(change.ref())).toList());
+        manifest,
+        live,
+        changes.stream().filter(change -> !all.contains(change.ref())).toList(),
+        signsPrunes);
   }
 
   long unchanged() {

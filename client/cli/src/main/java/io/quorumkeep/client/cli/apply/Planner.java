@@ -3,6 +3,7 @@ package io.quorumkeep.client.cli.apply;
 
 import com.google.protobuf.Message;
 import io.quorumkeep.client.QuorumkeepException;
+import io.quorumkeep.client.admin.Times;
 import io.quorumkeep.client.cli.args.MessageFieldParser;
 import io.quorumkeep.client.cli.command.CommandContext;
 import io.quorumkeep.client.cli.manifest.Declaration;
@@ -12,8 +13,13 @@ import io.quorumkeep.client.cli.manifest.Problems;
 import io.quorumkeep.client.cli.manifest.ResourceKind;
 import io.quorumkeep.client.cli.manifest.ResourceRef;
 import io.quorumkeep.client.cli.manifest.Specs;
+import io.quorumkeep.v1.CreateGrantRequest;
+import io.quorumkeep.v1.CreateKeyRequest;
 import io.quorumkeep.v1.Key;
 import io.quorumkeep.v1.KeyState;
+import io.quorumkeep.v1.ValidateChangesRequest;
+import io.quorumkeep.v1.ValidateChangesResponse;
+import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
@@ -32,19 +38,30 @@ final class Planner {
 
   /** The defaults of these are the less safe values, so omitting one never resets it. */
   private static final Set<String> PROTECTIONS =
-      Set.of("exportable", "deletable", "mirrored", "compactCiphertexts");
+      Set.of("exportable", "deletable", "mirrored", "compactCiphertexts", "withoutEnd");
+
+  /**
+   * From this feature level on, keys and policies have a manager, and a prune names its manager.
+   */
+  private static final int MANAGERS_SINCE = 16;
 
   private final CommandContext invocation;
   private final Manifest manifest;
   private final Problems problems;
   private final LiveState live;
   private final SortedMap<ResourceRef, ResourceChange> changes = new TreeMap<>();
+  private final boolean marksEverything;
+  private final Instant now;
 
   Planner(CommandContext invocation, Manifest manifest, Problems problems) {
     this.invocation = invocation;
     this.manifest = manifest;
     this.problems = problems;
     this.live = new LiveState(invocation.admin());
+    ValidateChangesResponse cluster =
+        invocation.admin().validateChanges(ValidateChangesRequest.getDefaultInstance());
+    this.marksEverything = cluster.getFeatureLevel() >= MANAGERS_SINCE;
+    this.now = cluster.hasReadTime() ? Times.instant(cluster.getReadTime()) : Instant.now();
   }
 
   /** Plans the valid resources, and reports the others as problems. */
@@ -67,7 +84,7 @@ final class Planner {
       }
       managed().filter(Planner::isTemporary).filter(this::isUndeclared).forEach(this::remove);
     }
-    return new Plan(manifest, live, List.copyOf(changes.values()));
+    return new Plan(manifest, live, List.copyOf(changes.values()), marksEverything);
   }
 
   /** The specs as the cluster would store them. Omits what is invalid or depends on that. */
@@ -98,26 +115,65 @@ final class Planner {
   private void compare(Declaration declaration, Message desired) {
     ResourceRef ref = declaration.ref();
     Message current = live.read(ref);
+    boolean isMarked =
+        marksEverything || (ref.kind() != ResourceKind.KEY && ref.kind() != ResourceKind.POLICY);
+    String own = isMarked ? manifest.manager() : "";
     if (current == null) {
-      changes.put(
-          ref, new ResourceChange(ref, null, Specs.withManager(desired, manifest.manager())));
+      create(ref, Specs.withManager(desired, own));
       return;
     }
     int problemsBefore = problems.count();
     boolean differs = !ref.kind().differences(current, desired).isEmpty();
-    String manager = invocation.has("--adopt") ? manifest.manager() : Specs.manager(current);
+    boolean takesOver =
+        invocation.has("--adopt")
+            || (differs && live.isDefaultPolicy(ref))
+            || (differs
+                && invocation.texts("--revive").stream()
+                    .map(ResourceRef::grant)
+                    .anyMatch(ref::equals)
+                && Specs.manager(current).isEmpty());
+    String manager = takesOver ? own : Specs.manager(current);
     if (ref.kind() == ResourceKind.KEY) {
       checkKeyState(declaration);
-      checkKeyFields(declaration, current, desired);
-    } else if (live.isBuiltIn(ref)) {
+    }
+    if (live.isBuiltIn(ref)) {
       report(declaration, "", "this role is built in; choose another name");
     } else if (differs && !manager.isEmpty() && !manager.equals(manifest.manager())) {
       report(declaration, "", "it is managed by " + manager + "; pass --adopt to take it over");
+    } else if (ref.kind() == ResourceKind.KEY) {
+      checkKeyFields(declaration, current, desired);
+      if (isMarked && manager.isEmpty() && problems.count() == problemsBefore) {
+        checkUnmanagedKey(declaration, (CreateKeyRequest) current, (CreateKeyRequest) desired);
+      }
     }
     Message after = Specs.withManager(desired, manager);
     boolean adopted = !Specs.manager(after).equals(Specs.manager(current));
     if ((differs || adopted) && problems.count() == problemsBefore) {
       changes.put(ref, new ResourceChange(ref, current, after));
+    }
+  }
+
+  /** A grant that has expired would be refused, and must not hold up the other changes. */
+  private void create(ResourceRef ref, Message spec) {
+    if (spec instanceof CreateGrantRequest grant
+        && grant.getConditions().hasExpireTime()
+        && !Times.instant(grant.getConditions().getExpireTime()).isAfter(now)) {
+      invocation.message("warning: " + ref + " has expired, so it is not created");
+    } else {
+      changes.put(ref, new ResourceChange(ref, null, spec));
+    }
+  }
+
+  /** It may belong to another team, whose manifest created it before keys had managers. */
+  private void checkUnmanagedKey(
+      Declaration declaration, CreateKeyRequest current, CreateKeyRequest desired) {
+    if ((desired.getExportable() && !current.getExportable())
+        || (desired.getDeletable() && !current.getDeletable())
+        || (current.getMirrored() && !desired.getMirrored())) {
+      report(
+          declaration,
+          "",
+          "it has no manager, and would lose a protection; pass --adopt if it is yours");
     }
   }
 
@@ -142,14 +198,25 @@ final class Planner {
       if (IMMUTABLE.contains(field.name())) {
         report(
             declaration, field.path(), "cannot change " + change + "; declare a new key instead");
-      } else if (PROTECTIONS.contains(field.name()) && !declaration.fields().containsKey(field)) {
+      } else if (PROTECTIONS.contains(field.name()) && !isExplicit(declaration, field)) {
         report(declaration, "", "the default would change " + change + "; set it explicitly");
       }
     }
   }
 
+  /** A period that is written out also says that the key is to have an end. */
+  private static boolean isExplicit(Declaration declaration, ManifestField field) {
+    return declaration.fields().keySet().stream()
+        .anyMatch(
+            given ->
+                given.equals(field)
+                    || (field.name().equals("withoutEnd") && given.name().equals("processFor")));
+  }
+
   private void prune() {
-    live.readAccess();
+    if (!live.readAccessIfAllowed()) {
+      invocation.message("warning: grants and roles are not pruned, because you lack list-grants");
+    }
     for (String namespace : live.namespaces()) {
       try {
         live.readAliases(namespace);
@@ -182,6 +249,10 @@ final class Planner {
 
   private Stream<ResourceRef> managed() {
     return live.specs().entrySet().stream()
+        .filter(
+            entry ->
+                entry.getKey().kind() != ResourceKind.KEY
+                    && entry.getKey().kind() != ResourceKind.POLICY)
         .filter(entry -> Specs.manager(entry.getValue()).equals(manifest.manager()))
         .map(Map.Entry::getKey);
   }

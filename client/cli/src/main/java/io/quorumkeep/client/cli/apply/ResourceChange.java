@@ -67,6 +67,9 @@ record ResourceChange(ResourceRef ref, @Nullable Message before, @Nullable Messa
     Set<String> paths = new TreeSet<>();
     ResourceKind.KEY.differences(from, to).forEach(field -> paths.add(field.root()));
     paths.remove("without_end");
+    if (!Specs.manager(from).equals(Specs.manager(to))) {
+      paths.add("managed_by");
+    }
     // The API changes both periods together.
     List<String> periods = List.of("originator_usage_period", "recipient_usage_period");
     if (!Collections.disjoint(paths, periods)) {

@@ -26,6 +26,9 @@ import java.util.Optional;
 
 /** Commands about recovery keys. They talk to no cluster. */
 public final class RecoveryKeyCommands {
+  static final String DEFAULT_NAME = "Quorumkeep recovery";
+  static final String DEFAULT_VALIDITY = "3650d";
+
   private static final String CERTIFICATE = "recovery.pem";
   private static final String ENCRYPTED_KEY = "recovery.key";
 
@@ -63,9 +66,9 @@ public final class RecoveryKeyCommands {
                 "--name",
                 "TEXT",
                 "The common name in the certificate. Default: Quorumkeep recovery.")
-            .last(flag -> flag.defaultsTo("Quorumkeep recovery"))
+            .last(flag -> flag.defaultsTo(DEFAULT_NAME))
             .flag("--valid-for", "SPAN", "How long the certificate is valid. Default: 3650d.")
-            .last(flag -> flag.defaultsTo("3650d"))
+            .last(flag -> flag.defaultsTo(DEFAULT_VALIDITY))
             .does(RecoveryKeyCommands::init));
   }
 

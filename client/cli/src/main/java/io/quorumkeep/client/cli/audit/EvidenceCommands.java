@@ -1,13 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorumkeep.client.cli.audit;
 
-import io.quorumkeep.client.QuorumkeepClient;
-import io.quorumkeep.client.QuorumkeepException;
 import io.quorumkeep.client.admin.Pages;
 import io.quorumkeep.client.admin.Times;
 import io.quorumkeep.client.cli.args.Flag;
 import io.quorumkeep.client.cli.command.CliCommand;
 import io.quorumkeep.client.cli.command.CommandContext;
+import io.quorumkeep.client.cli.command.EachMember;
 import io.quorumkeep.client.cli.io.ExitCode;
 import io.quorumkeep.client.cli.io.TextTable;
 import io.quorumkeep.common.Hashing;
@@ -15,16 +14,12 @@ import io.quorumkeep.tls.KeyExchange;
 import io.quorumkeep.v1.AcceptCustodyRequest;
 import io.quorumkeep.v1.AuditRecord;
 import io.quorumkeep.v1.EndCustodyRequest;
-import io.quorumkeep.v1.GetNodeStatusRequest;
 import io.quorumkeep.v1.ListKeptRecordsRequest;
 import io.quorumkeep.v1.ListKeptRecordsResponse;
-import io.quorumkeep.v1.MemberContact;
 import io.quorumkeep.v1.RecordDrillRequest;
 import io.quorumkeep.v1.RecordRootKeyRequest;
 import java.util.HexFormat;
 import java.util.List;
-import java.util.Map;
-import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -113,41 +108,14 @@ public final class EvidenceCommands {
     return print(invocation, Stream.of(invocation.admin().recordDrill(request).getRecord()));
   }
 
-  /** Whichever node answers first speaks for itself. The others are asked at their own address. */
   private static ExitCode rootKeys(CommandContext invocation) {
-    RecordRootKeyRequest request = RecordRootKeyRequest.getDefaultInstance();
-    Map<String, AuditRecord> said = new TreeMap<>();
-    AuditRecord first = invocation.admin().recordRootKey(request).getRecord();
-    said.put(first.getNode(), first);
-    List<MemberContact> members =
-        invocation
-            .admin()
-            .getNodeStatus(GetNodeStatusRequest.getDefaultInstance())
-            .getMembersList();
-    Map<String, String> addresses = new TreeMap<>();
-    if (invocation.usesToken()) {
-      invocation.nodes().forEach(address -> addresses.put(address, address));
-    } else {
-      members.stream()
-          .filter(member -> !member.getClientAddress().isEmpty())
-          .forEach(member -> addresses.put(member.getNode(), member.getClientAddress()));
-      addresses.remove(first.getNode());
-    }
-    addresses.forEach(
-        (name, address) -> {
-          try (QuorumkeepClient node = invocation.clientOf(address)) {
-            AuditRecord record = node.admin().recordRootKey(request).getRecord();
-            said.put(record.getNode(), record);
-          } catch (QuorumkeepException e) {
-            invocation.message(name + ": " + e.failure().description());
-          }
-        });
-    ExitCode printed = print(invocation, said.values().stream());
-    List<String> silent =
-        members.stream()
-            .map(MemberContact::getNode)
-            .filter(node -> !said.containsKey(node))
-            .toList();
+    EachMember<AuditRecord> said =
+        EachMember.ask(
+            invocation,
+            admin -> admin.recordRootKey(RecordRootKeyRequest.getDefaultInstance()).getRecord(),
+            AuditRecord::getNode);
+    ExitCode printed = print(invocation, said.responses().values().stream());
+    List<String> silent = said.silent();
     if (silent.isEmpty()) {
       return printed;
     }

@@ -2,7 +2,9 @@
 package io.quorumkeep.client.cli.cluster;
 
 import io.quorumkeep.client.cli.args.CommonHelp;
+import io.quorumkeep.client.cli.args.Flag;
 import io.quorumkeep.client.cli.command.CliCommand;
+import io.quorumkeep.v1.AcceptGapRequest;
 import io.quorumkeep.v1.ClusterServiceGrpc;
 import java.util.List;
 
@@ -13,6 +15,25 @@ public final class ClusterCommands {
   public static List<CliCommand> all() {
     return List.of(
         StatusCommand.command(),
+        CheckCommand.command(),
+        CliCommand.calling(
+                "accept-gap",
+                ClusterServiceGrpc.getAcceptGapMethod(),
+                "Records that you accept a gap of 'cluster check' for some time.")
+            .argument("GAP", "As the check names it, such as zones or wide-grants:batch.")
+            .field("--reason", "Why the risk is acceptable.")
+            .last(Flag::required)
+            .field(
+                "--for", "duration", "How long, up to 366d; 0s ends an acceptance. Default: 90d.")
+            .last(flag -> flag.defaultsTo("90d"))
+            .does(
+                invocation ->
+                    invocation.call(
+                        ClusterServiceGrpc.getAcceptGapMethod(),
+                        invocation
+                            .fillFlags(AcceptGapRequest.newBuilder())
+                            .setGap(invocation.argument(0))
+                            .build())),
         CliCommand.group("upgrade", "Enables the features of a new build.", UpgradeCommands::all),
         CliCommand.group("member", "Manages cluster membership.", ClusterCommands::ofMembers),
         CliCommand.calling(

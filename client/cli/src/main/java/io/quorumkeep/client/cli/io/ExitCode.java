@@ -8,7 +8,7 @@ import java.util.Map;
 /** How a command ended, for scripts. The numbers are permanent. */
 public enum ExitCode {
   OK(0, "done"),
-  USAGE(1, "invalid arguments or local file; nothing was changed"),
+  USAGE(1, "invalid arguments or local file, or cluster check found gaps; nothing was changed"),
   REMOTE(2, "the cluster failed or refused"),
   NOT_FOUND(3, "not found"),
   DENIED(4, "permission denied or not authenticated"),

@@ -87,6 +87,16 @@ public final class KeyCommands {
             .reporting("reactivated"),
         KeyUpdateCommand.command(),
         CliCommand.calling(
+                "extend",
+                KeyServiceGrpc.getExtendKeyVersionMethod(),
+                "Lets a version decrypt, verify and unwrap for longer.",
+                "It also works after the period has ended. For later versions, use 'key update'.")
+            .about("VERSION", ResourceNameExpander::version, VERSION)
+            .field("--until", "deactivation_time", "The new end of its recipient-usage period.")
+            .sets("--without-end", "without_end", "true", "Instead of --until: it never ends.")
+            .field("--reason", WHY)
+            .does(KeyCommands::extend),
+        CliCommand.calling(
                 "revoke",
                 KeyServiceGrpc.getRevokeKeyMethod(),
                 "Deactivates a key or version; permanently if it is compromised.")
@@ -274,6 +284,13 @@ public final class KeyCommands {
             "--compact-ciphertexts",
             "Whether the Vault API omits the ciphertext header, so that ciphertexts are as long as"
                 + " Vault's.");
+  }
+
+  private static ExitCode extend(CommandContext invocation) {
+    if (invocation.has("--until") == invocation.has("--without-end")) {
+      throw new UsageException("specify either --until or --without-end");
+    }
+    return invocation.call(KeyServiceGrpc.getExtendKeyVersionMethod());
   }
 
   private static ExitCode get(CommandContext invocation) {

@@ -9,6 +9,7 @@ import io.quorumkeep.client.cli.command.CommandContext;
 import io.quorumkeep.client.cli.io.BinaryInputDecoder;
 import io.quorumkeep.client.cli.io.ExitCode;
 import io.quorumkeep.v1.CreateKeyRequest;
+import io.quorumkeep.v1.CreateKeyResponse;
 import io.quorumkeep.v1.CryptoServiceGrpc;
 import io.quorumkeep.v1.GetKeyRequest;
 import io.quorumkeep.v1.GetKeyResponse;
@@ -59,7 +60,10 @@ final class KeyImport {
       request.setSealedMaterial(
           seal(invocation, request.hasTraits() ? target.setTraits(request.getTraits()) : target));
     }
-    return invocation.call(KeyServiceGrpc.getCreateKeyMethod(), request.build());
+    CreateKeyResponse created = invocation.admin().createKey(request.build());
+    invocation.print(created);
+    CryptoperiodNotice.of(created.getKey()).ifPresent(invocation::message);
+    return ExitCode.OK;
   }
 
   static ExitCode rotate(CommandContext invocation) {

@@ -4,6 +4,8 @@ package io.quorumkeep.client.cli.manifest;
 import io.quorumkeep.client.cli.args.UsageException;
 import io.quorumkeep.client.cli.io.InputFiles;
 import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -70,12 +72,30 @@ public final class ManifestFiles {
       if (!Files.isDirectory(entry)) {
         if (EXTENSION.matcher(entry.toString()).matches()) {
           files.add(entry.toString());
+        } else if (looksLikeManifest(entry)) {
+          throw new UsageException(
+              entry
+                  + " looks like a manifest, but would be skipped; end its name with .yaml, name it"
+                  + " with -f, or move it away");
         }
       } else if (recursive) {
         addFolder(entry);
       } else {
         skippedFolders.add(entry);
       }
+    }
+  }
+
+  /** A README may quote a manifest. */
+  private static boolean looksLikeManifest(Path file) throws IOException {
+    if (!Files.isRegularFile(file) || file.toString().matches("(?is).*\\.(md|adoc|rst)")) {
+      return false;
+    }
+    try (InputStream in = Files.newInputStream(file)) {
+      // Without the zero bytes, this also finds UTF-16.
+      return new String(in.readNBytes(ManifestReader.MAX_BYTES), StandardCharsets.ISO_8859_1)
+          .replace("\0", "")
+          .contains(Manifest.API_VERSION);
     }
   }
 }

@@ -32,6 +32,7 @@ public final class ManifestReader {
   private final SortedMap<ResourceRef, Declaration> declarations = new TreeMap<>();
   private final Map<String, Location> managers = new LinkedHashMap<>();
   private long bytes;
+  private boolean namesManager = true;
 
   public ManifestReader(Problems problems) {
     this.problems = problems;
@@ -39,7 +40,9 @@ public final class ManifestReader {
 
   public Manifest manifest() {
     return new Manifest(
-        managers.keySet().stream().findFirst().orElse(Manifest.DEFAULT_MANAGER), declarations);
+        managers.keySet().stream().findFirst().orElse(Manifest.DEFAULT_MANAGER),
+        namesManager,
+        declarations);
   }
 
   public void read(String file, byte[] content) {
@@ -90,7 +93,7 @@ public final class ManifestReader {
   }
 
   private void readDocument(YamlValue document) {
-    Map<String, YamlValue> fields = document.fields(DOCUMENT_FIELDS);
+    Map<String, YamlValue> fields = document.fields(DOCUMENT_FIELDS, name -> name.startsWith("x-"));
     YamlValue version = fields.get("apiVersion");
     if (version == null) {
       document.report("add the line \"apiVersion: " + Manifest.API_VERSION + "\"");
@@ -104,6 +107,7 @@ public final class ManifestReader {
     }
     YamlValue manager = fields.get("managedBy");
     if (manager == null) {
+      namesManager = false;
       addManager(Manifest.DEFAULT_MANAGER, document.location());
     } else {
       manager.parse(text -> addManager(text, manager.location()));

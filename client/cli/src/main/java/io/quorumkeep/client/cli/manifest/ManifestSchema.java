@@ -38,7 +38,9 @@ public final class ManifestSchema {
     Map<String, Object> manager = typed("string");
     manager.put("pattern", Manifest.MANAGER_PATTERN);
     manager.put("default", Manifest.DEFAULT_MANAGER);
-    manager.put("description", "Marks what this manifest creates. Only that is ever pruned.");
+    manager.put(
+        "description",
+        "Marks what this manifest creates. Only that is ever pruned. --prune needs it.");
 
     Map<String, Object> schema = new LinkedHashMap<>();
     schema.put("$schema", "https://json-schema.org/draft/2020-12/schema");
@@ -53,6 +55,7 @@ public final class ManifestSchema {
                 "namespaces", mapOf(namespace),
                 "roles", mapOf(resource(ResourceKind.ROLE)),
                 "grants", mapOf(resource(ResourceKind.GRANT)))));
+    schema.put("patternProperties", Map.of("^x-", Map.of("description", "Holds YAML anchors.")));
     schema.put("required", List.of("apiVersion"));
     schema.put("$defs", definitions);
     return schema;

@@ -5,6 +5,8 @@ import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Message;
 import io.quorumkeep.v1.CreateGrantRequest;
 import io.quorumkeep.v1.CreateKeyRequest;
+import io.quorumkeep.v1.NamespacePolicy;
+import io.quorumkeep.v1.SetNamespacePolicyRequest;
 import java.util.List;
 
 /** Converts between specs and the API's other messages, which use the same field names. */
@@ -40,14 +42,23 @@ public final class Specs {
     return to;
   }
 
-  /** Empty for what was created by hand, and for keys and policies. */
+  /** Empty for what was created by hand. */
   public static String manager(Message spec) {
+    if (spec instanceof SetNamespacePolicyRequest set) {
+      return manager(set.getPolicy());
+    }
     FieldDescriptor field = spec.getDescriptorForType().findFieldByName(MANAGED_BY);
     return field == null ? "" : (String) spec.getField(field);
   }
 
   public static Message withManager(Message spec, String manager) {
-    return with(spec, MANAGED_BY, manager);
+    if (spec instanceof SetNamespacePolicyRequest set) {
+      return set.toBuilder()
+          .setPolicy((NamespacePolicy) withManager(set.getPolicy(), manager))
+          .build();
+    }
+    // An empty value that is present would need the feature level of the field.
+    return manager.equals(manager(spec)) ? spec : with(spec, MANAGED_BY, manager);
   }
 
   /** Sets a field, if the message's type has it. */

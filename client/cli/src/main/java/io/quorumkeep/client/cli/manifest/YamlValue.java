@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import org.yaml.snakeyaml.nodes.MappingNode;
 import org.yaml.snakeyaml.nodes.Node;
 import org.yaml.snakeyaml.nodes.NodeTuple;
@@ -82,11 +83,16 @@ record YamlValue(String name, Node node, Location location, Problems problems) {
 
   /** The entries of a map that may only have these names. */
   Map<String, YamlValue> fields(Collection<String> known) {
+    return fields(known, name -> false);
+  }
+
+  /** The same, but it leaves out the entries that only hold anchors. */
+  Map<String, YamlValue> fields(Collection<String> known, Predicate<String> holdsAnchors) {
     Map<String, YamlValue> fields = new LinkedHashMap<>();
     for (YamlValue entry : entries()) {
       if (known.contains(entry.name)) {
         fields.put(entry.name, entry);
-      } else {
+      } else if (!holdsAnchors.test(entry.name)) {
         entry.report(
             "unknown field; "
                 + SpellingSuggester.didYouMean(entry.name, known)

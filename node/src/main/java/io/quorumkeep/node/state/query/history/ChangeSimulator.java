@@ -9,6 +9,7 @@ import io.quorumkeep.node.domain.batch.ParsedRequest;
 import io.quorumkeep.node.domain.checks.ChangeChecks;
 import io.quorumkeep.node.domain.governance.GovernanceCommand;
 import io.quorumkeep.node.domain.governance.Visibility;
+import io.quorumkeep.node.domain.history.GrantOverrides;
 import io.quorumkeep.node.domain.key.AliasChange;
 import io.quorumkeep.node.domain.key.KeyCommand;
 import io.quorumkeep.node.domain.key.KeyDecider;
@@ -19,14 +20,20 @@ import io.quorumkeep.node.domain.policy.Grant;
 import io.quorumkeep.node.domain.policy.GrantAdminRights;
 import io.quorumkeep.node.domain.policy.GrantQuota;
 import io.quorumkeep.node.domain.policy.GrantSet;
+import io.quorumkeep.node.domain.policy.KnownCallers;
 import io.quorumkeep.node.domain.policy.PolicyCommand;
 import io.quorumkeep.node.domain.policy.PolicyEvent;
 import io.quorumkeep.node.domain.policy.PolicyRules;
 import io.quorumkeep.node.domain.policy.ResourcePattern;
 import io.quorumkeep.node.domain.policy.RoleCommand;
 import io.quorumkeep.node.domain.policy.RoleRules;
+import io.quorumkeep.node.domain.policy.UnmatchedGrants;
+import io.quorumkeep.node.state.store.RowReader;
 import io.quorumkeep.node.state.store.StateReader;
 import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -40,6 +47,7 @@ public final class ChangeSimulator {
   private static final String EVERYTHING = ResourcePattern.EVERYTHING.text();
 
   private final StateReader state;
+  private final HistoryReader history;
 
   private final GrantSet realGrants;
   private final Principal caller;
@@ -60,8 +68,9 @@ public final class ChangeSimulator {
     }
   }
 
-  ChangeSimulator(StateReader state, Visibility visibility) {
-    this.state = state;
+  ChangeSimulator(RowReader rows, Visibility visibility) {
+    this.state = new StateReader(rows);
+    this.history = new HistoryReader(rows);
     this.realGrants = visibility.grants();
     this.grants = realGrants;
     this.caller = visibility.principal();
@@ -71,6 +80,35 @@ public final class ChangeSimulator {
     OffsiteRule offsite =
         new OffsiteRule(state.offsite(), WaitingVersions.of(state.waitingVersions()), now);
     this.checks = new ChangeChecks(planned, offsite, now);
+  }
+
+  public Instant now() {
+    return now;
+  }
+
+  public int featureLevel() {
+    return planned.featureLevel();
+  }
+
+  /** As {@link HistoryReader#overrides}. Show them only for changes that were not rejected. */
+  public Map<String, GrantOverrides.ManualChange> overrides(Set<String> grantIds) {
+    return history.overrides(grantIds);
+  }
+
+  /**
+   * Why a grant matches nothing after the changes so far. Keys that the caller cannot read count as
+   * existing.
+   */
+  public List<String> whyUnmatched(String grantId, @Nullable KnownCallers callers) {
+    Grant grant = grants.find(grantId);
+    return grant == null
+        ? List.of()
+        : UnmatchedGrants.reasons(
+            grant,
+            callers,
+            key ->
+                !realGrants.allow(caller, Permission.GET_KEY, key.toString())
+                    || planned.key(key) != null);
   }
 
   /** The grants after the changes so far. */

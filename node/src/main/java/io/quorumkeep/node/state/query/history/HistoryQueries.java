@@ -290,8 +290,7 @@ public final class HistoryQueries {
   /** Lends a simulator to a function, for the duration of the call. */
   public <T> CompletableFuture<Answer<T>> simulate(
       Visibility visibility, Function<ChangeSimulator, T> use) {
-    return inView(
-        rows -> Answer.of(use.apply(new ChangeSimulator(new StateReader(rows), visibility))));
+    return inView(rows -> Answer.of(use.apply(new ChangeSimulator(rows, visibility))));
   }
 
   /** The uses of a recent period that changes to roles and grants would refuse, page by page. */
@@ -304,7 +303,7 @@ public final class HistoryQueries {
     return inView(
         rows -> {
           StateReader state = new StateReader(rows);
-          ChangeSimulator simulator = new ChangeSimulator(state, visibility);
+          ChangeSimulator simulator = new ChangeSimulator(rows, visibility);
           for (ParsedRequest.Change change : changes) {
             Rejection rejection = simulator.simulate(change).rejection();
             if (rejection != null) {

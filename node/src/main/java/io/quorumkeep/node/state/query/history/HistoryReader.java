@@ -5,6 +5,7 @@ import io.quorumkeep.node.domain.CorruptLogException;
 import io.quorumkeep.node.domain.DomainEvent;
 import io.quorumkeep.node.domain.KeyName;
 import io.quorumkeep.node.domain.audit.AuditRecord;
+import io.quorumkeep.node.domain.history.GrantOverrides;
 import io.quorumkeep.node.domain.history.HistoricalGrants;
 import io.quorumkeep.node.domain.history.HistoricalKey;
 import io.quorumkeep.node.domain.key.KeyEvent;
@@ -18,6 +19,8 @@ import io.quorumkeep.node.state.store.RowReader;
 import io.quorumkeep.node.state.store.StateReader;
 import io.quorumkeep.node.state.store.Table;
 import java.time.Instant;
+import java.util.Map;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** Makes the past again from events, found by {@link Table#KEY_HISTORY}. */
@@ -108,6 +111,23 @@ public final class HistoryReader {
         (row, nothing) ->
             RowKeys.startsWith(row, prefix) && addGrant(past, RowKeys.eventOf(row), cut));
     return past.grants();
+  }
+
+  /** Which of these grants a person has taken from their manager. */
+  Map<String, GrantOverrides.ManualChange> overrides(Set<String> grantIds) {
+    GrantOverrides overrides = new GrantOverrides(grantIds);
+    byte[] prefix = RowKeys.grantEvents();
+    rows.scan(
+        Table.KEY_HISTORY,
+        prefix,
+        (row, nothing) -> {
+          if (grantIds.isEmpty() || !RowKeys.startsWith(row, prefix)) {
+            return false;
+          }
+          overrides.add(event(RowKeys.eventOf(row), PolicyEvent.class));
+          return true;
+        });
+    return overrides.found();
   }
 
   private boolean addGrant(HistoricalGrants past, byte[] position, HistoryCutoff cut) {

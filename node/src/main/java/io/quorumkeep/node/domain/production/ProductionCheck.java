@@ -1,0 +1,214 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorumkeep.node.domain.production;
+
+import io.quorumkeep.node.domain.offsite.OffsiteState;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/** Answers whether a cluster may hold real keys. */
+public final class ProductionCheck {
+  private static final int MIN_VOTERS = 3;
+  private static final Duration MAX_BACKUP_AGE = Duration.ofDays(2);
+  private static final Duration MAX_DRILL_AGE = Duration.ofDays(90);
+  private static final Duration CERTIFICATE_NOTICE = Duration.ofDays(21);
+  private static final Duration MAX_OFFSITE_SILENCE = OffsiteState.HEARTBEAT.multipliedBy(6);
+
+  private final ProductionFacts facts;
+  private final NodeSetup setup;
+  private final Instant now;
+  private final GrantCheck grants;
+
+  private ProductionCheck(ProductionFacts facts) {
+    this.facts = facts;
+    this.setup = facts.setup();
+    this.now = facts.now();
+    this.grants =
+        new GrantCheck(
+            facts.grants().stream()
+                .filter(grant -> !grant.conditions().haveExpiredAt(now))
+                .toList(),
+            setup.callers(),
+            facts::exists);
+  }
+
+  /** At least one finding for each safeguard, in their order. */
+  public static List<Finding> run(ProductionFacts facts) {
+    ProductionCheck check = new ProductionCheck(facts);
+    Map<String, GapAcceptance> acceptances = facts.acceptances();
+    List<Finding> findings = new ArrayList<>();
+    for (Safeguard safeguard : Safeguard.values()) {
+      for (Finding finding : check.findings(safeguard)) {
+        GapAcceptance acceptance = acceptances.get(finding.id());
+        findings.add(
+            finding.acceptedBy(
+                acceptance != null && acceptance.expiresAt().isAfter(check.now)
+                    ? acceptance
+                    : null));
+      }
+    }
+    return findings;
+  }
+
+  private List<Finding> findings(Safeguard safeguard) {
+    int voters = facts.placement().voters().size();
+    return switch (safeguard) {
+      case VOTERS ->
+          one(safeguard, voters >= MIN_VOTERS, voters + (voters == 1 ? " voter" : " voters"));
+      case ZONES -> zones();
+      case ROOT_KEY ->
+          one(
+              safeguard,
+              !setup.hasPassphrase(),
+              "opened by " + String.join(", or ", setup.rootKeyProviders()));
+      case CERTIFICATES ->
+          one(
+              safeguard,
+              !setup.hasDevelopmentCa(),
+              setup.hasDevelopmentCa()
+                  ? "a development CA is trusted"
+                  : "no development CA is trusted");
+      case RECOVERY_KEY ->
+          one(
+              safeguard,
+              setup.recoveryKeys() > 0 && !setup.hasDevelopmentRecoveryKey(),
+              setup.hasDevelopmentRecoveryKey()
+                  ? "a development key is configured"
+                  : setup.recoveryKeys() + " configured");
+      case OFFSITE -> offsite();
+      case BACKUP -> recent(safeguard, facts.offsite().lastBackupAt(), MAX_BACKUP_AGE);
+      case DRILL -> recent(safeguard, facts.offsite().lastDrillAt(), MAX_DRILL_AGE);
+      case AUDIT_EXPORT ->
+          one(
+              safeguard,
+              setup.publishesToKafka(),
+              setup.publishesToKafka() ? "to Kafka" : "to a local file");
+      case WITNESSES -> witnesses();
+      case DUAL_CONTROL -> dualControl();
+      case WIDE_GRANTS -> gapsOr(safeguard, grants.wide(), "none");
+      case UNMATCHED_GRANTS -> gapsOr(safeguard, grants.unmatched(), "none");
+      case EXPIRY -> expiry();
+      case UPGRADE -> upgrade();
+      case WARNINGS -> problemsOr(safeguard, facts.warnings(), "none");
+      case HOSTS, CUSTODY ->
+          List.of(Finding.unknown(safeguard, "check by hand: " + safeguard.requirement()));
+    };
+  }
+
+  private List<Finding> zones() {
+    List<String> sites =
+        facts.placement().voters().stream()
+            .map(voter -> facts.placement().membership().contact(voter).site())
+            .filter(site -> !site.isEmpty())
+            .distinct()
+            .sorted()
+            .toList();
+    return sites.isEmpty()
+        ? one(Safeguard.ZONES, false, "no voter reports its zone")
+        : problemsOr(Safeguard.ZONES, facts.placement().warnings(), String.join(", ", sites));
+  }
+
+  private List<Finding> offsite() {
+    OffsiteState state = facts.offsite();
+    Instant confirmedAt = state.confirmedAt();
+    String problem = null;
+    if (!state.hasPolicy()) {
+      problem = "there is no off-site policy";
+    } else if (state.isWaived(now)) {
+      problem = "the policy is waived until " + state.waiverEnd();
+    } else if (confirmedAt == null || now.isAfter(confirmedAt.plus(MAX_OFFSITE_SILENCE))) {
+      problem =
+          "the copies have not confirmed "
+              + (confirmedAt == null ? "anything" : "since " + confirmedAt);
+    } else if (state.dependsOnLocalDisk()) {
+      problem = "a required copy is on the archiver's local disk";
+    }
+    return one(
+        Safeguard.OFFSITE,
+        problem == null,
+        problem == null ? "confirmed by " + String.join(", ", state.policy().copies()) : problem);
+  }
+
+  private List<Finding> recent(Safeguard safeguard, @Nullable Instant last, Duration maxAge) {
+    return last == null
+        ? one(safeguard, false, "none is on record")
+        : one(safeguard, !now.isAfter(last.plus(maxAge)), "the last was at " + last);
+  }
+
+  private List<Finding> witnesses() {
+    return facts.witnesses() == 0
+        ? one(Safeguard.WITNESSES, false, "none is configured")
+        : problemsOr(
+            Safeguard.WITNESSES, facts.witnessProblems(), facts.witnesses() + " responding");
+  }
+
+  private List<Finding> dualControl() {
+    List<Finding> gaps = new ArrayList<>();
+    if (!grants.hasTwoApprovers()) {
+      gaps.add(
+          Finding.gap(Safeguard.DUAL_CONTROL, "", "fewer than two principals can approve on *"));
+    }
+    for (String namespace : facts.namespacesWithoutApprovals()) {
+      gaps.add(
+          Finding.gap(Safeguard.DUAL_CONTROL, namespace, "its policy lets one person act alone"));
+    }
+    return gapsOr(Safeguard.DUAL_CONTROL, gaps, "two or more principals can approve");
+  }
+
+  private List<Finding> expiry() {
+    List<Finding> found = new ArrayList<>();
+    facts
+        .certificates()
+        .forEach(
+            (use, end) -> {
+              if (end.isBefore(now.plus(CERTIFICATE_NOTICE))) {
+                found.add(
+                    Finding.gap(Safeguard.EXPIRY, use, "the certificate is valid until " + end));
+              }
+            });
+    ProductionFacts.Expiring versions = facts.expiringVersions();
+    versions
+        .endings()
+        .forEach(
+            (version, ending) ->
+                found.add(Finding.gap(Safeguard.EXPIRY, version, "it stops " + ending)));
+    if (!versions.isComplete()) {
+      found.add(
+          Finding.unknown(
+              Safeguard.EXPIRY,
+              "too many versions to read at once; see quorumkeep_expiring_versions"));
+    }
+    return gapsOr(Safeguard.EXPIRY, found, "nothing on the nodes expires soon");
+  }
+
+  private List<Finding> upgrade() {
+    int level = facts.features().level();
+    int highest =
+        facts.placement().membership().members().keySet().stream()
+            .mapToInt(member -> facts.features().supported().getOrDefault(member, 0))
+            .max()
+            .orElse(level);
+    return one(
+        Safeguard.UPGRADE,
+        level >= highest,
+        "the feature level is "
+            + level
+            + (level < highest ? ", but a member supports " + highest : ""));
+  }
+
+  private static List<Finding> one(Safeguard safeguard, boolean isInPlace, String text) {
+    return List.of(Finding.of(safeguard, isInPlace, text));
+  }
+
+  private static List<Finding> problemsOr(Safeguard safeguard, List<String> problems, String good) {
+    return one(
+        safeguard, problems.isEmpty(), problems.isEmpty() ? good : String.join("; ", problems));
+  }
+
+  private static List<Finding> gapsOr(Safeguard safeguard, List<Finding> gaps, String good) {
+    return gaps.isEmpty() ? one(safeguard, true, good) : gaps;
+  }
+}

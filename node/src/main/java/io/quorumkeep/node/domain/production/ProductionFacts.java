@@ -1,0 +1,56 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorumkeep.node.domain.production;
+
+import io.quorumkeep.node.domain.KeyName;
+import io.quorumkeep.node.domain.feature.Features;
+import io.quorumkeep.node.domain.member.SitePlacement;
+import io.quorumkeep.node.domain.offsite.OffsiteState;
+import io.quorumkeep.node.domain.policy.Grant;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.SortedMap;
+
+/** What the production check reads: the replicated state, and what one node knows of itself. */
+public interface ProductionFacts {
+  /** Log time. */
+  Instant now();
+
+  NodeSetup setup();
+
+  /** When the node's certificates expire, by their use. */
+  SortedMap<String, Instant> certificates();
+
+  int witnesses();
+
+  List<String> witnessProblems();
+
+  /** The other warnings of the node's readiness checks. */
+  List<String> warnings();
+
+  SitePlacement placement();
+
+  Features features();
+
+  OffsiteState offsite();
+
+  List<Grant> grants();
+
+  boolean exists(KeyName key);
+
+  /** The namespaces whose policy asks for no approval of some operation. */
+  List<String> namespacesWithoutApprovals();
+
+  Expiring expiringVersions();
+
+  /** The last acceptance of each gap, by the ID of the gap. */
+  Map<String, GapAcceptance> acceptances();
+
+  /**
+   * The versions in use whose cryptoperiod ends soon.
+   *
+   * @param endings when each stops, by its name
+   * @param isComplete false if there were too many deadlines to read them all
+   */
+  record Expiring(SortedMap<String, String> endings, boolean isComplete) {}
+}
