@@ -123,7 +123,7 @@ class AdministrationIT {
     Map.of(
             "Purpose", "Wrap and unwrap keys",
             "Exportable", "Yes",
-            "Mirrored", "Yes",
+            "Escrow required", "Yes",
             "Protects for (days)", "30",
             "Processes for (days)", "60",
             "Activate at (UTC)", "2099-01-01T00:00",
@@ -142,7 +142,7 @@ class AdministrationIT {
         "30 days",
         "60 days",
         "After 10 operations After 20 bytes",
-        "Exportable Yes Deletable No Mirrored Yes");
+        "Exportable Yes Deletable No Escrow required Yes");
     browser.sees("Budget of version 1", "0 of 30", "0 of 40");
     assertThat(fixture.run("quorumkeep key get all/by-command").replace("by-command", "by-page"))
         .isEqualTo(fixture.run("quorumkeep key get all/by-page"));

@@ -479,10 +479,10 @@ class ConsoleIT {
     tabTo("Type typed/one to confirm");
     browser.type("typed/one", Keys.ENTER);
 
-    browser.sees("Its past", "Suspended");
+    browser.sees("History", "Suspended");
     tabTo("Created v1");
     browser.type(Keys.ENTER);
-    browser.sees("Its past", "State then Active");
+    browser.sees("History", "State then Active");
     assertThat(fixture.run(browser.find("//details//code").getText())).contains("key state ACTIVE");
   }
 

@@ -22,7 +22,7 @@ import { icon } from './parts/icons.js';
 import { notice } from './parts/marks.js';
 import { failure } from './parts/reading.js';
 import { href, useRoute } from './parts/route.js';
-import { Session } from './parts/session.js';
+import { Session, useSession } from './parts/session.js';
 import { tags } from './parts/tags.js';
 
 const { a, button, div, footer, header, img, main, nav, p, small, strong } = tags;
@@ -48,6 +48,19 @@ function switchTheme() {
   dataset.theme = sessionStorage.theme = (dataset.theme ?? system) === 'dark' ? 'light' : 'dark';
 }
 
+/** Production and staging must not look alike. */
+function ClusterName() {
+  const mayRead = useSession().may('read-cluster', '*');
+  const [name, setName] = useState('');
+  useEffect(() => {
+    if (mayRead) {
+      // The Overview says why the cluster cannot be read.
+      get('/v1/cluster', {}).then(({ clusterName }) => setName(clusterName), () => setName(''));
+    }
+  }, [mayRead]);
+  return name && p({ class: 'cluster', title: name }, name.slice(name.indexOf('/') + 1));
+}
+
 function side(open, principal) {
   const link = ({ path, title }) =>
     a({ href: href(path), 'aria-current': path === open ? 'page' : undefined }, icon(path), title);
@@ -55,10 +68,11 @@ function side(open, principal) {
   return header(
     { class: 'side' },
     div({ class: 'brand' }, img({ src: '/icon.svg', alt: '' }), 'Quorumkeep'),
+    h(ClusterName),
     nav({ 'aria-label': 'Console' }, PAGES.map(link)),
     footer(
       p({ title: principal }, strong(principal.slice(domain.length)), small(domain)),
-      button({ class: 'link', onClick: switchTheme }, icon('theme'), 'Dark or light'),
+      button({ class: 'link', onClick: switchTheme }, icon('theme'), 'Switch theme'),
     ),
   );
 }

@@ -80,7 +80,7 @@ const ATTRIBUTES = [
   ['max-operations', 'usageBudget.maxOperations', LIMIT, { label: 'Budget per version (operations)' }],
   ['max-bytes', 'usageBudget.maxBytes', LIMIT, { label: 'Budget per version (bytes)' }],
   ['mirrored', 'mirrored', BOOLEAN,
-    { label: 'Mirrored', hint: 'Whether each version needs an escrow copy.', advanced: true }],
+    { label: 'Escrow required', hint: 'Whether each version needs an escrow copy.', advanced: true }],
 ].map(([name, path, type, field]) => ({
   name,
   path: path.split('.'),

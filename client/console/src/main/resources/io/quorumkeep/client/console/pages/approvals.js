@@ -11,9 +11,10 @@ import { awaitsApprovalBy } from '../model/permissions.js';
 import { words } from '../model/text.js';
 import { card, commandLine, heading, list, offer } from '../parts/blocks.js';
 import { ago, muted, principal, resource, state } from '../parts/marks.js';
-import { nothing, shown, useScan } from '../parts/reading.js';
+import { nothing, restricted, shown, useScan } from '../parts/reading.js';
 import { useSession } from '../parts/session.js';
 import { tags } from '../parts/tags.js';
+import { Policies } from './policies.js';
 
 const { bdi, button, div, strong } = tags;
 
@@ -85,5 +86,6 @@ export function Approvals() {
     }),
     card(['Closed', button(toggle, closed ? 'Hide' : 'Show')], closed && h(Closed)),
     commandLine(command('proposal list')),
+    restricted('Namespace policies', ['get-namespace-policy', '*'], h(Policies)),
   ];
 }

@@ -59,5 +59,5 @@ export function KeyPast({ name }) {
   };
   const view = (events) =>
     list(events.map((event, id) => ({ ...event, id })).reverse(), columns, '', EVENTS_AT_ONCE);
-  return card('Its past', shown(scan, view), commandLine(command('key history', [brief(name)])));
+  return card('History', shown(scan, view), commandLine(command('key history', [brief(name)])));
 }

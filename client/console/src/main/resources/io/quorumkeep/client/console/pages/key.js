@@ -68,7 +68,8 @@ function about(key, version) {
     Compromised: at(key.compromiseTime),
     Exportable: yes(key.exportable),
     Deletable: yes(key.deletable),
-    Mirrored: yes(key.mirrored),
+    'Escrow required': yes(key.mirrored),
+    'Managed by': key.managedBy,
   });
 }
 
@@ -79,7 +80,7 @@ function budget({ usageBudget }, version) {
           `${number(used)} of ${number(most)}`,
           progress({ value: used, max: most, 'aria-label': name }),
         ]
-      : `${number(used)}, without a bound`;
+      : `${number(used)}, no limit`;
   const operations = Number(usageBudget?.maxOperations) || SAFE_OPERATIONS;
   return facts({
     Operations: gauge('Operations', version.protectOperations, operations),
@@ -136,6 +137,10 @@ function Versions({ subject: key }) {
   );
 }
 
+/** Of the patterns that cover one key, a longer one covers fewer others. */
+const narrowestFirst = (one, other) =>
+  one.resource.endsWith('*') - other.resource.endsWith('*') || other.resource.length - one.resource.length;
+
 function Grants({ name }) {
   const { principal: me } = useSession();
   const scan = useScan((signal) => itemsOf('/v1/grants', {}, 'grants', signal), []);
@@ -143,7 +148,7 @@ function Grants({ name }) {
     ['Grants', offer(createGrant(me, { keys: brief(name) }))],
     shown(scan, (grants) =>
       grantList(
-        grants.filter((grant) => covers(grant.resource, name)),
+        grants.filter((grant) => covers(grant.resource, name)).sort(narrowestFirst),
         'No grant covers this key.',
         (grant) => offer(takeBack(grant), 'link'),
       ),
@@ -153,7 +158,7 @@ function Grants({ name }) {
 
 const history = (name, parameters) => [
   restricted('Who used it', ['read-recipients', name], h(KeyUses, { name, parameters })),
-  restricted('Its past', ['read-history', name], h(KeyPast, { name })),
+  restricted('History', ['read-history', name], h(KeyPast, { name })),
 ];
 
 function page({ key, version }, parameters, may) {

@@ -14,6 +14,7 @@ import { nothing, restricted, shown, useScan } from '../parts/reading.js';
 import { restoreNotice } from '../parts/restores.js';
 import { tags } from '../parts/tags.js';
 import { AttentionCard } from './attention-card.js';
+import { CHECK_SINCE, ProductionCard } from './production-card.js';
 import { TrailCard } from './trail-card.js';
 
 const { div, p, section, strong } = tags;
@@ -79,13 +80,16 @@ function health(member, status) {
   return missing ? badge('bad', `Missing${since}`) : badge('quiet', 'In contact');
 }
 
-function seal({ status: { sealed, threshold, enteredShares } }, refusing) {
+const protection = (providers) =>
+  providers?.length ? `Root key protected by ${providers.join(', or ')}` : 'The node that answers is not sealed';
+
+function seal({ status: { sealed, threshold, enteredShares } }, refusing, providers) {
   const shares = `${enteredShares.length} of ${count(threshold, 'share')} entered`;
   return sealed
     ? [badge('bad', 'Sealed'), threshold ? shares : 'No key can be used']
     : refusing
       ? [badge('warn', 'Open'), 'But keys cannot be used']
-      : [badge('good', 'Open'), 'The node that answers is not sealed'];
+      : [badge('good', 'Open'), protection(providers)];
 }
 
 const lag = ({ auditSequence, publishedSequence }) => [
@@ -145,11 +149,13 @@ export function Overview() {
     div(
       { class: 'tiles' },
       tile('Cluster', node, (answer) => serving(answer, held)),
-      tile('Seal', sealStatus, (answer) => seal(answer, held || status?.problems.length > 0)),
+      tile('Seal', sealStatus, (answer) =>
+        seal(answer, held || status?.problems.length > 0, cluster.value?.nodeHealth?.rootKeyProviders)),
       tile('Audit lag', cluster, lag),
       tile('Due', soon, dueCount),
     ),
     h(AttentionCard),
+    cluster.value?.featureLevel >= CHECK_SINCE && h(ProductionCard),
     div(
       { class: 'halves' },
       restricted('Audit trail', ['read-audit', '*'], h(TrailCard, { restores })),

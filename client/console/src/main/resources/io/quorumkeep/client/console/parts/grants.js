@@ -4,7 +4,7 @@
 import { brief } from '../model/names.js';
 import { moment, number, permissionNames } from '../model/text.js';
 import { list } from './blocks.js';
-import { badge, chips, principal, resource } from './marks.js';
+import { badge, chips, muted, principal, resource } from './marks.js';
 import { tags } from './tags.js';
 
 const { details, div, span, summary } = tags;
@@ -35,13 +35,16 @@ function effectOf({ effect, conditions: given }) {
   if (Date.parse(given?.expireTime) <= Date.now()) {
     return badge('warn', 'Expired');
   }
-  return effect === 'EFFECT_DENY' ? badge('bad', 'Denies') : badge('quiet', 'Allows');
+  return effect === 'EFFECT_DENY' ? badge('bad', 'Denies') : badge('plain', 'Allows');
 }
 
 /** `actions` makes the buttons of a grant, if there are to be any. */
 export function grantList(grants, empty, actions) {
   const columns = {
-    Grant: (grant) => span({ class: 'name' }, brief(grant.name)),
+    Grant: (grant) => [
+      span({ class: 'name' }, brief(grant.name)),
+      grant.managedBy && div(muted(`managed by ${grant.managedBy}`)),
+    ],
     Effect: effectOf,
     Principal: (grant) => principal(grant.principal),
     Keys: scope,

@@ -18,8 +18,11 @@ const TONES = {
   wait: /_(PRE_ACTIVE|PENDING|INVITED|JOINING)$/,
 };
 
-/** A word with a sign and a colour. The tones are good, warn, bad, wait and quiet. */
-export const badge = (tone, text) => span({ class: `badge ${tone}` }, icon(tone), span(text));
+/** A word with a sign and a colour. The tones are good, warn, bad, wait, quiet, and plain, which has no sign. */
+export const badge = (tone, text) =>
+  tone === 'plain'
+    ? span({ class: 'badge quiet' }, span(text))
+    : span({ class: `badge ${tone}` }, icon(tone), span(text));
 
 const toneOf = (constant) => Object.keys(TONES).find((each) => TONES[each].test(constant)) ?? 'quiet';
 
@@ -62,7 +65,7 @@ export function keyState(key, current, now = Date.now()) {
   return (
     stopped(key, current, 'Current version') ||
     (current ? limited(key, current, now) : ended && badge('warn', 'Cannot protect')) ||
-    badge(current ? 'good' : 'quiet', words(key.state))
+    badge(current ? 'good' : 'plain', words(key.state))
   );
 }
 
@@ -75,7 +78,7 @@ export function versionState(key, version, now = Date.now()) {
   const processes = !(Date.parse(version.deactivationTime) <= now);
   return (
     stopped(version, key, 'Key') ||
-    (old && processes ? badge('quiet', 'Only processes') : limited(key, version, now)) ||
+    (old && processes ? badge('plain', 'Decrypt or verify only') : limited(key, version, now)) ||
     state(version.state)
   );
 }
