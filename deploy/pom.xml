@@ -167,6 +167,12 @@
             <args>
               <arg>--help</arg>
             </args>
+            <labels>
+              <org.opencontainers.image.title>Quorumkeep</org.opencontainers.image.title>
+              <org.opencontainers.image.description>A highly available key management service</org.opencontainers.image.description>
+              <org.opencontainers.image.version>${project.version}</org.opencontainers.image.version>
+              <org.opencontainers.image.licenses>Apache-2.0</org.opencontainers.image.licenses>
+            </labels>
             <user>65532:65532</user>
             <workingDirectory>/tmp</workingDirectory>
             <environment>

@@ -81,7 +81,8 @@ compiler_flags() { # FOLDER-OF-JARS COMMAND …
 list_node_commands() {
   cat <<'TEXT'
   server --config FILE     run a node until SIGTERM
-  init [--directory DIR]   make certificates and configurations of a new cluster here
+  init [--host HOST]       make certificates and configurations, for this machine or for real hosts
+  ceremony --out DIR       make the unseal key and the recovery key, and shares of both
   unseal-key --out FILE    make an unseal key, and shares of it for several people
   doctor --config FILE     say what is wrong with the node on this machine, and how to repair it
   debug bundle …           collect what others need to find a fault

@@ -95,3 +95,30 @@ need_helm() {
   micromamba create --yes --quiet --prefix "$folder" --override-channels --channel conda-forge \
     "$(grep ^kubernetes-helm= "$root/deploy/clients/programs.txt")" >&2 || die "micromamba could not install helm; see above"
 }
+
+# Makes target/bom.json, unless it is newer than every POM. It lists the libraries with their licences.
+need_bom() {
+  [ -f "$root/target/bom.json" ] && [ -z "$(find "$root" -name target -prune -o -name pom.xml -newer "$root/target/bom.json" -print -quit)" ] ||
+    run_hashing_maven cyclonedx:makeAggregateBom || die "the libraries cannot be listed"
+}
+
+# Writes our licence, and those of the jars in a folder.
+stage_licenses() { # DIR FOLDER-OF-JARS
+  need_bom
+  [ -x /usr/bin/python3 ] || install_packages python3
+  install -m 644 "$root/LICENSE" "$1/"
+  /usr/bin/python3 "$root/deploy/bin/licenses.py" "$root/target/bom.json" "$2" >"$1/THIRD-PARTY.txt" ||
+    die "a library has no known licence"
+}
+
+# Copies the manual with the files of the repository that it links to, so that no link is dead.
+stage_docs() { # DIR
+  local page link
+  mkdir -p "$1"
+  (cd "$root" && cp -r --parents docs ./*.md "$1")
+  while IFS=: read -r page link; do
+    link=$(realpath -m --relative-to="$root" "$root/$(dirname "$page")/${link#](}")
+    [ -e "$1/$link" ] ||
+      tar -c -C "$root" --exclude target --exclude node_modules "$link" | tar -x -C "$1" || die "$page links to $link, which is missing"
+  done < <(cd "$root" && grep -roE --include '*.md' '\]\([^)#: ]+[)#]' docs ./*.md | sed 's/[)#]$//')
+}

@@ -1,5 +1,5 @@
 # Two values are required: image.repository, and a provider under "seal".
-# See docs/operations/kubernetes.md for installation steps.
+# For production, start from values-production.yaml: see docs/operations/production.md.
 
 # Replaces "quorumkeep" in names and labels. Never change either name after installation: the pods
 # would get new, empty volumes.
@@ -84,7 +84,7 @@ abandonCluster: ""
 
 # Seal providers, which protect the root key. Set at least one: see docs/operations/root-of-trust.md.
 seal:
-  # The output of "quorumkeep unseal-key": --set-file seal.unsealKey=unseal-key.pem
+  # The output of "quorumkeep ceremony" or "unseal-key": --set-file seal.unsealKey=unseal-key.pem
   # This is a public key. The private key is split among the share holders.
   unsealKey: ""
   # A Secret with the key "passphrase". For development only.
@@ -107,7 +107,7 @@ seal:
 # A Job that runs "quorumkeep apply" after each install and upgrade: see docs/guides/apply.md.
 # It also takes the pod values listed under "test".
 apply:
-  # Manifests, inline or as text, each under a name of your choice: --set-file apply.files.pay=pay.yaml
+  # Manifests, as text or inline, each under a name of your choice: --set-file apply.files.pay=pay.yaml
   files: {}
   # Or the name of your own ConfigMap with such files.
   configMap: ""
@@ -115,6 +115,7 @@ apply:
   prune: false
   maxPrune: 0
   adopt: false
+  revive: []
   # A Secret with tls.crt, tls.key and ca.crt. Defaults to FULLNAME-admin.
   identitySecret: ""
 

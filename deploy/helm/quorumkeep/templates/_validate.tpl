@@ -7,6 +7,26 @@
 {{- end -}}
 {{- end -}}
 
+{{/*
+Takes (path, parent's name, value) of an inline manifest, and fails where Helm may have changed a text: it reads the
+name no as false, and 0042 as 34. The name of a key is permanent.
+*/}}
+{{- define "quorumkeep.asTyped" -}}
+{{- $path := first . -}}
+{{- $parent := index . 1 -}}
+{{- $advice := "Helm may have changed it. Pass the manifest as text, with --set-file or after a |" -}}
+{{- range $name, $value := last . -}}
+{{- $isTyped := or (eq $parent "approvals") (and (not (has $parent (list "labels" "aliases"))) (regexMatch "^(macSecret|derived|convergent|compactCiphertexts|exportable|deletable|mirrored|withoutEnd|minimumStrength|usesPerDay|(max|rotateAfter)(Operations|Bytes|Keys))$" $name)) -}}
+{{- if regexMatch "^(true|false|null|-?[0-9.]+(e[-+][0-9]+)?)$" $name -}}
+{{- fail (printf "%s has the name %s. %s" $path $name $advice) -}}
+{{- else if kindIs "map" $value -}}
+{{- include "quorumkeep.asTyped" (list (print $path "." $name) $name $value) -}}
+{{- else if and (not $isTyped) (has (kindOf $value) (list "bool" "float64" "int" "int64")) -}}
+{{- fail (printf "%s.%s is not text. %s" $path $name $advice) -}}
+{{- end -}}
+{{- end -}}
+{{- end -}}
+
 {{/* Refuses values that cannot work together, or that would have no effect. */}}
 {{- define "quorumkeep.validate" -}}
 {{- $v := .Values -}}
@@ -19,6 +39,9 @@
 {{- $follow := $v.backup.follow | default dict -}}
 {{- $from := $restore.from | default "" -}}
 {{- $isTlsRoute := eq (toString $route.kind) "TLSRoute" -}}
+{{- $config := $v.config | default dict -}}
+{{- $hasRecoveryKey := or $v.recoveryCertificates (dig "archive" "recipients" list $config) -}}
+{{- $recoveryKey := "a recovery key: --set-file recoveryCertificates.main=recovery.pem, from quorumkeep ceremony" -}}
 {{- range list
   (list "restore." $restore $from "restore.from")
   (list "restore." (pick $restore "from") $restore.keySecret "restore.keySecret, with the output of quorumkeep backup unlock")
@@ -45,9 +68,28 @@
   (list "seal." (pick $v.seal "kmsSecret") (include "quorumkeep.kmsSeals" $v.seal) "a KMS seal")
   (list "backup." (omit $v.backup "keep" "target" "follow" "env" "serviceAccount" "storage") $v.backup.schedule "backup.schedule")
   (list "backup.follow." (omit $follow "name" "baseEvery" "keep" "replicas") $follow.target "backup.follow.target")
+  (list "backup." (pick $v.backup "schedule") $hasRecoveryKey $recoveryKey)
+  (list "backup.follow." (pick $follow "target") $hasRecoveryKey $recoveryKey)
+  (list "config." (pick $config "issuers") ($v.http).enabled "http.enabled, because tokens arrive over HTTP")
   (list "" (pick $v "clusterDomain") $v.certificates.issue "certificates.issue")
 -}}
 {{- include "quorumkeep.needs" . -}}
+{{- end -}}
+{{- range concat ($config.issuers | default list) (dig "audit" "witnesses" list $config) -}}
+{{- $name := .name | default .url -}}
+{{- range $field, $file := pick . "ca" "keysFile" "tokenFile" -}}
+{{- if not (or (isAbs $file) (hasPrefix "../" $file) $v.extraVolumeMounts) -}}
+{{- fail (printf "nothing mounts %s, the %s of %s: use extraVolumes and extraVolumeMounts" $file $field $name) -}}
+{{- end -}}
+{{- end -}}
+{{- range .rules -}}
+{{- if not (hasPrefix (printf "spiffe://%s/" $v.cluster.trustDomain) .principal) -}}
+{{- fail (printf "the principal %s of the issuer %s is not in cluster.trustDomain" .principal $name) -}}
+{{- end -}}
+{{- end -}}
+{{- end -}}
+{{- range $file, $content := $apply.files -}}
+{{- if not (kindIs "string" $content) }}{{ include "quorumkeep.asTyped" (list (print "apply.files." $file) "" $content) }}{{ end -}}
 {{- end -}}
 {{- if and (or $from $v.joinOnly) (eq (int $v.firstMembers) 1) (gt (int $v.replicas) 1) (not $external.members) -}}
 {{- fail "raise firstMembers to 3, or the first pod has no member to join if it loses its volume" -}}

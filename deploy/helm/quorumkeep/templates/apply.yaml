@@ -45,6 +45,9 @@ spec:
             {{- if .adopt }}
             - --adopt
             {{- end }}
+            {{- range .revive }}
+            - {{ print "--revive=" . | quote }}
+            {{- end }}
           {{- include "quorumkeep.step" $job | nindent 10 }}
       volumes:
         {{- include "quorumkeep.stepVolumes" $job | nindent 8 }}

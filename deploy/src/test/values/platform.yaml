@@ -30,3 +30,4 @@ apply:
   identitySecret: deployer
   files:
     pay: {apiVersion: quorumkeep.io/v1, namespaces: {pay: {keys: {card: {maxOperations: 4000000000}}}}}
+recoveryCertificates: {main: "-----BEGIN CERTIFICATE-----\nMIIB\n-----END CERTIFICATE-----\n"}

@@ -6,3 +6,4 @@ seal: {passphraseSecret: quorumkeep-passphrase}
 storage: {size: 500Mi}
 networkPolicy: {enabled: false}
 resources: {requests: {cpu: 100m, memory: 2Gi}, limits: {memory: 2Gi}}
+recoveryCertificates: {main: "-----BEGIN CERTIFICATE-----\nMIIB\n-----END CERTIFICATE-----\n"}

@@ -68,7 +68,10 @@ class DebianPackageTest {
   @Test
   void givenRemoval_whenDone_thenTheNodeStaysStopped() throws Exception {
     assertThat(run("run --remove quorumkeep"))
-        .containsExactly("stop quorumkeep.service", "stop quorumkeep-backup-follow.service");
+        .containsExactly(
+            "stop quorumkeep.service",
+            "stop quorumkeep-backup-follow.service",
+            "stop quorumkeep-witness.service");
   }
 
   /** How the service was started and stopped after the first installation. */

@@ -72,6 +72,9 @@ final class HelmChart {
   private static final ObjectMapper YAML =
       new ObjectMapper(new YAMLFactory()).setAnnotationIntrospector(new NoUnknownFields());
 
+  private static final String WITNESS_KEY =
+      "witness+9ce3e2be+BNdamAGCsQq31Uv+08lkBzoO4XLz2qYjJa8CGmj3B1Ea";
+
   private HelmChart() {}
 
   /** Renders with the values of a file in src/test/values, and with others over them. */
@@ -101,9 +104,27 @@ final class HelmChart {
             .withName("quorumkeep")
             .withNamespace("keys")
             .withKubeVersion(kubeVersion)
-            .withValuesFile(Path.of("src/test/values", values + ".yaml"));
+            .withValuesFile(
+                values.equals("shipped")
+                    ? shippedValues()
+                    : Path.of("src/test/values", values + ".yaml"));
     others.forEach(command::set);
     return command.call();
+  }
+
+  /** The chart's values-production.yaml, with what its page says to add. */
+  private static Path shippedValues() {
+    try {
+      String text =
+          Files.readString(DIRECTORY.resolve("values-production.yaml"))
+              .replace("witness-3fa1c07b92de+WITNESS-KEY", WITNESS_KEY)
+              .replace("\nseal:\n", "\nseal:\n  unsealKey: public\n");
+      Path file = Files.createTempFile(Path.of("target"), "shipped", ".yaml");
+      return Files.writeString(
+          file, text + "recoveryCertificates: {main: \"-----BEGIN CERTIFICATE-----\"}\n");
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
   }
 
   /** For people who want to see it, and for {@code deploy/bin/pods.py}, which runs it. */

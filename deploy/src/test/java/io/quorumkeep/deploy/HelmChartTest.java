@@ -50,7 +50,8 @@ class HelmChartTest {
           "literal",
           "listeners",
           "platform",
-          "pods");
+          "pods",
+          "shipped");
   private static final List<String> VERSIONS = List.of("1.30.0", "1.33.0", "1.36.0");
   private static final String NEWEST = "1.36.0";
 
@@ -75,6 +76,41 @@ class HelmChartTest {
     assertThat(pods)
         .hasSizeGreaterThanOrEqualTo(3)
         .allSatisfy(pod -> assertThat(PodRules.broken(pod)).isEmpty());
+  }
+
+  @Test
+  void givenWitnessChart_whenRendered_thenItsOnePodIsRestricted() {
+    String text =
+        new Helm(HelmChart.DIRECTORY.resolveSibling("quorumkeep-witness"))
+            .template()
+            .withName("witness")
+            .withKubeVersion(NEWEST)
+            .set("image.repository", "registry.example.org/quorumkeep")
+            .set("tlsSecret", "witness-tls")
+            .call();
+
+    assertThat(HelmChart.parse(text).pods())
+        .singleElement()
+        .satisfies(pod -> assertThat(PodRules.broken(pod)).isEmpty());
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        "smallest | backup.follow.target | s3://backups/live | needs a recovery key",
+        "smallest | backup.schedule | @daily | needs a recovery key",
+        "shipped | http.enabled | false | config.issuers needs http.enabled",
+        "shipped | cluster.trustDomain | other.org | is not in cluster.trustDomain",
+        "shipped | config.issuers[0].ca | ca.crt | nothing mounts ca.crt",
+        "smallest | apply.files.a.namespaces.false.keys.card.owner | me | has the name false",
+        "smallest | apply.files.a.namespaces.pay.keys.34.owner | me | has the name 34",
+        "smallest | apply.files.a.namespaces.pay.keys.card.labels.maxBytes | 83 | is not text"
+      })
+  void givenValuesThatCannotWork_whenRendered_thenTheyAreRefused(
+      String values, String key, String value, String message) {
+    assertThatThrownBy(() -> HelmChart.render(values, NEWEST, Map.of(key, value)))
+        .hasMessageContaining(message);
   }
 
   @Test

@@ -78,6 +78,20 @@ class NodeConfigTest {
   }
 
   @Test
+  void givenShippedProductionValues_whenTheNodeReadsThem_thenEverySafeguardIsConfigured()
+      throws IOException {
+    NodeConfig read = read(HelmChart.render("shipped", "1.36.0", Map.of()), "quorumkeep-0");
+
+    assertThat(read.seal().passphraseFile()).isNull();
+    assertThat(read.seal().kms().keys()).hasSize(1);
+    assertThat(read.audit().kafka()).isNotNull();
+    assertThat(read.audit().evidence().witnesses()).hasSize(1);
+    assertThat(read.archive().recipients()).hasSize(1);
+    assertThat(read.issuers()).singleElement().returns(true, issuer -> issuer.people());
+    assertThat(read.site().name()).isEqualTo("eu-west-1a");
+  }
+
+  @Test
   void givenTextThatLooksLikeANumber_whenTheNodeReadsIt_thenItIsAsTyped() throws IOException {
     NodeConfig read = read(HelmChart.render("literal", "1.33.0", Map.of()), "quorumkeep-0");
 

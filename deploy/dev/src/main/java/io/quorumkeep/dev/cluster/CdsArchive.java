@@ -38,7 +38,7 @@ public final class CdsArchive {
   private CdsArchive() {}
 
   /** Java's flags for a node. Another build gets none. */
-  static List<String> flags(String classPath) {
+  public static List<String> flags(String classPath) {
     return isPackaged() && classPath.equals(classPath()) ? Made.FLAGS : List.of();
   }
 
