@@ -1,0 +1,125 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorumkeep.it.scenario;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.quorumkeep.dev.cluster.CommandRun;
+import io.quorumkeep.dev.cluster.KafkaBroker;
+import io.quorumkeep.it.chaos.ChaosInvariants;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Runs the commands for machines in docs/operations/production.md, on loopback hosts. */
+class ProductionPageIT {
+  private static final Path PAGE =
+      Path.of(System.getProperty("basedir", "."), "../docs/operations/production.md");
+  private static final Pattern BLOCK = Pattern.compile("(?s)```(sh|yaml)\\n(.*?)```");
+  private static final int MAX_COMMANDS = 12;
+
+  /** The page tells people to wait before these, or to repeat them. */
+  private static final Pattern WAITS =
+      Pattern.compile("quorumkeep (apply|audit keys|backup drill|cluster check).*");
+
+  @TempDir Path directory;
+
+  @Test
+  void givenThreeHosts_whenThePageIsFollowed_thenTheCheckIsCleanUntilASafeguardIsTakenAway()
+      throws Exception {
+    try (KafkaBroker broker = KafkaBroker.start(directory.resolve("kafka"));
+        TestHosts hosts = new TestHosts(directory, broker.bootstrapServers())) {
+      List<MatchResult> blocks = blocks("## On machines");
+      assertThat(
+              blocks.stream()
+                  .filter(block -> block.group(1).equals("sh"))
+                  .flatMap(block -> commands(block).stream()))
+          .hasSizeLessThanOrEqualTo(MAX_COMMANDS);
+
+      String output = follow(blocks, hosts);
+
+      assertThat(output).contains("no open gaps, 0 accepted, 2 unknown");
+      assertThat(hosts.doctor("node-1").output())
+          .containsPattern("ok +kafka ")
+          .containsPattern("ok +witness ");
+      renewAndAddANode(hosts);
+      hosts.stop("quorumkeep-witness");
+      succeed(hosts, "quorumkeep key create pay/card");
+      await()
+          .atMost(ChaosInvariants.TIMEOUT)
+          .untilAsserted(
+              () ->
+                  assertThat(hosts.run("quorumkeep cluster check").output())
+                      .containsPattern("witnesses +GAP"));
+      assertThat(hosts.doctor("node-1").output()).containsPattern("BROKEN +witness ");
+    }
+  }
+
+  private static void renewAndAddANode(TestHosts hosts) throws IOException {
+    String before = Files.readString(hosts.etc("node-1").resolve("peer.pem"));
+    follow(blocks("### Renew certificates, and add a node"), hosts);
+
+    assertThat(hosts.etc("node-1").resolve("peer.pem")).content().isNotEqualTo(before);
+    await()
+        .atMost(ChaosInvariants.TIMEOUT)
+        .untilAsserted(
+            () ->
+                assertThat(hosts.run("quorumkeep cluster status").output())
+                    .containsPattern("node-4 .*ready")
+                    .doesNotContain("not ready"));
+  }
+
+  /** Returns what the last command printed. */
+  private static String follow(List<MatchResult> blocks, TestHosts hosts) throws IOException {
+    String output = "";
+    for (MatchResult block : blocks) {
+      if (block.group(1).equals("yaml")) {
+        hosts.writeSettings(block.group(2), output.strip());
+        continue;
+      }
+      for (String command : commands(block)) {
+        output = succeed(hosts, command);
+      }
+    }
+    return output;
+  }
+
+  private static String succeed(TestHosts hosts, String command) throws IOException {
+    if (!WAITS.matcher(command).matches()) {
+      return outputOf(command, hosts.run(command));
+    }
+    String[] output = {""};
+    await()
+        .atMost(ChaosInvariants.TIMEOUT)
+        .pollInterval(Duration.ofSeconds(3))
+        .untilAsserted(() -> output[0] = outputOf(command, hosts.run(command)));
+    return output[0];
+  }
+
+  private static String outputOf(String command, CommandRun run) {
+    assertThat(run.exitCode()).as("%s%n%s", command, run.output()).isZero();
+    return run.output();
+  }
+
+  private static List<String> commands(MatchResult block) {
+    return block
+        .group(2)
+        .replace("\\\n", "")
+        .lines()
+        .map(line -> line.replaceFirst(" +#.*", "").strip())
+        .filter(line -> !line.isEmpty())
+        .toList();
+  }
+
+  private static List<MatchResult> blocks(String heading) throws IOException {
+    String page = Files.readString(PAGE);
+    int start = page.indexOf(heading + "\n");
+    return BLOCK.matcher(page.substring(start, page.indexOf("\n##", start))).results().toList();
+  }
+}
