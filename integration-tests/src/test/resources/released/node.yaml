@@ -28,6 +28,7 @@ issuers:
     tokenFile: files/token
     rules:
       - claims: {sub: "system:serviceaccount:{namespace}:{name}"}
+        lowercase: [sub]
         principal: spiffe://example.org/kubernetes/{namespace}/{name}
   - name: spire
     audience: keys

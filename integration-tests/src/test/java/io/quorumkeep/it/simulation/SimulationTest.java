@@ -114,10 +114,13 @@ class SimulationTest {
   private static final Map<String, String> NOT_SIMULATED =
       Map.of(
           "StreamRetrieveKeys",
-              "the gRPC transport turns each message into a RetrieveKey; see StreamTest",
-          "Unseal", "a simulated node has no root key that shares could open; see UnsealIT",
+          "the gRPC transport turns each message into a RetrieveKey; see StreamTest",
+          "Unseal",
+          "a simulated node has no root key that shares could open; see UnsealIT",
           "AcceptLoss",
-              "only a restored cluster takes it, and no run starts one; see AfterRestoreTest");
+          "only a restored cluster takes it, and no run starts one; see AfterRestoreTest",
+          "AcceptGap",
+          "it changes nothing but its audit record; see production-check.txt");
 
   private static final int DISASTER_SEEDS = 30;
   private static final int SEEDS_TWICE = 20;

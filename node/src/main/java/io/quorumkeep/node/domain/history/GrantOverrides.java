@@ -25,9 +25,13 @@ public final class GrantOverrides {
    */
   public record ManualChange(String principal, Instant time, String reason, boolean replaced) {}
 
-  /** Looks only at the grants with these IDs. */
-  public GrantOverrides(Set<String> wanted) {
+  private GrantOverrides(Set<String> wanted) {
     this.wanted = wanted;
+  }
+
+  /** Looks only at the grants with these IDs. */
+  public static GrantOverrides among(Set<String> wanted) {
+    return new GrantOverrides(wanted);
   }
 
   public void add(PolicyEvent event) {

@@ -62,7 +62,7 @@ public final class DebugCommand implements Runnable {
         print(node);
         return 0;
       }
-      DebugBundle.write(node, Main.version(), out);
+      DebugBundle.write(node, AuditTargets.of(node), Main.version(), out);
       spec.commandLine().getErr().println("written: " + out);
       return 0;
     } catch (IOException e) {
@@ -76,7 +76,7 @@ public final class DebugCommand implements Runnable {
     Path directory = Files.createTempDirectory("quorumkeep-debug");
     Path bundle = directory.resolve("bundle.zip");
     try {
-      DebugBundle.write(node, Main.version(), bundle);
+      DebugBundle.write(node, AuditTargets.of(node), Main.version(), bundle);
       Files.copy(bundle, System.out);
       System.out.flush();
     } finally {

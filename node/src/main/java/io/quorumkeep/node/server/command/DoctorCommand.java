@@ -4,6 +4,7 @@ package io.quorumkeep.node.server.command;
 import io.quorumkeep.node.Main;
 import io.quorumkeep.node.runtime.config.ConfigException;
 import io.quorumkeep.node.runtime.config.ConfigReader;
+import io.quorumkeep.node.runtime.config.NodeConfig;
 import io.quorumkeep.node.server.doctor.Doctor;
 import io.quorumkeep.node.server.observability.LogGuard;
 import java.io.PrintWriter;
@@ -45,9 +46,11 @@ public final class DoctorCommand implements Callable<Integer> {
     LogGuard unused = LogGuard.install();
     PrintWriter out = spec.commandLine().getOut();
     try {
+      NodeConfig node = ConfigReader.read(config, System.getenv());
       boolean well =
           Doctor.examine(
-              ConfigReader.read(config, System.getenv()),
+              node,
+              AuditTargets.of(node),
               Main.version(),
               finding -> {
                 out.println(finding.line());

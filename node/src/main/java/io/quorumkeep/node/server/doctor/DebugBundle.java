@@ -10,6 +10,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
@@ -24,12 +25,14 @@ public final class DebugBundle {
    * @param out a new file, which only its owner can read
    * @throws IOException if it exists or cannot be written
    */
-  public static void write(NodeConfig config, String version, Path out) throws IOException {
+  public static void write(
+      NodeConfig config, List<AuditTarget> auditTargets, String version, Path out)
+      throws IOException {
     Files.createFile(
         out, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
     try (OutputStream file = Files.newOutputStream(out);
         ZipOutputStream zip = new ZipOutputStream(file)) {
-      for (Map.Entry<String, String> part : parts(config, version).entrySet()) {
+      for (Map.Entry<String, String> part : parts(config, auditTargets, version).entrySet()) {
         zip.putNextEntry(new ZipEntry(part.getKey()));
         zip.write(part.getValue().getBytes(UTF_8));
         zip.closeEntry();
@@ -37,11 +40,13 @@ public final class DebugBundle {
     }
   }
 
-  private static Map<String, String> parts(NodeConfig config, String version) {
+  private static Map<String, String> parts(
+      NodeConfig config, List<AuditTarget> auditTargets, String version) {
     OperationsEndpointClient page = new OperationsEndpointClient(config.operations().listen());
     StringBuilder findings = new StringBuilder();
     boolean well =
-        Doctor.examine(config, version, finding -> findings.append(finding.line()).append('\n'));
+        Doctor.examine(
+            config, auditTargets, version, finding -> findings.append(finding.line()).append('\n'));
     findings.append(well ? "nothing needs repair\n" : "something needs repair\n");
     Map<String, String> parts = new LinkedHashMap<>();
     parts.put("doctor.txt", findings.toString());

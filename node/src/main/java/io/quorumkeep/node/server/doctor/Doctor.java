@@ -18,7 +18,8 @@ public final class Doctor {
    * @param report gets each finding as soon as it is there
    * @return whether nothing must be repaired
    */
-  public static boolean examine(NodeConfig config, String version, Consumer<Finding> report) {
+  public static boolean examine(
+      NodeConfig config, List<AuditTarget> auditTargets, String version, Consumer<Finding> report) {
     RunningNodeCheck node = RunningNodeCheck.at(config.operations().listen());
     List<Check> all =
         List.of(
@@ -31,7 +32,7 @@ public final class Doctor {
             new PortCheck(config, node.isRunning()),
             new KmsCheck(config.seal().kms(), config.dataDirectory().resolve("epoch")),
             new JwtIssuerCheck(config.issuers()),
-            new AuditTargetCheck(config),
+            new AuditTargetCheck(auditTargets),
             new PeerConnectivityCheck(config, node.isRunning()));
     List<Finding> findings = new ArrayList<>();
     for (Check check : all) {

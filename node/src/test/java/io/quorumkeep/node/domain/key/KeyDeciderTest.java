@@ -116,13 +116,14 @@ class KeyDeciderTest {
     List<Object> columns = keys().map(cell -> cell.get()[1]).distinct().toList();
     List<Object> versionColumns = versions().map(cell -> cell.get()[1]).distinct().toList();
 
-    // Those about the archive and attributes have rules and tests of their own.
+    // Those about the archive, attributes and extensions have rules and tests of their own.
     held.addAll(
         Set.of(
             KeyCommand.Archive.class,
             KeyCommand.Recover.class,
             KeyCommand.DeleteImage.class,
-            KeyCommand.SetAttributes.class));
+            KeyCommand.SetAttributes.class,
+            KeyCommand.Extend.class));
     assertThat(held).containsExactlyInAnyOrder(KeyCommand.class.getPermittedSubclasses());
     assertThat(columns).containsExactly(Stream.of(Kind.values()).map(Enum::name).toArray());
     assertThat(versionColumns)

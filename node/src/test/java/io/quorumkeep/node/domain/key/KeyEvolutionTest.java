@@ -133,13 +133,14 @@ class KeyEvolutionTest {
             .collect(Collectors.toCollection(LinkedHashSet::new));
     Object[] kinds = Stream.of(Kind.values()).map(Enum::name).toArray();
 
-    // Those about the archive and attributes have rules and tests of their own.
+    // Those about the archive, attributes and extensions have rules and tests of their own.
     held.addAll(
         Set.of(
             KeyEvent.Archived.class,
             KeyEvent.Recovered.class,
             KeyEvent.ImageDeleted.class,
-            KeyEvent.AttributesSet.class));
+            KeyEvent.AttributesSet.class,
+            KeyEvent.Extended.class));
     assertThat(held).containsExactlyInAnyOrder(KeyEvent.class.getPermittedSubclasses());
     assertThat(keys().map(cell -> cell.get()[1]).distinct()).containsExactly(kinds);
     assertThat(versions().map(cell -> cell.get()[1]).distinct()).containsExactly(kinds);

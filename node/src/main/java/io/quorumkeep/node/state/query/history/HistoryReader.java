@@ -115,7 +115,7 @@ public final class HistoryReader {
 
   /** Which of these grants a person has taken from their manager. */
   Map<String, GrantOverrides.ManualChange> overrides(Set<String> grantIds) {
-    GrantOverrides overrides = new GrantOverrides(grantIds);
+    GrantOverrides overrides = GrantOverrides.among(grantIds);
     byte[] prefix = RowKeys.grantEvents();
     rows.scan(
         Table.KEY_HISTORY,
