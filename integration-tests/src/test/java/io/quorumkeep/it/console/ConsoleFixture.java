@@ -181,7 +181,9 @@ final class ConsoleFixture implements AutoCloseable {
     for (String command : commands.split("\037\036", 0)) {
       List<String> words = List.of(command.split("\037", -1));
       InProcessCli run = InProcessCli.run(api.environment(who), home, words);
-      assertThat(run.exitCode()).as("%s: %s", words, run.printed()).isZero();
+      // A single node has gaps.
+      int expected = words.equals(List.of("cluster", "check")) ? 1 : 0;
+      assertThat(run.exitCode()).as("%s: %s", words, run.printed()).isEqualTo(expected);
       printed.append(run.printed());
     }
     return printed.toString().replaceAll("\\s+", " ");

@@ -34,6 +34,7 @@ import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.regex.Matcher;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
 class ProductionCheckTest {
@@ -155,7 +156,7 @@ class ProductionCheckTest {
     OffsitePolicy policy = new OffsitePolicy(List.of("archives/main"), 1);
     Instant confirmedAt = NOW;
     Instant backupAt = NOW;
-    Instant drillAt = NOW;
+    @Nullable Instant drillAt = NOW;
     Instant waiverEnd = NOW.minusSeconds(1);
     boolean hasPassphrase;
     boolean hasDevelopmentCa;

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorumkeep.node.runtime.config;
 
+import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -201,21 +202,28 @@ class IssuerSettingsTest {
 
     tokens.forEach(
         (provider, claims) ->
-            assertThat(recipes.get(provider).rules().get(0).principalOf(claims))
+            assertThat(requireNonNull(recipes.get(provider)).rules().get(0).principalOf(claims))
                 .contains(
                     "spiffe://example.org/people/" + (provider.equals("entra") ? oid : "kim")));
-    assertThat(recipes.get("entra").groups().groupsOf(tokens.get("entra")))
+    assertThat(
+            requireNonNull(recipes.get("entra"))
+                .groups()
+                .groupsOf(requireNonNull(tokens.get("entra"))))
         .containsExactly("auditors");
-    assertThat(recipes.get("okta").groups().groupsOf(tokens.get("okta")))
+    assertThat(
+            requireNonNull(recipes.get("okta"))
+                .groups()
+                .groupsOf(requireNonNull(tokens.get("okta"))))
         .containsExactly("kms-auditors");
-    assertThat(recipes.get("keycloak").groups().groupsOf(Map.of("groups", ""))).isEmpty();
-    assertThat(recipes.get("keycloak-services").people()).isFalse();
+    assertThat(requireNonNull(recipes.get("keycloak")).groups().groupsOf(Map.of("groups", "")))
+        .isEmpty();
+    assertThat(requireNonNull(recipes.get("keycloak-services")).people()).isFalse();
   }
 
   @Test
   void givenEmailRule_whenTheAddressIsUnusual_thenItIsNobodyElseOrTheClaimIsNamed()
       throws IOException {
-    JwtClaimRule rule = loginRecipes().get("keycloak").rules().get(0);
+    JwtClaimRule rule = requireNonNull(loginRecipes().get("keycloak")).rules().get(0);
 
     assertThat(rule.principalOf(Map.of("email", "o'neil@example.org", "email_verified", true)))
         .contains("spiffe://example.org/people/o_27neil");

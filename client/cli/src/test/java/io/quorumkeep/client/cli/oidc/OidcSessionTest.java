@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorumkeep.client.cli.oidc;
 
+import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -221,7 +222,8 @@ class OidcSessionTest {
     assertThat(new DeviceFlow(discover(), seconds -> {}).run(messages::add).idToken())
         .isEqualTo(token);
     String verifier =
-        URLUtils.parseParameters(provider.requests.get(1)).get("code_verifier").get(0);
+        requireNonNull(URLUtils.parseParameters(provider.requests.get(1)).get("code_verifier"))
+            .get(0);
     assertThat(provider.requests.get(0))
         .contains(
             "code_challenge_method=S256",
