@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorumkeep.it.scenario;
 
+import static java.util.Objects.requireNonNull;
+
 import io.quorumkeep.dev.cluster.CdsArchive;
 import io.quorumkeep.dev.cluster.CommandRun;
 import io.quorumkeep.it.chaos.ChaosInvariants;
@@ -122,13 +124,15 @@ final class TestHosts implements AutoCloseable {
 
   CommandRun doctor(String node) throws IOException {
     return shell(
-        "quorumkeep doctor --config " + etc(node).resolve("node.yaml"), nodeEnvironments.get(node));
+        "quorumkeep doctor --config " + etc(node).resolve("node.yaml"),
+        requireNonNull(nodeEnvironments.get(node)));
   }
 
   void stop(String service) {
-    services.keySet().stream()
-        .filter(name -> name.endsWith(" " + service))
-        .forEach(name -> end(services.get(name)));
+    services.entrySet().stream()
+        .filter(each -> each.getKey().endsWith(" " + service))
+        .map(Map.Entry::getValue)
+        .forEach(TestHosts::end);
   }
 
   @Override
