@@ -56,6 +56,13 @@ public record IssuerSettings(
               + MAX_ISSUERS
               + ", each with its own name, and its own issuer or audience");
     }
+    // A person is recognized by the entry's name and the subject.
+    if (isRepeated(all.stream().filter(IssuerSettings::people).toList(), IssuerSettings::issuer)) {
+      root.problem(
+          "issuers",
+          "set people: true on only one entry of an issuer, or one person could count twice under"
+              + " dual control");
+    }
     return all;
   }
 

@@ -255,4 +255,14 @@ class IssuerSettingsTest {
     }
     return source.problems();
   }
+
+  @Test
+  void givenTwoEntriesForThePeopleOfOneIssuer_whenRead_thenItIsRefused() {
+    String entry = ", issuer: 'https://a', people: true, " + RULES + "}";
+
+    assertThat(problems("[{name: a, audience: q" + entry + ", {name: b, audience: r" + entry + "]"))
+        .singleElement()
+        .asString()
+        .contains("one person could count twice");
+  }
 }
