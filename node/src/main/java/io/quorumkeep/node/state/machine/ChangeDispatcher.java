@@ -31,6 +31,7 @@ import io.quorumkeep.node.domain.policy.GrantSet;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.LongFunction;
+import java.util.function.LongSupplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -40,6 +41,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param grants as they hold for this request
  * @param isRepeated whether the same request was allowed before, and used its proposal up then
+ * @param anotherRecord writes one more record of this request, and returns its sequence
  */
 record ChangeDispatcher(
     WorkingState state,
@@ -49,7 +51,8 @@ record ChangeDispatcher(
     ParsedRequest.Subject subject,
     Principal principal,
     LoginHandler logins,
-    boolean isRepeated)
+    boolean isRepeated,
+    LongSupplier anotherRecord)
     implements ParsedRequest.Cases<Verdict> {
 
   private static final int AWS_FREEZE_SINCE = 11;
@@ -224,7 +227,8 @@ record ChangeDispatcher(
             List.of(new Detail("from", Integer.toString(features.level()))),
             sequence -> {
               int events =
-                  new FeatureLevelHandler(state, work).change(sequence, features.at(level));
+                  new FeatureLevelHandler(state, work)
+                      .change(sequence, features.at(level), anotherRecord);
               return new Verdict.Left(events, null);
             });
   }

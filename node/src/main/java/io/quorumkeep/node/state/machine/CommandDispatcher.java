@@ -23,6 +23,7 @@ import io.quorumkeep.node.domain.policy.PrincipalPattern;
 import io.quorumkeep.node.domain.policy.ResourcePattern;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.LongSupplier;
 
 /**
  * Evaluates the commands of one batch, one after the other. What callers ask for goes to {@link
@@ -292,10 +293,17 @@ final class CommandDispatcher implements CommandBody.Cases<CommandOutcome> {
       return CommandOutcome.done(0, null);
     }
     List<Detail> details = List.of(new Detail("level", Integer.toString(after.level())));
-    long sequence =
-        records.write(
-            command, "FIRST_FEATURE_LEVEL", ResourcePattern.EVERYTHING.text(), 0, null, details);
-    new FeatureLevelHandler(state, writes).change(sequence, after);
+    LongSupplier record =
+        () ->
+            records.write(
+                command,
+                "FIRST_FEATURE_LEVEL",
+                ResourcePattern.EVERYTHING.text(),
+                0,
+                null,
+                details);
+    long sequence = record.getAsLong();
+    new FeatureLevelHandler(state, writes).change(sequence, after, record);
     return CommandOutcome.done(sequence, null);
   }
 }

@@ -9,6 +9,8 @@ import io.quorumkeep.node.domain.policy.GrantEffect;
 import io.quorumkeep.node.domain.policy.PolicyEvent;
 import io.quorumkeep.node.domain.policy.ResourcePattern;
 import io.quorumkeep.node.domain.policy.Role;
+import java.util.List;
+import java.util.function.LongSupplier;
 
 /**
  * Changes the feature level. Whoever may do everything before may do everything afterwards: grants
@@ -21,8 +23,8 @@ final class FeatureLevelHandler {
   /** From this level on, whoever was denied everything stays so. */
   private static final int DENIES_SINCE = 16;
 
-  /** The events of one command are numbered in a byte, and the roles need a few. */
-  private static final int MAX_EVENTS = 240;
+  /** The events of one record are numbered in a byte, and the roles need a few. */
+  private static final int GRANTS_PER_RECORD = 120;
 
   private final WorkingState state;
   private final EntryWriteSet writes;
@@ -41,30 +43,44 @@ final class FeatureLevelHandler {
    * Changes the level.
    *
    * @param sequence of the audit record
-   * @return how many events there were
+   * @param anotherRecord writes a record for the grants that do not fit into that one
+   * @return how many events the first record has
    */
-  int change(long sequence, Features next) {
+  int change(long sequence, Features next, LongSupplier anotherRecord) {
     Features before = state.features();
     writes.cluster().put(next);
     if (!concernsGrants(before, next)) {
       return 0;
     }
-    int events = 0;
-    for (Grant grant : state.grants().all()) {
-      boolean grows = grant.effect() == GrantEffect.ALLOW || next.level() >= DENIES_SINCE;
-      boolean hasRoom = next.level() < DENIES_SINCE || events < MAX_EVENTS;
-      if (grows && hasRoom && isOfEverything(grant, before.rules())) {
-        Grant extended = grant.withPermissions(Permission.upTo(next.level()), sequence);
-        writes
-            .grants()
-            .evolve(sequence, events++, new PolicyEvent.GrantRevoked(grant.id(), writes.now()));
-        writes.grants().evolve(sequence, events++, new PolicyEvent.GrantCreated(extended));
-      }
-    }
+    List<Grant> growing =
+        state.grants().all().stream()
+            .filter(grant -> grant.effect() == GrantEffect.ALLOW || next.level() >= DENIES_SINCE)
+            .filter(grant -> isOfEverything(grant, before.rules()))
+            .toList();
+    // Builds that know only lower levels write one record.
+    int perRecord = next.level() < DENIES_SINCE ? Integer.MAX_VALUE : GRANTS_PER_RECORD;
+    int events = extend(growing.stream().limit(perRecord).toList(), sequence, next.level());
     for (Role role : BuiltInRoles.toStore(state.grants().roles(), before.level(), next.level())) {
       writes
           .grants()
           .evolve(sequence, events++, new PolicyEvent.RoleDefined(role, writes.now(), sequence));
+    }
+    for (int from = perRecord; from < growing.size(); from += perRecord) {
+      List<Grant> part = growing.subList(from, Math.min(growing.size(), from + perRecord));
+      var unused = extend(part, anotherRecord.getAsLong(), next.level());
+    }
+    return events;
+  }
+
+  /** Returns how many events that took. */
+  private int extend(List<Grant> grants, long sequence, int level) {
+    int events = 0;
+    for (Grant grant : grants) {
+      Grant extended = grant.withPermissions(Permission.upTo(level), sequence);
+      writes
+          .grants()
+          .evolve(sequence, events++, new PolicyEvent.GrantRevoked(grant.id(), writes.now()));
+      writes.grants().evolve(sequence, events++, new PolicyEvent.GrantCreated(extended));
     }
     return events;
   }

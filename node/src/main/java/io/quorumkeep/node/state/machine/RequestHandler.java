@@ -90,7 +90,8 @@ final class RequestHandler {
                     asked.subject(),
                     principal,
                     logins,
-                    earlier != null));
+                    earlier != null,
+                    () -> recordAgain(command, asked.subject())));
     Rejection rejection = verdict.rejection();
     if (rejection != null && verdict.isToBeRepaired()) {
       return CommandOutcome.rejected(0, rejection);
@@ -171,5 +172,10 @@ final class RequestHandler {
         version,
         verdict.rejection(),
         details);
+  }
+
+  private long recordAgain(Command command, ParsedRequest.Subject subject) {
+    return records.write(
+        command, subject.permission().name(), subject.resource(), 0, null, subject.details());
   }
 }

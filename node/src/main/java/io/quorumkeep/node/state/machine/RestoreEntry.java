@@ -34,6 +34,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -232,10 +233,10 @@ public final class RestoreEntry {
           List.of(
               new Detail("level", Integer.toString(level)),
               new Detail("from", Integer.toString(state.features().level())));
+      LongSupplier record =
+          () -> recorder.write(Permission.RAISE_FEATURE_LEVEL.name(), "*", 0, levels);
       new FeatureLevelHandler(state, writes)
-          .change(
-              recorder.write(Permission.RAISE_FEATURE_LEVEL.name(), "*", 0, levels),
-              state.features().at(level));
+          .change(record.getAsLong(), state.features().at(level), record);
     }
     writes.offsite().restored(sequence);
     LostKeyChangeReplayer keys =
