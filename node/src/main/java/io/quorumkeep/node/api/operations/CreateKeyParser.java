@@ -184,6 +184,12 @@ public final class CreateKeyParser {
           "without_end",
           "a key either has usage periods or never expires: set only one");
     }
+    if (request.hasRecipientUsagePeriod() && !request.hasOriginatorUsagePeriod()) {
+      throw RequestRejectedException.ofField(
+          ErrorCatalog.INVALID_ARGUMENT,
+          "originator_usage_period",
+          "it is required with a recipient-usage period, and must not be longer");
+    }
     return RequestFieldParser.usagePeriods(
         request.hasOriginatorUsagePeriod() ? request.getOriginatorUsagePeriod() : null,
         request.hasRecipientUsagePeriod() ? request.getRecipientUsagePeriod() : null);
