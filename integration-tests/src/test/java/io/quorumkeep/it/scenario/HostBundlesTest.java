@@ -75,6 +75,25 @@ class HostBundlesTest {
         .isTrue();
   }
 
+  @Test
+  void givenSignedRequests_whenRenewed_thenEachKeyStillMatchesItsCertificate() throws Exception {
+    assertThat(run(INIT + " --directory ~/signed")).startsWith("0:");
+    assertThat(run(INIT + " --directory ~/renewed --csr")).startsWith("0:");
+    Path bundle = directory.resolve("renewed/node-1");
+    for (String file : List.of("peer.key", "peer.pem")) {
+      Files.write(
+          bundle.resolve(file), Files.readAllBytes(directory.resolve("signed/node-1/" + file)));
+    }
+    String request = Files.readString(bundle.resolve("peer.csr"));
+
+    assertThat(run("init --directory ~/renewed --renew")).startsWith("0:");
+
+    assertThat(bundle.resolve("peer.csr")).content().isNotEqualTo(request);
+    assertThat(
+            Files.mismatch(bundle.resolve("peer.key"), directory.resolve("signed/node-1/peer.key")))
+        .isEqualTo(-1);
+  }
+
   /** The exit code, a colon, and the output. */
   private static String run(String command) {
     StringWriter output = new StringWriter();

@@ -1,44 +1,15 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorumkeep.node.crypto.bc;
 
-import java.io.IOException;
-import java.math.BigInteger;
-import java.nio.file.Path;
-import java.security.GeneralSecurityException;
-import java.security.KeyPair;
-import java.security.KeyPairGenerator;
-import java.security.SecureRandom;
+import io.quorumkeep.node.crypto.bc.CertificateBuilder.Profile;
 import java.security.cert.X509Certificate;
-import java.security.spec.ECGenParameterSpec;
 import java.time.Clock;
 import java.time.Duration;
-import java.time.Instant;
-import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.Date;
-import java.util.List;
 import java.util.Set;
-import org.bouncycastle.asn1.pkcs.PKCSObjectIdentifiers;
 import org.bouncycastle.asn1.x500.X500Name;
-import org.bouncycastle.asn1.x500.X500NameBuilder;
 import org.bouncycastle.asn1.x500.style.BCStyle;
 import org.bouncycastle.asn1.x500.style.IETFUtils;
-import org.bouncycastle.asn1.x509.BasicConstraints;
-import org.bouncycastle.asn1.x509.ExtendedKeyUsage;
-import org.bouncycastle.asn1.x509.Extension;
-import org.bouncycastle.asn1.x509.Extensions;
-import org.bouncycastle.asn1.x509.GeneralName;
-import org.bouncycastle.asn1.x509.GeneralNames;
-import org.bouncycastle.asn1.x509.KeyPurposeId;
-import org.bouncycastle.asn1.x509.KeyUsage;
-import org.bouncycastle.cert.jcajce.JcaX509CertificateConverter;
-import org.bouncycastle.cert.jcajce.JcaX509CertificateHolder;
-import org.bouncycastle.cert.jcajce.JcaX509ExtensionUtils;
-import org.bouncycastle.cert.jcajce.JcaX509v3CertificateBuilder;
-import org.bouncycastle.operator.OperatorCreationException;
-import org.bouncycastle.operator.jcajce.JcaContentSignerBuilder;
-import org.bouncycastle.pkcs.jcajce.JcaPKCS10CertificationRequestBuilder;
-import org.bouncycastle.util.IPAddress;
 
 /**
  * Makes the certificates of {@code quorumkeep init}: EC P-256, signed with ECDSA and SHA-256.
@@ -50,15 +21,8 @@ import org.bouncycastle.util.IPAddress;
 public final class DevelopmentPki {
   static final String CLUSTER_CA = "Quorumkeep cluster CA";
   static final String CLIENT_CA = "Quorumkeep client CA";
-  private static final String RECOVERY = "Quorumkeep recovery";
 
-  private static final Duration CLOCK_SKEW = Duration.ofMinutes(5);
-  private static final int SERIAL_BITS = 159;
-
-  private final Clock clock;
-  private final SecureRandom random;
-  private final Duration caValidity;
-  private final Duration leafValidity;
+  private final CertificateBuilder certificates;
 
   /**
    * Makes certificates that are valid from now, less five minutes for clocks that disagree.
@@ -67,200 +31,32 @@ public final class DevelopmentPki {
    * @param leafValidity how long a node's or client's certificate is valid
    */
   public DevelopmentPki(Clock clock, Duration caValidity, Duration leafValidity) {
-    this.clock = clock;
-    this.random = new SecureRandom();
-    this.caValidity = caValidity;
-    this.leafValidity = leafValidity;
+    certificates = new CertificateBuilder(clock, caValidity, leafValidity);
   }
 
   /** A new CA that certifies leaves only and signs itself. */
   public CertifiedKey authority(String trustDomain, String commonName) {
-    KeyPair keys = newKeys();
-    X500Name name = name(trustDomain, commonName);
-    try {
-      JcaX509v3CertificateBuilder builder = builder(name, name, keys, caValidity);
-      JcaX509ExtensionUtils identifiers = new JcaX509ExtensionUtils();
-      builder.addExtension(Extension.basicConstraints, true, new BasicConstraints(0));
-      builder.addExtension(
-          Extension.keyUsage, true, new KeyUsage(KeyUsage.keyCertSign | KeyUsage.cRLSign));
-      builder.addExtension(
-          Extension.subjectKeyIdentifier,
-          false,
-          identifiers.createSubjectKeyIdentifier(keys.getPublic()));
-      return sign(builder, keys, keys);
-    } catch (GeneralSecurityException | IOException | OperatorCreationException e) {
-      throw new PkiException("cannot create the CA " + commonName, e);
-    }
+    return certificates.authority(trustDomain, commonName);
   }
 
   /** A recovery recipient of the archive: it certifies nothing and agrees on keys only. */
   public CertifiedKey recovery(String trustDomain) {
-    KeyPair keys = newKeys();
-    X500Name name = name(trustDomain, RECOVERY);
-    try {
-      JcaX509v3CertificateBuilder builder = builder(name, name, keys, caValidity);
-      builder.addExtension(Extension.basicConstraints, true, new BasicConstraints(false));
-      builder.addExtension(Extension.keyUsage, true, new KeyUsage(KeyUsage.keyAgreement));
-      builder.addExtension(
-          Extension.subjectKeyIdentifier,
-          false,
-          new JcaX509ExtensionUtils().createSubjectKeyIdentifier(keys.getPublic()));
-      return sign(builder, keys, keys);
-    } catch (GeneralSecurityException | IOException | OperatorCreationException e) {
-      throw new PkiException("cannot create a recovery certificate", e);
-    }
+    return certificates.recovery(trustDomain);
   }
 
   /** A node's certificate for the peer plane, where it is both client and server. */
   public CertifiedKey peer(CertifiedKey clusterCa, NodeIdentity node) {
-    return leaf(clusterCa, Profile.ofPeer(node));
+    return certificates.leaf(clusterCa, Profile.ofPeer(node));
   }
 
   /** A node's certificate for the client plane, where it is a server only. */
   public CertifiedKey server(CertifiedKey clientCa, NodeIdentity node) {
-    return leaf(clientCa, Profile.ofServer(node));
+    return certificates.leaf(clientCa, Profile.ofServer(node));
   }
 
   /** A client's certificate: one URI and nothing else. */
   public CertifiedKey client(CertifiedKey clientCa, ClientIdentity client) {
-    return leaf(clientCa, Profile.ofClient(client));
-  }
-
-  /** What a certificate, or the request for one, says of its holder. */
-  record Profile(X500Name subject, List<GeneralName> names, List<KeyPurposeId> purposes) {
-    static Profile ofPeer(NodeIdentity node) {
-      List<GeneralName> names = hostNames(node);
-      names.add(0, uri(node.spiffeId()));
-      return new Profile(
-          name(node.trustDomain(), node.name()),
-          names,
-          List.of(KeyPurposeId.id_kp_serverAuth, KeyPurposeId.id_kp_clientAuth));
-    }
-
-    static Profile ofServer(NodeIdentity node) {
-      return new Profile(
-          name(node.trustDomain(), node.name()),
-          hostNames(node),
-          List.of(KeyPurposeId.id_kp_serverAuth));
-    }
-
-    static Profile ofClient(ClientIdentity client) {
-      String last = client.path().substring(client.path().lastIndexOf('/') + 1);
-      return new Profile(
-          name(client.trustDomain(), last.substring(0, Math.min(64, last.length()))),
-          List.of(uri(client.spiffeId())),
-          List.of(KeyPurposeId.id_kp_clientAuth));
-    }
-
-    List<Extension> extensions() throws IOException {
-      return List.of(
-          Extension.create(Extension.basicConstraints, true, new BasicConstraints(false)),
-          Extension.create(Extension.keyUsage, true, new KeyUsage(KeyUsage.digitalSignature)),
-          Extension.create(
-              Extension.extendedKeyUsage,
-              false,
-              new ExtendedKeyUsage(purposes.toArray(KeyPurposeId[]::new))),
-          Extension.create(
-              Extension.subjectAlternativeName,
-              false,
-              new GeneralNames(names.toArray(GeneralName[]::new))));
-    }
-  }
-
-  /** Writes a new key and a PKCS#10 request for it, as {@code stem.key} and {@code stem.csr}. */
-  void request(Path stem, Profile profile) {
-    KeyPair keys = newKeys();
-    try {
-      byte[] request =
-          new JcaPKCS10CertificationRequestBuilder(profile.subject(), keys.getPublic())
-              .addAttribute(
-                  PKCSObjectIdentifiers.pkcs_9_at_extensionRequest,
-                  new Extensions(profile.extensions().toArray(Extension[]::new)))
-              .build(new JcaContentSignerBuilder("SHA256withECDSA").build(keys.getPrivate()))
-              .getEncoded();
-      PemFiles.writeRequest(stem, keys.getPrivate(), request);
-    } catch (IOException | OperatorCreationException e) {
-      throw new PkiException("cannot create a certificate request for " + profile.subject(), e);
-    }
-  }
-
-  CertifiedKey leaf(CertifiedKey authority, Profile profile) {
-    X500Name subject = profile.subject();
-    KeyPair keys = newKeys();
-    X509Certificate issuer = authority.certificate();
-    try {
-      X500Name issuerName = new JcaX509CertificateHolder(issuer).getSubject();
-      JcaX509v3CertificateBuilder builder = builder(issuerName, subject, keys, leafValidity);
-      JcaX509ExtensionUtils identifiers = new JcaX509ExtensionUtils();
-      for (Extension extension : profile.extensions()) {
-        builder.addExtension(extension);
-      }
-      builder.addExtension(
-          Extension.subjectKeyIdentifier,
-          false,
-          identifiers.createSubjectKeyIdentifier(keys.getPublic()));
-      builder.addExtension(
-          Extension.authorityKeyIdentifier,
-          false,
-          identifiers.createAuthorityKeyIdentifier(issuer.getPublicKey()));
-      return sign(builder, new KeyPair(issuer.getPublicKey(), authority.privateKey()), keys);
-    } catch (GeneralSecurityException | IOException | OperatorCreationException e) {
-      throw new PkiException("cannot create a certificate for " + subject, e);
-    }
-  }
-
-  private JcaX509v3CertificateBuilder builder(
-      X500Name issuer, X500Name subject, KeyPair keys, Duration validity) {
-    Instant now = clock.instant();
-    BigInteger serial = new BigInteger(SERIAL_BITS, random).max(BigInteger.ONE);
-    return new JcaX509v3CertificateBuilder(
-        issuer,
-        serial,
-        Date.from(now.minus(CLOCK_SKEW)),
-        Date.from(now.plus(validity)),
-        subject,
-        keys.getPublic());
-  }
-
-  private static CertifiedKey sign(
-      JcaX509v3CertificateBuilder builder, KeyPair issuer, KeyPair subject)
-      throws GeneralSecurityException, OperatorCreationException {
-    X509Certificate certificate =
-        new JcaX509CertificateConverter()
-            .getCertificate(
-                builder.build(
-                    new JcaContentSignerBuilder("SHA256withECDSA").build(issuer.getPrivate())));
-    certificate.verify(issuer.getPublic());
-    return new CertifiedKey(certificate, subject.getPrivate());
-  }
-
-  private KeyPair newKeys() {
-    try {
-      KeyPairGenerator generator = KeyPairGenerator.getInstance("EC");
-      generator.initialize(new ECGenParameterSpec("secp256r1"), random);
-      return generator.generateKeyPair();
-    } catch (GeneralSecurityException e) {
-      throw new PkiException("this JDK has no EC keys on P-256", e);
-    }
-  }
-
-  private static List<GeneralName> hostNames(NodeIdentity node) {
-    List<GeneralName> names = new ArrayList<>();
-    names.add(new GeneralName(GeneralName.dNSName, "localhost"));
-    names.add(new GeneralName(GeneralName.iPAddress, "127.0.0.1"));
-    for (String host : node.hosts()) {
-      GeneralName name =
-          new GeneralName(
-              IPAddress.isValid(host) ? GeneralName.iPAddress : GeneralName.dNSName, host);
-      if (!names.contains(name)) {
-        names.add(name);
-      }
-    }
-    return names;
-  }
-
-  private static GeneralName uri(String uri) {
-    return new GeneralName(GeneralName.uniformResourceIdentifier, uri);
+    return certificates.leaf(clientCa, Profile.ofClient(client));
   }
 
   /** Whether a CA or a recovery certificate is one of a development cluster, by its subject. */
@@ -269,7 +65,7 @@ public final class DevelopmentPki {
     return subject.getRDNs(BCStyle.O).length == 1
         && Arrays.stream(subject.getRDNs(BCStyle.CN))
             .map(name -> IETFUtils.valueToString(name.getFirst().getValue()))
-            .anyMatch(Set.of(CLUSTER_CA, CLIENT_CA, RECOVERY)::contains);
+            .anyMatch(Set.of(CLUSTER_CA, CLIENT_CA, CertificateBuilder.RECOVERY)::contains);
   }
 
   /** The trust domain that a CA was made for: the organisation in its subject. */
@@ -277,12 +73,5 @@ public final class DevelopmentPki {
     X500Name subject =
         X500Name.getInstance(authority.certificate().getSubjectX500Principal().getEncoded());
     return IETFUtils.valueToString(subject.getRDNs(BCStyle.O)[0].getFirst().getValue());
-  }
-
-  private static X500Name name(String organisation, String commonName) {
-    return new X500NameBuilder(BCStyle.INSTANCE)
-        .addRDN(BCStyle.O, organisation)
-        .addRDN(BCStyle.CN, commonName)
-        .build();
   }
 }

@@ -27,20 +27,21 @@ final class PemFiles {
   /** Writes {@code stem.pem} with mode 0644 and {@code stem.key} with mode 0600. */
   static void write(Path stem, CertifiedKey key) {
     try {
-      byte[] encoded = key.privateKey().getEncoded();
-      write(keyFile(stem), "PRIVATE KEY", encoded, "rw-------");
-      Arrays.fill(encoded, (byte) 0);
+      writeKey(stem, key.privateKey());
       write(certificateFile(stem), "CERTIFICATE", key.certificate().getEncoded(), "rw-r--r--");
     } catch (IOException | GeneralSecurityException e) {
       throw new PkiException("cannot write " + certificateFile(stem) + " and its key", e);
     }
   }
 
-  /** Writes {@code stem.key} and {@code stem.csr}. */
-  static void writeRequest(Path stem, PrivateKey key, byte[] request) throws IOException {
+  static void writeKey(Path stem, PrivateKey key) throws IOException {
     byte[] encoded = key.getEncoded();
     write(keyFile(stem), "PRIVATE KEY", encoded, "rw-------");
     Arrays.fill(encoded, (byte) 0);
+  }
+
+  /** Writes {@code stem.csr}. */
+  static void writeRequest(Path stem, byte[] request) throws IOException {
     write(
         stem.resolveSibling(stem.getFileName() + ".csr"),
         "CERTIFICATE REQUEST",

@@ -2,7 +2,7 @@
 package io.quorumkeep.node.crypto.bc;
 
 import io.quorumkeep.common.Fsync;
-import io.quorumkeep.node.crypto.bc.DevelopmentPki.Profile;
+import io.quorumkeep.node.crypto.bc.CertificateBuilder.Profile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -24,8 +24,8 @@ public final class ProductionPki {
   private static final String CLUSTER_CA = "cluster-ca";
   private static final String CLIENT_CA = "client-ca";
 
-  private final DevelopmentPki pki =
-      new DevelopmentPki(Clock.systemUTC(), CA_VALIDITY, LEAF_VALIDITY);
+  private final CertificateBuilder pki =
+      new CertificateBuilder(Clock.systemUTC(), CA_VALIDITY, LEAF_VALIDITY);
   private final @Nullable Path authorities;
   private final String trustDomain;
 

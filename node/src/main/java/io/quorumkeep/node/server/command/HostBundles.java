@@ -97,7 +97,7 @@ final class HostBundles {
     messages.accept(bundle + " is for " + inventory.principal(name));
   }
 
-  /** Replaces the keys and certificates of the bundles that are still there. */
+  /** Renews the certificates of the bundles that are still there. Repeat it if it fails. */
   void renew() throws IOException {
     for (int index = 0; index < inventory.hosts().size(); index++) {
       if (Files.isDirectory(directory.resolve(Inventory.nodeName(index)))) {
