@@ -33,6 +33,9 @@
   </modules>
   <properties>
     <maven.compiler.release>17</maven.compiler.release>
+    <!-- The product's version. A release has it in its Maven coordinates too. In a checkout those do not change,
+         because applications that were built against a checkout name them. -->
+    <quorumkeep.version>0.4.0</quorumkeep.version>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <argLine>"@${maven.multiModuleProjectDirectory}/.mvn/test.flags" ${test.speed}</argLine>
     <!-- Most test JVMs end before Java's second compiler pays off, but for code that computes as long as RSA. -->
@@ -66,7 +69,7 @@
     <version.ratis>3.3.0</version.ratis>
     <version.rocksdb>11.8.1</version.rocksdb>
     <version.slf4j>2.0.20</version.slf4j>
-    <version.selenium>4.35.0</version.selenium>
+    <version.selenium>4.53.0</version.selenium>
     <version.tink>1.24.0</version.tink>
     <fail.warn>true</fail.warn>
     <ep.nullaway>-Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true</ep.nullaway>
@@ -494,6 +497,9 @@
                 <!-- So that a node and the command line know their version. -->
                 <addDefaultImplementationEntries>true</addDefaultImplementationEntries>
               </manifest>
+              <manifestEntries>
+                <Implementation-Version>${quorumkeep.version}</Implementation-Version>
+              </manifestEntries>
             </archive>
           </configuration>
         </plugin>

@@ -122,7 +122,7 @@
             <image>scratch</image>
           </from>
           <to>
-            <image>quorumkeep:${project.version}</image>
+            <image>quorumkeep:${quorumkeep.version}</image>
           </to>
           <outputPaths>
             <tar>${project.build.directory}/quorumkeep-image.tar</tar>
@@ -170,7 +170,7 @@
             <labels>
               <org.opencontainers.image.title>Quorumkeep</org.opencontainers.image.title>
               <org.opencontainers.image.description>A highly available key management service</org.opencontainers.image.description>
-              <org.opencontainers.image.version>${project.version}</org.opencontainers.image.version>
+              <org.opencontainers.image.version>${quorumkeep.version}</org.opencontainers.image.version>
               <org.opencontainers.image.licenses>Apache-2.0</org.opencontainers.image.licenses>
             </labels>
             <user>65532:65532</user>

@@ -1,7 +1,7 @@
 # Sourced by the launchers that make packages: what all packages have in common.
 # shellcheck shell=bash disable=SC2154
 
-version() { sed -n 's|^  <version>\(.*\)</version>|\1|p' "$root/pom.xml"; }
+version() { sed -n 's|^ *<quorumkeep.version>\(.*\)</.*|\1|p' "$root/pom.xml"; }
 
 # For goals that hash all libraries. Only Java's second compiler uses the processor's instructions for that.
 run_hashing_maven() {
