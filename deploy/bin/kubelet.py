@@ -13,6 +13,7 @@ import json
 import os
 import shutil
 import signal
+import socket
 import subprocess
 import sys
 import tempfile
@@ -46,7 +47,10 @@ class Kubelet:
                 pod = f"{name}-{number}"
                 # The service leads to all nodes, and those that are not ready refuse the connection.
                 names = [f"{pod}.{each['spec']['serviceName']}.{NAMESPACE}.svc", f"{pod}.{EXTERNAL_DOMAIN}", SERVICE]
-                self.networks[pod] = machine.add_network(*names)
+                is_witness = name == "witness"
+                self.networks[pod] = machine.add_network(*([f"{name}.example.org"] if is_witness else names))
+                if is_witness:
+                    break
         self.network_of_others = machine.add_network("other")[0]
         self.processes = {}
         self.jobs = {}
@@ -55,7 +59,8 @@ class Kubelet:
         # The address of this machine in the network of the pods.
         machine.kubernetes = {"KUBERNETES_SERVICE_HOST": "10.77.0.1", "KUBERNETES_SERVICE_PORT": "26443"}
         # For the processes of a scenario that run outside Kubernetes.
-        machine.hosts += "10.77.0.1 outside.test\n"
+        outside = [f"{name}.example.org" for name in ("vault", "login", "kafka-1", "kafka-2", "kafka-3")]
+        machine.hosts += f"10.77.0.1 outside.test {' '.join(outside)}\n"
         for secret, files in machine.secrets.items():
             for name, content in files.items():
                 write(f"secrets/{secret}/{name}", content, 0o400)
@@ -75,6 +80,8 @@ class Kubelet:
                 if any(each and each["claimName"] not in self.machine.claims for each in claims):
                     continue
                 self.bind(name)
+                # Binding adds the zone of the host.
+                self.machine.labels[name] = json.loads(kubectl("get", "pod", name, "--output", "json"))["metadata"].get("labels", {})
                 self.begun.add(uid)
                 if pod["spec"]["restartPolicy"] == "Never":
                     self.jobs[name] = pod["spec"].get("initContainers", []) + pod["spec"]["containers"]
@@ -85,6 +92,13 @@ class Kubelet:
                 self.run_once(pod)
             elif name in self.processes:
                 self.report(pod)
+        self.update_config_maps()
+
+    def update_config_maps(self):
+        """Only the witness reads a ConfigMap again while it runs."""
+        if "witness-0" in self.processes:
+            self.mount()
+            self.machine.volume("witness-0", {"name": "trust", "configMap": {"name": "witness"}})
 
     def mount(self):
         """Asks what is in the volumes now. A new claim of the same name has another disk."""
@@ -162,7 +176,11 @@ class Kubelet:
             return
         container = pod["spec"]["containers"][0]
         address = self.networks[name][1]
-        ready = answers(f"http://{address}:7445{container['readinessProbe']['httpGet']['path']}")
+        if probe := container["readinessProbe"].get("httpGet"):
+            ready = answers(f"http://{address}:7445{probe['path']}")
+        else:
+            with socket.socket() as connection:
+                ready = connection.connect_ex((address, container["ports"][0]["containerPort"])) == 0
         if self.reported.get(name) == ready:
             return
         now = datetime.datetime.utcnow().strftime("%Y-%m-%dT%H:%M:%SZ")
@@ -187,8 +205,9 @@ class Kubelet:
         self.reported[name] = ready
 
     def bind(self, name):
-        """Does the part of the scheduler."""
-        target = {"apiVersion": "v1", "kind": "Node", "name": "this-machine"}
+        """Does the part of the scheduler. If the scenario has made hosts, pods get them in turn."""
+        hosts = [each["metadata"]["name"] for each in objects("nodes")] or ["this-machine"]
+        target = {"apiVersion": "v1", "kind": "Node", "name": hosts[ord(name[-1]) % len(hosts)]}
         binding = {"apiVersion": "v1", "kind": "Binding", "metadata": {"name": name}, "target": target}
         path = f"/api/v1/namespaces/{NAMESPACE}/pods/{name}/binding"
         kubectl("create", "--raw", path, "--filename", "-", content=json.dumps(binding).encode())

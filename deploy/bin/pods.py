@@ -133,6 +133,7 @@ class Machine:
         self.account = {}
         self.kubernetes = {}
         self.tokens = {}
+        self.labels = {}
         self.networks = []
         run("ip link add qk-pods type bridge")
         run("ip address add 10.77.0.1/24 dev qk-pods")
@@ -196,8 +197,10 @@ class Machine:
     def environment(self, pod, container):
         """The variables of a container, as the kubelet resolves them."""
         variables = {**self.image.environment, **self.kubernetes}
+        fields = {f"metadata.labels['{name}']": value for name, value in self.labels.get(pod, {}).items()}
+        fields["metadata.name"] = pod
         for each in container.get("env", []):
-            value = pod if each.get("valueFrom", {}).get("fieldRef", {}).get("fieldPath") == "metadata.name" else each.get("value", "")
+            value = fields.get(each.get("valueFrom", {}).get("fieldRef", {}).get("fieldPath"), each.get("value", ""))
             variables[each["name"]] = re.sub(r"\$\((\w+)\)", lambda name: variables[name[1]], value)
         return variables
 

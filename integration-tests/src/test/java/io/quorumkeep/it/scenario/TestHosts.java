@@ -29,6 +29,10 @@ final class TestHosts implements AutoCloseable {
   private static final Pattern INSTALL =
       Pattern.compile("sudo quorumkeep install production/(\\S+)(.*)");
   private static final Pattern EXEC_START = Pattern.compile("(?m)^ExecStart=/usr/bin/(.*)");
+
+  /** A Debian package of a release, to run instead of this build. */
+  private static final String PACKAGE = System.getProperty("quorumkeep.package");
+
   private static final String WITNESS_ADDRESS = "127.0.0.9";
 
   private final Path directory;
@@ -58,6 +62,9 @@ final class TestHosts implements AutoCloseable {
             + " -cp '"
             + CdsArchive.classPath()
             + "' io.quorumkeep.$main \"$@\"");
+    if (PACKAGE != null) {
+      usePackage(bin, Path.of(PACKAGE).toAbsolutePath());
+    }
     script(bin.resolve("chgrp"), "true");
     script(bin.resolve("systemctl"), "[ \"$1\" != enable ] || echo \"$3\" >\"$DPKG_ROOT/enabled\"");
     environment.putAll(
@@ -138,6 +145,22 @@ final class TestHosts implements AutoCloseable {
   @Override
   public void close() {
     services.values().forEach(TestHosts::end);
+  }
+
+  private void usePackage(Path bin, Path deb) throws IOException {
+    Path files = directory.resolve("package");
+    CommandRun run =
+        shell(
+            "dpkg-deb -x '"
+                + deb
+                + "' package && sed -i 's|/usr/lib/quorumkeep|"
+                + files
+                + "&|' package/usr/bin/quorumkeep package/usr/lib/quorumkeep/common.flags",
+            Map.of());
+    if (run.exitCode() != 0) {
+      throw new IOException(run.output());
+    }
+    script(bin.resolve("quorumkeep"), "exec " + files.resolve("usr/bin/quorumkeep") + " \"$@\"");
   }
 
   private CommandRun install(String bundle, String arguments) throws IOException {
