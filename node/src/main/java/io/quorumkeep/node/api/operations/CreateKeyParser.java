@@ -188,7 +188,7 @@ public final class CreateKeyParser {
       throw RequestRejectedException.ofField(
           ErrorCatalog.INVALID_ARGUMENT,
           "originator_usage_period",
-          "it is required with a recipient-usage period, and must not be longer");
+          "a key with a recipient-usage period needs an originator-usage period too");
     }
     return RequestFieldParser.usagePeriods(
         request.hasOriginatorUsagePeriod() ? request.getOriginatorUsagePeriod() : null,
