@@ -13,8 +13,9 @@ import io.grpc.netty.shaded.io.netty.handler.ssl.SslContextBuilder;
 import io.quorumkeep.dev.cluster.LocalCluster;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import javax.net.ssl.SSLException;
 import org.jspecify.annotations.Nullable;
@@ -26,7 +27,8 @@ final class BenchChannels implements AutoCloseable {
   private final EventLoopGroup loop =
       new MultiThreadIoEventLoopGroup(1, EpollIoHandler.newFactory());
 
-  private final List<ManagedChannel> channels = new ArrayList<>();
+  private final Set<ManagedChannel> channels = ConcurrentHashMap.newKeySet();
+  private final Map<Identity, SslContext> contexts = new ConcurrentHashMap<>();
 
   /** What a client shows and trusts. */
   record Identity(Path certificate, Path key, Path ca) {
@@ -66,11 +68,17 @@ final class BenchChannels implements AutoCloseable {
     if (identity == null) {
       builder.usePlaintext();
     } else {
-      builder.sslContext(identity.tls(GrpcSslContexts.forClient()));
+      builder.sslContext(
+          contexts.computeIfAbsent(identity, each -> each.tls(GrpcSslContexts.forClient())));
     }
     ManagedChannel channel = builder.build();
     channels.add(channel);
     return channel;
+  }
+
+  void close(ManagedChannel channel) {
+    channels.remove(channel);
+    channel.shutdown();
   }
 
   @Override

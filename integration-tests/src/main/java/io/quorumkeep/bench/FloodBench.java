@@ -32,9 +32,10 @@ import picocli.CommandLine.Spec;
     mixinStandardHelpOptions = true,
     sortOptions = false,
     description = {
-      "Floods the leader of three new nodes with retrievals: on four streams, in batch calls, and",
-      "over HTTP. Another caller asks all nodes in turn, 20 times a second over gRPC and as often",
-      "over HTTP, without retries. Fails if it loses a call, or if its p99 reaches 500 ms."
+      "Floods the leader of three new nodes with retrievals: on four streams, in batch calls,",
+      "over HTTP, and from 500 callers that connect for each call. Another caller asks all nodes",
+      "in turn, 20 times a second over gRPC and as often over HTTP, without retries. Fails if it",
+      "loses a call, or if its p99 reaches 500 ms."
     })
 public final class FloodBench implements Callable<Integer> {
   static final Duration MAX_P99 = Duration.ofMillis(500);

@@ -18,11 +18,11 @@ class FloodIT {
   void givenACallerThatFloodsTheLeader_whenAnotherAsksAllNodes_thenItLosesNoCall(
       @TempDir Path directory) throws InterruptedException {
     FloodBench bench = new FloodBench();
-    new CommandLine(bench).parseArgs("--warmup", "4", "--seconds", "4");
+    new CommandLine(bench).parseArgs("--warmup", "4", "--seconds", "3");
 
     try (LocalCluster cluster =
         LocalCluster.create(directory, ClusterOptions.threeNodes()).openHttp().start()) {
-      assertThat(bench.run(cluster)).hasSize(6).allMatch(seen -> seen.lost() == 0);
+      assertThat(bench.run(cluster)).hasSize(10).allMatch(seen -> seen.lost() == 0);
     }
   }
 }

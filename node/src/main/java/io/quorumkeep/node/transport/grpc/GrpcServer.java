@@ -5,9 +5,13 @@ import io.grpc.Codec;
 import io.grpc.CompressorRegistry;
 import io.grpc.DecompressorRegistry;
 import io.grpc.Server;
+import io.grpc.ServerCredentials;
 import io.grpc.ServerServiceDefinition;
 import io.grpc.health.v1.HealthCheckResponse.ServingStatus;
+import io.grpc.internal.FixedObjectPool;
+import io.grpc.netty.shaded.io.grpc.netty.InternalNettyServerCredentials;
 import io.grpc.netty.shaded.io.grpc.netty.NettyServerBuilder;
+import io.grpc.netty.shaded.io.grpc.netty.NettySslContextServerCredentials;
 import io.grpc.netty.shaded.io.netty.channel.ChannelOption;
 import io.grpc.protobuf.services.HealthStatusManager;
 import io.quorumkeep.node.api.auth.SpiffeIdExtractor;
@@ -94,8 +98,7 @@ public final class GrpcServer implements AutoCloseable {
 
   private NettyServerBuilder transport() {
     ApiLimits limits = settings.limits();
-    return NettyServerBuilder.forAddress(settings.address())
-        .sslContext(tls)
+    return NettyServerBuilder.forAddress(settings.address(), credentials())
         .directExecutor()
         .channelType(loops.channelType())
         .bossEventLoopGroup(loops.group())
@@ -117,6 +120,13 @@ public final class GrpcServer implements AutoCloseable {
         .compressorRegistry(CompressorRegistry.newEmptyInstance())
         .decompressorRegistry(DecompressorRegistry.emptyInstance().with(Codec.Identity.NONE, false))
         .addTransportFilter(gate);
+  }
+
+  /** The public API would run handshakes on the executor of the calls, which is the event loop. */
+  private ServerCredentials credentials() {
+    return InternalNettyServerCredentials.create(
+        InternalNettyServerCredentials.toNegotiator(NettySslContextServerCredentials.create(tls))
+            .newNegotiator(new FixedObjectPool<>(tls.handshakeExecutor())));
   }
 
   private static ReloadingSslContext tls(TlsFiles files) {

@@ -21,6 +21,7 @@ import java.security.GeneralSecurityException;
 import java.security.KeyStore;
 import java.security.cert.X509Certificate;
 import java.util.List;
+import java.util.concurrent.Executor;
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLSession;
 import javax.net.ssl.SSLSessionContext;
@@ -82,6 +83,7 @@ public final class ReloadingSslContext extends SslContext implements AutoCloseab
   private final SslProvider provider;
   private final TlsRenewal renewal;
   private final HandshakeCounts handshakes = new HandshakeCounts();
+  private final HandshakeExecutor handshakeExecutor = new HandshakeExecutor();
   private volatile SslContext context;
 
   /** Throws {@link IllegalArgumentException} that says which file cannot be used, and why. */
@@ -120,6 +122,11 @@ public final class ReloadingSslContext extends SslContext implements AutoCloseab
     return handshakes;
   }
 
+  /** Where the delegated tasks of this context's engines must run. */
+  public Executor handshakeExecutor() {
+    return handshakeExecutor;
+  }
+
   private SslContext build(TlsIdentity identity) {
     SslContextBuilder server =
         SslContextBuilder.forServer(
@@ -140,6 +147,7 @@ public final class ReloadingSslContext extends SslContext implements AutoCloseab
           // Netty passes the key through a store in memory. PKCS #12 would run PBKDF2 for it.
           .keyStoreType("JKS")
           .option(OpenSslContextOption.GROUPS, KeyExchange.offered())
+          .option(OpenSslContextOption.USE_TASKS, true)
           .trustManager(trust(identity))
           .build();
     } catch (IOException | GeneralSecurityException e) {
@@ -189,5 +197,6 @@ public final class ReloadingSslContext extends SslContext implements AutoCloseab
   @Override
   public void close() {
     renewal.close();
+    handshakeExecutor.close();
   }
 }

@@ -84,7 +84,7 @@ public final class TlsListener implements AutoCloseable {
       var unused = channel.close();
       return;
     }
-    SslHandler secure = tls.newHandler(channel.alloc());
+    SslHandler secure = tls.newHandler(channel.alloc(), tls.handshakeExecutor());
     secure.setHandshakeTimeoutMillis(settings.handshakeTimeout().toMillis());
     channel.pipeline().addLast(secure);
     connection.handlers().forEach(channel.pipeline()::addLast);

@@ -6,6 +6,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 import static org.awaitility.Awaitility.await;
 
+import ch.qos.logback.classic.Level;
+import ch.qos.logback.classic.Logger;
+import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.core.AppenderBase;
 import io.grpc.ManagedChannel;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
@@ -18,6 +22,8 @@ import io.quorumkeep.v1.ClusterServiceGrpc;
 import io.quorumkeep.v1.GetClusterStatusRequest;
 import io.quorumkeep.v1.KeyServiceGrpc;
 import java.util.List;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.bouncycastle.asn1.x509.KeyPurposeId;
@@ -25,6 +31,7 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
+import org.slf4j.LoggerFactory;
 
 /** Who gets in. */
 class IdentityTest {
@@ -104,6 +111,33 @@ class IdentityTest {
   @Test
   void givenCertificateOfAnotherCa_whenConnecting_thenRefused() {
     assertNoConnection(api.pki().strangersClient("admin"), TLS_13);
+  }
+
+  @Test
+  void givenACertificate_whenItIsVerified_thenNoEventLoopDoesThat() {
+    Queue<String> threads = new ConcurrentLinkedQueue<>();
+    AppenderBase<ILoggingEvent> appender =
+        new AppenderBase<>() {
+          @Override
+          protected void append(ILoggingEvent event) {
+            threads.add(event.getThreadName());
+          }
+        };
+    Logger logger =
+        (Logger)
+            LoggerFactory.getLogger(
+                "io.quorumkeep.node.transport.netty.CertificateRejectionLogger");
+    appender.start();
+    logger.setLevel(Level.WARN);
+    logger.addAppender(appender);
+    try {
+      assertNoConnection(api.pki().server(), TLS_13);
+    } finally {
+      logger.detachAppender(appender);
+      logger.setLevel(null);
+    }
+
+    assertThat(threads).isNotEmpty().allMatch(thread -> thread.startsWith("handshakes"));
   }
 
   @Test
