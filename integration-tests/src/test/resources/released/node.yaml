@@ -88,6 +88,7 @@ limits:
   maxConnectionAgeGrace: 9s
   permitKeepAliveTime: 1m
   handshakeTimeout: 1500ms
+  maxConnections: 100
 raft:
   electionTimeoutMin: 150ms
   electionTimeoutMax: 300ms

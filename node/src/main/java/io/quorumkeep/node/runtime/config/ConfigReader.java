@@ -293,7 +293,8 @@ public final class ConfigReader {
         section.duration("maxConnectionAge", ofMinutes(30), ofSeconds(10), ofHours(24)),
         section.duration("maxConnectionAgeGrace", ofSeconds(30), ofSeconds(1), ofMinutes(10)),
         section.duration("permitKeepAliveTime", ofSeconds(30), ofSeconds(1), ofHours(1)),
-        section.duration("handshakeTimeout", ofSeconds(5), ofMillis(500), ofMinutes(1)));
+        section.duration("handshakeTimeout", ofSeconds(5), ofMillis(500), ofMinutes(1)),
+        section.integer("maxConnections", 2_048, 2, 65_536));
   }
 
   private static NodeConfig.Raft raft(ConfigSection section) {
@@ -359,5 +360,10 @@ public final class ConfigReader {
         }
       }
     }
+  }
+
+  /** The environment variable that overrides a key. */
+  public static String variableName(String key) {
+    return ConfigParseContext.variableName(key);
   }
 }

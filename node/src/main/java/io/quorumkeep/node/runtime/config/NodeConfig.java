@@ -256,7 +256,8 @@ public record NodeConfig(
       Duration maxConnectionAge,
       Duration maxConnectionAgeGrace,
       Duration permitKeepAliveTime,
-      Duration handshakeTimeout) {}
+      Duration handshakeTimeout,
+      int maxConnections) {}
 
   /**
    * When destruction is made final.

@@ -139,8 +139,9 @@ public final class NodeSettings {
         limits.maxMessageBytes(),
         limits.maxMetadataBytes(),
         limits.maxStreamsPerConnection(),
-        ApiLimits.DEFAULTS.maxConnectionsPerPrincipal(),
-        ApiLimits.DEFAULTS.maxConnections(),
+        // All pods of a service are one principal.
+        limits.maxConnections() / 2,
+        limits.maxConnections(),
         ApiLimits.DEFAULTS.maxResetsPerWindow(),
         ApiLimits.DEFAULTS.resetWindow(),
         limits.permitKeepAliveTime(),

@@ -34,7 +34,7 @@ public record ApiLimits(
           PayloadLimits.DEFAULTS.maxMessageBytes(),
           8 * 1024,
           2_048,
-          64,
+          1_024,
           2_048,
           200,
           Duration.ofSeconds(30),
