@@ -72,7 +72,9 @@ final class ClusterTarget implements LoadTarget {
     ALL,
     LEADER,
     /** Always the same one, while the leader is. */
-    FOLLOWER;
+    FOLLOWER,
+    /** All but the leader, in turn. */
+    FOLLOWERS;
 
     String label() {
       return name().toLowerCase(Locale.ROOT);
@@ -85,7 +87,7 @@ final class ClusterTarget implements LoadTarget {
       NodeProcess leader = cluster.leader();
       return cluster.nodes().stream()
           .filter(node -> node.equals(leader) == (this == LEADER))
-          .limit(1)
+          .limit(this == FOLLOWERS ? Long.MAX_VALUE : 1)
           .toList();
     }
   }

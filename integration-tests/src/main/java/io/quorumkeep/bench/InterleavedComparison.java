@@ -134,7 +134,7 @@ final class InterleavedComparison {
         Locale.ROOT, "%-24s %-8s %5d", contender.label(), work.shape().label(), work.concurrency());
   }
 
-  private static String spread(List<Double> each) {
+  static String spread(List<Double> each) {
     double median = Median.of(each);
     return String.format(
         Locale.ROOT,

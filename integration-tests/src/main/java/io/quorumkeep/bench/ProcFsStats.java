@@ -42,6 +42,21 @@ final class ProcFsStats {
     return used;
   }
 
+  static boolean isCompiler(String thread) {
+    return thread.contains("CompilerThre");
+  }
+
+  static double compilerSeconds(long pid) {
+    return threadSeconds(pid).entrySet().stream()
+        .filter(thread -> isCompiler(thread.getKey()))
+        .mapToDouble(Map.Entry::getValue)
+        .sum();
+  }
+
+  static double secondsWithoutCompilers(long pid) {
+    return cpuSeconds(read(pid, "stat")) - compilerSeconds(pid);
+  }
+
   private static double cpuSeconds(String stat) {
     String[] fields = stat.substring(stat.lastIndexOf(')') + 2).split(" ", -1);
     return (Long.parseLong(fields[UTIME]) + Long.parseLong(fields[STIME])) / TICKS_PER_SECOND;

@@ -1,191 +1,161 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorumkeep.bench;
 
-import io.quorumkeep.client.QuorumkeepClient;
+import static io.quorumkeep.bench.InterleavedComparison.spread;
+
 import io.quorumkeep.dev.cluster.ClusterOptions;
-import io.quorumkeep.dev.cluster.LocalCluster;
-import io.quorumkeep.dev.cluster.NodeProcess;
-import io.quorumkeep.it.chaos.MembershipDriver;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Collections;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.Callable;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
-/**
- * Measures what a retrieval costs each node, and computes the capacity of larger machines from
- * that.
- */
+/** Measures how much capacity three listeners add to three voters. */
 @Command(
     name = "bench scaling",
     mixinStandardHelpOptions = true,
     sortOptions = false,
     description = {
-      "Starts three voters and four listeners. Sends all load to one follower, and prints the",
-      "CPU time per use of that node, of the leader and of the others, without the JIT compilers.",
-      "Repeats that with five and three nodes. Then computes the capacity for 2 to 16 cores a node."
+      "Starts a cluster of three voters, and one of three voters and three listeners. Warms both",
+      "up, gives each node the same CPU quota, and saturates them in turns. Prints the rates and",
+      "their ratios. Fails unless each response has one audit record. Needs root, for cgroups.",
+      "On two cores it takes about 25 minutes."
     })
 public final class ScalingBench implements Callable<Integer> {
   private static final int VOTERS = 3;
-  private static final List<Integer> SIZES = List.of(7, 5, 3);
-  private static final List<Integer> CORES = List.of(2, 4, 8, 16);
-  private static final List<CallMode> SHAPES = List.of(CallMode.LIBRARY, CallMode.UNARY);
-  private static final int CALLERS = 256;
-  private static final int KEYS = 1_000;
-  private static final double LEAD_SECONDS = 2;
+  private static final int LISTENERS = 3;
 
-  @Option(names = "--seconds", description = "Length of each run. Default: ${DEFAULT-VALUE}.")
-  private double seconds = 10;
+  @Option(
+      names = "--workload",
+      split = ",",
+      defaultValue = "retrieve,library,vault,sign",
+      paramLabel = "NAME",
+      description =
+          "sign: RSA-3072. vault: encrypt 4 KiB over the Vault API. retrieve: one gRPC call each."
+              + " library: retrieve with the Java client. Default: all.")
+  private List<ScalingWorkload> workloads = new ArrayList<>();
+
+  @Option(names = "--cores", description = "The quota of each node. Default: ${DEFAULT-VALUE}.")
+  private double cores = 0.25;
+
+  @Option(
+      names = "--rounds",
+      description = "Turns of each cluster and workload. Default: ${DEFAULT-VALUE}.")
+  private int rounds = 3;
+
+  @Option(names = "--seconds", description = "Length of a turn. Default: ${DEFAULT-VALUE}.")
+  private double seconds = 8;
 
   @Option(
       names = "--warmup",
-      description = "Seconds of load before the first run. Default: ${DEFAULT-VALUE}.")
-  private double warmup = 200;
+      description =
+          "Most seconds of warm-up, for each workload and node. Default: ${DEFAULT-VALUE}.")
+  private double warmup = 30;
+
+  @Option(
+      names = "--profile",
+      paramLabel = "FOLDER",
+      description =
+          "Add a turn that writes flame graphs of the six nodes' leader and of a follower.")
+  private @Nullable Path profile;
+
+  @Option(
+      names = "--to",
+      paramLabel = "NODES",
+      description = "all: round robin over the nodes; followers: all but the leader. Default: all.")
+  private ClusterTarget.Nodes to = ClusterTarget.Nodes.ALL;
 
   @Spec private CommandSpec spec = CommandSpec.create();
 
+  private final List<String> summary = new ArrayList<>();
+  private boolean isAudited = true;
+
   public static void main(String[] arguments) {
-    System.exit(new CommandLine(new ScalingBench()).execute(arguments));
-  }
-
-  /**
-   * CPU time per use, in microseconds.
-   *
-   * @param other the mean of the nodes that neither serve nor lead
-   * @param apply the mean of their busiest threads
-   */
-  record Cost(
-      CallMode shape, int nodes, double serving, double leader, double other, double apply) {
-    /** With equal shares of the callers, the leader is the busiest node. */
-    double leaderLimit(int cores) {
-      return cores * 1e6 / (leader + Math.max(0, serving - other) / nodes);
-    }
-
-    double applyLimit() {
-      return 1e6 / apply;
-    }
-
-    String capacity(int cores) {
-      return String.format(
-          Locale.ROOT,
-          "%d cores %.0f/s (%s)",
-          cores,
-          Math.min(leaderLimit(cores), applyLimit()),
-          leaderLimit(cores) < applyLimit() ? "leader" : "apply");
-    }
+    System.exit(
+        new CommandLine(new ScalingBench())
+            .setCaseInsensitiveEnumValuesAllowed(true)
+            .execute(arguments));
   }
 
   @Override
   public Integer call() throws IOException, InterruptedException {
+    requireQuotas();
+
+    List<String> flags = new ArrayList<>(ClusterOptions.FULL_SPEED);
+    flags.add(Jcmd.JVM_FLAG);
+    // At their usual priority, the compilers would get no CPU time during the warm-up.
+    flags.add("-XX:CompilerThreadPriority=0");
+    ClusterOptions options = new ClusterOptions(VOTERS, null, flags, Map.of());
     Path directory = Files.createTempDirectory("quorumkeep-bench-");
-    ClusterOptions options = new ClusterOptions(VOTERS, null, ClusterOptions.FULL_SPEED, Map.of());
-    try (LocalCluster cluster = LocalCluster.create(directory, options).start();
-        QuorumkeepClient admin = cluster.client(LocalCluster.ADMIN, Duration.ofMinutes(1))) {
-      MembershipDriver members = new MembershipDriver(cluster, admin.admin());
-      BenchRequests requests = new BenchRequests(KEYS, KEYS);
-      try (ClusterTarget setUp =
-          new ClusterTarget(
-              cluster, ClusterTarget.Nodes.ALL, requests, 1, Workload.CREATE, CallMode.UNARY)) {
-        setUp.createKeys(KEYS);
+    try (ScalingCluster small = new ScalingCluster(directory.resolve("small"), options);
+        ScalingCluster large = new ScalingCluster(directory.resolve("large"), options)) {
+      small.start(0);
+      large.start(LISTENERS);
+      say("the leaders are " + small.leader() + " of three, and " + large.leader() + " of six");
+      for (ScalingWorkload workload : workloads) {
+        compare(workload, small, large);
       }
-      while (cluster.nodes().size() < SIZES.get(0)) {
-        members.addListener(cluster.addNode(options));
-        say(cluster.nodes().size() + " nodes run");
-      }
-      for (CallMode shape : SHAPES) {
-        say(shape.label() + " warms up");
-        var unused = measure(cluster, requests, shape, warmup / SHAPES.size());
-      }
-      for (int size : SIZES) {
-        cluster.nodes().stream().skip(size).filter(NodeProcess::isAlive).forEach(members::remove);
-        for (CallMode shape : SHAPES) {
-          print(measure(cluster, requests, shape, seconds));
-        }
-      }
-      return 0;
+      summary.forEach(this::say);
+      return isAudited ? 0 : 1;
     } finally {
       BenchMain.remove(directory);
     }
   }
 
-  private static Cost measure(
-      LocalCluster cluster, BenchRequests requests, CallMode shape, double seconds)
-      throws InterruptedException {
-    NodeProcess leader = cluster.leader();
-    NodeProcess serving = ClusterTarget.Nodes.FOLLOWER.of(cluster).get(0);
-    Map<NodeProcess, Map<String, Double>> threads = new LinkedHashMap<>();
-    try (ClusterTarget target =
-        new ClusterTarget(
-            cluster, ClusterTarget.Nodes.FOLLOWER, requests, 1, Workload.RETRIEVE, shape)) {
-      LoadGenerator load = new LoadGenerator(target, CALLERS);
-      load.start();
-      var unused = load.measure(LEAD_SECONDS);
-      long answersBefore = load.answers();
-      cluster.nodes().stream()
-          .filter(NodeProcess::isAlive)
-          .forEach(node -> threads.put(node, ProcFsStats.threadSeconds(node.pid())));
-      unused = load.measure(seconds);
-      threads.replaceAll((node, before) -> since(before, node));
-      double micros = 1e6 / (load.answers() - answersBefore);
-      load.stop();
-      if (!leader.equals(cluster.leader())) {
-        throw new IllegalStateException("the leader changed during a run");
-      }
-      List<Map<String, Double>> others = new ArrayList<>();
-      threads.forEach(
-          (node, used) -> {
-            if (!node.equals(leader) && !node.equals(serving)) {
-              others.add(used);
-            }
-          });
-      return new Cost(
-          shape,
-          threads.size(),
-          micros * sum(threads.getOrDefault(serving, Map.of())),
-          micros * sum(threads.getOrDefault(leader, Map.of())),
-          micros * others.stream().mapToDouble(ScalingBench::sum).average().orElseThrow(),
-          micros
-              * others.stream()
-                  .mapToDouble(used -> Collections.max(used.values()))
-                  .average()
-                  .orElseThrow());
+  private void requireQuotas() {
+    if (!CpuQuota.isAvailable()) {
+      throw new ParameterException(
+          spec.commandLine(), "CPU quotas need root, and writable cgroups");
+    }
+    if (cores <= 0 || cores * (VOTERS + LISTENERS) >= Runtime.getRuntime().availableProcessors()) {
+      throw new ParameterException(
+          spec.commandLine(), "choose --cores so that six nodes and the load fit on this machine");
     }
   }
 
-  private static Map<String, Double> since(Map<String, Double> before, NodeProcess node) {
-    Map<String, Double> used = ProcFsStats.threadSeconds(node.pid());
-    used.keySet().removeIf(thread -> thread.contains("CompilerThre"));
-    used.replaceAll((thread, total) -> total - before.getOrDefault(thread, 0.0));
-    return used;
-  }
-
-  private static double sum(Map<String, Double> threads) {
-    return threads.values().stream().mapToDouble(Double::doubleValue).sum();
-  }
-
-  private void print(Cost cost) {
-    say(
-        String.format(
-            Locale.ROOT,
-            "%s, %d nodes: cpu us per use: serving %.1f, leader %.1f, other %.1f, apply %.1f",
-            cost.shape().label(),
-            cost.nodes(),
-            cost.serving(),
-            cost.leader(),
-            cost.other(),
-            cost.apply()));
-    say("  computed: " + String.join(", ", CORES.stream().map(cost::capacity).toList()));
+  private void compare(ScalingWorkload workload, ScalingCluster small, ScalingCluster large)
+      throws IOException, InterruptedException {
+    try (ScalingLoad three = new ScalingLoad(small, workload, to, this::say);
+        ScalingLoad six = new ScalingLoad(large, workload, to, this::say)) {
+      // The smaller one last: it is done before the idle connections of the other time out.
+      six.warmUp(warmup);
+      three.warmUp(warmup);
+      small.limit(cores);
+      large.limit(cores);
+      for (int round = 0; round < rounds; round++) {
+        six.measure(seconds);
+        three.measure(seconds);
+      }
+      if (profile != null) {
+        six.profile(new Profiler(profile), workload.label(), seconds);
+      }
+      small.liftLimits();
+      large.liftLimits();
+      isAudited &= three.check();
+      isAudited &= six.check();
+      List<Double> ratios =
+          IntStream.range(0, rounds)
+              .mapToObj(round -> six.rates().get(round) / three.rates().get(round))
+              .toList();
+      summary.add(
+          workload.label()
+              + ": three nodes"
+              + spread(three.rates())
+              + ", six"
+              + spread(six.rates())
+              + ", ratio"
+              + spread(ratios));
+    }
   }
 
   private void say(String line) {

@@ -46,8 +46,13 @@ public final class MembershipDriver {
 
   /** A new node joins that never votes. */
   public void addListener(NodeProcess node) {
-    invite(node, AddMemberRequest.newBuilder().setListener(true));
-    awaitMember(node);
+    addListeners(List.of(node));
+  }
+
+  /** Several do, at the same time. */
+  public void addListeners(List<NodeProcess> nodes) {
+    nodes.forEach(node -> invite(node, AddMemberRequest.newBuilder().setListener(true)));
+    nodes.forEach(this::awaitMember);
   }
 
   /** A new node takes the place of another, which may be dead. */

@@ -5,7 +5,7 @@ import java.util.EnumSet;
 import java.util.Locale;
 import java.util.Set;
 
-/** The kinds of fault. docs/internals/storm.md describes them. */
+/** The kinds of fault. integration-tests/README.md describes them. */
 enum Fault {
   KILL,
   PAUSE,

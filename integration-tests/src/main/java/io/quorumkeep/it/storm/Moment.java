@@ -3,7 +3,7 @@ package io.quorumkeep.it.storm;
 
 import java.util.Locale;
 
-/** The short moments that faults are aimed at. docs/internals/storm.md describes them. */
+/** The short moments that faults are aimed at. integration-tests/README.md describes them. */
 enum Moment {
   JOIN,
   PROMOTION,
