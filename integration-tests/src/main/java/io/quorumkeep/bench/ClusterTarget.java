@@ -73,8 +73,8 @@ final class ClusterTarget implements LoadTarget {
     LEADER,
     /** Always the same one, while the leader is. */
     FOLLOWER,
-    /** All but the leader, in turn. */
-    FOLLOWERS;
+    /** Those that a load balancer chooses by {@code /preferred}, in turn. */
+    PREFERRED;
 
     String label() {
       return name().toLowerCase(Locale.ROOT);
@@ -84,10 +84,13 @@ final class ClusterTarget implements LoadTarget {
       if (this == ALL) {
         return cluster.nodes();
       }
+      if (this == PREFERRED) {
+        return cluster.nodes().stream().filter(node -> node.get("/preferred") != null).toList();
+      }
       NodeProcess leader = cluster.leader();
       return cluster.nodes().stream()
           .filter(node -> node.equals(leader) == (this == LEADER))
-          .limit(this == FOLLOWERS ? Long.MAX_VALUE : 1)
+          .limit(1)
           .toList();
     }
   }

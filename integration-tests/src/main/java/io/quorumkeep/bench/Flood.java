@@ -20,6 +20,7 @@ final class Flood implements AutoCloseable {
   private static final int STREAMS = 4;
   private static final int MESSAGES_PER_STREAM = 4_096;
   private static final int CALLS = 256;
+  private static final int CONNECTING = 8;
   private static final int CONNECTIONS = 500;
   private static final Map<String, String> CLOSING =
       Map.of("Content-Type", "application/json", "Connection", "close");
@@ -55,7 +56,7 @@ final class Flood implements AutoCloseable {
           start(
               CALLS,
               overGrpc(channels.open(node.clientAddress(), caller), CallMode.BATCH100, requests));
-      case HTTP -> start(CALLS, overHttp(requests, CallMode.BATCH100, JsonDialect.HEADERS));
+      case HTTP -> startGradually(overHttp(requests, CallMode.BATCH100, JsonDialect.HEADERS));
       case CONNECTIONS -> start(CONNECTIONS, call -> connectAndCall(node, caller, requests, call));
       case HTTP_CONNECTIONS -> start(CONNECTIONS, overHttp(requests, CallMode.UNARY, CLOSING));
     }
@@ -65,6 +66,25 @@ final class Flood implements AutoCloseable {
     for (int i = 0; i < concurrency; i++) {
       repeat(calls);
     }
+  }
+
+  /**
+   * Each call needs a connection. They are opened a few at a time: this is no flood of handshakes.
+   */
+  private void startGradually(Consumer<LoadTarget.Call> calls) {
+    for (int i = 0; i < CONNECTING; i++) {
+      connect(calls, CALLS / CONNECTING);
+    }
+  }
+
+  private void connect(Consumer<LoadTarget.Call> calls, int more) {
+    calls.accept(
+        (good, bad) -> {
+          repeat(calls);
+          if (more > 1 && !closed) {
+            connect(calls, more - 1);
+          }
+        });
   }
 
   private static Consumer<LoadTarget.Call> overGrpc(

@@ -29,7 +29,7 @@ import picocli.CommandLine.Spec;
       "Starts a cluster of three voters, and one of three voters and three listeners. Warms both",
       "up, gives each node the same CPU quota, and saturates them in turns. Prints the rates and",
       "their ratios. Fails unless each response has one audit record. Needs root, for cgroups.",
-      "On two cores it takes about 25 minutes."
+      "On two cores it takes about 20 minutes."
     })
 public final class ScalingBench implements Callable<Integer> {
   private static final int VOTERS = 3;
@@ -60,7 +60,7 @@ public final class ScalingBench implements Callable<Integer> {
       names = "--warmup",
       description =
           "Most seconds of warm-up, for each workload and node. Default: ${DEFAULT-VALUE}.")
-  private double warmup = 30;
+  private double warmup = 25;
 
   @Option(
       names = "--profile",
@@ -69,11 +69,8 @@ public final class ScalingBench implements Callable<Integer> {
           "Add a turn that writes flame graphs of the six nodes' leader and of a follower.")
   private @Nullable Path profile;
 
-  @Option(
-      names = "--to",
-      paramLabel = "NODES",
-      description = "all: round robin over the nodes; followers: all but the leader. Default: all.")
-  private ClusterTarget.Nodes to = ClusterTarget.Nodes.ALL;
+  @Option(names = "--round-robin", description = "Ignore /preferred, as a Kubernetes Service does.")
+  private boolean isRoundRobin;
 
   @Spec private CommandSpec spec = CommandSpec.create();
 
@@ -125,6 +122,11 @@ public final class ScalingBench implements Callable<Integer> {
 
   private void compare(ScalingWorkload workload, ScalingCluster small, ScalingCluster large)
       throws IOException, InterruptedException {
+
+    ClusterTarget.Nodes to =
+        isRoundRobin || !workload.followsPreference()
+            ? ClusterTarget.Nodes.ALL
+            : ClusterTarget.Nodes.PREFERRED;
     try (ScalingLoad three = new ScalingLoad(small, workload, to, this::say);
         ScalingLoad six = new ScalingLoad(large, workload, to, this::say)) {
       // The smaller one last: it is done before the idle connections of the other time out.

@@ -49,9 +49,9 @@ final class ScalingLoad implements AutoCloseable {
    */
   void warmUp(double maxSeconds) throws IOException, InterruptedException {
     cluster.liftLimits();
-    // Cold nodes and a cold load would not finish all handshakes at once in time.
-    for (int few = cluster.size(); few < callers; few *= 4) {
-      run(few, LEAD_SECONDS);
+    // Cold nodes and a cold load would not finish all handshakes in time if they began at once.
+    for (int few = cluster.size(); few < callers; few = Math.min(2 * few, few + callers / 8)) {
+      run(few, 1);
     }
     double compiling = 1;
     for (double spent = 0;

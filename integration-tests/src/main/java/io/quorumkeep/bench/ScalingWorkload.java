@@ -8,11 +8,11 @@ enum ScalingWorkload {
   /** RSA-3072 signatures. */
   SIGN(8),
   /** Encryption of 4 KiB over the Vault API. */
-  VAULT(256),
+  VAULT(128),
   /** One gRPC call for each retrieval. */
   RETRIEVE(1_024),
   /** Retrievals through the Java client, with a thread for each caller. */
-  LIBRARY(512);
+  LIBRARY(256);
 
   private final int callersPerNode;
 
@@ -26,6 +26,11 @@ enum ScalingWorkload {
 
   CallMode shape() {
     return this == LIBRARY ? CallMode.LIBRARY : CallMode.UNARY;
+  }
+
+  /** A signature costs far more than its replication, and the Java client balances by itself. */
+  boolean followsPreference() {
+    return this == VAULT || this == RETRIEVE;
   }
 
   String label() {

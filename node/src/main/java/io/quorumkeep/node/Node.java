@@ -11,6 +11,7 @@ import io.quorumkeep.node.cluster.healing.HealJournal;
 import io.quorumkeep.node.cluster.healing.Quarantine;
 import io.quorumkeep.node.cluster.healing.RejoinMonitor;
 import io.quorumkeep.node.cluster.healing.ReplicaFault;
+import io.quorumkeep.node.cluster.health.LeaderOffload;
 import io.quorumkeep.node.cluster.kubernetes.StatefulSetScaleSource;
 import io.quorumkeep.node.crypto.Argon2Cost;
 import io.quorumkeep.node.crypto.EntropySource;
@@ -26,6 +27,7 @@ import io.quorumkeep.node.keys.kms.KmsSealMonitor;
 import io.quorumkeep.node.keys.seal.EpochKeyring;
 import io.quorumkeep.node.runtime.config.HostAndPort;
 import io.quorumkeep.node.runtime.config.NodeConfig;
+import io.quorumkeep.node.runtime.time.PollingLoop;
 import io.quorumkeep.node.runtime.time.SystemThreads;
 import io.quorumkeep.node.runtime.time.ThreadRole;
 import io.quorumkeep.node.runtime.time.ThreadScheduler;
@@ -82,6 +84,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.LongSupplier;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -191,6 +194,8 @@ public final class Node implements AutoCloseable {
         () -> replica.clusterView().checkProduction(replica.stateMachine()::usage));
     startupGate.start();
     rejoin.start(config.node(), replica.faults(), replica.materials()::isSealed, openingThread);
+    new PollingLoop(openingThread, Duration.ofSeconds(1))
+        .startLater(() -> api.setPreferred(isPreferred()));
   }
 
   static Node start(NodeConfig config, Context context) {
@@ -284,6 +289,21 @@ public final class Node implements AutoCloseable {
 
   List<HealthCheck> readiness() {
     return ready;
+  }
+
+  /** Keeps load balancers away from a leader that has enough followers to serve in its place. */
+  HealthCheck offload() {
+    return HealthCheck.required(
+        "offload",
+        () ->
+            LeaderOffload.reason(
+                leads(), replica.clocks().lastHeard().values(), context.time().now()));
+  }
+
+  private boolean isPreferred() {
+    return Stream.concat(ready.stream(), Stream.of(offload()))
+        .filter(HealthCheck::required)
+        .allMatch(check -> check.problem().get().isEmpty());
   }
 
   String digest() {

@@ -116,8 +116,9 @@ public final class NodeSupervisor {
       Node started = Node.start(config, context);
       node = started;
       started.metrics().watchLog(logGuard);
-      serve(started.metrics(), started.liveness(), started.readiness())
-          .serveDigest(started::digest);
+      OperationsServer server = serve(started.metrics(), started.liveness(), started.readiness());
+      server.serveDigest(started::digest);
+      server.serveOffload(started.offload());
     } catch (RuntimeException e) {
       if (!fencing.tryFence("starting", e)) {
         throw e;

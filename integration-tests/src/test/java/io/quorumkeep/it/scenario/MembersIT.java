@@ -2,7 +2,14 @@
 package io.quorumkeep.it.scenario;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
+import io.grpc.Grpc;
+import io.grpc.ManagedChannel;
+import io.grpc.TlsChannelCredentials;
+import io.grpc.health.v1.HealthCheckRequest;
+import io.grpc.health.v1.HealthCheckResponse.ServingStatus;
+import io.grpc.health.v1.HealthGrpc;
 import io.quorumkeep.client.QuorumkeepClient;
 import io.quorumkeep.dev.cluster.ClusterOptions;
 import io.quorumkeep.dev.cluster.CommonRequests;
@@ -12,10 +19,13 @@ import io.quorumkeep.it.chaos.ChaosInvariants;
 import io.quorumkeep.it.chaos.KeyCreationLoad;
 import io.quorumkeep.it.chaos.MembershipDriver;
 import io.quorumkeep.it.chaos.RetrievalLoad;
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -41,6 +51,7 @@ class MembersIT {
         drill.awaitVotes();
         drill.add(cluster.node("node-4"), cluster.node("node-5"));
         drill.awaitVotes();
+        awaitOnlyTheLeaderAvoided(cluster, drill.members());
         drill.remove(cluster.node("node-1"));
         drill.remove(cluster.leader());
         drill.awaitVotes();
@@ -69,5 +80,48 @@ class MembersIT {
       var unused = cluster.addNode(options);
     }
     return cluster.client(LocalCluster.ADMIN, ChaosInvariants.TIMEOUT);
+  }
+
+  private static void awaitOnlyTheLeaderAvoided(LocalCluster cluster, List<NodeProcess> five) {
+    await()
+        .atMost(ChaosInvariants.TIMEOUT)
+        .untilAsserted(
+            () -> {
+              assertThat(five)
+                  .filteredOn(node -> node.get("/preferred") == null)
+                  .containsExactly(cluster.leader());
+              assertThat(five)
+                  .filteredOn(node -> !isPreferredOverGrpc(cluster, node))
+                  .containsExactly(cluster.leader());
+            });
+  }
+
+  private static boolean isPreferredOverGrpc(LocalCluster cluster, NodeProcess node) {
+    ManagedChannel channel = connect(cluster, node);
+    try {
+      return HealthGrpc.newBlockingStub(channel)
+              .withDeadlineAfter(1, TimeUnit.MINUTES)
+              .check(HealthCheckRequest.newBuilder().setService("preferred").build())
+              .getStatus()
+          == ServingStatus.SERVING;
+    } finally {
+      channel.shutdownNow();
+    }
+  }
+
+  private static ManagedChannel connect(LocalCluster cluster, NodeProcess node) {
+    try {
+      return Grpc.newChannelBuilder(
+              node.clientAddress(),
+              TlsChannelCredentials.newBuilder()
+                  .keyManager(
+                      cluster.clientCertificate(LocalCluster.ADMIN).toFile(),
+                      cluster.clientKey(LocalCluster.ADMIN).toFile())
+                  .trustManager(cluster.clientCa().toFile())
+                  .build())
+          .build();
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
   }
 }

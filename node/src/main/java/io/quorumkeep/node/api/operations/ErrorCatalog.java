@@ -454,7 +454,7 @@ public enum ErrorCatalog {
   SERVICE_UNKNOWN(
       Code.NOT_FOUND,
       "The health check asks for a service that the server does not have.",
-      "Ask for the empty name, or for one of the services of quorumkeep.v1."),
+      "Ask for the empty name, for `preferred`, or for one of the services of quorumkeep.v1."),
   INTERNAL(
       Code.INTERNAL,
       "An unexpected error. The outcome is unknown. The error gives no details on purpose; the"

@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Live means that the process is not wedged. It must never depend on other nodes, or a lost
  * quorum would have every node killed, one after the other, by those who watch them. Ready means
- * that requests should be sent here.
+ * that requests can be sent here, and {@code /preferred} that they should.
  *
  * <p>Callers on the same machine also get {@code /threads} and {@code /digest}, to find a fault. A
  * digest reads the whole state, so nobody else may ask for one.
@@ -39,6 +39,7 @@ public final class OperationsServer implements AutoCloseable {
   private final PageServer server;
   private volatile Sources sources;
   private volatile @Nullable Supplier<String> digest;
+  private volatile List<HealthCheck> offload = List.of();
 
   private record Sources(Metrics metrics, List<HealthCheck> live, List<HealthCheck> ready) {
     Sources {
@@ -53,13 +54,22 @@ public final class OperationsServer implements AutoCloseable {
         new PageServer(
             address,
             Map.of(
-                "/livez", () -> health("livez", sources.live(), false),
-                "/livez?verbose", () -> health("livez", sources.live(), true),
-                "/readyz", () -> health("readyz", sources.ready(), false),
-                "/readyz?verbose", () -> health("readyz", sources.ready(), true),
-                "/metrics", this::scrape,
-                "/threads", OperationsServer::threads,
-                "/digest", this::digest),
+                "/livez",
+                () -> health("livez", sources.live(), false),
+                "/livez?verbose",
+                () -> health("livez", sources.live(), true),
+                "/readyz",
+                () -> health("readyz", sources.ready(), false),
+                "/readyz?verbose",
+                () -> health("readyz", sources.ready(), true),
+                "/preferred",
+                this::preferred,
+                "/metrics",
+                this::scrape,
+                "/threads",
+                OperationsServer::threads,
+                "/digest",
+                this::digest),
             Set.of("/threads", "/digest"),
             TIMEOUT);
   }
@@ -90,9 +100,15 @@ public final class OperationsServer implements AutoCloseable {
     digest = source;
   }
 
+  /** Adds a check that only {@code /preferred} has. */
+  public void serveOffload(HealthCheck check) {
+    offload = List.of(check);
+  }
+
   /** Serves other metrics and checks, and no digest, without closing the port. */
   public void replace(Metrics metrics, List<HealthCheck> live, List<HealthCheck> ready) {
     digest = null;
+    offload = List.of();
     sources = new Sources(metrics, live, ready);
   }
 
@@ -109,6 +125,11 @@ public final class OperationsServer implements AutoCloseable {
     HealthReport report = HealthReport.of(name, checks, verbose);
     return PageResponse.text(
         report.healthy() ? PageResponse.OK : PageResponse.UNAVAILABLE, report.text());
+  }
+
+  private PageResponse preferred() {
+    return health(
+        "preferred", Stream.concat(sources.ready().stream(), offload.stream()).toList(), false);
   }
 
   private PageResponse scrape() {

@@ -46,6 +46,9 @@ public final class GrpcServer implements AutoCloseable {
   private static final Logger log = LoggerFactory.getLogger(GrpcServer.class);
   private static final int FLOW_CONTROL_WINDOW = 4 << 20;
 
+  /** The name under which the health service says whether clients should choose this node. */
+  public static final String PREFERRED = "preferred";
+
   private final GrpcServerSettings settings;
   private final HealthStatusManager health = new HealthStatusManager();
   private final List<String> serviceNames = new ArrayList<>();
@@ -178,6 +181,13 @@ public final class GrpcServer implements AutoCloseable {
     ServingStatus status = serving ? ServingStatus.SERVING : ServingStatus.NOT_SERVING;
     health.setStatus(HealthStatusManager.SERVICE_NAME_ALL_SERVICES, status);
     serviceNames.forEach(name -> health.setStatus(name, status));
+    if (!serving) {
+      setPreferred(false);
+    }
+  }
+
+  public void setPreferred(boolean preferred) {
+    health.setStatus(PREFERRED, preferred ? ServingStatus.SERVING : ServingStatus.NOT_SERVING);
   }
 
   /**

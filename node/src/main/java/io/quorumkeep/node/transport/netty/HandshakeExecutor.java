@@ -24,7 +24,7 @@ final class HandshakeExecutor implements Executor, AutoCloseable {
   /** Netty closes a connection whose task is rejected. */
   static final int MAX_QUEUED = 2_048;
 
-  static final int MAX_RESUMING = 8;
+  static final int MAX_RESUMING = 32;
 
   private final Semaphore resuming = new Semaphore(MAX_RESUMING);
   private final ThreadPoolExecutor thread =

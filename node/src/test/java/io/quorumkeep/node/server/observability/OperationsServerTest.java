@@ -86,6 +86,23 @@ class OperationsServerTest {
   }
 
   @Test
+  void givenALeaderToOffload_whenProbed_thenItIsReadyButNotPreferred() throws Exception {
+    assertThat(get("/preferred").statusCode()).isEqualTo(200);
+
+    server.serveOffload(HealthCheck.required("offload", () -> "this node is the leader"));
+
+    assertThat(get("/readyz").statusCode()).isEqualTo(200);
+    assertThat(get("/preferred").statusCode()).isEqualTo(503);
+  }
+
+  @Test
+  void givenANodeThatIsNotReady_whenProbed_thenItIsNotPreferred() throws Exception {
+    member.set(false);
+
+    assertThat(get("/preferred").statusCode()).isEqualTo(503);
+  }
+
+  @Test
   void givenProcessWedged_whenProbed_thenNotAlive() throws Exception {
     applying.set(false);
 
